@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { McpServer } from '@modelcontextprotocol/server';
-import { z } from 'zod';
+import * as z from 'zod';
 import { toolVersion } from '../installation.ts';
 import { templates } from '../templates.ts';
 import { lookUp } from './look-up.ts';

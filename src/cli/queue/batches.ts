@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { BatchResult } from '../../pipeline/batch-task.ts';
 import { SeedBlock } from '../../pipeline/seed-block.ts';
 import type { CoverageData } from '../../simulator/coverage.ts';
