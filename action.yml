@@ -31,7 +31,7 @@ runs:
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
-        [ -f dist/cli/dsys.mjs ] || npm ci --no-audit --no-fund
+        [ -f dist/cli/dsys.cjs ] || npm ci --no-audit --no-fund
 
     # Inputs reach the shell as variables only: as part of the script, their text could be a command.
     - name: Check
@@ -54,7 +54,7 @@ runs:
         token=$(node -p 'crypto.randomUUID()')
         echo "::stop-commands::$token"
         status=0
-        node "$GITHUB_ACTION_PATH/dist/cli/dsys.mjs" "${arguments[@]}" || status=$?
+        node "$GITHUB_ACTION_PATH/dist/cli/dsys.cjs" "${arguments[@]}" || status=$?
         echo "::$token::"
         if [ -s "$sarif" ]; then
           cat "$annotations"

@@ -9,7 +9,7 @@ import { cluster } from './cluster.ts';
 import { codeOf } from './dsys.ts';
 import { percentile, report } from './report.ts';
 
-const workerFile = fileURLToPath(new URL('../worker/worker.mjs', import.meta.url));
+const workerFile = fileURLToPath(new URL('../worker/worker.cjs', import.meta.url));
 const seeds = 400;
 const rounds = 9;
 

@@ -13,7 +13,7 @@ import { codeOf, prepare } from './dsys.ts';
 import { secondsOf } from './process.ts';
 import { percentile, report } from './report.ts';
 
-const workerFile = join(import.meta.dirname, '../worker/worker.mjs');
+const workerFile = join(import.meta.dirname, '../worker/worker.cjs');
 const unlimited = Number.POSITIVE_INFINITY;
 
 /** What an action gives, and its CPU-seconds. */
@@ -141,7 +141,7 @@ async function divided(workers: number): Promise<number> {
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 const file = join(folder, 'tiny.dsys');
 writeFileSync(file, paxos('call Propose(value: "a") from client to replica[0]'));
-const cli = join(import.meta.dirname, '../cli/dsys.mjs');
+const cli = join(import.meta.dirname, '../cli/dsys.cjs');
 const runs = Array.from({ length: 9 }, () => [secondsOf(['-e', '0']), secondsOf([cli, 'explore', file])] as const);
 rmSync(folder, { recursive: true });
 report({

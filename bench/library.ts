@@ -11,7 +11,7 @@ import { percentile, report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');
 if (process.argv[2] === 'types') {
-  const library = nodeLibrary(pathToFileURL(join(root, 'dist/cli/dsys.mjs')).href);
+  const library = nodeLibrary(pathToFileURL(join(root, 'dist/cli/dsys.cjs')).href);
   const workspace = new Workspace({ readText: () => undefined, library });
   const files = library.list().map((path) => workspace.check(`dsys-library:/${path}.dsys`));
   const isWhole =
@@ -32,7 +32,7 @@ writeFileSync(importing, `import Raft from "dsys/consensus/raft"\n${system}`);
 const whole = join(folder, 'whole.dsys');
 writeFileSync(whole, readFileSync(join(root, 'library/consensus/raft.dsys'), 'utf8') + system);
 
-const check = (path: string) => secondsOf([join(root, 'dist/cli/dsys.mjs'), 'check', path]);
+const check = (path: string) => secondsOf([join(root, 'dist/cli/dsys.cjs'), 'check', path]);
 
 const times = { empty: [] as number[], types: [] as number[], library: [] as number[], importing: [] as number[], whole: [] as number[] };
 for (let round = 0; round < 11; round += 1) {

@@ -10,7 +10,7 @@ import { CampaignWriter, openBlock, readCampaignFile } from '../src/pipeline/cam
 import { SeedBlockBuilder } from '../src/pipeline/seed-block.ts';
 import { report } from './report.ts';
 
-const dsys = fileURLToPath(new URL('../cli/dsys.mjs', import.meta.url));
+const dsys = fileURLToPath(new URL('../cli/dsys.cjs', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-merge-'));
 const shards = 4;
 const ran = 400;

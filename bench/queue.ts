@@ -41,13 +41,13 @@ function start(command: string, args: readonly string[], heard: string): Promise
 const startWorker = (core: number): Promise<void> =>
   start(
     'taskset',
-    ['-c', String(core), process.execPath, join(root, 'dist/cli/dsys.mjs'), 'worker', url, '--jobs', '1'],
+    ['-c', String(core), process.execPath, join(root, 'dist/cli/dsys.cjs'), 'worker', url, '--jobs', '1'],
     'waits for seeds',
   );
 
 /** Runs a second, after as many seeds to warm up. */
 async function speed(remote: RemoteWorkers | null): Promise<number> {
-  const pool = new SimulationPool(join(root, 'dist/worker/worker.mjs'), defaultLimits.memoryMb, 1, remote);
+  const pool = new SimulationPool(join(root, 'dist/worker/worker.cjs'), defaultLimits.memoryMb, 1, remote);
   await pool.run(request);
   const begun = performance.now();
   const { results } = await pool.run(request);

@@ -13,7 +13,7 @@ writeFileSync(file, specificationOf(1000));
 
 const runs = 15;
 const empty = Array.from({ length: runs }, () => secondsOf(['-e', '0']));
-const check = Array.from({ length: runs }, () => secondsOf([join(root, 'dist/cli/dsys.mjs'), 'check', file], [0, 1]));
+const check = Array.from({ length: runs }, () => secondsOf([join(root, 'dist/cli/dsys.cjs'), 'check', file], [0, 1]));
 rmSync(folder, { recursive: true });
 report({
   name: 'dsys check, 1,000 lines, cold, median',

@@ -40,7 +40,7 @@ const nodes = organisations.flatMap((validators, at) =>
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 const file = join(folder, 'network.json');
 writeFileSync(file, JSON.stringify(nodes));
-const dsys = join(import.meta.dirname, '../../dist/cli/dsys.mjs');
+const dsys = join(import.meta.dirname, '../../dist/cli/dsys.cjs');
 const system = join(folder, 'network.dsys');
 secondsOf([dsys, 'import', 'stellar', file, '--out', system]);
 const empty = Array.from({ length: 5 }, () => secondsOf(['-e', '0']));

@@ -19,8 +19,8 @@ export const host: Host = {
   libraryFolder: root && pathToFileURL(join(root, 'library')).href,
   pages: nodePages(import.meta.url),
   version: root ? String((JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version?: unknown }).version ?? '') : '',
-  simulation: new URL('../worker/worker.mjs', import.meta.url),
-  analysis: new URL('../worker/analysis.mjs', import.meta.url),
+  simulation: new URL('../worker/worker.cjs', import.meta.url),
+  analysis: new URL('../worker/analysis.cjs', import.meta.url),
 
   readText: (uri) => {
     if (!uri.startsWith('file:')) return undefined;

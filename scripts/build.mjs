@@ -29,39 +29,43 @@ const common = {
 
 /** What runs on Node alone: the command line, the language server and the workers. They are one file, which each starts in its own way. */
 async function buildForNode() {
+  // `import` isn't there in what `start.ts` runs.
+  const node = { ...common, platform: 'node', format: 'cjs', supported: { 'dynamic-import': false } };
   const { metafile } = await build({
-    ...common,
+    ...node,
     entryPoints: { dsys: 'src/start/parts.ts' },
     outdir: join(into, 'shared'),
     entryNames: '[name]-[hash]',
     outExtension: { '.js': '.cjs' },
-    platform: 'node',
-    format: 'cjs',
-    // `import` isn't there in what `start.ts` runs.
-    supported: { 'dynamic-import': false },
     define: { 'import.meta.url': 'moduleUrl' },
+    // What `start.ts` calls. Put around it there, the whole text would be copied.
+    banner: { js: '(function (require, module, moduleUrl) {' },
+    footer: { js: '})' },
     // Users install them when they need them.
     external: ['bullmq', 'ioredis'],
     metafile: true,
   });
   const [bundle] = Object.keys(metafile.outputs).map((file) => basename(file));
-  const starter = {
-    ...common,
-    entryPoints: ['src/start/start.ts'],
-    outfile: join(into, 'shared/start.mjs'),
-    platform: 'node',
-    format: 'esm',
+  await build({ ...node, entryPoints: ['src/start/start.ts'], outfile: join(into, 'shared/start.cjs') });
+  const starting = (part) => `require('../shared/start.cjs').start('${part}', '${bundle}');`;
+  const entries = {
+    'cli/dsys.cjs': starting('cli'),
+    // For scripts that name this file.
+    'cli/dsys.mjs': `import { createRequire } from 'node:module';\nconst require = createRequire(import.meta.url);\nawait ${starting('cli')}`,
+    'server/server.cjs': starting('server'),
+    'worker/worker.cjs': starting('worker'),
+    'worker/analysis.cjs': starting('analysis'),
   };
-  await build(starter);
-  const files = { cli: 'cli/dsys.mjs', server: 'server/server.mjs', worker: 'worker/worker.mjs', analysis: 'worker/analysis.mjs' };
-  for (const [part, file] of Object.entries(files)) {
+  for (const [file, text] of Object.entries(entries)) {
     mkdirSync(join(into, dirname(file)), { recursive: true });
-    const text = `#!/usr/bin/env node\nimport { start } from '../shared/start.mjs';\nawait start('${part}', '${bundle}');\n`;
-    writeFileSync(join(into, file), text, { mode: 0o755 });
+    writeFileSync(join(into, file), `#!/usr/bin/env node\n${text}\n`, { mode: 0o755 });
   }
   // An older build's files would be packed too.
-  for (const name of readdirSync(join(into, 'shared'))) {
-    if (name !== 'start.mjs' && name !== bundle) rmSync(join(into, 'shared', name), { recursive: true });
+  const files = [...Object.keys(entries), 'shared/start.cjs', `shared/${bundle}`];
+  for (const folder of new Set(files.map(dirname))) {
+    for (const name of readdirSync(join(into, folder))) {
+      if (!files.includes(`${folder}/${name}`)) rmSync(join(into, folder, name), { recursive: true });
+    }
   }
   rmSync(join(into, 'cache'), { recursive: true, force: true });
 }

@@ -77,7 +77,7 @@ mkdirSync(packed);
 rmSync(join(root, 'dist/made-of.txt'), { force: true });
 await show(packing, run(packing));
 // The first command leaves what V8 has compiled beside the bundles: every copy has it.
-spawnSync(process.execPath, [join(root, 'dist/cli/dsys.mjs'), 'test', join(root, 'test/vscode/workspace/counter.dsys')]);
+spawnSync(process.execPath, [join(root, 'dist/cli/dsys.cjs'), 'test', join(root, 'test/vscode/workspace/counter.dsys')]);
 if (existsSync(join(root, 'dist'))) cpSync(join(root, 'dist'), bundles, { recursive: true });
 const edited = process.argv.includes('--fast') ? null : run(editor);
 const checked = checking.map(run);

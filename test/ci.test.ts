@@ -27,7 +27,7 @@ beforeAll(() => {
   mkdirSync(bin);
   writeFileSync(join(repository, 'good.dsys'), good);
   writeFileSync(join(repository, 'two words/bad.dsys'), bad);
-  const command = join(dsys.folder, 'dist/cli/dsys.mjs');
+  const command = join(dsys.folder, 'dist/cli/dsys.cjs');
   chmodSync(command, 0o755);
   symlinkSync(command, join(bin, 'dsys'));
 });

@@ -14,7 +14,7 @@ import { runInWorkers } from '../src/pipeline/pool.ts';
 
 /* Campaigns: what is kept of them, and that it makes no difference in how many pieces they are run. */
 
-const worker = fileURLToPath(new URL('../dist/worker/worker.mjs', import.meta.url));
+const worker = fileURLToPath(new URL('../dist/worker/worker.cjs', import.meta.url));
 
 const text = `protocol Coins {
   var heads = false

@@ -15,7 +15,7 @@ import { runScenarios } from './support/run-scenarios.ts';
 
 /* Runs in workers, as the faces make them: limits, cancel and dead workers end the run and nothing else. */
 
-const worker = fileURLToPath(new URL('../dist/worker/worker.mjs', import.meta.url));
+const worker = fileURLToPath(new URL('../dist/worker/worker.cjs', import.meta.url));
 
 function requestFor(text: string, limits: Partial<RunRequest['limits']> = {}): RunRequest {
   const workspace = new Workspace({ readText: () => undefined, library: emptyLibrary });

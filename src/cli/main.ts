@@ -3,6 +3,7 @@
  * that `dsys --version` does not wait for the language.
  */
 import { CommanderError } from 'commander';
+import { optimize } from '../pipeline/optimizing.ts';
 import { commandLine } from './command-line.ts';
 import { ExitCode, Stopped, UsageError } from './exit-code.ts';
 import { toolVersion } from './installation.ts';
@@ -17,6 +18,7 @@ export async function main(): Promise<void> {
     const [, , first] = process.argv;
     // Whoever names another command needs none of it.
     if (!program.commands.some((command) => command.name() === first)) (await import('./completion.ts')).addCompletion(program);
+    optimize('command');
     await program.parseAsync(process.argv);
   } catch (error) {
     process.exitCode = report(terminal, error);

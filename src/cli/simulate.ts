@@ -44,7 +44,7 @@ const graceMs = 3_000;
 
 /** Workers for the scenarios of a command; `jobs` at most, one a processor when left out. Seeds may run elsewhere. */
 export function simulationPool(jobs = defaultWorkers(), remote: RemoteWorkers | null = null): SimulationPool {
-  return new SimulationPool(installed('dist/worker/worker.mjs'), defaultLimits.memoryMb, jobs, remote);
+  return new SimulationPool(installed('dist/worker/worker.cjs'), defaultLimits.memoryMb, jobs, remote);
 }
 
 interface PoolOptions {

@@ -13,7 +13,7 @@ const prefix = 'dsys_';
 export function registerAgentTools({ extension }: vscode.ExtensionContext): vscode.Disposable {
   const { contributes } = extension.packageJSON as { contributes: { languageModelTools: readonly { readonly name: string }[] } };
   if (typeof vscode.lm?.registerTool !== 'function') return vscode.Disposable.from();
-  const command = vscode.Uri.joinPath(extension.extensionUri, 'dist/cli/dsys.mjs').fsPath;
+  const command = vscode.Uri.joinPath(extension.extensionUri, 'dist/cli/dsys.cjs').fsPath;
   return vscode.Disposable.from(
     ...contributes.languageModelTools.map(({ name }) =>
       vscode.lm.registerTool<object>(name, {

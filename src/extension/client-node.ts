@@ -4,7 +4,7 @@ import { serverFlags } from './server-flags.ts';
 
 /** The server as a process of its own. */
 export function createClient(context: vscode.ExtensionContext, options: LanguageClientOptions): LanguageClient {
-  const module = context.asAbsolutePath('dist/server/server.mjs');
+  const module = context.asAbsolutePath('dist/server/server.cjs');
   const execArgv = [...serverFlags];
   const serverOptions: ServerOptions = {
     run: { module, transport: TransportKind.ipc, options: { execArgv } },

@@ -87,8 +87,11 @@ export class PoolWorker {
   }
 
   end(): void {
+    // One that has had no task may still be starting.
+    const isIdle = !this.isEnded && this.lastTask !== null && this.assignment === null;
     this.isEnded = true;
-    this.thread.end();
+    if (isIdle) this.thread.dismiss();
+    else this.thread.end();
   }
 
   private tell(order: WorkerOrder): void {

@@ -1,11 +1,17 @@
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { optimize } from './optimizing.ts';
 import type { Serve, Thread, ThreadEvents } from './threads.ts';
 
 export const processors: number = availableParallelism();
 
+/** The message that dismisses a thread. */
+const dismissal = 'dismissed';
+
 /** Starts what `file` serves, with so many megabytes of heap. */
 export function startThread<Message>(file: string | URL, start: unknown, memoryMb: number, events: ThreadEvents<Message>): Thread {
+  // Otherwise the thread would compile all of Node's modules again.
+  optimize('own');
   const worker = new Worker(file, {
     workerData: start,
     resourceLimits: { maxOldGenerationSizeMb: memoryMb },
@@ -21,6 +27,7 @@ export function startThread<Message>(file: string | URL, start: unknown, memoryM
   return {
     post: (message) => worker.postMessage(message),
     end: () => void worker.terminate(),
+    dismiss: () => worker.postMessage(dismissal),
     keepAwake: (isNeeded) => (isNeeded ? worker.ref() : worker.unref()),
   };
 }
@@ -33,5 +40,7 @@ export function sharedMemory(words: number): Int32Array {
 /** In a thread: does what it is for. */
 export function serveThread<Start, Incoming, Outgoing>(serve: Serve<Start, Incoming, Outgoing>): void {
   const port = parentPort;
-  port?.on('message', serve({ post: (message, moved) => port.postMessage(message, moved) }, workerData as Start));
+  if (!port) return;
+  const take = serve({ post: (message, moved) => port.postMessage(message, moved) }, workerData as Start);
+  port.on('message', (message: Incoming | typeof dismissal) => (message === dismissal ? process.exit() : take(message)));
 }

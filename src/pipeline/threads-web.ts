@@ -37,6 +37,7 @@ export function startThread<Message>(name: string | URL, start: unknown, _memory
   return {
     post: (message) => worker.postMessage(message),
     end: () => worker.terminate(),
+    dismiss: () => worker.terminate(),
     keepAwake: () => undefined,
   };
 }

@@ -6,6 +6,8 @@ export interface Thread {
   post(message: unknown): void;
   /** Ends it at once, whatever it is at. */
   end(): void;
+  /** Ends one that has nothing to do. Unlike `end`, this gives it a last moment, in which it may keep what it has compiled. */
+  dismiss(): void;
   /** Whether the process goes on as long as the thread does. Default: yes. */
   keepAwake(isNeeded: boolean): void;
 }

@@ -27,7 +27,7 @@ export interface RunSettings {
  */
 export class Package {
   readonly folder = mkdtempSync(join(tmpdir(), 'dsys-package-'));
-  readonly bundle = join(this.folder, 'dist/cli/dsys.mjs');
+  readonly bundle = join(this.folder, 'dist/cli/dsys.cjs');
   private host: ChildProcess | null = null;
 
   constructor() {
@@ -66,7 +66,7 @@ export class Package {
 
   /** As `run`, one command after the other in a process that stays: a fraction of the work where the process isn't what is tested. */
   runNext(args: readonly string[], cwd: string): Promise<Outcome> {
-    this.host ??= fork(join(root, 'test/cli/host.mjs'), [this.bundle], { env: plainEnvironment() });
+    this.host ??= fork(join(root, 'test/cli/host.mjs'), [join(this.folder, 'dist/cli/dsys.mjs')], { env: plainEnvironment() });
     const { host } = this;
     return new Promise((resolve, reject) => {
       const onExit = (code: number | null): void => reject(new Error(`dsys ${args.join(' ')} ended its process, code ${code}`));

@@ -4,7 +4,15 @@ import { afterAll, expect, it } from 'vitest';
 import { folderWith, Package } from './dsys.ts';
 
 const dsys = new Package();
-const cwd = folderWith({ 'main.dsys': 'system S { node a }' });
+const explored = `import Paxos from "dsys/consensus/paxos"
+system Small {
+  node replica[3]
+  node client
+  timing partially_synchronous(delay: 10ms, gst: 0s)
+  run Paxos on replica
+  explore EveryRun { call Propose(value: "a") from client to replica[0] }
+}`;
+const cwd = folderWith({ 'main.dsys': 'system S { node a }', 'explored.dsys': explored });
 afterAll(() => {
   dsys.remove();
   rmSync(cwd, { recursive: true });
@@ -41,4 +49,15 @@ it('commands work where nothing can be written', async () => {
   expect(await check()).toEqual(usual);
   rmSync(folder);
   mkdirSync(folder);
+});
+
+it('a worker leaves what it has compiled, however short its task is', async () => {
+  rmSync(folder, { recursive: true, force: true });
+  const explore = () => dsys.run(['explore', 'explored.dsys'], { cwd });
+  expect((await explore()).code).toBe(0);
+  const [name = '', ...more] = readdirSync(folder).filter((each) => each.includes('-worker-'));
+  expect(more).toEqual([]);
+  const kept = readFileSync(join(folder, name));
+  expect((await explore()).code).toBe(0);
+  expect(readFileSync(join(folder, name)).equals(kept)).toBe(true);
 });

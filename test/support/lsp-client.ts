@@ -11,7 +11,7 @@ import type { ClientCapabilities, Diagnostic, Position, Range } from 'vscode-lan
 import { serverFlags } from '../../src/extension/server-flags.ts';
 import type { InitializationOptions } from '../../src/protocol/messages.ts';
 
-const server = fileURLToPath(new URL('../../dist/server/server.mjs', import.meta.url));
+const server = fileURLToPath(new URL('../../dist/server/server.cjs', import.meta.url));
 
 /** What the VS Code extension says of itself, as far as the server treats it as such. */
 const extension = {

@@ -43,7 +43,7 @@ export async function analyze(terminal: Terminal, paths: readonly string[], opti
 class Analysis {
   readonly files: AnalyzedFile[] = [];
   stopped: AnalysisReport['stopped'] = 'no';
-  private readonly analyst = new Analyst(installed('dist/worker/analysis.mjs'));
+  private readonly analyst = new Analyst(installed('dist/worker/analysis.cjs'));
   readonly constants: Readonly<Record<string, Value>>;
 
   constructor(

@@ -30,7 +30,7 @@ export async function design(terminal: Terminal, file: string, options: DesignOp
   if (systems.length < Math.max(1, report.systems.length))
     throw new UsageError(`${path} has errors; for details, run \`dsys check ${path}\``);
   const code = chosen(systems, options.system, path);
-  const analyst = new Analyst(installed('dist/worker/analysis.mjs'));
+  const analyst = new Analyst(installed('dist/worker/analysis.cjs'));
   terminal.signal.addEventListener('abort', () => analyst.cancel());
   const progress = setInterval(() => terminal.progress.update(`designing quorums for ${code.name}`), 200);
   try {

@@ -25,7 +25,7 @@ const seedsMost = 10_000;
 /** Names what decides how seeds run: seeds of one build never mix with those of another, whatever its version says. */
 export function buildName(): string {
   // The worker's file names the files that it loads by their contents.
-  const text = readFileSync(installed('dist/worker/worker.mjs'));
+  const text = readFileSync(installed('dist/worker/worker.cjs'));
   return `${toolVersion()}-${createHash('sha256').update(text).digest('hex').slice(0, 8)}`;
 }
 
