@@ -1,19 +1,30 @@
 import { setFlagsFromString } from 'node:v8';
 
+/** A flag of V8 with its own value, and with that for commands. */
+type Flag = readonly [own: string, command: string];
+
+const collecting: readonly Flag[] = [
+  // Most of what a command allocates at first stays alive: fewer collections copy it less often.
+  ['--semi-space-growth-factor=2', '--semi-space-growth-factor=16'],
+  // The first time that a command has nothing to do is at its end, and Node would wait for these collections.
+  ['--incremental-marking-task', '--no-incremental-marking-task'],
+  ['--minor-gc-task', '--no-minor-gc-task'],
+];
+
 /**
- * By V8's version, a flag for when it optimizes a function, with its own value and one for commands: most are over before they have
- * gained what that costs. Later versions have a cheaper compiler in between.
+ * By V8's version. Most commands are over before they have gained what optimizing a function costs. Later versions have a cheaper
+ * compiler in between.
  */
-const flags: { readonly [version: string]: readonly [flag: string, own: number, command: number] | undefined } = {
-  11: ['--interrupt-budget', 67_584, 1_000_000],
-  12: ['--invocation-count-for-turbofan', 3_000, 30_000],
+const flags: { readonly [version: string]: readonly Flag[] | undefined } = {
+  11: [['--interrupt-budget=67584', '--interrupt-budget=1000000'], ...collecting],
+  12: [['--invocation-count-for-turbofan=3000', '--invocation-count-for-turbofan=30000'], ...collecting],
 };
 
 /**
- * Says how soon V8 optimizes, in all threads. Unless that is its own value, it refuses code that was compiled before, even that of
- * Node's own modules: load what you can first.
+ * Says how soon V8 optimizes functions and collects garbage, in all threads. Unless that is its own way, it refuses code that was
+ * compiled before, even that of Node's own modules: load what you can first.
  */
-export function optimize(value: 'own' | 'command'): void {
-  const [flag, own, command] = flags[process.versions.v8.split('.', 1)[0] as string] ?? [];
-  if (flag) setFlagsFromString(`${flag}=${value === 'command' ? command : own}`);
+export function optimize(way: 'own' | 'command'): void {
+  const known = flags[process.versions.v8.split('.', 1)[0] as string];
+  if (known) setFlagsFromString(known.map(([own, command]) => (way === 'command' ? command : own)).join(' '));
 }

@@ -1,5 +1,8 @@
+import { optimize } from '../../pipeline/optimizing.ts';
+
 /** `dsys lsp --stdio`: the server takes over this process, and reads `--stdio` from its arguments. */
 export async function lsp(): Promise<void> {
+  optimize('own');
   if (!process.argv.includes('--stdio')) process.argv.push('--stdio');
   await import('../../../language-server/main.ts');
   // The server ends the process itself, when its client says so or is gone.
