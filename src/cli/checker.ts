@@ -136,10 +136,10 @@ function remembered<Result>(find: (uri: string) => Result): (uri: string) => Res
   };
 }
 
-/** The check of a file, as reports show it. @param begun when it began, ms, as `performance.now()` says it */
-export function toFileReport(report: CheckReport, begun = performance.now()): FileReport {
+/** The check of a file, as reports show it. @param begun when it began, as `process.uptime()` says it */
+export function toFileReport(report: CheckReport, begun = process.uptime()): FileReport {
   const cards = report.systems.flatMap((system) => system.cards.map((card) => ({ system: system.code.name, card })));
-  return { uri: report.uri, findings: report.findings, cards, seconds: (performance.now() - begun) / 1e3 };
+  return { uri: report.uri, findings: report.findings, cards, seconds: process.uptime() - begun };
 }
 
 /** `; did you mean \`x\`?`, or the names to choose from. */

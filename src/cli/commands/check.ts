@@ -11,7 +11,7 @@ export async function check(terminal: Terminal, paths: readonly string[], option
   const output = new Output(terminal, 'check', checker.sources, options);
   for (const [index, uri] of checker.uris.entries()) {
     terminal.progress.update(`checking ${checker.sources.pathOf(uri)} (${index + 1} of ${checker.uris.length})`);
-    const begun = performance.now();
+    const begun = process.uptime();
     output.file(toFileReport(checker.check(uri), begun));
     if (await terminal.isInterrupted()) {
       output.stop('cancelled');

@@ -27,7 +27,7 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
   const jobs: Job[] = [];
   for (const uri of checker.uris) {
     terminal.progress.update(`checking ${checker.sources.pathOf(uri)}`);
-    const begun = performance.now();
+    const begun = process.uptime();
     const report = checker.check(uri);
     output.file(toFileReport(report, begun));
     const runnable = report.systems.filter((system) => system.runnable);
