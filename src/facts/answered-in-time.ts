@@ -49,10 +49,11 @@ export function mostlyLate(system: System, workload: Workload, call: WorkloadCal
 }
 
 function isTight(system: System, { clients }: Workload, { timeout, targets, deployment }: WorkloadCall, work: Work): boolean {
+  if (timeout === null) return false;
   const members = system.deployments[deployment]?.members ?? [];
   const trip = (froms: readonly number[], tos: readonly number[]): number =>
-    slowestBetween(system, { froms, tos }, 'round trip', 0.5, work)?.time ?? 0;
-  return timeout !== null && timeout < mostTrips * Math.max(trip(clients, targets), trip(members, members));
+    slowestBetween(system, { froms, tos, beyond: timeout / mostTrips }, 'round trip', 0.5, work)?.time ?? 0;
+  return timeout < mostTrips * Math.max(trip(clients, targets), trip(members, members));
 }
 
 function inTime(system: System, workload: Workload, call: WorkloadCall, seed: number, work: Work): InTime | null {
