@@ -20,8 +20,9 @@ export function assignedIn(block: Block): { readonly variables: ReadonlySet<stri
       if (name !== null) variables.add(name);
     }
     if (node.$type === 'NameUse' && (node as NameUse).arguments) calls.add((node as NameUse).name);
-    for (const [key, value] of Object.entries(node)) {
-      if (key.startsWith('$')) continue;
+    for (const key in node) {
+      if (key[0] === '$') continue;
+      const value: unknown = node[key as keyof AstNode];
       if (Array.isArray(value)) {
         for (const item of value) if (isNode(item)) stack.push(item);
       } else if (isNode(value)) stack.push(value);

@@ -1,17 +1,25 @@
 import type { CompiledGrammar, Element } from './grammar.ts';
 import { isName, kindNames, kindOf } from './tokens.ts';
 
+interface First {
+  /** By token kind: whether a piece of grammar can begin with it. */
+  readonly tokens: Uint8Array;
+  /** Whether it can also be nothing. */
+  readonly empty: boolean;
+}
+
+const nothing: First = { tokens: new Uint8Array(kindNames.length), empty: true };
+
 /**
  * What can stand at the beginning of a piece of grammar. Most choices are decided by one token; where two ways begin
  * alike the second token decides, and the answer is remembered by the pair.
  */
 export class FirstTokens {
-  private readonly sets = new Map<Element, { readonly tokens: Uint8Array; readonly empty: boolean }>();
+  private readonly sets = new Map<Element, First>();
 
   constructor(private readonly grammar: CompiledGrammar) {}
 
-  /** By token kind: whether the element can begin with it. `empty`: whether it can also be nothing. */
-  of(element: Element): { readonly tokens: Uint8Array; readonly empty: boolean } {
+  of(element: Element): First {
     let set = this.sets.get(element);
     if (!set) {
       set = this.compute(element);
@@ -20,14 +28,14 @@ export class FirstTokens {
     return set;
   }
 
-  ofAll(elements: readonly Element[]): { readonly tokens: Uint8Array; readonly empty: boolean } {
-    const tokens = new Uint8Array(kindNames.length);
+  ofAll(elements: readonly Element[]): First {
+    const sets: First[] = [];
     for (const element of elements) {
       const first = this.of(element);
-      join(tokens, first.tokens);
-      if (!first.empty) return { tokens, empty: false };
+      sets.push(first);
+      if (!first.empty) return { tokens: union(sets), empty: false };
     }
-    return { tokens, empty: true };
+    return { tokens: union(sets), empty: true };
   }
 
   /** What the element begins with, in the grammar's names: for messages. */
@@ -41,27 +49,19 @@ export class FirstTokens {
     return element.sequence.slice(0, end < 0 ? undefined : end + 1).flatMap((part) => this.names(part));
   }
 
-  private compute(element: Element): { tokens: Uint8Array; empty: boolean } {
+  private compute(element: Element): First {
     const inner = this.computeOnce(element);
     return { tokens: inner.tokens, empty: inner.empty || element.many === '?' || element.many === '*' };
   }
 
-  private computeOnce(element: Element): { tokens: Uint8Array; empty: boolean } {
+  private computeOnce(element: Element): First {
     if ('token' in element) return { tokens: tokensMatching(element.token), empty: false };
-    if ('rule' in element) return { ...this.of(this.ruleBody(element.rule)) };
-    if ('assign' in element) return { ...this.of(element.value) };
-    if ('sequence' in element) return { ...this.ofAll(element.sequence) };
-    if ('choice' in element) {
-      const tokens = new Uint8Array(kindNames.length);
-      let empty = false;
-      for (const part of element.choice) {
-        const first = this.of(part);
-        join(tokens, first.tokens);
-        empty ||= first.empty;
-      }
-      return { tokens, empty };
-    }
-    return { tokens: new Uint8Array(kindNames.length), empty: true };
+    if ('rule' in element) return this.of(this.ruleBody(element.rule));
+    if ('assign' in element) return this.of(element.value);
+    if ('sequence' in element) return this.ofAll(element.sequence);
+    if (!('choice' in element)) return nothing;
+    const sets = element.choice.map((part) => this.of(part));
+    return { tokens: union(sets), empty: sets.some(({ empty }) => empty) };
   }
 
   private ruleBody(name: string): Element {
@@ -117,6 +117,9 @@ export function tokensMatching(token: string): Uint8Array {
   return set;
 }
 
-function join(into: Uint8Array, tokens: Uint8Array): void {
-  for (let kind = 0; kind < tokens.length; kind++) if (tokens[kind]) into[kind] = 1;
+function union(sets: readonly First[]): Uint8Array {
+  if (sets.length <= 1) return (sets[0] ?? nothing).tokens;
+  const all = new Uint8Array(kindNames.length);
+  for (const { tokens } of sets) for (let kind = tokens.indexOf(1); kind >= 0; kind = tokens.indexOf(1, kind + 1)) all[kind] = 1;
+  return all;
 }
