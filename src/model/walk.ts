@@ -6,6 +6,11 @@ const none: readonly never[] = [];
 /** The expressions directly inside one, in source order. */
 export function childrenOf(expression: Expression): readonly Expression[] {
   switch (expression.kind) {
+    // Cases are tried in turn, and these are the most frequent.
+    case 'local':
+    case 'state':
+    case 'literal':
+      return none;
     case 'remote-state':
       return [expression.node];
     case 'unary':
@@ -110,7 +115,9 @@ export function isNone(expression: Expression): boolean {
 /** Visits an expression and all inside it, outermost first. */
 export function walkExpression(expression: Expression, visit: (expression: Expression) => void): void {
   visit(expression);
-  for (const child of childrenOf(expression)) walkExpression(child, visit);
+  const children = childrenOf(expression);
+  // Until V8 has optimized it, `for … of` takes three times as long.
+  for (let at = 0; at < children.length; at++) walkExpression(children[at] as Expression, visit);
 }
 
 /** Visits statements and all inside them in source order, and every expression in them. */
@@ -122,6 +129,7 @@ export function walkStatements(
   for (const statement of statements) {
     visit(statement);
     if (visitExpression) for (const expression of expressionsOf(statement)) walkExpression(expression, visitExpression);
-    for (const block of blocksOf(statement)) walkStatements(block, visit, visitExpression);
+    const blocks = blocksOf(statement);
+    for (let at = 0; at < blocks.length; at++) walkStatements(blocks[at] as readonly Statement[], visit, visitExpression);
   }
 }
