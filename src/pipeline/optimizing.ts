@@ -5,19 +5,19 @@ type Flag = readonly [own: string, command: string];
 
 const collecting: readonly Flag[] = [
   // Most of what a command allocates at first stays alive: fewer collections copy it less often.
-  ['--semi-space-growth-factor=2', '--semi-space-growth-factor=16'],
+  ['--semi-space-growth-factor=2', '--semi-space-growth-factor=8'],
   // The first time that a command has nothing to do is at its end, and Node would wait for these collections.
   ['--incremental-marking-task', '--no-incremental-marking-task'],
   ['--minor-gc-task', '--no-minor-gc-task'],
 ];
 
 /**
- * By V8's version. Most commands are over before they have gained what optimizing a function costs. Later versions have a cheaper
- * compiler in between.
+ * By V8's version, those of Node 20 and 22: it complains of flags that it doesn't know. Most commands are over before they have gained
+ * what optimizing a function costs. Later versions have a cheaper compiler in between.
  */
 const flags: { readonly [version: string]: readonly Flag[] | undefined } = {
-  11: [['--interrupt-budget=67584', '--interrupt-budget=1000000'], ...collecting],
-  12: [['--invocation-count-for-turbofan=3000', '--invocation-count-for-turbofan=30000'], ...collecting],
+  '11.3': [['--interrupt-budget=67584', '--interrupt-budget=1000000'], ...collecting],
+  '12.4': [['--invocation-count-for-turbofan=3000', '--invocation-count-for-turbofan=30000'], ...collecting],
 };
 
 /**
@@ -25,6 +25,6 @@ const flags: { readonly [version: string]: readonly Flag[] | undefined } = {
  * compiled before, even that of Node's own modules: load what you can first.
  */
 export function optimize(way: 'own' | 'command'): void {
-  const known = flags[process.versions.v8.split('.', 1)[0] as string];
+  const known = flags[process.versions.v8.split('.', 2).join('.')];
   if (known) setFlagsFromString(known.map(([own, command]) => (way === 'command' ? command : own)).join(' '));
 }
