@@ -135,6 +135,7 @@ describe('imports point down the architecture', () => {
   it('nothing below the faces needs Node, but its threads, and files of campaigns, explorations and the library', () => {
     const allowed = [
       'src/pipeline/threads-node.ts',
+      'src/pipeline/early-thread.ts',
       'src/pipeline/optimizing.ts',
       'src/pipeline/campaign-store.ts',
       'src/pipeline/search-file.ts',

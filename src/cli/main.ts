@@ -3,14 +3,15 @@
  * that `dsys --version` does not wait for the language.
  */
 import { CommanderError } from 'commander';
+import type { EarlyThread } from '../pipeline/early-thread.ts';
 import { optimize } from '../pipeline/optimizing.ts';
 import { commandLine } from './command-line.ts';
 import { ExitCode, Stopped, UsageError } from './exit-code.ts';
 import { toolVersion } from './installation.ts';
 import { Terminal } from './terminal.ts';
 
-/** Runs the command that the process was started with. */
-export async function main(): Promise<void> {
+/** Runs the command that the process was started with. `early`: its first worker, if it needs one. */
+export async function main(early?: EarlyThread): Promise<void> {
   const terminal = new Terminal();
   try {
     process.exitCode = ExitCode.good;
@@ -18,7 +19,8 @@ export async function main(): Promise<void> {
     const [, , first] = process.argv;
     // Whoever names another command needs none of it.
     if (!program.commands.some((command) => command.name() === first)) (await import('./completion.ts')).addCompletion(program);
-    optimize('command');
+    if (early) (await import('../pipeline/threads-node.ts')).offerThread(early);
+    else optimize('command');
     await program.parseAsync(process.argv);
   } catch (error) {
     process.exitCode = report(terminal, error);

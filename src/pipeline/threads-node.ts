@@ -1,23 +1,26 @@
 import { availableParallelism } from 'node:os';
-import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { parentPort, workerData } from 'node:worker_threads';
+import { type EarlyThread, newWorker, startFollows, takeEarly } from './early-thread.ts';
 import { optimize } from './optimizing.ts';
-import type { Serve, Thread, ThreadEvents } from './threads.ts';
+import type { Port, Serve, Thread, ThreadEvents } from './threads.ts';
 
 export const processors: number = availableParallelism();
 
 /** The message that dismisses a thread. */
 const dismissal = 'dismissed';
 
+let early: EarlyThread | null = null;
+
+/** Lets `startThread` take a thread that has begun already. */
+export function offerThread(thread: EarlyThread): void {
+  early = thread;
+}
+
 /** Starts what `file` serves, with so many megabytes of heap. */
 export function startThread<Message>(file: string | URL, start: unknown, memoryMb: number, events: ThreadEvents<Message>): Thread {
   // Otherwise the thread would compile all of Node's modules again.
   optimize('own');
-  const worker = new Worker(file, {
-    workerData: start,
-    resourceLimits: { maxOldGenerationSizeMb: memoryMb },
-    stdout: false,
-    stderr: false,
-  });
+  const worker = (early && takeEarly(early, file, start, memoryMb)) ?? newWorker(file, start, memoryMb);
   worker.on('message', events.onMessage);
   worker.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') events.onOutOfMemory();
@@ -41,6 +44,11 @@ export function sharedMemory(words: number): Int32Array {
 export function serveThread<Start, Incoming, Outgoing>(serve: Serve<Start, Incoming, Outgoing>): void {
   const port = parentPort;
   if (!port) return;
-  const take = serve({ post: (message, moved) => port.postMessage(message, moved) }, workerData as Start);
-  port.on('message', (message: Incoming | typeof dismissal) => (message === dismissal ? process.exit() : take(message)));
+  const out: Port<Outgoing> = { post: (message, moved) => port.postMessage(message, moved) };
+  let take = workerData === startFollows ? null : serve(out, workerData as Start);
+  port.on('message', (message: unknown) => {
+    if (message === dismissal) process.exit();
+    else if (take) take(message as Incoming);
+    else take = serve(out, message as Start);
+  });
 }

@@ -7,6 +7,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
+import { defaultLimits } from '../pipeline/api.ts';
+import type { EarlyThread } from '../pipeline/early-thread.ts';
 import { optimize } from '../pipeline/optimizing.ts';
 import { Compiled } from './compiled.ts';
 import type { parts } from './parts.ts';
@@ -19,6 +21,7 @@ let loaded: Bundle | undefined;
 /** `name` is the bundle, which is called by its contents and stands beside this file. */
 export async function start(part: Part, name: string): Promise<void> {
   if (loaded) return void (await loaded.parts[part]());
+  const early = part === 'cli' ? await firstWorker(process.argv.slice(2)) : undefined;
   const path = join(__dirname, name);
   const keptOf = (each: Part): Compiled =>
     new Compiled(join(__dirname, '../cache', `${name}-${each}-${process.versions.v8}-${process.arch}`));
@@ -35,9 +38,17 @@ export async function start(part: Part, name: string): Promise<void> {
     optimize('own');
     kept.keep(script);
   });
-  await loaded.parts[part]();
+  await loaded.parts[part](early);
   if (part !== 'analysis') return;
   // An analyst is ended from outside and has no last moment: the end of its first task does.
   const { parentPort } = await import('node:worker_threads');
   parentPort?.once('message', () => setImmediate(() => kept.keep(script)));
+}
+
+/** Commands that simulate wait for their first worker, which takes longer to start than they do: it begins before all else. */
+async function firstWorker([command = '', ...rest]: readonly string[]): Promise<EarlyThread | undefined> {
+  // With `--watch`, other processes do the work.
+  if (!['run', 'test', 'explore'].includes(command) || rest.includes('--watch') || rest.includes('-w')) return undefined;
+  const { startEarly } = await import('../pipeline/early-thread.ts');
+  return startEarly(join(__dirname, '../worker/worker.cjs'), defaultLimits.memoryMb);
 }

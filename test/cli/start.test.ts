@@ -61,3 +61,11 @@ it('a worker leaves what it has compiled, however short its task is', async () =
   expect((await explore()).code).toBe(0);
   expect(readFileSync(join(folder, name)).equals(kept)).toBe(true);
 });
+
+it('a command ends though it never needs the worker that it began with', async () => {
+  expect(await dsys.run(['explore', 'missing.dsys'], { cwd })).toEqual({
+    code: 2,
+    stdout: '',
+    stderr: "dsys: can't read `missing.dsys`: no such file\n",
+  });
+});
