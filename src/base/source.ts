@@ -5,6 +5,11 @@ export interface Span {
   readonly end: number;
 }
 
+/** Tells the spans in plain data from all else. */
+export function isSpan(value: object): value is Span {
+  return 'uri' in value && 'start' in value && 'end' in value;
+}
+
 /** A place in a text, both counted from 0; `column` in UTF-16 units, as LSP and SARIF want it. */
 export interface Position {
   readonly line: number;

@@ -1,7 +1,6 @@
 import type { Finding } from '../base/finding.ts';
 import { LineIndex, type Span } from '../base/source.ts';
 import {
-  type Declaration,
   type Expression,
   type File,
   isAssignment,
@@ -14,9 +13,10 @@ import {
 import { MAX_FILE_LENGTH, MAX_FINDINGS, MAX_NESTING, MAX_SYNTAX_ERRORS } from './limits.ts';
 import { lexicalFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
 import { matchBrackets } from './syntax/brackets.ts';
-import { type Tokens, tokenize, withoutToken } from './syntax/lexer.ts';
-import { parseTokens, type Unchanged } from './syntax/parse.ts';
-import { placeOf, spanOf } from './syntax.ts';
+import { tokenize, withoutToken } from './syntax/lexer.ts';
+import { parseTokens } from './syntax/parse.ts';
+import { unchangedDeclarations } from './syntax/unchanged.ts';
+import { spanOf } from './syntax.ts';
 
 /** A text as read: its tree, and what is wrong with its form. A text that is refused has an empty tree. */
 export interface ParsedFile {
@@ -34,7 +34,7 @@ export interface ParsedFile {
 /**
  * Reads a text. Never throws, and takes time linear in the text's length.
  *
- * @param before an earlier version: declarations that stand where they stood there aren't read again. Its tree is used up.
+ * @param before an earlier version: declarations that an edit has left alone or only moved aren't read again. Its tree is used up.
  */
 export function parseText(uri: string, text: string, before?: ParsedFile): ParsedFile {
   const refused = refusal(uri, text);
@@ -61,7 +61,7 @@ export function parseText(uri: string, text: string, before?: ParsedFile): Parse
     ]);
   }
   const balanced = problem === undefined;
-  const unchanged = balanced && before?.balanced ? unchangedDeclarations(before, tokens) : new Map();
+  const unchanged = balanced && before?.balanced ? unchangedDeclarations(before.ast, before.findings, tokens) : new Map();
   const { file, mistakes, dropped, bare } = parseTokens(tokens, uri, MAX_SYNTAX_ERRORS, balanced, unchanged);
   // Once a brace is missing the parser is lost: what it says from there on is not about the text.
   const reliable = problem?.kind === 'unclosed' ? problem.open : tokens.count;
@@ -78,23 +78,6 @@ export function parseText(uri: string, text: string, before?: ParsedFile): Parse
   if (mistakes.length >= MAX_SYNTAX_ERRORS) findings.push(givenUp(uri, findings));
   findings.sort((a, b) => a.span.start - b.span.start);
   return { uri, text, lines: new LineIndex(text), ast: file, findings, dropped, balanced };
-}
-
-/** The declarations of an earlier version that stand where they stood, with nothing wrong in them or changed right before them. */
-function unchangedDeclarations(before: ParsedFile, { text, documentation }: Tokens): Unchanged {
-  const unchanged = new Map<number, Declaration>();
-  let from = 0;
-  for (const declaration of before.ast.declarations) {
-    const { start, end } = spanOf(declaration);
-    const isSame = before.text.slice(from, end) === text.slice(from, end);
-    const isSound = !before.findings.some(({ span }) => from <= span.end && span.start <= end);
-    // A comment that begins further up may have swallowed its documentation.
-    const isExplained = placeOf(declaration).source.documentation.get(start)?.start === documentation.get(start)?.start;
-    // What ends without a brace may go on.
-    if (isSame && isSound && isExplained && declaration.$type !== 'Const') unchanged.set(start, declaration);
-    from = end;
-  }
-  return unchanged;
 }
 
 /** What makes a text not worth reading at all. */

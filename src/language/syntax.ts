@@ -1,12 +1,14 @@
 import type { AstNode, CstNode } from 'langium';
 import type { Span } from '../base/source.ts';
 
-/** The text that a tree was parsed from, shared by all of its nodes. */
+/** The text that a declaration was parsed from, shared by all of its nodes. */
 export interface SourceText {
   readonly uri: string;
   readonly text: string;
   /** Comments `/** … *\/` by the offset of the first token behind them. */
   readonly documentation: ReadonlyMap<number, Span>;
+  /** How many characters further on the declaration stands in the file's present text. */
+  movedBy: number;
 }
 
 const NONE: readonly (string | number)[] = [];
@@ -17,14 +19,23 @@ const NONE: readonly (string | number)[] = [];
  * `text`. Words and literals that are properties of the node (`name`, `operator`, …) have places of their own.
  */
 export class SyntaxPlace {
-  /** Property name, start, end; again and again. */
+  /** Property name, start and end in the source; again and again. */
   properties: readonly (string | number)[] = NONE;
 
   constructor(
     readonly source: SourceText,
-    public offset: number,
-    public end: number,
+    /** Where the node begins and ends in the source. */
+    readonly from: number,
+    public to: number,
   ) {}
+
+  get offset(): number {
+    return this.from + this.source.movedBy;
+  }
+
+  get end(): number {
+    return this.to + this.source.movedBy;
+  }
 
   /** Keeps where a property that is a word or literal stands. */
   noteProperty(name: string, start: number, end: number): void {
@@ -33,11 +44,11 @@ export class SyntaxPlace {
   }
 
   get length(): number {
-    return this.end - this.offset;
+    return this.to - this.from;
   }
 
   get text(): string {
-    return this.source.text.slice(this.offset, this.end);
+    return this.source.text.slice(this.from, this.to);
   }
 }
 
@@ -65,7 +76,8 @@ export function spanOfProperty(node: AstNode, property: string, index = 0): Span
   let left = index;
   for (let at = 0; at < place.properties.length; at += 3) {
     if (place.properties[at] !== property || left-- > 0) continue;
-    return { uri: place.source.uri, start: place.properties[at + 1] as number, end: place.properties[at + 2] as number };
+    const { uri, movedBy } = place.source;
+    return { uri, start: (place.properties[at + 1] as number) + movedBy, end: (place.properties[at + 2] as number) + movedBy };
   }
   const value = (node as unknown as Record<string, unknown>)[property];
   const child = Array.isArray(value) ? value[index] : value;
@@ -82,7 +94,7 @@ export const textOf = (node: AstNode): string => placeOf(node).text;
 /** The text of the `/** … *\/` comment before a declaration, without its stars; empty when there is none. */
 export function documentationOf(node: AstNode): string {
   const place = placeOf(node);
-  const comment = place.source.documentation.get(place.offset);
+  const comment = place.source.documentation.get(place.from);
   if (!comment) return '';
   return place.source.text
     .slice(comment.start + 3, comment.end - 2)

@@ -1,4 +1,5 @@
-import type { Span } from '../base/source.ts';
+import { isSpan, type Span } from '../base/source.ts';
+import { movedSpan, originOf } from './moved.ts';
 
 /** Checked code as what it says and where it says it: an edit elsewhere in the file moves the places and leaves the rest. */
 export interface Anchored {
@@ -18,11 +19,20 @@ const known = new WeakMap<object, Anchored>();
 export function anchored(code: object, parts: readonly object[] = []): Anchored {
   const before = known.get(code);
   if (before !== undefined) return before;
-  const walk = new Walk(new Set(parts));
-  walk.fields(code);
-  const result = { content: walk.fingerprint(), spans: walk.spans };
+  const result = takenApart(code, parts);
   known.set(code, result);
   return result;
+}
+
+function takenApart(code: object, parts: readonly object[]): Anchored {
+  const origin = originOf(code);
+  if (origin !== undefined) {
+    const { content, spans } = anchored(origin.original);
+    return { content, spans: spans.map((span) => movedSpan(span, origin.by)) };
+  }
+  const walk = new Walk(new Set(parts));
+  walk.fields(code);
+  return { content: walk.fingerprint(), spans: walk.spans };
 }
 
 /** What may follow in the code, told apart before its own content is mixed in. */
@@ -129,8 +139,4 @@ class Walk {
     this.two ^= this.one >>> 13;
     this.length++;
   }
-}
-
-function isSpan(value: object): value is Span {
-  return 'uri' in value && 'start' in value && 'end' in value;
 }

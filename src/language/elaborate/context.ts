@@ -7,6 +7,7 @@ import type { WordEntry } from '../../model/words/word.ts';
 import { documentationOf, nameSpanOf, spanOf } from '../syntax.ts';
 import { TypeTable } from '../types/environment.ts';
 import { ERROR } from '../types/type.ts';
+import { Notebook, type Notes, type NotesMark } from './notes.ts';
 
 export type DeclarationKind =
   | 'protocol'
@@ -82,18 +83,9 @@ export interface Use {
   readonly declaration: Declaration;
 }
 
-/** What was noted in a stretch of an elaboration, for one that comes to the same. */
-export interface Noted {
-  readonly by: Elaboration;
-  readonly from: Mark;
-  readonly to: Mark;
-}
-
 /** How much was noted, and how often something was wrong, up to a moment. */
 interface Mark {
-  readonly declarations: number;
-  readonly uses: number;
-  readonly hovers: number;
+  readonly notes: NotesMark;
   readonly complaints: number;
 }
 
@@ -108,12 +100,7 @@ export class Elaboration {
   readonly findings: Finding[] = [];
   /** Those that say that something does not exist. */
   readonly missing = new Set<Finding>();
-  /** Declarations of this file, in the order they were met. */
-  readonly declarations: Declaration[] = [];
-  /** Every word that refers to a declaration, the declaring words left out. */
-  readonly uses: Use[] = [];
-  /** The types of names and members, for hovers. */
-  readonly hovers: { readonly span: Span; readonly type: Type }[] = [];
+  readonly notes = new Notebook();
   /** Records and enums of all protocols that the file declares or imports, by qualified name. */
   readonly types = new TypeTable();
   /** Nesting of the expression or statement that is being elaborated. */
@@ -184,40 +171,33 @@ export class Elaboration {
       detail,
       ...(type ? { type } : {}),
     };
-    this.declarations.push(declaration);
+    this.notes.declarations.push(declaration);
     return declaration;
   }
 
   /** Notes that the word at `span` refers to a declaration. */
   use(span: Span, declaration: Declaration): void {
-    this.uses.push({ span, declaration });
+    this.notes.uses.push({ span, declaration });
   }
 
   hover(span: Span, type: Type): void {
-    this.hovers.push({ span, type });
+    this.notes.hovers.push({ span, type });
   }
 
   get mark(): Mark {
-    const { declarations, uses, hovers, complaints } = this;
-    return { declarations: declarations.length, uses: uses.length, hovers: hovers.length, complaints };
+    return { notes: this.notes.mark, complaints: this.complaints };
   }
 
   /**
    * What was noted since a mark; null where something was wrong, or where a name refers to what stands outside of `whole`: then
    * the same text may mean something else another time.
    */
-  notedSince(from: Mark, whole: Span): Noted | null {
+  notedSince(from: Mark, whole: Span): Notes | null {
+    if (this.complaints !== from.complaints) return null;
     const isOwn = ({ uri, span }: Declaration): boolean =>
       uri === '' || (uri === whole.uri && whole.start <= span.start && span.end <= whole.end);
-    const isClosed = this.complaints === from.complaints && this.uses.slice(from.uses).every(({ declaration }) => isOwn(declaration));
-    return isClosed ? { by: this, from, to: this.mark } : null;
-  }
-
-  /** Notes again what was noted before. */
-  repeat({ by, from, to }: Noted): void {
-    for (let i = from.declarations; i < to.declarations; i++) this.declarations.push(by.declarations[i] as Declaration);
-    for (let i = from.uses; i < to.uses; i++) this.uses.push(by.uses[i] as Use);
-    for (let i = from.hovers; i < to.hovers; i++) this.hovers.push(by.hovers[i] as Elaboration['hovers'][number]);
+    const notes = this.notes.between(from.notes, this.notes.mark);
+    return notes.uses.every(({ declaration }) => isOwn(declaration)) ? notes : null;
   }
 }
 

@@ -10,7 +10,8 @@ import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';
 import { elaborateAdversary } from './adversary.ts';
 import { withoutConsequences } from './consequences.ts';
 import { elaborateConstant, inlineConstants } from './constants.ts';
-import { type Declaration, Elaboration, type Noted } from './context.ts';
+import { type Declaration, Elaboration } from './context.ts';
+import { KeptProtocol } from './kept-protocol.ts';
 import { type ElaboratedProtocol, elaborateProtocol } from './protocol.ts';
 import type { Scope } from './scope.ts';
 import { elaborateSpecification } from './specification.ts';
@@ -23,8 +24,8 @@ export function elaborateFile(parsed: ParsedFile, imports: ResolvedImports, sugg
   return new FileElaboration(parsed, imports, suggestions).run();
 }
 
-/** Protocols that name nothing outside of themselves, by their trees: the parser gives the same one again where nothing has changed. */
-const elaborated = new WeakMap<Protocol, { readonly value: ElaboratedProtocol; readonly noted: Noted; readonly constants: string }>();
+/** By their trees: the parser gives the same one again where its text hasn't changed. */
+const kept = new WeakMap<Protocol, KeptProtocol>();
 
 class FileElaboration {
   private readonly context: Elaboration;
@@ -66,6 +67,7 @@ class FileElaboration {
 
   run(): CheckedFile {
     const { declarations } = this.parsed.ast;
+    this.noteImports();
     const unique = declarations.filter((node) => this.isFirst(node));
     for (const node of unique) if (node.$type === 'Const') this.guarded(node, () => this.constant(node));
     for (const node of unique) {
@@ -114,6 +116,7 @@ class FileElaboration {
       });
     }
     const { uri, text, lines, ast } = this.parsed;
+    const { notes } = this.context;
     const of = <Kind extends 'protocol' | 'adversary' | 'specification'>(kind: Kind) =>
       [...this.exports.values()]
         .filter((exported): exported is Exported & { kind: Kind } => exported.kind === kind)
@@ -125,9 +128,15 @@ class FileElaboration {
       ast,
       findings: capFindings(this.allFindings()),
       imports: this.imports.imports,
-      declarations: this.context.declarations,
-      uses: [...this.importUses(), ...this.context.uses],
-      hovers: this.context.hovers,
+      get declarations() {
+        return notes.all.declarations;
+      },
+      get uses() {
+        return notes.all.uses;
+      },
+      get hovers() {
+        return notes.all.hovers;
+      },
       protocols: of('protocol') as CheckedFile['protocols'],
       adversaries: of('adversary') as CheckedFile['adversaries'],
       specifications: of('specification') as CheckedFile['specifications'],
@@ -169,17 +178,16 @@ class FileElaboration {
     this.open.pop();
   }
 
-  /** The code of a protocol, which is not made again while its text and the constants of its file stay as they are. */
+  /** The code of a protocol, which is not made again while its text stays as it is and names nothing outside. */
   private elaborated(node: Protocol): ElaboratedProtocol {
-    const before = elaborated.get(node);
-    if (before?.constants === this.constantsWritten) {
-      this.context.repeat(before.noted);
-      return before.value;
-    }
-    const { mark } = this.context;
-    const value = elaborateProtocol(node, this.constantScope, this.context, (use) => this.resolveUse(use));
-    const noted = this.context.notedSince(mark, spanOf(node));
-    if (noted) elaborated.set(node, { value, noted, constants: this.constantsWritten });
+    const { context, constantScope: scope, constantsWritten: written } = this;
+    const surroundings = { text: context.text, scope, names: [...this.inlined.keys()], written };
+    const before = kept.get(node)?.again(context, surroundings);
+    if (before) return before;
+    const { mark } = context;
+    const value = elaborateProtocol(node, scope, context, (use) => this.resolveUse(use));
+    const notes = value.environment.uses.size === 0 ? context.notedSince(mark, spanOf(node)) : null;
+    if (notes) kept.set(node, new KeptProtocol(node, value, notes, surroundings));
     return value;
   }
 
@@ -270,14 +278,16 @@ class FileElaboration {
     }
   }
 
-  private importUses(): CheckedFile['uses'] {
-    return this.imports.imports.flatMap((each) =>
-      each.names.flatMap(({ span, declaration }) => (declaration ? [{ span, declaration }] : [])),
-    );
+  private noteImports(): void {
+    for (const { names } of this.imports.imports) {
+      for (const { span, declaration } of names) if (declaration) this.context.use(span, declaration);
+    }
   }
 
   private allFindings(): Finding[] {
-    const used = new Set(this.context.uses.map((use) => use.declaration));
+    const { notes } = this.context;
+    const inImports = new Set(this.imports.imports.flatMap(({ names }) => names.map(({ span }) => span)));
+    const used = new Set(notes.uses.filter(({ span }) => !inImports.has(span)).map(({ declaration }) => declaration));
     const isUsed = (local: string): boolean => {
       const exported = this.imports.names.get(local);
       return exported !== undefined && used.has(exported.declaration);

@@ -1,6 +1,5 @@
-import type { Declaration, File, Reply, Return } from '../generated/ast.ts';
+import type { File, Reply, Return } from '../generated/ast.ts';
 import { compiledGrammar } from '../generated/rules.ts';
-import { spanOf } from '../syntax.ts';
 import { FirstTokens, tokensMatching } from './first.ts';
 import { containsWrap, type Element, isItemList } from './grammar.ts';
 import { binaryLevel, ladder, ladderIndex, prefixLevel } from './ladder.ts';
@@ -9,6 +8,7 @@ import { Mistakes, type SyntaxMistake } from './mistakes.ts';
 import { atDeclaration, CLOSE_BRACE, isCloser, isDelay, leadingKeywords, mayBeLeftOut, nextItem, startsWithTwoNames } from './recovery.ts';
 import { ARROW, CLOSE_PARENTHESIS, COMMA, DOT, END, ID, kindNames, OPEN_PARENTHESIS } from './tokens.ts';
 import { type Node, TreeBuilder } from './tree.ts';
+import { moveTo, type Unchanged } from './unchanged.ts';
 
 export interface ParseResult {
   readonly file: File;
@@ -18,9 +18,6 @@ export interface ParseResult {
   /** `return` and `reply` without a value: what stands on the next line was not taken for one. */
   readonly bare: readonly (Return | Reply)[];
 }
-
-/** Declarations that stand where they stood in an earlier version of the text, word for word, by where they begin. */
-export type Unchanged = ReadonlyMap<number, Declaration>;
 
 /** Rules that may be entered within one another, and operators in a row: beyond, a text is refused instead of read with a full stack. */
 const MAX_DEPTH = 1_500;
@@ -422,11 +419,14 @@ class Parser {
 
   /** Takes a declaration over that was read before; whether one stands here. */
   private takeUnchanged(): boolean {
-    const declaration = this.lists.length === 1 ? this.unchanged.get(this.tokens.start[this.at] as number) : undefined;
+    if (this.lists.length > 1) return false;
+    this.tree.beginDeclaration();
+    const start = this.tokens.start[this.at] as number;
+    const declaration = this.unchanged.get(start);
     if (!declaration) return false;
     this.node ??= this.tree.create(this.ruleType, this.ruleStart);
     this.tree.append(this.node, 'declarations', declaration as unknown as Node);
-    const { end } = spanOf(declaration);
+    const { end } = moveTo(declaration, start);
     while ((this.tokens.start[this.at] as number) < end) this.at++;
     return true;
   }

@@ -13,13 +13,18 @@ const placeOf = (node: Node): SyntaxPlace => node.$cstNode as unknown as SyntaxP
 
 /** Builds the nodes of one text's tree, with links to their parents and their places. */
 export class TreeBuilder {
-  private readonly source: SourceText;
+  private source: SourceText;
 
   constructor(
     private readonly tokens: Tokens,
     uri: string,
   ) {
-    this.source = { uri, text: tokens.text, documentation: tokens.documentation };
+    this.source = { uri, text: tokens.text, documentation: tokens.documentation, movedBy: 0 };
+  }
+
+  /** The nodes from here on belong to another declaration, which edits may move by itself. */
+  beginDeclaration(): void {
+    this.source = { ...this.source };
   }
 
   /** A node that begins at a token. `close` sets its end. */
@@ -36,12 +41,13 @@ export class TreeBuilder {
   close(node: Node, nextToken: number): void {
     const place = placeOf(node);
     const end = nextToken > 0 ? (this.tokens.end[nextToken - 1] as number) : 0;
-    if (end > place.end) place.end = end;
+    if (end > place.to) place.to = end;
   }
 
   /** The root stands for the whole text, comments at its ends included. */
   closeFile(node: Node): void {
-    placeOf(node).end = this.tokens.text.length;
+    this.beginDeclaration();
+    setPlace(node, new SyntaxPlace(this.source, placeOf(node).from, this.tokens.text.length));
   }
 
   attach(parent: Node, property: string, child: Node): void {
