@@ -1,3 +1,4 @@
+import { Fingerprint } from '../model/fingerprint.ts';
 import type { Deployment, NodeFault, System } from '../model/system.ts';
 import type { QuorumSystem, Value } from '../model/values.ts';
 import type { DeploymentName, GivenName } from '../model/words/names.ts';
@@ -360,7 +361,12 @@ export function networkContent(system: System): string {
   if (network.complete) return 'complete';
   const known = networkContents.get(network);
   if (known !== undefined) return known;
-  const content = `${system.nodes.length}|${network.from}|${network.to}|${network.directed}`;
+  const links = new Fingerprint();
+  for (let i = 0; i < network.from.length; i++) {
+    links.word(network.from[i] as number);
+    links.word(2 * (network.to[i] as number) + (network.directed[i] as number));
+  }
+  const content = `${system.nodes.length}|${links.text}`;
   networkContents.set(network, content);
   return content;
 }

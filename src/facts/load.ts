@@ -344,7 +344,6 @@ class Loads {
 
   /** Bytes per second on each line because of a call. */
   private bytesByLine({ rate, call, clients, targets, profile }: CallLoad, routes: Routes): Map<number, number> {
-    const count = this.system.nodes.length;
     const lines = new Map<number, number>();
     const add = (line: number, bytes: number): void => {
       lines.set(line, (lines.get(line) ?? 0) + bytes);
@@ -357,8 +356,8 @@ class Loads {
     for (const client of clients) {
       for (const target of targets) {
         const each = rate / pairs;
-        for (const [from, to] of routes.path(client, target)) add(from * count + to, each * callBytes(fields));
-        for (const [from, to] of routes.path(target, client)) add(from * count + to, each * (profile?.answered ?? 0) * answerBytes);
+        for (const line of routes.way(client, target).lines) add(line, each * callBytes(fields));
+        for (const line of routes.way(target, client).lines) add(line, each * (profile?.answered ?? 0) * answerBytes);
       }
     }
     return lines;

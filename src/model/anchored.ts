@@ -1,4 +1,5 @@
 import { isSpan, type Span } from '../base/source.ts';
+import { Fingerprint } from './fingerprint.ts';
 import { movedSpan, originOf } from './moved.ts';
 
 /** Checked code as what it says and where it says it: an edit elsewhere in the file moves the places and leaves the rest. */
@@ -32,7 +33,7 @@ function takenApart(code: object, parts: readonly object[]): Anchored {
   }
   const walk = new Walk(new Set(parts));
   walk.fields(code);
-  return { content: walk.fingerprint(), spans: walk.spans };
+  return { content: walk.fingerprint.text, spans: walk.spans };
 }
 
 /** What may follow in the code, told apart before its own content is mixed in. */
@@ -52,9 +53,6 @@ enum Mark {
   absent,
 }
 
-const double = new Float64Array(1);
-const words = new Uint32Array(double.buffer);
-
 /** Longer texts hardly ever come again. */
 const longestWord = 40;
 const mostWords = 20_000;
@@ -70,12 +68,10 @@ function numberOf(word: string): number {
   return lastNumber;
 }
 
-/** Goes over code once and mixes it into two words: text as long as the code itself would be mostly garbage to collect. */
+/** Goes over code once. */
 class Walk {
   readonly spans: Span[] = [];
-  private one = 0x243f6a88;
-  private two = 0x85a308d3;
-  private length = 0;
+  readonly fingerprint = new Fingerprint();
 
   constructor(private readonly parts: ReadonlySet<object>) {}
 
@@ -86,10 +82,6 @@ class Walk {
       this.value((object as Record<string, unknown>)[key]);
     }
     this.mix(Mark.close);
-  }
-
-  fingerprint(): string {
-    return `${this.one >>> 0}.${this.two >>> 0}.${this.length}`;
   }
 
   private value(value: unknown): void {
@@ -125,18 +117,11 @@ class Walk {
   }
 
   private number(value: number): void {
-    double[0] = value;
     this.mix(Mark.number);
-    this.mix(words[0] as number);
-    this.mix(words[1] as number);
+    this.fingerprint.number(value);
   }
 
-  /** Two multiplicative hashes with different constants, each stirred by the other (after cyrb53, in the public domain). */
   private mix(word: number): void {
-    this.one = Math.imul(this.one ^ word, 2_654_435_761);
-    this.two = Math.imul(this.two ^ word, 1_597_334_677);
-    this.one ^= this.two >>> 15;
-    this.two ^= this.one >>> 13;
-    this.length++;
+    this.fingerprint.word(word);
   }
 }

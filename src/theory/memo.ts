@@ -35,7 +35,12 @@ export class Memo<T> {
  * is asked anew with more work than the last time.
  */
 export class BoundedMemo<T extends object> {
-  private readonly memo = new Memo<{ answer: T | OutOfWork; limit: number }>();
+  private readonly memo: Memo<{ answer: T | OutOfWork; limit: number }>;
+
+  /** @param most as of `Memo`. */
+  constructor(most?: number) {
+    this.memo = new Memo(most);
+  }
 
   /** Throws OutOfWork. */
   get(key: string, work: Work, compute: (work: Work) => T): T {
@@ -56,4 +61,33 @@ export class BoundedMemo<T extends object> {
     if (known.answer instanceof OutOfWork) throw known.answer;
     return known.answer;
   }
+}
+
+/**
+ * For one of many questions that share their work. A remembered answer takes the steps that it took the first time, so whether
+ * the work suffices doesn't depend on what was asked before.
+ */
+export class ChargedMemo<T> {
+  private readonly memo: Memo<{ readonly answer: T; readonly steps: number }>;
+
+  /** @param most as of `Memo`. */
+  constructor(most?: number) {
+    this.memo = new Memo(most);
+  }
+
+  /** Throws OutOfWork. */
+  get(key: string, work: Work, compute: () => T): T {
+    const before = work.spent;
+    const { answer, steps } = this.memo.get(key, () => ({ answer: compute(), steps: work.spent - before }));
+    if (work.spent === before && steps > 0) work.spend(steps);
+    return answer;
+  }
+}
+
+const names = new Memo<string>();
+let lastName = 0;
+
+/** A short name for a long text that many keys contain. No other text ever gets it. */
+export function shortName(text: string): string {
+  return names.get(text, () => `#${++lastName}`);
 }

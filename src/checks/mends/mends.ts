@@ -48,6 +48,9 @@ export interface Direction {
 /** Most nodes and links in all the systems tried while one types: a bound on the time, reached by large systems or many findings. */
 const mostVisited = 5_000;
 
+/** Thrown for each direction that is left: making an error takes as long as a small trial. */
+const tooMany = new OutOfWork('too many changes were tried');
+
 /** Longer monotone directions (a budget of hundreds) are searched by halving. */
 const mostTriedInTurn = 24;
 
@@ -146,7 +149,7 @@ export class Trials {
   private spend(work: number): void {
     if (this.visited > mostVisited * this.effort) {
       this.exhausted = true;
-      throw new OutOfWork('too many changes were tried');
+      throw tooMany;
     }
     this.visited += work * (this.system.nodes.length + this.system.network.from.length);
   }

@@ -1,10 +1,13 @@
 import { formatDuration, listed } from '../../base/units.ts';
 import { answeringPart } from '../../facts/answering.ts';
+import type { Facts } from '../../facts/facts.ts';
 import { MeanTimes } from '../../facts/mean-times.ts';
 import { nodeNames } from '../../model/node-names.ts';
 import { withinNodes } from '../../model/quorum-values.ts';
 import type { Budget, System } from '../../model/system.ts';
 import type { QuorumSystem } from '../../model/values.ts';
+import { quorumContent } from '../../theory/federated/answers.ts';
+import { ChargedMemo, shortName } from '../../theory/memo.ts';
 import { isAvailable } from '../../theory/quorums/availability.ts';
 import { FaultFamily } from '../../theory/quorums/fault-sets.ts';
 import { compile, type Formula, holds, interchangeable, leaves, minimalQuorum } from '../../theory/quorums/formula.ts';
@@ -33,11 +36,14 @@ export function quorumLatency(asked: Asked): Answer {
   let slowest: Heard | null = null;
   const times = new MeanTimes(system, work);
   const strikes = facts.family.model !== null && answering.kind !== 'slices';
+  const survivalOf = survival(facts, answering, work);
   for (const node of typeof from === 'number' ? [from] : strikes ? deployment.members : distinct(system, deployment.members, formula)) {
     const longest: number = slowest?.time ?? 0;
-    const calm = hear(times, node, formula, work);
+    const trips = tripsOf(times, node, formula);
+    const calm = hear(trips, node, formula, times.nodeCount, work);
     if (calm === null) throw new BadArgument('it can never form a quorum', 0);
-    const heard = strikes && calm.quorum?.length !== 0 ? hearDespiteFaults(times, calm, answering, facts.family, longest, work) : calm;
+    const isExposed = strikes && calm.quorum?.length !== 0;
+    const heard = isExposed ? hearDespiteFaults(tripsOf(times, node, formula), calm, survivalOf(node), longest) : calm;
     if (slowest === null || heard.time > slowest.time) slowest = heard;
   }
   if (slowest === null) return { value: 0 };
@@ -52,6 +58,12 @@ function remarkOf({ from, time, quorum }: Heard, name: string, system: System): 
   const of = quorum.filter((node) => node !== from);
   const who = of.length === 0 ? 'no other node' : listed(nodeNames(system, of), 6);
   return `\`${waits}\` waits for ${who} to have a quorum of \`${name}\`: ${formatDuration(time)} with mean latencies.`;
+}
+
+interface Trip {
+  readonly node: number;
+  /** ns. */
+  readonly time: number;
 }
 
 interface Heard {
@@ -76,7 +88,7 @@ function distinct(system: System, members: readonly number[], formula: Formula):
 }
 
 /** The nodes of a quorum system and when their answers are there, the first ones first. */
-function tripsOf(times: MeanTimes, from: number, formula: Formula): readonly { readonly node: number; readonly time: number }[] {
+function tripsOf(times: MeanTimes, from: number, formula: Formula): readonly Trip[] {
   const trips = leaves(formula).map((node) => ({ node, time: node === from ? 0 : times.between(from, node) + times.between(node, from) }));
   return trips.sort((a, b) => a.time - b.time || a.node - b.node);
 }
@@ -93,30 +105,43 @@ function fewest(count: number, areEnough: (count: number) => boolean): number {
   return high;
 }
 
+/** Whether these nodes keep a quorum among them, whichever fail. */
+type KeepQuorum = (nodes: readonly number[]) => boolean;
+
+/** Latencies decide which nodes are asked about, and nothing else: the answers outlast most edits. */
+const survivals = new ChargedMemo<boolean>(500_000);
+
+/** The question for each node that stays up. */
+function survival(facts: Facts, quorum: QuorumSystem, work: Work): (from: number) => KeepQuorum {
+  const subject = shortName(`${quorumContent(quorum)}|${facts.content}|${facts.networkContent}`);
+  return (from) => {
+    let others: FaultFamily | undefined;
+    return (nodes) =>
+      survivals.get(`${subject}|${from}|${nodes.toSorted((a, b) => a - b)}`, work, () => {
+        others ??= sparing(facts.family, from);
+        const near = new Set(nodes);
+        const part = withinNodes(quorum, (node) => near.has(node));
+        return isAvailable(others, part, work).verdict === 'holds';
+      });
+  };
+}
+
+/** The faults that leave one node alone. */
+function sparing({ system, model }: FaultFamily, spared: number): FaultFamily {
+  const budgets = (model?.budgets ?? []).flatMap((budget): Budget[] => {
+    if (budget.kind === 'outage') return [{ ...budget, zones: budget.zones.filter((zone) => !system.zones[zone]?.nodes.includes(spared)) }];
+    return 'countSpan' in budget ? [{ ...budget, nodes: budget.nodes.filter((node) => node !== spared) }] : [];
+  });
+  return new FaultFamily(system, model && { ...model, budgets });
+}
+
 /**
  * The same for a node that stays up, whichever others fail: so long that those who have answered by then keep a quorum. Only
  * what takes longer than `longest` matters.
  */
-function hearDespiteFaults(
-  times: MeanTimes,
-  calm: Heard,
-  quorum: QuorumSystem,
-  { system, model }: FaultFamily,
-  longest: number,
-  work: Work,
-): Heard {
+function hearDespiteFaults(trips: readonly Trip[], calm: Heard, keepQuorum: KeepQuorum, longest: number): Heard {
   const { from } = calm;
-  const budgets = (model?.budgets ?? []).flatMap((budget): Budget[] => {
-    if (budget.kind === 'outage') return [{ ...budget, zones: budget.zones.filter((zone) => !system.zones[zone]?.nodes.includes(from)) }];
-    return 'countSpan' in budget ? [{ ...budget, nodes: budget.nodes.filter((node) => node !== from) }] : [];
-  });
-  const others = new FaultFamily(system, model && { ...model, budgets });
-  const trips = tripsOf(times, from, compile(quorum));
-  const survives = (count: number): boolean => {
-    const near = new Set(trips.slice(0, count).map(({ node }) => node));
-    const part = withinNodes(quorum, (node) => near.has(node));
-    return isAvailable(others, part, work).verdict === 'holds';
-  };
+  const survives = (count: number): boolean => keepQuorum(trips.slice(0, count).map(({ node }) => node));
   const soon = trips.filter(({ time }) => time <= longest).length;
   if (soon > 0 && survives(soon)) return calm;
   if (!survives(trips.length)) return { from, time: Infinity, quorum: null };
@@ -124,10 +149,8 @@ function hearDespiteFaults(
   return time > calm.time ? { from, time, quorum: null } : calm;
 }
 
-function hear(times: MeanTimes, from: number, formula: Formula, work: Work): Heard | null {
-  const { nodeCount } = times;
+function hear(trips: readonly Trip[], from: number, formula: Formula, nodeCount: number, work: Work): Heard | null {
   const present = new Uint8Array(nodeCount);
-  const trips = tripsOf(times, from, formula);
   work.spend(10 * trips.length);
   if (holds(formula, present)) return { from, time: 0, quorum: [] };
   const among = (count: number): boolean => {

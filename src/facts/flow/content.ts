@@ -2,6 +2,8 @@ import { kinOf } from '../../compiler/used.ts';
 import { anchored } from '../../model/anchored.ts';
 import type { ProtocolCode } from '../../model/code.ts';
 import { mean } from '../../model/distributions.ts';
+import { Fingerprint } from '../../model/fingerprint.ts';
+import { originOf } from '../../model/moved.ts';
 import type { Deployment, Network, System } from '../../model/system.ts';
 import { usedHeight } from '../../model/uses.ts';
 import { Routes } from './routes.ts';
@@ -94,7 +96,7 @@ export function codeContent(system: System, deployment: Deployment): string {
   const { content, words } = protocolContent(system.protocols[deployment.protocol]);
   const nodes = [system.nodes.map(({ weight }) => weight), system.groups.map(({ name, first, size }) => [name, first, size])];
   const delay = words.has('delay') ? system.timing.delay : undefined;
-  const own = JSON.stringify([content, nodes, deployment.members, valuesOf(system, deployment, words), delay], withoutPlaces);
+  const own = JSON.stringify([content, nodes, deployment.members, valuesOf(system, deployment, words), delay]);
   const protocol = system.protocols[deployment.protocol];
   const kin = protocol ? kinOf(system, protocol) : [];
   if (kin.length === 0) return own;
@@ -108,7 +110,7 @@ export function codeContent(system: System, deployment: Deployment): string {
 function valuesOf(system: System, deployment: Deployment, words: ReadonlySet<string>) {
   const named = <T extends { readonly name: string }>(all: readonly T[]): T[] => all.filter(({ name }) => words.has(name));
   return {
-    roles: deployment.roles,
+    roles: deployment.roles.map(({ name, nodes, isLeftOut }) => [name, nodes, isLeftOut]),
     arguments: deployment.arguments.map(({ name, value }) => [name, value] as const),
     quorums: deployment.quorums.map(({ name, system: quorums }) => [name, quorums]),
     constants: named(system.constants).map(({ name, value }) => [name, value]),
@@ -153,19 +155,22 @@ function waysBetween(system: System, members: readonly number[], nodes: readonly
   const routes = routesOf(system, down);
   const service = serviceTimes(system);
   const countLines = system.network.classes.some(({ bandwidth }) => bandwidth !== null);
-  const ways: (string | number)[] = [String(countLines)];
+  const ways = new Fingerprint();
+  const addLine = (at: number, via: number): void => {
+    ways.word(at);
+    ways.number(system.network.classes[routes.classOf(at, via)]?.bandwidth ?? Number.POSITIVE_INFINITY);
+  };
   for (const from of nodes) {
-    ways.push(from, service[from] as number);
+    ways.word(from);
+    ways.number(service[from] as number);
     for (const to of nodes) {
       // Whoever is no member sends to members only, and members to it.
       if (from === to || !(isMember.has(from) || isMember.has(to))) continue;
-      const delay = routes.delay(from, to);
-      ways.push(Number.isFinite(delay) ? delay : 'none');
-      if (countLines) ways.push(routes.sending(from, to, 1));
-      if (countLines && routes.classOf(from, to) < 0) ways.push(`(${routes.path(from, to)})`);
+      ways.number(routes.delay(from, to));
+      if (countLines) routes.followBack(from, to, addLine);
     }
   }
-  return ways.join();
+  return `${countLines}|${ways.text}`;
 }
 
 function everyWay(system: System): string {
@@ -204,6 +209,8 @@ function protocolContent(protocol: ProtocolCode | undefined): ProtocolContent {
   if (protocol === undefined) return noProtocol;
   const known = protocols.get(protocol);
   if (known !== undefined) return known;
+  const origin = originOf(protocol);
+  if (origin !== undefined) return protocolContent(origin.original);
   const { requirements: _requirements, invariants: _invariants, eventualities: _eventualities, ...code } = protocol;
   const { responses: _responses, persistences: _persistences, ...unjudged } = code;
   const { scaling: _scaling, solves: _solves, documentation: _documentation, ...rest } = unjudged;
@@ -232,15 +239,11 @@ function networkContent(network: Network): string {
   return content;
 }
 
-/** Length and 64 bits of a column: a mesh of a thousand nodes has half a million links, too many to keep as text. */
+/** A mesh of a thousand nodes has half a million links, too many to keep as text. */
 function digest(column: Int32Array | Uint8Array): string {
-  let high = 0x811c9dc5;
-  let low = 0x9e3779b9;
-  for (const value of column) {
-    high = Math.imul(high ^ value, 0x01000193);
-    low = Math.imul((low ^ value) + (low >>> 15), 0x85ebca6b);
-  }
-  return `${column.length}:${high >>> 0}:${low >>> 0}`;
+  const fingerprint = new Fingerprint();
+  for (const value of column) fingerprint.word(value);
+  return fingerprint.text;
 }
 
 /** Fields of a quorum system that hold numbers and no nodes. */

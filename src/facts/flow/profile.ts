@@ -37,7 +37,7 @@ export interface ProfileOptions {
   readonly seed?: number;
 }
 
-const profiles = new BoundedMemo<{ readonly profile: FlowProfile | null }>();
+const profiles = new BoundedMemo<{ readonly profile: FlowProfile | null }>(1_000_000);
 
 /** Most nodes that are called in turn; of more some are chosen. */
 const mostProbes = 8;

@@ -3,7 +3,7 @@ import { callBytes } from '../../model/message-size.ts';
 import type { Work } from '../../theory/work.ts';
 import { EventHeap } from './event-heap.ts';
 import { type PartSetting, ReferencePart } from './reference-part.ts';
-import type { Routes } from './routes.ts';
+import { type Routes, sendingTime } from './routes.ts';
 import { Tally } from './tally.ts';
 
 /** Steps that one handler may take, as in a simulated run. */
@@ -12,6 +12,8 @@ export const handlerSteps = 100_000;
 /** Work of one event: what it takes compared with a step of a search. */
 const workOfEvent = 200;
 
+const noLines: readonly number[] = [];
+
 type What =
   | { readonly kind: 'message'; readonly index: number; readonly payload: Payload; readonly sender: number }
   | { readonly kind: 'request'; readonly index: number; readonly handle: Handle }
@@ -19,15 +21,15 @@ type What =
   | { readonly kind: 'timer'; readonly index: number; readonly generation: number };
 
 interface Event {
-  readonly time: number;
-  readonly order: number;
+  time: number;
+  order: number;
   readonly part: ReferencePart;
   readonly node: number;
   readonly what: What;
   readonly depth: number;
   readonly tally: Tally;
   /** Whether the node has done its service: then its handler runs. */
-  readonly served: boolean;
+  served: boolean;
 }
 
 /** What waits at the node that acts until its step is over. */
@@ -197,7 +199,7 @@ export class ReferenceRun {
     if (what.kind === 'timer') {
       if (!part.runsOut(node, what.index, what.generation)) return;
       tally.pending -= 1;
-      this.act(event, (instance) => instance.timeout(what.index));
+      this.act(event, part);
       return;
     }
     if (this.setting.down[node] === 1) {
@@ -205,43 +207,51 @@ export class ReferenceRun {
       return;
     }
     if (!event.served) {
-      if (what.kind === 'message') for (const each of this.tellers(part, tally)) each.arrivals[node] = (each.arrivals[node] as number) + 1;
+      if (what.kind === 'message') {
+        tally.arrived(node);
+        if (this.isBackgroundToo(part, tally)) this.background.arrived(node);
+      }
       const service = this.setting.service[node] as number;
       const wait = this.setting.wait[node] as number;
       // The background does not queue: one that is more than a node can do would never let a call through.
       if (service + wait > 0 && tally !== this.background && tally !== this.below) {
         const begins = Math.max(this.time, this.busyUntil[node] as number);
         this.busyUntil[node] = begins + service;
-        this.heap.push({ ...event, time: begins + service + wait, order: this.nextOrder(), served: true });
+        event.time = begins + service + wait;
+        event.order = this.nextOrder();
+        event.served = true;
+        this.heap.push(event);
         return;
       }
     }
     tally.pending -= 1;
-    if (what.kind === 'answer') {
-      const { caller } = what.handle;
-      if (caller !== null) this.act({ ...event, part: caller.part }, (instance) => caller.part.answered(instance, what.handle, what.value));
-      else if (tally.answeredAt < 0) {
-        tally.answeredAt = this.time;
-        tally.rounds = event.depth;
-      }
-    } else if (what.kind === 'request') this.act(event, (instance) => instance.operation(what.index, what.handle));
-    else this.act(event, (instance) => instance.message(what.index, what.payload, what.sender));
+    if (what.kind !== 'answer') this.act(event, part);
+    else if (what.handle.caller !== null) this.act(event, what.handle.caller.part);
+    else if (tally.answeredAt < 0) {
+      tally.answeredAt = this.time;
+      tally.rounds = event.depth;
+    }
   }
 
-  private act(event: Event, handler: (instance: Instance) => void): void {
-    this.tally = event.tally;
-    this.depth = event.depth;
-    this.runHandler(event.part, event.node, handler);
+  /** Runs the handler that a part has for an event, and all that follows on its node. */
+  private act({ node, what, tally, depth }: Event, part: ReferencePart): void {
+    this.tally = tally;
+    this.depth = depth;
+    const instance = part.instances[node];
+    if (instance !== undefined) {
+      part.fuel = handlerSteps;
+      if (what.kind === 'message') instance.message(what.index, what.payload, what.sender);
+      else if (what.kind === 'timer') instance.timeout(what.index);
+      else if (what.kind === 'request') instance.operation(what.index, what.handle);
+      else part.answered(instance, what.handle, what.value);
+      this.handled(part, instance);
+    }
     this.drain();
     this.tally = this.background;
     this.depth = 0;
   }
 
-  private runHandler(part: ReferencePart, node: number, handler: (instance: Instance) => void): void {
-    const instance = part.instances[node];
-    if (instance === undefined) return;
-    part.fuel = handlerSteps;
-    handler(instance);
+  private handled(part: ReferencePart, instance: Instance): void {
     // Long handlers are rare, and what they take counts: copies of large collections are charged for by an eighth of them.
     this.work.spend(8 * (handlerSteps - part.fuel));
     instance.dirty = 0;
@@ -256,7 +266,11 @@ export class ReferenceRun {
     for (let at = 0; at < this.local.length; at++) {
       const { part, node, handler } = this.local[at] as LocalStep;
       this.work.spend(workOfEvent);
-      this.runHandler(part, node, handler);
+      const instance = part.instances[node];
+      if (instance === undefined) continue;
+      part.fuel = handlerSteps;
+      handler(instance);
+      this.handled(part, instance);
     }
     if (this.local.length > 0) this.local = [];
   }
@@ -267,7 +281,8 @@ export class ReferenceRun {
     const tally = what.kind === 'answer' ? what.handle.tally : this.tally;
     const depth = from === to ? this.depth : this.depth + 1;
     const { routes, countLines, lineWait } = this.setting;
-    const delay = routes.delay(from, to) + (countLines ? routes.sending(from, to, bytes, lineWait) : 0);
+    const way = countLines ? routes.way(from, to) : null;
+    const delay = way === null ? routes.delay(from, to) : way.delay + sendingTime(way, bytes, lineWait);
     if (!Number.isFinite(delay)) return;
     tally.pending += 1;
     this.heap.push({
@@ -288,9 +303,9 @@ export class ReferenceRun {
     this.heap.push({ time: this.time + Math.max(0, delay), order: this.nextOrder(), part, node, what, depth, tally, served: true });
   }
 
-  /** Where a message of a part counts. What is done of its own in answer to what others do unasked is background too. */
-  private tellers(part: ReferencePart, tally: Tally): readonly Tally[] {
-    return tally === this.below && part === this.own && tally !== this.background ? [tally, this.background] : [tally];
+  /** What the deployment does of its own in answer to what others do unasked is background too. */
+  private isBackgroundToo(part: ReferencePart, tally: Tally): boolean {
+    return tally === this.below && part === this.own && tally !== this.background;
   }
 
   /** Counts a message that is sent. */
@@ -298,17 +313,9 @@ export class ReferenceRun {
     // What is sent is kept until it arrives: large messages take memory and time.
     this.work.spend(bytes);
     const kind = part.firstKind + message;
-    for (const tally of this.tellers(part, this.tally)) {
-      tally.sent[kind] = (tally.sent[kind] as number) + 1;
-      tally.bytes[kind] = (tally.bytes[kind] as number) + bytes;
-      if (from === tally.called) tally.sentByCalled[kind] = (tally.sentByCalled[kind] as number) + 1;
-      if (to === tally.called) tally.sentToCalled[kind] = (tally.sentToCalled[kind] as number) + 1;
-      if (!this.setting.countLines) continue;
-      for (const [at, via] of this.setting.routes.path(from, to)) {
-        const line = at * this.setting.nodeCount + via;
-        tally.lines.set(line, (tally.lines.get(line) ?? 0) + bytes);
-      }
-    }
+    const lines = this.setting.countLines ? this.setting.routes.way(from, to).lines : noLines;
+    this.tally.count(kind, from, to, bytes, lines);
+    if (this.isBackgroundToo(part, this.tally)) this.background.count(kind, from, to, bytes, lines);
   }
 
   private nextOrder(): number {

@@ -8,11 +8,27 @@ interface Tree {
   readonly before: Int32Array;
 }
 
+/** The links from one node to another, in order. */
+export interface Way {
+  /** Mean one-way delay, ns; Infinity where no way leads. */
+  readonly delay: number;
+  /** Each as from · nodes + to; none where no way leads. */
+  readonly lines: readonly number[];
+  /** Of each line, bits per second; null for unlimited. */
+  readonly bandwidths: readonly (number | null)[];
+}
+
+/** So many ways are kept: among thousands of nodes, most are taken once. */
+const mostWays = 20_000;
+
 /** Where messages go: directly where there is a link, else over the path of least mean latency, as the simulator routes them. */
 export class Routes {
   private readonly delays: readonly number[];
   private readonly links: ReadonlyMap<number, number>[] | null;
   private readonly trees = new Map<number, Tree>();
+  private readonly ways = new Map<number, Way>();
+  /** By node: its links as neighbor and delay, again and again. */
+  private readonly outgoing: (readonly number[])[] = [];
 
   /** @param down by node: 1 for one that relays nothing. */
   constructor(
@@ -32,7 +48,9 @@ export class Routes {
       if (known === undefined || (this.delays[linkClass] ?? 0) < (this.delays[known] ?? 0)) links[from]?.set(to, linkClass);
     };
     for (let i = 0; i < network.from.length; i++) {
-      const [from, to, linkClass] = [network.from[i] as number, network.to[i] as number, network.linkClass[i] as number];
+      const from = network.from[i] as number;
+      const to = network.to[i] as number;
+      const linkClass = network.linkClass[i] as number;
       add(from, to, linkClass);
       if (network.directed[i] !== 1) add(to, from, linkClass);
     }
@@ -53,35 +71,53 @@ export class Routes {
     return direct >= 0 ? (this.delays[direct] ?? 0) : (this.tree(from).delay[to] as number);
   }
 
-  /** The links on the way, each as its two ends, in order; empty where no way leads. */
-  path(from: number, to: number): (readonly [number, number])[] {
-    if (from === to) return [];
-    if (this.classOf(from, to) >= 0) return [[from, to]];
-    const { before, delay } = this.tree(from);
-    const hops: (readonly [number, number])[] = [];
-    if (!Number.isFinite(delay[to] as number)) return hops;
-    for (let at = to; at !== from; at = before[at] as number) hops.push([before[at] as number, at]);
-    return hops.reverse();
+  way(from: number, to: number): Way {
+    const pair = from * this.system.nodes.length + to;
+    let way = this.ways.get(pair);
+    if (way === undefined) {
+      way = this.newWay(from, to);
+      if (this.ways.size < mostWays) this.ways.set(pair, way);
+    }
+    return way;
   }
 
-  /**
-   * How long the lines on the way take to send so many bytes, ns, latencies aside.
-   *
-   * @param waits by line (from · nodes + to): how many times as long as it is sent a message waits for others first.
-   */
-  sending(from: number, to: number, bytes: number, waits?: ReadonlyMap<number, number>): number {
-    let time = 0;
-    for (const [at, via] of this.path(from, to)) {
-      const bandwidth = this.system.network.classes[this.classOf(at, via)]?.bandwidth ?? null;
-      if (bandwidth !== null) time += ((8e9 * bytes) / bandwidth) * (1 + (waits?.get(at * this.system.nodes.length + via) ?? 0));
+  /** Visits the links on the way by their two ends, the last one first; none where no way leads. */
+  followBack(from: number, to: number, visit: (at: number, via: number) => void): void {
+    if (from === to) return;
+    if (this.classOf(from, to) >= 0) {
+      visit(from, to);
+      return;
     }
-    return time;
+    const { before, delay } = this.tree(from);
+    if (!Number.isFinite(delay[to] as number)) return;
+    for (let via = to; via !== from; via = before[via] as number) visit(before[via] as number, via);
   }
 
   /** Nodes that a direct link leads to, ascending. */
   neighbors(node: number): number[] {
     if (this.links !== null) return [...(this.links[node]?.keys() ?? [])].sort((a, b) => a - b);
     return this.system.nodes.map(({ index }) => index).filter((other) => other !== node);
+  }
+
+  private newWay(from: number, to: number): Way {
+    const { network, nodes } = this.system;
+    const backwards: number[] = [];
+    this.followBack(from, to, (at, via) => backwards.push(at * nodes.length + via));
+    const lines = backwards.toReversed();
+    const bandwidthOf = (line: number): number | null =>
+      network.classes[this.classOf(Math.floor(line / nodes.length), line % nodes.length)]?.bandwidth ?? null;
+    return { delay: this.delay(from, to), lines, bandwidths: lines.map(bandwidthOf) };
+  }
+
+  private outgoingOf(node: number): readonly number[] {
+    const known = this.outgoing[node];
+    if (known !== undefined) return known;
+    const links: number[] = [];
+    this.links?.[node]?.forEach((linkClass, to) => {
+      links.push(to, Math.max(1, this.delays[linkClass] ?? 0));
+    });
+    this.outgoing[node] = links;
+    return links;
   }
 
   /** Dijkstra 1959. */
@@ -96,8 +132,10 @@ export class Routes {
     heap.push({ time: 0, order: from, node: from });
     for (let next = heap.pop(); next !== undefined; next = heap.pop()) {
       if (next.time > (delay[next.node] as number) || (next.node !== from && this.down[next.node] === 1)) continue;
-      for (const [to, linkClass] of this.links?.[next.node] ?? []) {
-        const time = next.time + Math.max(1, this.delays[linkClass] ?? 0);
+      const links = this.outgoingOf(next.node);
+      for (let i = 0; i < links.length; i += 2) {
+        const to = links[i] as number;
+        const time = next.time + (links[i + 1] as number);
         if (time >= (delay[to] as number)) continue;
         delay[to] = time;
         before[to] = next.node;
@@ -108,6 +146,20 @@ export class Routes {
     this.trees.set(from, tree);
     return tree;
   }
+}
+
+/**
+ * How long the lines of a way take to send so many bytes, ns, latencies aside.
+ *
+ * @param waits by line: how many times as long as it is sent a message waits for others first.
+ */
+export function sendingTime({ lines, bandwidths }: Way, bytes: number, waits?: ReadonlyMap<number, number>): number {
+  let time = 0;
+  for (let i = 0; i < lines.length; i++) {
+    const bandwidth = bandwidths[i] as number | null;
+    if (bandwidth !== null) time += ((8e9 * bytes) / bandwidth) * (1 + (waits?.get(lines[i] as number) ?? 0));
+  }
+  return time;
 }
 
 /** The mean latency, or the median of a tail without a mean; draws below zero count as zero. */

@@ -30,4 +30,17 @@ export class Tally {
     this.sentToCalled = new Float64Array(kinds);
     this.arrivals = new Float64Array(nodes);
   }
+
+  /** Counts a message that is sent over these lines. */
+  count(kind: number, from: number, to: number, bytes: number, lines: readonly number[]): void {
+    this.sent[kind] = (this.sent[kind] as number) + 1;
+    this.bytes[kind] = (this.bytes[kind] as number) + bytes;
+    if (from === this.called) this.sentByCalled[kind] = (this.sentByCalled[kind] as number) + 1;
+    if (to === this.called) this.sentToCalled[kind] = (this.sentToCalled[kind] as number) + 1;
+    for (const line of lines) this.lines.set(line, (this.lines.get(line) ?? 0) + bytes);
+  }
+
+  arrived(node: number): void {
+    this.arrivals[node] = (this.arrivals[node] as number) + 1;
+  }
 }
