@@ -1,15 +1,6 @@
 import type { Finding } from '../base/finding.ts';
 import { LineIndex, type Span } from '../base/source.ts';
-import {
-  type Expression,
-  type File,
-  isAssignment,
-  isBlock,
-  isMember,
-  isNameUse,
-  type Reply,
-  type Return,
-} from './generated/ast.ts';
+import { type Expression, type File, isAssignment, isBlock, isMember, isNameUse, type Reply, type Return } from './generated/ast.ts';
 import { MAX_FILE_LENGTH, MAX_FINDINGS, MAX_NESTING, MAX_SYNTAX_ERRORS } from './limits.ts';
 import { lexicalFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
 import { matchBrackets } from './syntax/brackets.ts';

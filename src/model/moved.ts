@@ -1,16 +1,44 @@
 import { isSpan, type Span } from '../base/source.ts';
+import type { ProtocolCode } from './code.ts';
 
-/** Of code that is a moved copy: what it was copied from, and how far behind that it stands. */
-export interface Origin<T> {
-  readonly original: T;
+/** Of a protocol that is a moved copy: what it was copied from, and how far behind that it stands. */
+export interface Origin {
+  readonly original: ProtocolCode;
   readonly by: number;
 }
 
-const origins = new WeakMap<object, Origin<object>>();
+const origins = new WeakMap<object, Origin>();
 
 /** Undefined for code that is no moved copy. What doesn't depend on places is the same for a copy and its original. */
-export function originOf<T extends object>(code: T): Origin<T> | undefined {
-  return origins.get(code) as Origin<T> | undefined;
+export function originOf(code: object): Origin | undefined {
+  return origins.get(code);
+}
+
+type Bodies = Pick<ProtocolCode, 'handlers' | 'functions'>;
+
+/** The code of a protocol, ready to be copied. Handlers and functions are most of it, and are copied when somebody reads them. */
+export class MovableProtocol {
+  private readonly head: Movable<ProtocolCode>;
+  private bodies: Movable<Bodies> | undefined;
+
+  constructor(private readonly original: ProtocolCode) {
+    this.head = new Movable<ProtocolCode>({ ...original, handlers: [], functions: [] });
+  }
+
+  moved(by: number): ProtocolCode {
+    let copies: Bodies | undefined;
+    const bodies = (): Bodies => {
+      this.bodies ??= new Movable({ handlers: this.original.handlers, functions: this.original.functions });
+      copies ??= this.bodies.moved(by);
+      return copies;
+    };
+    const copy = Object.defineProperties(this.head.moved(by), {
+      handlers: { get: () => bodies().handlers },
+      functions: { get: () => bodies().functions },
+    });
+    origins.set(copy, { original: this.original, by });
+    return copy;
+  }
 }
 
 /** A span so many characters further on. What the language gives stands in no file, and stays. */
@@ -43,10 +71,7 @@ export class Movable<T extends object> {
   moved(by: number): T {
     const copies: object[] = [];
     for (const step of this.steps) copies.push('object' in step ? copyOf(step, copies) : movedSpan(step, by));
-    const copy = copies.at(-1) as T | undefined;
-    if (copy === undefined) return this.original;
-    origins.set(copy, { original: this.original, by });
-    return copy;
+    return (copies.at(-1) as T | undefined) ?? this.original;
   }
 
   /** The number of the step that copies an object; -1 where it has no places. */

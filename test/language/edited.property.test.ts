@@ -20,9 +20,18 @@ adversary Liar for Count { on m: Add { total = few } }
 ${of('consensus/majority_vote')}
 /** Asks Count. */
 protocol Ask { uses counts: Count  record Note(value: Int)  var note = Note(1)  on start { note = Note(few) } }
-specification Cell { var value = 0  operation Read: Int { return value } }
+specification Cell { var value = 0  operation Read: Int { reply value } }
 protocol Last { record Note(value: Int)  var few_notes: List<Note> = []  on start { let size = few_notes.size } }
-system Small { node a[3]  run Count on a  run Last on a  faults One { crash 1 of a } }
+adversary Odd for Last { on start { few_notes = [Note(few)] } }
+system Small {
+  node a[3]  run Count on a  run Last on a  faults One { crash 1 of a }
+  scenario Chosen (duration: 1s) { at 0s crash(a.filter(m => m.few_notes.size > 0)) }
+}
+`;
+const importer = 'file:///importer.dsys';
+const importing = `import Last from "./edited"
+adversary Other for Last { on start { few_notes = [] } }
+protocol Above { uses last: Last  on start { let size = last.few_notes.size } }
 `;
 const words = [...text.matchAll(/\w+|[^\w\s]/g)].map(({ index, 0: word }) => ({ start: index, end: index + word.length, word }));
 
@@ -32,7 +41,7 @@ const edit = fc.record({
   at: fc.oneof(fc.nat(12), fc.nat(words.length - 1)),
   put: fc.oneof(
     fc.nat(words.length - 1).map((other) => (words[other] as (typeof words)[number]).word),
-    fc.constantFrom('', '}', '{', '/*', '"', 'few', 'Note', 'x y', '3', '44'),
+    fc.constantFrom('', '}', '{', '/*', '"', 'few', 'Note', 'x y', '3', '44', 'size', ' \n'),
   ),
   sameLength: fc.boolean(),
 });
@@ -46,7 +55,8 @@ it('says of an edited text what it says of a new one', () => {
     fc.property(fc.array(edit, { minLength: 1, maxLength: 5 }), (edits) => {
       const workspace = new Workspace({ readText: () => undefined, library });
       workspace.setText(uri, text);
-      workspace.check(uri);
+      workspace.setText(importer, importing);
+      expect([...workspace.check(uri).findings, ...workspace.check(importer).findings]).toEqual([]);
       let now = text;
       for (const { at, put, sameLength } of edits) {
         const { start, end } = words[at] as (typeof words)[number];
@@ -56,11 +66,12 @@ it('says of an edited text what it says of a new one', () => {
           const fresh = new Workspace({ readText: () => undefined, library });
           workspace.setText(uri, edited);
           fresh.setText(uri, edited);
-          expect(said(workspace.check(uri)) === said(fresh.check(uri)), edited).toBe(true);
+          fresh.setText(importer, importing);
+          for (const each of [uri, importer]) expect(said(workspace.check(each)) === said(fresh.check(each)), edited).toBe(true);
         }
         if (sameLength) now = now.slice(0, start) + word + now.slice(end);
       }
     }),
-    { numRuns: tries(200, 10) },
+    { numRuns: tries(100, 10) },
   );
 });

@@ -1,5 +1,4 @@
-import type { ProtocolCode } from '../../model/code.ts';
-import { Movable } from '../../model/moved.ts';
+import { Movable, MovableProtocol } from '../../model/moved.ts';
 import type { Protocol } from '../generated/ast.ts';
 import { spanOf } from '../syntax.ts';
 import { Environment } from '../types/environment.ts';
@@ -27,7 +26,7 @@ type Tables = ReturnType<typeof tablesOf>;
 export class KeptProtocol {
   private readonly start: number;
   private readonly known: ReadonlySet<string>;
-  private movable: { readonly code: Movable<ProtocolCode>; readonly tables: Movable<Tables> } | undefined;
+  private movable: { readonly code: MovableProtocol; readonly tables: Movable<Tables> } | undefined;
   private last: { readonly value: ElaboratedProtocol; readonly written: string };
 
   constructor(
@@ -58,7 +57,7 @@ export class KeptProtocol {
   }
 
   private movedBy(by: number): Placed {
-    this.movable ??= { code: new Movable(this.first.code), tables: new Movable(tablesOf(this.first)) };
+    this.movable ??= { code: new MovableProtocol(this.first.code), tables: new Movable(tablesOf(this.first)) };
     const tables = this.movable.tables.moved(by);
     return { code: this.movable.code.moved(by), declaration: tables.declaration, environment: environmentOf(tables) };
   }

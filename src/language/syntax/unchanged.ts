@@ -11,11 +11,9 @@ export type Unchanged = ReadonlyMap<number, Declaration>;
 export function unchangedDeclarations(before: File, findings: readonly Finding[], { text, documentation }: Tokens): Unchanged {
   const unchanged = new Map<number, Declaration>();
   const grown = text.length - spanOf(before).end;
-  let previous = 0;
   for (const declaration of before.declarations) {
     const { source, from, to, offset, end } = placeOf(declaration);
-    const isSound = !findings.some(({ span }) => previous <= span.end && span.start <= end);
-    previous = end;
+    const isSound = !findings.some(({ span }) => offset <= span.end && span.start <= end);
     // What ends without a brace may go on.
     if (!isSound || declaration.$type === 'Const') continue;
     const explained = from - (source.documentation.get(from)?.start ?? from);
