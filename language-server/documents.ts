@@ -1,5 +1,6 @@
 import {
   type Connection,
+  type Diagnostic,
   FileChangeType,
   type PublishDiagnosticsParams,
   TextDocumentSyncKind,
@@ -7,9 +8,12 @@ import {
 } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { host } from '#host';
+import type { Finding } from '../src/base/finding.ts';
 import { isSpecification } from '../src/language/library.ts';
 import type { Workspace } from '../src/language/workspace.ts';
+import { type PendingDiagnostics, updatingSource } from '../src/protocol/messages.ts';
 import { toDiagnostic } from './convert.ts';
+import { Interim, type InterimFindings } from './interim.ts';
 import type { Session } from './session.ts';
 import type { Uris } from './uris.ts';
 
@@ -26,6 +30,7 @@ export class Documents {
   /** By file: the URI under which the client has its diagnostics. */
   private readonly told = new Map<string, string>();
   private scheduled = false;
+  private interim: Interim | null = null;
   private configured: () => void = () => undefined;
   private published: (uri: string, isOpen: boolean) => void = () => undefined;
 
@@ -42,6 +47,7 @@ export class Documents {
     });
     open.onDidClose(({ document }) => {
       workspace.delete(document.uri);
+      this.interim?.forget(document.uri);
       if (this.onDisk.has(document.uri)) this.check(document.uri);
       else this.clear(document.uri);
     });
@@ -52,6 +58,11 @@ export class Documents {
       for (const uri of this.files()) this.stale.add(uri);
       this.schedule();
     });
+  }
+
+  /** From now on, a check that takes long doesn't hold up what is known at once. Only for a client that expects this. */
+  publishInSteps(): void {
+    this.interim = new Interim(this.session());
   }
 
   /** `listener` is called when a `dsys.json` has changed, before all files are checked again. */
@@ -102,9 +113,34 @@ export class Documents {
     setImmediate(() => {
       this.scheduled = false;
       const uri = this.next();
-      if (uri !== undefined) this.publish(uri);
+      if (uri !== undefined) this.publishFirstStep(uri);
       this.schedule();
     });
+  }
+
+  private publishFirstStep(uri: string): void {
+    const version = this.open.get(uri)?.version;
+    const interim = version === undefined ? null : this.interim?.findingsOf(uri);
+    if (version === undefined || !interim) {
+      this.publish(uri);
+      return;
+    }
+    // The check keeps the process busy: it begins once these are on their way.
+    const check = (): void => {
+      this.stale.add(uri);
+      this.schedule();
+    };
+    this.send({ uri, diagnostics: this.interimDiagnostics(uri, interim), version, pending: true }).then(check, check);
+  }
+
+  private interimDiagnostics(uri: string, { settled, earlier }: InterimFindings): Diagnostic[] {
+    const updating = this.diagnosticsOf(uri, earlier).map((diagnostic) => ({ ...diagnostic, source: updatingSource }));
+    return [...this.diagnosticsOf(uri, settled), ...updating];
+  }
+
+  private diagnosticsOf(uri: string, findings: readonly Finding[]): Diagnostic[] {
+    const { linesOf, pages } = this.session();
+    return findings.flatMap((finding) => (finding.span.uri === uri ? (toDiagnostic(finding, linesOf, pages) ?? []) : []));
   }
 
   /** Open files before the others, in the order of their changes. */
@@ -124,26 +160,24 @@ export class Documents {
   /** Tells the editor what there is to say of a file. */
   publish(uri: string): void {
     if (!this.open.get(uri) && !this.onDisk.has(uri)) return;
-    const session = this.session();
-    const diagnostics = session
-      .findings(uri)
-      .flatMap((finding) => (finding.span.uri === uri ? (toDiagnostic(finding, session.linesOf, session.pages) ?? []) : []));
     const version = this.open.get(uri)?.version;
-    this.send({ uri, diagnostics, ...(version === undefined ? {} : { version }) });
+    if (version !== undefined) this.interim?.check(uri);
+    const diagnostics = this.diagnosticsOf(uri, this.session().findings(uri));
+    void this.send({ uri, diagnostics, ...(version === undefined ? {} : { version }) });
     this.published(uri, version !== undefined);
   }
 
   private clear(uri: string): void {
-    this.send({ uri, diagnostics: [] });
+    void this.send({ uri, diagnostics: [] });
   }
 
   /** A client that spells a file otherwise than before may keep what it was told of the earlier spelling. */
-  private send(params: PublishDiagnosticsParams): void {
+  private send(params: PublishDiagnosticsParams & PendingDiagnostics): Promise<void> {
     const told = this.uris.write(params);
     const before = this.told.get(params.uri);
     if (before !== undefined && before !== told.uri) void this.connection.sendDiagnostics({ uri: before, diagnostics: [] });
     this.told.set(params.uri, told.uri);
-    void this.connection.sendDiagnostics(told);
+    return this.connection.sendDiagnostics(told);
   }
 
   private changedOnDisk(uri: string, type: FileChangeType): void {

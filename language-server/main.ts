@@ -126,6 +126,7 @@ connection.onInitialize((params) => {
   const { workspaceFolders, rootUri } = params;
   client = clientOf(params);
   if (!client.isExtension && host.libraryFolder !== undefined) uris.showLibraryIn(host.libraryFolder);
+  if (client.isExtension) documents.publishInSteps();
   folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
   return {
     serverInfo: { name: 'dsys' },

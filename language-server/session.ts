@@ -5,7 +5,7 @@ import type { Declaration } from '../src/language/elaborate/context.ts';
 import type { Pages } from '../src/language/pages.ts';
 import type { Workspace } from '../src/language/workspace.ts';
 import type { CheckReport } from '../src/pipeline/api.ts';
-import { checkFile } from '../src/pipeline/check.ts';
+import { checkFile, rememberedCheck } from '../src/pipeline/check.ts';
 import type { ExplorationOutcome } from '../src/pipeline/explored-card.ts';
 import type { LinesOf } from './convert.ts';
 
@@ -24,6 +24,8 @@ export interface LastRun {
  */
 export class Session {
   private reports = new WeakMap<CheckedFile, CheckReport>();
+  /** Files of which something has to be computed for a report. */
+  private readonly unchecked = new WeakSet<CheckedFile>();
   private readonly foreignLines = new Map<string, { text: string; lines: LineIndex }>();
   private readonly runs = new Map<string, { readonly file: CheckedFile; readonly run: LastRun }>();
 
@@ -60,6 +62,16 @@ export class Session {
       this.reports.set(file, report);
     }
     return report;
+  }
+
+  /** Whether `report` has nothing to compute that takes time. */
+  isReportAtHand(uri: string): boolean {
+    const file = this.file(uri);
+    if (this.reports.has(file)) return true;
+    const report = this.unchecked.has(file) ? null : rememberedCheck(this.workspace, uri, { severities: this.severitiesOf(uri) });
+    if (report) this.reports.set(file, report);
+    else this.unchecked.add(file);
+    return report !== null;
   }
 
   /** Something other than texts has changed that reports depend on. */

@@ -33,12 +33,43 @@ export interface CheckOptions {
 
 /** Everything there is to say of one file, from its text in the workspace to the bounds of its systems. */
 export function checkFile(workspace: Workspace, uri: string, options: CheckOptions = {}): CheckReport {
-  const file = workspace.check(uri);
+  return reportOn(workspace.check(uri), options, computing);
+}
+
+/** The same where all that takes time is remembered; null where a system would have to be analyzed, or a protocol linted. */
+export function rememberedCheck(workspace: Workspace, uri: string, options: CheckOptions = {}): CheckReport | null {
+  try {
+    return reportOn(workspace.check(uri), options, refusing);
+  } catch (error) {
+    if (error === notRemembered) return null;
+    throw error;
+  }
+}
+
+/** Is given what isn't remembered. */
+type Computer = <T>(compute: () => T) => T;
+
+const notRemembered = new Error('not remembered');
+const computing: Computer = (compute) => compute();
+const refusing: Computer = () => {
+  throw notRemembered;
+};
+
+function reportOn(file: CheckedFile, options: CheckOptions, computer: Computer): CheckReport {
+  const own = ownFindings(file, computer);
   const sound = new Set(soundSystems(file));
   const systems = file.systems.map((code) =>
-    sound.has(code) ? checkSystem(code, options) : { code, system: null, findings: [], cards: [], leftOpen: false, runnable: false },
+    sound.has(code)
+      ? checkSystem(code, options, computer)
+      : { code, system: null, findings: [], cards: [], leftOpen: false, runnable: false },
   );
-  return reportOf(uri, file.text, ownFindings(file), systems, options.severities);
+  return reportOf(file.uri, file.text, own, systems, options.severities);
+}
+
+/** The findings of syntax, names and types, as a report has them. */
+export function languageFindings({ uri, text, findings }: CheckedFile, severities: Severities = {}): readonly Finding[] {
+  // Behind them come the expectations that they don't meet, but other checks may.
+  return withSeverities(applyExpectedInComments(uri, text, findings).slice(0, findings.length), severities);
 }
 
 /** The systems of a file that no error of the language keeps from being checked. */
@@ -47,12 +78,12 @@ export function soundSystems(file: CheckedFile): SystemCode[] {
 }
 
 /** What there is to say of a file besides what the checks of its systems say. */
-export function ownFindings(file: CheckedFile): readonly Finding[] {
+export function ownFindings(file: CheckedFile, computer: Computer = computing): readonly Finding[] {
   const sound = file.protocols.filter((protocol) => isSound(file, protocol.span));
   const specifications = file.specifications.filter((specification) => isSound(file, specification.span));
   return [
     ...file.findings,
-    ...sound.flatMap((protocol) => lintOf(protocol, file)),
+    ...sound.flatMap((protocol) => lintOf(protocol, file, computer)),
     ...specifications.flatMap(specifiedTwice),
     ...soundSystems(file).flatMap(roundedInSystem),
   ];
@@ -77,12 +108,12 @@ export function reportOf(
 }
 
 /** A system without errors of the language, from its code to its bounds. */
-export function checkSystem(code: SystemCode, options: CheckOptions): CheckedSystem {
+export function checkSystem(code: SystemCode, options: CheckOptions, computer: Computer = computing): CheckedSystem {
   const overrides: Overrides = options.constants ? { constants: options.constants } : {};
   const expansion = expand(code, overrides);
   if (!expansion.system)
     return { code, system: null, findings: applyExpectedFindings(code, expansion.findings), cards: [], leftOpen: false, runnable: false };
-  const analysis = analysisOf(code, { ...expansion, system: expansion.system }, overrides, options);
+  const analysis = analysisOf(code, { ...expansion, system: expansion.system }, overrides, options, computer);
   const { system } = expansion;
   const unexplored = system.explorations.flatMap((exploration) => obstaclesOf(system, exploration));
   const findings = applyExpectedFindings(code, [...expansion.findings, ...analysis.findings, ...unexplored]);
@@ -115,19 +146,20 @@ function analysisOf(
   expansion: Expansion & { readonly system: System },
   overrides: Overrides,
   options: CheckOptions,
+  computer: Computer,
 ): SystemAnalysis {
   const { system } = expansion;
   const tried = expanding(code, overrides, errorsIn(expansion.findings));
-  const analyze = (circumstances?: string) => analyzeSystem(code, system, tried, { ...options, circumstances });
+  const analyze = (circumstances?: string) => computer(() => analyzeSystem(code, system, tried, { ...options, circumstances }));
   // What may be broken off is not remembered.
   if (options.shouldStop !== undefined) return analyze();
   const circumstances = JSON.stringify([options.effort ?? 1, overrides]);
   return analyses.getNamed(`${code.uri} ${code.name}`, code, sharedParts, circumstances, () => analyze(circumstances));
 }
 
-function lintOf(protocol: ProtocolCode, { protocols, systems }: CheckedFile): readonly Finding[] {
+function lintOf(protocol: ProtocolCode, { protocols, systems }: CheckedFile, computer: Computer): readonly Finding[] {
   const read = readOf(protocol, protocols, systems);
-  const lint = () => ({ findings: lintFindings(protocol, read) });
+  const lint = () => computer(() => ({ findings: lintFindings(protocol, read) }));
   return lints.getNamed(`${protocol.span.uri} ${protocol.name}`, protocol, () => [], [...read].sort().join(), lint).findings;
 }
 

@@ -21,6 +21,14 @@ export interface InitializationOptions {
   readonly isExtension: true;
 }
 
+/** What the server adds to `textDocument/publishDiagnostics` for the extension. */
+export interface PendingDiagnostics {
+  /** The file is still being checked, and its diagnostics come again. Those that may change have `updatingSource` as their source. */
+  readonly pending?: true;
+}
+
+export const updatingSource = 'dsys, updating…';
+
 /**
  * Commands of code lenses, with their arguments: `dsys.run` (uri: string, choice?: { system, scenario, seed? }),
  * `dsys.step` (uri: string, choice: { system, scenario, path? }), `dsys.showTopology` (uri: string, system?: string) and `dsys.showProblems` (uri: string, system?: string).

@@ -7,9 +7,9 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-jsonrpc/node';
-import type { ClientCapabilities, Diagnostic, Position, Range } from 'vscode-languageserver-protocol';
+import type { ClientCapabilities, Diagnostic, Position, PublishDiagnosticsParams, Range } from 'vscode-languageserver-protocol';
 import { serverFlags } from '../../src/extension/server-flags.ts';
-import type { InitializationOptions } from '../../src/protocol/messages.ts';
+import type { InitializationOptions, PendingDiagnostics } from '../../src/protocol/messages.ts';
 
 const server = fileURLToPath(new URL('../../dist/server/server.cjs', import.meta.url));
 
@@ -29,6 +29,8 @@ export class LspClient {
   }[] = [];
   private readonly awaitingRefresh: (() => void)[] = [];
   private version = 0;
+  /** Told of diagnostics that come while their file is still being checked. All else here waits for those that are complete. */
+  onPending: (diagnostics: Diagnostic[]) => void = () => undefined;
   /** How often the server has asked for its inlay hints to be fetched anew. */
   refreshes = 0;
   exited = false;
@@ -41,7 +43,11 @@ export class LspClient {
     readonly child: ChildProcess,
     readonly connection: MessageConnection,
   ) {
-    connection.onNotification('textDocument/publishDiagnostics', (params: { uri: string; version?: number; diagnostics: Diagnostic[] }) => {
+    connection.onNotification('textDocument/publishDiagnostics', (params: PublishDiagnosticsParams & PendingDiagnostics) => {
+      if (params.pending) {
+        this.onPending(params.diagnostics);
+        return;
+      }
       this.published.set(params.uri, params);
       for (const entry of [...this.waiting]) {
         if (entry.uri !== params.uri || !entry.accept(params)) continue;
