@@ -1,5 +1,8 @@
 const columnBits = 16;
 const columnSize = 1 << columnBits;
+/** Bits of a number in a `PassingColumn`. */
+export const passingBits = 16;
+const markBits = 6;
 
 /** A number for each state, in blocks: a longer column copies nothing. */
 export class Column {
@@ -39,8 +42,6 @@ export class PassingColumn {
   }
 }
 
-const markEvery = 64;
-
 /** Numbers from 0 on that never descend: a bit for each, behind as many zeros as it is larger than the one before. */
 export class AscendingColumn {
   private length = 0;
@@ -50,7 +51,7 @@ export class AscendingColumn {
   /** Where the bit of every 64th number is. */
   private readonly marks = new Column();
   /** The number that was asked for last, and where its bit is. */
-  private seen = Number.POSITIVE_INFINITY;
+  private seen = -1;
   private seenAt = 0;
 
   push(value: number): void {
@@ -60,16 +61,16 @@ export class AscendingColumn {
     while (word >>> columnBits >= this.blocks.length) this.blocks.push(new Int32Array(columnSize));
     const block = this.blocks[word >>> columnBits] as Int32Array;
     block[word & (columnSize - 1)] = (block[word & (columnSize - 1)] as number) | (1 << place);
-    if (this.length % markEvery === 0) this.marks.set(this.length / markEvery, place);
+    if ((this.length >>> markBits) << markBits === this.length) this.marks.set(this.length >>> markBits, place);
     this.length += 1;
     this.last = place;
   }
   /** That is soon found for the one behind the last that was asked for. */
   get(at: number): number {
-    const mark = at - (at % markEvery);
+    const mark = (at >>> markBits) << markBits;
     if (this.seen > at || this.seen < mark) {
       this.seen = mark;
-      this.seenAt = this.marks.get(mark / markEvery) >>> 0;
+      this.seenAt = this.marks.get(at >>> markBits) >>> 0;
     }
     for (; this.seen < at; this.seen++) this.seenAt = this.behind(this.seenAt);
     return this.seenAt - at;

@@ -9,7 +9,7 @@ const loopStatesMost = 200_000;
 
 /** Judges runs in which something never happens that must: they come to rest before, or go around for ever. */
 export abstract class Endless extends Witness {
-  protected store = new StateStore(this.head);
+  protected store = new StateStore(this.layout);
   /** The state that is followed; -1 for none. */
   protected current = -1;
   /** While loops are looked for: the steps from a state. */
@@ -43,10 +43,7 @@ export abstract class Endless extends Witness {
       states: this.store.count,
       mayStay: (vector: Int32Array): boolean => this.mayEnd(vector),
       timeoutsLeft: (vector: Int32Array): number => this.timeoutsLeft(vector),
-      read: (state: number): Int32Array => {
-        const vector = new Int32Array(this.made.length);
-        return vector.subarray(0, this.store.read(state, vector));
-      },
+      read: (state: number): Int32Array => this.store.vectorOf(state),
       from: (state: number): readonly Edge[] => {
         this.edges = [];
         this.follow(state);

@@ -6,10 +6,10 @@ import type { Clock } from './clock.ts';
 import type { Helpers } from './crew.ts';
 import type { ExploredCall } from './explored-calls.ts';
 import type { Journal } from './journal.ts';
+import { listBytesMost } from './packed-list.ts';
 import type { Question } from './questions.ts';
 import type { Ending } from './search.ts';
 import { plainStatesMost, searchAll } from './search-all.ts';
-import { storeBytesMost } from './store.ts';
 import type { Found } from './witness.ts';
 import { worldOf } from './world.ts';
 
@@ -110,7 +110,7 @@ function exploreInSteps(
   const { search, ending, depth, isShortest } = searchAll(world, questions, system, {
     states,
     parts: Math.min(partsMost, Math.max(partsLeast, states)),
-    bytes: Math.min(options.bytes ?? defaultBytes, storeBytesMost),
+    bytes: Math.min(options.bytes ?? defaultBytes, listBytesMost),
     shouldStop: options.shouldStop ?? (() => false),
     plainStates: options.plainStates ?? plainStatesMost,
     helpers: options.helpers ?? null,

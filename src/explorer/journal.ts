@@ -8,6 +8,8 @@ export interface Progress {
   readonly depth: number;
   readonly soundDepth: number;
   readonly transitions: number;
+  /** Messages on their way at once, at most. */
+  readonly flying: number;
   /** States since it is stale; null where it isn't. */
   readonly staleSince: number | null;
   readonly found: readonly Found[];

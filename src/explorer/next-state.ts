@@ -8,6 +8,7 @@ import type { Debts } from './debts.ts';
 import type { Lies } from './lies.ts';
 import { Down } from './node-states.ts';
 import type { Numbering } from './numbering.ts';
+import type { Layout } from './packed-state.ts';
 import type { Troubles } from './troubles.ts';
 
 /** What all runs have in common. */
@@ -44,24 +45,33 @@ export abstract class NextState {
   protected readonly places: number;
   /** Integers of a state before its messages. */
   readonly head: number;
+  protected readonly layout: Layout;
   /** The state that is looked at, and the next one as it is made. */
   protected vector = new Int32Array(256);
   protected length = 0;
   /** A number of the clock's. */
   protected moment = 0;
   protected made = new Int32Array(256);
+  /** Those of a step's messages that aren't dead. */
+  private alive = new Int32Array(256);
   /** What is wrong with the network in the state that is made, as `Troubles` numbers it. */
   protected trouble = 0;
   protected readonly comesBack: readonly boolean[];
   /** Whether some links keep their messages in order. */
   protected readonly hasLines: boolean;
+  private readonly dead: DeadMessages | null;
+  /** Whether messages can be on their way to nodes that are down for good. Mostly these are dead. */
+  private readonly losesMessages: boolean;
 
   constructor(protected readonly world: World) {
     this.automata = world.automata;
     this.clock = world.clock;
     this.places = world.automata.nodes.length;
     this.head = this.places + (world.clock ? 4 : world.debts ? 3 : 2) + (world.troubles ? 1 : 0);
+    this.layout = { places: this.places, head: this.head };
     this.hasLines = world.faults.keepsAnyOrder;
+    this.dead = world.dead;
+    this.losesMessages = world.faults.losesMessages && (world.dead === null || this.hasLines);
     this.comesBack = world.automata.nodes.map((_, place) => world.faults.recovers(place));
   }
 
@@ -112,6 +122,7 @@ export abstract class NextState {
 
   /** Leaves out messages to nodes that are down for good. Gives the length then. */
   protected withoutLost(length: number): number {
+    if (!this.losesMessages) return length;
     const { automata, made, head, comesBack } = this;
     let to = head;
     for (let i = head; i < length; i++) {
@@ -123,15 +134,9 @@ export abstract class NextState {
     return to;
   }
 
-  /** Leaves out messages that their receivers won't react to any more. On a line they stay: others wait for them. */
-  protected withoutDead(dead: DeadMessages, length: number): number {
-    const { automata, made, head } = this;
-    let to = head;
-    for (let i = head; i < length; i++) {
-      const message = made[i] as number;
-      if (automata.line[message] !== -1 || !dead.isDead(made[automata.to[message] as number] as number, message)) made[to++] = message;
-    }
-    return to;
+  /** Whether the receiver of a message won't react to it any more. On a line it stays all the same: others wait for it. */
+  private isDead(dead: DeadMessages, message: number, receiver: number): boolean {
+    return (!this.hasLines || this.automata.line[message] === -1) && dead.isDead(receiver, message);
   }
 
   /** Whether a message can arrive before those that are ahead of it on its line: they must have got lost. */
@@ -192,27 +197,47 @@ export abstract class NextState {
   }
 
   /**
-   * The messages on their way after a step, ascending, behind the head of the next state. `sent` has the new ones, from one place to
-   * another. Gives its length.
+   * Begins the next state: a node has come to a new state, and the message at a position has arrived (-1 for none). Of the others, only
+   * those to this node can be dead now. Gives the length so far.
    */
-  protected merge(sent: Int32Array, from: number, end: number, removed: number, added: number): number {
-    const { vector, head, length } = this;
-    this.reserve(length + end - from + 1);
-    const { made } = this;
+  protected carryOver(place: number, next: number, arrived: number): number {
+    const { vector, made, head, length, places, dead } = this;
+    const receivers = this.automata.to;
+    for (let i = 0; i < places; i++) made[i] = vector[i] as number;
+    made[place] = next;
+    const changed = dead === null || next === vector[place] ? -1 : place;
     let to = head;
-    let j = from;
     for (let i = head; i < length; i++) {
-      if (i === removed) continue;
       const message = vector[i] as number;
-      for (; j < end && (sent[j] as number) < message; j++) made[to++] = sent[j] as number;
+      if (i === arrived || (changed >= 0 && receivers[message] === changed && this.isDead(dead as DeadMessages, message, next))) continue;
       made[to++] = message;
     }
-    for (; j < end; j++) made[to++] = sent[j] as number;
-    if (added < 0) return to;
-    let at = to;
-    for (; at > head && (made[at - 1] as number) > added; at--) made[at] = made[at - 1] as number;
-    made[at] = added;
-    return to + 1;
+    return to;
+  }
+
+  /** Puts more messages on their way, but for dead ones. They are a part of `sent`, ascending. Gives the length then. */
+  protected withSent(length: number, sent: Int32Array, from: number, end: number): number {
+    this.reserve(length + end - from);
+    const { made, head, dead } = this;
+    let count = end - from;
+    let first = from;
+    let fresh = sent;
+    if (dead !== null) {
+      fresh = this.alive;
+      first = 0;
+      count = 0;
+      for (let i = from; i < end; i++) {
+        const message = sent[i] as number;
+        if (!this.isDead(dead, message, made[this.automata.to[message] as number] as number)) fresh[count++] = message;
+      }
+    }
+    let old = length - 1;
+    for (let left = count; left > 0; left--) {
+      const message = fresh[first + left - 1] as number;
+      for (; old >= head && (made[old] as number) > message; old--) made[old + left] = made[old] as number;
+      made[old + left] = message;
+    }
+    return length + count;
   }
 
   protected reserve(length: number): void {
@@ -220,5 +245,6 @@ export abstract class NextState {
     const room = 2 * (length + 1);
     this.vector = grown(this.vector, room);
     this.made = grown(this.made, room);
+    this.alive = new Int32Array(room);
   }
 }

@@ -7,7 +7,13 @@ import { Messages } from './messages.ts';
 import type { Numbering } from './numbering.ts';
 
 /** Whether a node is up, and if not, what its crash took from it besides `var`; `lies`: it sends whatever it likes. */
-export const Down = { up: 0, plain: 1, unsynced: 2, all: 3, lies: 4 } as const;
+export enum Down {
+  up,
+  plain,
+  unsynced,
+  all,
+  lies,
+}
 
 type Age = 'unborn' | 'born';
 type Saved = readonly (readonly unknown[] | null)[];

@@ -20,7 +20,17 @@ interface Outcome {
   readonly sends: number;
 }
 
-const wordsEach = 4;
+/** What is read of each outcome that is followed. */
+enum Word {
+  next,
+  /** The next outcome of the same step; 0 for none. */
+  other,
+  /** Where its messages begin in `allSent`. */
+  sent,
+  /** How many there are, times four, plus values of `Told`. */
+  told,
+  each,
+}
 enum Told {
   answers = 1,
   failure = 2,
@@ -30,10 +40,7 @@ enum Told {
 export abstract class Outcomes extends NodeStates {
   /** Something that is no node's step: `happenings` says what. */
   abstract readonly between: number;
-  /**
-   * What is read of each outcome that is followed, side by side, from 1 on: the state after it, the next outcome of the same step (0:
-   * none), where its messages begin in `allSent`, and how many there are, times four, plus values of `Told`.
-   */
+  /** The values of `Word`, side by side, for the outcomes from 1 on. */
   private followed = new Int32Array(1 << 10);
   protected outcomes = 1;
   /** The messages of all outcomes, ascending in each. */
@@ -56,27 +63,27 @@ export abstract class Outcomes extends NodeStates {
   private readonly happened = new Map<string, number>();
 
   nextOf(outcome: number): number {
-    return this.followed[wordsEach * outcome] as number;
+    return this.followed[Word.each * outcome + Word.next] as number;
   }
   otherOf(outcome: number): number {
-    return this.followed[wordsEach * outcome + 1] as number;
+    return this.followed[Word.each * outcome + Word.other] as number;
   }
   protected setOther(outcome: number, other: number): void {
-    this.followed[wordsEach * outcome + 1] = other;
+    this.followed[Word.each * outcome + Word.other] = other;
   }
   /** Where an outcome's messages begin in `allSent`, and how many there are. */
   sentFrom(outcome: number): number {
-    return this.followed[wordsEach * outcome + 2] as number;
+    return this.followed[Word.each * outcome + Word.sent] as number;
   }
   sentCount(outcome: number): number {
-    return (this.followed[wordsEach * outcome + 3] as number) >>> 2;
+    return (this.followed[Word.each * outcome + Word.told] as number) >>> 2;
   }
   /** Whether the node answers clients, and whether the step fails. */
   isAnswering(outcome: number): boolean {
-    return ((this.followed[wordsEach * outcome + 3] as number) & Told.answers) !== 0;
+    return ((this.followed[Word.each * outcome + Word.told] as number) & Told.answers) !== 0;
   }
   isFailing(outcome: number): boolean {
-    return ((this.followed[wordsEach * outcome + 3] as number) & Told.failure) !== 0;
+    return ((this.followed[Word.each * outcome + Word.told] as number) & Told.failure) !== 0;
   }
   sentOf(outcome: number): Int32Array {
     const from = this.sentFrom(outcome);
@@ -102,8 +109,8 @@ export abstract class Outcomes extends NodeStates {
 
   protected add({ next, emitted, answers, failure, sends }: Outcome, draws: Draws | null, action: number, moment: number): number {
     const outcome = this.outcomes++;
-    const at = wordsEach * outcome;
-    if (at + wordsEach > this.followed.length) this.followed = grown(this.followed, 2 * this.followed.length);
+    const at = Word.each * outcome;
+    if (at + Word.each > this.followed.length) this.followed = grown(this.followed, 2 * this.followed.length);
     if (this.sentEnd + emitted.length > this.allSent.length) this.allSent = grown(this.allSent, 2 * (this.sentEnd + emitted.length));
     const told = (answers.length > 0 ? Told.answers : 0) + (failure ? Told.failure : 0);
     this.followed.set([next, 0, this.sentEnd, 4 * emitted.length + told], at);

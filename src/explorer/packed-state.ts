@@ -1,145 +1,132 @@
-/** In each nibble of a word: three bits of an integer, and whether there are more. */
-const more = 0x8888_8888 | 0;
-const ones = 0x1111_1111;
-/** Bits of an integer that a word holds. */
-const wholeBits = 24;
-
-/**
- * A state, packed: how many messages it has and one more, then each of its integers, low bits first, three a nibble. Of the messages,
- * which ascend, only the distances are written. So no packed state is the beginning of another, and none begins with a zero. Zeros fill
- * up the last word.
+/*
+ * A state, packed, high bits first: its size in bytes, then each of its integers in an exponential Golomb code (Teuhola, A compression
+ * method for clustered bit-vectors, 1978). That is the integer plus a power of two, behind a zero for each bit that it has more than
+ * usual. Of the messages, which ascend, only the distances are written. Zeros fill up the last byte, and the first word.
  */
+
+/** Bits of the size. If all are set, it is in the rest of the word, and the state begins anew in the next one. */
+const sizeBits = 6;
+const sizeShift = 32 - sizeBits;
+const long = (1 << sizeBits) - 1;
+/** Bits that are usual: for the state of a node, for the other integers before the messages, and for the distance between messages. */
+const nodeBits = 10;
+const otherBits = 2;
+const distanceBits = 3;
+/** Bits that one read from any byte surely gives. */
+const readBits = 25;
+
+/** What the integers of a state stand for. */
+export interface Layout {
+  /** The first so many are states of nodes. */
+  readonly places: number;
+  /** Integers before the messages. */
+  readonly head: number;
+}
+
+/** The state that was packed last. */
 export class PackedState {
   words = new Int32Array(1 << 8);
   /** Words. */
   size = 0;
   hash = 0;
+  private readonly places: number;
+  private readonly head: number;
 
-  /** `head`: integers before the messages. */
-  constructor(readonly head: number) {}
+  constructor({ places, head }: Layout) {
+    this.places = places;
+    this.head = head;
+  }
 
   pack(vector: Int32Array, length: number): void {
     if (this.words.length < 2 * (length + 2)) this.words = new Int32Array(4 * length);
-    const { words, head } = this;
+    const { words, places, head } = this;
     let to = 0;
     let word = 0;
-    /** Bits that the word has. */
-    let used = 0;
+    /** Bits that the word has room for. */
+    let free = sizeShift;
+    let usual = nodeBits;
     let before = 0;
-    for (let i = -1; i < length; i++) {
-      let value = length - head + 1;
-      if (i >= head) {
-        value = (vector[i] as number) - before;
-        before = vector[i] as number;
-      } else if (i >= 0) value = vector[i] as number;
-      for (; value >= 1 << wholeBits; value >>>= wholeBits) {
-        const nibbles = spread(value & ((1 << wholeBits) - 1)) | more;
-        words[to++] = word | (nibbles << used);
-        word = (nibbles >>> 1) >>> (31 - used);
+    for (let i = 0; i < length; i++) {
+      const value = vector[i] as number;
+      const raised = (value - before + (1 << usual)) | 0;
+      free = (free - 63 + usual + 2 * Math.clz32(raised)) | 0;
+      for (; free < 0; free += 32) {
+        words[to++] = free > -32 ? word | (raised >>> -free) : word;
+        word = 0;
       }
-      let nibbles = 0;
-      let bits = 0;
-      if (value < codes.length) {
-        const code = codes[value] as number;
-        nibbles = code & 0xffff;
-        bits = code >>> 16;
-      } else {
-        bits = bitsOf(value);
-        nibbles = coded(value, bits);
-      }
-      const low = word | (nibbles << used);
-      words[to] = low;
-      // What doesn't fit into the word begins the next one. Whether it is full is hard to predict, so there is no branch for it.
-      const rest = (nibbles >>> 1) >>> (31 - used);
-      used += bits;
-      const isFull = -(used >>> 5);
-      word = (low & ~isFull) | (rest & isFull);
-      to -= isFull;
-      used &= 31;
+      word |= raised << free;
+      if (i >= head) before = value;
+      else usual = usualBehind(i, places, head);
     }
     words[to] = word;
-    this.size = used > 0 ? to + 1 : to;
-    this.hash = hashOf(words, 0, this.size);
+    this.finish(Math.max(4, 4 * to + 4 - (free >>> 3)));
   }
-}
 
-/** Copies a packed state out; gives its length. */
-export function unpack(words: Int32Array, from: number, head: number, into: Int32Array): number {
-  let at = from;
-  let word = words[at] as number;
-  let left = 8;
-  let length = 0;
-  let before = 0;
-  for (let i = -1; i < length; i++) {
-    let value = 0;
-    for (let shift = 0; ; shift += 3) {
-      if (left === 0) {
-        at += 1;
-        word = words[at] as number;
-        left = 8;
-      }
-      const nibble = word & 15;
-      word >>>= 4;
-      left -= 1;
-      value |= (nibble & 7) << shift;
-      if (nibble < 8) break;
-    }
-    if (i < 0) length = value - 1 + head;
-    else if (i < head) into[i] = value;
+  private finish(bytes: number): void {
+    const { words } = this;
+    if (bytes < long) words[0] = (words[0] as number) | (bytes << sizeShift);
     else {
-      before += value;
-      into[i] = before;
+      words.copyWithin(1, 0, (bytes + 3) >>> 2);
+      words[0] = (long << sizeShift) | (bytes + 4);
     }
-  }
-  return length;
-}
-
-/** How many messages a packed state has, by its first word. */
-export function messagesIn(word: number): number {
-  let messages = 0;
-  for (let shift = 0; ; shift += 1) {
-    const nibble = word >>> (4 * shift);
-    messages |= (nibble & 7) << (3 * shift);
-    if ((nibble & 8) === 0) return messages - 1;
+    this.size = wordsOf(words[0] as number);
+    this.hash = hashOf(words, this.size);
   }
 }
 
-/** Words of a packed state. */
-export function sizeAt(words: Int32Array, from: number, head: number): number {
-  let size = 0;
-  // Each integer ends with a nibble that says so.
-  for (let left = messagesIn(words[from] as number) + head + 1; left > 0; size++) {
-    left -= Math.imul((~(words[from + size] as number) >>> 3) & ones, ones) >>> 28;
+/** Copies out the packed state that begins at a byte; gives its length. Four more bytes must be there behind it. */
+export function unpack(bytes: DataView, from: number, { places, head }: Layout, into: Int32Array): number {
+  const first = bytes.getInt32(from);
+  const end = 8 * bytesOf(first);
+  let at = first >>> sizeShift === long ? 32 + sizeBits : sizeBits;
+  let usual = nodeBits;
+  let before = 0;
+  for (let i = 0; ; i++) {
+    const word = bytes.getInt32(from + (at >>> 3)) << (at & 7);
+    let bits = 2 * Math.clz32(word) + usual + 1;
+    if (at + Math.clz32(word) >= end) return i;
+    let raised = (word >>> (32 - bits)) | 0;
+    if (bits > readBits) {
+      let zeros = 0;
+      while (bitsAt(bytes, from, at + zeros, 1) === 0) zeros++;
+      raised = bitsAt(bytes, from, at + zeros, zeros + usual + 1);
+      bits = 2 * zeros + usual + 1;
+    }
+    const value = (raised - (1 << usual) + before) | 0;
+    into[i] = value;
+    at += bits;
+    if (i >= head) before = value;
+    else usual = usualBehind(i, places, head);
   }
-  return size;
 }
 
-export function hashOf(words: Int32Array, from: number, size: number): number {
+/** The bits that are usual for the integer behind one that comes before the messages. */
+function usualBehind(at: number, places: number, head: number): number {
+  return at + 1 < places ? nodeBits : at + 1 < head ? otherBits : distanceBits;
+}
+
+function bitsAt(bytes: DataView, from: number, at: number, count: number): number {
+  let bits = 0;
+  for (let i = at; i < at + count; i++) bits = (bits << 1) | ((bytes.getUint8(from + (i >>> 3)) >>> (7 - (i & 7))) & 1);
+  return bits;
+}
+
+/** Bytes of a packed state, by its first word. */
+export function bytesOf(first: number): number {
+  const bytes = first >>> sizeShift;
+  return bytes === long ? first & ((1 << sizeShift) - 1) : bytes;
+}
+
+export function wordsOf(first: number): number {
+  return (bytesOf(first) + 3) >>> 2;
+}
+
+export function hashOf(words: Int32Array, size: number): number {
   let hash = size;
   for (let i = 0; i < size; i++) {
-    hash = Math.imul(hash ^ (words[from + i] as number), 0x9e3779b1);
+    hash = Math.imul(hash ^ (words[i] as number), 0x9e3779b1 | 0);
     hash ^= hash >>> 15;
   }
-  hash = Math.imul(hash, 0x85ebca6b);
+  hash = Math.imul(hash, 0x85ebca6b | 0);
   return hash ^ (hash >>> 13);
 }
-
-/** Moves bits apart, so that each fourth place is free. */
-function spread(bits: number): number {
-  const halves = (bits & 0xfff) | ((bits & 0xfff000) << 4);
-  const bytes = (halves & 0x3f003f) | ((halves & 0xfc00fc0) << 2);
-  return (bytes & 0x7070707) | ((bytes & 0x38383838) << 1);
-}
-
-/** Bits of the nibbles that an integer takes. */
-function bitsOf(value: number): number {
-  // A third of its own bits, rounded up.
-  return 4 * (1 + (((31 - Math.clz32(value | 1)) * 11) >>> 5));
-}
-
-function coded(value: number, bits: number): number {
-  return spread(value) | (more & ((1 << (bits - 4)) - 1));
-}
-
-/** Of small integers: their nibbles, and behind them how many bits these are. */
-const codes = Int32Array.from({ length: 1 << 9 }, (_, value) => coded(value, bitsOf(value)) | (bitsOf(value) << 16));

@@ -11,6 +11,7 @@ import type { Automata } from './automata.ts';
 import type { CallLog } from './call-log.ts';
 import type { Clock } from './clock.ts';
 import { Down } from './node-states.ts';
+import { PairNumbers } from './pair-numbers.ts';
 import type { Symmetry } from './symmetry.ts';
 
 /** Something that no run may break, or that some run should. */
@@ -41,7 +42,7 @@ export class Questions {
   private readonly properties: readonly (CompiledProperty | null)[];
   private readonly histories: readonly (HistoryExpectation | null)[];
   private readonly shown: (Instance | undefined)[][];
-  private readonly combinations = new Map<number, number>();
+  private readonly combinations = new PairNumbers();
   /** By combination, and by what clients have called and heard: what breaks there. */
   private readonly answers: (readonly Answered[])[] = [];
   private readonly answersOfCalls: (readonly Answered[])[] = [];
@@ -170,13 +171,8 @@ export class Questions {
   combinationOf(automata: Automata, states: ArrayLike<number>, due: number): number {
     let key = due === 0 ? 0 : -due;
     const places = automata.nodes.length;
-    for (let place = 0; place < places; place++) {
-      // A number for the states so far, and what is seen of the next.
-      const pair = key * 0x200_0000 + (automata.seen[states[place] as number] as number);
-      const known = this.combinations.get(pair);
-      key = known ?? this.combinations.size + 1;
-      if (known === undefined) this.combinations.set(pair, key);
-    }
+    // A number for the states so far, and what is seen of the next.
+    for (let place = 0; place < places; place++) key = this.combinations.of(key, automata.seen[states[place] as number] as number);
     return key;
   }
 

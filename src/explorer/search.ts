@@ -4,6 +4,7 @@ import { Endless } from './endless.ts';
 import type { Failure } from './host.ts';
 import { isWorthSaving, type Journal, Lessons, lessonsIn, type Progress } from './journal.ts';
 import type { World } from './next-state.ts';
+import { Look, Offers } from './offers.ts';
 import { PackedState } from './packed-state.ts';
 import type { Questions } from './questions.ts';
 import { inOrder, Outbox } from './records.ts';
@@ -48,7 +49,9 @@ export class Search extends Endless implements Sharing {
   soundDepth = 0;
   /** Messages on their way at once, at most. */
   flying = 0;
-  private readonly packed = new PackedState(this.head);
+  private readonly packed = new PackedState(this.layout);
+  private offers = new Offers(this.layout, this, 1);
+  private readonly asksAboutCalls = this.questions.asksAboutCalls;
   /** Once the search is divided: this worker's part. The store is empty then. */
   private share: Share | null = null;
   /** While states are followed only for what gets a number by that. */
@@ -87,7 +90,6 @@ export class Search extends Endless implements Sharing {
   run(): Ending {
     const ending = this.runAll();
     if (this.share) this.sumUp(this.share);
-    else this.flying = this.store.longest - this.head;
     return ending;
   }
 
@@ -95,8 +97,8 @@ export class Search extends Endless implements Sharing {
   private sumUp(share: Share): void {
     const { questions } = this;
     this.transitions = share.sum(this.transitions);
-    const told = share.tell(Int32Array.from([share.longest, ...questions.undecidedAt.filter((calls) => calls !== undefined)]));
-    this.flying = Math.max(...told.map(([longest = 0]) => longest)) - this.head;
+    const told = share.tell(Int32Array.from([this.flying, ...questions.undecidedAt.filter((calls) => calls !== undefined)]));
+    this.flying = Math.max(...told.map(([flying = 0]) => flying));
     for (const calls of told.flatMap((each) => [...each.subarray(1)])) questions.askCalls(this.world.log, calls);
   }
 
@@ -155,9 +157,7 @@ export class Search extends Endless implements Sharing {
     const records = new Outbox();
     if (share) share.write(saved, records);
     else if (journal.writes) {
-      store.show(saved, states, (words, position, size, hash, state) => {
-        records.add(state, store.parentOf(state), words, position, size, hash, 0);
-      });
+      store.show(saved, states, (words, hash, state) => records.add(state, store.parentOf(state), words, hash));
     }
     this.saved = states;
     const progress = this.progress(state, levelEnd);
@@ -167,9 +167,10 @@ export class Search extends Endless implements Sharing {
   }
 
   private progress(state: number, levelEnd: number): Progress {
-    const { automata, depth, found, questions, share, soundDepth, world } = this;
+    const { automata, depth, flying, found, questions, share, soundDepth, world } = this;
     return {
       ...{ state, levelEnd, depth, soundDepth, found },
+      flying: share ? Math.max(...share.tell(Int32Array.of(flying)).flatMap((each) => [...each])) : flying,
       transitions: share?.sum(this.transitions) ?? this.transitions,
       staleSince: this.isStale ? this.staleSince : null,
       undecided: Array.from(questions.undecided, (reason) => reason ?? null),
@@ -188,7 +189,7 @@ export class Search extends Endless implements Sharing {
     if (world.debts || !(helpers || journal)) return null;
     const lessons = new Lessons();
     this.lessons = lessons;
-    const share = crew && new Share(crew, world.numbering, this, this.head);
+    const share = crew && new Share(crew, world.numbering, this, this.layout);
     const handover = share && handoverIn(share);
     let last: Progress | null = null;
     for (const part of handover ? [handover] : (parts ?? [])) {
@@ -198,15 +199,14 @@ export class Search extends Endless implements Sharing {
         lessons.endStride();
       }
       if (share) share.restore(inOrder(part.states));
-      else for (const each of inOrder(part.states)) this.store.add(each.words, each.position, each.size, each.hash, each.meta);
+      else for (const each of inOrder(part.states)) this.store.add(each.words, each.position, each.hash, each.meta);
       last = part.progress;
     }
     if (!last) return null;
     lessons.take(!helpers || share !== null);
     if (share) {
       if (handover) share.deal(null);
-      this.share = share;
-      this.store = new StateStore(this.head);
+      this.join(share);
       automata.sizeMost = Number.POSITIVE_INFINITY;
     }
     this.goOnFrom(last);
@@ -219,7 +219,7 @@ export class Search extends Endless implements Sharing {
   private goOnFrom(last: Progress): void {
     const { automata, questions, world } = this;
     if (last.numbers !== automata.size + world.log.size) throw new Error('the saved exploration is of another one');
-    ({ depth: this.depth, soundDepth: this.soundDepth, transitions: this.transitions } = last);
+    ({ depth: this.depth, flying: this.flying, soundDepth: this.soundDepth, transitions: this.transitions } = last);
     this.staleSince = last.staleSince ?? Number.POSITIVE_INFINITY;
     this.foundBefore(last.found);
     for (const [question, reason] of last.undecided.entries()) questions.undecided[question] = reason ?? undefined;
@@ -239,15 +239,28 @@ export class Search extends Endless implements Sharing {
   }
 
   private visit(from: number, to: number): void {
-    if (this.share) this.share.visit(from, to);
-    else {
-      const { numbering } = this.world;
+    if (this.share) {
+      this.share.visit(from, to);
+      return;
+    }
+    const { numbering } = this.world;
+    try {
       for (let state = from; state < to; state++) {
         const { count } = numbering;
+        this.offers.from(state - from);
         this.follow(state);
         if (this.lessons && numbering.count > count) this.lessons.learn(this.vector.subarray(0, this.length));
       }
+    } finally {
+      this.takeOwn(from);
     }
+  }
+
+  /** Stores what came of the states from one on, alone. */
+  private takeOwn(from: number): void {
+    const outbox = this.offers.outboxes[0] as Outbox;
+    this.offers.take(this.store, [outbox.records], from);
+    outbox.begin();
   }
 
   rehearse(vector: Int32Array): void {
@@ -265,7 +278,7 @@ export class Search extends Endless implements Sharing {
 
   /** Makes all states that follow one. A worker that has a share of the states has another number for it in its store. */
   follow(state: number, store = this.store, own = state): void {
-    this.reserve(store.longest);
+    this.reserve(store.lengthMost);
     this.current = state;
     this.length = store.read(own, this.vector);
     this.asleep = store.asleep.get(own);
@@ -279,12 +292,17 @@ export class Search extends Endless implements Sharing {
     if (!crew) return;
     // From now on, nobody may leave the others waiting: all look at `isFull` together.
     this.automata.sizeMost = Number.POSITIVE_INFINITY;
-    const share = new Share(crew, world.numbering, this, this.head);
+    const share = new Share(crew, world.numbering, this, this.layout);
     handOver(share, { progress: this.progress(state, levelEnd), saved, lessons: lessons.all });
     share.deal(store);
     share.resume(state);
+    this.join(share);
+  }
+
+  private join(share: Share): void {
     this.share = share;
-    this.store = new StateStore(this.head);
+    this.offers = share.offers;
+    this.store = new StateStore(this.layout);
   }
 
   private signs(state: number): number {
@@ -318,9 +336,7 @@ export class Search extends Endless implements Sharing {
 
   protected stateOf(state: number): KnownState {
     const { share, store } = this;
-    if (share) return share.stateOf(state);
-    const vector = new Int32Array(store.longest);
-    return { parent: store.parentOf(state), vector: vector.subarray(0, store.read(state, vector)) };
+    return share ? share.stateOf(state) : { parent: store.parentOf(state), vector: store.vectorOf(state) };
   }
 
   /** Takes in the steps that were new. */
@@ -369,32 +385,28 @@ export class Search extends Endless implements Sharing {
     }
     this.learn();
     this.start(starts);
+    this.takeOwn(-1);
     this.judge();
   }
 
   /** Keeps the state that was made, if it is new, and asks about it. */
   protected keep(length: number, cause: number, isSeen: boolean): void {
-    const { store, made, packed, current } = this;
-    this.symmetry?.settle(made, length, this.head);
+    const { head, made, offers, places, symmetry } = this;
+    symmetry?.settle(made, length, head);
     if (this.isRehearsal) return;
-    if (this.share) {
-      this.share.offer(made, length, isSeen, this.sleepers(length, this.symmetry));
+    if (this.edges) {
+      this.packed.pack(made, length);
+      this.edges.push({ to: this.store.numberOf(this.packed), cause });
       return;
     }
-    packed.pack(made, length);
-    if (this.edges) this.edges.push({ to: store.numberOf(packed), cause });
-    else {
-      const state = store.add(packed.words, 0, packed.size, packed.hash, current);
-      if (state < 0) return;
-      store.asleep.set(state, this.sleepers(length, this.symmetry));
-      this.add(current, 0, made, length, isSeen);
-    }
+    if (length - head > this.flying) this.flying = length - head;
+    const isHeard = this.asksAboutCalls && (this.current < 0 || made[places + 1] !== this.vector[places + 1]);
+    if (offers.offer(made, length, (isSeen ? Look.states : 0) | (isHeard ? Look.calls : 0)))
+      offers.letSleep(this.sleepers(length, symmetry));
   }
 
   protected fail(_: Failure, cause: number): void {
-    if (this.isRehearsal) return;
-    if (this.share) this.share.offerFailed(cause >>> 1);
-    else this.addFailed(this.current, 0, cause >>> 1);
+    if (!this.isRehearsal && !this.edges) this.offers.offerFailed(cause >>> 1);
   }
 }
 

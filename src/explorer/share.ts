@@ -1,10 +1,10 @@
-import { grown } from '../base/grown.ts';
 import { AscendingColumn } from './columns.ts';
 import type { Crew } from './crew.ts';
 import type { Progress, SavedPart } from './journal.ts';
 import { type Numbering, unnumbered } from './numbering.ts';
-import { PackedState } from './packed-state.ts';
-import { inOrder, Outbox, Records } from './records.ts';
+import { type Observer, Offers } from './offers.ts';
+import type { Layout } from './packed-state.ts';
+import { beyond, inOrder, type Outbox, Records } from './records.ts';
 import { StateStore } from './store.ts';
 
 /** A state among those that all workers have found. */
@@ -15,23 +15,17 @@ export interface KnownState {
 }
 
 /** What a share asks of its search. */
-export interface Sharing {
+export interface Sharing extends Observer {
   transitions: number;
-  /** Makes all that follows a state, which has another number in a store; hands each to `Share.offer`. */
+  /** Makes all that follows a state, which has another number in a store; hands each to `Share.offers`. */
   follow(state: number, store: StateStore, own: number): void;
   /** The same, only for what gets a number by that. */
   rehearse(vector: Int32Array): void;
-  /** Whether `add` does anything with a new state. */
-  looksAt(isSeen: boolean): boolean;
-  /** A state is new. */
-  add(parent: number, order: number, vector: Int32Array, length: number, isSeen: boolean): void;
-  addFailed(parent: number, order: number, outcome: number): void;
 }
 
 const nothing = new Int32Array(0);
-/** States that had to wait which a worker tells of at a time, and what it says when those are all. */
+/** States that had to wait which a worker tells of at a time. */
 const waitingMost = 256;
-const all = 0x7fff_ffff;
 /** Room for so many times a worker's share of the states: what the next stride finds, and shares aren't quite equal. */
 const roomShare = 1.1;
 /** States that are dealt out at a time. */
@@ -54,25 +48,18 @@ export class Share {
   private readonly numbers = new AscendingColumn();
   /** The first own state that wasn't followed yet. */
   private next = 0;
+  readonly offers: Offers;
   private readonly outboxes: readonly Outbox[];
-  private readonly packed: PackedState;
-  private vector = new Int32Array(256);
-  /** The state that is followed, from the beginning of the stride on, and how much came of it so far. */
-  private offset = 0;
-  private order = 0;
-  /** By own state that is new: from where it was found, and as which of what came of that. */
-  private keys = new Int32Array(1 << 12);
 
-  /** `head`: integers before the messages of a state. */
   constructor(
     private readonly crew: Crew,
     private readonly numbering: Numbering,
     private readonly search: Sharing,
-    head: number,
+    layout: Layout,
   ) {
-    this.store = new StateStore(head);
-    this.packed = new PackedState(head);
-    this.outboxes = Array.from({ length: crew.size }, () => new Outbox());
+    this.store = new StateStore(layout);
+    this.offers = new Offers(layout, search, crew.size);
+    this.outboxes = this.offers.outboxes;
   }
 
   /** What all have to say alike. If they don't, their numbers mean different things, and nothing would be proved. */
@@ -81,12 +68,7 @@ export class Share {
   }
 
   get bytes(): number {
-    return this.store.bytes + this.numbers.bytes + this.outboxes.reduce((sum, { byteLength }) => sum + byteLength, 0);
-  }
-
-  /** The longest of the own states. */
-  get longest(): number {
-    return this.store.longest;
+    return this.store.bytes + this.numbers.bytes + this.offers.bytes;
   }
 
   /** Follows the states from one to another; what they lead to is known then. */
@@ -104,27 +86,14 @@ export class Share {
     numbering.isFixed = false;
   }
 
-  /** Another state that the one at hand leads to. */
-  offer(vector: Int32Array, length: number, isSeen: boolean, asleep: number): void {
-    const { packed } = this;
-    packed.pack(vector, length);
-    const { words, size, hash } = packed;
-    (this.outboxes[this.ownerOf(hash)] as Outbox).add(this.offset, this.order++ * 2 + (isSeen ? 1 : 0), words, 0, size, hash, asleep);
-  }
-
-  /** A step failed in the state at hand. Its record has the outcome for a hash. */
-  offerFailed(outcome: number): void {
-    (this.outboxes[this.crew.index] as Outbox).add(this.offset, this.order++ * 2, nothing, 0, 0, outcome, 0);
-  }
-
   /** All take their parts of the states that one worker has found alone; the others give null. */
   deal(found: StateStore | null): void {
     const { outboxes } = this;
     const states = this.tell(Int32Array.of(found?.count ?? 0)).reduce((most, [count = 0]) => Math.max(most, count), 0);
     for (let from = 0; from < states; from += dealtMost) {
       for (const outbox of outboxes) outbox.begin();
-      found?.show(from, Math.min(states, from + dealtMost), (words, position, size, hash, state) => {
-        (outboxes[this.ownerOf(hash)] as Outbox).add(state, found.parentOf(state), words, position, size, hash, 0);
+      found?.show(from, Math.min(states, from + dealtMost), (words, hash, state) => {
+        (outboxes[this.offers.ownerOf(hash)] as Outbox).add(state, found.parentOf(state), words, hash);
       });
       this.restore(inOrder(this.crew.exchange(outboxes.map(({ content }) => content))));
     }
@@ -134,19 +103,19 @@ export class Share {
   /** Writes the own ones among the states from one on, for `Journal`. */
   write(from: number, into: Outbox): void {
     const { store, numbers } = this;
-    store.show(this.ownFrom(from), store.count, (words, position, size, hash, own) => {
-      into.add(numbers.get(own), store.parentOf(own), words, position, size, hash, 0);
+    store.show(this.ownFrom(from), store.count, (words, hash, own) => {
+      into.add(numbers.get(own), store.parentOf(own), words, hash);
     });
   }
 
   /** Takes its own among states that were saved, in order. */
   restore(saved: Iterable<Records>): void {
     const { store, numbers } = this;
-    for (const { offset, meta, hash, size, words, position } of saved) {
+    for (const { offset, meta, hash, words, position } of saved) {
       this.states = offset + 1;
-      if (this.ownerOf(hash) !== this.crew.index) continue;
+      if (this.offers.ownerOf(hash) !== this.crew.index) continue;
       numbers.push(offset);
-      store.add(words, position, size, hash, meta);
+      store.add(words, position, hash, meta);
     }
   }
 
@@ -177,7 +146,7 @@ export class Share {
     const { store, numbers } = this;
     const own = this.ownFrom(state);
     const isHere = own < store.count && numbers.get(own) === state;
-    const told = isHere ? Int32Array.of(store.parentOf(own), ...this.vectorOf(own)) : nothing;
+    const told = isHere ? Int32Array.of(store.parentOf(own), ...this.store.vectorOf(own)) : nothing;
     const [parent = 0, ...vector] = this.tell(told).find(({ length }) => length > 0) ?? nothing;
     return { parent, vector: Int32Array.from(vector) };
   }
@@ -197,10 +166,9 @@ export class Share {
   private follow(own: number, from: number): boolean {
     const { outboxes, search } = this;
     const { transitions } = search;
-    for (const outbox of outboxes) outbox.mark();
+    for (let i = 0; i < outboxes.length; i++) (outboxes[i] as Outbox).mark();
     const state = this.numbers.get(own);
-    this.offset = state - from;
-    this.order = 0;
+    this.offers.from(state - from);
     try {
       search.follow(state, this.store, own);
       return true;
@@ -219,16 +187,16 @@ export class Share {
       const some = waiting.slice(at, at + waitingMost);
       const told = this.tell(
         Int32Array.from([
-          at + some.length < waiting.length ? numbers.get(some.at(-1) as number) : all,
+          at + some.length < waiting.length ? numbers.get(some.at(-1) as number) : beyond,
           ...some.flatMap((own) => {
-            const vector = this.vectorOf(own);
+            const vector = this.store.vectorOf(own);
             return [numbers.get(own), vector.length, ...vector];
           }),
         ]),
       );
       // Whoever has more to tell hasn't told of states behind its last one.
-      const last = told.reduce((least, each) => Math.min(least, each[0] as number), all);
-      isMore = last < all;
+      const last = told.reduce((least, each) => Math.min(least, each[0] as number), beyond);
+      isMore = last < beyond;
       const states = told.flatMap(statesOf).filter(({ state }) => state <= last);
       numbering.isFixed = false;
       for (const { vector } of states.sort((a, b) => a.state - b.state)) search.rehearse(vector);
@@ -241,35 +209,16 @@ export class Share {
 
   /** Takes what belongs here, in the order in which one worker would have found it, and numbers it. */
   private take(parts: readonly Int32Array[], from: number): void {
-    const { store, search } = this;
     const streams = parts.flatMap((part) => {
       const end = 1 + (part[0] as number);
       return [new Records(part, 1, end), new Records(part, end, part.length)];
     });
-    let found = 0;
-    for (;;) {
-      const stream = streams.reduce((least, each) => (each.offset < least.offset ? each : least));
-      const { offset } = stream;
-      if (offset === Number.POSITIVE_INFINITY) break;
-      for (; stream.offset === offset; stream.skip()) {
-        const { meta, hash, size, words, position, asleep } = stream;
-        if (size === 0) {
-          search.addFailed(from + offset, meta >>> 1, hash);
-          continue;
-        }
-        const own = store.add(words, position, size, hash, from + offset);
-        if (own < 0) continue;
-        store.asleep.set(own, asleep);
-        if (found === this.keys.length) this.keys = grown(this.keys, 2 * found);
-        this.keys[found++] = offset;
-        this.keys[found++] = meta >>> 1;
-        const isSeen = (meta & 1) === 1;
-        if (search.looksAt(isSeen)) {
-          search.add(from + offset, meta >>> 1, this.vector, this.readFrom(store, own), isSeen);
-        }
-      }
-    }
-    this.number(this.keys.subarray(0, found));
+    this.offers.take(
+      this.store,
+      streams.filter(({ offset }, at) => at === 0 || offset < beyond),
+      from,
+    );
+    this.number(this.offers.origins);
   }
 
   /** Numbers the own states that are new among those that all workers have found. */
@@ -292,19 +241,6 @@ export class Share {
     this.states += told.reduce((sum, { length }) => sum + length / 2, keys.length / 2);
     // All make room at the same time: while one does, the others wait.
     this.store.expect(Math.ceil((this.states / this.crew.size) * roomShare));
-  }
-
-  private ownerOf(hash: number): number {
-    return ((hash >>> 16) * this.crew.size) >>> 16;
-  }
-
-  private vectorOf(own: number): Int32Array {
-    return this.vector.subarray(0, this.readFrom(this.store, own));
-  }
-
-  private readFrom(store: StateStore, state: number): number {
-    if (store.longest > this.vector.length) this.vector = new Int32Array(2 * store.longest);
-    return store.read(state, this.vector);
   }
 }
 

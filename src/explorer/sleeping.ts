@@ -1,10 +1,9 @@
+import { passingBits } from './columns.ts';
 import type { Symmetry } from './symmetry.ts';
 import { Waiting } from './waiting.ts';
 
-/** Messages of a state that can sleep: its first ones. */
-const sleepersMost = 16;
 /** Stands for a step that comes behind all arrivals. */
-const last = Number.POSITIVE_INFINITY;
+const last = 2 ** 30 - 1;
 
 /**
  * Messages that needn't arrive in a state, because what comes of it is found anyway: sleep sets (Godefroid, Partial-Order Methods for the
@@ -15,7 +14,7 @@ const last = Number.POSITIVE_INFINITY;
  * state gets lost, and each is still found from the same one.
  */
 export abstract class Sleeping extends Waiting {
-  /** The messages of the state at hand that sleep, a bit for each. */
+  /** The messages of the state at hand that sleep, a bit for each of its first ones. */
   protected asleep = 0;
   /** Of the last step: its place, and the message before which others were followed already; -1 where their order matters. */
   private place = 0;
@@ -26,7 +25,7 @@ export abstract class Sleeping extends Waiting {
 
   protected isAsleep(position: number): boolean {
     const at = position - this.head;
-    return at < sleepersMost && ((this.asleep >>> at) & 1) === 1;
+    return at < passingBits && ((this.asleep >>> at) & 1) === 1;
   }
 
   /** Remembers a step: where it was, and which message arrived (a position, or -1). Calls and answers say who came first. */
@@ -39,14 +38,19 @@ export abstract class Sleeping extends Waiting {
   protected sleepers(length: number, symmetry: Symmetry | null): number {
     const { automata, before, head, made, place, vector } = this;
     if (before < 0) return 0;
+    const receivers = automata.to;
+    const end = Math.min(length, head + passingBits);
     let asleep = 0;
-    for (let i = head; i < this.length; i++) {
+    let at = head;
+    for (let i = head, slept = this.asleep; i < this.length; i++, slept >>= 1) {
       const message = vector[i] as number;
-      if ((message >= before && !this.isAsleep(i)) || automata.to[message] === place) continue;
+      if (message >= before && slept === 0) break;
+      if ((message >= before && (slept & 1) === 0) || receivers[message] === place) continue;
       const image = symmetry ? symmetry.imageOf(message) : message;
-      let at = head;
-      while (at < length && (made[at] as number) < image) at++;
-      if (at < length && made[at] === image && at < head + sleepersMost) asleep |= 1 << (at - head);
+      // Unless names have changed, the messages are in the same order.
+      if (symmetry) at = head;
+      while (at < end && (made[at] as number) < image) at++;
+      if (at < end && made[at] === image) asleep |= 1 << (at - head);
     }
     return asleep;
   }

@@ -1,106 +1,106 @@
-import { AscendingColumn, Column, PassingColumn } from './columns.ts';
-import { hashOf, messagesIn, type PackedState, sizeAt, unpack } from './packed-state.ts';
+import { AscendingColumn, PassingColumn } from './columns.ts';
+import { Group, PackedList } from './packed-list.ts';
+import { hashOf, type Layout, type PackedState, wordsOf } from './packed-state.ts';
 
-/** Words of a block: a state never crosses from one into the next. */
-const blockBits = 18;
-const blockSize = 1 << blockBits;
-/** Bytes that a store may take: places have 32 bits. */
-export const storeBytesMost = 4 * 2 ** 32;
 /** Share of the table that may be taken. */
 const loadMost = 0.75;
 /** The table begins with so many slots, and has four times as many whenever it is full; twice as many, once it takes that much memory. */
 const slotsFirst = 1 << 14;
 const slotsMany = 1 << 24;
-const pieceBits = 20;
-const pieceSize = 1 << pieceBits;
-/** Of every so many states it is known at once where they are. */
-const markEvery = 32;
+/** The table is in pieces, so that it can grow without a second one beside it. */
+enum Piece {
+  bits = 20,
+  size = 1 << bits,
+}
+/** States whose slots are fetched together. */
+export const fetchedMost = 128;
 
-/** Packed states, one after the other: where each is, its hash, and its number. */
-export type Visitor = (words: Int32Array, position: number, size: number, hash: number, state: number) => void;
+/** Packed states, one after the other: each with its hash and its number. */
+export type Visitor = (words: Int32Array, hash: number, state: number) => void;
 
 /** All states that were found, each a vector of integers, in the order in which they were found. Equal ones are kept once. */
 export class StateStore {
-  count = 0;
-  private readonly blocks: Int32Array[] = [];
-  /** Where the next state goes: in words, from the beginning of the first block. */
-  private top = 0;
-  /** Where every 32nd state is; the others follow it. */
-  private readonly marks = new Column();
-  /** The state that was looked up last, and its place. */
-  private last = 0;
-  private lastPlace = 1;
+  private readonly list: PackedList;
   /** One more than the state that each was found from. */
   private readonly parents = new AscendingColumn();
   /** The messages that needn't arrive in it, as in `Sleeping`. */
   readonly asleep = new PassingColumn();
   /**
-   * By hash, where a state is, 0 for none. Bits that no place needs by now are those of the hash, so that hardly any other state is
-   * looked at. The table is in pieces, so that it can grow without a second one beside it.
+   * By hash, one more than the group that a state is in, 0 for none. Bits that no group needs by now come from the state itself, so that
+   * hardly any other group is looked at.
    */
-  private table = [new Int32Array(slotsFirst)];
+  private readonly table = [new Int32Array(slotsFirst)];
   private slots = slotsFirst;
-  private placeBits = 17;
-  /** Up to where places have so many bits. */
-  private topMost = 1 << 17;
+  private countMost = slotsFirst * loadMost;
+  private groupMask = (slotsFirst >>> Group.bits) - 1;
+  /** Words of the largest state. */
+  private sizeMost = 1;
+  /** What `fetch` has read. */
+  fetched = 0;
 
-  /** Integers of the longest state. */
-  longest = 0;
+  constructor(layout: Layout) {
+    this.list = new PackedList(layout);
+  }
 
-  constructor(readonly head: number) {}
+  get count(): number {
+    return this.list.count;
+  }
+
+  /** Integers that no state has more of: each takes at least three bits. */
+  get lengthMost(): number {
+    return 11 * this.sizeMost;
+  }
+
+  /** Gets the slots of some hashes into the processor's cache. It can wait for all of them at once only if it does nothing else. */
+  fetch(hashes: Int32Array, count: number): void {
+    const { table } = this;
+    const mask = this.slots - 1;
+    let fetched = 0;
+    for (let i = 0; i < count; i++) {
+      const slot = (hashes[i] as number) & mask;
+      fetched ^= (table[slot >>> Piece.bits] as Int32Array)[slot & (Piece.size - 1)] as number;
+    }
+    this.fetched = fetched & 1;
+  }
 
   /** Adds a packed state; gives its number, or -1 if it was there. */
-  add(words: Int32Array, from: number, size: number, hash: number, parent: number): number {
-    const at = this.find(words, from, size, hash);
-    const piece = this.table[at >>> pieceBits] as Int32Array;
-    if (piece[at & (pieceSize - 1)] !== 0) return -1;
-    const place = this.reserve(size);
-    const block = this.blocks[place >>> blockBits] as Int32Array;
-    for (let i = 0; i < size; i++) block[(place & (blockSize - 1)) + i] = words[from + i] as number;
-    const state = this.count++;
-    if (state % markEvery === 0) this.marks.set(state / markEvery, place);
+  add(words: Int32Array, from: number, hash: number, parent: number): number {
+    const size = wordsOf(words[from] as number);
+    const sign = this.signOf(words, from, size);
+    if (this.find(words, from, hash, sign) >= 0) return -1;
+    const state = this.list.push(words, from);
+    this.enter(hash, sign, state);
     this.parents.push(parent + 1);
-    this.longest = Math.max(this.longest, this.head + messagesIn(words[from] as number));
-    piece[at & (pieceSize - 1)] = this.entryOf(place, hash);
-    if (this.top > this.topMost || this.count > this.slots * loadMost) this.enlarge(this.count);
+    if (size > this.sizeMost) this.sizeMost = size;
+    this.expect(state + 1);
     return state;
   }
 
   /** Makes room for so many states. */
   expect(count: number): void {
-    if (count > this.slots * loadMost) this.enlarge(count);
+    if (count > this.countMost) this.enlarge(count);
   }
 
   /** The number of a packed state that is there. */
   numberOf({ words, size, hash }: PackedState): number {
-    const at = this.find(words, 0, size, hash);
-    const place = ((this.table[at >>> pieceBits] as Int32Array)[at & (pieceSize - 1)] as number) & this.placeMask;
-    let low = 0;
-    for (let high = Math.ceil(this.count / markEvery); high - low > 1; ) {
-      const middle = (low + high) >>> 1;
-      if (this.marks.get(middle) >>> 0 <= place >>> 0) low = middle;
-      else high = middle;
-    }
-    let state = low * markEvery;
-    while (this.placeOf(state) !== place) state += 1;
-    return state;
+    return this.find(words, 0, hash, this.signOf(words, 0, size));
   }
 
   /** Copies a state out; gives its length. */
   read(state: number, into: Int32Array): number {
-    const place = this.placeOf(state);
-    return unpack(this.blocks[place >>> blockBits] as Int32Array, place & (blockSize - 1), this.head, into);
+    return this.list.read(state, into);
+  }
+
+  /** A state as a vector of its own. */
+  vectorOf(state: number): Int32Array {
+    const vector = new Int32Array(this.lengthMost);
+    return vector.slice(0, this.read(state, vector));
   }
 
   /** Shows the packed states from one to another. */
   show(from: number, to: number, visitor: Visitor): void {
-    for (let state = from; state < to; state++) {
-      const place = this.placeOf(state);
-      const block = this.blocks[place >>> blockBits] as Int32Array;
-      const position = place & (blockSize - 1);
-      const size = sizeAt(block, position, this.head);
-      visitor(block, position, size, hashOf(block, position, size), state);
-    }
+    const words = new Int32Array(this.sizeMost);
+    for (let state = from; state < to; state++) visitor(words, hashOf(words, this.list.copy(state, words)), state);
   }
 
   parentOf(state: number): number {
@@ -108,79 +108,61 @@ export class StateStore {
   }
 
   get bytes(): number {
-    return 4 * (blockSize * this.blocks.length + this.slots) + this.marks.bytes + this.parents.bytes + this.asleep.bytes;
+    return 4 * this.slots + this.list.bytes + this.parents.bytes + this.asleep.bytes;
   }
 
-  private get placeMask(): number {
-    return this.placeBits === 32 ? -1 : (1 << this.placeBits) - 1;
+  /** The bits of a slot that tell a state from others. A large table uses most bits of the hash to find the slot. */
+  private signOf(words: Int32Array, from: number, size: number): number {
+    return Math.imul((words[from] as number) + Math.imul(words[from + size - 1] as number, 0x2c1b3c6d), 0x297a2d39) & ~this.groupMask;
   }
 
-  private entryOf(place: number, hash: number): number {
-    return place | (hash & ~this.placeMask);
-  }
-
-  /** Where in the table a packed state is, or where it would go. */
-  private find(words: Int32Array, from: number, size: number, hash: number): number {
-    const { table, placeMask } = this;
-    const mask = this.slots - 1;
-    for (let at = hash & mask; ; at = (at + 1) & mask) {
-      const known = (table[at >>> pieceBits] as Int32Array)[at & (pieceSize - 1)] as number;
-      if (known === 0) return at;
-      if (((known ^ hash) & ~placeMask) === 0 && this.holds(known & placeMask, words, from, size)) return at;
+  /** -1 if it isn't there. */
+  private find(words: Int32Array, from: number, hash: number, sign: number): number {
+    const { groupMask } = this;
+    const piece = this.pieceOf(hash);
+    const mask = (this.slots - 1) & (Piece.size - 1);
+    for (let at = hash & mask; piece[at] !== 0; at = (at + 1) & mask) {
+      const group = (piece[at] as number) ^ sign;
+      const state = (group & ~groupMask) === 0 ? this.list.findIn(group - 1, words, from) : -1;
+      if (state >= 0) return state;
     }
+    return -1;
   }
 
-  private holds(place: number, words: Int32Array, from: number, size: number): boolean {
-    const block = this.blocks[place >>> blockBits] as Int32Array;
-    const position = place & (blockSize - 1);
-    for (let i = 0; i < size; i++) if (block[position + i] !== words[from + i]) return false;
-    return true;
+  private enter(hash: number, sign: number, state: number): void {
+    const piece = this.pieceOf(hash);
+    const mask = (this.slots - 1) & (Piece.size - 1);
+    let at = hash & mask;
+    while (piece[at] !== 0) at = (at + 1) & mask;
+    piece[at] = sign | ((state >>> Group.bits) + 1);
   }
 
-  /** Room for a packed state; 0 is nobody's place. */
-  private reserve(size: number): number {
-    if (this.top + size > this.blocks.length * blockSize) {
-      this.top = Math.max(1, this.blocks.length * blockSize);
-      this.blocks.push(new Int32Array(blockSize));
-    }
-    const place = this.top;
-    this.top += size;
-    return place | 0;
-  }
-
-  /** Where a state is. That is soon found for the one behind the last that was looked up. */
-  private placeOf(state: number): number {
-    const mark = state - (state % markEvery);
-    if (this.last > state || this.last < mark) {
-      this.last = mark;
-      this.lastPlace = this.marks.get(mark / markEvery);
-    }
-    for (; this.last < state; this.last++) this.lastPlace = this.behind(this.lastPlace);
-    return this.lastPlace;
-  }
-
-  /** The place behind a state's. What doesn't fit into a block begins the next one. */
-  private behind(place: number): number {
-    const block = this.blocks[place >>> blockBits] as Int32Array;
-    const next = (place + sizeAt(block, place & (blockSize - 1), this.head)) | 0;
-    const position = next & (blockSize - 1);
-    return position === 0 || block[position] !== 0 ? next : ((next | (blockSize - 1)) + 1) | 0;
+  private pieceOf(hash: number): Int32Array {
+    return this.table[(hash & (this.slots - 1)) >>> Piece.bits] as Int32Array;
   }
 
   private enlarge(count: number): void {
-    const { table } = this;
+    const { list, table } = this;
     while (count > this.slots * loadMost) this.slots *= this.slots < slotsMany ? 4 : 2;
-    if (this.slots <= pieceSize) table[0] = new Int32Array(this.slots);
+    this.countMost = Math.floor(this.slots * loadMost);
+    this.groupMask = (this.slots >>> Group.bits) - 1;
+    if (this.slots <= Piece.size) table[0] = new Int32Array(this.slots);
     else for (const piece of table) piece.fill(0);
-    while (table.length * pieceSize < this.slots) table.push(new Int32Array(pieceSize));
-    // Room for states of 32 bytes until it is full again.
-    this.placeBits = Math.min(32, Math.max(Math.log2(this.slots) + 3, 33 - Math.clz32(this.top)));
-    this.topMost = 2 ** this.placeBits;
-    const mask = this.slots - 1;
-    this.show(0, this.count, (_words, _position, _size, hash, state) => {
-      let at = hash & mask;
-      while ((table[at >>> pieceBits] as Int32Array)[at & (pieceSize - 1)] !== 0) at = (at + 1) & mask;
-      (table[at >>> pieceBits] as Int32Array)[at & (pieceSize - 1)] = this.entryOf(this.placeOf(state), hash);
-    });
+    while (table.length * Piece.size < this.slots) table.push(new Int32Array(Piece.size));
+    const words = new Int32Array(this.sizeMost);
+    const hashes = new Int32Array(fetchedMost);
+    const signs = new Int32Array(fetchedMost);
+    for (let first = 0; first < list.count; first += fetchedMost) this.enterAgain(first, words, hashes, signs);
+  }
+
+  private enterAgain(first: number, words: Int32Array, hashes: Int32Array, signs: Int32Array): void {
+    const count = Math.min(hashes.length, this.count - first);
+    for (let i = 0; i < count; i++) {
+      const size = this.list.copy(first + i, words);
+      hashes[i] = hashOf(words, size);
+      signs[i] = this.signOf(words, 0, size);
+    }
+    this.fetch(hashes, count);
+    for (let i = 0; i < count; i++) this.enter(hashes[i] as number, signs[i] as number, first + i);
   }
 }

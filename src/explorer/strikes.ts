@@ -1,6 +1,7 @@
 import type { AllowedFaults } from './allowed-faults.ts';
 import type { Automata } from './automata.ts';
 import { Down } from './node-states.ts';
+import { PairNumbers } from './pair-numbers.ts';
 
 /** A node crashes or comes back. */
 export interface Strike {
@@ -13,7 +14,7 @@ export interface Strike {
 export class Strikes {
   private readonly byPattern: (readonly Strike[])[] = [];
   /** By pattern of the places so far, and how the next node that isn't up is down. */
-  private readonly patterns = new Map<number, number>();
+  private readonly patterns = new PairNumbers();
 
   constructor(
     private readonly automata: Automata,
@@ -27,12 +28,9 @@ export class Strikes {
     let pattern = 0;
     for (let place = 0; place < places; place++) {
       const down = this.downOf(states[place] as number);
-      if (down === Down.up) continue;
-      const key = (pattern * places + place) * 8 + down;
-      pattern = patterns.get(key) ?? patterns.size + 1;
-      patterns.set(key, pattern);
+      if (down !== Down.up) pattern = patterns.of(pattern, place * 8 + down);
     }
-    byPattern[pattern] ??= this.find(Array.from(states.subarray(0, places), (state) => this.downOf(state)));
+    byPattern[pattern] ??= this.find(states.subarray(0, places));
     return byPattern[pattern] as readonly Strike[];
   }
 
@@ -45,8 +43,9 @@ export class Strikes {
     return this.automata.isLiar(state) ? Down.lies : (this.automata.down[state] as number);
   }
 
-  private find(downs: readonly number[]): readonly Strike[] {
+  private find(states: Int32Array): readonly Strike[] {
     const { automata, faults } = this;
+    const downs = Array.from(states, (state) => this.downOf(state));
     // A Byzantine node may as well be up.
     const crashed = downs.map((down) => (down === Down.lies ? Down.up : down));
     return downs.flatMap((now, place) => {

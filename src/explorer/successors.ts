@@ -3,12 +3,11 @@ import type { Failure } from './host.ts';
 import type { Lies } from './lies.ts';
 import { isIdle, mustArrive } from './loops.ts';
 import { Down } from './node-states.ts';
+import type { Answer } from './outcomes.ts';
 import { Sleeping } from './sleeping.ts';
 import { Strikes } from './strikes.ts';
 import { Tally } from './tally.ts';
 import type { Onward, Troubles } from './troubles.ts';
-
-const nothing: Automata['answers'][number] = [];
 
 /**
  * What can happen next. A state is a vector of integers: the state of each node, the tally of what is left, what clients have called
@@ -22,10 +21,13 @@ export abstract class Successors extends Sleeping {
   private occasion = 0;
   private down: readonly number[] = [];
   private readonly twice: number[] = [];
-  private readonly dead = this.world.dead;
-  private readonly losesMessages = this.world.faults.losesMessages;
+  /** The second copy of the message that arrives. */
+  private readonly copy = new Int32Array(1);
   /** While a message arrives that sleeps: its steps are only counted. */
   private isOnlyCounted = false;
+  private readonly takesDown = this.world.faults.takesDown;
+  /** Whether a step is more than what its handler does: nodes crash in the middle of it, or ask who is down. */
+  private readonly isInvolved = this.world.deaths.length > 0 || this.automata.asksWhoIsDown;
   private readonly strikes = new Strikes(this.automata, this.world.faults);
   private readonly tallies = new Tally(this.world.timeouts, this.world.faults.crashes, this.world.faults.duplicates);
 
@@ -64,27 +66,26 @@ export abstract class Successors extends Sleeping {
     const { automata, clock, world, places } = this;
     const starts = outcomes.slice(0, places);
     this.trouble = world.troubles?.first(automata.happenings.get(outcomes[places] ?? 0)) ?? 0;
-    const messages = starts.flatMap((x) => [...automata.sentOf(x)]).sort((a, b) => a - b);
+    const messages = Int32Array.from(starts.flatMap((x) => [...automata.sentOf(x)])).sort();
     const tally = this.tallies.whole - starts.filter((x) => automata.deaths.has(x)).length * this.tallies.oneCrash;
     const vector = [...starts.map((x) => automata.nextOf(x)), tally, 0, ...(clock ? [0, 0] : world.debts ? [0] : [])];
     if (world.troubles) vector.push(this.trouble);
-    vector.push(...messages);
     this.reserve(vector.length);
     this.made.set(vector);
     if (world.debts) this.made[this.places + 2] = world.debts.after(world.debts.first, this.made);
-    let length = world.dead ? this.withoutDead(world.dead, vector.length) : vector.length;
+    let length = this.withSent(this.head, messages, 0, messages.length);
     if (this.hasLines) length = this.closeUp(-1, length);
     this.weaken(-1, length);
-    this.keep(world.faults.losesMessages ? this.withoutLost(length) : length, 0, true);
+    this.keep(this.withoutLost(length), 0, true);
   }
 
   /** Makes all states that can follow the one in `vector`. */
   protected expand(): void {
-    const { automata, vector, head, places, length } = this;
+    const { automata, vector, head, places } = this;
     const tally = vector[places] as number;
     const calls = vector[places + 1] as number;
     this.moment = this.clock ? (vector[places + 2] as number) : 0;
-    this.down = automata.asksWhoIsDown ? this.crashed(vector) : [];
+    if (automata.asksWhoIsDown) this.down = this.crashed(vector);
     this.occasion = automata.occasionOf(this.moment, this.down);
     this.trouble = this.world.troubles ? (vector[head - 1] as number) : 0;
     if (this.world.troubles) this.hold(this.world.troubles);
@@ -93,41 +94,59 @@ export abstract class Successors extends Sleeping {
       this.fall(falling, tally, calls);
       return;
     }
-    const busy = automata.composed.areAny ? vector.subarray(0, places).findIndex((state) => automata.isBusy(state)) : -1;
+    const busy = this.busyIn(vector);
     if (busy >= 0) {
       this.act(busy, automata.take, -1, -1, tally, calls);
       return;
     }
-    const isDue = this.clock !== null && this.isDue();
-    for (let i = head; i < length; i++) {
-      const message = vector[i] as number;
-      if (i > head && vector[i - 1] === message) continue;
-      const place = automata.to[message] as number;
-      if (!this.isListening(place) || (isDue && automata.isFresh[message])) continue;
-      if ((this.hasLines && !this.isNext(message)) || this.isBehind(message)) continue;
-      const action = automata.firstMessage + message;
-      this.isOnlyCounted = this.isAsleep(i);
-      this.act(place, action, i, -1, tally, calls);
-      if (this.tallies.mayCopy(tally) && this.arrivesTwice(message)) {
-        this.act(place, action, i, automata.copyOf(message), tally - this.tallies.oneCopy, calls);
-      }
-    }
-    this.isOnlyCounted = false;
+    this.deliver(tally, calls);
     if (this.world.lies) this.lie(this.world.lies, tally, calls);
     if (this.tallies.timeouts(tally) > 0) this.fire(tally, calls);
-    for (let call = 0; call < automata.calls.length; call++) {
-      for (const after of this.world.log.called(calls, call, this.moment, this.now)) {
-        for (const place of this.world.callTargets[call] as readonly number[]) {
-          if (this.isListening(place)) this.act(place, automata.firstCall + call, -1, -1, tally, after);
-          if (this.world.debts) this.loseCall(call, place, after);
-        }
-      }
-    }
-    if (this.world.faults.takesDown) this.strike(tally, calls);
+    for (let call = 0; call < automata.calls.length; call++) this.call(call, tally, calls);
+    if (this.takesDown) this.strike(tally, calls);
     if (this.world.troubles) this.disturb(this.world.troubles);
     if (this.clock) this.passTime(this.clock);
     // Last, so that of two runs that are equally short one without a pause is found.
     if (this.world.troubles?.pauses) this.standStill(this.world.troubles);
+  }
+
+  /** The place of a node whose protocols have yet to take what they have given each other; -1 for none. */
+  private busyIn(vector: Int32Array): number {
+    const { automata, places } = this;
+    if (automata.composed.areAny) for (let place = 0; place < places; place++) if (automata.isBusy(vector[place] as number)) return place;
+    return -1;
+  }
+
+  /** Messages arrive. */
+  private deliver(tally: number, calls: number): void {
+    const { automata, vector, head, length } = this;
+    const isDue = this.clock !== null && this.isDue();
+    const mayCopy = this.tallies.mayCopy(tally);
+    for (let i = head, before = -1; i < length; i++) {
+      const message = vector[i] as number;
+      if (message === before) continue;
+      before = message;
+      const place = automata.to[message] as number;
+      if (!this.isListening(place)) continue;
+      if (!this.isPlain && ((isDue && automata.isFresh[message]) || !this.isNext(message) || this.isBehind(message))) continue;
+      const action = automata.firstMessage + message;
+      this.isOnlyCounted = this.isAsleep(i);
+      this.act(place, action, i, -1, tally, calls);
+      if (mayCopy && this.arrivesTwice(message)) this.act(place, action, i, automata.copyOf(message), tally - this.tallies.oneCopy, calls);
+    }
+    this.isOnlyCounted = false;
+  }
+
+  /** A client calls. */
+  private call(call: number, tally: number, calls: number): void {
+    const { automata, world } = this;
+    const ways = world.log.called(calls, call, this.moment, this.now);
+    for (let way = 0; way < ways.length; way++) {
+      for (const place of world.callTargets[call] as readonly number[]) {
+        if (this.isListening(place)) this.act(place, automata.firstCall + call, -1, -1, tally, ways[way] as number);
+        if (world.debts) this.loseCall(call, place, ways[way] as number);
+      }
+    }
   }
 
   /** Whether a node handles what comes to it now. */
@@ -172,7 +191,7 @@ export abstract class Successors extends Sleeping {
    */
   protected mayEnd(vector: Int32Array): boolean {
     const { automata, world, places, head } = this;
-    if (automata.composed.areAny && vector.subarray(0, places).some((state) => automata.isBusy(state))) return false;
+    if (this.busyIn(vector) >= 0) return false;
     if (world.troubles && !world.troubles.mayStay(vector[head - 1] as number)) return false;
     if (world.faults.takesDown && !world.faults.mayStay(this.downs(vector))) return false;
     return !world.callTargets.some(
@@ -286,6 +305,11 @@ export abstract class Successors extends Sleeping {
 
   /** Lets something happen at a place, with every outcome. `removed`: the message that arrives; `added`: its second copy. */
   private act(place: number, action: number, removed: number, added: number, tally: number, calls: number): void {
+    if (this.isInvolved) this.actInAllWays(place, action, removed, added, tally, calls);
+    else this.comesOf(this.automata.step(this.vector[place] as number, action, this.occasion), place, action, removed, added, tally, calls);
+  }
+
+  private actInAllWays(place: number, action: number, removed: number, added: number, tally: number, calls: number): void {
     const { automata, vector, occasion } = this;
     const before = vector[place] as number;
     if (this.down.length === 0) this.comesOf(automata.step(before, action, occasion), place, action, removed, added, tally, calls);
@@ -300,7 +324,10 @@ export abstract class Successors extends Sleeping {
 
   private comesOf(first: number, place: number, action: number, removed: number, added: number, tally: number, calls: number): void {
     const { automata } = this;
-    for (let x = first; x !== 0; x = automata.otherOf(x)) this.follows(x, place, action, removed, added, tally, calls);
+    for (let x = first; x !== 0; x = automata.otherOf(x)) {
+      this.transitions += 1;
+      if (!this.isOnlyCounted) this.follows(x, place, action, removed, added, tally, calls);
+    }
   }
 
   /** A node may not know of every crash, since a partition may hide it: an occasion for each set of crashes that it may know of. */
@@ -335,14 +362,15 @@ export abstract class Successors extends Sleeping {
       if (!strikes.allow(vector, place, down)) continue;
       for (const each of this.down.length > 0 ? this.occasionsAt(place) : [occasion]) {
         for (const x of automata.deathsIn(vector[place] as number, action, each, down)) {
-          this.follows(x, place, automata.crash + down, removed, added, tally - this.tallies.oneCrash, calls);
+          this.transitions += 1;
+          if (!this.isOnlyCounted) this.follows(x, place, automata.crash + down, removed, added, tally - this.tallies.oneCrash, calls);
         }
       }
     }
   }
 
   /** What clients have called and heard after a node's answers. If it crashes, those on their way may have been cut off. */
-  private heard(calls: number, answers: Automata['answers'][number], place: number, isCrash: boolean): number {
+  private heard(calls: number, answers: readonly Answer[], place: number, isCrash: boolean): number {
     const { automata, trouble, world } = this;
     const { faults, log, troubles } = world;
     const after = answers.length > 0 ? log.answered(calls, answers) : calls;
@@ -354,48 +382,58 @@ export abstract class Successors extends Sleeping {
     return isCrash ? log.unheard(heard, node, this.now) : heard;
   }
 
-  private mergeSent(x: number, removed: number, added: number): number {
-    const { automata } = this;
-    if (this.hasLines) {
-      const sent = this.queued(automata.sentOf(x));
-      return this.merge(sent, 0, sent.length, removed, added);
+  /** The nodes and the messages after an outcome. Gives the length. */
+  private carryOut(x: number, place: number, removed: number, added: number): number {
+    const { automata, copy } = this;
+    let length = this.carryOver(place, automata.nextOf(x), removed);
+    const count = automata.sentCount(x);
+    if (count > 0) {
+      const from = this.hasLines ? 0 : automata.sentFrom(x);
+      length = this.withSent(length, this.hasLines ? this.queued(automata.sentOf(x)) : automata.allSent, from, from + count);
     }
-    const from = automata.sentFrom(x);
-    return this.merge(automata.allSent, from, from + automata.sentCount(x), removed, added);
+    if (added < 0) return length;
+    copy[0] = added;
+    return this.withSent(length, copy, 0, 1);
   }
 
   /** Makes the state that follows with an outcome of `action`. */
   private follows(x: number, place: number, action: number, removed: number, added: number, tally: number, calls: number): void {
-    const { automata, vector, places, moment } = this;
-    const before = vector[place] as number;
+    const { automata, vector, places } = this;
     const cause = 2 * x + (added < 0 ? 0 : 1);
-    this.transitions += 1;
-    if (this.isOnlyCounted) return;
-    if (automata.isFailing(x)) {
-      const failure = automata.failures[x] as Failure;
-      this.fail(failure, cause);
-      if (failure.kind !== 'assert') return;
-    }
+    if (automata.isFailing(x) && !this.goesOnAfter(automata.failures[x] as Failure, cause)) return;
+    const before = vector[place] as number;
     const next = automata.nextOf(x);
-    const answers = automata.isAnswering(x) ? (automata.answers[x] as Automata['answers'][number]) : nothing;
-    let length = this.mergeSent(x, removed, added);
+    const length = this.carryOut(x, place, removed, added);
     const { made } = this;
-    for (let i = 0; i < places; i++) made[i] = vector[i] as number;
-    made[place] = next;
-    if (this.dead) length = this.withoutDead(this.dead, length);
-    if (this.isPlain) {
-      made[places] = tally;
-      made[places + 1] = answers.length > 0 ? this.world.log.answered(calls, answers) : calls;
-      this.took(place, removed, answers.length > 0 || calls !== vector[places + 1]);
-      this.keep(this.losesMessages ? this.withoutLost(length) : length, cause, automata.seen[next] !== automata.seen[before]);
+    made[places] = tally;
+    const isSeen = next !== before && automata.seen[next] !== automata.seen[before];
+    if (!this.isPlain) {
+      // While a zone goes down, nobody looks.
+      this.keep(this.withRest(length, x, place, action, removed, calls), cause, isSeen && !this.isFalling);
       return;
     }
+    const isAnswering = automata.isAnswering(x);
+    made[places + 1] = isAnswering ? this.world.log.answered(calls, automata.answers[x] as readonly Answer[]) : calls;
+    this.took(place, removed, isAnswering || calls !== vector[places + 1]);
+    this.keep(this.withoutLost(length), cause, isSeen);
+  }
+
+  /** A step has failed. Gives whether the run goes on. */
+  private goesOnAfter(failure: Failure, cause: number): boolean {
+    this.fail(failure, cause);
+    return failure.kind === 'assert';
+  }
+
+  /** What else an outcome changes: lines, clients, debts, the time and the network. Gives the length then. */
+  private withRest(merged: number, x: number, place: number, action: number, removed: number, calls: number): number {
+    const { automata, vector, made, places, moment } = this;
+    const before = vector[place] as number;
+    const next = automata.nextOf(x);
     const arrived = removed < 0 ? -1 : (vector[removed] as number);
     const isCrash = automata.down[before] === Down.up && automata.down[next] !== Down.up;
-    length = this.withoutWaited(isCrash ? place : -1, arrived, length);
+    let length = this.withoutWaited(isCrash ? place : -1, arrived, merged);
     if (this.hasLines) length = this.closeUp(arrived, length);
-    made[places] = tally;
-    made[places + 1] = this.heard(calls, answers, place, isCrash);
+    made[places + 1] = this.heard(calls, automata.answers[x] as readonly Answer[], place, isCrash);
     const isFault = action >= automata.crash && action <= automata.recover;
     // What must happen in the end counts from the last fault on.
     if (this.world.debts) {
@@ -413,8 +451,6 @@ export abstract class Successors extends Sleeping {
     // With a clock it is known what got out before a node crashed in the middle of a step.
     const isCut = this.clock !== null && automata.deaths.has(x);
     this.weaken(isFault && action < automata.recover && !isCut ? place : -1, length);
-    // While a zone goes down, nobody looks.
-    const isSeen = automata.seen[next] !== automata.seen[before] && !this.isFalling;
-    this.keep(this.losesMessages ? this.withoutLost(length) : length, cause, isSeen);
+    return this.withoutLost(length);
   }
 }

@@ -4,7 +4,11 @@ import { Down } from './node-states.ts';
 import type { Onward, Troubles } from './troubles.ts';
 
 /** What keeps a node from handling what comes to it: it stands still, or it has gone on and its overdue timers fire first. */
-const Held = { not: 0, late: 1, still: 2 } as const;
+enum Held {
+  not,
+  late,
+  still,
+}
 
 /**
  * How time passes, and what waits meanwhile. Time doesn't go on while a timer is due or a message can't be later, but for a node that

@@ -1,5 +1,6 @@
 import type { Failure } from './host.ts';
 import type { World } from './next-state.ts';
+import { Look } from './offers.ts';
 import type { Answered, Questions } from './questions.ts';
 import type { KnownState } from './share.ts';
 import { Successors } from './successors.ts';
@@ -33,6 +34,8 @@ export interface Note extends KnownState {
   readonly outcome: number;
 }
 
+const nothing: readonly Answered[] = [];
+
 /** Asks about the states that a search finds, and finds out how a run comes to what was asked for. */
 export abstract class Witness extends Successors {
   readonly found: Found[] = [];
@@ -51,16 +54,13 @@ export abstract class Witness extends Successors {
 
   protected abstract stateOf(state: number): KnownState;
 
-  looksAt(isSeen: boolean): boolean {
-    return isSeen || this.questions.asksAboutCalls;
-  }
-
-  /** Notes what a new state breaks. */
-  add(parent: number, order: number, vector: Int32Array, length: number, isSeen: boolean): void {
+  /** Notes what a new state breaks. `look`: values of `Look`. */
+  add(parent: number, order: number, vector: Int32Array, length: number, look: number): void {
     const { questions, world, places } = this;
-    const broken = isSeen ? this.statesBreak(vector) : [];
-    const calls = questions.asksAboutCalls ? questions.askCalls(world.log, vector[places + 1] as number) : [];
-    for (const { question } of [...broken, ...calls]) this.note(question, { parent, order, outcome: 0, vector }, length);
+    const states = look & Look.states ? this.statesBreak(vector) : nothing;
+    const calls = look & Look.calls ? questions.askCalls(world.log, vector[places + 1] as number) : nothing;
+    if (states.length + calls.length === 0) return;
+    for (const { question } of [...states, ...calls]) this.note(question, { parent, order, outcome: 0, vector }, length);
   }
 
   /** Notes that a step failed. */

@@ -1,0 +1,131 @@
+import { Column } from './columns.ts';
+import { bytesOf, type Layout, unpack } from './packed-state.ts';
+
+/** States lie in groups. It is known where each group begins, and it never crosses from one block into the next. */
+export enum Group {
+  bits = 4,
+  size = 1 << bits,
+}
+enum Block {
+  /** Of the word at which a group begins. */
+  bits = 18,
+  bytes = 4 << bits,
+  /** Bytes behind the last state: whole words are read and written. */
+  spare = 4,
+}
+/** Bytes that a list may take: where a group begins has 32 bits. */
+export const listBytesMost = 4 * 2 ** 32;
+
+/** Packed states, one behind the other, without a byte between them. */
+export class PackedList {
+  count = 0;
+  private readonly blocks: DataView[] = [];
+  private blockBytes = 0;
+  /** The last block, its bytes, where its last group begins, and where the next state goes. */
+  private block = new DataView(new ArrayBuffer(0));
+  private room = 0;
+  private groupAt = 0;
+  private top = 0;
+  private readonly groups = new Column();
+  /** The state that was looked up last, and where it is. */
+  private seen = -1;
+  private seenBlock = this.block;
+  private seenAt = 0;
+
+  constructor(private readonly layout: Layout) {}
+
+  get bytes(): number {
+    return this.blockBytes + this.groups.bytes;
+  }
+
+  /** Gives its number. */
+  push(words: Int32Array, from: number): number {
+    const bytes = bytesOf(words[from] as number);
+    const state = this.count++;
+    const isFirst = (state & (Group.size - 1)) === 0;
+    if (isFirst) {
+      this.top = (this.top + 3) & ~3;
+      this.groupAt = this.top;
+    }
+    const isFull = this.groupAt >= Block.bytes || this.top + bytes + Block.spare > this.room;
+    if (isFull) this.moveGroup(bytes);
+    if (isFirst || isFull) this.groups.set(state >>> Group.bits, ((this.blocks.length - 1) << Block.bits) | (this.groupAt >>> 2));
+    const { block, top } = this;
+    for (let i = 0; 4 * i < bytes; i++) block.setInt32(top + 4 * i, words[from + i] as number);
+    this.top = top + bytes;
+    return state;
+  }
+
+  /** The number of a packed state if it is in a group; else -1. */
+  findIn(group: number, words: Int32Array, from: number): number {
+    const place = this.groups.get(group);
+    const block = this.blocks[place >>> Block.bits] as DataView;
+    const wanted = words[from] as number;
+    const end = Math.min(this.count, (group + 1) << Group.bits);
+    for (let state = group << Group.bits, at = byteIn(place); state < end; state++) {
+      const first = block.getInt32(at);
+      const bytes = bytesOf(first);
+      if (first === wanted) {
+        let i = 1;
+        while (4 * i < bytes && wordAt(block, at, bytes, i) === words[from + i]) i++;
+        if (4 * i >= bytes) return state;
+      }
+      at += bytes;
+    }
+    return -1;
+  }
+
+  /** Unpacks a state; gives its length. */
+  read(state: number, into: Int32Array): number {
+    this.seek(state);
+    return unpack(this.seenBlock, this.seenAt, this.layout, into);
+  }
+
+  /** Copies a state out as it is packed; gives how many words it has. */
+  copy(state: number, into: Int32Array): number {
+    this.seek(state);
+    const { seenBlock, seenAt } = this;
+    const bytes = bytesOf(seenBlock.getInt32(seenAt));
+    let i = 0;
+    for (; 4 * i < bytes; i++) into[i] = wordAt(seenBlock, seenAt, bytes, i);
+    return i;
+  }
+
+  /** That is soon done for the state behind the last one. */
+  private seek(state: number): void {
+    let { seen, seenAt } = this;
+    if (seen > state || seen >> Group.bits !== state >> Group.bits) {
+      const place = this.groups.get(state >>> Group.bits);
+      this.seenBlock = this.blocks[place >>> Block.bits] as DataView<ArrayBuffer>;
+      seen = state & -Group.size;
+      seenAt = byteIn(place);
+    }
+    for (; seen < state; seen++) seenAt += bytesOf(this.seenBlock.getInt32(seenAt));
+    this.seen = state;
+    this.seenAt = seenAt;
+  }
+
+  /** The last group begins a new block, with room for so many bytes more. */
+  private moveGroup(bytes: number): void {
+    const group = new Uint8Array(this.block.buffer).subarray(this.groupAt, this.top);
+    const block = new Uint8Array(Math.max(Block.bytes, 2 * (group.length + bytes + Block.spare)));
+    block.set(group);
+    this.block = new DataView(block.buffer);
+    this.blocks.push(this.block);
+    this.room = block.length;
+    this.blockBytes += block.length;
+    this.groupAt = 0;
+    this.top = group.length;
+    this.seen = -1;
+  }
+}
+
+function byteIn(place: number): number {
+  return (place << 2) & (Block.bytes - 1);
+}
+
+/** A word of the state of so many bytes that begins somewhere, without what it has of the next state. */
+function wordAt(block: DataView, at: number, bytes: number, word: number): number {
+  const others = 4 * word + 4 - bytes;
+  return block.getInt32(at + 4 * word) & (-1 << (8 * (others & ~(others >> 31))));
+}

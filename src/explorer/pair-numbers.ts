@@ -1,0 +1,34 @@
+/** Gives each pair of integers a number, from 1 on. */
+export class PairNumbers {
+  private count = 0;
+  /** By hash, side by side: a pair and its number, 0 for none. */
+  private slots = new Int32Array(3 * 256);
+  private shift = 24;
+
+  of(first: number, second: number): number {
+    const { slots } = this;
+    const at = this.find(first, second);
+    const known = slots[at + 2] as number;
+    if (known !== 0) return known;
+    this.count += 1;
+    slots.set([first, second, this.count], at);
+    if (6 * this.count > slots.length) this.enlarge();
+    return this.count;
+  }
+
+  private find(first: number, second: number): number {
+    const { slots } = this;
+    let at = 3 * (Math.imul(Math.imul(first, 0x2c1b3c6d) + second, 0x297a2d39) >>> this.shift);
+    while (slots[at + 2] !== 0 && (slots[at] !== first || slots[at + 1] !== second)) at = (at + 3) % slots.length;
+    return at;
+  }
+
+  private enlarge(): void {
+    const { slots } = this;
+    this.slots = new Int32Array(2 * slots.length);
+    this.shift -= 1;
+    for (let at = 0; at < slots.length; at += 3) {
+      if (slots[at + 2] !== 0) this.slots.set(slots.subarray(at, at + 3), this.find(slots[at] as number, slots[at + 1] as number));
+    }
+  }
+}
