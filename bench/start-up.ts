@@ -20,7 +20,7 @@ report({
   value: percentile(check, 0.5),
   unit: 's',
   reference: { name: 'node -e 0', value: percentile(empty, 0.5) },
-  atMost: 0.6,
+  atMost: 0.25,
 });
 
 // Whatever it asks of the editor is there, and does nothing.
@@ -43,7 +43,7 @@ report({
 });
 
 const shared = join(root, 'dist/shared');
-const bundle = readdirSync(shared).find((name) => name.endsWith('.cjs')) ?? '';
+const bundle = readdirSync(shared).find((name) => name.startsWith('dsys-')) ?? '';
 for (const { name, path, limit } of [
   { name: 'extension', path: join(root, 'dist/extension/extension.cjs'), limit: 2 },
   { name: 'command line, language server and workers', path: join(shared, bundle), limit: 4 },
