@@ -13,15 +13,9 @@ export class Recorder {
   /** A broadcast's payload is one object: its text is made once. */
   private lastPayload: unknown = null;
   private lastDetail = -1;
-  private lastPart = 0;
 
-  constructor(
-    private readonly kernel: Kernel,
-    programs: readonly Program[],
-    limits: SimulatorLimits,
-    sink: TraceSink | null = null,
-  ) {
-    this.builder = new TraceBuilder(kernel.system, limits, sink && ((part) => this.handOut(part, sink)), kernel.end);
+  constructor(kernel: Kernel, programs: readonly Program[], limits: SimulatorLimits, sink: TraceSink | null = null) {
+    this.builder = new TraceBuilder(kernel.system, limits, sink && ((part) => this.handOut(part, sink)), kernel);
     this.names = programs.map((program) => new ProgramNames(program, this.builder, kernel.system.nodes.length));
   }
 
@@ -36,65 +30,65 @@ export class Recorder {
   }
 
   sent(category: number, deployment: number, from: number, to: number, index: number, number: number, payload: unknown): void {
-    const detail = this.messageDetail(category, deployment, index, payload);
-    this.builder.add(this.kernel.now, EventKind.send, from, to, this.messageName(category, deployment, index), number, detail);
+    if (payload !== this.lastPayload) this.writeMessage(category, deployment, index, payload);
+    this.builder.add(EventKind.send, from, to, this.messageName(category, deployment, index), number, this.lastDetail);
   }
 
   delivered(category: number, deployment: number, from: number, to: number, index: number, number: number): void {
-    this.builder.add(this.kernel.now, EventKind.deliver, to, from, this.messageName(category, deployment, index), number);
+    this.builder.add(EventKind.deliver, to, from, this.messageName(category, deployment, index), number, -1);
   }
 
   lost(category: number, deployment: number, from: number, to: number, index: number, number: number): void {
-    this.builder.add(this.kernel.now, EventKind.lose, to, from, this.messageName(category, deployment, index), number);
+    this.builder.add(EventKind.lose, to, from, this.messageName(category, deployment, index), number, -1);
   }
 
   duplicated(category: number, deployment: number, from: number, to: number, index: number, number: number): void {
-    this.builder.add(this.kernel.now, EventKind.duplicate, from, to, this.messageName(category, deployment, index), number);
+    this.builder.add(EventKind.duplicate, from, to, this.messageName(category, deployment, index), number, -1);
   }
 
   timeout(deployment: number, node: number, timer: number): void {
-    this.builder.add(this.kernel.now, EventKind.timeout, node, -1, this.of(deployment).timers[timer]);
+    this.builder.add(EventKind.timeout, node, -1, this.of(deployment).timers[timer] ?? -1, -1, -1);
   }
 
   emitted(deployment: number, node: number, event: number, payload: Payload): void {
     const { program, events } = this.of(deployment);
     program.writeFields('event', event, payload, this.builder.texts.begin());
-    this.builder.add(this.kernel.now, EventKind.emit, node, -1, events[event], -1, this.builder.detail());
+    this.builder.add(EventKind.emit, node, -1, events[event] ?? -1, -1, this.builder.detail());
   }
 
   /** A call (`call` or `nodeCall`) that `peer` is asked. */
   called(kind: EventKindValue, deployment: number, call: CallHandle, peer: number): void {
     const { program, operations } = this.of(deployment);
     program.writeFields('operation', call.operation, call.fields, this.builder.texts.begin());
-    this.builder.add(this.kernel.now, kind, call.client, peer, operations[call.operation], call.id, this.builder.detail());
+    this.builder.add(kind, call.client, peer, operations[call.operation] ?? -1, call.id, this.builder.detail());
   }
 
   /** An answer of `peer` to a call (`reply` or `nodeAnswer`). */
   answered(kind: EventKindValue, deployment: number, call: CallHandle, peer: number, value: unknown): void {
     const { program, operations } = this.of(deployment);
     program.writeAnswer(call.operation, value, this.builder.texts.begin());
-    this.builder.add(this.kernel.now, kind, call.client, peer, operations[call.operation], call.id, this.builder.detail());
+    this.builder.add(kind, call.client, peer, operations[call.operation] ?? -1, call.id, this.builder.detail());
   }
 
   /** `refused`: no attempt has met a node that runs. */
   gaveUp(deployment: number, call: CallHandle, refused: boolean): void {
-    const name = this.of(deployment).operations[call.operation];
+    const name = this.of(deployment).operations[call.operation] ?? -1;
     this.builder.texts.begin().text(refused ? 'refused' : '');
-    this.builder.add(this.kernel.now, EventKind.giveUp, call.client, -1, name, call.id, this.builder.detail());
+    this.builder.add(EventKind.giveUp, call.client, -1, name, call.id, this.builder.detail());
   }
 
   /** A step that another protocol on the node has caused: an event of it, or its call. */
   local(deployment: number, node: number, kind: 'event' | 'call', index: number, link: number): void {
     const names = this.of(deployment);
     const name = kind === 'event' ? names.localTriggers[index] : names.operations[index];
-    this.builder.add(this.kernel.now, EventKind.local, node, -1, name, link);
+    this.builder.add(EventKind.local, node, -1, name ?? -1, link, -1);
   }
 
   /** Anything about nodes or the whole system that has a name and a text at most. */
   note(kind: EventKindValue, node: number, name: string, text = '', link = -1): void {
     const nameIndex = name === '' ? -1 : this.builder.nameOf(name);
     this.builder.texts.begin().text(text);
-    this.builder.add(this.kernel.now, kind, node, -1, nameIndex, link, this.builder.detail());
+    this.builder.add(kind, node, -1, nameIndex, link, this.builder.detail());
   }
 
   /**
@@ -105,9 +99,8 @@ export class Recorder {
   stateChanged(deployment: number, node: number, instance: Instance, dirty: number): void {
     if (this.builder.full) return;
     const names = this.of(deployment);
-    const { program, variables } = names;
     const shownBefore = names.shownOf(node);
-    const { length } = program.state;
+    const { length } = shownBefore;
     // Bit 31 stands for the 32nd variable and all after it.
     for (let rest = dirty; rest !== 0; rest &= rest - 1) {
       const first = 31 - Math.clz32(rest & -rest);
@@ -115,22 +108,33 @@ export class Recorder {
       for (let variable = first; variable < last; variable += 1) {
         const shown = shownBefore[variable] as Shown;
         const value = instance.read(variable);
-        if (readsAsBefore(program, variable, shown, value)) continue;
-        shown.value = value;
-        // Nodes count alike: most numbers have been written for another one.
-        const written = typeof value === 'number' ? names.numbersOf(variable) : null;
-        const known = written === null || shown.detail < 0 ? -1 : written.detailOf(value as number);
-        if (known >= 0) {
-          if (known === shown.detail) continue;
-          shown.detail = known;
-        } else {
-          program.glimpse(variable, value, this.builder.texts.begin(), shown);
-          if (this.showsAsBefore(shown)) continue;
-          written?.remember(value as number, shown.detail);
-        }
-        this.builder.add(this.kernel.now, EventKind.state, node, -1, variables[variable], -1, shown.detail);
+        const differs = typeof value === 'number' ? this.showNumber(shown, value) : this.show(shown, value);
+        if (differs) this.builder.add(EventKind.state, node, -1, shown.variable.name, -1, shown.detail);
       }
     }
+  }
+
+  /** `show` for numbers. Nodes count alike: most have been written for another one. */
+  private showNumber(shown: Shown, value: number): boolean {
+    const before = shown.detail;
+    const known = before < 0 ? -1 : shown.variable.numbers.detailOf(value);
+    if (known < 0) {
+      const differs = this.show(shown, value);
+      if (differs) shown.variable.numbers.remember(value, shown.detail);
+      return differs;
+    }
+    shown.value = value;
+    shown.detail = known;
+    return known !== before;
+  }
+
+  /** Brings what is shown of a variable up to date; whether it reads otherwise than before. */
+  private show(shown: Shown, value: unknown): boolean {
+    if (readsAsBefore(shown, value)) return false;
+    const { program, index } = shown.variable;
+    shown.value = value;
+    program.glimpse(index, value, this.builder.texts.begin(), shown);
+    return !this.showsAsBefore(shown);
   }
 
   /** Whether the text at hand is what the trace has last shown; remembers it. */
@@ -159,6 +163,7 @@ export class Recorder {
         each.detail = -1;
       }
     }
+    this.lastPayload = null;
     sink(part);
   }
 
@@ -171,8 +176,7 @@ export class Recorder {
     return (category === Category.protocol ? names.messages : names.operations)[index] ?? -1;
   }
 
-  private messageDetail(category: number, deployment: number, index: number, payload: unknown): number {
-    if (payload === this.lastPayload && this.builder.part === this.lastPart) return this.lastDetail;
+  private writeMessage(category: number, deployment: number, index: number, payload: unknown): void {
     const { program } = this.of(deployment);
     const out = this.builder.texts.begin();
     if (category === Category.protocol) program.writeFields('message', index, payload as Payload, out);
@@ -180,24 +184,32 @@ export class Recorder {
     else if (payload instanceof Refusal) out.text('refused');
     else program.writeAnswer(index, (payload as { readonly value: unknown }).value, out);
     this.lastPayload = payload;
-    this.lastPart = this.builder.part;
     this.lastDetail = this.builder.detail();
-    return this.lastDetail;
   }
+}
+
+/** A state variable, on all nodes. */
+interface Variable {
+  readonly program: Program;
+  readonly index: number;
+  /** The number of its name in the trace. */
+  readonly name: number;
+  readonly numbers: WrittenNumbers;
 }
 
 /** What a trace last showed of a variable. */
 interface Shown extends Glimpse {
+  readonly variable: Variable;
   value: unknown;
   /** The text's number in the part at hand, or -1 and the text itself. */
   detail: number;
   text: string;
 }
 
-function readsAsBefore(program: Program, variable: number, shown: Shown, value: unknown): boolean {
+function readsAsBefore(shown: Shown, value: unknown): boolean {
   // Collections change in place: of them only the parts tell.
   if (typeof value !== 'object' || value === null) return shown.value === value;
-  return typeof shown.value === 'object' && shown.value !== null && program.readsAs(variable, value, shown);
+  return typeof shown.value === 'object' && shown.value !== null && shown.variable.program.readsAs(shown.variable.index, value, shown);
 }
 
 /** Numbers of a program's names in the trace. */
@@ -206,12 +218,10 @@ class ProgramNames {
   readonly operations: readonly number[];
   readonly events: readonly number[];
   readonly timers: readonly number[];
-  readonly variables: readonly number[];
+  private readonly variables: readonly Variable[];
   readonly localTriggers: readonly number[];
   /** By node: what its variables read like when they last changed. */
   private readonly shown: (Shown[] | undefined)[];
-  /** By variable. */
-  private numbers: WrittenNumbers[] = [];
 
   constructor(
     readonly program: Program,
@@ -223,27 +233,23 @@ class ProgramNames {
     this.operations = numbers(program.operations);
     this.events = numbers(program.events);
     this.timers = program.timers.map((timer) => builder.nameOf(timer));
-    this.variables = numbers(program.state);
+    this.variables = numbers(program.state).map((name, index) => ({ program, index, name, numbers: new WrittenNumbers() }));
     this.localTriggers = numbers(program.localTriggers);
     this.shown = new Array<Shown[] | undefined>(nodes).fill(undefined);
   }
 
   shownOf(node: number): Shown[] {
-    let shown = this.shown[node];
-    if (shown === undefined) {
-      shown = this.program.state.map(() => ({ value: undefined, parts: [], whole: true, detail: -1, text: '' }));
-      this.shown[node] = shown;
-    }
+    return this.shown[node] ?? this.beginToShow(node);
+  }
+
+  private beginToShow(node: number): Shown[] {
+    const shown = this.variables.map((variable) => ({ variable, value: undefined, parts: [], whole: true, detail: -1, text: '' }));
+    this.shown[node] = shown;
     return shown;
   }
 
-  numbersOf(variable: number): WrittenNumbers {
-    this.numbers[variable] ??= new WrittenNumbers();
-    return this.numbers[variable] as WrittenNumbers;
-  }
-
   forgetNumbers(): void {
-    this.numbers = [];
+    for (const { numbers } of this.variables) numbers.forget();
   }
 
   allShown(): readonly Shown[] {
@@ -260,6 +266,10 @@ class WrittenNumbers {
   detailOf(value: number): number {
     const place = value & 255;
     return this.values[place] === value ? (this.details[place] as number) : -1;
+  }
+
+  forget(): void {
+    this.values.fill(Number.NaN);
   }
 
   remember(value: number, detail: number): void {

@@ -14,18 +14,21 @@ export interface Trace {
   readonly time: Float64Array;
   readonly kind: Uint8Array;
   /** The node at which it happens; -1 for what concerns the whole system. */
-  readonly node: Int32Array;
+  readonly node: IntColumn;
   /** The other node: of a send its target, of a delivery or loss its sender; -1 for none. */
-  readonly peer: Int32Array;
+  readonly peer: IntColumn;
   /** Index into `names`: message type, timer, event, operation, or what a fault is called. -1 for none. */
-  readonly name: Int32Array;
+  readonly name: IntColumn;
   /** Rows that belong together: send ↔ deliver/lose share a message number; call ↔ reply a call number. -1 for none. */
   readonly link: Int32Array;
   /** Index into `details`, -1 for none: fields of a message, value of a reply, `name = value` of state, a log line. */
-  readonly detail: Int32Array;
+  readonly detail: IntColumn;
   readonly names: readonly string[];
   readonly details: readonly string[];
 }
+
+/** Whole numbers in as few bytes as they need. */
+export type IntColumn = Int8Array | Int16Array | Int32Array;
 
 /** Takes a trace in parts as the run goes on, each with texts of its own, so that no run is too long for the memory. */
 export type TraceSink = (part: Trace) => void;

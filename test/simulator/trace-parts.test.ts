@@ -82,8 +82,12 @@ describe('a long trace', () => {
   const rows = 400_000;
   /** Of a run of a million ns whose rows come at these times. */
   const traced = (timeOf: (row: number) => number, traceEvents = 1_000_000): Trace => {
-    const builder = new TraceBuilder(system, { ...defaultSimulatorLimits, traceEvents }, null, 1e6);
-    for (let row = 0; row < rows; row += 1) builder.add(timeOf(row), EventKind.send, row % 4, 3, -1, row);
+    const clock = { now: 0, end: 1e6 };
+    const builder = new TraceBuilder(system, { ...defaultSimulatorLimits, traceEvents }, null, clock);
+    for (let row = 0; row < rows; row += 1) {
+      clock.now = timeOf(row);
+      builder.add(EventKind.send, row % 4, 3, -1, row, -1);
+    }
     return builder.finish();
   };
 
