@@ -57,7 +57,7 @@ export function operandType(left: Type, right: Type): Type {
 /** Structural equality of two values of a type. */
 export function equality(left: string, right: string, type: Type, span: Span, c: Context): string {
   // The engine compares two booleans without a call only where it sees that they are some.
-  if (type.kind === 'Bool') return `(!${left}===!${right})`;
+  if (type.kind === 'Bool') return `((${left}===true^${right}===true)===0)`;
   if (isIdentical(type, c.module.smallNodes)) return `(${left}===${right})`;
   if (type.kind === 'Record') return `eq${c.module.declarations.record(type.name)}(${left},${right})`;
   if (type.kind === 'List' || type.kind === 'Set' || type.kind === 'Map')

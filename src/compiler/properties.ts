@@ -24,8 +24,9 @@ export function emitAsk(module: Module): string {
     return `${variable}=members.filter((node)=>${topConstant(`NodeSet.of([${nodes.join(',')}])`, { module })}.has(node));`;
   });
   const declared = ['I', 'MEMBERS', 'CORRECT', ...rolesAsked.values()].map((name) => `${name}=[]`).join(',');
-  return `let ${declared};
-function ask(instances,members,correct){I=instances;CORRECT=correct;G.fuel=${PROPERTY_STEPS};if(members===MEMBERS)return;MEMBERS=members;${roles.join('')}}`;
+  return `var ${declared};
+function ask(instances,members,correct){I=instances;CORRECT=correct;G.fuel=${PROPERTY_STEPS};if(members!==MEMBERS)regroup(members);}
+function regroup(members){MEMBERS=members;${roles.join('')}}`;
 }
 
 export type Forall = Extract<Expression, { kind: 'quantifier' }>;

@@ -60,7 +60,7 @@ export class DeploymentHost implements Host {
     this.generation = new Int32Array(timers);
     this.causes = new Int32Array(timers);
     this.randoms = new Array<Random | undefined>(nodes);
-    this.instances = new Array<Instance | undefined>(nodes).fill(undefined);
+    this.instances = kernel.system.nodes.map(() => undefined);
     this.tallies = program.events.map(() => ({ count: 0, firstAt: -1, nodes: new Uint8Array(nodes) }));
     this.monitor = new PropertyMonitor(kernel, this);
   }
@@ -74,7 +74,7 @@ export class DeploymentHost implements Host {
   // ---- what handlers ask for ----------------------------------------------------------------------------------------
 
   send(node: number, target: number, message: number, payload: Payload): void {
-    if (((this.kernel.status.flags[node] as number) & Flag.lies) !== 0) this.kernel.liars.send(this, node, target, message, payload);
+    if (this.kernel.status.has(node, Flag.lies)) this.kernel.liars.send(this, node, target, message, payload);
     else {
       const bytes = this.program.sizeOf(message, payload);
       this.kernel.network.send(Category.protocol, this.index, node, target, message, payload, bytes);
@@ -83,7 +83,7 @@ export class DeploymentHost implements Host {
 
   broadcast(node: number, message: number, payload: Payload): void {
     const { members } = this;
-    if (((this.kernel.status.flags[node] as number) & Flag.lies) !== 0) {
+    if (this.kernel.status.has(node, Flag.lies)) {
       for (const member of members) if (member !== node) this.kernel.liars.send(this, node, member, message, payload);
       return;
     }
@@ -128,7 +128,7 @@ export class DeploymentHost implements Host {
   }
 
   replyCall(node: number, call: CallHandle, value: unknown): void {
-    if (((this.kernel.status.flags[node] as number) & Flag.lies) !== 0) {
+    if (this.kernel.status.has(node, Flag.lies)) {
       this.kernel.liars.reply(this, node, call, value);
       return;
     }
@@ -202,7 +202,7 @@ export class DeploymentHost implements Host {
   stepped(node: number, instance: Instance): void {
     const { dirty } = instance;
     // What the handler wrote and how many steps it took tell apart runs that differ in their nodes' state only.
-    this.kernel.digest.add(this.fuel, dirty, node);
+    this.kernel.digest.addCount(this.fuel, dirty, node);
     if (dirty === 0) return;
     instance.dirty = 0;
     if (this.kernel.recorder !== null) this.kernel.recorder.stateChanged(this.index, node, instance, dirty);

@@ -9,8 +9,15 @@ export class Digest {
   /** An event: its time, what and where it is in two integers. */
   add(time: number, what: number, where: number): void {
     // Both halves of a whole number of nanoseconds; `| 0` keeps the lower 32 bits of any double.
-    const low = time | 0;
-    const high = (time / 4_294_967_296) | 0;
+    this.mix(time | 0, (time / 4_294_967_296) | 0, what, where);
+  }
+
+  /** The same as `add`, for a count in place of the time: the engine keeps it an integer. */
+  addCount(count: number, what: number, where: number): void {
+    this.mix(count | 0, (count | 0) === count ? 0 : (count / 4_294_967_296) | 0, what, where);
+  }
+
+  private mix(low: number, high: number, what: number, where: number): void {
     let a = Math.imul(this.a ^ low, 0xcc9e_2d51);
     a = (a << 15) | (a >>> 17);
     a = Math.imul(a ^ what, 0x1b87_3593);

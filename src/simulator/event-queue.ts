@@ -75,6 +75,10 @@ export class EventQueue {
     else this.far.push(slot, time, this.next);
   }
 
+  pushMessage(slot: number, time: number): void {
+    this.push(slot, time);
+  }
+
   /** The next event, or -1 when there is none; `now` becomes its time. */
   pop(): number {
     const slot = this.upcoming();

@@ -53,6 +53,8 @@ export interface PendingEvents {
   readonly now: number;
   /** Adds an event; `time` is not before `now`. */
   push(slot: number, time: number): void;
+  /** The same for a message that arrives at another node later than `now`: most events, and the queue needn't find that out. */
+  pushMessage(slot: number, time: number): void;
   /** The next event, or -1 when there is none; `now` becomes its time. */
   pop(): number;
 }
@@ -62,22 +64,26 @@ export class EventStore {
   queue: PendingEvents = new EventQueue();
   cells = new Int32Array(8 * 128);
   /** Payload of a message, CallHandle of a request, answer, or Task. */
-  payloads: unknown[] = new Array<unknown>(128).fill(null);
+  payloads: unknown[] = Array.from({ length: 128 }, () => null);
   /** The next message in a node's queue, by slot; used only while the event is not in the calendar. */
   waiting = new Int32Array(128);
-  private free = new Int32Array(128);
-  private freeCount = 0;
-  private used = 0;
+  /** Events that are alive: in the calendar or in a node's queue. */
+  live = 0;
+  /** The slot that was released last, -1 for none; its `Cell.target` is the one released before. */
+  private free = -1;
 
   /** A slot for a new event; its cells hold rubbish. */
   take(): number {
-    if (this.freeCount > 0) {
-      this.freeCount -= 1;
-      return this.free[this.freeCount] as number;
-    }
-    if (this.used === this.payloads.length) this.grow();
-    this.used += 1;
-    return this.used - 1;
+    const slot = this.free;
+    this.live += 1;
+    if (slot < 0) return this.unused();
+    this.free = this.cells[(slot << 3) + Cell.target] as number;
+    return slot;
+  }
+
+  private unused(): number {
+    if (this.live > this.payloads.length) this.grow();
+    return this.live - 1;
   }
 
   /** A slot for an event that is like another. */
@@ -91,20 +97,23 @@ export class EventStore {
 
   release(slot: number): void {
     this.payloads[slot] = null;
-    this.free[this.freeCount] = slot;
-    this.freeCount += 1;
+    this.cells[(slot << 3) + Cell.target] = this.free;
+    this.free = slot;
+    this.live -= 1;
   }
 
-  /** Events that are alive: in the calendar or in a node's queue. */
-  get live(): number {
-    return this.used - this.freeCount;
+  /**
+   * Moves the payloads, where they are few, to a new array. The garbage collector takes note of each young object that an old
+   * array gets, which costs more than to copy the array every few thousand events.
+   */
+  renew(): void {
+    if (this.payloads.length <= 4096) this.payloads = this.payloads.slice();
   }
 
   private grow(): void {
     const length = this.payloads.length * 2;
     this.cells = enlarged(this.cells, 8 * length);
     this.waiting = enlarged(this.waiting, length);
-    this.free = enlarged(this.free, length);
     for (let at = this.payloads.length; at < length; at += 1) this.payloads.push(null);
   }
 }

@@ -224,7 +224,7 @@ export class Kernel {
   }
 
   private loop(): void {
-    const { store, limits } = this;
+    const { store } = this;
     const { queue } = store;
     let untilLook = eventsPerLook;
     for (;;) {
@@ -235,27 +235,44 @@ export class Kernel {
       untilLook -= 1;
       if (untilLook <= 0) {
         untilLook = eventsPerLook;
-        if (this.shouldStop()) throw new Cancelled();
-        if (this.steps > limits.events) throw new LimitReached(`the run had more than ${limits.events} events`, null);
-        if (store.live > limits.pending) throw new LimitReached(`more than ${limits.pending} events were pending at the same time`, null);
+        this.look();
       }
-      switch ((store.cells[slot << 3] as number) & 15) {
-        case EventCode.arrive:
-          this.arrive(slot);
-          break;
-        case EventCode.served:
-          this.served(slot);
-          break;
-        case EventCode.timer:
-          this.timer(slot);
-          break;
-        case EventCode.relay:
-          this.relay(slot);
-          break;
-        default:
-          this.task(slot);
-      }
+      const code = (store.cells[slot << 3] as number) & 15;
+      if (code === EventCode.arrive && this.isUnhindered()) this.handle(slot);
+      else this.dispatch(slot, code);
     }
+  }
+
+  /** Whether whatever arrives is handled at once. */
+  private isUnhindered(): boolean {
+    return this.cut.active === false && !this.status.mayHave(Flag.down | Flag.omitsReceive | Flag.queues | Flag.paused | Flag.catchesUp);
+  }
+
+  private dispatch(slot: number, code: EventCode): void {
+    switch (code) {
+      case EventCode.arrive:
+        this.arrive(slot);
+        break;
+      case EventCode.served:
+        this.served(slot);
+        break;
+      case EventCode.timer:
+        this.timer(slot);
+        break;
+      case EventCode.relay:
+        this.relay(slot);
+        break;
+      default:
+        this.task(slot);
+    }
+  }
+
+  private look(): void {
+    const { store, limits } = this;
+    if (this.shouldStop()) throw new Cancelled();
+    if (this.steps > limits.events) throw new LimitReached(`the run had more than ${limits.events} events`, null);
+    if (store.live > limits.pending) throw new LimitReached(`more than ${limits.pending} events were pending at the same time`, null);
+    store.renew();
   }
 
   // ---- messages -----------------------------------------------------------------------------------------------------
@@ -268,13 +285,12 @@ export class Kernel {
       this.lose(slot);
       return;
     }
-    const flags = this.status.flags[node] as number;
-    if ((flags & (Flag.down | Flag.omitsReceive | Flag.queues | Flag.paused | Flag.catchesUp)) === 0) this.handle(slot);
-    else if ((flags & Flag.catchesUp) !== 0) this.held.hold(slot, node);
-    else if ((flags & Flag.down) !== 0) this.miss(slot, node);
-    else if ((flags & Flag.omitsReceive) !== 0 && this.omissionDraws.chance(this.status.omitsReceipts[node] as number)) this.lose(slot);
-    else if ((flags & Flag.paused) !== 0) this.held.hold(slot, node);
-    else if ((flags & Flag.queues) !== 0) this.enqueue(slot, node);
+    const { status } = this;
+    if (status.has(node, Flag.catchesUp)) this.held.hold(slot, node);
+    else if (status.isDown(node)) this.miss(slot, node);
+    else if (status.has(node, Flag.omitsReceive) && this.omissionDraws.chance(status.omitsReceipts[node] as number)) this.lose(slot);
+    else if (status.has(node, Flag.paused)) this.held.hold(slot, node);
+    else if (status.has(node, Flag.queues)) this.enqueue(slot, node);
     else this.handle(slot);
   }
 

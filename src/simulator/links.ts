@@ -4,6 +4,8 @@ import { Sampler } from './sampler.ts';
 
 /** Pairs up to this many (nodes squared) are looked up in a dense table: 8 MB of 16-bit classes. */
 const densePairsMax = 4_000_000;
+/** The same where the nodes' kinds tell the class as well: then only a small table is faster. */
+const completePairsMax = 16_384;
 
 /** The physical network ready for use: the class of a pair of nodes, and each class's attributes as columns. */
 export class Links {
@@ -23,12 +25,14 @@ export class Links {
   readonly fifo: Uint8Array;
   /** Whether a class needs the state of its line: a transmit queue or the order of arrivals. */
   readonly hasLine: Uint8Array;
-  /** Whether a class neither loses nor copies messages, and needs no such state: then they have but a latency. */
-  readonly isPlain: Uint8Array;
+  /** The latency of a class that neither loses nor copies messages, and needs no such state; null for the others. */
+  readonly plain: readonly (Sampler | null)[];
   private readonly kind: Int32Array;
   private readonly kinds: number;
   private readonly pairClass: Int32Array;
-  /** Class of an explicit pair, -1 for none; empty when the pairs are too many for a table. */
+  /** Nodes in `dense`: all or none. */
+  private readonly tabled: number;
+  /** Class of a pair, -1 for none; empty when the pairs are too many for a table. */
   private readonly dense: Int16Array;
   private readonly sparse: readonly Map<number, number>[];
   private readonly neighborLists: (readonly number[] | undefined)[];
@@ -50,13 +54,19 @@ export class Links {
     this.perByte = Float64Array.from(classes, (attributes) => (attributes.bandwidth ? 8e9 / attributes.bandwidth : 0));
     this.fifo = Uint8Array.from(classes, (attributes) => (attributes.fifo ? 1 : 0));
     this.hasLine = Uint8Array.from(classes, (attributes: LinkAttributes) => (attributes.fifo || attributes.bandwidth ? 1 : 0));
-    this.isPlain = this.hasLine.map((hasLine, at) => (hasLine === 0 && this.loss[at] === 0 && this.duplicate[at] === 0 ? 1 : 0));
+    this.plain = this.latency.map((latency, at) =>
+      this.hasLine[at] === 0 && this.loss[at] === 0 && this.duplicate[at] === 0 ? latency : null,
+    );
     this.neighborLists = new Array<readonly number[] | undefined>(this.nodes);
 
-    const dense = !network.complete && this.nodes * this.nodes <= densePairsMax;
-    this.dense = new Int16Array(dense ? this.nodes * this.nodes : 0).fill(-1);
-    this.sparse = network.complete || dense ? [] : Array.from({ length: this.nodes }, () => new Map<number, number>());
-    if (network.complete) return;
+    this.tabled = this.nodes * this.nodes <= (network.complete ? completePairsMax : densePairsMax) ? this.nodes : 0;
+    this.dense = new Int16Array(this.tabled * this.tabled).fill(-1);
+    this.sparse = network.complete || this.tabled > 0 ? [] : Array.from({ length: this.nodes }, () => new Map<number, number>());
+    if (network.complete) {
+      for (let pair = 0; pair < this.dense.length; pair += 1)
+        this.dense[pair] = this.findClass(Math.floor(pair / this.nodes), pair % this.nodes);
+      return;
+    }
     for (let link = 0; link < network.from.length; link += 1) {
       const from = network.from[link] as number;
       const to = network.to[link] as number;
@@ -68,8 +78,11 @@ export class Links {
 
   /** Class of the direct link, -1 where there is none. */
   classOf(from: number, to: number): number {
+    return this.tabled > 0 ? (this.dense[from * this.tabled + to] as number) : this.findClass(from, to);
+  }
+
+  private findClass(from: number, to: number): number {
     if (this.complete) return this.pairClass[(this.kind[from] as number) * this.kinds + (this.kind[to] as number)] as number;
-    if (this.dense.length > 0) return this.dense[from * this.nodes + to] as number;
     return (this.sparse[from] as Map<number, number>).get(to) ?? -1;
   }
 
@@ -94,7 +107,7 @@ export class Links {
   private add(from: number, to: number, linkClass: number): void {
     const present = this.classOf(from, to);
     if (present >= 0 && (this.cost[present] as number) <= (this.cost[linkClass] as number)) return;
-    if (this.dense.length > 0) this.dense[from * this.nodes + to] = linkClass;
+    if (this.tabled > 0) this.dense[from * this.nodes + to] = linkClass;
     else (this.sparse[from] as Map<number, number>).set(to, linkClass);
   }
 }

@@ -6,6 +6,7 @@ import { LinkFaults } from './faults/link-faults.ts';
 import type { Kernel } from './kernel.ts';
 import { PairTable } from './links.ts';
 import { Flag } from './node-status.ts';
+import type { Sampler } from './sampler.ts';
 import { UsedCall } from './used-call.ts';
 
 /**
@@ -72,17 +73,62 @@ export class Network {
 
   /** Sends a message on behalf of the handler that is running, and returns its number. `bytes` is its size on the wire. */
   send(category: number, deployment: number, from: number, to: number, index: number, payload: unknown, bytes: number): number {
-    if (category === Category.protocol) this.count(deployment, from, 1, bytes);
+    if (category === Category.protocol) {
+      this.count(deployment, from, 1, bytes);
+      if (this.isCalm(from)) return this.launchCalmly(deployment, from, to, index, payload, bytes);
+    }
     return this.launch(category, deployment, from, to, index, payload, bytes);
   }
 
   /** Sends a message of a protocol to all of its members but the sender. */
   broadcast(deployment: number, from: number, members: readonly number[], index: number, payload: unknown, bytes: number): void {
     this.count(deployment, from, members.length - 1, bytes);
+    const isCalm = this.isCalm(from);
     for (let at = 0; at < members.length; at += 1) {
       const member = members[at] as number;
-      if (member !== from) this.launch(Category.protocol, deployment, from, member, index, payload, bytes);
+      if (member === from) continue;
+      if (isCalm) this.launchCalmly(deployment, from, member, index, payload, bytes);
+      else this.launch(Category.protocol, deployment, from, member, index, payload, bytes);
     }
+  }
+
+  /** Whether no fault, and no written order, has a say in what a node sends now. */
+  private isCalm(from: number): boolean {
+    const { kernel } = this;
+    if (kernel.status.has(from, Flag.omitsSend | Flag.dying | Flag.slow) || this.lateness !== 1) return false;
+    return kernel.written === null && kernel.cut.active === false && this.linkFaults.active === false;
+  }
+
+  /** What `launch` does with a protocol's message where all `isCalm`: over a plain link it only needs a latency. */
+  private launchCalmly(deployment: number, from: number, to: number, index: number, payload: unknown, bytes: number): number {
+    const { kernel } = this;
+    const { store, links, now } = kernel;
+    const linkClass = links.classOf(from, to);
+    const plain = linkClass < 0 || from === to ? null : (links.plain[linkClass] as Sampler | null);
+    if (plain === null) return this.launch(Category.protocol, deployment, from, to, index, payload, bytes);
+    const number = this.numbers;
+    this.numbers = (number + 1) | 0;
+    if (kernel.recorder !== null) kernel.recorder.sent(Category.protocol, deployment, from, to, index, number, payload);
+    let latency = plain.fixedTime < 0 ? plain.drawTime(this.latencyDraws) : plain.fixedTime;
+    if (latency > this.delayBound) latency = this.bounded(latency);
+    const time = now + latency;
+    if (time > kernel.end) return number;
+    const slot = store.take();
+    store.payloads[slot] = payload;
+    const { cells } = store;
+    const at = slot << 3;
+    const depth = Math.min((kernel.cause & 0xffff) + 1, 0xffff);
+    cells[at + Cell.head] = EventCode.arrive | (Category.protocol << 4) | (deployment << 8);
+    cells[at + Cell.node] = to | 0;
+    cells[at + Cell.sender] = from | 0;
+    cells[at + Cell.index] = index | 0;
+    cells[at + Cell.number] = number;
+    cells[at + Cell.depth] = depth;
+    cells[at + Cell.hop] = from | 0;
+    cells[at + Cell.target] = to | 0;
+    if (time === now) this.put(slot, time);
+    else store.queue.pushMessage(slot, time);
+    return number;
   }
 
   private count(deployment: number, from: number, messages: number, bytes: number): void {
@@ -117,17 +163,16 @@ export class Network {
     }
     // A node that answers a call later, from a timer of its own, has still had to hear of it.
     cells[at + Cell.depth] = category === Category.answer && depth === 0 ? 2 : Math.min(depth + 1, 0xffff);
-    const flags = kernel.status.flags[from] as number;
-    if ((flags & (Flag.omitsSend | Flag.dying)) !== 0 && !this.getsOut(from, flags)) this.drop(slot);
+    if (kernel.status.has(from, Flag.omitsSend | Flag.dying) && !this.getsOut(from)) this.drop(slot);
     else this.forward(slot, from, bytes);
     return number;
   }
 
   /** Whether a failing sender gets this message out. */
-  private getsOut(from: number, flags: number): boolean {
+  private getsOut(from: number): boolean {
     const { status } = this.kernel;
-    if ((flags & Flag.omitsSend) !== 0 && this.lossDraws.chance(status.omitsSends[from] as number)) return false;
-    if ((flags & Flag.dying) === 0) return true;
+    if (status.has(from, Flag.omitsSend) && this.lossDraws.chance(status.omitsSends[from] as number)) return false;
+    if (!status.has(from, Flag.dying)) return true;
     const left = (status.sendsLeft[from] as number) - 1;
     status.sendsLeft[from] = left;
     // The handler that is running ends first; what it still sends is lost.
@@ -162,10 +207,6 @@ export class Network {
     }
     if (this.linkFaults.active) {
       this.linkFaults.cross({ slot, at, via, bytes, linkClass });
-      return;
-    }
-    if (links.isPlain[linkClass] === 1 && !cut.active) {
-      this.put(slot, this.kernel.now + this.latencyOf(at, linkClass, 1));
       return;
     }
     const loss = links.loss[linkClass] as number;
@@ -227,14 +268,18 @@ export class Network {
   }
 
   private latencyOf(at: number, linkClass: number, factor: number): number {
-    const { links, now, status } = this.kernel;
-    let latency = (links.latency[linkClass] as (typeof links.latency)[number]).drawTime(this.latencyDraws);
-    if (latency > this.delayBound && now + latency > this.latestNow) {
-      latency = this.latestNow - now;
-      this.cutToDelay += 1;
-    }
+    const { links, status } = this.kernel;
+    const latency = this.bounded((links.latency[linkClass] as Sampler).drawTime(this.latencyDraws));
     const slowness = (status.slowness[at] as number) * this.lateness * factor;
     return slowness === 1 ? latency : Math.floor(latency * slowness + 0.5);
+  }
+
+  /** A latency that was drawn, cut to what Δ allows. */
+  private bounded(latency: number): number {
+    const { now } = this.kernel;
+    if (latency <= this.delayBound || now + latency <= this.latestNow) return latency;
+    this.cutToDelay += 1;
+    return this.latestNow - now;
   }
 
   /** When what is sent now arrives at the latest: after GST a link keeps Δ, and what is under way at GST arrives by GST + Δ. */

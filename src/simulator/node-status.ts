@@ -21,6 +21,8 @@ export enum Flag {
   catchesUp = 256,
   /** Runs the protocol, but what it sends goes through a built-in behaviour. */
   lies = 32,
+  /** Its `slowness` isn't 1. */
+  slow = 512,
 }
 
 /** Why a node is down; it is up when no reason is left. Outages are counted apart, for zones may overlap. */
@@ -31,7 +33,9 @@ export enum Down {
 
 /** What the simulator knows of each node besides its protocols' state: whether it is up, its clock, its message queue. */
 export class NodeStatus {
-  readonly flags: Uint16Array;
+  private readonly flags: Uint16Array;
+  /** The flags that some node has had so far: most runs never set most of them. */
+  private everSet = 0;
   /** Bits of `Down`. */
   readonly downFor: Uint8Array;
   readonly outages: Uint16Array;
@@ -96,16 +100,23 @@ export class NodeStatus {
   }
 
   isDown(node: number): boolean {
-    return ((this.flags[node] as number) & Flag.down) !== 0;
+    return this.has(node, Flag.down);
   }
 
+  /** Whether the node has any of these flags. */
   has(node: number, flag: number): boolean {
-    return ((this.flags[node] as number) & flag) !== 0;
+    return (this.everSet & flag) !== 0 && ((this.flags[node] as number) & flag) !== 0;
+  }
+
+  /** False where no node has any of these flags. */
+  mayHave(flag: number): boolean {
+    return (this.everSet & flag) !== 0;
   }
 
   setFlag(node: number, flag: number, on: boolean): void {
     const flags = this.flags[node] as number;
     this.flags[node] = on ? flags | flag : flags & ~flag;
+    if (on) this.everSet |= flag;
   }
 
   /** Local time of a node at `time`, whole ns. */

@@ -149,18 +149,20 @@ export class PropertyMonitor {
 
   private evaluate(changed: number, dirty: number): void {
     if (this.watches.length > 0) this.evaluateWatches(changed, dirty);
-    const { instances } = this.host;
+    const { invariants } = this;
     let broken = false;
-    for (const invariant of this.invariants) {
+    for (let at = 0; at < invariants.length; at += 1) {
+      const invariant = invariants[at] as CompiledProperty;
       if (changed >= 0 && (invariant.reads & dirty) === 0) continue;
-      const witness = invariant.check(instances, this.members, this.correct, changed);
+      const witness = invariant.check(this.host.instances, this.members, this.correct, changed);
       if (witness === null) continue;
       broken = true;
       this.kernel.violations.invariant(this.host, invariant, witness);
     }
     // Once broken it stays broken: the first moment is what matters.
     if (broken) this.invariants = this.invariants.filter((invariant) => !this.kernel.violations.isBroken(this.host, invariant));
-    const decided = this.base >= 0 && this.evaluateTemporal(changed, dirty);
+    const speaksOfTime = this.temporal.length + this.eventualities.length > 0;
+    const decided = speaksOfTime && this.base >= 0 && this.evaluateTemporal(changed, dirty);
     if (broken || decided) this.updateReads();
   }
 

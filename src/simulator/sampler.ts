@@ -3,27 +3,38 @@ import type { Random } from '../base/random.ts';
 import type { Distribution } from '../model/values.ts';
 import { standardNormal } from './ziggurat.ts';
 
-const kinds = { constant: 0, uniform: 1, normal: 2, lognormal: 3, exponential: 4, pareto: 5, empirical: 6 } as const;
+enum Kind {
+  constant,
+  uniform,
+  normal,
+  lognormal,
+  exponential,
+  pareto,
+  empirical,
+}
 
 /**
  * A distribution made ready for many draws. One class for all kinds, so that the caller's site stays monomorphic.
  * Draws below zero are cut at zero; the unit is the distribution's.
  */
 export class Sampler {
-  private readonly kind: number;
+  /** What `drawTime` always gives, so that nothing need be drawn; -1 where it varies. */
+  readonly fixedTime: number;
+  private readonly kind: Kind;
   private readonly first: number;
   private readonly second: number;
   private readonly values: Float64Array;
 
   constructor(readonly distribution: Distribution) {
-    this.kind = kinds[distribution.kind];
+    this.kind = Kind[distribution.kind];
     this.values = distribution.kind === 'empirical' ? Float64Array.from(distribution.values) : new Float64Array(0);
     [this.first, this.second] = parameters(distribution);
+    this.fixedTime = this.isConstant ? wholeTime(this.first) : -1;
   }
 
   /** Whether every draw is alike, so that none is needed. */
   get isConstant(): boolean {
-    return this.kind === kinds.constant;
+    return this.kind === Kind.constant;
   }
 
   draw(random: Random): number {
@@ -33,29 +44,33 @@ export class Sampler {
 
   /** A draw as whole nanoseconds. */
   drawTime(random: Random): number {
-    const value = this.drawSigned(random);
-    return value > 0 ? Math.floor(value + 0.5) : 0;
+    return wholeTime(this.drawSigned(random));
   }
 
   private drawSigned(random: Random): number {
     switch (this.kind) {
-      case kinds.constant:
+      case Kind.constant:
         return this.first;
-      case kinds.normal:
+      case Kind.normal:
         return this.first + this.second * standardNormal(random);
-      case kinds.lognormal:
+      case Kind.lognormal:
         return this.first * exp(this.second * standardNormal(random));
-      case kinds.uniform:
+      case Kind.uniform:
         return this.first + this.second * random.nextFloat();
-      case kinds.exponential:
+      case Kind.exponential:
         return -this.first * ln(1 - random.nextFloat());
-      case kinds.pareto:
+      case Kind.pareto:
         // Inverse transform: scale · u^(-1/shape), u in (0, 1].
         return this.first * exp(-this.second * ln(1 - random.nextFloat()));
       default:
         return this.values.length === 0 ? 0 : (this.values[random.nextInt(this.values.length)] as number);
     }
   }
+}
+
+function wholeTime(value: number): number {
+  if (!(value > 0)) return 0;
+  return value < 1e9 ? (value + 0.5) | 0 : Math.floor(value + 0.5);
 }
 
 function parameters(distribution: Distribution): readonly [number, number] {

@@ -47,6 +47,10 @@ export class WrittenOrder implements PendingEvents {
     else this.next.push(slot);
   }
 
+  pushMessage(slot: number, time: number): void {
+    this.push(slot, time);
+  }
+
   pop(): number {
     return this.next.shift() ?? this.clock.pop();
   }

@@ -33,7 +33,8 @@ export function standardNormal(random: Random): number {
   const layer = bits & 127;
   const u = (bits >>> 8) / 8_388_608 + (random.nextInt32() >>> 3) / 4_503_599_627_370_496 - 1;
   if (Math.abs(u) < (ratio[layer] as number)) return u * (edge[layer] as number);
-  return outsideTheCore(random, layer, u);
+  // Without `+`, the engine makes an object of every draw, because that is what a call returns.
+  return +outsideTheCore(random, layer, u);
 }
 
 /** The 1.2 % of draws that fall beside the rectangles. */

@@ -53,6 +53,7 @@ export class WeakNodes {
       const slowness = (status.slowness[node] as number) * factor;
       // What was multiplied and divided again is exactly as before.
       status.slowness[node] = Math.abs(slowness - 1) < 1e-9 ? 1 : slowness;
+      status.setFlag(node, Flag.slow, status.slowness[node] !== 1);
       recorder?.note(EventKind.slow, node, '', status.slowness[node] === 1 ? '' : `×${Number(slowness.toPrecision(4))}`);
     }
     faultsChanged(this.kernel);

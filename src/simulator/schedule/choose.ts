@@ -26,6 +26,7 @@ function scheduledQueue(kernel: Kernel, schedule: ChosenSchedule, seed: number):
     gst: kernel.gst,
     delayBound: timing.model === 'asynchronous' ? Number.POSITIVE_INFINITY : (timing.delay ?? Number.POSITIVE_INFINITY),
     pace: costs.length > 0 ? costs.reduce((sum, cost) => sum + cost, 0) / costs.length : 1e6,
+    anyFifo,
     isFifo: anyFifo
       ? (from: number, to: number): boolean => {
           const linkClass = links.classOf(from, to);

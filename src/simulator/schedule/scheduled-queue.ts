@@ -14,13 +14,16 @@ export interface ScheduleRules {
   readonly delayBound: number;
   /** ns that a delivery takes on average, divided among all that are pending. */
   readonly pace: number;
+  readonly anyFifo: boolean;
   /** Whether messages from one node to its neighbour keep their order. */
   isFifo(from: number, to: number): boolean;
 }
 
 /** What `held` is where no message is. */
-const nothing = -1;
-const clockTurn = -2;
+enum Held {
+  nothing = -1,
+  clockTurn = -2,
+}
 
 /**
  * The pending events of a run whose order a strategy chooses, in place of the latencies. Deliveries wait in the strategy's
@@ -38,10 +41,12 @@ export class ScheduledQueue implements PendingEvents {
   /** ns: when the next event of each comes; Infinity for none. */
   private due = Number.POSITIVE_INFINITY;
   private dueAside = Number.POSITIVE_INFINITY;
-  /** What was chosen and has to wait for the background: a message, or `clockTurn`; -1 for nothing. */
-  private held = nothing;
+  /** What was chosen and has to wait for the background: a message's slot, or one of `Held`. */
+  private held: number = Held.nothing;
   /** ns: when it comes. */
   private heldTime = 0;
+  /** Whether no message has a deadline or a line to wait in. */
+  private readonly isFree: boolean;
   private readonly deadlines = new SlotHeap();
   /** The last message under way on a FIFO line, by from * nodes + to; and the one behind each message. */
   private readonly lastOfLine = new Map<number, number>();
@@ -55,26 +60,48 @@ export class ScheduledQueue implements PendingEvents {
     private readonly rules: ScheduleRules,
     private readonly jitter: Random,
     private readonly nodes: number,
-  ) {}
+  ) {
+    this.isFree = rules.delayBound === Number.POSITIVE_INFINITY && !rules.anyFifo;
+  }
 
   push(slot: number, time: number): void {
     const { cells } = this.store;
-    const code = (cells[(slot << 3) + Cell.head] as number) & 15;
+    const at = slot << 3;
+    const code = (cells[at + Cell.head] as number) & 15;
     // What a node sends to itself follows at once, as ever.
+    if ((code !== EventCode.arrive && code !== EventCode.relay) || cells[at + Cell.hop] === cells[at + Cell.node]) {
+      this.pushTimed(slot, code, time);
+      return;
+    }
+    // Every delivery takes time here, so none follows within an instant, whatever its latency.
+    (cells[at + Cell.depth] as number) &= 0xffff;
+    this.strategy.sent(slot);
+    if (this.isFree === true) this.strategy.enable(slot);
+    else this.pushBound(slot, time);
+  }
+
+  pushMessage(slot: number, time: number): void {
+    if (this.isFree === false) {
+      this.push(slot, time);
+      return;
+    }
+    this.strategy.sent(slot);
+    this.strategy.enable(slot);
+  }
+
+  private pushTimed(slot: number, code: EventCode, time: number): void {
     if (code === EventCode.task) {
       this.background.push(slot, time);
       if (time < this.dueAside) this.dueAside = time;
-      return;
-    }
-    if ((code !== EventCode.arrive && code !== EventCode.relay) || this.isToItself(slot)) {
+    } else {
       this.clock.push(slot, time);
       if (time < this.due) this.due = time;
-      return;
     }
-    const { rules, strategy } = this;
-    // Every delivery takes time here, so none follows within an instant, whatever its latency.
-    cells[(slot << 3) + Cell.depth] = (cells[(slot << 3) + Cell.depth] as number) & 0xffff;
-    strategy.sent(slot);
+  }
+
+  /** A message that may have a deadline, or a line to wait in. */
+  private pushBound(slot: number, time: number): void {
+    const { rules } = this;
     const deadline = Math.max(time, Math.max(this.now, rules.gst) + rules.delayBound);
     if (!this.waitsInLine(slot, deadline)) this.enable(slot, deadline);
   }
@@ -86,29 +113,28 @@ export class ScheduledQueue implements PendingEvents {
   }
 
   pop(): number {
-    const { due, dueAside: aside } = this;
-    if (this.held === nothing) {
-      // Where nothing is left to choose, nothing is drawn nor held.
-      if (this.strategy.size === 0 || due <= this.now) return aside <= due ? this.aside(aside) : this.tick(due);
-      this.choose(due);
-    }
-    // What happens aside comes first; it may set a timer that comes before what was chosen.
-    if (aside <= this.heldTime && aside <= due) return this.aside(aside);
-    const { held, heldTime } = this;
-    if (held !== clockTurn && due < heldTime) return this.tick(due);
-    this.held = nothing;
-    return held === clockTurn ? this.tick(due) : this.deliver(held, heldTime);
+    const { due, strategy } = this;
+    // Where nothing is left to choose, nothing is drawn nor held.
+    if (this.held !== Held.nothing || strategy.size === 0 || due <= this.now) return this.popWithoutChoice();
+    // What comes next, and when, is chosen as if there were nothing aside.
+    const latest = this.deadlines.size > 0 ? this.deadlines.firstKey : Number.POSITIVE_INFINITY;
+    const chosen = strategy.pick(due <= latest && due <= this.rules.end);
+    const time = chosen < 0 ? due : this.afterDelivery();
+    if (time < due && time < this.dueAside && time <= latest) return this.deliver(chosen, time);
+    if (chosen < 0 || (due <= time && due <= latest)) this.hold(Held.clockTurn, due);
+    else if (time > latest) this.hold(this.deadlines.first, Math.max(latest, this.now));
+    else this.hold(chosen, time);
+    return this.popWithoutChoice();
   }
 
-  /** Chooses what comes next, and when, as if there were nothing aside. */
-  private choose(due: number): void {
-    const { strategy, rules, deadlines } = this;
-    const latest = deadlines.size > 0 ? deadlines.firstKey : Number.POSITIVE_INFINITY;
-    const chosen = strategy.pick(due <= latest && due <= rules.end);
-    const time = chosen < 0 ? due : this.now + this.quantum();
-    if (chosen < 0 || (due <= time && due <= latest)) this.hold(clockTurn, due);
-    else if (time > latest) this.hold(deadlines.first, Math.max(latest, this.now));
-    else this.hold(chosen, time);
+  private popWithoutChoice(): number {
+    const { due, dueAside: aside, held, heldTime } = this;
+    if (held === Held.nothing) return aside <= due ? this.aside(aside) : this.tick(due);
+    // What happens aside comes first; it may set a timer that comes before what was chosen.
+    if (aside <= heldTime && aside <= due) return this.aside(aside);
+    if (held !== Held.clockTurn && due < heldTime) return this.tick(due);
+    this.held = Held.nothing;
+    return held === Held.clockTurn ? this.tick(due) : this.deliver(held, heldTime);
   }
 
   private hold(what: number, time: number): void {
@@ -137,20 +163,19 @@ export class ScheduledQueue implements PendingEvents {
     if (time > this.rules.end) return -1;
     this.now = time;
     this.strategy.delivered(slot);
-    if (this.deadlines.size > 0) this.deadlines.remove(slot);
-    if (this.lastOfLine.size > 0) this.leaveLine(slot);
+    if (this.isFree === false) this.unbind(slot);
     return slot;
   }
 
-  /** ns that a delivery takes, at least one. */
-  private quantum(): number {
-    const mean = this.rules.pace / this.strategy.size;
-    return 1 + Math.floor(this.strategy.jitters ? (mean * this.jitter.nextUint32()) / 2_147_483_648 : mean);
+  private unbind(slot: number): void {
+    if (this.deadlines.size > 0) this.deadlines.remove(slot);
+    if (this.lastOfLine.size > 0) this.leaveLine(slot);
   }
 
-  private isToItself(slot: number): boolean {
-    const { cells } = this.store;
-    return cells[(slot << 3) + Cell.hop] === cells[(slot << 3) + Cell.node];
+  /** When a delivery that begins now is over, ns; it takes at least one. */
+  private afterDelivery(): number {
+    const mean = this.rules.pace / this.strategy.size;
+    return this.now + 1 + Math.floor(this.strategy.jitters === true ? (mean * this.jitter.nextUint32()) / 2_147_483_648 : mean);
   }
 
   /** Puts a message of a FIFO line behind those before it. */

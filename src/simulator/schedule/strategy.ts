@@ -23,7 +23,10 @@ export interface Strategy {
 
 /** Uniform in 0..bound-1 but for a bias of bound / 2^32, which no search notices. */
 export function below(random: Random, bound: number): number {
-  return Math.floor((random.nextUint32() * bound) / 4_294_967_296);
+  const draw = random.nextInt32();
+  if (bound >= 0x8000) return Math.floor(((draw >>> 0) * bound) / 4_294_967_296);
+  // The same in halves, which stay integers.
+  return (Math.imul(draw >>> 16, bound) + (Math.imul(draw & 0xffff, bound) >> 16)) >> 16;
 }
 
 /** Steps up to which a run's points of change are drawn. */
