@@ -212,13 +212,14 @@ function fieldValues(payload: Payload, count: number): unknown[] {
 /** A failure while a property is evaluated is a counterexample too: it says what went wrong where. */
 function compiledProperty(
   property: { readonly name: string; readonly span: CompiledProperty['span'] },
-  made: Pick<Generated['invariants'][number], 'check' | 'reads' | 'readsUsed'>,
+  made: Pick<Generated['invariants'][number], 'check' | 'reads' | 'readsUsed' | 'pointwise'>,
 ): CompiledProperty {
   return {
     name: property.name,
     span: property.span,
     reads: made.reads,
     readsUsed: made.readsUsed,
+    pointwise: made.pointwise,
     check(instances, members, correct, changed) {
       try {
         return made.check(instances, members, correct, changed);

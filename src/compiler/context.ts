@@ -104,6 +104,9 @@ export interface Lent {
  */
 export type Mode = 'node' | 'property' | 'constant';
 
+/** The keys to which a pointwise property is narrowed, as a List: a local that all properties have, under a name that no user can write. */
+export const TOUCHED = 'touched keys';
+
 /** One function under construction. */
 export class Context {
   readonly captured: string[] = [];
@@ -120,7 +123,9 @@ export class Context {
     /** Where functions go that this one needs: members of the class in `node` mode, else top-level declarations. */
     readonly sink: string[],
     private readonly parent: Context | null = null,
-  ) {}
+  ) {
+    if (mode === 'property') this.declare(TOUCHED, { js: 'TOUCHED' });
+  }
 
   /** Counts that a node comes by; nothing where nothing is counted, and in properties. */
   hit(kind: CoveragePoint['kind'], name: string, span: Span): string {

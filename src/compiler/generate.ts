@@ -8,13 +8,14 @@ import { Declarations, PROTOCOL_SCOPE, unqualified } from './declarations.ts';
 import { Effects } from './effects.ts';
 import { emitNodeClass, emitShapes } from './emit-class.ts';
 import { emit, store } from './emit-expression.ts';
+import { emitPointwise } from './emit-pointwise.ts';
 import { emitRecord } from './emit-records.ts';
 import { sizeText } from './emit-sizes.ts';
 import { fieldsWriter } from './emit-texts.ts';
 import { type AskedStates, askedStates } from './fault-states.ts';
 import { Names } from './names.ts';
 import { isMarkable } from './ownership.ts';
-import type { CompiledResponse, CompiledSelection, Host, Instance, Payload, PayloadKind } from './program.ts';
+import type { CompiledResponse, CompiledSelection, Host, Instance, Payload, PayloadKind, Pointwise } from './program.ts';
 import { emitAsk, emitProperty, emitSelection, readsOf, readsOfUsed } from './properties.ts';
 import { type EmittedResponse, emitResponse } from './responses.ts';
 import type { ValueShapes } from './run-time-value.ts';
@@ -46,6 +47,8 @@ interface Exports {
   readonly conditions: readonly PropertyFunction[];
   readonly selections: readonly CompiledSelection[];
   readonly scans: readonly CompiledResponse['scan'][];
+  readonly pointwiseInvariants: readonly (Pointwise<PropertyFunction> | undefined)[];
+  readonly pointwiseScans: readonly CompiledResponse['pointwise'][];
   readonly mets: readonly CompiledResponse['met'][];
   readonly after: readonly (number | null)[];
   readonly responsesWithin: readonly (number | null)[];
@@ -65,7 +68,12 @@ export interface Generated extends ValueShapes {
   readonly localTriggers: readonly LocalTrigger[];
   readonly node: NodeClass;
   readonly adversaries: readonly NodeClass[];
-  readonly invariants: readonly { readonly check: PropertyFunction; readonly reads: number; readonly readsUsed: readonly number[] }[];
+  readonly invariants: readonly {
+    readonly check: PropertyFunction;
+    readonly reads: number;
+    readonly readsUsed: readonly number[];
+    readonly pointwise?: Pointwise<PropertyFunction>;
+  }[];
   readonly eventualities: readonly {
     readonly check: PropertyFunction;
     readonly reads: number;
@@ -159,13 +167,17 @@ export function generate(
     operations: exports.operations,
     node: exports.node,
     adversaries: exports.adversaries,
-    invariants: property(protocol.invariants, exports.invariants),
+    invariants: property(protocol.invariants, exports.invariants).map((made, i) => ({
+      ...made,
+      pointwise: exports.pointwiseInvariants[i],
+    })),
     eventualities: property(protocol.eventualities, exports.eventualities).map((made, i) => ({
       ...made,
       within: exports.within[i] ?? null,
     })),
     responses: exports.scans.map((scan, i) => ({
       scan,
+      pointwise: exports.pointwiseScans[i],
       met: exports.mets[i] as CompiledResponse['met'],
       local: responses[i]?.local ?? false,
       reads: responses[i]?.reads ?? -1,
@@ -235,6 +247,8 @@ function sourceOf(
   const persistences = protocol.persistences.map((property, i) => emitProperty(property, `persistence${i}`, module));
   const conditions = asked.conditions.map((condition, i) => emitProperty({ condition, span: condition.span }, `condition${i}`, module));
   const selections = asked.selections.map((nodes, i) => emitSelection(nodes, `selection${i}`, module));
+  const pointwiseInvariants = protocol.invariants.map((property) => emitPointwise(property, 'invariant', module));
+  const pointwiseScans = protocol.responses.map((property) => emitPointwise(property, 'response', module));
   const time = (limit: Expression | null): string => (limit === null ? 'null' : emitTime(limit, module));
   const within = protocol.eventualities.map((property) => time(property.within));
   const responsesWithin = protocol.responses.map((property) => time(property.within));
@@ -258,7 +272,7 @@ function sourceOf(
     `'use strict';`,
     `const {${Object.keys(library).join(',')}}=R;`,
     module.constants.length === 0 ? '' : `const [${numbered('K', module.constants.length)}]=K;`,
-    'const G={fuel:0};let PENDING=null;',
+    'const G={fuel:0};let PENDING=null,TOUCHED=null;',
     emitAsk(module),
     ...records,
     ...shapes,
@@ -276,6 +290,7 @@ function sourceOf(
     `node:N,adversaries:[${numbered('A', lying.length)}],invariants:[${numbered('invariant', invariants.length)}],`,
     `eventualities:[${numbered('eventuality', eventualities.length)}],within:[${within.join(',')}],persistences:[${numbered('persistence', persistences.length)}],after:[${after.join(',')}],`,
     `scans:[${responses.map((_, i) => `response${i}_scan`).join(',')}],mets:[${responses.map((_, i) => `response${i}_met`).join(',')}],responsesWithin:[${responsesWithin.join(',')}],sizeOf(m,p){switch(m){${sizes.join('')}}},`,
+    `pointwiseInvariants:[${pointwiseInvariants}],pointwiseScans:[${pointwiseScans}],`,
     `texts:{message:[${texts.message}],event:[${texts.event}],operation:[${texts.operation}]}};`,
   ].join('\n');
 }

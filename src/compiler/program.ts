@@ -213,6 +213,18 @@ export interface CompiledProperty {
     correct: readonly number[],
     changed: number,
   ): string | null;
+  /** Only of invariants. It tells whether `check` would find something, not what; and it throws what fails. */
+  readonly pointwise?: Pointwise<CompiledProperty['check']>;
+}
+
+/** Of a property that asks the same of each key of some sets and maps (`pointwise.ts`): how to ask about a few keys only. */
+export interface Pointwise<Ask> {
+  /** The state variables that it asks about each key. */
+  readonly collections: readonly number[];
+  /** The state that it reads in another way, in the bits of Instance.dirty. */
+  readonly others: number;
+  /** The function for these keys; it is to be called at once. */
+  about(keys: unknown[]): Ask;
 }
 
 /** Bindings of a response property that wait for its Q; compiled code tells it what it finds. */
@@ -241,6 +253,7 @@ export interface CompiledResponse {
     changed: number,
     pending: Pending,
   ): void;
+  readonly pointwise?: Pointwise<CompiledResponse['scan']>;
   /** Whether Q holds for the values of a binding. */
   met(
     instances: readonly (Instance | undefined)[],

@@ -1,3 +1,4 @@
+import type { Span } from '../base/source.ts';
 import type { Expression, Property } from '../model/code.ts';
 import type { Type } from '../model/types.ts';
 import { Context, type Module } from './context.ts';
@@ -6,7 +7,18 @@ import { emit } from './emit-expression.ts';
 import { elementType, emitLoop } from './emit-loops.ts';
 import { stringText } from './emit-values.ts';
 import { isMarkable } from './ownership.ts';
-import { ASK, type Forall, isLocal, type Loop, loops, nodePrefix, PROPERTY_STEPS, readsOf, readsOfUsed } from './properties.ts';
+import {
+  ASK,
+  type Forall,
+  isLocal,
+  type Loop,
+  loops,
+  nodePrefix,
+  PROPERTY_STEPS,
+  type Prefix,
+  readsOf,
+  readsOfUsed,
+} from './properties.ts';
 
 /** What a response property is compiled to: the functions `NAME_scan` and `NAME_met`. */
 export interface EmittedResponse {
@@ -29,24 +41,39 @@ interface BoundVariable {
  * correct, values)` is Q for the values of a binding that waits, which need not be among the bindings any more.
  */
 export function emitResponse({ condition, span }: Property, name: string, module: Module): EmittedResponse {
-  const where = module.span(span);
-  const guarded = (body: string): string => `${ASK}try{${body}}catch(e){throw translate(e,${PROPERTY_STEPS},'property',${where});}`;
+  const sink: string[] = [];
+  const prefix = nodePrefix(condition, new Context(module, 'property', PROTOCOL_SCOPE, sink));
+  const { outer, goal } = apart(prefix.body);
+  const scan = emitScan({ condition, span }, `${name}_scan`, module);
+  const met = metFunction(`${name}_met`, goal, boundIn([...prefix.quantifiers, ...outer]), module, sink, span);
+  const text = [scan, ...sink, met].join('\n');
+  return { text, local: isOfNodesAlone(prefix), reads: readsOf(condition, module), readsUsed: readsOfUsed(condition, module) };
+}
+
+/** The function that goes over the bindings. */
+export function emitScan({ condition, span }: Pick<Property, 'condition' | 'span'>, name: string, module: Module): string {
   const sink: string[] = [];
   const c = new Context(module, 'property', PROTOCOL_SCOPE, sink);
   const prefix = nodePrefix(condition, c);
   const { outer, trigger, goal } = apart(prefix.body);
-  const variables = [...prefix.quantifiers, ...outer].map(({ variable, domain }) => ({ name: variable, type: elementType(domain.type) }));
-  const test: Loop = scanFunction(prefix.quantifiers, outer, trigger, goal, variables, module, sink);
-  const local = prefix.quantifiers.length > 0 && outer.length === 0 && isLocal(prefix);
+  const test: Loop = scanFunction(prefix.quantifiers, outer, trigger, goal, boundIn([...prefix.quantifiers, ...outer]), module, sink);
   const full = loops(prefix.quantifiers, -1, test, c);
-  const restricted = local ? prefix.quantifiers.map((_, position) => loops(prefix.quantifiers, position, test, c)).join('') : full;
-  const scan = c.functionText(
-    `function ${name}_scan`,
-    ['instances', 'members', 'correct', 'changed', 'pending'],
-    guarded(`PENDING=pending;${local ? `if(changed<0){${full}}else{${restricted}}` : full}`),
-  );
-  const met = metFunction(`${name}_met`, goal, variables, module, sink, guarded);
-  return { text: [...sink, scan, met].join('\n'), local, reads: readsOf(condition, module), readsUsed: readsOfUsed(condition, module) };
+  const restricted = () => prefix.quantifiers.map((_, position) => loops(prefix.quantifiers, position, test, c)).join('');
+  const body = `PENDING=pending;${isOfNodesAlone(prefix) ? `if(changed<0){${full}}else{${restricted()}}` : full}`;
+  const scan = c.functionText(`function ${name}`, ['instances', 'members', 'correct', 'changed', 'pending'], guarded(body, span, module));
+  return [...sink, scan].join('\n');
+}
+
+function isOfNodesAlone(prefix: Prefix): boolean {
+  return prefix.quantifiers.length > 0 && apart(prefix.body).outer.length === 0 && isLocal(prefix);
+}
+
+function boundIn(quantifiers: readonly Forall[]): readonly BoundVariable[] {
+  return quantifiers.map(({ variable, domain }) => ({ name: variable, type: elementType(domain.type) }));
+}
+
+function guarded(body: string, span: Span, module: Module): string {
+  return `${ASK}try{${body}}catch(e){throw translate(e,${PROPERTY_STEPS},'property',${module.span(span)});}`;
 }
 
 /** The `forall`s that are left, and the two sides. The elaboration has seen to it that nothing else stands there. */
@@ -107,7 +134,7 @@ function metFunction(
   variables: readonly BoundVariable[],
   module: Module,
   sink: string[],
-  guarded: (body: string) => string,
+  span: Span,
 ): string {
   const c = new Context(module, 'property', PROTOCOL_SCOPE, sink);
   const setup = variables.map((variable, i) => {
@@ -121,7 +148,7 @@ function metFunction(
     return `const ${js}=values[${i}],${instance}=I[${js}];`;
   });
   const body = `${setup.join('')}return ${emit(goal, c)};`;
-  return c.functionText(`function ${name}`, ['instances', 'members', 'correct', 'values'], guarded(body));
+  return c.functionText(`function ${name}`, ['instances', 'members', 'correct', 'values'], guarded(body, span, module));
 }
 
 /** Equal exactly for equal bindings: a number where all are nodes, else a text. */

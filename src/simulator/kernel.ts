@@ -237,33 +237,23 @@ export class Kernel {
         untilLook = eventsPerLook;
         this.look();
       }
-      const code = (store.cells[slot << 3] as number) & 15;
-      if (code === EventCode.arrive && this.isUnhindered()) this.handle(slot);
-      else this.dispatch(slot, code);
-    }
-  }
-
-  /** Whether whatever arrives is handled at once. */
-  private isUnhindered(): boolean {
-    return this.cut.active === false && !this.status.mayHave(Flag.down | Flag.omitsReceive | Flag.queues | Flag.paused | Flag.catchesUp);
-  }
-
-  private dispatch(slot: number, code: EventCode): void {
-    switch (code) {
-      case EventCode.arrive:
-        this.arrive(slot);
-        break;
-      case EventCode.served:
-        this.served(slot);
-        break;
-      case EventCode.timer:
-        this.timer(slot);
-        break;
-      case EventCode.relay:
-        this.relay(slot);
-        break;
-      default:
-        this.task(slot);
+      switch ((store.cells[slot << 3] as number) & 15) {
+        case EventCode.arrive:
+          if (this.cut.active === false && !this.status.mayHave(Flag.hindersArrival)) this.handle(slot);
+          else this.arrive(slot);
+          break;
+        case EventCode.served:
+          this.served(slot);
+          break;
+        case EventCode.timer:
+          this.timer(slot);
+          break;
+        case EventCode.relay:
+          this.relay(slot);
+          break;
+        default:
+          this.task(slot);
+      }
     }
   }
 

@@ -23,6 +23,8 @@ export enum Flag {
   lies = 32,
   /** Its `slowness` isn't 1. */
   slow = 512,
+  /** Without any of these, a node handles what arrives at once. */
+  hindersArrival = down | omitsReceive | queues | paused | catchesUp,
 }
 
 /** Why a node is down; it is up when no reason is left. Outages are counted apart, for zones may overlap. */

@@ -1,11 +1,18 @@
 import type { Span } from '../base/source.ts';
-import type { CompiledProperty, CompiledSelection } from '../compiler/program.ts';
+import { type CompiledProperty, type CompiledSelection, type Instance, RuntimeFailure } from '../compiler/program.ts';
 import type { Property } from '../model/code.ts';
 import { Counterexample } from './counterexample.ts';
 import type { DeploymentHost } from './deployment-host.ts';
 import type { Kernel } from './kernel.ts';
 import { Flag } from './node-status.ts';
 import { PersistenceMonitor, ResponseMonitor, type TemporalOutcome } from './temporal-monitors.ts';
+import { TouchedKeys } from './touched-keys.ts';
+
+/** An invariant in a run. */
+interface Invariant {
+  readonly property: CompiledProperty;
+  readonly touched: TouchedKeys<CompiledProperty['check']> | null;
+}
 
 /** An `eventually` in a run. */
 interface Eventuality {
@@ -30,7 +37,7 @@ export class PropertyMonitor {
   /** Those of them that are up. */
   private correct: readonly number[] = [];
   private watches: readonly { readonly condition: CompiledProperty; readonly held: () => void }[] = [];
-  private invariants: CompiledProperty[];
+  private invariants: readonly Invariant[];
   private readonly eventualities: readonly Eventuality[];
   private readonly temporal: readonly (ResponseMonitor | PersistenceMonitor)[];
   /** ns; -1 before GST. */
@@ -40,7 +47,10 @@ export class PropertyMonitor {
     private readonly kernel: Kernel,
     private readonly host: DeploymentHost,
   ) {
-    this.invariants = [...host.program.invariants];
+    this.invariants = host.program.invariants.map((property) => ({
+      property,
+      touched: property.pointwise ? new TouchedKeys(property.pointwise) : null,
+    }));
     const { system } = kernel;
     const code = system.protocols[host.deployment.protocol];
     const nodeOf = new Map(system.nodes.map((node) => [node.name, node.index]));
@@ -96,6 +106,7 @@ export class PropertyMonitor {
     this.members = this.host.members.filter((node) => !status.has(node, Flag.byzantine));
     this.correct = this.members.filter((node) => !status.isDown(node));
     for (const { counterexample } of this.eventualities) counterexample.forget();
+    this.forgetKeys();
   }
 
   /** Asks every property anew, whatever was written. */
@@ -143,6 +154,8 @@ export class PropertyMonitor {
       if (watch.condition.check(this.host.instances, this.members, this.correct, -1) !== null) continue;
       this.watches = this.watches.filter((each) => each !== watch);
       this.updateReads();
+      // Other nodes may act now, before the properties have heard of this step.
+      this.forgetKeys();
       watch.held();
     }
   }
@@ -152,18 +165,34 @@ export class PropertyMonitor {
     const { invariants } = this;
     let broken = false;
     for (let at = 0; at < invariants.length; at += 1) {
-      const invariant = invariants[at] as CompiledProperty;
-      if (changed >= 0 && (invariant.reads & dirty) === 0) continue;
-      const witness = invariant.check(this.host.instances, this.members, this.correct, changed);
+      const { property, touched } = invariants[at] as Invariant;
+      if (changed >= 0 && ((property.reads & dirty) === 0 || (touched !== null && this.stillHolds(touched, changed, dirty)))) continue;
+      const witness = property.check(this.host.instances, this.members, this.correct, changed);
       if (witness === null) continue;
       broken = true;
-      this.kernel.violations.invariant(this.host, invariant, witness);
+      this.kernel.violations.invariant(this.host, property, witness);
     }
     // Once broken it stays broken: the first moment is what matters.
-    if (broken) this.invariants = this.invariants.filter((invariant) => !this.kernel.violations.isBroken(this.host, invariant));
+    if (broken) this.invariants = this.invariants.filter(({ property }) => !this.kernel.violations.isBroken(this.host, property));
     const speaksOfTime = this.temporal.length + this.eventualities.length > 0;
     const decided = speaksOfTime && this.base >= 0 && this.evaluateTemporal(changed, dirty);
     if (broken || decided) this.updateReads();
+  }
+
+  /** True where a look at the keys that a step has touched shows that an invariant still holds. */
+  private stillHolds(touched: TouchedKeys<CompiledProperty['check']>, changed: number, dirty: number): boolean {
+    const { instances } = this.host;
+    try {
+      return touched.after(instances[changed] as Instance, dirty)?.(instances, this.members, this.correct, changed) === null;
+    } catch (failure) {
+      if (failure instanceof RuntimeFailure) return false;
+      throw failure;
+    }
+  }
+
+  private forgetKeys(): void {
+    for (const { touched } of this.invariants) touched?.forget();
+    for (const monitor of this.temporal) if (monitor instanceof ResponseMonitor) monitor.touched?.forget();
   }
 
   /** Whether one of them has come out: an `eventually` that holds, another that is broken. */
@@ -174,7 +203,7 @@ export class PropertyMonitor {
       const observed = { instances, members: this.members, correct: this.correct };
       for (const monitor of this.temporal) {
         if (changed >= 0 && (monitor.property.reads & dirty) === 0) continue;
-        if (monitor.step(observed, changed)) decided = true;
+        if (monitor.step(observed, changed, dirty)) decided = true;
       }
     }
     for (const eventuality of this.eventualities) {
@@ -194,7 +223,7 @@ export class PropertyMonitor {
 
   private updateReads(): void {
     this.reads = 0;
-    for (const invariant of this.invariants) this.reads |= invariant.reads;
+    for (const { property } of this.invariants) this.reads |= property.reads;
     for (const { property, heldAt } of this.eventualities) if (heldAt < 0) this.reads |= property.reads;
     for (const monitor of this.temporal) this.reads |= monitor.reads;
     for (const { condition } of this.watches) this.reads |= condition.reads;

@@ -1,6 +1,7 @@
 import { type CompiledProperty, type CompiledResponse, type Instance, type Pending, RuntimeFailure } from '../compiler/program.ts';
 import type { Counterexample } from './counterexample.ts';
 import type { Kernel } from './kernel.ts';
+import { TouchedKeys } from './touched-keys.ts';
 
 /** The deployment's instances, its members that are not Byzantine, and those of them that are up. */
 export interface Observed {
@@ -50,11 +51,14 @@ export class ResponseMonitor implements Pending {
   private broken: Break | null = null;
   private exercised = false;
   private answered = false;
+  readonly touched: TouchedKeys<CompiledResponse['scan']> | null;
 
   constructor(
     readonly property: CompiledResponse,
     private readonly kernel: Kernel,
-  ) {}
+  ) {
+    this.touched = property.pointwise ? new TouchedKeys(property.pointwise) : null;
+  }
 
   /** State whose writes it must hear of now. */
   get reads(): number {
@@ -64,13 +68,14 @@ export class ResponseMonitor implements Pending {
   rebase(base: number): void {
     this.base = base;
     this.waiting.clear();
+    this.touched?.forget();
     this.broken = null;
     this.exercised = false;
     this.answered = false;
   }
 
   /** Whether it broke: then nothing that follows matters. `changed` -1 asks all bindings. */
-  step(observed: Observed, changed: number): boolean {
+  step(observed: Observed, changed: number, dirty: number): boolean {
     const { property, waiting } = this;
     if (this.base < 0 || this.broken) return false;
     if (waiting.size > 0 && this.isOverdue(this.kernel.now)) return true;
@@ -82,7 +87,8 @@ export class ResponseMonitor implements Pending {
         waiting.delete(key);
         this.answered = true;
       }
-      property.scan(instances, members, correct, changed, this);
+      const narrowed = changed < 0 ? null : this.touched?.after(instances[changed] as Instance, dirty);
+      (narrowed ?? property.scan)(instances, members, correct, changed, this);
     } catch (failure) {
       if (!(failure instanceof RuntimeFailure)) throw failure;
       this.broken = { time: this.kernel.now, detail: failure.message, event: this.kernel.recorder?.lastRow ?? -1 };

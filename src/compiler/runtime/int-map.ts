@@ -1,4 +1,5 @@
 import type { Fuel } from './failure.ts';
+import type { Journal } from './journal.ts';
 import { Held, lend } from './list.ts';
 import { PlainMap } from './maps.ts';
 
@@ -11,6 +12,7 @@ const SLACK = 32;
  */
 export class IntMap {
   shared: number = Held.alone;
+  journal: Journal | null = null;
   size = 0;
   private base = 0;
   private items: unknown[] = [];
@@ -33,6 +35,7 @@ export class IntMap {
   }
 
   put(key: number, value: unknown): void {
+    this.journal?.note(key);
     const at = key - this.base;
     const { items } = this;
     if (at < 0 || at >= items.length) {
@@ -96,6 +99,7 @@ export class IntMap {
   }
 
   delete(key: number): void {
+    this.journal?.note(key);
     const { sparse } = this;
     if (sparse !== null) {
       sparse.delete(key);

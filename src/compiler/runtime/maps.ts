@@ -1,5 +1,6 @@
 import type { Span } from '../../base/source.ts';
 import { charge, type Fuel } from './failure.ts';
+import type { Journal } from './journal.ts';
 import { Held, lend } from './list.ts';
 import { Order } from './order.ts';
 import { ascending, type Key, type Ordering, type Primitive, sortedCopy } from './sets.ts';
@@ -7,6 +8,7 @@ import { ascending, type Key, type Ordering, type Primitive, sortedCopy } from '
 /** Map with primitive keys. No value is ever `undefined`, so that `get` tells a missing key by it. */
 export class PlainMap {
   shared: number = Held.alone;
+  journal: Journal | null = null;
   /** The keys ascending, once somebody has asked for them. */
   private order: Order<Primitive> | null = null;
 
@@ -22,11 +24,13 @@ export class PlainMap {
     return this.entries.has(key);
   }
   put(key: Primitive, value: unknown): void {
+    this.journal?.note(key);
     const size = this.entries.size;
     this.entries.set(key, value);
     if (this.order !== null && this.entries.size !== size) this.order.add(key);
   }
   delete(key: Primitive): void {
+    this.journal?.note(key);
     if (this.entries.delete(key) && this.order !== null) this.order.remove(key);
   }
   /** For whoever holds on to them while the map changes. */
@@ -74,6 +78,7 @@ export class Entry {
 /** Map whose keys are records or other composite values. */
 export class KeyedMap {
   shared: number = Held.alone;
+  journal: Journal | null = null;
   private order: Order<unknown> | null = null;
 
   constructor(
@@ -93,6 +98,7 @@ export class KeyedMap {
     return this.entries.has(stand);
   }
   put(stand: Key, key: unknown, value: unknown): void {
+    this.journal?.note(key);
     const entry = this.entries.get(stand);
     if (entry !== undefined) {
       entry.value = value;
@@ -104,6 +110,7 @@ export class KeyedMap {
   delete(stand: Key): void {
     const entry = this.entries.get(stand);
     if (entry === undefined) return;
+    this.journal?.note(entry.key);
     this.entries.delete(stand);
     if (this.order !== null) this.order.remove(entry.key);
   }

@@ -1,5 +1,6 @@
 import type { Span } from '../../base/source.ts';
 import { charge, type Fuel } from './failure.ts';
+import type { Journal } from './journal.ts';
 import { Held } from './list.ts';
 import { Order } from './order.ts';
 
@@ -21,6 +22,7 @@ export interface Ordering {
 /** Set of primitives. Insertion order is kept while it is ascending, so that counters never need a sort. */
 export class PlainSet {
   shared: number = Held.alone;
+  journal: Journal | null = null;
   /** The elements ascending, once somebody has asked for them. */
   private order: Order<Primitive> | null = null;
 
@@ -30,11 +32,13 @@ export class PlainSet {
     return this.entries.size;
   }
   add(item: Primitive): void {
+    this.journal?.note(item);
     const size = this.entries.size;
     this.entries.add(item);
     if (this.order !== null && this.entries.size !== size) this.order.add(item);
   }
   delete(item: Primitive): void {
+    this.journal?.note(item);
     if (this.entries.delete(item) && this.order !== null) this.order.remove(item);
   }
   /** For whoever holds on to it while the set changes. */
@@ -65,6 +69,7 @@ export class PlainSet {
   }
   deleteAll(other: PlainSet, fuel: Fuel, span: Span): void {
     charge(fuel, other.entries.size, span);
+    if (this.journal !== null) for (const item of other.entries) this.journal.note(item);
     if (other === this) this.entries.clear();
     else for (const item of other.entries) this.entries.delete(item);
     this.order = null;
@@ -105,6 +110,7 @@ export function sortedCopy(entries: Iterable<Primitive>): Primitive[] {
 /** Set of records, collections and other composite values: elements by their keys. */
 export class KeyedSet {
   shared: number = Held.alone;
+  journal: Journal | null = null;
   private order: Order<unknown> | null = null;
 
   constructor(
@@ -122,12 +128,16 @@ export class KeyedSet {
     this.put(this.ordering.key(item), item);
   }
   private put(key: Key, item: unknown): void {
+    this.journal?.note(item);
     const size = this.entries.size;
     this.entries.set(key, item);
     if (this.order !== null && this.entries.size !== size) this.order.add(item);
   }
   delete(item: unknown): void {
-    if (this.entries.delete(this.ordering.key(item)) && this.order !== null) this.order.remove(item);
+    const key = this.ordering.key(item);
+    // The element itself: `item` may belong to a variable, and change.
+    if (this.journal !== null && this.entries.has(key)) this.journal.note(this.entries.get(key));
+    if (this.entries.delete(key) && this.order !== null) this.order.remove(item);
   }
   items(): readonly unknown[] {
     return this.ordered().items();
@@ -154,6 +164,7 @@ export class KeyedSet {
   }
   deleteAll(other: KeyedSet, fuel: Fuel, span: Span): void {
     charge(fuel, other.entries.size, span);
+    if (this.journal !== null) for (const item of other.entries.values()) this.journal.note(item);
     if (other === this) this.entries.clear();
     else for (const key of other.entries.keys()) this.entries.delete(key);
     this.order = null;
