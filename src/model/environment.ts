@@ -79,9 +79,7 @@ export function protocolEnvironment(
 ): Environment {
   const known = new Map<string, Value>();
   const unqualified = (name: string): string => name.slice(name.indexOf('.') + 1);
-  const environment: Environment = {
-    ...outer,
-    ...more,
+  const own: Environment = {
     parameter: (name) => scope.parameter(name) ?? scope.used?.parameter(name),
     quorum: (name) => scope.quorum(name) ?? scope.used?.quorum(name),
     role: (name) => scope.roles.find((role) => role.name === name)?.nodes ?? scope.used?.role(name),
@@ -109,5 +107,7 @@ export function protocolEnvironment(
     enumMembers: (name) =>
       protocol?.enums.find((item) => item.name === name || item.name === unqualified(name))?.members ?? outer.enumMembers?.(name),
   };
+  // Several times as fast as spreading, and a check makes hundreds.
+  const environment: Environment = Object.assign({}, outer, more, own);
   return environment;
 }

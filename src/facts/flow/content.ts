@@ -6,6 +6,7 @@ import { Fingerprint } from '../../model/fingerprint.ts';
 import { originOf } from '../../model/moved.ts';
 import type { Deployment, Network, System } from '../../model/system.ts';
 import { usedHeight } from '../../model/uses.ts';
+import { Memo, shortName } from '../../theory/memo.ts';
 import { Routes } from './routes.ts';
 
 /**
@@ -16,14 +17,7 @@ import { Routes } from './routes.ts';
  * @param down nodes that are down from the beginning.
  */
 export function flowContent(system: System, deployment: Deployment, down: readonly number[], waits: Waits | null): string {
-  const known = systems.get(system) ?? new Map<string, string>();
-  systems.set(system, known);
-  const key = `${deployment.index}|${down}`;
-  let content = known.get(key);
-  if (content === undefined) {
-    content = contentOf(system, deployment, down);
-    known.set(key, content);
-  }
+  const content = remembered(system, `flow ${deployment.index}|${down}`, () => contentOf(system, deployment, down));
   return `${content}|${waits === null ? '' : `${waits.nodes}|${[...waits.lines]}`}`;
 }
 
@@ -47,6 +41,14 @@ export function serviceTimes(system: System): Float64Array {
 
 const systems = new WeakMap<System, Map<string, string>>();
 
+function remembered(system: System, key: string, compute: () => string): string {
+  const known = systems.get(system) ?? new Map<string, string>();
+  systems.set(system, known);
+  const content = known.get(key) ?? compute();
+  known.set(key, content);
+  return content;
+}
+
 /** With more nodes, the network as a whole takes less text than the ways between each two of them. */
 const mostPairwise = 64;
 
@@ -59,7 +61,8 @@ function contentOf(system: System, deployment: Deployment, down: readonly number
   const anywhere = words.has('all-nodes') || words.has('neighbors');
   const reached = reachedNodes(system, deployment, calls, down);
   const ways = anywhere || reached.size > mostPairwise ? everyWay(system) : waysBetween(system, members, [...reached], down);
-  return `${codeContent(system, deployment)}|${JSON.stringify(calls, withoutPlaces)}|${down}|${ways}`;
+  const callsContent = remembered(system, `calls ${deployment.index}`, () => JSON.stringify(calls, withoutPlaces));
+  return `${codeContent(system, deployment)}|${callsContent}|${down}|${ways}`;
 }
 
 function callsOf(system: System, deployment: Deployment): readonly unknown[] {
@@ -93,6 +96,10 @@ function composedContent(system: System, deployment: Deployment, parts: readonly
 
 /** What the compiled code of a deployment depends on, as text. */
 export function codeContent(system: System, deployment: Deployment): string {
+  return remembered(system, `code ${deployment.index}`, () => codeContentOf(system, deployment));
+}
+
+function codeContentOf(system: System, deployment: Deployment): string {
   const { content, words } = protocolContent(system.protocols[deployment.protocol]);
   const nodes = [system.nodes.map(({ weight }) => weight), system.groups.map(({ name, first, size }) => [name, first, size])];
   const delay = words.has('delay') ? system.timing.delay : undefined;
@@ -151,9 +158,18 @@ function reachedNodes(system: System, deployment: Deployment, calls: readonly un
 
 /** How long messages are under way between members and other nodes and in service, and over which lines where those are counted. */
 function waysBetween(system: System, members: readonly number[], nodes: readonly number[], down: readonly number[]): string {
-  const isMember = new Set(members);
   const routes = routesOf(system, down);
   const service = serviceTimes(system);
+  const known = knownWays.get(routes) ?? new Memo<string>(2_000);
+  knownWays.set(routes, known);
+  const ways = known.get(`${members}|${nodes}`, () => waysContent(system, routes, members, nodes));
+  return `${nodes}|${nodes.map((node) => service[node])}|${ways}`;
+}
+
+const knownWays = new WeakMap<Routes, Memo<string>>();
+
+function waysContent(system: System, routes: Routes, members: readonly number[], nodes: readonly number[]): string {
+  const isMember = new Set(members);
   const countLines = system.network.classes.some(({ bandwidth }) => bandwidth !== null);
   const ways = new Fingerprint();
   const addLine = (at: number, via: number): void => {
@@ -161,8 +177,6 @@ function waysBetween(system: System, members: readonly number[], nodes: readonly
     ways.number(system.network.classes[routes.classOf(at, via)]?.bandwidth ?? Number.POSITIVE_INFINITY);
   };
   for (const from of nodes) {
-    ways.word(from);
-    ways.number(service[from] as number);
     for (const to of nodes) {
       // Whoever is no member sends to members only, and members to it.
       if (from === to || !(isMember.has(from) || isMember.has(to))) continue;
@@ -179,6 +193,8 @@ function everyWay(system: System): string {
 }
 
 const routes = new WeakMap<System, Map<string, Routes>>();
+/** A few dozen: most edits leave the network as it was. */
+const smallRoutes = new Memo<Routes>(1_200);
 
 /** The ways in a system while some nodes are down. */
 export function routesOf(system: System, down: readonly number[]): Routes {
@@ -187,9 +203,16 @@ export function routesOf(system: System, down: readonly number[]): Routes {
   const key = down.join();
   let found = known.get(key);
   if (found === undefined) {
-    const isDown = new Uint8Array(system.nodes.length);
-    for (const node of down) isDown[node] = 1;
-    found = new Routes(system, isDown);
+    const { nodes, timing, network } = system;
+    const make = (): Routes => {
+      const isDown = new Uint8Array(nodes.length);
+      for (const node of down) isDown[node] = 1;
+      return new Routes(system, isDown);
+    };
+    found =
+      nodes.length > mostPairwise
+        ? make()
+        : smallRoutes.get(`${nodes.length}|${timing.delay}|${key}|${shortName(networkContent(network))}`, make);
     known.set(key, found);
   }
   return found;

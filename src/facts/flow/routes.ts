@@ -1,5 +1,5 @@
 import { mean, median } from '../../model/distributions.ts';
-import type { LinkAttributes, System } from '../../model/system.ts';
+import type { LinkAttributes, Network, System } from '../../model/system.ts';
 import { EventHeap } from './event-heap.ts';
 
 /** From one node: mean delay in ns to each other (Infinity for none), and the node before each on the way. */
@@ -23,6 +23,8 @@ const mostWays = 20_000;
 
 /** Where messages go: directly where there is a link, else over the path of least mean latency, as the simulator routes them. */
 export class Routes {
+  private readonly network: Network;
+  private readonly nodeCount: number;
   private readonly delays: readonly number[];
   private readonly links: ReadonlyMap<number, number>[] | null;
   private readonly trees = new Map<number, Tree>();
@@ -32,10 +34,11 @@ export class Routes {
 
   /** @param down by node: 1 for one that relays nothing. */
   constructor(
-    private readonly system: System,
+    { network, nodes, timing }: System,
     private readonly down: Uint8Array,
   ) {
-    const { network, nodes, timing } = system;
+    this.network = network;
+    this.nodeCount = nodes.length;
     const bound = timing.delay ?? Number.POSITIVE_INFINITY;
     this.delays = network.classes.map((attributes) => Math.min(bound, typical(attributes)));
     if (network.complete) {
@@ -59,7 +62,7 @@ export class Routes {
 
   /** The class of the direct link, -1 for none. */
   classOf(from: number, to: number): number {
-    const { network } = this.system;
+    const { network } = this;
     if (this.links !== null) return this.links[from]?.get(to) ?? -1;
     return network.pairClass[(network.kind[from] as number) * network.kinds + (network.kind[to] as number)] ?? -1;
   }
@@ -72,7 +75,7 @@ export class Routes {
   }
 
   way(from: number, to: number): Way {
-    const pair = from * this.system.nodes.length + to;
+    const pair = from * this.nodeCount + to;
     let way = this.ways.get(pair);
     if (way === undefined) {
       way = this.newWay(from, to);
@@ -96,16 +99,16 @@ export class Routes {
   /** Nodes that a direct link leads to, ascending. */
   neighbors(node: number): number[] {
     if (this.links !== null) return [...(this.links[node]?.keys() ?? [])].sort((a, b) => a - b);
-    return this.system.nodes.map(({ index }) => index).filter((other) => other !== node);
+    return Array.from({ length: this.nodeCount }, (_, index) => index).filter((other) => other !== node);
   }
 
   private newWay(from: number, to: number): Way {
-    const { network, nodes } = this.system;
+    const { network, nodeCount } = this;
     const backwards: number[] = [];
-    this.followBack(from, to, (at, via) => backwards.push(at * nodes.length + via));
+    this.followBack(from, to, (at, via) => backwards.push(at * nodeCount + via));
     const lines = backwards.toReversed();
     const bandwidthOf = (line: number): number | null =>
-      network.classes[this.classOf(Math.floor(line / nodes.length), line % nodes.length)]?.bandwidth ?? null;
+      network.classes[this.classOf(Math.floor(line / nodeCount), line % nodeCount)]?.bandwidth ?? null;
     return { delay: this.delay(from, to), lines, bandwidths: lines.map(bandwidthOf) };
   }
 
@@ -124,7 +127,7 @@ export class Routes {
   private tree(from: number): Tree {
     const known = this.trees.get(from);
     if (known !== undefined) return known;
-    const count = this.system.nodes.length;
+    const count = this.nodeCount;
     const delay = new Float64Array(count).fill(Number.POSITIVE_INFINITY);
     const before = new Int32Array(count).fill(-1);
     delay[from] = 0;
