@@ -131,3 +131,21 @@ it('is said the same where only what handlers do has changed', () => {
     expect(remembered.systems.map(({ cards }) => cards)).toEqual(anew.systems.map(({ cards }) => cards));
   }
 });
+
+it('is said the same where a clause asks for the load, whether handlers change it or not', () => {
+  const workspace = new Workspace({ readText: () => undefined, library });
+  const uri = 'file:///incremental/load.dsys';
+  const ofLoad = (text: string): string => text.replace(/ *requires liveness messages_per.*\n/, '');
+  // Without the clauses that a larger group mends, only the fixes for the load are tried.
+  const ofLoadAlone = (text: string): string => ofLoad(text).replace(/ *requires (safety|liveness available).*\n/g, '');
+  const withinLoad = (text: string): string => ofLoadAlone(text).replace('utilisation < 0.001', 'utilisation < 0.057');
+  for (const variant of [ofLoad, ofLoadAlone, withinLoad]) {
+    for (const more of ['', 'count += 1', 'broadcast Note(7)', 'broadcast Note(7) broadcast Note(8)', 'count += 22']) {
+      workspace.setText(uri, variant(served(1, more)));
+      const remembered = checkFile(workspace, uri);
+      const anew = checkFile(workspace, uri, { shouldStop: () => false });
+      expect(remembered.findings).toEqual(anew.findings);
+      expect(remembered.systems.map(({ cards }) => cards)).toEqual(anew.systems.map(({ cards }) => cards));
+    }
+  }
+});

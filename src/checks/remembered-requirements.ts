@@ -1,5 +1,6 @@
 import { quorumsAwaited } from '../facts/answering.ts';
-import { asksForFlow } from '../facts/mentions.ts';
+import { hasLoad, systemLoad } from '../facts/load.ts';
+import { asksForCosts, asksForLoad } from '../facts/mentions.ts';
 import { anchored } from '../model/anchored.ts';
 import type { ProtocolCode } from '../model/code.ts';
 import type { SystemCode } from '../model/system-code.ts';
@@ -8,25 +9,45 @@ import { AnchoredMemo } from './anchored-memo.ts';
 import type { SystemUnderCheck } from './checks.ts';
 import { requirementFindings } from './requirements.ts';
 
-const answers = new AnchoredMemo<SystemAnalysis>(60);
+interface Answers extends SystemAnalysis {
+  /** Whether a change was tried for which handlers had to run. */
+  readonly hasTriedLoad: boolean;
+}
+
+const answers = new AnchoredMemo<Answers>(60);
 
 /**
- * What the requirements of a system's deployments come to. What handlers do is no part of that, so while one of them is
- * edited the answers stand, unless a clause asks what calls of operations cost.
+ * What the requirements of a system's deployments come to. While a handler is edited the answers stand, as long as the load
+ * that clauses ask for stays the same. They don't where a clause asks what calls cost, or a fix was tried for its load.
  *
  * @param circumstances what the answers depend on besides the code; undefined: nothing is remembered.
  */
 export function rememberedRequirements(checked: SystemUnderCheck, circumstances: string | undefined): SystemAnalysis {
-  const compute = (): SystemAnalysis => {
+  const { code, system } = checked;
+  let isNew = false;
+  const compute = (): Answers => {
+    isNew = true;
     const trials = checked.trials.anew();
-    return { ...requirementFindings({ ...checked, trials }), leftOpen: trials.leftOpen };
+    let hasTriedLoad = false;
+    const found = requirementFindings({ ...checked, trials }, () => {
+      hasTriedLoad = true;
+    });
+    return { ...found, leftOpen: trials.leftOpen, hasTriedLoad };
   };
-  const isRemembered = !checked.code.protocols.some((protocol) => asksForFlow(protocol.requirements, protocol, checked.system));
-  if (circumstances === undefined || !isRemembered) return compute();
-  const bare = bareSystem(checked.code);
+  if (circumstances === undefined || code.protocols.some((protocol) => asksForCosts(protocol.requirements, protocol))) return compute();
+  const bare = bareSystem(code);
   // Whether code waits for a quorum tells which nodes must answer.
-  const awaited = checked.code.protocols.map((protocol) => `${protocol.handlers.length > 0} ${[...quorumsAwaited(protocol)].sort()}`);
-  return answers.get(anchored(bare, bare.protocols), `${circumstances}|${awaited.join('|')}`, compute);
+  const awaited = code.protocols.map((protocol) => `${protocol.handlers.length > 0} ${[...quorumsAwaited(protocol)].sort()}`);
+  const load = code.protocols.some((protocol) => asksForLoad(protocol.requirements, protocol, system)) ? loadContent(checked) : '';
+  const known = answers.get(anchored(bare, bare.protocols), `${circumstances}|${awaited.join('|')}|${load}`, compute);
+  return known.hasTriedLoad && !isNew ? compute() : known;
+}
+
+/** All of a system's load that clauses and their findings tell, as text. */
+function loadContent({ system, effort }: SystemUnderCheck): string {
+  if (!hasLoad(system)) return '';
+  const { nodes, calls, unknown } = systemLoad(system, { effort });
+  return anchored({ nodes, rates: calls.map(({ rate }) => rate), unknown }).content;
 }
 
 /** The system without what only runs of it are about. */

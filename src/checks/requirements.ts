@@ -1,5 +1,5 @@
 import type { Finding } from '../base/finding.ts';
-import { Facts } from '../facts/facts.ts';
+import { Facts, type FactsOptions } from '../facts/facts.ts';
 import { asksForFlow, mentioned } from '../facts/mentions.ts';
 import type { Requirement } from '../model/code.ts';
 import { isMet } from '../model/quorum-values.ts';
@@ -18,8 +18,10 @@ import { makeCard, ResilienceCards } from './resilience.ts';
 /**
  * Evaluates every `requires` of every deployment under every fault model (without faults where the system has none) and
  * says what breaks each that does not hold, with the smallest changes that mend it.
+ *
+ * @param onTriedLoad told when the load of a changed system is asked for.
  */
-export function requirementFindings(checked: SystemUnderCheck): Pick<SystemAnalysis, 'findings' | 'cards'> {
+export function requirementFindings(checked: SystemUnderCheck, onTriedLoad?: () => void): Pick<SystemAnalysis, 'findings' | 'cards'> {
   const { code, system, trials, shouldStop } = checked;
   const findings: Finding[] = [];
   const cards = new ResilienceCards();
@@ -29,7 +31,7 @@ export function requirementFindings(checked: SystemUnderCheck): Pick<SystemAnaly
     const known: Known = { failed: new Set(failures.flatMap((failure) => failure.keys)), valueless, met: quorumsMetByNobody(system) };
     const looked = new Map<System, Tried>();
     const mends = (tried: System, failure: Failed): boolean => {
-      const look = looked.get(tried) ?? new Tried(tried, known, shouldStop);
+      const look = looked.get(tried) ?? new Tried(tried, known, { limit: trialLimit, shouldStop, onLoad: onTriedLoad });
       looked.set(tried, look);
       return look.mends(failure);
     };
@@ -213,7 +215,7 @@ class Tried {
   constructor(
     private readonly system: System,
     private readonly known: Known,
-    private readonly shouldStop: (() => boolean) | undefined,
+    private readonly options: FactsOptions,
   ) {}
 
   /** Whether the requirement holds here, or the quorum forms, and nothing fails that did not fail before. */
@@ -273,7 +275,7 @@ class Tried {
 
   private factsOf(deployment: Deployment, model: FaultModel | null): Facts {
     const key = `${deployment.index}/${model?.name ?? ''}`;
-    const facts = this.facts.get(key) ?? new Facts(this.system, deployment, model, { limit: trialLimit, shouldStop: this.shouldStop });
+    const facts = this.facts.get(key) ?? new Facts(this.system, deployment, model, this.options);
     this.facts.set(key, facts);
     return facts;
   }

@@ -41,12 +41,19 @@ function collect(code: object, found: Map<string, Set<string>>): Mentions {
 }
 
 /** Whether clauses, or what they are made of, speak of load, messages or delays: those follow from what handlers do. */
-export function asksForFlow(clauses: unknown, { constants, functions }: ProtocolCode, { faultModels }: System): boolean {
-  const code = [clauses, constants, functions];
-  const given = mentioned(code, 'given');
-  if (given.has('utilisation')) return true;
-  if (given.has('slow_utilisation') && faultModels.some(({ budgets }) => budgets.some(isSlow))) return true;
-  return [...mentioned(code, 'intrinsic')].some((name) => Object.hasOwn(flowQuestions, name));
+export function asksForFlow(clauses: unknown, protocol: ProtocolCode, system: System): boolean {
+  return asksForLoad(clauses, protocol, system) || asksForCosts(clauses, protocol);
+}
+
+/** Whether they ask how busy members are. */
+export function asksForLoad(clauses: unknown, { constants, functions }: ProtocolCode, { faultModels }: System): boolean {
+  const given = mentioned([clauses, constants, functions], 'given');
+  return given.has('utilisation') || (given.has('slow_utilisation') && faultModels.some(({ budgets }) => budgets.some(isSlow)));
+}
+
+/** Whether they ask for the messages or delays of a call. */
+export function asksForCosts(clauses: unknown, { constants, functions }: ProtocolCode): boolean {
+  return [...mentioned([clauses, constants, functions], 'intrinsic')].some((name) => Object.hasOwn(flowQuestions, name));
 }
 
 const isSlow = (budget: Budget): boolean => budget.kind === 'timing' && budget.slowdown > 1;
