@@ -72,10 +72,9 @@ const keyOf = ({ code, span }: Finding): string => `${code} ${spanKey(span)}`;
 /** Moves spans of a file as an editor moves its underlines: those that begin or end within what was replaced cover what replaced it. */
 function following(uri: string, before: string, now: string): (span: Span) => Span {
   const shorter = Math.min(before.length, now.length);
-  let head = 0;
-  while (head < shorter && before.charCodeAt(head) === now.charCodeAt(head)) head++;
-  let tail = 0;
-  while (head + tail < shorter && before.charCodeAt(before.length - 1 - tail) === now.charCodeAt(now.length - 1 - tail)) tail++;
+  const head = agreeing(shorter, (from, to) => before.slice(from, to) === now.slice(from, to));
+  const fromEnd = (text: string, from: number, to: number): string => text.slice(text.length - to, text.length - from);
+  const tail = agreeing(shorter - head, (from, to) => fromEnd(before, from, to) === fromEnd(now, from, to));
   const behind = before.length - tail;
   const grown = now.length - before.length;
   return (span) => {
@@ -84,4 +83,16 @@ function following(uri: string, before: string, now: string): (span: Span) => Sp
     const end = span.end <= head ? span.end : Math.max(span.end, behind) + grown;
     return { uri, start, end: Math.max(start, end) };
   };
+}
+
+/** How many of so many characters agree in a row, by halving. */
+function agreeing(most: number, agree: (from: number, to: number) => boolean): number {
+  let low = 0;
+  let high = most;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (agree(low, middle)) low = middle;
+    else high = middle - 1;
+  }
+  return low;
 }

@@ -57,12 +57,13 @@ export class TreeBuilder {
   }
 
   append(parent: Node, property: string, child: Node): void {
-    parent[property] ??= [];
-    const list = parent[property] as Node[];
+    const list = (parent[property] ?? []) as Node[];
     (child as MutableNode).$container = parent;
     (child as MutableNode).$containerProperty = property;
     (child as MutableNode).$containerIndex = list.length;
-    list.push(child);
+    // Most lists keep one item, and the first `push` makes room for seventeen.
+    if (list.length === 0) parent[property] = [child];
+    else list.push(child);
   }
 
   /** A property that is a word or literal: what it says, and where it stands. */
