@@ -24,9 +24,10 @@ export function emitAsk(module: Module): string {
     return `${variable}=members.filter((node)=>${topConstant(`NodeSet.of([${nodes.join(',')}])`, { module })}.has(node));`;
   });
   const declared = ['I', 'MEMBERS', 'CORRECT', ...rolesAsked.values()].map((name) => `${name}=[]`).join(',');
-  return `var ${declared};
+  const masks = module.smallNodes ? ['MEMBERS', ...rolesAsked.values()] : [];
+  return `var ${declared}${masks.map((name) => `,${name}_mask=0`).join('')};
 function ask(instances,members,correct){I=instances;CORRECT=correct;G.fuel=${PROPERTY_STEPS};if(members!==MEMBERS)regroup(members);}
-function regroup(members){MEMBERS=members;${roles.join('')}}`;
+function regroup(members){MEMBERS=members;${roles.join('')}${masks.map((name) => `${name}_mask=maskOf(${name});`).join('')}}`;
 }
 
 export type Forall = Extract<Expression, { kind: 'quantifier' }>;
@@ -177,7 +178,7 @@ export function loops(quantifiers: readonly Forall[], position: number, test: Lo
     instances.push(instance);
     let text: string;
     if (depth === position) {
-      text = `if(${domain}.includes(changed)){const ${node}=changed,${instance}=instances[changed];${nest(depth + 1)}}`;
+      text = `if(${hasChanged(domain, c)}){const ${node}=changed,${instance}=instances[changed];${nest(depth + 1)}}`;
     } else {
       const i = c.module.fresh('i');
       const array = c.module.fresh('d');
@@ -189,6 +190,11 @@ export function loops(quantifiers: readonly Forall[], position: number, test: Lo
     return text;
   };
   return nest(0);
+}
+
+/** Whether the changed node is in a domain. */
+function hasChanged(domain: string, c: Context): string {
+  return c.module.smallNodes && domain !== 'CORRECT' ? `(${domain}_mask>>>changed&1)===1` : `${domain}.includes(changed)`;
 }
 
 /** Statements that return the counterexample where a condition fails; its own `forall`s are named in it too. */

@@ -70,8 +70,14 @@ export class EventQueue {
     if (slot >= this.times.length) this.grow(slot + 1);
     this.times[slot] = time;
     this.pushed += 1;
+    if (time >= this.bound && time < this.horizon) this.link(slot, (time * this.perWidth) & this.mask);
+    else this.pushBeside(slot);
+  }
+
+  /** Adds an event whose time has no bucket. It isn't told the time: the engine would make an object of it for each event. */
+  private pushBeside(slot: number): void {
+    const time = this.times[slot] as number;
     if (time < this.bound) this.insert(slot, time);
-    else if (time < this.horizon) this.link(slot, (time * this.perWidth) & this.mask);
     else this.far.push(slot, time, this.next);
   }
 
@@ -250,7 +256,7 @@ export class EventQueue {
   /** Empty buckets from `now` on. */
   private layOut(width: number, buckets: number): void {
     this.perWidth = 1 / width;
-    this.mask = buckets - 1;
+    this.mask = (buckets - 1) | 0;
     this.heads = new Int32Array(buckets).fill(-1);
     this.occupied = new Int32Array(buckets / 32);
     this.word = ((this.now * this.perWidth) & this.mask) >> 5;

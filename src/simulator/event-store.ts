@@ -81,6 +81,7 @@ export class EventStore {
     return slot;
   }
 
+  /** Where none is free, all slots so far are alive: the next one. */
   private unused(): number {
     if (this.live > this.payloads.length) this.grow();
     return this.live - 1;

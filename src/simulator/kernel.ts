@@ -257,6 +257,7 @@ export class Kernel {
     }
   }
 
+  /** Every few thousand events. */
   private look(): void {
     const { store, limits } = this;
     if (this.shouldStop()) throw new Cancelled();

@@ -4,8 +4,8 @@ import { Sampler } from './sampler.ts';
 
 /** Pairs up to this many (nodes squared) are looked up in a dense table: 8 MB of 16-bit classes. */
 const densePairsMax = 4_000_000;
-/** The same where the nodes' kinds tell the class as well: then only a small table is faster. */
-const completePairsMax = 16_384;
+/** Pairs up to this many have a table of their latencies, which fits into the processor's cache. */
+const fewPairsMax = 16_384;
 
 /** The physical network ready for use: the class of a pair of nodes, and each class's attributes as columns. */
 export class Links {
@@ -26,13 +26,13 @@ export class Links {
   /** Whether a class needs the state of its line: a transmit queue or the order of arrivals. */
   readonly hasLine: Uint8Array;
   /** The latency of a class that neither loses nor copies messages, and needs no such state; null for the others. */
-  readonly plain: readonly (Sampler | null)[];
+  private readonly plain: readonly (Sampler | null)[];
+  /** The same by pair, where the pairs are few; else empty. */
+  private readonly plainOfPair: readonly (Sampler | null)[];
   private readonly kind: Int32Array;
   private readonly kinds: number;
   private readonly pairClass: Int32Array;
-  /** Nodes in `dense`: all or none. */
-  private readonly tabled: number;
-  /** Class of a pair, -1 for none; empty when the pairs are too many for a table. */
+  /** Class of an explicit pair, -1 for none; empty when the pairs are too many for a table. */
   private readonly dense: Int16Array;
   private readonly sparse: readonly Map<number, number>[];
   private readonly neighborLists: (readonly number[] | undefined)[];
@@ -59,31 +59,29 @@ export class Links {
     );
     this.neighborLists = new Array<readonly number[] | undefined>(this.nodes);
 
-    this.tabled = this.nodes * this.nodes <= (network.complete ? completePairsMax : densePairsMax) ? this.nodes : 0;
-    this.dense = new Int16Array(this.tabled * this.tabled).fill(-1);
-    this.sparse = network.complete || this.tabled > 0 ? [] : Array.from({ length: this.nodes }, () => new Map<number, number>());
-    if (network.complete) {
-      for (let pair = 0; pair < this.dense.length; pair += 1)
-        this.dense[pair] = this.findClass(Math.floor(pair / this.nodes), pair % this.nodes);
-      return;
-    }
-    for (let link = 0; link < network.from.length; link += 1) {
-      const from = network.from[link] as number;
-      const to = network.to[link] as number;
-      const linkClass = network.linkClass[link] as number;
-      this.add(from, to, linkClass);
-      if (!network.directed[link]) this.add(to, from, linkClass);
-    }
+    const dense = !network.complete && this.nodes * this.nodes <= densePairsMax;
+    this.dense = new Int16Array(dense ? this.nodes * this.nodes : 0).fill(-1);
+    this.sparse = network.complete || dense ? [] : Array.from({ length: this.nodes }, () => new Map<number, number>());
+    if (!network.complete) this.addListed(network);
+    const length = this.nodes * this.nodes <= fewPairsMax ? this.nodes * this.nodes : 0;
+    this.plainOfPair = Array.from({ length }, (_, pair) => this.findPlain(Math.floor(pair / this.nodes), pair % this.nodes));
   }
 
   /** Class of the direct link, -1 where there is none. */
   classOf(from: number, to: number): number {
-    return this.tabled > 0 ? (this.dense[from * this.tabled + to] as number) : this.findClass(from, to);
+    if (this.complete) return this.pairClass[(this.kind[from] as number) * this.kinds + (this.kind[to] as number)] as number;
+    if (this.dense.length > 0) return this.dense[from * this.nodes + to] as number;
+    return (this.sparse[from] as Map<number, number>).get(to) ?? -1;
   }
 
-  private findClass(from: number, to: number): number {
-    if (this.complete) return this.pairClass[(this.kind[from] as number) * this.kinds + (this.kind[to] as number)] as number;
-    return (this.sparse[from] as Map<number, number>).get(to) ?? -1;
+  /** The latency of the link between two different nodes, if that is all it does to messages; else null. */
+  plainLatency(from: number, to: number): Sampler | null {
+    return this.plainOfPair.length > 0 ? (this.plainOfPair[from * this.nodes + to] as Sampler | null) : this.findPlain(from, to);
+  }
+
+  private findPlain(from: number, to: number): Sampler | null {
+    const linkClass = from === to ? -1 : this.classOf(from, to);
+    return linkClass < 0 ? null : (this.plain[linkClass] as Sampler | null);
   }
 
   /** Nodes that `node` has a direct link to, ascending. */
@@ -103,11 +101,21 @@ export class Links {
     return list;
   }
 
+  private addListed(network: System['network']): void {
+    for (let link = 0; link < network.from.length; link += 1) {
+      const from = network.from[link] as number;
+      const to = network.to[link] as number;
+      const linkClass = network.linkClass[link] as number;
+      this.add(from, to, linkClass);
+      if (!network.directed[link]) this.add(to, from, linkClass);
+    }
+  }
+
   /** Of several links between the same two nodes the quickest counts. */
   private add(from: number, to: number, linkClass: number): void {
     const present = this.classOf(from, to);
     if (present >= 0 && (this.cost[present] as number) <= (this.cost[linkClass] as number)) return;
-    if (this.tabled > 0) this.dense[from * this.nodes + to] = linkClass;
+    if (this.dense.length > 0) this.dense[from * this.nodes + to] = linkClass;
     else (this.sparse[from] as Map<number, number>).set(to, linkClass);
   }
 }

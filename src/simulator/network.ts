@@ -103,8 +103,7 @@ export class Network {
   private launchCalmly(deployment: number, from: number, to: number, index: number, payload: unknown, bytes: number): number {
     const { kernel } = this;
     const { store, links, now } = kernel;
-    const linkClass = links.classOf(from, to);
-    const plain = linkClass < 0 || from === to ? null : (links.plain[linkClass] as Sampler | null);
+    const plain = links.plainLatency(from, to);
     if (plain === null) return this.launch(Category.protocol, deployment, from, to, index, payload, bytes);
     const number = this.numbers;
     this.numbers = (number + 1) | 0;
@@ -126,7 +125,7 @@ export class Network {
     cells[at + Cell.depth] = depth;
     cells[at + Cell.hop] = from | 0;
     cells[at + Cell.target] = to | 0;
-    if (time === now) this.put(slot, time);
+    if (latency === 0) this.put(slot, now);
     else store.queue.pushMessage(slot, time);
     return number;
   }

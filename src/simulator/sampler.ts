@@ -70,6 +70,7 @@ export class Sampler {
 
 function wholeTime(value: number): number {
   if (!(value > 0)) return 0;
+  // `| 0` is the faster way, where 32 bits hold the result.
   return value < 1e9 ? (value + 0.5) | 0 : Math.floor(value + 0.5);
 }
 
