@@ -73,12 +73,12 @@ report({
   value: best.ours,
   unit: 'M/s',
   reference: { name: 'by hand', value: best.hand },
-  atLeast: 2 * best.hand,
+  atLeast: 2.6 * best.hand,
 });
 report({
   name: '  with a full trace',
   value: best.traced,
   unit: 'M/s',
   reference: { name: 'without', value: best.ours },
-  atLeast: best.ours / 2,
+  atLeast: 0.6 * best.ours,
 });

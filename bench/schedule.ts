@@ -128,6 +128,6 @@ for (const schedule of ['random', 'latency', 'pct(3)', 'delay_bounded(3)', 'targ
     value: best.ours,
     unit: 'M/s',
     reference: { name: 'by hand', value: best.hand },
-    ...(schedule === 'random' ? { atLeast: best.hand / 4 } : {}),
+    ...(schedule === 'random' ? { atLeast: 0.42 * best.hand } : {}),
   });
 }
