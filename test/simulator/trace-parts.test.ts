@@ -102,6 +102,20 @@ describe('a long trace', () => {
     expect(link.every((number, row) => number === row && time[row] === timeOf(row) && node[row] === row % 4)).toBe(true);
   });
 
+  it('keeps the numbers of more nodes, names and details than narrow columns hold', () => {
+    const nodes = Array.from({ length: 129 }, () => system.nodes[0] as (typeof system.nodes)[number]);
+    const builder = new TraceBuilder({ ...system, nodes }, defaultSimulatorLimits, null, { now: 1, end: 1 });
+    for (let row = 0; row < rows; row += 1) {
+      builder.texts.begin().number(row >> 3);
+      builder.add(EventKind.send, row % 129, 128, builder.nameOf(`name ${row >> 3}`), -1, builder.detail());
+    }
+    const { node, peer, name, detail } = builder.finish();
+    expect(name.length).toBe(rows);
+    expect(name.every((number, row) => number === row >> 3 && detail[row] === number && node[row] === row % 129 && peer[row] === 128)).toBe(
+      true,
+    );
+  });
+
   it('says where it was cut off', () => {
     const { length, truncated, link } = traced((row) => row, 300_000);
     expect([length, truncated, link.length, link[299_999]]).toEqual([300_000, true, 300_000, 299_999]);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { Random } from '../../../src/base/random.ts';
 import { Workspace } from '../../../src/language/workspace.ts';
 import { expand } from '../../../src/model/expand/expand.ts';
 import { parseSchedule } from '../../../src/model/schedule-text.ts';
@@ -6,6 +7,7 @@ import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { planOf, setUp } from '../../../src/pipeline/plan.ts';
 import type { RunResult } from '../../../src/simulator/result.ts';
 import { runOnce } from '../../../src/simulator/run-once.ts';
+import { below } from '../../../src/simulator/schedule/strategy.ts';
 import { tries } from '../../support/tries.ts';
 import { turns } from './bugs.ts';
 
@@ -201,5 +203,13 @@ describe('schedule in a scenario', () => {
     expect(findings('pct')).toEqual(['DS1215 `pct` needs one number, its depth']);
     expect(findings('random(2)')).toEqual(['DS1215 `random` takes no number']);
     expect(findings('pct(0)')[0]).toContain('must be a whole number between 1 and 16');
+  });
+});
+
+describe('a choice among many', () => {
+  it.each([1, 7, 0x7fff, 0x8000, 5_000_000])('is the same share of %i as the draw is of 2^32', (bound) => {
+    const [ours, theirs] = [new Random(1, 'test'), new Random(1, 'test')];
+    const drawn = (draw: () => number): number[] => Array.from({ length: 5_000 }, draw);
+    expect(drawn(() => below(ours, bound))).toEqual(drawn(() => Math.floor((theirs.nextUint32() * bound) / 2 ** 32)));
   });
 });
