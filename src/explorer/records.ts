@@ -11,9 +11,9 @@ enum Field {
 }
 /** Stands for the state in the record of a step that failed. */
 export const noState = Int32Array.of(1 << 26);
-/** An outbox remembers up to 2 ** 14 of its latest records. */
+/** An outbox remembers so many of its latest records. */
 enum Latest {
-  shift = 18,
+  bits = 11,
 }
 /** The `offset` behind the last record. */
 export const beyond = 0x7fff_ffff;
@@ -23,8 +23,11 @@ export class Outbox {
   private words = new Int32Array(1 << 12);
   private top = 1;
   private marked = 1;
-  /** By hash, where a state was written lately, counted on from `passed`. Most states that are found again were found a moment ago. */
-  private readonly latest = new Int32Array(1 << (32 - Latest.shift));
+  /**
+   * By hash, side by side: the hash of a state that was written lately, and where, counted on from `passed`. Most states that are found
+   * again were found a moment ago.
+   */
+  private readonly latest = new Int32Array(2 << Latest.bits);
   private passed = 0;
   /** Where the records begin that `latest` may name. */
   private first = 1;
@@ -59,17 +62,18 @@ export class Outbox {
   }
   takeBack(): void {
     for (const taken = new Records(this.words, this.marked, this.top); taken.offset < beyond; taken.skip()) {
-      this.latest[taken.hash >>> Latest.shift] = 0;
+      this.latest[spotOf(taken.hash) + 1] = 0;
     }
     this.top = this.marked;
   }
 
   /** Writes the record of a packed state. Of equal states only the first one counts, so one that was written lately is left out. */
   addNew(offset: number, meta: number, state: Int32Array, hash: number): boolean {
-    const spot = hash >>> Latest.shift;
-    const record = (this.latest[spot] as number) - this.passed;
-    if (record >= this.first && this.holds(record, state)) return false;
-    this.latest[spot] = this.passed + this.top;
+    const { latest } = this;
+    const spot = spotOf(hash);
+    if (latest[spot] === hash && this.holds((latest[spot + 1] as number) - this.passed, state)) return false;
+    latest[spot] = hash;
+    latest[spot + 1] = this.passed + this.top;
     this.add(offset, meta, state, hash);
     return true;
   }
@@ -94,6 +98,7 @@ export class Outbox {
   }
 
   private holds(record: number, state: Int32Array): boolean {
+    if (record < this.first) return false;
     const { words } = this;
     // The first word says how many there are.
     const size = wordsOf(state[0] as number);
@@ -101,6 +106,8 @@ export class Outbox {
     return true;
   }
 }
+
+const spotOf = (hash: number): number => 2 * (hash >>> (32 - Latest.bits));
 
 /** Records as they arrive, one after the other. */
 export class Records {
