@@ -26,6 +26,7 @@ export class Symmetry {
   private readonly arrangements: readonly Arrangement[];
   private readonly orbits: number[] = [];
   private readonly order: Int32Array;
+  private readonly sortings = new Map<number, readonly Arrangement[]>();
   private best = new Int32Array(256);
   private candidate = new Int32Array(256);
   private checked = 0;
@@ -114,17 +115,17 @@ export class Symmetry {
 
   /** Writes the one that stands for a state and all that differ from it only in who is who. */
   settle(vector: Int32Array, length: number, head: number): void {
-    const { arrangements, order } = this;
+    const places = this.order.length;
+    const sorting = this.sortingOf(vector);
+    this.chosen = sorting[0] as Arrangement;
+    if (sorting.length === 1 && this.chosen === this.arrangements[0]) return;
     if (this.best.length < length) {
       this.best = new Int32Array(2 * length);
       this.candidate = new Int32Array(2 * length);
     }
-    const places = order.length;
-    for (let place = 0; place < places; place++) order[place] = this.orbitOf(vector[place] as number);
-    let { best, candidate } = this;
     let found = false;
-    for (const arrangement of arrangements) {
-      if (!this.isOrdered(arrangement)) continue;
+    for (const arrangement of sorting) {
+      const { best, candidate } = this;
       const { to } = arrangement;
       for (let place = 0; place < places; place++) candidate[to[place] as number] = arrangement.state(vector[place] as number);
       let comparison = found ? compare(candidate, best, 0, places) : -1;
@@ -137,12 +138,12 @@ export class Symmetry {
       }
       if (comparison === 0) comparison = compare(candidate, best, head, length);
       if (comparison >= 0) continue;
-      [best, candidate] = [candidate, best];
+      this.best = candidate;
+      this.candidate = best;
       this.chosen = arrangement;
       found = true;
     }
-    this.best = best;
-    this.candidate = candidate;
+    const { best } = this;
     for (let place = 0; place < places; place++) vector[place] = best[place] as number;
     for (let i = head; i < length; i++) vector[i] = best[i] as number;
   }
@@ -150,6 +151,25 @@ export class Symmetry {
   /** What a message became in the state that was settled last. */
   imageOf(message: number): number {
     return this.chosen.message(message);
+  }
+
+  /** The arrangements that put the nodes of a state in order. They depend only on how many of its block come before each node. */
+  private sortingOf(vector: Int32Array): readonly Arrangement[] {
+    const { order, sortings } = this;
+    for (let place = 0; place < order.length; place++) order[place] = this.orbitOf(vector[place] as number);
+    let ranks = 0;
+    for (const block of this.blocks) {
+      for (const place of block) {
+        ranks *= block.length;
+        for (const other of block) ranks += ((order[other] as number) - (order[place] as number)) >>> 31;
+      }
+    }
+    let sorting = sortings.get(ranks);
+    if (!sorting) {
+      sorting = this.arrangements.filter(this.isOrdered, this);
+      sortings.set(ranks, sorting);
+    }
+    return sorting;
   }
 
   /** Whether an arrangement puts the nodes of each block in the order of what they look like without names. */
