@@ -1,7 +1,7 @@
 const columnBits = 16;
 const columnSize = 1 << columnBits;
 /** Bits of a number in a `PassingColumn`. */
-export const passingBits = 16;
+export const passingBits = 8;
 const markBits = 6;
 
 /** A number for each state, in blocks: a longer column copies nothing. */
@@ -22,7 +22,7 @@ export class Column {
 
 /** A small number for each state that is still to be followed. Those before the last one that was asked for are forgotten, by block. */
 export class PassingColumn {
-  private readonly blocks: (Uint16Array | undefined)[] = [];
+  private readonly blocks: (Uint8Array | undefined)[] = [];
   private first = 0;
 
   get(at: number): number {
@@ -32,13 +32,13 @@ export class PassingColumn {
   set(at: number, value: number): void {
     let block = this.blocks[at >>> columnBits];
     if (!block) {
-      block = new Uint16Array(columnSize);
+      block = new Uint8Array(columnSize);
       this.blocks[at >>> columnBits] = block;
     }
     block[at & (columnSize - 1)] = value;
   }
   get bytes(): number {
-    return (this.blocks.length - this.first) << (columnBits + 1);
+    return (this.blocks.length - this.first) << columnBits;
   }
 }
 

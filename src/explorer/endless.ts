@@ -1,6 +1,6 @@
 import type { Debts } from './debts.ts';
 import { type Edge, loopsIn } from './loops.ts';
-import { StateStore } from './store.ts';
+import type { StateStore } from './store.ts';
 import { stepOf } from './trail.ts';
 import { Witness } from './witness.ts';
 
@@ -9,7 +9,7 @@ const loopStatesMost = 200_000;
 
 /** Judges runs in which something never happens that must: they come to rest before, or go around for ever. */
 export abstract class Endless extends Witness {
-  protected store = new StateStore(this.layout);
+  protected abstract store: StateStore;
   /** The state that is followed; -1 for none. */
   protected current = -1;
   /** While loops are looked for: the steps from a state. */

@@ -107,7 +107,7 @@ function exploreInSteps(
   const world = worldOf(system, programs, exploration, finerStep);
   const { automata, calls, clock, faults, questions, timeouts, troubles } = world;
   const states = Math.min(exploration.states, options.statesMost ?? Number.POSITIVE_INFINITY);
-  const { search, ending, depth, isShortest } = searchAll(world, questions, system, {
+  const searched = searchAll(world, questions, system, {
     states,
     parts: Math.min(partsMost, Math.max(partsLeast, states)),
     bytes: Math.min(options.bytes ?? defaultBytes, listBytesMost),
@@ -118,18 +118,12 @@ function exploreInSteps(
     ...(options.aloneMost === undefined ? {} : { aloneMost: options.aloneMost }),
   });
   return {
-    ending,
+    ...searched,
     questions: questions.all,
-    found: search.found,
-    isShortest,
-    undecided: questions.undecided.map((reason, at) => (search.found.some(({ question }) => question === at) ? undefined : reason)),
-    states: search.states,
-    transitions: search.transitions,
-    depth,
+    undecided: questions.undecided.map((reason, at) => (searched.found.some(({ question }) => question === at) ? undefined : reason)),
     handlers: automata.runs,
     nodeStates: automata.states,
     messages: automata.to.length,
-    flying: search.flying,
     limits: {
       crashes: faults.crashes,
       timeouts: Number.isFinite(timeouts) ? timeouts : null,

@@ -5,8 +5,8 @@ import type { Questions } from './questions.ts';
 import { type Ending, Search, type SearchLimits } from './search.ts';
 import { type Swap, Symmetry } from './symmetry.ts';
 
-export interface Searched {
-  readonly search: Search;
+/** What came of a search, without its states: the next one needs their room. */
+export interface Searched extends Pick<Search, 'found' | 'states' | 'transitions' | 'flying'> {
   readonly ending: Ending;
   /** All runs of up to so many steps were tried. */
   readonly depth: number;
@@ -42,7 +42,7 @@ export function searchAll(
     const search = new Search(world, questions, null, { ...limits, shouldStop, states: reduces ? plainStates : limits.states, patience });
     const ending = search.run();
     visited += search.states;
-    return { search, ending, depth: search.depth, isShortest: true };
+    return { ...countsOf(search), ending, depth: search.depth, isShortest: true };
   };
   let best = learn();
   if (!reduces || best.ending !== 'states') return best;
@@ -59,12 +59,12 @@ export function searchAll(
     const ending = search.run();
     visited += search.states;
     const isCut = ending === 'stopped' || ending === 'memory';
-    if (!search.isStale) return { search, ending, depth: search.depth, isShortest: true };
+    if (!search.isStale) return { ...countsOf(search), ending, depth: search.depth, isShortest: true };
     isNew = symmetry?.broken != null;
     // What was found is real, but for a pass that took different nodes for alike.
-    const isBetter = search.found.length > best.search.found.length || search.soundDepth > best.depth;
+    const isBetter = search.found.length > best.found.length || search.soundDepth > best.depth;
     if (!isNew && (isBetter || isCut)) {
-      best = { search, ending: isCut ? ending : 'states', depth: search.soundDepth, isShortest: false };
+      best = { ...countsOf(search), ending: isCut ? ending : 'states', depth: search.soundDepth, isShortest: false };
     }
     if (isCut) return best;
     if (!symmetry?.broken) continue;
@@ -75,4 +75,8 @@ export function searchAll(
     learn();
   }
   return best;
+}
+
+function countsOf({ found, states, transitions, flying }: Search): Omit<Searched, 'ending' | 'depth' | 'isShortest'> {
+  return { found, states, transitions, flying };
 }

@@ -36,6 +36,9 @@ const aloneDefault = 100_000;
 /** Of a large search, the share of its states that are followed before anybody looks at what came of them, and the most that are. */
 const strideShare = 1 / 32;
 const strideMost = 1 << 17;
+const strideOf = (states: number): number => Math.min(strideMost, Math.ceil(states * strideShare));
+/** New states that come of one in a large search, mostly. */
+const branching = 4;
 const statesPerLook = 256;
 
 /** What ends a search before its time, or says that something was missed. */
@@ -49,6 +52,7 @@ export class Search extends Endless implements Sharing {
   soundDepth = 0;
   /** Messages on their way at once, at most. */
   flying = 0;
+  protected store: StateStore;
   private readonly packed = new PackedState(this.layout);
   private offers = new Offers(this.layout, this, 1);
   private readonly asksAboutCalls = this.questions.asksAboutCalls;
@@ -71,6 +75,7 @@ export class Search extends Endless implements Sharing {
     private readonly limits: SearchLimits,
   ) {
     super(world, questions, symmetry);
+    this.store = new StateStore(this.layout, this.expected);
   }
 
   get states(): number {
@@ -189,7 +194,7 @@ export class Search extends Endless implements Sharing {
     if (world.debts || !(helpers || journal)) return null;
     const lessons = new Lessons();
     this.lessons = lessons;
-    const share = crew && new Share(crew, world.numbering, this, this.layout);
+    const share = crew && new Share(crew, world.numbering, this, this.layout, this.expected);
     const handover = share && handoverIn(share);
     let last: Progress | null = null;
     for (const part of handover ? [handover] : (parts ?? [])) {
@@ -235,7 +240,12 @@ export class Search extends Endless implements Sharing {
   private get stride(): number {
     const { states } = this;
     if (states < this.aloneMost || this.world.debts) return 1;
-    return Math.min(strideMost, Math.ceil(states * strideShare));
+    return strideOf(states);
+  }
+
+  /** States that it will hardly exceed: the last stride goes beyond the limit. */
+  private get expected(): number {
+    return this.limits.states + branching * strideOf(this.limits.states);
   }
 
   private visit(from: number, to: number): void {
@@ -292,7 +302,7 @@ export class Search extends Endless implements Sharing {
     if (!crew) return;
     // From now on, nobody may leave the others waiting: all look at `isFull` together.
     this.automata.sizeMost = Number.POSITIVE_INFINITY;
-    const share = new Share(crew, world.numbering, this, this.layout);
+    const share = new Share(crew, world.numbering, this, this.layout, this.expected);
     handOver(share, { progress: this.progress(state, levelEnd), saved, lessons: lessons.all });
     share.deal(store);
     share.resume(state);

@@ -51,13 +51,15 @@ export class Share {
   readonly offers: Offers;
   private readonly outboxes: readonly Outbox[];
 
+  /** `expected`: states that all workers together will hardly exceed. */
   constructor(
     private readonly crew: Crew,
     private readonly numbering: Numbering,
     private readonly search: Sharing,
     layout: Layout,
+    expected: number,
   ) {
-    this.store = new StateStore(layout);
+    this.store = new StateStore(layout, expected / crew.size);
     this.offers = new Offers(layout, search, crew.size);
     this.outboxes = this.offers.outboxes;
   }

@@ -2,15 +2,15 @@ import { AscendingColumn, PassingColumn } from './columns.ts';
 import { Group, PackedList } from './packed-list.ts';
 import { hashOf, type Layout, type PackedState, wordsOf } from './packed-state.ts';
 
-/** Share of the table that may be taken. */
+/** Share of the table that may be taken; more of one that needn't grow again. */
 const loadMost = 0.75;
+const loadLast = 0.85;
 /** The table begins with so many slots, and has four times as many whenever it is full; twice as many, once it takes that much memory. */
 const slotsFirst = 1 << 14;
 const slotsMany = 1 << 24;
 /** The table is in pieces, so that it can grow without a second one beside it. */
 enum Piece {
-  bits = 20,
-  size = 1 << bits,
+  size = 1 << 20,
 }
 /** States whose slots are fetched together. */
 export const fetchedMost = 128;
@@ -31,6 +31,8 @@ export class StateStore {
    */
   private readonly table = [new Int32Array(slotsFirst)];
   private slots = slotsFirst;
+  private pieces = 1;
+  private slotMask = slotsFirst - 1;
   private countMost = slotsFirst * loadMost;
   private groupMask = (slotsFirst >>> Group.bits) - 1;
   /** Words of the largest state. */
@@ -38,7 +40,11 @@ export class StateStore {
   /** What `fetch` has read. */
   fetched = 0;
 
-  constructor(layout: Layout) {
+  /** `expected`: states that it will hardly exceed. */
+  constructor(
+    layout: Layout,
+    private readonly expected: number = Number.POSITIVE_INFINITY,
+  ) {
     this.list = new PackedList(layout);
   }
 
@@ -53,12 +59,11 @@ export class StateStore {
 
   /** Gets the slots of some hashes into the processor's cache. It can wait for all of them at once only if it does nothing else. */
   fetch(hashes: Int32Array, count: number): void {
-    const { table } = this;
-    const mask = this.slots - 1;
+    const { slotMask } = this;
     let fetched = 0;
     for (let i = 0; i < count; i++) {
-      const slot = (hashes[i] as number) & mask;
-      fetched ^= (table[slot >>> Piece.bits] as Int32Array)[slot & (Piece.size - 1)] as number;
+      const hash = hashes[i] as number;
+      fetched ^= this.pieceOf(hash)[hash & slotMask] as number;
     }
     this.fetched = fetched & 1;
   }
@@ -72,13 +77,14 @@ export class StateStore {
     this.enter(hash, sign, state);
     this.parents.push(parent + 1);
     if (size > this.sizeMost) this.sizeMost = size;
-    this.expect(state + 1);
+    if (state >= this.countMost) this.enlarge(state + 1);
     return state;
   }
 
   /** Makes room for so many states. */
   expect(count: number): void {
-    if (count > this.countMost) this.enlarge(count);
+    const room = Math.min(count, this.expected);
+    if (room > this.countMost) this.enlarge(room);
   }
 
   /** The number of a packed state that is there. */
@@ -120,7 +126,7 @@ export class StateStore {
   private find(words: Int32Array, from: number, hash: number, sign: number): number {
     const { groupMask } = this;
     const piece = this.pieceOf(hash);
-    const mask = (this.slots - 1) & (Piece.size - 1);
+    const mask = this.slotMask;
     for (let at = hash & mask; piece[at] !== 0; at = (at + 1) & mask) {
       const group = (piece[at] as number) ^ sign;
       const state = (group & ~groupMask) === 0 ? this.list.findIn(group - 1, words, from) : -1;
@@ -131,24 +137,31 @@ export class StateStore {
 
   private enter(hash: number, sign: number, state: number): void {
     const piece = this.pieceOf(hash);
-    const mask = (this.slots - 1) & (Piece.size - 1);
+    const mask = this.slotMask;
     let at = hash & mask;
     while (piece[at] !== 0) at = (at + 1) & mask;
     piece[at] = sign | ((state >>> Group.bits) + 1);
   }
 
   private pieceOf(hash: number): Int32Array {
-    return this.table[(hash & (this.slots - 1)) >>> Piece.bits] as Int32Array;
+    return this.table[Math.imul(Math.imul(hash, 0x5bd1e995) >>> 16, this.pieces) >>> 16] as Int32Array;
   }
 
   private enlarge(count: number): void {
     const { list, table } = this;
-    while (count > this.slots * loadMost) this.slots *= this.slots < slotsMany ? 4 : 2;
-    this.countMost = Math.floor(this.slots * loadMost);
-    this.groupMask = (this.slots >>> Group.bits) - 1;
-    if (this.slots <= Piece.size) table[0] = new Int32Array(this.slots);
-    else for (const piece of table) piece.fill(0);
-    while (table.length * Piece.size < this.slots) table.push(new Int32Array(Piece.size));
+    let { slots } = this;
+    do slots *= slots < slotsMany ? 4 : 2;
+    while (count > slots * loadMost);
+    const last = Piece.size * Math.ceil(this.expected / loadLast / Piece.size);
+    const isLast = count <= this.expected && last <= slots;
+    this.slots = isLast ? last : slots;
+    this.countMost = Math.floor(this.slots * (isLast ? loadLast : loadMost));
+    this.pieces = Math.ceil(this.slots / Piece.size);
+    this.slotMask = Math.min(this.slots, Piece.size) - 1;
+    this.groupMask = -1 >>> Math.clz32((this.countMost >>> Group.bits) + 1);
+    if ((table[0] as Int32Array).length <= this.slotMask) table.length = 0;
+    for (const piece of table) piece.fill(0);
+    while (table.length < this.pieces) table.push(new Int32Array(this.slotMask + 1));
     const words = new Int32Array(this.sizeMost);
     const hashes = new Int32Array(fetchedMost);
     const signs = new Int32Array(fetchedMost);

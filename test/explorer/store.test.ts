@@ -54,6 +54,23 @@ test('a store keeps its states as its table grows and its blocks fill up', () =>
   expect(expectStored({ places: 2, head: 4 }, vectors).count).toBeGreaterThan(110_000);
 });
 
+test('the table is no larger than the expected states need, and takes more all the same', () => {
+  const layout = { places: 1, head: 3 };
+  const [limited, unlimited] = [new StateStore(layout, 850_000), new StateStore(layout)];
+  const packed = new PackedState(layout);
+  const add = (store: StateStore, state: number) => {
+    packed.pack(Int32Array.of(state, 0, 0), 3);
+    return store.add(packed.words, 0, packed.hash, -1);
+  };
+  let wrong = 0;
+  for (let state = 0; state < 950_000; state++) {
+    if (add(limited, state) !== state || add(limited, state >>> 1) !== -1) wrong += 1;
+    if (state < 850_000) add(unlimited, state);
+    if (state === 849_999) expect(unlimited.bytes - limited.bytes).toBe(12 * 2 ** 20);
+  }
+  expect(wrong).toBe(0);
+});
+
 test('a state may be larger than a block', () => {
   const large = (first: number) => Int32Array.from({ length: 300_000 }, (_, at) => (at === 0 ? first : at * 7_000));
   const small = Array.from({ length: 40 }, (_, at) => Int32Array.of(at, 0, 0));
