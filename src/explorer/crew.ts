@@ -5,6 +5,10 @@ export interface Crew {
   readonly size: number;
   /** Gives each worker its part, and takes what each has for this one, by worker. All call it equally often. */
   exchange(parts: readonly Int32Array[]): readonly Int32Array[];
+  /** Whether they have memory in common. Then they can take work as they have time for it. */
+  readonly isClose: boolean;
+  /** Of so many batches, the next one that none of a close crew has taken; their count if there is none. All ask until they get that. */
+  take(batches: number): number;
 }
 
 /** Workers that explore the same. One begins with each search; where it takes long, the others take shares of it. */

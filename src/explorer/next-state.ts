@@ -47,7 +47,7 @@ export abstract class NextState {
   readonly head: number;
   protected readonly layout: Layout;
   /** The state that is looked at, and the next one as it is made. */
-  protected vector = new Int32Array(256);
+  protected vector: Int32Array = new Int32Array(0);
   protected length = 0;
   /** A number of the clock's. */
   protected moment = 0;
@@ -240,10 +240,16 @@ export abstract class NextState {
     return length + count;
   }
 
+  /** Looks at a state: the first so many integers of a vector, which isn't changed. */
+  protected enter(vector: Int32Array, length: number): void {
+    this.reserve(length);
+    this.vector = vector;
+    this.length = length;
+  }
+
   protected reserve(length: number): void {
     if (length + 1 < this.made.length) return;
     const room = 2 * (length + 1);
-    this.vector = grown(this.vector, room);
     this.made = grown(this.made, room);
     this.alive = new Int32Array(room);
   }

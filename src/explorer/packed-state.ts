@@ -121,6 +121,11 @@ export function wordsOf(first: number): number {
   return (bytesOf(first) + 3) >>> 2;
 }
 
+/** Integers that a packed state of so many words has at most: each takes at least three bits. */
+export function lengthIn(words: number): number {
+  return 11 * words;
+}
+
 export function hashOf(words: Int32Array, size: number): number {
   let hash = size;
   for (let i = 0; i < size; i++) {

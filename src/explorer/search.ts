@@ -5,7 +5,7 @@ import type { Failure } from './host.ts';
 import { isWorthSaving, type Journal, Lessons, lessonsIn, type Progress } from './journal.ts';
 import type { World } from './next-state.ts';
 import { Look, Offers } from './offers.ts';
-import { PackedState } from './packed-state.ts';
+import { hashOf, PackedState } from './packed-state.ts';
 import type { Questions } from './questions.ts';
 import { inOrder, Outbox } from './records.ts';
 import { handOver, handoverIn, type KnownState, Share, type Sharing } from './share.ts';
@@ -54,6 +54,7 @@ export class Search extends Endless implements Sharing {
   flying = 0;
   protected store: StateStore;
   private readonly packed = new PackedState(this.layout);
+  private unpacked = new Int32Array(256);
   private offers = new Offers(this.layout, this, 1);
   private readonly asksAboutCalls = this.questions.asksAboutCalls;
   /** Once the search is divided: this worker's part. The store is empty then. */
@@ -162,7 +163,7 @@ export class Search extends Endless implements Sharing {
     const records = new Outbox();
     if (share) share.write(saved, records);
     else if (journal.writes) {
-      store.show(saved, states, (words, hash, state) => records.add(state, store.parentOf(state), words, hash));
+      store.show(saved, states, (words, size, state) => records.add(state, store.parentOf(state), words, hashOf(words, size)));
     }
     this.saved = states;
     const progress = this.progress(state, levelEnd);
@@ -276,22 +277,22 @@ export class Search extends Endless implements Sharing {
   rehearse(vector: Int32Array): void {
     const { transitions } = this;
     this.isRehearsal = true;
-    this.reserve(vector.length);
-    this.vector.set(vector);
-    this.length = vector.length;
-    this.asleep = 0;
-    this.expand();
+    this.followOne(-1, vector, vector.length, 0);
     this.isRehearsal = false;
     this.transitions = transitions;
     this.lessons?.learn(vector);
   }
 
-  /** Makes all states that follow one. A worker that has a share of the states has another number for it in its store. */
-  follow(state: number, store = this.store, own = state): void {
-    this.reserve(store.lengthMost);
+  follow(state: number): void {
+    const { store } = this;
+    if (store.lengthMost > this.unpacked.length) this.unpacked = new Int32Array(2 * store.lengthMost);
+    this.followOne(state, this.unpacked, store.read(state, this.unpacked), store.asleep.get(state));
+  }
+
+  followOne(state: number, vector: Int32Array, length: number, asleep: number): void {
     this.current = state;
-    this.length = store.read(own, this.vector);
-    this.asleep = store.asleep.get(own);
+    this.asleep = asleep;
+    this.enter(vector, length);
     this.expand();
   }
 

@@ -3,9 +3,10 @@ import type { Crew } from './crew.ts';
 import type { Progress, SavedPart } from './journal.ts';
 import { type Numbering, unnumbered } from './numbering.ts';
 import { type Observer, Offers } from './offers.ts';
-import type { Layout } from './packed-state.ts';
+import { hashOf, type Layout } from './packed-state.ts';
 import { beyond, inOrder, type Outbox, Records } from './records.ts';
 import { StateStore } from './store.ts';
+import { type Follower, Stride } from './stride.ts';
 
 /** A state among those that all workers have found. */
 export interface KnownState {
@@ -17,10 +18,17 @@ export interface KnownState {
 /** What a share asks of its search. */
 export interface Sharing extends Observer {
   transitions: number;
-  /** Makes all that follows a state, which has another number in a store; hands each to `Share.offers`. */
-  follow(state: number, store: StateStore, own: number): void;
+  /** Makes all that follows a state, and hands each to `Share.offers`. `asleep`: as in `Sleeping`. */
+  followOne(state: number, vector: Int32Array, length: number, asleep: number): void;
   /** The same, only for what gets a number by that. */
   rehearse(vector: Int32Array): void;
+}
+
+/** A state that leads to something without a number. */
+interface Waiting {
+  readonly state: number;
+  readonly vector: Int32Array;
+  readonly asleep: number;
 }
 
 const nothing = new Int32Array(0);
@@ -32,10 +40,11 @@ const roomShare = 1.1;
 const dealtMost = 1 << 12;
 
 /**
- * One worker's share of a search that several divide. A state belongs to the worker that its hash names, and is followed there. All
+ * One worker's share of a search that several divide. A state belongs to the worker that its hash names, and is kept there. All
  * states get the numbers that they would have with one worker, so everything comes out the same:
  *
- * 1. Each worker follows its own states of a stride and hands what it finds to whom it belongs.
+ * 1. The workers follow the states of a stride and hand what they find to whom it belongs. With memory in common, they take batches as
+ *    they have time for them; otherwise each follows its own states.
  * 2. States that lead to something without a number wait. Then all workers follow all of these in the same order, which numbers what is
  *    new alike everywhere.
  * 3. Each worker takes what belongs to it, in the order in which one worker alone would have found it.
@@ -49,6 +58,10 @@ export class Share {
   /** The first own state that wasn't followed yet. */
   private next = 0;
   readonly offers: Offers;
+  private readonly stride: Stride;
+  /** The first state of the stride, and those of its states that this worker couldn't follow yet. */
+  private from = 0;
+  private waiting: Waiting[] = [];
   private readonly outboxes: readonly Outbox[];
 
   /** `expected`: states that all workers together will hardly exceed. */
@@ -62,6 +75,7 @@ export class Share {
     this.store = new StateStore(layout, expected / crew.size);
     this.offers = new Offers(layout, search, crew.size);
     this.outboxes = this.offers.outboxes;
+    this.stride = new Stride(layout);
   }
 
   /** What all have to say alike. If they don't, their numbers mean different things, and nothing would be proved. */
@@ -75,18 +89,34 @@ export class Share {
 
   /** Follows the states from one to another; what they lead to is known then. */
   visit(from: number, to: number): void {
-    const { store, numbers, numbering, outboxes } = this;
-    const waiting: number[] = [];
+    const { crew, numbering, outboxes, stride } = this;
+    this.from = from;
+    this.waiting = [];
+    const own = this.listUpTo(to);
+    stride.read(crew.isClose ? this.tell(own) : [own]);
     for (const outbox of outboxes) outbox.begin();
     numbering.isFixed = true;
-    for (; this.next < store.count && numbers.get(this.next) < to; this.next++) {
-      if (!this.follow(this.next, from)) waiting.push(this.next);
-    }
+    const behind = (batch: number): number => (crew.isClose ? crew.take(stride.batches) : batch + 1);
+    for (let batch = behind(-1); batch < stride.batches; batch = behind(batch)) stride.follow(batch, this.followOrWait);
     for (const outbox of outboxes) outbox.endOrder();
-    this.rehearse(waiting, from);
-    this.take(this.crew.exchange(outboxes.map((outbox) => outbox.content)), from);
+    this.rehearse();
+    this.take(crew.exchange(outboxes.map((outbox) => outbox.content)));
     numbering.isFixed = false;
   }
+
+  /** The own states of the stride. */
+  private listUpTo(to: number): Int32Array {
+    const { from, next, numbers, store, stride } = this;
+    this.next = this.ownFrom(to);
+    stride.begin(to - from);
+    store.show(next, this.next, (words, size, own) => stride.add(numbers.get(own) - from, store.asleep.get(own), words, size));
+    return stride.end();
+  }
+
+  private readonly followOrWait: Follower = (offset, vector, length, asleep) => {
+    const state = this.from + offset;
+    if (!this.follow(state, vector, length, asleep)) this.waiting.push({ state, vector: vector.slice(0, length), asleep });
+  };
 
   /** All take their parts of the states that one worker has found alone; the others give null. */
   deal(found: StateStore | null): void {
@@ -94,7 +124,8 @@ export class Share {
     const states = this.tell(Int32Array.of(found?.count ?? 0)).reduce((most, [count = 0]) => Math.max(most, count), 0);
     for (let from = 0; from < states; from += dealtMost) {
       for (const outbox of outboxes) outbox.begin();
-      found?.show(from, Math.min(states, from + dealtMost), (words, hash, state) => {
+      found?.show(from, Math.min(states, from + dealtMost), (words, size, state) => {
+        const hash = hashOf(words, size);
         (outboxes[this.offers.ownerOf(hash)] as Outbox).add(state, found.parentOf(state), words, hash);
       });
       this.restore(inOrder(this.crew.exchange(outboxes.map(({ content }) => content))));
@@ -105,8 +136,8 @@ export class Share {
   /** Writes the own ones among the states from one on, for `Journal`. */
   write(from: number, into: Outbox): void {
     const { store, numbers } = this;
-    store.show(this.ownFrom(from), store.count, (words, hash, own) => {
-      into.add(numbers.get(own), store.parentOf(own), words, hash);
+    store.show(this.ownFrom(from), store.count, (words, size, own) => {
+      into.add(numbers.get(own), store.parentOf(own), words, hashOf(words, size));
     });
   }
 
@@ -165,14 +196,13 @@ export class Share {
   }
 
   /** Whether everything that follows had numbers. If not, nothing was handed out. */
-  private follow(own: number, from: number): boolean {
+  private follow(state: number, vector: Int32Array, length: number, asleep: number): boolean {
     const { outboxes, search } = this;
     const { transitions } = search;
     for (let i = 0; i < outboxes.length; i++) (outboxes[i] as Outbox).mark();
-    const state = this.numbers.get(own);
-    this.offers.from(state - from);
+    this.offers.from(state - this.from);
     try {
-      search.follow(state, this.store, own);
+      search.followOne(state, vector, length, asleep);
       return true;
     } catch (failure) {
       if (failure !== unnumbered) throw failure;
@@ -183,17 +213,14 @@ export class Share {
   }
 
   /** Follows the states that had to wait: first all workers follow all of them in order, so that what is new gets its numbers. */
-  private rehearse(waiting: readonly number[], from: number): void {
-    const { numbering, search, numbers } = this;
+  private rehearse(): void {
+    const { numbering, search, waiting } = this;
     for (let at = 0, isMore = true; isMore; ) {
       const some = waiting.slice(at, at + waitingMost);
       const told = this.tell(
         Int32Array.from([
-          at + some.length < waiting.length ? numbers.get(some.at(-1) as number) : beyond,
-          ...some.flatMap((own) => {
-            const vector = this.store.vectorOf(own);
-            return [numbers.get(own), vector.length, ...vector];
-          }),
+          at + some.length < waiting.length ? (some.at(-1) as Waiting).state : beyond,
+          ...some.flatMap(({ state, vector }) => [state, vector.length, ...vector]),
         ]),
       );
       // Whoever has more to tell hasn't told of states behind its last one.
@@ -203,14 +230,15 @@ export class Share {
       numbering.isFixed = false;
       for (const { vector } of states.sort((a, b) => a.state - b.state)) search.rehearse(vector);
       numbering.isFixed = true;
-      for (; at < waiting.length && numbers.get(waiting[at] as number) <= last; at++) {
-        if (!this.follow(waiting[at] as number, from)) throw unnumbered;
+      for (const { state, vector, asleep } of some.filter(({ state }) => state <= last)) {
+        if (!this.follow(state, vector, vector.length, asleep)) throw unnumbered;
+        at += 1;
       }
     }
   }
 
   /** Takes what belongs here, in the order in which one worker would have found it, and numbers it. */
-  private take(parts: readonly Int32Array[], from: number): void {
+  private take(parts: readonly Int32Array[]): void {
     const streams = parts.flatMap((part) => {
       const end = 1 + (part[0] as number);
       return [new Records(part, 1, end), new Records(part, end, part.length)];
@@ -218,32 +246,35 @@ export class Share {
     this.offers.take(
       this.store,
       streams.filter(({ offset }, at) => at === 0 || offset < beyond),
-      from,
+      this.from,
     );
     this.number(this.offers.origins);
   }
 
   /** Numbers the own states that are new among those that all workers have found. */
   private number(keys: Int32Array): void {
-    const told = this.tell(keys).filter((_, worker) => worker !== this.crew.index);
-    const at = told.map(() => 0);
-    for (let own = 0; own < keys.length; own += 2) {
-      const offset = keys[own] as number;
-      const order = keys[own + 1] as number;
-      let number = this.states + own / 2;
-      for (let i = 0; i < told.length; i++) {
-        const others = told[i] as Int32Array;
-        let next = at[i] as number;
-        while (next < others.length && ((others[next] as number) - offset || (others[next + 1] as number) - order) < 0) next += 2;
-        at[i] = next;
-        number += next / 2;
-      }
-      this.numbers.push(number);
-    }
-    this.states += told.reduce((sum, { length }) => sum + length / 2, keys.length / 2);
+    const told = this.tell(keys);
+    const before = new Int32Array(keys.length >> 1);
+    for (const [worker, others] of told.entries()) if (worker !== this.crew.index) countBefore(keys, others, before);
+    for (let own = 0; own < before.length; own++) this.numbers.push(this.states + own + (before[own] as number));
+    for (const { length } of told) this.states += length >> 1;
     // All make room at the same time: while one does, the others wait.
     this.store.expect(Math.ceil((this.states / this.crew.size) * roomShare));
   }
+}
+
+/** Adds for each pair in `keys` how many pairs of `others` are less. Both ascend. Which is next is hard to predict, so nothing branches. */
+function countBefore(keys: Int32Array, others: Int32Array, counts: Int32Array): void {
+  let own = 0;
+  let other = 0;
+  while (own < keys.length && other < others.length) {
+    const byOrder = ((others[other + 1] as number) - (keys[own + 1] as number)) >> 31;
+    const isLess = ((others[other] as number) - (keys[own] as number) + byOrder) >> 31;
+    counts[own >> 1] = (counts[own >> 1] as number) + ((other >> 1) & ~isLess);
+    other += 2 & isLess;
+    own += 2 & ~isLess;
+  }
+  for (; own < keys.length; own += 2) counts[own >> 1] = (counts[own >> 1] as number) + (other >> 1);
 }
 
 /** What a worker has told of states that had to wait. */

@@ -33,7 +33,7 @@ export class Stepper extends Successors {
     this.onward = [];
     this.failures = new Map();
     this.starts = [];
-    this.enter(vector);
+    this.enter(vector, vector.length);
     this.expand();
     const kept = distinct(this.onward).map((each) => ({ ...each, failure: this.failures.get(each.cause) ?? null }));
     const ended = [...this.failures].filter(([cause]) => !this.onward.some((each) => each.cause === cause));
@@ -44,14 +44,8 @@ export class Stepper extends Successors {
   missedIn(vector: Int32Array): readonly number[] {
     const { debts } = this.world;
     if (!debts) return [];
-    this.enter(vector);
+    this.enter(vector, vector.length);
     return this.restsHere() ? debts.of(vector[this.places + 2] as number).map(({ question }) => question) : [];
-  }
-
-  private enter(vector: Int32Array): void {
-    this.reserve(vector.length);
-    this.vector.set(vector);
-    this.length = vector.length;
   }
 
   protected keep(length: number, cause: number): void {

@@ -1,6 +1,6 @@
 import { AscendingColumn, PassingColumn } from './columns.ts';
 import { Group, PackedList } from './packed-list.ts';
-import { hashOf, type Layout, type PackedState, wordsOf } from './packed-state.ts';
+import { hashOf, type Layout, lengthIn, type PackedState, wordsOf } from './packed-state.ts';
 
 /** Share of the table that may be taken; more of one that needn't grow again. */
 const loadMost = 0.75;
@@ -15,8 +15,8 @@ enum Piece {
 /** States whose slots are fetched together. */
 export const fetchedMost = 128;
 
-/** Packed states, one after the other: each with its hash and its number. */
-export type Visitor = (words: Int32Array, hash: number, state: number) => void;
+/** Packed states, one after the other: each with how many words it has, and its number. */
+export type Visitor = (words: Int32Array, size: number, state: number) => void;
 
 /** All states that were found, each a vector of integers, in the order in which they were found. Equal ones are kept once. */
 export class StateStore {
@@ -52,9 +52,9 @@ export class StateStore {
     return this.list.count;
   }
 
-  /** Integers that no state has more of: each takes at least three bits. */
+  /** Integers that no state has more of. */
   get lengthMost(): number {
-    return 11 * this.sizeMost;
+    return lengthIn(this.sizeMost);
   }
 
   /** Gets the slots of some hashes into the processor's cache. It can wait for all of them at once only if it does nothing else. */
@@ -106,7 +106,7 @@ export class StateStore {
   /** Shows the packed states from one to another. */
   show(from: number, to: number, visitor: Visitor): void {
     const words = new Int32Array(this.sizeMost);
-    for (let state = from; state < to; state++) visitor(words, hashOf(words, this.list.copy(state, words)), state);
+    for (let state = from; state < to; state++) visitor(words, this.list.copy(state, words), state);
   }
 
   parentOf(state: number): number {

@@ -61,9 +61,7 @@ export class Trail extends Successors {
     this.reached = [];
     this.known = new Set();
     for (const { vector, steps } of before) {
-      this.reserve(vector.length);
-      this.vector.set(vector);
-      this.length = vector.length;
+      this.enter(vector, vector.length);
       this.steps = steps;
       this.expand();
     }

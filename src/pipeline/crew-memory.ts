@@ -11,7 +11,9 @@ export const Word = {
   exchanges: 2,
   /** How many workers were asked to help. */
   asked: 3,
-  workers: 4,
+  /** Counts the batches that were taken, and each time that none was left. */
+  taken: 4,
+  workers: 5,
 } as const;
 const wordsPerWorker = 3;
 /** What became of a search: the first worker was through alone, or has divided it. */
@@ -93,14 +95,16 @@ export class SharedHelpers implements Helpers {
   private hasWaited = false;
   private readonly memory: CrewMemory;
   private readonly worker: number;
+  private readonly isClose: boolean;
 
   /** `onNews`: told after it has written what others wait for. */
   constructor(
-    { memory, worker }: Omit<Seat, 'isRelayed'>,
+    { memory, worker, isRelayed }: Seat,
     private readonly onNews: () => void = () => {},
   ) {
     this.memory = memory;
     this.worker = worker;
+    this.isClose = !isRelayed;
   }
 
   get isOver(): boolean {
@@ -120,7 +124,7 @@ export class SharedHelpers implements Helpers {
     if (Atomics.load(decisions, this.search) === Decision.alone) return null;
     // The others went on without it.
     if (Atomics.load(control, placeOf(this.worker)) === 0) throw new Dismissed();
-    return new SharedCrew(this.memory, this.worker, this.onNews);
+    return new SharedCrew(this.memory, this.worker, this.isClose, this.onNews);
   }
 
   divide(isCrowded: boolean): Crew | null {
@@ -147,10 +151,11 @@ export class SharedHelpers implements Helpers {
     }
     if (here.length === 0) return null;
     Atomics.store(control, placeOf(0), 1);
+    Atomics.store(control, Word.taken, 0);
     Atomics.store(control, Word.size, here.length + 1);
     Atomics.store(control, Word.exchanges, Atomics.load(control, arrivedOf(0)));
     this.decide(Decision.divided);
-    return new SharedCrew(this.memory, this.worker, this.onNews);
+    return new SharedCrew(this.memory, this.worker, this.isClose, this.onNews);
   }
 
   /** Whether this search may still be divided. */
@@ -171,6 +176,8 @@ class SharedCrew implements Crew {
   readonly index: number;
   readonly size: number;
   private exchanges: number;
+  /** `Word.taken` before the batches at hand. */
+  private taken = 0;
   /** By place, the worker that has it. */
   private readonly workers: readonly number[];
   private readonly inboxes: Int32Array[];
@@ -178,6 +185,7 @@ class SharedCrew implements Crew {
   constructor(
     private readonly memory: CrewMemory,
     private readonly worker: number,
+    readonly isClose: boolean,
     private readonly onNews: () => void,
   ) {
     const { control, boards } = memory;
@@ -205,6 +213,13 @@ class SharedCrew implements Crew {
       }
     }
     return this.inboxes.map((inbox, from) => (from === this.index ? (parts[from] as Int32Array) : inbox.subarray(0, lengths[from])));
+  }
+
+  take(batches: number): number {
+    const batch = (Atomics.add(this.memory.control, Word.taken, 1) - this.taken) | 0;
+    if (batch < batches) return batch;
+    this.taken = (this.taken + batches + this.size) | 0;
+    return batches;
   }
 
   /** Writes what follows the first `sent` words of each part; gives how many are written then. */

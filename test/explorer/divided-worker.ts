@@ -11,11 +11,13 @@ export interface Share {
   readonly options: ExploreOptions;
   readonly memory: CrewMemory;
   readonly worker: number;
+  /** Whether it works as it does with others in other processes. */
+  readonly isRelayed: boolean;
   readonly saved: SavedSearch | null;
 }
 
-parentPort?.on('message', ({ text, options, memory, worker, saved }: Share) => {
-  const helpers = new SharedHelpers({ memory, worker });
+parentPort?.on('message', ({ text, options, memory, worker, isRelayed, saved }: Share) => {
+  const helpers = new SharedHelpers({ memory, worker, isRelayed });
   try {
     const { explored } = exploredText(text, {
       ...options,

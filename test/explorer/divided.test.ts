@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, truncateSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -31,7 +31,13 @@ afterAll(async () => {
 /** They stay: starting one takes longer than most searches. */
 const threads: Worker[] = [];
 
-function divided(text: string, options: ExploreOptions, workers: number, saved: SavedSearch | null = null): Promise<unknown> {
+function divided(
+  text: string,
+  options: ExploreOptions,
+  workers: number,
+  isRelayed: boolean,
+  saved: SavedSearch | null = null,
+): Promise<unknown> {
   const memory = crewMemory(workers);
   Atomics.store(memory.control, Word.asked, workers - 1);
   return new Promise((resolve, reject) => {
@@ -48,7 +54,7 @@ function divided(text: string, options: ExploreOptions, workers: number, saved: 
         dismiss(memory);
         resolve(outcome);
       });
-      thread.postMessage({ text, options, memory, worker, saved } satisfies Share);
+      thread.postMessage({ text, options, memory, worker, isRelayed, saved } satisfies Share);
     }
   });
 }
@@ -75,7 +81,7 @@ system S {
 }`;
     const options = { plainStates: oneIn(2) ? 100 : Number.POSITIVE_INFINITY, aloneMost: 1 + random.nextInt(100) };
     const alone = outcomeOf(exploredText(text, options).explored);
-    expect(await divided(text, options, 2 + (seed % 2))).toEqual(alone);
+    expect(await divided(text, options, 2 + (seed % 2), seed % 3 === 0)).toEqual(alone);
     // Killed anywhere, it goes on, with one worker or with several.
     const kept = join(folder, `${seed}`);
     const find = () => findSaved(kept, 'x'.repeat(64)) as SavedSearch;
@@ -86,8 +92,27 @@ system S {
     if (search < 0) return;
     truncateSync(join(kept, `${search}.search`), 64 + random.nextInt(bytes - 63));
     const cut = find();
-    expect(await divided(text, options, 2, cut)).toEqual(alone);
+    expect(await divided(text, options, 2, seed % 3 === 1, cut)).toEqual(alone);
     if (cut.search >= 0) truncateSync(join(kept, `${cut.search}.search`), cut.bytes);
     expect(resume(find())).toEqual(alone);
+  });
+
+  test.each([false, true])('strides of many batches, relayed: %s', async (isRelayed) => {
+    const text = `${readFileSync(new URL('../../library/consensus/paxos.dsys', import.meta.url), 'utf8')}
+system S {
+  node replica[3]
+  node client
+  timing partially_synchronous(delay: 10ms, gst: 0s)
+  faults F { crash 1 of replica }
+  run Paxos on replica
+  explore Q under F (states: 90000) {
+    call Propose(value: "a") from client to replica[0]
+    call Propose(value: "b") from client to replica[1]
+  }
+}`;
+    const options = { plainStates: Number.POSITIVE_INFINITY, aloneMost: 20_000 };
+    const alone = outcomeOf(exploredText(text, options).explored);
+    expect(alone.states).toBeGreaterThan(90_000);
+    expect(await divided(text, options, 3, isRelayed)).toEqual(alone);
   });
 });
