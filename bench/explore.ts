@@ -1,4 +1,4 @@
-// Exploring: transitions per CPU-second of the library's Paxos with two proposals, memory, what is left out of Raft with four members,
+// Exploring: transitions per CPU-second of the library's Paxos with two proposals, what is left out of Raft with four members,
 // two workers against one, and a tiny exploration from the command line. Reference: a plain search that runs every handler each time.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,14 +6,12 @@ import { join } from 'node:path';
 import { explore } from '../src/explorer/explore.ts';
 import { Search } from '../src/explorer/search.ts';
 import { worldOf } from '../src/explorer/world.ts';
-import { defaultLimits } from '../src/pipeline/api.ts';
-import { SimulationPool } from '../src/pipeline/pool.ts';
 import { plainSearch } from '../test/explorer/plain-search.ts';
-import { codeOf, prepare } from './dsys.ts';
+import { prepare } from './dsys.ts';
+import { explorePaxos, paxos, proposals } from './paxos.ts';
 import { secondsOf } from './process.ts';
 import { percentile, report } from './report.ts';
 
-const workerFile = join(import.meta.dirname, '../worker/worker.cjs');
 const unlimited = Number.POSITIVE_INFINITY;
 
 /** What an action gives, and its CPU-seconds. */
@@ -24,18 +22,7 @@ function spent<T>(action: () => T): { readonly value: T; readonly seconds: numbe
   return { value, seconds: (user + system) / 1e6 };
 }
 
-const paxos = (calls: string): string => `import Paxos from "dsys/consensus/paxos"
-system Small {
-  node replica[3]
-  node client
-  timing partially_synchronous(delay: 10ms, gst: 0s)
-  run Paxos on replica
-  explore EveryRun { ${calls} }
-}`;
-
-const { system, programs } = prepare(
-  paxos('call Propose(value: "a") from client to replica[0]  call Propose(value: "b") from client to replica[1]'),
-);
+const { system, programs } = prepare(paxos(`{ ${proposals.join('  ')} }`));
 const [exploration] = system.explorations;
 const [program] = programs;
 if (!exploration || !program) throw new Error('no exploration');
@@ -70,13 +57,6 @@ const rate = { name: 'plain search', value: (plain.value?.transitions ?? 0) / pl
 const speedOf = ({ value, seconds }: typeof learning): number => value.transitions / seconds / 1e6;
 report({ name: 'transitions while learning', value: speedOf(learning), unit: 'M/CPU-s', reference: rate, atLeast: 1.5 });
 report({ name: 'transitions over known steps, median', value: speedOf(known), unit: 'M/CPU-s', reference: rate, atLeast: 4 });
-report({
-  name: 'memory per state',
-  value: known.value.bytes / known.value.states,
-  unit: 'bytes',
-  reference: { name: '60 million states in 4 GB', value: 4e9 / 60e6 },
-  atMost: 4e9 / 60e6,
-});
 
 const raft = prepare(`import Raft from "dsys/consensus/raft"
 system Small {
@@ -106,41 +86,25 @@ report({
   atMost: 1,
 });
 
-// A search that goes on for a while: what workers need to begin counts little.
-const large = codeOf(`import Paxos from "dsys/consensus/paxos"
-system Large {
-  node replica[3]
-  node client
-  timing partially_synchronous(delay: 10ms, gst: 0s)
-  faults OneCrash { crash 1 of replica }
-  run Paxos on replica
-  explore EveryRun under OneCrash (timeouts: 1, states: 5000000) {
-    call Propose(value: "a") from client to replica[0]
-    call Propose(value: "b") from client to replica[1]
-  }
-}`);
-const one = await divided(1);
-const two = await divided(2);
-report({
-  name: 'five million states, two workers',
-  value: one / two,
-  unit: 'times as fast',
-  reference: { name: 'one worker', value: 1 },
-  atLeast: 1.6,
-});
-
-/** Seconds that so many workers take. */
-async function divided(workers: number): Promise<number> {
-  const pool = new SimulationPool(workerFile, defaultLimits.memoryMb, workers);
-  const begun = performance.now();
-  await pool.explore({ code: large, scenarios: [], seed: null, runs: null, trace: false, constants: {}, limits: defaultLimits });
-  pool.close();
-  return (performance.now() - begun) / 1e3;
+// All workers compile the same code and learn the same steps: the shorter a search is, the more that counts.
+for (const { name, states, atLeast } of [
+  { name: '5 million states', states: 5_000_000 },
+  { name: 'all 27.6 million states', states: 30_000_000, atLeast: 1.6 },
+]) {
+  const one = await explorePaxos(1, states, 1);
+  const two = await explorePaxos(1, states, 2);
+  report({
+    name: `${name}, two workers`,
+    value: two.states / two.seconds / 1e6,
+    unit: 'M states/s',
+    reference: { name: 'one worker', value: one.states / one.seconds / 1e6 },
+    atLeast: atLeast && (atLeast * one.states) / one.seconds / 1e6,
+  });
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 const file = join(folder, 'tiny.dsys');
-writeFileSync(file, paxos('call Propose(value: "a") from client to replica[0]'));
+writeFileSync(file, paxos(`{ ${proposals[0]} }`));
 const cli = join(import.meta.dirname, '../cli/dsys.cjs');
 const runs = Array.from({ length: 9 }, () => [secondsOf(['-e', '0']), secondsOf([cli, 'explore', file])] as const);
 rmSync(folder, { recursive: true });

@@ -1,5 +1,5 @@
 // `npm run bench [NAME…]`: bundles the benchmarks and runs them one after the other, each in a process of its own.
-//   --write   writes what all of them measured to bench/README.md
+//   --write   writes what they measured to bench/README.md
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
@@ -12,6 +12,7 @@ const helpers = new Set([
   'cluster.ts',
   'edits.ts',
   'generated.ts',
+  'paxos.ts',
   'process.ts',
   'report.ts',
   'dsys.ts',
@@ -36,6 +37,8 @@ await build({
   bundle: true,
   platform: 'node',
   format: 'esm',
+  // As in the product: constants stand where they are used.
+  minifySyntax: true,
   target: 'node20',
   external: ['bullmq', 'ioredis'],
   logLevel: 'warning',
@@ -46,21 +49,24 @@ await build({
 const scratch = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 const table = join(scratch, 'table.md');
 let failed = false;
-let rows = '';
+const rows = [];
 for (const name of names) {
   process.stdout.write(`\n── ${name}\n`);
   writeFileSync(table, '');
   const env = { ...process.env, DSYS_BENCH_TABLE: table };
   failed = spawnSync(process.execPath, [join(root, `dist/bench/${name}.mjs`)], { stdio: 'inherit', env }).status !== 0 || failed;
-  for (const row of readFileSync(table, 'utf8').split('\n').filter(Boolean)) rows += `| \`${name}\` ${row}\n`;
+  for (const row of readFileSync(table, 'utf8').split('\n').filter(Boolean)) rows.push(`| \`${name}\` ${row}`);
 }
 rmSync(scratch, { recursive: true });
-if (writes && wanted.length === 0) {
+if (writes) {
   const page = join(root, 'bench/README.md');
   const [processor] = cpus();
   const measured = `Measured on ${new Date().toISOString().slice(0, 10)} with Node ${process.versions.node} on ${cpus().length} cores (${processor?.model.trim()}):`;
   const heads = '| benchmark | what | measured | reference | ratio | must |\n|---|---|---|---|---|---|';
-  const [before] = readFileSync(page, 'utf8').split(/^Measured on /m);
-  writeFileSync(page, `${before}${measured}\n\n${heads}\n${rows}`);
+  const [before, old = ''] = readFileSync(page, 'utf8').split(/^Measured on /m);
+  const nameOf = (row) => row.split('`')[1];
+  const kept = old.split('\n').filter((row) => wanted.length > 0 && row.startsWith('| `') && !names.includes(nameOf(row)));
+  const all = [...kept, ...rows].sort((a, b) => nameOf(a).localeCompare(nameOf(b), 'en'));
+  writeFileSync(page, `${before}${measured}\n\n${heads}\n${all.join('\n')}\n`);
 }
 process.exitCode = failed ? 1 : 0;

@@ -24,7 +24,7 @@ export interface LearntStep {
 /** More is to be remembered than a search may. */
 export class TooManyParts extends Error {}
 
-const noSteps = new Int32Array(0);
+const nothing = new Int32Array(0);
 
 /** Steps that one handler may take, as in a simulation. */
 const handlerSteps = 100_000;
@@ -167,7 +167,7 @@ export class Automata extends Outcomes {
     const isMessage = happens >= this.firstMessage;
     const alike = isMessage ? this.firstMessage + this.likeOf(happens - this.firstMessage) : happens;
     const action = this.clock === null && !this.asksWhoIsDown ? alike : this.timedAction(alike, occasion);
-    const row = this.steps[state] ?? noSteps;
+    const row = this.steps[state] ?? nothing;
     const known = action < row.length ? (row[action] as number) : 0;
     return known !== 0 ? known : this.learn(state, action);
   }
@@ -181,7 +181,7 @@ export class Automata extends Outcomes {
   ignores(state: number, message: number): boolean {
     if (this.down[state] !== Down.up) return true;
     const action = this.firstMessage + this.likeOf(message);
-    const row = this.steps[state] ?? noSteps;
+    const row = this.steps[state] ?? nothing;
     const known = action < row.length ? (row[action] as number) : 0;
     if (known === 0) return this.tries(state, action);
     for (let x = known; x !== 0; x = this.otherOf(x)) {
@@ -280,7 +280,7 @@ export class Automata extends Outcomes {
       else this.setOther(last, outcome);
       last = outcome;
     } while (choices.next());
-    let row = this.steps[state] ?? noSteps;
+    let row = this.steps[state] ?? nothing;
     if (action >= row.length) {
       const longer = new Int32Array(Math.max(action + 16, this.firstMessage + 32, row.length * 2));
       longer.set(row);
@@ -316,7 +316,7 @@ export class Automata extends Outcomes {
     if (this.choices.obstacle !== null) throw new CannotExplore(this.choices.obstacle);
     const next = this.stateNumber(place, down, role);
     const emitted = this.inLine(effects.sent);
-    const sent = emitted.slice().sort();
+    const sent = emitted.length > 1 ? emitted.slice().sort() : emitted;
     const answers = effects.answers.map(({ call, value }) => ({ call: call.id, value }));
     const { failure, sends } = effects;
     if (answers.length === 0 && failure === null) {
@@ -334,6 +334,7 @@ export class Automata extends Outcomes {
   /** Messages of one step: on a link that keeps their order, each is behind those before it. */
   private inLine(sent: readonly number[]): Int32Array {
     const { line } = this;
+    if (sent.length === 0) return nothing;
     return Int32Array.from(sent, (message, at) => {
       if (line[message] === -1) return message;
       return this.inTurn(message, sent.slice(0, at).filter((other) => line[other] === line[message]).length);

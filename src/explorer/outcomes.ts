@@ -36,6 +36,8 @@ enum Told {
   failure = 2,
 }
 
+const noAnswers: readonly Answer[] = [];
+
 /** What came of each step that was run, in columns. */
 export abstract class Outcomes extends NodeStates {
   /** Something that is no node's step: `happenings` says what. */
@@ -48,7 +50,7 @@ export abstract class Outcomes extends NodeStates {
   private sentEnd = 0;
   /** By outcome: messages as they were sent, answers, the failure, what was drawn, and what happened and when. */
   readonly emitted: Int32Array[] = [new Int32Array(0)];
-  readonly answers: (readonly Answer[])[] = [[]];
+  readonly answers: (readonly Answer[])[] = [noAnswers];
   readonly failures: (Failure | null)[] = [null];
   readonly draws: (Draws | null)[] = [null];
   readonly action: number[] = [-1];
@@ -117,7 +119,7 @@ export abstract class Outcomes extends NodeStates {
     this.allSent.set(emitted.slice().sort(), this.sentEnd);
     this.sentEnd += emitted.length;
     this.emitted.push(emitted);
-    this.answers.push(answers);
+    this.answers.push(answers.length > 0 ? answers : noAnswers);
     this.failures.push(failure);
     this.draws.push(draws);
     this.action.push(action);

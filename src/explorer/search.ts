@@ -39,6 +39,8 @@ const strideMost = 1 << 17;
 const strideOf = (states: number): number => Math.min(strideMost, Math.ceil(states * strideShare));
 /** New states that come of one in a large search, mostly. */
 const branching = 4;
+/** States that a worker follows alone before it stores what they lead to. */
+const offeredMost = 1 << 12;
 const statesPerLook = 256;
 
 /** What ends a search before its time, or says that something was missed. */
@@ -261,6 +263,7 @@ export class Search extends Endless implements Sharing {
         this.offers.from(state - from);
         this.follow(state);
         if (this.lessons && numbering.count > count) this.lessons.learn(this.vector.subarray(0, this.length));
+        if ((state & (offeredMost - 1)) === 0) this.takeOwn(from);
       }
     } finally {
       this.takeOwn(from);

@@ -4,7 +4,7 @@ import { hashOf, type Layout, lengthIn, type PackedState, wordsOf } from './pack
 
 /** Share of the table that may be taken; more of one that needn't grow again. */
 const loadMost = 0.75;
-const loadLast = 0.85;
+const loadLast = 0.9;
 /** The table begins with so many slots, and has four times as many whenever it is full; twice as many, once it takes that much memory. */
 const slotsFirst = 1 << 14;
 const slotsMany = 1 << 24;

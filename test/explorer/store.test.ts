@@ -63,7 +63,7 @@ test('the table is no larger than the expected states need, and takes more all t
     return store.add(packed.words, 0, packed.hash, -1);
   };
   let wrong = 0;
-  for (let state = 0; state < 950_000; state++) {
+  for (let state = 0; state < 1_000_000; state++) {
     if (add(limited, state) !== state || add(limited, state >>> 1) !== -1) wrong += 1;
     if (state < 850_000) add(unlimited, state);
     if (state === 849_999) expect(unlimited.bytes - limited.bytes).toBe(12 * 2 ** 20);
