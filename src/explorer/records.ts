@@ -41,6 +41,10 @@ export class Outbox {
   get records(): Records {
     return new Records(this.words, 1, this.top);
   }
+  /** Words. */
+  get size(): number {
+    return this.top;
+  }
   get byteLength(): number {
     return this.words.byteLength;
   }

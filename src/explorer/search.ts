@@ -39,8 +39,8 @@ const strideMost = 1 << 17;
 const strideOf = (states: number): number => Math.min(strideMost, Math.ceil(states * strideShare));
 /** New states that come of one in a large search, mostly. */
 const branching = 4;
-/** States that a worker follows alone before it stores what they lead to. */
-const offeredMost = 1 << 12;
+/** Words of states that a worker collects alone before it stores them. */
+const offeredMost = 1 << 17;
 const statesPerLook = 256;
 
 /** What ends a search before its time, or says that something was missed. */
@@ -257,13 +257,14 @@ export class Search extends Endless implements Sharing {
       return;
     }
     const { numbering } = this.world;
+    const outbox = this.offers.outboxes[0] as Outbox;
     try {
       for (let state = from; state < to; state++) {
         const { count } = numbering;
         this.offers.from(state - from);
         this.follow(state);
         if (this.lessons && numbering.count > count) this.lessons.learn(this.vector.subarray(0, this.length));
-        if ((state & (offeredMost - 1)) === 0) this.takeOwn(from);
+        if (outbox.size > offeredMost) this.takeOwn(from);
       }
     } finally {
       this.takeOwn(from);
