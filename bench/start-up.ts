@@ -12,16 +12,23 @@ const file = join(folder, 'large.dsys');
 writeFileSync(file, specificationOf(1000));
 
 const runs = 15;
-const empty = Array.from({ length: runs }, () => secondsOf(['-e', '0']));
-const check = Array.from({ length: runs }, () => secondsOf([join(root, 'dist/cli/dsys.cjs'), 'check', file], [0, 1]));
+const empty = checkCold('', process.env);
+// With this, Node 20 reads certificates before any program begins. Most machines don't have it.
+if (process.env.NODE_EXTRA_CA_CERTS) checkCold(', without extra certificates', { ...process.env, NODE_EXTRA_CA_CERTS: undefined });
 rmSync(folder, { recursive: true });
-report({
-  name: 'dsys check, 1,000 lines, cold, median',
-  value: percentile(check, 0.5),
-  unit: 's',
-  reference: { name: 'node -e 0', value: percentile(empty, 0.5) },
-  atMost: 0.25,
-});
+
+/** Gives the seconds of the reference. */
+function checkCold(how: string, env: NodeJS.ProcessEnv): number {
+  const median = (args: readonly string[]): number =>
+    percentile(
+      Array.from({ length: runs }, () => secondsOf(args, [0, 1], env)),
+      0.5,
+    );
+  const reference = { name: 'node -e 0', value: median(['-e', '0']) };
+  const value = median([join(root, 'dist/cli/dsys.cjs'), 'check', file]);
+  report({ name: `dsys check, 1,000 lines, cold${how}, median`, value, unit: 's', reference, atMost: 0.25 });
+  return reference.value;
+}
 
 // Whatever it asks of the editor is there, and does nothing.
 const editor = `const any = new Proxy(function () {}, {
@@ -38,7 +45,7 @@ report({
   name: 'the extension loads, median',
   value: percentile(loaded, 0.5),
   unit: 's',
-  reference: { name: 'node -e 0', value: percentile(empty, 0.5) },
+  reference: { name: 'node -e 0', value: empty },
   atMost: 0.3,
 });
 
