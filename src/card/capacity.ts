@@ -149,7 +149,7 @@ function loadRows(subject: CardSubject, load: SystemLoad, nodes: readonly NodeLo
       data: nodes.slice(0, mostNamed).map((node) => nodeData(subject, node)),
     });
   }
-  const lines = load.lines.filter(({ from, to }) => deployment.members.includes(from) || deployment.members.includes(to));
+  const lines = load.lines().filter(({ from, to }) => deployment.members.includes(from) || deployment.members.includes(to));
   if (lines[0] !== undefined && lines[0].utilisation >= worthTelling) rows.push(lineRow(subject, lines[0]));
   rows.push(...latencyRows(subject, load), ...headroomRows(subject, load, nodes, lines));
   const outages = model === null ? [] : worstOutages(system, model, effort, shouldStop);
@@ -171,7 +171,7 @@ function nodeData({ system }: CardSubject, load: NodeLoad): CardData {
   return {
     node: system.nodes[load.node]?.name ?? '',
     utilisation: finite(load.utilisation),
-    certain: finite(load.certain),
+    certain: finite(load.certain()),
     messagesPerSecond: load.rate,
   };
 }
@@ -188,7 +188,7 @@ function lineRow({ system }: CardSubject, { from, to, utilisation }: LineLoad): 
 function latencyRows(subject: CardSubject, load: SystemLoad): CardRow[] {
   const { system, deployment } = subject;
   if (isHeldUp(load)) return heldUpRows(subject, load);
-  if ([...load.nodes, ...load.lines].some(({ utilisation }) => utilisation >= 1)) return [];
+  if ([...load.nodes, ...load.lines()].some(({ utilisation }) => utilisation >= 1)) return [];
   try {
     const profile = flowProfile(system, deployment, { work: flowWork(subject), waits: waits(system, load) });
     const seen = new Set<string>();

@@ -10,7 +10,7 @@ export interface SystemAnalysis {
   readonly findings: readonly Finding[];
   /** One for each deployment under each fault model. */
   readonly cards: ResilienceCards;
-  /** Whether a search for mends ended at its limit: with more effort findings may have more fixes. */
+  /** Whether something was left untried: with more effort there may be more findings, or more fixes. */
   readonly leftOpen: boolean;
 }
 
@@ -31,9 +31,13 @@ export interface AnalysisOptions {
  */
 export function analyzeSystem(code: SystemCode, system: System, expand: Expand, options: AnalysisOptions = {}): SystemAnalysis {
   const { effort = 1, shouldStop, circumstances } = options;
-  const checked = { code, system, trials: new Trials(system, expand, effort), effort, shouldStop };
+  let isOpen = false;
+  const leaveOpen = (): void => {
+    isOpen = true;
+  };
+  const checked = { code, system, trials: new Trials(system, expand, effort), effort, leaveOpen, shouldStop };
   const findings = systemFindings(checked);
   const requirements = rememberedRequirements(checked, circumstances);
-  const leftOpen = checked.trials.leftOpen || requirements.leftOpen;
+  const leftOpen = isOpen || checked.trials.leftOpen || requirements.leftOpen;
   return { findings: [...findings, ...requirements.findings], cards: requirements.cards, leftOpen };
 }

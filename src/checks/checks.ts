@@ -24,6 +24,8 @@ export interface SystemUnderCheck {
   readonly trials: Trials;
   /** Factor on the work limits: 1 while one types, more where a thorough answer is waited for. */
   readonly effort: number;
+  /** Says that more effort may find more. */
+  readonly leaveOpen: () => void;
   readonly shouldStop?: (() => boolean) | undefined;
 }
 

@@ -39,7 +39,8 @@ export function rememberedRequirements(checked: SystemUnderCheck, circumstances:
   // Whether code waits for a quorum tells which nodes must answer.
   const awaited = code.protocols.map((protocol) => `${protocol.handlers.length > 0} ${[...quorumsAwaited(protocol)].sort()}`);
   const load = code.protocols.some((protocol) => asksForLoad(protocol.requirements, protocol, system)) ? loadContent(checked) : '';
-  const known = answers.get(anchored(bare, bare.protocols), `${circumstances}|${awaited.join('|')}|${load}`, compute);
+  const besides = `${circumstances}|${awaited.join('|')}|${load}`;
+  const known = answers.getNamed(`${code.uri} ${code.name}`, bare, ({ protocols }) => protocols, besides, compute);
   return known.hasTriedLoad && !isNew ? compute() : known;
 }
 
@@ -47,7 +48,15 @@ export function rememberedRequirements(checked: SystemUnderCheck, circumstances:
 function loadContent({ system, effort }: SystemUnderCheck): string {
   if (!hasLoad(system)) return '';
   const { nodes, calls, unknown } = systemLoad(system, { effort });
-  return anchored({ nodes, rates: calls.map(({ rate }) => rate), unknown }).content;
+  const told = nodes.map(({ node, service, rate, utilisation, shares, background }) => [
+    node,
+    service,
+    rate,
+    utilisation,
+    shares,
+    background,
+  ]);
+  return anchored({ told, rates: calls.map(({ rate }) => rate), unknown }).content;
 }
 
 /** The system without what only runs of it are about. */

@@ -1,3 +1,4 @@
+import { once } from '../base/once.ts';
 import { mean } from '../model/distributions.ts';
 import { answerBytes, callBytes } from '../model/message-size.ts';
 import type { Deployment, System, Workload, WorkloadCall } from '../model/system.ts';
@@ -20,7 +21,8 @@ export interface CallLoad {
   readonly clients: readonly number[];
   readonly targets: readonly number[];
   readonly profile: CallProfile | null;
-  readonly bounds: FlowBounds | null;
+  /** All handlers are read for them. */
+  readonly bounds: () => FlowBounds | null;
 }
 
 /** How busy a node is: shares of its time, 1 or more when it cannot keep up. */
@@ -33,7 +35,7 @@ export interface NodeLoad {
   /** The part that closed loops do not take: they ask for less when answers take longer. */
   readonly open: number;
   /** The part that is sure by the code alone: open-loop calls and what they cause in any case. */
-  readonly certain: number;
+  readonly certain: () => number;
   /** Utilisation by each of `SystemLoad.calls`, in their order, and by the background. */
   readonly shares: readonly number[];
   readonly background: number;
@@ -56,7 +58,7 @@ export interface SystemLoad {
   /** Nodes with a service time, by index; those that are down left out. */
   readonly nodes: readonly NodeLoad[];
   /** Lines with a bandwidth that something is sent over, the busiest first. */
-  readonly lines: readonly LineLoad[];
+  readonly lines: () => readonly LineLoad[];
   /**
    * Deployments whose flow is not known: their code fails at run time, does too much to be followed, or leaves a call open that it
    * could answer.
@@ -89,7 +91,7 @@ const mostPairs = 20_000;
 
 /** Whether no call was answered on the reference execution, though the code can answer: then nobody knows what one costs. */
 export function isLeftOpen({ targets, profile, bounds }: Pick<CallLoad, 'targets' | 'profile' | 'bounds'>): boolean {
-  return targets.length > 0 && profile !== null && profile.probes > 0 && profile.answered === 0 && bounds?.canAnswer === true;
+  return targets.length > 0 && profile !== null && profile.probes > 0 && profile.answered === 0 && bounds()?.canAnswer === true;
 }
 
 /** The load of every node and line under all workloads together. Throws Cancelled. */
@@ -112,7 +114,7 @@ export function waits(system: System, load: SystemLoad): Waits {
     const wait = meanWait(rate, service);
     found[node] = Number.isFinite(wait) ? wait : 0;
   }
-  const busy = load.lines.filter((line) => line.utilisation < 1);
+  const busy = load.lines().filter((line) => line.utilisation < 1);
   const lines = busy.map((line) => [line.from * system.nodes.length + line.to, line.utilisation / (2 * (1 - line.utilisation))] as const);
   return { nodes: found, lines: new Map(lines) };
 }
@@ -161,8 +163,9 @@ class Loads {
       calls = calls.map((each) => (each.call.rate === null ? { ...each, rate: each.rate * slowed } : each));
       nodes = this.nodes(calls, services);
     }
-    const lines = this.lines(calls);
-    return { calls, nodes, lines, unknown: [...this.unknown] };
+    // Which flows are unknown must not depend on whether the lines are asked for.
+    if (this.hasBandwidths()) for (const deployment of system.deployments) this.flow(deployment);
+    return { calls, nodes, lines: once(() => this.lines(calls)), unknown: [...this.unknown] };
   }
 
   // ---- calls --------------------------------------------------------------------------------------------------------
@@ -177,7 +180,7 @@ class Loads {
       const profile = this.profileOf(deployment, workload, call);
       if (call.limit !== null && options.lastingOnly) continue;
       const targets = this.reachable(clients, call.targets);
-      const bounds = knownBounds(system, deployment, call.operation, this.work());
+      const bounds = once(() => knownBounds(system, deployment, call.operation, this.work()));
       if (isLeftOpen({ targets, profile, bounds })) this.unknown.add(deployment.index);
       loads.push({ workload, call, clients, targets, profile, bounds, ...this.rates(call, clients.length, targets, profile) });
     }
@@ -249,7 +252,7 @@ class Loads {
   private nodes(calls: readonly CallLoad[], services: readonly Service[]): NodeLoad[] {
     const { system, down } = this;
     const arrivals = calls.map((call) => this.arrivals(call));
-    const certain = calls.map((call) => this.certainArrivals(call));
+    const certainArrivals = once(() => calls.map((call) => this.certainArrivals(call)));
     const background = new Float64Array(system.nodes.length);
     for (const deployment of system.deployments) {
       const rates = this.flow(deployment)?.background.arrivals;
@@ -271,14 +274,11 @@ class Loads {
           rates.reduce((sum, each, i) => sum + (calls[i]?.call.rate === null ? 0 : each), background[node] as number),
           service,
         ),
-        // What the reference execution does not show (nobody is reached, the code fails first) is not sure either.
-        certain: Math.min(
-          utilisation(rate, service),
-          utilisation(
-            certain.reduce((sum, each) => sum + (each[node] as number), 0),
-            service,
-          ),
-        ),
+        certain: () => {
+          const sure = certainArrivals().reduce((sum, each) => sum + (each[node] as number), 0);
+          // What the reference execution does not show (nobody is reached, the code fails first) is not sure either.
+          return Math.min(utilisation(rate, service), utilisation(sure, service));
+        },
         shares: rates.map((each) => utilisation(each, service)),
         background: utilisation(background[node] as number, service),
       });
@@ -301,7 +301,7 @@ class Loads {
   private certainArrivals({ openRate, call, targets, bounds }: CallLoad): Float64Array {
     const found = new Float64Array(this.system.nodes.length);
     if (targets.length === 0) return found;
-    const { called = 0, eachOther = 0 } = bounds?.arrivals ?? {};
+    const { called = 0, eachOther = 0 } = bounds()?.arrivals ?? {};
     // A message that may be lost is not sure to arrive.
     if (this.system.network.classes.some(({ loss }) => loss > 0)) return found;
     const share = 1 / targets.length;
@@ -317,10 +317,14 @@ class Loads {
 
   // ---- lines --------------------------------------------------------------------------------------------------------
 
+  private hasBandwidths(): boolean {
+    return this.system.network.classes.some(({ bandwidth }) => bandwidth !== null);
+  }
+
   private lines(calls: readonly CallLoad[]): LineLoad[] {
     const { system } = this;
     const { classes } = system.network;
-    if (!classes.some(({ bandwidth }) => bandwidth !== null)) return [];
+    if (!this.hasBandwidths()) return [];
     const { routes } = this;
     const count = system.nodes.length;
     const perCall = calls.map((call) => this.bytesByLine(call, routes));

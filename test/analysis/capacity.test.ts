@@ -168,7 +168,7 @@ describe('load against runs', () => {
       const { sample, busy } = simulate(system, 11);
       const [load] = systemLoad(system).nodes;
       expect(load?.utilisation).toBeCloseTo(rate / 100, 9);
-      expect(load?.certain).toBeCloseTo(rate / 100, 9);
+      expect(load?.certain()).toBeCloseTo(rate / 100, 9);
       expect(Math.abs((busy[0] ?? 0) - rate / 100)).toBeLessThan(0.02);
       const measured = meanLatency(sample, 'Ask');
       expect(Math.abs(estimatedLatency(system) - measured) / measured).toBeLessThan(0.1);
@@ -195,7 +195,7 @@ describe('load against runs', () => {
     for (const { node, utilisation: share, certain } of load.nodes) {
       expect(Math.abs((busy[node] ?? 0) - share)).toBeLessThan(0.03);
       // Both phases are sure to run, but by the code alone only the first.
-      expect(certain).toBeCloseTo((480 * (1 + 8) * 0.4) / 5 / 1000, 6);
+      expect(certain()).toBeCloseTo((480 * (1 + 8) * 0.4) / 5 / 1000, 6);
     }
     const measured = meanLatency(sample, 'Write');
     expect(Math.abs(estimatedLatency(system) - measured) / measured).toBeLessThan(0.3);
@@ -265,7 +265,7 @@ system S {
     const [load] = systemLoad(system).nodes;
     // 20 / (45 ms + 5 ms) = 400 a second.
     expect(load?.utilisation).toBeCloseTo(0.4, 6);
-    expect(load?.certain).toBe(0);
+    expect(load?.certain()).toBe(0);
     expect(Math.abs((simulate(system, 3).busy[0] ?? 0) - 0.4)).toBeLessThan(0.03);
   });
 
@@ -279,7 +279,7 @@ system S {
         run Copy on r
         workload w on c { call Put() to r[0] with (rate: 100/s) }
       }`);
-    const { lines } = systemLoad(system);
+    const lines = systemLoad(system).lines();
     const name = (node: number) => system.nodes[node]?.name;
     // 16 + 2 · 8 bytes a message, 100 a second, 8 kB/s; requests 16 bytes, answers 24.
     expect(lines.map(({ from, to, utilisation: share }) => [name(from), name(to), Math.round(share * 1000) / 1000])).toEqual([

@@ -9,6 +9,7 @@ import { timeBetweenBursts } from '../../theory/probability/queueing.ts';
 import type { SystemUnderCheck } from '../checks.ts';
 import { faultNote, faultPhrase, finiteOnes } from '../words.ts';
 import { loadDirections } from './lower-rates.ts';
+import { mayOverload, mayOverloadWithin } from './may-overload.ts';
 import { unknownLoads } from './unknown-load.ts';
 import { arithmetic, callName, heaviest, nodeName, percent } from './words.ts';
 
@@ -34,7 +35,12 @@ export function overloads(checked: SystemUnderCheck): Finding[] {
     ...amplified(system, load),
   ];
   if (load.nodes.some(({ open }) => open >= 1)) return findings;
-  if (!mayOverload(load)) return findings;
+  if (!mayOverload(load) || system.faultModels.length === 0) return findings;
+  // Each outage takes reference runs of its own. A few protocols do work more after one, so a thorough check still looks.
+  if (effort <= 1 && !mayOverloadWithin(system, load)) {
+    checked.leaveOpen();
+    return findings;
+  }
   for (const model of system.faultModels) {
     for (const outage of worstOutages(system, model, effort, shouldStop)) {
       const left = systemLoad(system, { ...options, down: outage.down });
@@ -45,22 +51,15 @@ export function overloads(checked: SystemUnderCheck): Finding[] {
   return findings;
 }
 
-/**
- * Whether an outage may bring a node or link to its limit at all: not while all the work of a second, done by the slowest alone,
- * takes less than a second. An outage moves work, it does not make more of it.
- */
-function mayOverload({ nodes, lines }: SystemLoad): boolean {
-  const narrowest = lines.reduce((least, { bandwidth }) => Math.min(least, bandwidth), Number.POSITIVE_INFINITY);
-  if (lines.reduce((sum, line) => sum + line.utilisation * line.bandwidth, 0) >= narrowest) return true;
-  const slowest = nodes.reduce((most, { service }) => Math.max(most, service.mean), 0);
-  return nodes.reduce((sum, { rate }) => sum + (rate * slowest) / 1e9, 0) >= 1;
+function keepsUp(load: NodeLoad): boolean {
+  return load.open < 1 && (load.utilisation < 1 || load.certain() < 1);
 }
 
 /** Nodes at 1 or beyond by what takes most of them: one finding for each, at its place. */
 function byCause(load: SystemLoad): Map<number, NodeLoad[]> {
   const groups = new Map<number, NodeLoad[]>();
   for (const node of [...load.nodes].sort((a, b) => b.utilisation - a.utilisation || a.node - b.node)) {
-    if (node.open < 1 && node.certain < 1) continue;
+    if (keepsUp(node)) continue;
     const cause = heaviest(node);
     groups.set(cause, [...(groups.get(cause) ?? []), node]);
   }
@@ -73,8 +72,8 @@ function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[]
     const [worst] = nodes;
     const place = placeOf(system, load.calls[cause]);
     if (worst === undefined || place === null) return [];
-    const certain = worst.certain >= 1;
-    const share = certain ? worst.certain : worst.utilisation;
+    const certain = worst.certain() >= 1;
+    const share = certain ? worst.certain() : worst.utilisation;
     const fixes = mendsOf(checked, load.calls[cause], worst.utilisation, (tried) => isStable(tried, checked));
     return {
       code: 'DS3601',
@@ -92,7 +91,7 @@ function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[]
       labels: place.labels,
       witness: { kind: 'nodes', nodes: nodeNames(system, [worst.node]) },
       fixes,
-      numbers: finiteOnes({ utilisation: worst.utilisation, certain: worst.certain, rate: worst.rate, service: worst.service.mean }),
+      numbers: finiteOnes({ utilisation: worst.utilisation, certain: worst.certain(), rate: worst.rate, service: worst.service.mean }),
     };
   });
 }
@@ -150,14 +149,14 @@ function saturatedLines(
   after?: { readonly before: SystemLoad; readonly model: FaultModel; readonly outage: Outage },
 ): Finding[] {
   const reported = new Set<number>();
-  return load.lines.flatMap((line) => {
+  return load.lines().flatMap((line) => {
     const cause = heaviest(line);
     const place = placeOf(system, load.calls[cause]);
     if (line.utilisation < 1 || reported.has(cause) || place === null) return [];
     reported.add(cause);
-    const others = load.lines.filter((other) => other.utilisation >= 1 && other !== line).length;
+    const others = load.lines().filter((other) => other.utilisation >= 1 && other !== line).length;
     const link = `${nodeName(system, line.from)} → ${nodeName(system, line.to)}`;
-    const now = after?.before.lines.find(({ from, to }) => from === line.from && to === line.to)?.utilisation ?? 0;
+    const now = after?.before.lines().find(({ from, to }) => from === line.from && to === line.to)?.utilisation ?? 0;
     const when = after ? ` if ${faultPhrase(system, after.outage.faults)}` : '';
     const then = after ? `, instead of ${percent(now)} (\`${after.model.name}\`)` : ', and its queue grows without limit';
     return {
@@ -302,7 +301,7 @@ function isStable(system: System, { effort, shouldStop }: SystemUnderCheck, mode
   return (outages.length === 0 ? [{}] : outages).every((outage) => {
     // More nodes that fail together lose more calls, which must not pass for a lower load.
     const load = systemLoad(system, { lastingOnly: true, allArrive: true, effort, shouldStop, ...outage });
-    return load.unknown.length === 0 && load.nodes.every(({ open, certain }) => open < 1 && certain < 1);
+    return load.unknown.length === 0 && load.nodes.every(keepsUp);
   });
 }
 

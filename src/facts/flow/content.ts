@@ -55,12 +55,11 @@ const mostPairwise = 64;
 function contentOf(system: System, deployment: Deployment, down: readonly number[]): string {
   const parts = takingPart(system, deployment);
   if (parts.length > 1) return composedContent(system, deployment, parts, down);
-  const { words } = protocolContent(system.protocols[deployment.protocol]);
   const { members } = deployment;
   const calls = callsOf(system, deployment);
-  const anywhere = words.has('all-nodes') || words.has('neighbors');
-  const reached = reachedNodes(system, deployment, calls, down);
-  const ways = anywhere || reached.size > mostPairwise ? everyWay(system) : waysBetween(system, members, [...reached], down);
+  const known = nodesKnownTo(system, deployment);
+  const reached = known && withOutsiders(system, deployment, known, down);
+  const ways = reached === null || reached.size > mostPairwise ? everyWay(system) : waysBetween(system, members, [...reached], down);
   const callsContent = remembered(system, `calls ${deployment.index}`, () => JSON.stringify(calls, withoutPlaces));
   return `${codeContent(system, deployment)}|${callsContent}|${down}|${ways}`;
 }
@@ -126,10 +125,11 @@ function valuesOf(system: System, deployment: Deployment, words: ReadonlySet<str
   };
 }
 
-/** The nodes that a message may come to: members, clients, and whatever node the code has a name or a value for. */
-function reachedNodes(system: System, deployment: Deployment, calls: readonly unknown[], down: readonly number[]): Set<number> {
+/** The nodes that a message may come to: members, clients, and whatever node the code has a name or a value for. Null: any. */
+export function nodesKnownTo(system: System, deployment: Deployment): ReadonlySet<number> | null {
   const protocol = system.protocols[deployment.protocol];
   const { words } = protocolContent(protocol);
+  if (deployment.uses.length > 0 || words.has('all-nodes') || words.has('neighbors')) return null;
   const found = new Set<number>(deployment.members);
   const add = (value: unknown, left: ReadonlySet<string>): void => {
     if (typeof value === 'number') {
@@ -140,16 +140,21 @@ function reachedNodes(system: System, deployment: Deployment, calls: readonly un
     }
   };
   const { arguments: given, quorums, ...others } = valuesOf(system, deployment, words);
-  add([calls, others], places);
+  add([callsOf(system, deployment), others], places);
   add(quorums, numbersOfQuorums);
   for (const [name, value] of given) {
     const type = protocol?.parameters.find((parameter) => parameter.name === name)?.type.kind;
     if (typeof value !== 'number' || type === undefined || type === 'Node') add(value, places);
   }
-  // Operations that no workload calls are called from outside.
+  return found;
+}
+
+/** Operations that no workload calls are called from outside. */
+function withOutsiders(system: System, deployment: Deployment, known: ReadonlySet<number>, down: readonly number[]): ReadonlySet<number> {
+  const found = new Set(known);
   const own = system.workloads.flatMap((workload) => workload.calls.filter((call) => call.deployment === deployment.index));
   const called = new Set(own.map(({ operation }) => operation));
-  if (protocol?.operations.some(({ name }) => !called.has(name))) {
+  if (system.protocols[deployment.protocol]?.operations.some(({ name }) => !called.has(name))) {
     const outside = system.nodes.find(({ index }) => !down.includes(index) && !found.has(index));
     for (const { index } of outside === undefined ? system.nodes : system.nodes.slice(0, outside.index + 1)) found.add(index);
   }

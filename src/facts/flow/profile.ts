@@ -74,7 +74,15 @@ const programs = new Memo<Program>(40_000);
 
 /** The same code serves every look at a deployment, whoever is down: it need not be compiled, and is warm. */
 function programOf(system: System, deployment: Deployment): Program {
-  return programs.get(codeContent(system, deployment), () => compileDeployment({ ...system, adversaries: [] }, deployment.index));
+  return programs.get(codeContent(system, deployment), () => compileDeployment(unwatched(system, deployment), deployment.index));
+}
+
+/** The system without what only simulations ask of a deployment's code. */
+function unwatched(system: System, deployment: Deployment): System {
+  const protocols = system.protocols.map((protocol, index) =>
+    index === deployment.protocol ? { ...protocol, invariants: [], eventualities: [], responses: [], persistences: [] } : protocol,
+  );
+  return { ...system, protocols, adversaries: [], scenarios: [], explorations: [] };
 }
 
 /**

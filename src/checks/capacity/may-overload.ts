@@ -1,0 +1,31 @@
+import { nodesKnownTo } from '../../facts/flow/content.ts';
+import type { SystemLoad } from '../../facts/load.ts';
+import type { System } from '../../model/system.ts';
+
+/**
+ * Whether an outage that moves work and doesn't make more of it may bring a node or link to its limit: not while all the work of a
+ * second, done by the slowest alone, takes less than a second.
+ */
+export function mayOverload(load: SystemLoad): boolean {
+  const slowest = load.nodes.reduce((most, { service }) => Math.max(most, service.mean), 0);
+  return maySaturate(load) || load.nodes.reduce((sum, { rate }) => sum + (rate * slowest) / 1e9, 0) >= 1;
+}
+
+/** The same if the work of a call stays among the nodes that its deployment knows. */
+export function mayOverloadWithin(system: System, load: SystemLoad): boolean {
+  if (maySaturate(load) || load.unknown.length > 0) return true;
+  const { calls, nodes } = load;
+  const known = system.deployments.map((deployment) => nodesKnownTo(system, deployment));
+  const all = nodes.reduce((sum, { rate }) => sum + rate, 0);
+  const rates = calls.map((_, i) => nodes.reduce((sum, { shares, service }) => sum + ((shares[i] as number) * 1e9) / service.mean, 0));
+  return !nodes.every(({ node, service }) => {
+    const elsewhere = rates.filter((_, i) => known[calls[i]?.call.deployment ?? -1]?.has(node) === false);
+    return elsewhere.reduce((left, rate) => left - rate, all) * service.mean < 1e9;
+  });
+}
+
+function maySaturate(load: SystemLoad): boolean {
+  const lines = load.lines();
+  const narrowest = lines.reduce((least, { bandwidth }) => Math.min(least, bandwidth), Number.POSITIVE_INFINITY);
+  return lines.reduce((sum, line) => sum + line.utilisation * line.bandwidth, 0) >= narrowest;
+}
