@@ -1,5 +1,5 @@
 import { Fingerprint } from '../model/fingerprint.ts';
-import type { Deployment, NodeFault, System } from '../model/system.ts';
+import type { Deployment, FaultModel, NodeFault, System } from '../model/system.ts';
 import type { QuorumSystem, Value } from '../model/values.ts';
 import type { DeploymentName, GivenName } from '../model/words/names.ts';
 import {
@@ -128,11 +128,11 @@ export class Facts {
   constructor(
     readonly system: System,
     readonly deployment: Deployment,
-    model: System['faultModels'][number] | null,
+    model: FaultModel | null,
     readonly options: FactsOptions = {},
   ) {
     this.family = new FaultFamily(system, model);
-    this.content = contentOf(system, this.family);
+    this.content = contentOf(system, model);
   }
 
   /** The value of a name that requirements may use; undefined for all others, and where it has none. */
@@ -345,15 +345,23 @@ function canForm(formula: Formula, nodeCount: number): boolean {
   return holds(formula, all);
 }
 
+/** Of a model, for the zones and nodes that it was last asked with: every deployment asks. */
+const contents = new WeakMap<FaultModel, { readonly zones: System['zones']; readonly count: number; readonly content: string }>();
+
 /** The budgets and zones, as text: what tells one family of fault sets from another. */
-function contentOf(system: System, family: FaultFamily): string {
-  if (family.model === null) return `${system.nodes.length}`;
-  const budgets = family.model.budgets.map((budget) => {
+function contentOf(system: System, model: FaultModel | null): string {
+  const { zones, nodes } = system;
+  if (model === null) return `${nodes.length}`;
+  const known = contents.get(model);
+  if (known?.zones === zones && known.count === nodes.length) return known.content;
+  const budgets = model.budgets.map((budget) => {
     if (budget.kind === 'outage') return [budget.count, budget.zones.map((zone) => [zone, system.zones[zone]?.nodes])];
     if (budget.kind === 'partition') return [budget.kind, budget.heals === null];
     return 'countSpan' in budget ? [budget.kind, budget.count, budget.nodes] : [];
   });
-  return `${system.nodes.length}|${JSON.stringify(budgets)}`;
+  const content = `${nodes.length}|${JSON.stringify(budgets)}`;
+  contents.set(model, { zones, count: nodes.length, content });
+  return content;
 }
 
 const networkContents = new WeakMap<System['network'], string>();

@@ -28,16 +28,19 @@ export function mentioned(code: unknown, kind: string, found = new Set<string>()
 }
 
 function collect(code: object, found: Map<string, Set<string>>): Mentions {
-  if ('kind' in code && typeof code.kind === 'string' && 'name' in code && typeof code.name === 'string') {
-    const names = found.get(code.kind);
-    if (names === undefined) found.set(code.kind, new Set([code.name]));
-    else names.add(code.name);
-  }
+  if ('kind' in code && typeof code.kind === 'string' && 'name' in code && typeof code.name === 'string') add(found, code.kind, code.name);
+  if ('function' in code && typeof code.function === 'string') add(found, 'function', code.function);
   for (const key in code) {
     const part = (code as Record<string, unknown>)[key];
     if (typeof part === 'object' && part !== null) collect(part, found);
   }
   return found;
+}
+
+function add(found: Map<string, Set<string>>, kind: string, name: string): void {
+  const names = found.get(kind);
+  if (names === undefined) found.set(kind, new Set([name]));
+  else names.add(name);
 }
 
 /** Whether clauses, or what they are made of, speak of load, messages or delays: those follow from what handlers do. */
@@ -68,8 +71,7 @@ export function parametersOf(protocol: ProtocolCode, requirement: number): Set<s
     mentioned(code, 'parameter', parameters);
     for (const name of mentioned(code, 'quorum')) visit(protocol.quorums.find((quorum) => quorum.name === name)?.value);
     for (const name of mentioned(code, 'constant')) visit(protocol.constants.find((constant) => constant.name === name)?.value);
-    const calls = JSON.stringify(code)?.match(/"function":"[^"]+"/g) ?? [];
-    for (const call of calls) visit(protocol.functions.find((known) => call === `"function":${JSON.stringify(known.name)}`)?.body);
+    for (const name of mentioned(code, 'function')) visit(protocol.functions.find((known) => known.name === name)?.body);
   };
   visit(protocol.requirements[requirement]?.condition);
   return parameters;

@@ -145,8 +145,14 @@ function signedUpperQuantile(distribution: Distribution, tail: number): number {
   }
 }
 
+/** The same few tails are asked for of every link. */
+const normalQuantiles = new Map<number, number>();
+const mostNormalQuantiles = 100;
+
 /** z with P(Z > z) = `tail` (0 < tail < 1), by halving on `normalTail`. */
 function upperNormalQuantile(tail: number): number {
+  const known = normalQuantiles.get(tail);
+  if (known !== undefined) return known;
   let low = -40;
   let high = 40;
   for (let step = 0; step < 70; step++) {
@@ -154,6 +160,8 @@ function upperNormalQuantile(tail: number): number {
     if (normalTail(middle) > tail) low = middle;
     else high = middle;
   }
+  if (normalQuantiles.size >= mostNormalQuantiles) normalQuantiles.clear();
+  normalQuantiles.set(tail, high);
   return high;
 }
 

@@ -118,15 +118,19 @@ export class Trials {
 
   /** The first candidate of a direction that mends, candidates being in order of cost; null when none does or time is up. */
   private first({ candidates, monotone }: Direction, mends: (tried: System) => boolean): Candidate | null {
-    const all = [...candidates];
     const works = (candidate: Candidate): boolean => {
       const tried = this.try(candidate);
       return tried !== null && mends(tried);
     };
     try {
+      if (!monotone) {
+        for (const candidate of candidates) if (works(candidate)) return candidate;
+        return null;
+      }
+      const all = [...candidates];
       // What a few more nodes mend, many more may break again: limits that depend on their number.
-      if (monotone && all.length > 4 && !all.slice(-2).some(works)) return all.slice(0, 2).find(works) ?? null;
-      if (monotone && all.length > mostTriedInTurn) return halve(all, works);
+      if (all.length > 4 && !all.slice(-2).some(works)) return all.slice(0, 2).find(works) ?? null;
+      if (all.length > mostTriedInTurn) return halve(all, works);
       return all.find(works) ?? null;
     } catch (error) {
       if (error instanceof OutOfWork) return null;

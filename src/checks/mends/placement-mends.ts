@@ -7,6 +7,39 @@ import { type Candidate, mostAdded, sizeEdits } from './mend-candidates.ts';
 import { withPlacement, withZone, zonesAreNodeSets } from './placement.ts';
 import { channelEdits } from './zone-channels.ts';
 
+type Trial = Required<Pick<Candidate, 'cost' | 'key' | 'overrides' | 'change'>>;
+
+/**
+ * A candidate that is put into words only if it is offered. A class, since V8 keeps the getters of an object literal, and all that
+ * they point to, until it collects the whole heap.
+ */
+class Spreading implements Candidate {
+  readonly weakens = false;
+  readonly cost: Trial['cost'];
+  readonly key: Trial['key'];
+  readonly overrides: Trial['overrides'];
+  readonly change: Trial['change'];
+
+  constructor(
+    private readonly titleOf: () => string,
+    private readonly editsOf: () => readonly TextEdit[],
+    { cost, key, overrides, change }: Trial,
+  ) {
+    this.cost = cost;
+    this.key = key;
+    this.overrides = overrides;
+    this.change = change;
+  }
+
+  get title(): string {
+    return this.titleOf();
+  }
+
+  get edits(): readonly TextEdit[] {
+    return this.editsOf();
+  }
+}
+
 /**
  * The nodes of a group dealt out in turn over the zones that may go out, so that each takes as few as possible with it;
  * then the same with more nodes. Only where no zone stands for its nodes in a set: then nothing else depends on who is where.
@@ -17,22 +50,18 @@ export function* placementMends(code: SystemCode, system: System, group: NodeGro
   for (let added = 0; added <= mostAdded; added++) {
     const zones = deal(group.size + added);
     if (!canSpread(group, zones, added)) return;
-    yield {
-      get title() {
-        const over = namesOf(system, zones);
-        return added === 0
-          ? `Spread ${wholeOf(group)} evenly over ${over}`
-          : `Raise \`${group.name}\` from ${group.size} to ${group.size + added} nodes and spread them evenly over ${over}`;
-      },
-      get edits() {
-        return spreadEdits(system, group, zones, added);
-      },
+    const title = (): string => {
+      const over = namesOf(system, zones);
+      return added === 0
+        ? `Spread ${wholeOf(group)} evenly over ${over}`
+        : `Raise \`${group.name}\` from ${group.size} to ${group.size + added} nodes and spread them evenly over ${over}`;
+    };
+    yield new Spreading(title, () => spreadEdits(system, group, zones, added), {
       cost: 0.9 + added,
-      weakens: false,
       key: `placement ${group.name} ${group.size + added} ${zones}`,
       overrides: added === 0 ? null : { groupSizes: { [group.name]: group.size + added } },
       change: (expanded) => withPlacement(expanded, group.name, zones),
-    };
+    });
   }
 }
 
@@ -71,25 +100,24 @@ export function* zoneMends(code: SystemCode, system: System, group: NodeGroup, m
       if (!canSpread(group, zones, added)) break;
       // Too few nodes reach no new zone.
       if (!names.every((_, i) => zones.includes(system.zones.length + i))) continue;
-      yield {
-        get title() {
-          const news = `${larger.names.length === 1 ? 'zone' : 'zones'} ${joined(larger.names.map((each) => `\`${each}\``))}`;
-          const raised = added > 0 ? `, raise \`${group.name}\` to ${group.size + added} nodes` : '';
-          const them = added > 0 ? 'them' : wholeOf(group);
-          return `Add ${news}${raised} and spread ${them} evenly over ${namesOf(larger.system, zones)}`;
-        },
-        get edits() {
-          const declared = { ...last.span, start: last.span.end };
-          const listed = outages.map((zone) => larger.system.zones[zone]?.name).join(', ');
-          return [
-            { span: declared, text: larger.names.map((each) => `\n  zone ${each}`).join('') },
-            ...channelEdits(code, system, budget.zones, larger.names),
-            ...spreadEdits(larger.system, group, zones, added),
-            { span: budget.targetsSpan, text: `[${listed}]` },
-          ];
-        },
+      const title = (): string => {
+        const news = `${larger.names.length === 1 ? 'zone' : 'zones'} ${joined(larger.names.map((each) => `\`${each}\``))}`;
+        const raised = added > 0 ? `, raise \`${group.name}\` to ${group.size + added} nodes` : '';
+        const them = added > 0 ? 'them' : wholeOf(group);
+        return `Add ${news}${raised} and spread ${them} evenly over ${namesOf(larger.system, zones)}`;
+      };
+      const edits = (): TextEdit[] => {
+        const declared = { ...last.span, start: last.span.end };
+        const listed = outages.map((zone) => larger.system.zones[zone]?.name).join(', ');
+        return [
+          { span: declared, text: larger.names.map((each) => `\n  zone ${each}`).join('') },
+          ...channelEdits(code, system, budget.zones, larger.names),
+          ...spreadEdits(larger.system, group, zones, added),
+          { span: budget.targetsSpan, text: `[${listed}]` },
+        ];
+      };
+      yield new Spreading(title, edits, {
         cost: 1.9 * newZones + added,
-        weakens: false,
         key: `zones ${names} ${spanKey(budget.targetsSpan)} ${group.name} ${group.size + added}`,
         overrides: added === 0 ? null : { groupSizes: { [group.name]: group.size + added } },
         change: (expanded) => {
@@ -97,7 +125,7 @@ export function* zoneMends(code: SystemCode, system: System, group: NodeGroup, m
           for (const each of larger.names) changed = withZone(changed, each, last.parent, budget.targetsSpan);
           return withPlacement(changed, group.name, zones);
         },
-      };
+      });
     }
   }
 }
@@ -156,7 +184,7 @@ function dealing(system: System, outages: readonly number[], { attributes: { wei
   const inside = outermost.map((zone) => innermost.filter((leaf) => isWithin(leaf, zone)));
   return (size) => {
     if (inside.length === 0) return [];
-    const turns = Array.from({ length: size }, (_, i) => i % inside.length);
+    const turns = new Array<number>(size).fill(0).map((_, i) => i % inside.length);
     const places = haveWeights(weights) && size === weights.length ? balanced(weights, inside.length) : turns;
     const taken = inside.map(() => 0);
     const dealt = places.map((place) => {
