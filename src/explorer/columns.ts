@@ -20,13 +20,12 @@ export class Column {
   }
 }
 
-/** A small number for each state that is still to be followed. Those before the last one that was asked for are forgotten, by block. */
+/** A small number for each state that is still to be followed. */
 export class PassingColumn {
   private readonly blocks: (Uint8Array | undefined)[] = [];
   private first = 0;
 
   get(at: number): number {
-    for (; this.first < at >>> columnBits; this.first++) this.blocks[this.first] = undefined;
     return this.blocks[at >>> columnBits]?.[at & (columnSize - 1)] ?? 0;
   }
   set(at: number, value: number): void {
@@ -36,6 +35,10 @@ export class PassingColumn {
       this.blocks[at >>> columnBits] = block;
     }
     block[at & (columnSize - 1)] = value;
+  }
+  /** Those before a state may be 0 from now on. */
+  forgetBefore(at: number): void {
+    for (; this.first < at >>> columnBits; this.first++) this.blocks[this.first] = undefined;
   }
   get bytes(): number {
     return (this.blocks.length - this.first) << columnBits;

@@ -82,7 +82,7 @@ export class Outbox {
     return true;
   }
 
-  add(offset: number, meta: number, state: Int32Array, hash: number): void {
+  add(offset: number, meta: number, state: Int32Array, hash: number, asleep: number = 0): void {
     const size = wordsOf(state[0] as number);
     const end = this.top + Field.state + size;
     if (end > this.words.length) this.words = grown(this.words, 2 * end);
@@ -90,7 +90,7 @@ export class Outbox {
     words[top + Field.offset] = offset;
     words[top + Field.meta] = meta;
     words[top + Field.hash] = hash;
-    words[top + Field.asleep] = 0;
+    words[top + Field.asleep] = asleep;
     for (let i = 0; i < size; i++) words[top + Field.state + i] = state[i] as number;
     this.last = top;
     this.top = end;

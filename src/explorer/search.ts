@@ -165,7 +165,7 @@ export class Search extends Endless implements Sharing {
     const records = new Outbox();
     if (share) share.write(saved, records);
     else if (journal.writes) {
-      store.show(saved, states, (words, size, state) => records.add(state, store.parentOf(state), words, hashOf(words, size)));
+      store.show(saved, states, (words, size, state) => store.write(records, state, state, words, hashOf(words, size)));
     }
     this.saved = states;
     const progress = this.progress(state, levelEnd);
@@ -207,7 +207,7 @@ export class Search extends Endless implements Sharing {
         lessons.endStride();
       }
       if (share) share.restore(inOrder(part.states));
-      else for (const each of inOrder(part.states)) this.store.add(each.words, each.position, each.hash, each.meta);
+      else for (const each of inOrder(part.states)) this.store.restore(each);
       last = part.progress;
     }
     if (!last) return null;
@@ -219,7 +219,8 @@ export class Search extends Endless implements Sharing {
     }
     this.goOnFrom(last);
     this.saved = handover?.saved ?? this.states;
-    share?.resume(last.state);
+    if (share) share.resume(last.state);
+    else this.store.asleep.forgetBefore(last.state);
     if (crew && crew.index > 0) this.transitions = 0;
     return last;
   }
@@ -269,6 +270,7 @@ export class Search extends Endless implements Sharing {
     } finally {
       this.takeOwn(from);
     }
+    this.store.asleep.forgetBefore(to);
   }
 
   /** Stores what came of the states from one on, alone. */

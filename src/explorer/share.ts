@@ -110,6 +110,7 @@ export class Share {
     this.next = this.ownFrom(to);
     stride.begin(to - from);
     store.show(next, this.next, (words, size, own) => stride.add(numbers.get(own) - from, store.asleep.get(own), words, size));
+    store.asleep.forgetBefore(this.next);
     return stride.end();
   }
 
@@ -126,7 +127,7 @@ export class Share {
       for (const outbox of outboxes) outbox.begin();
       found?.show(from, Math.min(states, from + dealtMost), (words, size, state) => {
         const hash = hashOf(words, size);
-        (outboxes[this.offers.ownerOf(hash)] as Outbox).add(state, found.parentOf(state), words, hash);
+        found.write(outboxes[this.offers.ownerOf(hash)] as Outbox, state, state, words, hash);
       });
       this.restore(inOrder(this.crew.exchange(outboxes.map(({ content }) => content))));
     }
@@ -137,24 +138,25 @@ export class Share {
   write(from: number, into: Outbox): void {
     const { store, numbers } = this;
     store.show(this.ownFrom(from), store.count, (words, size, own) => {
-      into.add(numbers.get(own), store.parentOf(own), words, hashOf(words, size));
+      store.write(into, numbers.get(own), own, words, hashOf(words, size));
     });
   }
 
   /** Takes its own among states that were saved, in order. */
   restore(saved: Iterable<Records>): void {
     const { store, numbers } = this;
-    for (const { offset, meta, hash, words, position } of saved) {
-      this.states = offset + 1;
-      if (this.offers.ownerOf(hash) !== this.crew.index) continue;
-      numbers.push(offset);
-      store.add(words, position, hash, meta);
+    for (const record of saved) {
+      this.states = record.offset + 1;
+      if (this.offers.ownerOf(record.hash) !== this.crew.index) continue;
+      numbers.push(record.offset);
+      store.restore(record);
     }
   }
 
   /** Goes on with a state, once all workers have what was found before. */
   resume(next: number): void {
     this.next = this.ownFrom(next);
+    this.store.asleep.forgetBefore(this.next);
     Share.agreeOn(this.tell(Int32Array.of(this.states)), 0);
   }
 

@@ -1,6 +1,7 @@
 import { AscendingColumn, PassingColumn } from './columns.ts';
 import { Group, PackedList } from './packed-list.ts';
 import { hashOf, type Layout, lengthIn, type PackedState, wordsOf } from './packed-state.ts';
+import type { Outbox, Records } from './records.ts';
 
 /** Share of the table that may be taken; more of one that needn't grow again. */
 const loadMost = 0.75;
@@ -79,6 +80,16 @@ export class StateStore {
     if (size > this.sizeMost) this.sizeMost = size;
     if (state >= this.countMost) this.enlarge(state + 1);
     return state;
+  }
+
+  /** Writes a state that `show` hands out, for `restore`. `number`: what it is called among all workers. */
+  write(into: Outbox, number: number, state: number, words: Int32Array, hash: number): void {
+    into.add(number, this.parentOf(state), words, hash, this.asleep.get(state));
+  }
+
+  /** Adds a state that another store has written. What sleeps in it decides what follows, once a search has left out too much. */
+  restore({ words, position, hash, meta, asleep }: Records): void {
+    this.asleep.set(this.add(words, position, hash, meta), asleep);
   }
 
   /** Makes room for so many states. */

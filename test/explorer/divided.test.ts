@@ -60,7 +60,7 @@ function divided(
 }
 
 describe('the same with one worker and with several', () => {
-  test.each(Array.from({ length: tries(120, 12) }, (_, seed) => seed))('random protocol %i', async (seed) => {
+  test.each(Array.from({ length: tries(120, 14) }, (_, seed) => seed))('random protocol %i', async (seed) => {
     const random = new Random(seed, 'divided');
     const oneIn = (count: number): boolean => random.nextInt(count) === 0;
     const talks = !oneIn(3);
