@@ -6,7 +6,7 @@ import { legParts, type PairGroup, pairGroups } from '../../facts/pairs.ts';
 import { nodeNames } from '../../model/node-names.ts';
 import type { System, Workload, WorkloadCall } from '../../model/system.ts';
 import { DelaySum } from '../../theory/probability/delay-sum.ts';
-import { Work } from '../../theory/work.ts';
+import { OutOfWork, Work } from '../../theory/work.ts';
 import type { SystemUnderCheck } from '../checks.ts';
 import { callAt, longerTimeouts } from '../mends/call-mends.ts';
 import { timerWork } from '../mends/timer-mends.ts';
@@ -56,15 +56,31 @@ interface Late {
 }
 
 function lateBy(checked: SystemUnderCheck, system: System, workload: Workload, call: WorkloadCall): Late | null {
+  const deployment = system.deployments[call.deployment];
+  if (call.timeout === null || deployment === undefined) return null;
+  try {
+    // The shortest way to an answer takes no kind of message twice. Most timeouts allow for all: then no handler is read.
+    if (lateAfter(system.protocols[deployment.protocol]?.messages.length ?? 0, checked, system, workload, call) === null) return null;
+  } catch (error) {
+    if (!(error instanceof OutOfWork)) throw error;
+  }
+  const rounds = knownBounds(system, deployment, call.operation, freshWork(checked))?.rounds.least ?? 0;
+  return lateAfter(Math.max(0, rounds - 2), checked, system, workload, call);
+}
+
+function freshWork({ effort, shouldStop }: SystemUnderCheck): Work {
+  return new Work(timerWork * effort, shouldStop);
+}
+
+/** @param delays of messages between the servers before they answer. */
+function lateAfter(delays: number, checked: SystemUnderCheck, system: System, workload: Workload, call: WorkloadCall): Late | null {
   const { timeout, targets } = call;
   const deployment = system.deployments[call.deployment];
   if (timeout === null || deployment === undefined) return null;
-  const fresh = (): Work => new Work(timerWork * checked.effort, checked.shouldStop);
-  const work = fresh();
+  const work = freshWork(checked);
   const groups = pairGroups(system, workload.clients, targets, work);
   const inTargets = new Set(targets);
   const own = workload.clients.filter((client) => inTargets.has(client)).length;
-  const delays = Math.max(0, (knownBounds(system, deployment, call.operation, fresh())?.rounds.least ?? 0) - 2);
   const inside = delays === 0 ? 0 : delays * leastDelay(system, pairGroups(system, deployment.members, deployment.members, work));
   let pairs = own;
   let answered = inside <= timeout ? own : 0;
@@ -83,7 +99,7 @@ function lateBy(checked: SystemUnderCheck, system: System, workload: Workload, c
   if (pairs === 0 || answered >= pairs / 2) return null;
   let shown: Late | null = null;
   for (const { group, sum } of trips) {
-    const median = sum.quantile(0.5, fresh()).value;
+    const median = sum.quantile(0.5, freshWork(checked)).value;
     const { from, to } = group;
     if (shown === null || median > shown.median) shown = { answered: answered / pairs, from, to, median, delays, inside };
   }
