@@ -3,16 +3,10 @@ import type { SystemLoad } from '../../facts/load.ts';
 import type { System } from '../../model/system.ts';
 
 /**
- * Whether an outage that moves work and doesn't make more of it may bring a node or link to its limit: not while all the work of a
- * second, done by the slowest alone, takes less than a second.
+ * Whether an outage that moves work and doesn't make more of it may bring a node or link to its limit: not while each node could do all
+ * the work of the deployments that know it.
  */
-export function mayOverload(load: SystemLoad): boolean {
-  const slowest = load.nodes.reduce((most, { service }) => Math.max(most, service.mean), 0);
-  return maySaturate(load) || load.nodes.reduce((sum, { rate }) => sum + (rate * slowest) / 1e9, 0) >= 1;
-}
-
-/** The same if the work of a call stays among the nodes that its deployment knows. */
-export function mayOverloadWithin(system: System, load: SystemLoad): boolean {
+export function mayOverload(system: System, load: SystemLoad): boolean {
   if (maySaturate(load) || load.unknown.length > 0) return true;
   const { calls, nodes } = load;
   const known = system.deployments.map((deployment) => nodesKnownTo(system, deployment));

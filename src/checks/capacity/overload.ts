@@ -9,7 +9,7 @@ import { timeBetweenBursts } from '../../theory/probability/queueing.ts';
 import type { SystemUnderCheck } from '../checks.ts';
 import { faultNote, faultPhrase, finiteOnes } from '../words.ts';
 import { loadDirections } from './lower-rates.ts';
-import { mayOverload, mayOverloadWithin } from './may-overload.ts';
+import { mayOverload } from './may-overload.ts';
 import { unknownLoads } from './unknown-load.ts';
 import { arithmetic, callName, heaviest, nodeName, percent } from './words.ts';
 
@@ -35,9 +35,9 @@ export function overloads(checked: SystemUnderCheck): Finding[] {
     ...amplified(system, load),
   ];
   if (load.nodes.some(({ open }) => open >= 1)) return findings;
-  if (!mayOverload(load) || system.faultModels.length === 0) return findings;
+  if (system.faultModels.length === 0) return findings;
   // Each outage takes reference runs of its own. A few protocols do work more after one, so a thorough check still looks.
-  if (effort <= 1 && !mayOverloadWithin(system, load)) {
+  if (effort <= 1 && !mayOverload(system, load)) {
     checked.leaveOpen();
     return findings;
   }
