@@ -6,7 +6,7 @@ import type { AllowedFaults } from './allowed-faults.ts';
 import { CannotExplore, Choices } from './choices.ts';
 import type { Clock } from './clock.ts';
 import { Composed, forgotten, type Handed, type Taken } from './handed.ts';
-import { Effects, type Failure, StepHost } from './host.ts';
+import { Effects, failureOf, StepHost } from './host.ts';
 import { Down } from './node-states.ts';
 import type { Numbering } from './numbering.ts';
 import { Outcomes } from './outcomes.ts';
@@ -492,9 +492,4 @@ export class Automata extends Outcomes {
 
 function equal(a: Int32Array, b: Int32Array): boolean {
   return a.length === b.length && a.every((value, i) => value === b[i]);
-}
-
-function failureOf(failure: unknown, deployment: number): Failure {
-  if (!(failure instanceof RuntimeFailure)) throw failure;
-  return { kind: failure.kind, message: failure.message, span: failure.span, deployment };
 }

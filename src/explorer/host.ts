@@ -1,5 +1,5 @@
 import type { Span } from '../base/source.ts';
-import type { CallHandle, Host, Instance, Payload, Program } from '../compiler/program.ts';
+import { type CallHandle, type Host, type Instance, type Payload, type Program, RuntimeFailure } from '../compiler/program.ts';
 import { FIRST_NODE_CALL } from '../compiler/runtime/values.ts';
 import type { Distribution } from '../model/values.ts';
 import { almostOne } from '../simulator/decided-draws.ts';
@@ -15,6 +15,12 @@ export interface Failure {
   readonly message: string;
   readonly span: Span;
   readonly deployment: number;
+}
+
+/** What a handler has thrown, as a failure; what is none is thrown on. */
+export function failureOf(failure: unknown, deployment: number): Failure {
+  if (!(failure instanceof RuntimeFailure)) throw failure;
+  return { kind: failure.kind, message: failure.message, span: failure.span, deployment };
 }
 
 /** What one step does besides changing its node's state. */

@@ -205,7 +205,7 @@ system Table {
 }
 `,
     );
-    const memory = ['--memory', '8'];
+    const memory = ['--memory', '6'];
     const alone = await run(['explore', 'dice.dsys', '--jobs', '1', ...memory]);
     expect(alone.code).toBe(3);
     expect(alone.stdout).toContain('or give it more memory with `--memory`');
