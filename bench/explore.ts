@@ -91,14 +91,22 @@ for (const { name, states, atLeast } of [
   { name: '5 million states', states: 5_000_000 },
   { name: 'all 27.6 million states', states: 30_000_000, atLeast: 1.6 },
 ]) {
-  const one = await explorePaxos(1, states, 1);
-  const two = await explorePaxos(1, states, 2);
+  const speedWith = async (workers: number): Promise<number> => {
+    const explored = await explorePaxos(1, states, workers);
+    return explored.states / explored.seconds / 1e6;
+  };
+  const [one, two]: [number[], number[]] = [[], []];
+  for (let round = 0; round < 3; round++) {
+    one.push(await speedWith(1));
+    two.push(await speedWith(2));
+  }
+  const reference = { name: 'one worker', value: percentile(one, 0.5) };
   report({
-    name: `${name}, two workers`,
-    value: two.states / two.seconds / 1e6,
+    name: `${name}, two workers, median`,
+    value: percentile(two, 0.5),
     unit: 'M states/s',
-    reference: { name: 'one worker', value: one.states / one.seconds / 1e6 },
-    atLeast: atLeast && (atLeast * one.states) / one.seconds / 1e6,
+    reference,
+    atLeast: atLeast && atLeast * reference.value,
   });
 }
 
