@@ -1,5 +1,5 @@
 // Keystroke to diagnostics over stdio, warm: what a user waits for while typing. Where a check takes long, the first diagnostics
-// have only syntax, names and types anew, so both times are told. Reference: a request that the server answers without looking
+// update only syntax, names and types, so both times are reported. Reference: a request that the server answers without looking
 // at any text, which is the price of the pipe and of JSON.
 import { LspClient } from '../test/support/lsp-client.ts';
 import { handler, positionOf, type Replaced, typing, values } from './edits.ts';

@@ -67,14 +67,14 @@ describe.each(someOf(texts, 15))('%s', (name, text) => {
         workspace.setText(uri, edited);
         const remembered = checkFile(workspace, uri).findings;
         // A check that may be broken off remembers nothing.
-        const anew = checkFile(workspace, uri, { shouldStop: () => false }).findings;
-        expect(remembered).toEqual(anew);
+        const fromScratch = checkFile(workspace, uri, { shouldStop: () => false }).findings;
+        expect(remembered).toEqual(fromScratch);
       }),
       { numRuns: tries(25, 3) },
     );
   });
 
-  it('is said anew when a number changes', () => {
+  it('is worded again when a number changes', () => {
     const uri = `file:///incremental/${name}`;
     const workspace = new Workspace({ readText: read, library });
     workspace.setText(uri, text);
@@ -125,10 +125,10 @@ it('is said the same where only what handlers do has changed', () => {
   ] as const) {
     workspace.setText(uri, served(answer, more));
     const remembered = checkFile(workspace, uri);
-    const anew = checkFile(workspace, uri, { shouldStop: () => false });
-    expect(anew.findings.filter(({ code }) => code.startsWith('DS3')).length).toBeGreaterThanOrEqual(3);
-    expect(remembered.findings).toEqual(anew.findings);
-    expect(remembered.systems.map(({ cards }) => cards)).toEqual(anew.systems.map(({ cards }) => cards));
+    const fromScratch = checkFile(workspace, uri, { shouldStop: () => false });
+    expect(fromScratch.findings.filter(({ code }) => code.startsWith('DS3')).length).toBeGreaterThanOrEqual(3);
+    expect(remembered.findings).toEqual(fromScratch.findings);
+    expect(remembered.systems.map(({ cards }) => cards)).toEqual(fromScratch.systems.map(({ cards }) => cards));
   }
 });
 
@@ -143,9 +143,9 @@ it('is said the same where a clause asks for the load, whether handlers change i
     for (const more of ['', 'count += 1', 'broadcast Note(7)', 'broadcast Note(7) broadcast Note(8)', 'count += 22']) {
       workspace.setText(uri, variant(served(1, more)));
       const remembered = checkFile(workspace, uri);
-      const anew = checkFile(workspace, uri, { shouldStop: () => false });
-      expect(remembered.findings).toEqual(anew.findings);
-      expect(remembered.systems.map(({ cards }) => cards)).toEqual(anew.systems.map(({ cards }) => cards));
+      const fromScratch = checkFile(workspace, uri, { shouldStop: () => false });
+      expect(remembered.findings).toEqual(fromScratch.findings);
+      expect(remembered.systems.map(({ cards }) => cards)).toEqual(fromScratch.systems.map(({ cards }) => cards));
     }
   }
 });

@@ -13,7 +13,7 @@ enum Meta {
   lookBits = 2,
 }
 
-/** Who is told what came of a stride. `order`: the place among what comes of the parent. */
+/** Receives a stride's new states and failed steps. `order`: the position among the parent's successors. */
 export interface Observer {
   /** A state is new in which there is something to look at. */
   add(parent: number, order: number, vector: Int32Array, length: number, look: number): void;

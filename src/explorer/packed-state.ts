@@ -4,7 +4,7 @@
  * usual. Of the messages, which ascend, only the distances are written. Zeros fill up the last byte, and the first word.
  */
 
-/** Bits of the size. If all are set, it is in the rest of the word, and the state begins anew in the next one. */
+/** Bits of the size. If all are set, the rest of the word holds the size, and the state follows from the next word on. */
 const sizeBits = 6;
 const sizeShift = 32 - sizeBits;
 const long = (1 << sizeBits) - 1;

@@ -1,3 +1,4 @@
+import { once } from '../base/once.ts';
 import { isSpan, type Span } from '../base/source.ts';
 import type { ProtocolCode } from './code.ts';
 
@@ -19,19 +20,15 @@ type Bodies = Pick<ProtocolCode, 'handlers' | 'functions'>;
 /** The code of a protocol, ready to be copied. Handlers and functions are most of it, and are copied when somebody reads them. */
 export class MovableProtocol {
   private readonly head: Movable<ProtocolCode>;
-  private bodies: Movable<Bodies> | undefined;
+  private readonly bodies: () => Movable<Bodies>;
 
   constructor(private readonly original: ProtocolCode) {
     this.head = new Movable<ProtocolCode>({ ...original, handlers: [], functions: [] });
+    this.bodies = once(() => new Movable({ handlers: original.handlers, functions: original.functions }));
   }
 
   moved(by: number): ProtocolCode {
-    let copies: Bodies | undefined;
-    const bodies = (): Bodies => {
-      this.bodies ??= new Movable({ handlers: this.original.handlers, functions: this.original.functions });
-      copies ??= this.bodies.moved(by);
-      return copies;
-    };
+    const bodies = once(() => this.bodies().moved(by));
     const copy = Object.defineProperties(this.head.moved(by), {
       handlers: { get: () => bodies().handlers },
       functions: { get: () => bodies().functions },

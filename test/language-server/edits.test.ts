@@ -80,10 +80,10 @@ it('says after any edits what a new server says', async () => {
     }
     now = now.replace(/spare =\n/, 'spare = 1\n');
     const fresh = await LspClient.start();
-    const [said, anew] = await Promise.all([client.change(uri, now), fresh.open(uri, now)]);
+    const [said, fromScratch] = await Promise.all([client.change(uri, now), fresh.open(uri, now)]);
     await fresh.stop();
-    expect(anew.length).toBeGreaterThan(2);
-    expect(said, now).toEqual(anew);
+    expect(fromScratch.length).toBeGreaterThan(2);
+    expect(said, now).toEqual(fromScratch);
   }
 });
 
