@@ -53,7 +53,7 @@ export function failurePhrase(requirement: Requirement, failure: Failure, facts:
   const phrase = breakingPhrase(failure, facts, fewestBreakingFaults(requirement, failure, facts));
   if (phrase !== null) return `${breakWords(requirement, failure)} if ${phrase}`;
   const breaks = requirement.kind === 'safety' ? 'unsafe' : 'can stop';
-  const { model } = facts.family;
+  const { model } = facts;
   return model === null || failsWithoutFaults(requirement, facts) ? `${breaks} even with no faults` : `${breaks} under \`${model.name}\``;
 }
 

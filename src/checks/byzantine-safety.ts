@@ -4,7 +4,7 @@ import { mentioned } from '../facts/mentions.ts';
 import type { GivenName } from '../model/code.ts';
 import type { Deployment, System } from '../model/system.ts';
 import type { SystemCheck } from './checks.ts';
-import { memberBudget, toleranceOf, withBudget } from './tolerance.ts';
+import { memberBudget, mostTolerated, withBudget } from './tolerance.ts';
 import { deploymentName } from './words.ts';
 
 /** A safety requirement that names one of these speaks of Byzantine members, whether or not any number of them breaks it. */
@@ -26,7 +26,7 @@ function isCovered(system: System, deployment: Deployment): boolean {
   if (requirements.length > 0 && names.some((name) => named.has(name))) return true;
   const most = deployment.members.length;
   const modelWith = (count: number) => withBudget(null, deployment, memberBudget(deployment, 'byzantine', count));
-  const tolerance = toleranceOf({ system, deployment, requirements, most, modelWith, options: { limit: 200_000 } });
+  const tolerance = mostTolerated({ system, deployment, requirements, most, modelWith, options: { limit: 200_000 } });
   return tolerance === null || tolerance.tolerated < most;
 }
 

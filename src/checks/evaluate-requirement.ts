@@ -1,7 +1,8 @@
-import type { Facts } from '../facts/facts.ts';
+import { Facts } from '../facts/facts.ts';
 import type { Expression, GivenName, Requirement } from '../model/code.ts';
 import { deploymentEnvironment } from '../model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../model/evaluate/evaluate.ts';
+import type { Deployment, System } from '../model/system.ts';
 import type { Value } from '../model/values.ts';
 import type { QuestionName } from '../model/words/questions.ts';
 import { NoValue, OutOfWork } from '../theory/work.ts';
@@ -9,7 +10,7 @@ import { causeOfCutOff, throwWhereCutOff } from './network/cut-off.ts';
 import { throwWhereUnhealed } from './network/unhealed.ts';
 import { asWritten } from './print.ts';
 import { type Answer, type Asked, BadArgument, NoAnswer, NoDelayBound, type QuestionCause } from './questions/answer.ts';
-import { answerQuestion } from './questions/index.ts';
+import { answerQuestion, faultless } from './questions/index.ts';
 
 /** Why a requirement does not hold: what its message, witness and mends are made from. */
 export type Cause =
@@ -105,17 +106,33 @@ function observe(facts: Facts): Observed {
   return observed;
 }
 
+/** The last answer to each question: it is asked again where a clause is shown with its numbers. */
+type Answers = Map<Expression, { readonly values: readonly Value[]; readonly answer: Answer }>;
+
+const calmAnswers = new WeakMap<Deployment, { readonly system: System; readonly answers: Answers }>();
+
+/** What is the same under all fault models. */
+function calmAnswersOf({ system, deployment }: Facts): Answers {
+  const known = calmAnswers.get(deployment);
+  if (known?.system === system) return known.answers;
+  const answers: Answers = new Map();
+  calmAnswers.set(deployment, { system, answers });
+  return answers;
+}
+
 function makeObserved(facts: Facts): Observed {
-  /** The last answer to each question: it is asked again where a clause is shown with its numbers. */
-  const answers = new Map<Expression, { readonly values: readonly Value[]; readonly answer: Answer }>();
+  const { system, deployment } = facts;
+  const own: Answers = new Map();
   const answerTo = (name: QuestionName, values: readonly Value[], expression: Expression & { readonly kind: 'intrinsic' }): Answer => {
+    const isCalm = faultless.has(name);
+    const answers = isCalm ? calmAnswersOf(facts) : own;
     const before = answers.get(expression);
     if (before?.values.every((value, i) => value === values[i])) return before.answer;
-    const answer = answered(name, { facts, values, texts: expression.arguments.map(asWritten) }, expression);
+    const asked = isCalm ? new Facts(system, deployment, null, facts.options) : facts;
+    const answer = answered(name, { facts: asked, values, texts: expression.arguments.map(asWritten) }, expression);
     answers.set(expression, { values, answer });
     return answer;
   };
-  const { system, deployment } = facts;
   const environment = deploymentEnvironment(system, deployment, {
     given: (name) => {
       observed.used.add(name);

@@ -11,11 +11,7 @@ const limit = 200_000;
  * Those of the faults that break a requirement without which it would hold: none can be left out. Null where the
  * requirement fails only under the fault model as a whole.
  */
-export function neededFaults(
-  requirement: Requirement,
-  faults: FaultSet,
-  { system, deployment, family: { model } }: Facts,
-): FaultSet | null {
+export function neededFaults(requirement: Requirement, faults: FaultSet, { system, deployment, model }: Facts): FaultSet | null {
   if (model === null) return null;
   const breaks = (kept: FaultSet): boolean =>
     evaluateRequirement(requirement, new Facts(system, deployment, modelOf(kept, model), { limit })).holds === false;

@@ -132,7 +132,7 @@ function clauseText({ condition, text }: Requirement, part: Failure['part']): st
 /** "`Log` on `replica` stops if zone `a` fails: …", without a full stop. */
 function messageOf(requirement: Requirement, failure: Failure, facts: Facts): string {
   const { system, deployment } = facts;
-  const { model } = facts.family;
+  const { model } = facts;
   const name = deploymentName(system, deployment);
   const phrase = failure.cause.kind === 'available' ? breakingPhrase(failure, facts) : null;
   if (failure.cause.kind === 'available' && phrase !== null && model !== null) {
@@ -254,7 +254,7 @@ function labelsOf(requirement: Requirement, failure: Failure, facts: Facts): Lab
   if (delay !== null && delaySpan && failure.cause.kind === 'numbers' && (failure.used.has('delay') || failure.used.has('slow_delay'))) {
     labels.push({ span: delaySpan, message: `messages can take ${formatDuration(delay)}` });
   }
-  const { model } = facts.family;
+  const { model } = facts;
   if (model === null) return labels;
   for (const index of spentBudgets(failure, facts, model)) {
     const budget = model.budgets[index];
@@ -334,7 +334,7 @@ function theory(code: string, { cause, used }: Failure, facts: Facts): { readonl
       return networkTheory(used);
     case 'DS3006':
       if (cause.kind === 'no-delay') {
-        const { model } = facts.family;
+        const { model } = facts;
         const crash = model === null || facts.family.budgetsThatReach(unresponsive, facts.deployment.members).length > 0;
         return {
           why:
@@ -355,7 +355,7 @@ function sentence(text: string): string {
 
 /** The finding of a question that passed its work limit. */
 export function undecidedFinding(requirement: Requirement, reason: string, facts: Facts): Finding {
-  const { model } = facts.family;
+  const { model } = facts;
   const under = model ? ` under \`${model.name}\`` : '';
   return {
     code: 'DS3090',
@@ -372,7 +372,7 @@ export function undecidedFinding(requirement: Requirement, reason: string, facts
 
 /** The finding of a clause that has no value. */
 export function notEvaluatedFinding(requirement: Requirement, error: { message: string }, facts: Facts): Finding {
-  const { model } = facts.family;
+  const { model } = facts;
   const under = model ? ` under \`${model.name}\`` : '';
   return {
     code: 'DS3091',

@@ -36,6 +36,7 @@ export function requirementFindings(checked: SystemUnderCheck, onTriedLoad?: () 
       return look.mends(failure);
     };
     const costly = new Set(failures.filter(({ broken }) => isCostly(system, broken)));
+    const isPutOff = trials.putsOff(failures.length);
     // Those come last, so that they take no work from the others.
     for (const failure of [...failures.filter((each) => !costly.has(each)), ...costly]) {
       const { finding, broken } = failure;
@@ -51,6 +52,7 @@ export function requirementFindings(checked: SystemUnderCheck, onTriedLoad?: () 
         findings[index] = { ...finding, help: trustHelp };
         continue;
       }
+      if (isPutOff) continue;
       const fixes = trials.find(
         requirementDirections(code, system, broken),
         (tried) => mends(tried, failure),
@@ -184,7 +186,7 @@ function quorumsMetByNobody(system: System): ReadonlySet<string> {
 }
 
 function brokenOf(facts: Facts, outcome: Failure, requirement: number): Broken {
-  const { model } = facts.family;
+  const { model } = facts;
   const spent = model === null ? [] : spentBudgets(outcome, facts, model);
   return {
     deployment: facts.deployment,

@@ -78,7 +78,7 @@ export function makeCard(facts: Facts, outcomes: readonly Evaluated[]): Resilien
   return {
     deployment: deployment.index,
     protocol: system.protocols[deployment.protocol]?.name ?? '',
-    faultModel: facts.family.model?.name ?? null,
+    faultModel: facts.model?.name ?? null,
     requirements: outcomes.map((evaluated) => verdictOf(evaluated, facts)),
     survives,
     numbers,
@@ -148,7 +148,7 @@ function detailOf(requirement: Requirement, outcome: Outcome, facts: Facts): str
 }
 
 /** ns for which neither side of a partition may have a quorum, until it heals; null where one always has, or nobody knows. */
-function waitForHealing(requirement: Requirement, { family: { model }, system, deployment, options }: Facts): number | null {
+function waitForHealing(requirement: Requirement, { model, system, deployment, options }: Facts): number | null {
   const longest = Math.max(0, ...(model?.budgets ?? []).map((budget) => (budget.kind === 'partition' ? (budget.heals ?? 0) : 0)));
   if (model === null || longest === 0) return null;
   const forever = { ...model, budgets: model.budgets.map((budget) => (budget.kind === 'partition' ? { ...budget, heals: null } : budget)) };
@@ -175,7 +175,7 @@ function conclusionOf(facts: Facts, outcomes: readonly Evaluated[]): Conclusion 
   if (outcomes.some(({ outcome }) => outcome.holds !== true)) return conclude('undecided', 'some requirements are undecided');
   if (hasUnknownLostDisks(facts)) return conclude('undecided', 'unknown: no requirement covers lost disks');
   if (hasUnknownByzantine(facts)) return conclude('undecided', 'unknown: no safety requirement covers Byzantine members');
-  const { model } = facts.family;
+  const { model } = facts;
   const survives = model === null ? 'all requirements hold with no faults' : 'survives all allowed faults';
   const margin = marginOf(facts);
   return { survives: true, summary: margin === null ? survives : `${survives}; ${margin}`, bearsNoCrash: margin === oneCrash };

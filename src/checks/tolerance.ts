@@ -34,10 +34,17 @@ export interface ToleranceQuestion {
   readonly options: FactsOptions;
 }
 
-/** The largest number of faults under which the requirements hold, by halving; null when they do not hold with none. */
-export function toleranceOf({ system, deployment, requirements, most, modelWith, options }: ToleranceQuestion): Tolerance | null {
+/** The largest number of faults under which the requirements hold; null when they do not hold with none. */
+export function toleranceOf(question: ToleranceQuestion): Tolerance | null {
+  const found = mostTolerated(question);
+  return found && { ...found, first: found.first() };
+}
+
+/** The same by halving. What fails first is looked into only if it is asked for. */
+export function mostTolerated(question: ToleranceQuestion): (Omit<Tolerance, 'first'> & { first(): FirstFailure | null }) | null {
+  const { system, deployment, requirements, most, modelWith, options } = question;
   let exact = true;
-  let first: FirstFailure | null = null;
+  let first = (): FirstFailure | null => null;
   const survives = (count: number): boolean => {
     const facts = new Facts(system, deployment, modelWith(count), options);
     let decided = true;
@@ -46,14 +53,14 @@ export function toleranceOf({ system, deployment, requirements, most, modelWith,
       if (outcome.holds === true) continue;
       if (outcome.holds === false) {
         // The last number that fails is one more than what is borne.
-        first = { requirement, faults: faultsOf(requirement, outcome, facts), breaks: breakWords(requirement, outcome) };
+        first = () => ({ requirement, faults: faultsOf(requirement, outcome, facts), breaks: breakWords(requirement, outcome) });
         return false;
       }
       decided = false;
     }
     if (!decided) {
       exact = false;
-      first = null;
+      first = () => null;
     }
     return decided;
   };

@@ -1,46 +1,35 @@
-import { Fingerprint } from '../model/fingerprint.ts';
-import type { Deployment, FaultModel, NodeFault, System } from '../model/system.ts';
+import type { Budget, Deployment, FaultModel, NodeFault, System } from '../model/system.ts';
 import type { QuorumSystem, Value } from '../model/values.ts';
 import type { DeploymentName, GivenName } from '../model/words/names.ts';
-import {
-  type Federated,
-  federatedAvailability,
-  federatedBlocking,
-  federatedSplit,
-  federatedSplitting,
-  quorumContent,
-} from '../theory/federated/answers.ts';
+import type { Federated } from '../theory/federated/answers.ts';
 import { type Connectivity, connectivity, diameter } from '../theory/graphs/connectivity.ts';
 import { graphOf } from '../theory/graphs/graph.ts';
 import { BoundedMemo } from '../theory/memo.ts';
-import { type Availability, isAvailable } from '../theory/quorums/availability.ts';
-import { smallestBlockingSet } from '../theory/quorums/blocking.ts';
-import { FaultFamily, type FaultKinds, type FaultSet, unresponsive } from '../theory/quorums/fault-sets.ts';
-import { compile, type Formula, holds, leaves } from '../theory/quorums/formula.ts';
-import { findSplit, type Split } from '../theory/quorums/intersection.ts';
+import type { Availability } from '../theory/quorums/availability.ts';
+import { FaultFamily, type FaultKinds, type FaultSet, manifold, unresponsive } from '../theory/quorums/fault-sets.ts';
 import { OutOfWork, Work } from '../theory/work.ts';
+import { Among } from './among.ts';
 import { answeringPart } from './answering.ts';
 import { largestDrift } from './drift.ts';
+import { networkContent } from './links.ts';
 import { hasLoad, type NodeLoad, type SystemLoad, systemLoad } from './load.ts';
 import { longestPartition } from './longest-partition.ts';
 import { type DiskLoss, lostDisks } from './lost-disks.ts';
 import { messageLoss } from './message-loss.ts';
 import { degreesOf, edgeConnectivityOf, hopsOf, separationOf, worstDiameterOf } from './network-facts.ts';
 import { overTime } from './over-time.ts';
+import {
+  availability,
+  blockingSet,
+  type Intersection,
+  intersection,
+  mostFailing,
+  type Quantity,
+  type Smallest,
+  splittingSet,
+} from './quorum-facts.ts';
 import { peakMembers, scalingOf } from './scaling.ts';
 import { slowCpu, slowDelay, slowUtilisation } from './slow-members.ts';
-
-/** How two quorum systems meet: in a member that no admissible fault set makes Byzantine, or not. */
-export type Intersection =
-  | { readonly verdict: 'holds' }
-  | { readonly verdict: 'no-quorum' }
-  | { readonly verdict: 'fails'; readonly split: Split };
-
-/** A number of the fault model with a fault set that attains it. */
-export interface Quantity {
-  readonly value: number;
-  readonly faults: FaultSet;
-}
 
 const counts: Partial<Record<GivenName, FaultKinds>> = {
   crashed: ['crash'],
@@ -97,11 +86,6 @@ const values: Readonly<Record<DeploymentName, (facts: Facts) => Value | undefine
 
 const connectivities = new BoundedMemo<Connectivity>();
 const diameters = new BoundedMemo<{ readonly hops: number | null }>();
-const availabilities = new BoundedMemo<Availability>();
-const intersections = new BoundedMemo<Intersection>();
-const covers = new BoundedMemo<{ readonly sets: readonly FaultSet[] | null }>();
-const blockings = new BoundedMemo<{ readonly nodes: readonly number[] | null; readonly size: number }>();
-const splittings = new BoundedMemo<{ readonly nodes: readonly number[] | null; readonly size: number }>();
 
 export interface FactsOptions {
   /** Steps that one question may take. */
@@ -118,21 +102,35 @@ export interface FactsOptions {
  * asked and remembered. Every question has its own work limit; one that passes it throws OutOfWork each time it is asked.
  */
 export class Facts {
-  readonly family: FaultFamily;
+  readonly members: Among;
+  private knownFamily: FaultFamily | undefined;
   private readonly quantities = new Map<GivenName, Quantity>();
   private readonly reached = new Map<string, FaultSet | null>();
   private knownLoad: SystemLoad | null | undefined;
-  /** The fault model, as text: with the same content the same fault sets are admissible. */
-  readonly content: string;
 
   constructor(
     readonly system: System,
     readonly deployment: Deployment,
-    model: FaultModel | null,
+    readonly model: FaultModel | null,
     readonly options: FactsOptions = {},
   ) {
-    this.family = new FaultFamily(system, model);
-    this.content = contentOf(system, model);
+    this.members = Among.of(deployment.members);
+  }
+
+  get family(): FaultFamily {
+    this.knownFamily ??= new FaultFamily(this.system, this.model);
+    return this.knownFamily;
+  }
+
+  /** The budgets and zones, as text: with the same content the same fault sets are admissible. */
+  get content(): string {
+    const { zones, nodes } = this.system;
+    const budgets = this.model?.budgets.map((budget) => {
+      if (budget.kind === 'outage') return [budget.count, budget.zones.map((zone) => [zone, zones[zone]?.nodes])];
+      if (budget.kind === 'partition') return [budget.kind, budget.heals === null];
+      return 'countSpan' in budget ? [budget.kind, budget.count, budget.nodes] : [];
+    });
+    return `${nodes.length}|${JSON.stringify(budgets)}`;
   }
 
   /** The value of a name that requirements may use; undefined for all others, and where it has none. */
@@ -146,9 +144,9 @@ export class Facts {
     if (known !== undefined) return known;
     const kinds = kindsCounted(name);
     if (kinds === undefined) return undefined;
-    const weights = heaviest[name] === undefined ? undefined : this.weights();
-    const family = name === 'ever_faulty' ? overTime(this.family) : this.family;
-    const quantity = family.maximum(kinds, this.deployment.members, this.work(), weights);
+    const { system, members, model } = this;
+    const subject = name === 'ever_faulty' ? { system, members, model: overTime(model) } : this;
+    const quantity = mostFailing(subject, kinds, heaviest[name] !== undefined, this.work());
     this.quantities.set(name, quantity);
     return quantity;
   }
@@ -175,7 +173,7 @@ export class Facts {
     const isWeighed = wanted.some((name) => heaviest[name] !== undefined);
     const together = (): FaultSet[] => {
       try {
-        return [this.family.maximum(kinds, this.deployment.members, this.work(), isWeighed ? this.weights() : undefined).faults];
+        return [mostFailing(this, kinds, isWeighed, this.work()).faults];
       } catch (error) {
         if (error instanceof OutOfWork) return [];
         throw error;
@@ -196,12 +194,8 @@ export class Facts {
       ...(kinds.includes('byzantine') ? faults.byzantine : []),
       ...(kinds.includes('timing') ? faults.slow : []),
     ]);
-    const weights = heaviest[name] === undefined ? undefined : this.weights();
-    return this.deployment.members.reduce((sum, node) => (failed.has(node) ? sum + (weights?.[node] ?? 1) : sum), 0);
-  }
-
-  private weights(): readonly number[] {
-    return this.system.nodes.map((node) => node.weight);
+    const weightOf = (node: number): number => (heaviest[name] === undefined ? 1 : (this.system.nodes[node]?.weight ?? 1));
+    return this.deployment.members.reduce((sum, node) => (failed.has(node) ? sum + weightOf(node) : sum), 0);
   }
 
   connectivity(): Connectivity {
@@ -260,72 +254,49 @@ export class Facts {
 
   /** Whether any allowed faults leave a quorum, of nodes that answer the deployment at all. */
   available(written: QuorumSystem): Availability {
-    const quorum = answeringPart(this, written);
-    return availabilities.get(`${quorumContent(quorum)}|${this.content}|${networkContent(this.system)}`, this.work(), (work) =>
-      quorum.kind === 'slices' ? federatedAvailability(this.family, quorum, work) : isAvailable(this.family, quorum, work),
-    );
+    return availability(this, answeringPart(this, written), this.work());
   }
 
   intersect(first: QuorumSystem, second: QuorumSystem): Intersection {
     return this.meet([first, second]);
   }
 
-  /**
-   * Whether two or three quorums, one of each system, always share a member that stays outside `sets` admissible sets of
-   * Byzantine members together.
-   */
+  /** As `intersection`. */
   meet(quorums: readonly QuorumSystem[], sets = 1): Intersection {
-    const texts = quorums.map((quorum, i) => (i > 0 && quorum === quorums[0] ? '' : quorumContent(quorum)));
-    return intersections.get(`${sets}|${texts.join('|')}|${this.content}`, this.work(), (work) => {
-      const { nodeCount } = this.family;
-      const [one, ...others] = quorums;
-      if (one?.kind === 'slices' && sets === 1 && others.length === 1 && others[0] === one) {
-        const found = federatedSplit(this.family, one, work);
-        if (found === undefined) return { verdict: 'no-quorum' };
-        return found === null ? { verdict: 'holds' } : { verdict: 'fails', split: found };
-      }
-      const compiled = new Map<QuorumSystem, Formula>();
-      for (const quorum of quorums) if (!compiled.has(quorum)) compiled.set(quorum, compile(quorum));
-      const [first, second, third] = quorums.map((quorum) => compiled.get(quorum));
-      if (first === undefined || second === undefined) return { verdict: 'no-quorum' };
-      if (![...compiled.values()].every((formula) => canForm(formula, nodeCount))) return { verdict: 'no-quorum' };
-      const strikes = this.family.manifold(sets).strikes(['byzantine']);
-      const split = findSplit({ first, second, ...(third === undefined ? {} : { third }), nodeCount, strikes, work });
-      return split === null ? { verdict: 'holds' } : { verdict: 'fails', split };
-    });
+    return intersection(this, quorums, sets, this.work());
   }
 
   /**
    * Fault sets of these kinds, at most `times` of them, that together touch all of `nodes`; null when no so many do. None
-   * are needed for no nodes.
+   * are needed for no nodes. So many sets within budgets are one set within budgets so many times as large.
+   *
+   * @param nodes ascending.
+   * @param timesOf how many of the sets may spend a budget, where not all do.
    */
-  cover(nodes: readonly number[], times: number, kinds: FaultKinds): readonly FaultSet[] | null {
-    return covers.get(`${times}|${kinds}|${nodes}|${this.content}`, this.work(), (work) => {
-      const family = this.family.manifold(times);
-      const { value, faults } = family.maximum(kinds, nodes, work);
-      if (value < nodes.length) return { sets: null };
-      const strikes = family.strikes(kinds);
-      strikes.admits([...faults.crashed, ...faults.omitting, ...faults.byzantine, ...faults.slow], true);
-      return { sets: this.family.deal(times, faults.outages, strikes) };
-    }).sets;
+  cover(
+    nodes: readonly number[],
+    times: number,
+    kinds: FaultKinds,
+    timesOf: (budget: Budget) => number = () => times,
+  ): readonly FaultSet[] | null {
+    const { system, members } = this;
+    const areMembers = nodes.length === members.nodes.length && nodes.every((node, place) => node === members.nodes[place]);
+    const model = manifold(this.model, timesOf);
+    const { value, faults } = mostFailing({ system, members: areMembers ? members : Among.of(nodes), model }, kinds, false, this.work());
+    if (value < nodes.length) return null;
+    const strikes = new FaultFamily(system, model).strikes(kinds);
+    strikes.admits([...faults.crashed, ...faults.omitting, ...faults.byzantine, ...faults.slow], true);
+    return this.family.deal(times, faults.outages, strikes);
   }
 
-  /**
-   * The smallest set of nodes whose loss leaves no quorum, null when even losing all leaves one; and of how many nodes the
-   * system is made.
-   */
-  blocking(written: QuorumSystem): { readonly nodes: readonly number[] | null; readonly size: number } {
-    const quorum = answeringPart(this, written);
-    return blockings.get(quorumContent(quorum), this.work(), (work) => {
-      if (quorum.kind === 'slices') return federatedBlocking(quorum, this.family.nodeCount, work);
-      const formula = compile(quorum);
-      return { nodes: smallestBlockingSet(formula, this.family.nodeCount, work), size: leaves(formula).length };
-    });
+  /** The smallest set of nodes whose loss leaves no quorum. */
+  blocking(written: QuorumSystem): Smallest {
+    return blockingSet(this, answeringPart(this, written), this.work());
   }
 
-  /** The smallest set of nodes whose lying splits a federated system, null when none does; and of how many nodes it is made. */
-  splitting(quorum: Federated): { readonly nodes: readonly number[] | null; readonly size: number } {
-    return splittings.get(quorumContent(quorum), this.work(), (work) => federatedSplitting(quorum, this.family.nodeCount, work));
+  /** The smallest set of nodes whose lying splits a federated system. */
+  splitting(quorum: Federated): Smallest {
+    return splittingSet(this, quorum, this.work());
   }
 
   /** The work that one question may take. */
@@ -337,47 +308,3 @@ export class Facts {
 
 /** Steps that one question may take: about a tenth of a second. */
 export const defaultLimit = 6_000_000;
-
-/** Whether all nodes together contain a quorum. */
-function canForm(formula: Formula, nodeCount: number): boolean {
-  const all = new Uint8Array(nodeCount);
-  for (const node of leaves(formula)) all[node] = 1;
-  return holds(formula, all);
-}
-
-/** Of a model, for the zones and nodes that it was last asked with: every deployment asks. */
-const contents = new WeakMap<FaultModel, { readonly zones: System['zones']; readonly count: number; readonly content: string }>();
-
-/** The budgets and zones, as text: what tells one family of fault sets from another. */
-function contentOf(system: System, model: FaultModel | null): string {
-  const { zones, nodes } = system;
-  if (model === null) return `${nodes.length}`;
-  const known = contents.get(model);
-  if (known?.zones === zones && known.count === nodes.length) return known.content;
-  const budgets = model.budgets.map((budget) => {
-    if (budget.kind === 'outage') return [budget.count, budget.zones.map((zone) => [zone, system.zones[zone]?.nodes])];
-    if (budget.kind === 'partition') return [budget.kind, budget.heals === null];
-    return 'countSpan' in budget ? [budget.kind, budget.count, budget.nodes] : [];
-  });
-  const content = `${nodes.length}|${JSON.stringify(budgets)}`;
-  contents.set(model, { zones, count: nodes.length, content });
-  return content;
-}
-
-const networkContents = new WeakMap<System['network'], string>();
-
-/** The links as text: what tells one network from another. */
-export function networkContent(system: System): string {
-  const { network } = system;
-  if (network.complete) return 'complete';
-  const known = networkContents.get(network);
-  if (known !== undefined) return known;
-  const links = new Fingerprint();
-  for (let i = 0; i < network.from.length; i++) {
-    links.word(network.from[i] as number);
-    links.word(2 * (network.to[i] as number) + (network.directed[i] as number));
-  }
-  const content = `${system.nodes.length}|${links.text}`;
-  networkContents.set(network, content);
-  return content;
-}

@@ -45,7 +45,7 @@ function membersWithDisk({ protocols }: System, { protocol, members, roles }: De
 /** The most members (or the heaviest) whose disks can be lost at once, with one such set of them. */
 export function lostDisks(
   loss: DiskLoss,
-  { system, deployment, family: { model } }: Facts,
+  { system, deployment, model }: Facts,
   work: Work,
 ): { readonly value: number; readonly faults: FaultSet } {
   const weights = loss === 'wiped_weight' ? system.nodes.map((node) => node.weight) : undefined;
@@ -54,7 +54,7 @@ export function lostDisks(
 }
 
 /** Whether a quorum is left of nodes that forget nothing, whichever others do. */
-export function remembering(loss: Forgetting, quorum: QuorumSystem, { system, family: { model } }: Facts, work: Work): Availability {
+export function remembering(loss: Forgetting, quorum: QuorumSystem, { system, model }: Facts, work: Work): Availability {
   const connected = { ...system, network: { ...system.network, complete: true } };
   return isAvailable(losses(loss, connected, model) ?? new FaultFamily(connected, null), quorum, work);
 }

@@ -1,9 +1,8 @@
-import type { Budget } from '../model/system.ts';
-import { FaultFamily } from '../theory/quorums/fault-sets.ts';
+import type { Budget, FaultModel } from '../model/system.ts';
 
 /** Who may have failed by the end of a run: once a node or zone is back, another can fail, and in the end all have. */
-export function overTime({ system, model }: FaultFamily): FaultFamily {
-  return new FaultFamily(system, model && { ...model, budgets: model.budgets.map(spentAgain) });
+export function overTime(model: FaultModel | null): FaultModel | null {
+  return model && { ...model, budgets: model.budgets.map(spentAgain) };
 }
 
 function spentAgain(budget: Budget): Budget {

@@ -7,7 +7,8 @@ import { mostTabled, noAnswers } from '../theory/probability/table.ts';
 import { type Uptimes, uptimesOf } from '../theory/probability/uptimes.ts';
 import { compile, type Formula, holds, leaves } from '../theory/quorums/formula.ts';
 import { OutOfWork } from '../theory/work.ts';
-import { networkContent } from './facts.ts';
+import { Among } from './among.ts';
+import { areLinked, networkContent } from './links.ts';
 
 /** What a deployment needs of the nodes that are up, before it is known how it can be computed. */
 export type Needs =
@@ -55,12 +56,12 @@ function withoutSharedSlices(needs: Needs): Needs {
 export function structureOf(system: System, written: Needs): Needed {
   const needs = withoutSharedSlices(written);
   const nodes = nodesOf(needs);
-  const graph = graphOf(system.network, system.nodes.length);
-  const together = graph.complete || isClique(graph, quorumNodes(needs));
+  const together = areLinked(system.network, Among.of(quorumNodes(needs).sort((a, b) => a - b)));
   const federated = hasSlices(needs);
   if (together && !federated) return { structure: { kind: 'formula', formula: formulaOf(needs) }, nodes, links: 'apart' };
   const uptimes = uptimesOf(system);
-  const relevant = together ? nodes : relays(graph, nodes);
+  const graph = together ? null : graphOf(system.network, system.nodes.length);
+  const relevant = graph === null ? nodes : relays(graph, nodes);
   const variable = relevant.filter((node) => canFail(uptimes, node));
   if (variable.length <= mostTabled) {
     const always = new Uint8Array(system.nodes.length).fill(1);
@@ -71,7 +72,7 @@ export function structureOf(system: System, written: Needs): Needed {
         kind: 'table',
         nodes: variable,
         always,
-        holds: (up) => isSatisfied(needs, up, together ? null : liveComponents(graph, up), compiled),
+        holds: (up) => isSatisfied(needs, up, graph && liveComponents(graph, up), compiled),
         answers: noAnswers(variable),
         key: `${JSON.stringify(needs)}|${together ? '' : networkContent(system)}|${variable}`,
       },
@@ -105,14 +106,6 @@ function quorumNodes(needs: Needs): number[] {
 function hasSlices(needs: Needs): boolean {
   if (needs.kind === 'atleast') return needs.of.some(hasSlices);
   return needs.kind === 'quorum' && needs.quorum.kind === 'slices';
-}
-
-function isClique({ out }: Graph, nodes: readonly number[]): boolean {
-  if (nodes.some((node) => (out[node]?.length ?? 0) < nodes.length - 1)) return false;
-  return nodes.every((node) => {
-    const next = new Set(out[node]);
-    return nodes.every((other) => other === node || next.has(other));
-  });
 }
 
 function canFail({ nodes, zones, zoneOf }: Uptimes, node: number): boolean {

@@ -48,6 +48,9 @@ export interface Direction {
 /** Most nodes and links in all the systems tried while one types: a bound on the time, reached by large systems or many findings. */
 const mostVisited = 5_000;
 
+/** With fewer trials than these for each finding, hardly a fix would be found. */
+const fewestForEach = 3;
+
 /** Thrown for each direction that is left: making an error takes as long as a small trial. */
 const tooMany = new OutOfWork('too many changes were tried');
 
@@ -78,6 +81,13 @@ export class Trials {
   /** Whether changes were left untried: with more effort there may be a mend. */
   get leftOpen(): boolean {
     return this.exhausted;
+  }
+
+  /** While one types, the fixes of more findings than the trials would do for are all left to the check that follows. */
+  putsOff(findings: number): boolean {
+    const isTooMuch = this.effort <= 1 && findings > 1 && findings * fewestForEach * this.size > mostVisited;
+    this.exhausted ||= isTooMuch;
+    return isTooMuch;
   }
 
   /**
@@ -155,7 +165,11 @@ export class Trials {
       this.exhausted = true;
       throw tooMany;
     }
-    this.visited += work * (this.system.nodes.length + this.system.network.from.length);
+    this.visited += work * this.size;
+  }
+
+  private get size(): number {
+    return this.system.nodes.length + this.system.network.from.length;
   }
 }
 

@@ -7,7 +7,7 @@ import { type Chance, saysUptime } from '../../theory/probability/uptimes.ts';
 import type { SystemUnderCheck } from '../checks.ts';
 import { evaluateRequirement } from '../evaluate-requirement.ts';
 import type { Candidate } from '../mends/mend-candidates.ts';
-import { memberBudget, toleranceOf, withBudget } from '../tolerance.ts';
+import { memberBudget, mostTolerated, withBudget } from '../tolerance.ts';
 import { deploymentName } from '../words.ts';
 import { deploymentAvailability } from './deployment.ts';
 
@@ -94,7 +94,7 @@ function chanceOf(system: System, deployment: Deployment): Chance | null {
 /** How many members may crash, whichever they are, nothing else failing; null where requirements fail with none. */
 function crashesBorne(system: System, deployment: Deployment): number | null {
   const requirements = system.protocols[deployment.protocol]?.requirements ?? [];
-  const tolerance = toleranceOf({
+  const tolerance = mostTolerated({
     system,
     deployment,
     requirements,

@@ -48,6 +48,9 @@ const answerers: Readonly<Record<QuestionName, Answerer>> = {
   ...probabilityAnswerers,
 };
 
+/** Those that ask nothing about faults. */
+export const faultless: ReadonlySet<QuestionName> = new Set(['resilience', 'load', 'capacity', 'splitting', 'message_time', 'round_trip']);
+
 export function answerQuestion(name: QuestionName, asked: Asked): Answer {
   return answerers[name](asked);
 }

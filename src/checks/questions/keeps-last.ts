@@ -44,7 +44,7 @@ function amongCopies(asked: Asked): Facts {
 
 /** How many faults can come one after the other: a zone takes all its nodes at once. */
 function strikes({ family, deployment }: Facts): number {
-  const { model } = overTime(family);
+  const model = overTime(family.model);
   const reaching = new Set(family.budgetsThatReach(unresponsive, deployment.members));
   return (model?.budgets ?? []).reduce((sum, budget, index) => sum + (reaching.has(index) && 'count' in budget ? budget.count : 0), 0);
 }

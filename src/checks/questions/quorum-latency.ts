@@ -1,12 +1,13 @@
+import { once } from '../../base/once.ts';
 import { formatDuration, listed } from '../../base/units.ts';
 import { answeringPart } from '../../facts/answering.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { MeanTimes } from '../../facts/mean-times.ts';
+import { availabilityQuestion } from '../../facts/quorum-facts.ts';
 import { nodeNames } from '../../model/node-names.ts';
 import { withinNodes } from '../../model/quorum-values.ts';
 import type { Budget, System } from '../../model/system.ts';
 import type { QuorumSystem } from '../../model/values.ts';
-import { quorumContent } from '../../theory/federated/answers.ts';
 import { ChargedMemo, shortName } from '../../theory/memo.ts';
 import { isAvailable } from '../../theory/quorums/availability.ts';
 import { FaultFamily } from '../../theory/quorums/fault-sets.ts';
@@ -35,7 +36,7 @@ export function quorumLatency(asked: Asked): Answer {
   const work = facts.work();
   let slowest: Heard | null = null;
   const times = new MeanTimes(system, work);
-  const strikes = facts.family.model !== null && answering.kind !== 'slices';
+  const strikes = facts.model !== null && answering.kind !== 'slices';
   const survivalOf = survival(facts, answering, work);
   for (const node of typeof from === 'number' ? [from] : strikes ? deployment.members : distinct(system, deployment.members, formula)) {
     const longest: number = slowest?.time ?? 0;
@@ -43,7 +44,7 @@ export function quorumLatency(asked: Asked): Answer {
     const calm = hear(trips, node, formula, times.nodeCount, work);
     if (calm === null) throw new BadArgument('it can never form a quorum', 0);
     const isExposed = strikes && calm.quorum?.length !== 0;
-    const heard = isExposed ? hearDespiteFaults(tripsOf(times, node, formula), calm, survivalOf(node), longest) : calm;
+    const heard = isExposed ? hearDespiteFaults(trips, calm, survivalOf(node), longest) : calm;
     if (slowest === null || heard.time > slowest.time) slowest = heard;
   }
   if (slowest === null) return { value: 0 };
@@ -112,17 +113,21 @@ type KeepQuorum = (nodes: readonly number[]) => boolean;
 const survivals = new ChargedMemo<boolean>(500_000);
 
 /** The question for each node that stays up. */
-function survival(facts: Facts, quorum: QuorumSystem, work: Work): (from: number) => KeepQuorum {
-  const subject = shortName(`${quorumContent(quorum)}|${facts.content}|${facts.networkContent}`);
+function survival(facts: Facts, asked: QuorumSystem, work: Work): (from: number) => KeepQuorum {
+  const { among, quorum, family, content } = availabilityQuestion(facts, asked);
+  const subject = shortName(content);
+  const faults = once(family);
   return (from) => {
-    let others: FaultFamily | undefined;
-    return (nodes) =>
-      survivals.get(`${subject}|${from}|${nodes.toSorted((a, b) => a - b)}`, work, () => {
-        others ??= sparing(facts.family, from);
-        const near = new Set(nodes);
+    const spared = among.place(from) ?? -1;
+    const others = once(() => sparing(faults(), spared));
+    return (nodes) => {
+      const places = nodes.map((node) => among.place(node) as number).sort((a, b) => a - b);
+      return survivals.get(`${subject}|${spared}|${places}`, work, () => {
+        const near = new Set(places);
         const part = withinNodes(quorum, (node) => near.has(node));
-        return isAvailable(others, part, work).verdict === 'holds';
+        return isAvailable(others(), part, work).verdict === 'holds';
       });
+    };
   };
 }
 

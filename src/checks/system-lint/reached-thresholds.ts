@@ -1,7 +1,8 @@
 import type { Finding } from '../../base/finding.ts';
 import { counted, listed } from '../../base/units.ts';
-import { Facts, type Intersection } from '../../facts/facts.ts';
+import { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import type { Intersection } from '../../facts/quorum-facts.ts';
 import type { ProtocolCode } from '../../model/code.ts';
 import { deploymentEnvironment } from '../../model/environment.ts';
 import { nodeNames } from '../../model/node-names.ts';
@@ -106,7 +107,7 @@ function apart(
 
 function unreached(threshold: Threshold, size: number, left: number, when: string, facts: Facts, isAll: boolean): Finding {
   const { system, deployment } = facts;
-  const model = facts.family.model;
+  const model = facts.model;
   return {
     code: 'DS3804',
     severity: isAll ? 'information' : 'warning',

@@ -17,6 +17,7 @@ const graphs = new WeakMap<Network, Graph>();
 
 /** The graph of a network; computed once for each network. */
 export function graphOf(network: Network, nodeCount: number): Graph {
+  if (network.complete) return { nodeCount, complete: true, directed: false, out: [], in: [] };
   const known = graphs.get(network);
   if (known !== undefined && known.nodeCount === nodeCount) return known;
   const edges: [number, number][] = [];
@@ -26,7 +27,7 @@ export function graphOf(network: Network, nodeCount: number): Graph {
     edges.push([from, to]);
     if (network.directed[i] !== 1) edges.push([to, from]);
   }
-  const graph = network.complete ? { nodeCount, complete: true, directed: false, out: [], in: [] } : makeGraph(nodeCount, edges);
+  const graph = makeGraph(nodeCount, edges);
   graphs.set(network, graph);
   return graph;
 }

@@ -1,4 +1,4 @@
-import type { FaultModel, NodeFault, System } from '../../model/system.ts';
+import type { Budget, FaultModel, NodeFault, System } from '../../model/system.ts';
 import { scaleWeights } from '../exact.ts';
 import { OutOfWork, type Work } from '../work.ts';
 import { type NodeBudget, Strikes } from './strikes.ts';
@@ -21,6 +21,11 @@ export type FaultKinds = readonly NodeFault[];
 /** A member in one of these states does not answer. A node with a timing fault is slow, not gone: it answers in the end. */
 export const unresponsive: FaultKinds = ['crash', 'omission', 'byzantine'];
 
+/** What fault sets need to know of a system. */
+export interface Ground extends Pick<System, 'zones' | 'network'> {
+  readonly nodes: { readonly length: number };
+}
+
 /**
  * The fault sets that a fault model admits: every combination within its budgets, all of which may be spent at once. This
  * is a fail-prone system in the sense of Malkhi & Reiter (1998). Without a fault model only the empty set is admitted.
@@ -31,7 +36,7 @@ export class FaultFamily {
   private readonly nodeBudgets: readonly NodeBudget[];
 
   constructor(
-    readonly system: System,
+    readonly system: Ground,
     readonly model: FaultModel | null,
   ) {
     this.nodeCount = system.nodes.length;
@@ -54,11 +59,12 @@ export class FaultFamily {
    * so many times as large, and the other way round: what one large budget pays can be dealt out to small ones.
    */
   manifold(times: number): FaultFamily {
-    if (this.model === null || times === 1) return this;
-    const budgets = this.model.budgets.map((budget) =>
-      'countSpan' in budget ? { ...budget, count: times * Math.floor(budget.count) } : budget,
-    );
-    return new FaultFamily(this.system, { ...this.model, budgets });
+    return times === 1
+      ? this
+      : new FaultFamily(
+          this.system,
+          manifold(this.model, () => times),
+        );
   }
 
   /**
@@ -202,8 +208,15 @@ export class FaultFamily {
   }
 }
 
+/** The fault model with each budget so many times as large. All keep their places: strikes and families know them by it. */
+export function manifold(model: FaultModel | null, timesOf: (budget: Budget) => number): FaultModel | null {
+  const larger = (budget: Budget): Budget =>
+    'countSpan' in budget ? { ...budget, count: timesOf(budget) * Math.floor(budget.count) } : budget;
+  return model && { ...model, budgets: model.budgets.map(larger) };
+}
+
 /** Every node that the fault set touches, slow ones left out. */
-export function goneNodes(system: System, faults: FaultSet): number[] {
+export function goneNodes(system: Ground, faults: FaultSet): number[] {
   const gone = new Set<number>([...faults.crashed, ...faults.omitting, ...faults.byzantine]);
   for (const zone of faults.outages) for (const node of system.zones[zone]?.nodes ?? []) gone.add(node);
   return [...gone].sort((a, b) => a - b);

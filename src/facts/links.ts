@@ -1,0 +1,53 @@
+import { Fingerprint } from '../model/fingerprint.ts';
+import type { Network, System } from '../model/system.ts';
+import type { Among } from './among.ts';
+
+const contents = new WeakMap<Network, string>();
+
+/** The links as text: what tells one network from another. */
+export function networkContent(system: System): string {
+  const { network } = system;
+  if (network.complete) return 'complete';
+  const known = contents.get(network);
+  if (known !== undefined) return known;
+  const links = new Fingerprint();
+  for (let i = 0; i < network.from.length; i++) {
+    links.word(network.from[i] as number);
+    links.word(2 * (network.to[i] as number) + (network.directed[i] as number));
+  }
+  const content = `${system.nodes.length}|${links.text}`;
+  contents.set(network, content);
+  return content;
+}
+
+const linked = new WeakMap<Among, { readonly network: Network; readonly answer: boolean }>();
+
+/** Whether a link leads from each of the nodes to each other. */
+export function areLinked(network: Network, among: Among): boolean {
+  if (network.complete) return true;
+  const known = linked.get(among);
+  if (known?.network === network) return known.answer;
+  const answer = linkedPairs(network, among) === among.nodes.length * (among.nodes.length - 1);
+  linked.set(among, { network, answer });
+  return answer;
+}
+
+/** Ordered pairs of two of the nodes; 0 where the links are too few for all of them. */
+function linkedPairs({ from, to, directed }: Network, among: Among): number {
+  const count = among.nodes.length;
+  if (2 * from.length < count * (count - 1)) return 0;
+  const seen = new Uint8Array(count * count);
+  let pairs = 0;
+  const add = (pair: number): void => {
+    pairs += 1 - (seen[pair] as number);
+    seen[pair] = 1;
+  };
+  for (let link = 0; link < from.length; link++) {
+    const a = among.place(from[link] as number);
+    const b = a === undefined ? undefined : among.place(to[link] as number);
+    if (a === undefined || b === undefined || a === b) continue;
+    add(a * count + b);
+    if (directed[link] === 0) add(b * count + a);
+  }
+  return pairs;
+}

@@ -1,0 +1,185 @@
+// What fault sets do to quorum systems. Each question is asked among the members where it names nobody else, and remembered.
+import type { FaultModel, Network, System } from '../model/system.ts';
+import type { QuorumSystem } from '../model/values.ts';
+import {
+  type Federated,
+  federatedAvailability,
+  federatedBlocking,
+  federatedSplit,
+  federatedSplitting,
+} from '../theory/federated/answers.ts';
+import { BoundedMemo } from '../theory/memo.ts';
+import { type Availability, isAvailable } from '../theory/quorums/availability.ts';
+import { smallestBlockingSet } from '../theory/quorums/blocking.ts';
+import { type FaultFamily, type FaultKinds, type FaultSet, unresponsive } from '../theory/quorums/fault-sets.ts';
+import { compile, type Formula, holds, leaves } from '../theory/quorums/formula.ts';
+import { findSplit, type Split } from '../theory/quorums/intersection.ts';
+import type { Work } from '../theory/work.ts';
+import { Among, type Seen } from './among.ts';
+import { areLinked, networkContent } from './links.ts';
+
+/** Who is asked about, under which faults. */
+export interface Subject {
+  readonly system: System;
+  readonly members: Among;
+  readonly model: FaultModel | null;
+}
+
+/** How two quorum systems meet: in a member that no admissible fault set makes Byzantine, or not. */
+export type Intersection =
+  | { readonly verdict: 'holds' }
+  | { readonly verdict: 'no-quorum' }
+  | { readonly verdict: 'fails'; readonly split: Split };
+
+/** A number of the fault model with a fault set that attains it. */
+export interface Quantity {
+  readonly value: number;
+  readonly faults: FaultSet;
+}
+
+/** A smallest set of nodes that does some harm, null when none does; and of how many nodes the quorum system is made. */
+export interface Smallest {
+  readonly nodes: readonly number[] | null;
+  readonly size: number;
+}
+
+/** Characters of the questions of one kind: some thousand of them. */
+const most = 200_000;
+const availabilities = new BoundedMemo<Availability>(most);
+const intersections = new BoundedMemo<Intersection>(most);
+const quantities = new BoundedMemo<Quantity>(most);
+const smallest = new BoundedMemo<Smallest>(most);
+
+const none = new Int32Array(0);
+const mesh: Network = {
+  complete: true,
+  from: none,
+  to: none,
+  directed: new Uint8Array(0),
+  linkClass: none,
+  classes: [],
+  kind: none,
+  kinds: 0,
+  pairClass: none,
+};
+
+/** Quorum systems among the members; among all nodes where they name others too. */
+export function quorumsAmong(
+  { system, members }: Pick<Subject, 'system' | 'members'>,
+  quorums: readonly QuorumSystem[],
+): { readonly among: Among; readonly seen: readonly Seen<QuorumSystem>[] } {
+  const among = quorums.every((quorum) => members.quorum(quorum) !== null) ? members : Among.all(system);
+  return { among, seen: quorums.map((quorum) => among.quorum(quorum) as Seen<QuorumSystem>) };
+}
+
+/** Whether a quorum system is available, ready to be asked in the numbers of `among`. */
+export interface AvailabilityQuestion {
+  readonly among: Among;
+  readonly quorum: QuorumSystem;
+  readonly family: () => FaultFamily;
+  /** All that the answer depends on. */
+  readonly content: string;
+}
+
+export function availabilityQuestion({ system, members, model }: Subject, quorum: QuorumSystem): AvailabilityQuestion {
+  // Where each member has a link to each other, no other node can come between them.
+  const isLinked = members.quorum(quorum) !== null && areLinked(system.network, members);
+  const among = isLinked ? members : Among.all(system);
+  const { value, content } = among.quorum(quorum) as Seen<QuorumSystem>;
+  return {
+    among,
+    quorum: value,
+    family: () => among.family(system, model, unresponsive, isLinked ? mesh : system.network),
+    content: `${content}|${among.faults(system, model, unresponsive)}|${isLinked ? '' : networkContent(system)}`,
+  };
+}
+
+/** Whether any allowed faults leave a quorum. */
+export function availability(subject: Subject, asked: QuorumSystem, given: Work): Availability {
+  const { among, quorum, family, content } = availabilityQuestion(subject, asked);
+  const found = availabilities.get(content, given, (work) =>
+    quorum.kind === 'slices' ? federatedAvailability(family(), quorum, work) : isAvailable(family(), quorum, work),
+  );
+  if (found.verdict !== 'fails') return found;
+  const sides = found.sides.map((side) => among.back(side));
+  return { verdict: 'fails', faults: among.faultsBack(found.faults), left: among.back(found.left), how: found.how, sides };
+}
+
+const lying: FaultKinds = ['byzantine'];
+
+/**
+ * Whether two or three quorums, one of each system, always share a member that stays outside `sets` admissible sets of
+ * Byzantine members together.
+ */
+export function intersection(subject: Subject, quorums: readonly QuorumSystem[], sets: number, given: Work): Intersection {
+  const { system, model } = subject;
+  const { among, seen } = quorumsAmong(subject, quorums);
+  const texts = seen.map((each, i) => (i > 0 && each === seen[0] ? '' : each.content));
+  const found = intersections.get(`${sets}|${texts.join('|')}|${among.faults(system, model, lying)}`, given, (work) =>
+    searchIntersection(
+      among.family(system, model, lying, mesh),
+      seen.map(({ value }) => value),
+      sets,
+      work,
+    ),
+  );
+  if (found.verdict !== 'fails') return found;
+  const { first, second, third, shared, faulty } = found.split;
+  const both = { first: among.back(first), second: among.back(second), ...(third && { third: among.back(third) }) };
+  return { verdict: 'fails', split: { ...both, shared: among.back(shared), faulty: among.back(faulty) } };
+}
+
+function searchIntersection(family: FaultFamily, quorums: readonly QuorumSystem[], sets: number, work: Work): Intersection {
+  const { nodeCount } = family;
+  const [one, ...others] = quorums;
+  if (one?.kind === 'slices' && sets === 1 && others.length === 1 && others[0] === one) {
+    const found = federatedSplit(family, one, work);
+    if (found === undefined) return { verdict: 'no-quorum' };
+    return found === null ? { verdict: 'holds' } : { verdict: 'fails', split: found };
+  }
+  const compiled = new Map<QuorumSystem, Formula>();
+  for (const quorum of quorums) if (!compiled.has(quorum)) compiled.set(quorum, compile(quorum));
+  const [first, second, third] = quorums.map((quorum) => compiled.get(quorum));
+  if (first === undefined || second === undefined) return { verdict: 'no-quorum' };
+  const all = new Uint8Array(nodeCount).fill(1);
+  if (![...compiled.values()].every((formula) => holds(formula, all))) return { verdict: 'no-quorum' };
+  const strikes = family.manifold(sets).strikes(lying);
+  const split = findSplit({ first, second, ...(third === undefined ? {} : { third }), nodeCount, strikes, work });
+  return split === null ? { verdict: 'holds' } : { verdict: 'fails', split };
+}
+
+/** The most members, or the most weight of them, that can fail in one of these ways at once. */
+export function mostFailing({ system, members, model }: Subject, kinds: FaultKinds, isWeighed: boolean, given: Work): Quantity {
+  const weights = isWeighed ? members.nodes.map((node) => system.nodes[node]?.weight ?? 1) : undefined;
+  const { value, faults } = quantities.get(`${members.faults(system, model, kinds)}|${weights}`, given, (work) =>
+    members.family(system, model, kinds, mesh).maximum(kinds, [...members.nodes.keys()], work, weights),
+  );
+  return { value, faults: members.faultsBack(faults) };
+}
+
+/** The nodes whose loss leaves no quorum. */
+export function blockingSet(subject: Subject, asked: QuorumSystem, given: Work): Smallest {
+  return smallestSet('blocking', subject, asked, given, (quorum, nodeCount, work) => {
+    if (quorum.kind === 'slices') return federatedBlocking(quorum, nodeCount, work);
+    const formula = compile(quorum);
+    return { nodes: smallestBlockingSet(formula, nodeCount, work), size: leaves(formula).length };
+  });
+}
+
+/** The nodes whose lying splits a federated system. */
+export function splittingSet(subject: Subject, asked: Federated, given: Work): Smallest {
+  return smallestSet('splitting', subject, asked, given, federatedSplitting);
+}
+
+function smallestSet<Quorum extends QuorumSystem>(
+  harm: string,
+  subject: Subject,
+  asked: Quorum,
+  given: Work,
+  search: (quorum: Quorum, nodeCount: number, work: Work) => Smallest,
+): Smallest {
+  const { among, seen } = quorumsAmong(subject, [asked]);
+  const { value, content } = seen[0] as Seen<Quorum>;
+  const { nodes, size } = smallest.get(`${harm}|${content}`, given, (work) => search(value, among.nodes.length, work));
+  return { nodes: nodes && among.back(nodes), size };
+}
