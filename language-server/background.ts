@@ -15,13 +15,18 @@ export class Background {
     private readonly quietMs: number,
   ) {}
 
-  /** Asks for a file's work, at once where somebody waits for it. Asking again does not put it off. */
-  want(uri: string, { atOnce = false }: { readonly atOnce?: boolean } = {}): void {
-    const due = performance.now() + (atOnce ? 0 : this.quietMs);
+  /** Asks for a file's work. Asking again does not put it off. */
+  want(uri: string, inMs = this.quietMs): void {
+    const due = performance.now() + inMs;
     const before = this.wanted.get(uri) ?? due;
     this.wanted.delete(uri);
     this.wanted.set(uri, Math.min(due, before));
     this.schedule();
+  }
+
+  /** Somebody waits for a file's work. */
+  hurry(uri: string): void {
+    if (this.running !== uri) this.want(uri, 0);
   }
 
   /** The file has changed: if its work is wanted, it is put off. */
@@ -70,5 +75,28 @@ export class Background {
       this.running = null;
       this.schedule();
     });
+  }
+}
+
+/** Requests that wait for work on a file. */
+export class Waiting {
+  private readonly waiting = new Map<string, (() => void)[]>();
+
+  wait(uri: string, atMostMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, atMostMs);
+      const list = this.waiting.get(uri) ?? [];
+      this.waiting.set(uri, list);
+      list.push(() => {
+        clearTimeout(timer);
+        resolve();
+      });
+    });
+  }
+
+  wake(uri: string): void {
+    const list = this.waiting.get(uri) ?? [];
+    this.waiting.delete(uri);
+    for (const resolve of list) resolve();
   }
 }

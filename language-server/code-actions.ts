@@ -8,14 +8,24 @@ import type { Session } from './session.ts';
 /** The fixes of the findings that touch a range, smallest change first. */
 export function codeActions(session: Session, uri: string, range: Range): CodeAction[] {
   const lines = session.linesOf(uri);
-  const offsets = offsetsOf(session, uri, range);
-  if (!lines || !offsets) return [];
-  const { start, end } = offsets;
-  return session
-    .findings(uri)
-    .filter(({ span }) => span.uri === uri && span.start <= end && start <= span.end)
+  if (!lines) return [];
+  return findingsAt(session, uri, range)
     .flatMap((finding) => [...(finding.fixes ?? []), ...acceptance(finding, lines)].map((fix) => toAction(session, finding, fix)))
     .filter((action) => action !== undefined);
+}
+
+/** How long a menu that was asked for waits for fixes that are still being tried, ms. */
+export const fixesPatienceMs = 3000;
+
+/** Whether an error in a range has no fix, at least so far. */
+export function lacksFix(session: Session, uri: string, range: Range): boolean {
+  return findingsAt(session, uri, range).some(({ severity, fixes = [] }) => severity === 'error' && fixes.length === 0);
+}
+
+function findingsAt(session: Session, uri: string, range: Range): Finding[] {
+  const offsets = offsetsOf(session, uri, range);
+  if (!offsets) return [];
+  return session.findings(uri).filter(({ span }) => span.uri === uri && span.start <= offsets.end && offsets.start <= span.end);
 }
 
 /** Where a range of a file begins and ends; null for a file that isn't there. */

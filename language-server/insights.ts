@@ -5,7 +5,7 @@ import type { AnalysisRequest } from '../src/pipeline/analysis-worker.ts';
 import { Analyst } from '../src/pipeline/analyst.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard } from '../src/pipeline/api.ts';
 import { reportOf, sharedParts } from '../src/pipeline/check.ts';
-import { Background } from './background.ts';
+import { Background, Waiting } from './background.ts';
 import type { Session } from './session.ts';
 
 /** What the insights tell the editor. */
@@ -50,7 +50,7 @@ export class Insights {
     (uri) =>
       this.guarded(() => this.computeCards(uri)).finally(() => {
         this.beingCarded = null;
-        this.wake(uri);
+        this.forCards.wake(uri);
       }),
     () => this.cardAnalyst.cancel(),
     quietMs,
@@ -66,7 +66,8 @@ export class Insights {
   /** Reports in which nothing is left to search for. */
   private readonly thorough = new WeakSet<CheckReport>();
   private readonly byContent = new Map<string, readonly DeploymentCard[]>();
-  private readonly waiting = new Map<string, (() => void)[]>();
+  private readonly forCards = new Waiting();
+  private readonly forChecks = new Waiting();
 
   constructor(
     private readonly session: Session,
@@ -81,7 +82,7 @@ export class Insights {
     else this.cardWork.touch(uri);
     if (this.thorough.has(report)) return;
     this.checkWork.drop(uri);
-    if (isOpenFile && report.systems.some(({ leftOpen }) => leftOpen)) this.checkWork.want(uri);
+    if (isOpenFile && this.isLeftOpen(report)) this.checkWork.want(uri);
   }
 
   /** The cards known so far; better ones are computed where they are not fresh. */
@@ -97,17 +98,16 @@ export class Insights {
   async waitForCards(uri: string, atMostMs: number): Promise<KnownCards> {
     const now = this.cards(uri);
     if (now.fresh) return now;
-    if (this.beingCarded === null) this.cardWork.want(uri, { atOnce: true });
-    await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, atMostMs);
-      const list = this.waiting.get(uri) ?? [];
-      this.waiting.set(uri, list);
-      list.push(() => {
-        clearTimeout(timer);
-        resolve();
-      });
-    });
+    if (this.beingCarded === null) this.cardWork.hurry(uri);
+    await this.forCards.wait(uri, atMostMs);
     return this.cards(uri);
+  }
+
+  /** Waits for what the quick check has left open, such as fixes. */
+  async waitForCheck(uri: string, atMostMs: number): Promise<void> {
+    if (!this.isLeftOpen(this.session.report(uri))) return;
+    this.checkWork.hurry(uri);
+    await this.forChecks.wait(uri, atMostMs);
   }
 
   dispose(): void {
@@ -117,10 +117,8 @@ export class Insights {
     this.checkAnalyst.close();
   }
 
-  private wake(uri: string): void {
-    const list = this.waiting.get(uri) ?? [];
-    this.waiting.delete(uri);
-    for (const resolve of list) resolve();
+  private isLeftOpen(report: CheckReport): boolean {
+    return !this.thorough.has(report) && report.systems.some(({ leftOpen }) => leftOpen);
   }
 
   private async computeCards(uri: string): Promise<void> {
@@ -142,7 +140,7 @@ export class Insights {
     this.known.set(uri, { report, cards });
     if (JSON.stringify(before) !== JSON.stringify(cards)) this.client.refresh();
     // Trying every run takes longer: nobody waits for that to see the cards.
-    this.wake(uri);
+    this.forCards.wake(uri);
     for (const { code, runnable } of report.systems) {
       if (!runnable || this.explored(code)) continue;
       if ((await this.cardsOf(code, 'explored')) === null) return;
@@ -189,6 +187,7 @@ export class Insights {
     this.thorough.add(better);
     this.session.improve(uri, better);
     this.client.publish(uri);
+    this.forChecks.wake(uri);
   }
 
   private async guarded(work: () => Promise<void>): Promise<void> {

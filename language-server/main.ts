@@ -1,5 +1,6 @@
 import {
   CancellationToken,
+  CodeActionTriggerKind,
   DidChangeWatchedFilesNotification,
   type ExecuteCommandParams,
   ExecuteCommandRequest,
@@ -32,7 +33,7 @@ import {
 import { incomingCalls, outgoingCalls, prepareCallHierarchy } from './call-hierarchy.ts';
 import { checkWorkspace } from './check-workspace.ts';
 import { clientOf, itemsFor } from './client.ts';
-import { codeActions } from './code-actions.ts';
+import { codeActions, fixesPatienceMs, lacksFix } from './code-actions.ts';
 import { codeLenses, withoutIcons } from './code-lenses.ts';
 import { Commands } from './commands.ts';
 import { completion } from './completion.ts';
@@ -206,7 +207,10 @@ connection.onDocumentFormatting(answer(({ textDocument: { uri } }) => formatting
 connection.onDocumentRangeFormatting(answer(({ textDocument: { uri }, range }) => formatting(session, uri, range)));
 connection.languages.semanticTokens.on(answer(({ textDocument: { uri } }) => semanticTokens(session, uri)));
 connection.onCodeAction(
-  answer(({ textDocument: { uri }, range }) => {
+  answer(async ({ textDocument: { uri }, range, context }) => {
+    // Editors also ask by themselves, at every keystroke.
+    const isAsked = context?.triggerKind !== CodeActionTriggerKind.Automatic;
+    if (isAsked && lacksFix(session, uri, range)) await insights.waitForCheck(uri, fixesPatienceMs);
     const fixes = codeActions(session, uri, range);
     // What is wrong comes first, and at once.
     return fixes.length > 0 ? fixes : quorumFixes.at(uri, range);

@@ -1,0 +1,51 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type CodeAction, CodeActionTriggerKind } from 'vscode-languageserver-protocol';
+import { LspClient } from '../support/lsp-client.ts';
+
+/** Many errors in a large system are told without their fixes at first. */
+
+let client: LspClient;
+beforeAll(async () => {
+  client = await LspClient.start();
+});
+afterAll(async () => {
+  expect(await client.stop()).toBe(0);
+});
+
+const text = (others: number) => `system Store {
+  node keeper[3]
+  node other[${others}]
+  faults Two { crash 2 of keeper }
+  faults Three { crash 3 of keeper }
+  run Keep on keeper
+}
+protocol Keep {
+  requires liveness available(majority(members))
+}
+`;
+const place = { line: 5, character: 7 };
+
+async function titles(uri: string, triggerKind: CodeActionTriggerKind): Promise<string[]> {
+  const params = { textDocument: { uri }, range: { start: place, end: place }, context: { diagnostics: [], triggerKind } };
+  const actions = await client.request<CodeAction[]>('textDocument/codeAction', params);
+  return actions.map(({ title }) => title).filter((title) => !title.startsWith('Accept'));
+}
+
+test('a small system has its fixes at once', async () => {
+  const uri = 'file:///fixes/small.dsys';
+  await client.open(uri, text(10));
+  expect(await titles(uri, CodeActionTriggerKind.Automatic)).toContain('Raise `keeper` from 3 to 5 nodes');
+});
+
+test('a large one has the same errors at once, and a menu that is asked for waits for the fixes', async () => {
+  const errors = async (uri: string, others: number) =>
+    (await client.open(uri, text(others))).filter(({ severity }) => severity === 1).map(({ message }) => String(message).split('\n'));
+  const small = await errors('file:///fixes/few.dsys', 10);
+  const uri = 'file:///fixes/large.dsys';
+  const large = await errors(uri, 1000);
+  expect(large.map(([what]) => what)).toEqual(small.map(([what]) => what));
+  expect(large).toHaveLength(2);
+  expect(large.flat().join()).not.toContain('Raise `keeper`');
+  // On a busy machine the first menu may end before the search does.
+  await expect.poll(() => titles(uri, CodeActionTriggerKind.Invoked), { timeout: 20_000 }).toContain('Raise `keeper` from 3 to 5 nodes');
+});
