@@ -1,76 +1,56 @@
 import type { Finding } from '../base/finding.ts';
 import type { Span } from '../base/source.ts';
 import { type Anchored, anchored } from '../model/anchored.ts';
-import { Memo } from '../theory/memo.ts';
 
-/** Characters of a fingerprint with its circumstances, at the least. */
-const fingerprintLength = 30;
+/** Versions of one thing that are kept: enough for typing back and forth. Each holds all that it was computed from. */
+const mostVersions = 3;
 
-/** What a check said, with the places of the code that it was said of. */
-interface Said<T> {
-  readonly spans: readonly Span[];
+/** What a check said of one version of some code. */
+interface Said<Code, T> {
+  readonly code: Code;
+  readonly circumstances: string;
   readonly result: T;
-  /** First and last index in `spans` of each place, made when it is first needed. */
-  index: Map<string, readonly [first: number, last: number]> | null;
+  /** First and last index among the code's places of each one, made when it is first needed. */
+  index: Index | null;
 }
 
 /**
  * Remembers what checks say of code by what the code says. Where only places have changed, the findings are moved to where
- * the code stands now.
+ * the code stands now. Code is taken apart only when other code comes under its name: most never changes.
  */
-export class AnchoredMemo<T extends { readonly findings: readonly Finding[] }> {
-  private readonly memo: Memo<Said<T>>;
-  /** What was said of code that has come once, by its name: most code never changes, and is not taken apart. */
-  private readonly firsts = new Map<string, { readonly code: object; readonly result: T } | 'came again'>();
-
-  /** @param most results remembered, roughly: each keeps the places of its code. Those asked for longest ago go first. */
-  constructor(private readonly most = 50) {
-    this.memo = new Memo(most * fingerprintLength);
-  }
+export class AnchoredMemo<Code extends object, T extends { readonly findings: readonly Finding[] }> {
+  /** The latest version first, the latest name last. */
+  private readonly byName = new Map<string, readonly Said<Code, T>[]>();
 
   /**
-   * As `get`, of code that a name tells from others: it is taken apart when other code comes under that name.
-   *
+   * @param mostNames those asked for longest ago go first.
    * @param parts as of `anchored`.
    */
-  getNamed<Code extends object>(
-    name: string,
-    code: Code,
-    parts: (code: Code) => readonly object[],
-    circumstances: string,
-    compute: () => T,
-  ): T {
-    const key = `${circumstances}|${name}`;
-    const first = this.firsts.get(key);
-    if (first === undefined) {
-      if (this.firsts.size >= this.most) this.firsts.delete(this.firsts.keys().next().value as string);
-      const result = compute();
-      this.firsts.set(key, { code, result });
-      return result;
-    }
-    if (first !== 'came again') {
-      if (first.code === code) return first.result;
-      this.firsts.set(key, 'came again');
-      this.get(anchored(first.code, parts(first.code as Code)), circumstances, () => first.result);
-    }
-    return this.get(anchored(code, parts(code)), circumstances, compute);
-  }
+  constructor(
+    private readonly mostNames: number,
+    private readonly parts: (code: Code) => readonly object[] = () => [],
+  ) {}
 
   /** @param circumstances what the result depends on besides the code. */
-  get({ content, spans }: Anchored, circumstances: string, compute: () => T): T {
-    const key = `${circumstances}|${content}`;
-    const said = this.memo.get(key, () => ({ spans, result: compute(), index: null }));
-    if (said.spans === spans) return said.result;
-    const findings = moved(said, spans);
+  get(name: string, code: Code, circumstances: string, compute: () => T): T {
+    const { byName } = this;
+    const apart = (of: Code): Anchored => anchored(of, this.parts(of));
+    const versions = byName.get(name) ?? [];
+    const said = versions.find(
+      (each) => each.circumstances === circumstances && (each.code === code || apart(each.code).content === apart(code).content),
+    ) ?? { code, circumstances, result: compute(), index: null };
+    byName.delete(name);
+    byName.set(name, [said, ...versions.filter((each) => each !== said)].slice(0, mostVersions));
+    if (byName.size > this.mostNames) byName.delete(byName.keys().next().value as string);
+    if (said.code === code || said.result.findings.length === 0) return said.result;
+    said.index ??= indexOf(apart(said.code).spans);
+    const findings = moved(said.result.findings, said.index, apart(code).spans);
     // A place that was put together from others in a way of its own cannot be followed.
     return findings === null ? compute() : { ...said.result, findings };
   }
 }
 
-function moved<T extends { readonly findings: readonly Finding[] }>(said: Said<T>, to: readonly Span[]): Finding[] | null {
-  if (said.result.findings.length === 0) return [];
-  said.index ??= indexOf(said.spans);
-  const { index } = said;
+function moved(findings: readonly Finding[], index: Index, to: readonly Span[]): Finding[] | null {
   let lost = false;
   const move = (span: Span): Span => {
     const whole = found(index, to, wholeKey(span), (place) => wholeKey(place));
@@ -84,7 +64,7 @@ function moved<T extends { readonly findings: readonly Finding[] }>(said: Said<T
     }
     return { uri: start.uri, start: start.offset, end: end.offset };
   };
-  const result = said.result.findings.map((finding) => movedFinding(finding, move));
+  const result = findings.map((finding) => movedFinding(finding, move));
   return lost ? null : result;
 }
 

@@ -14,7 +14,7 @@ interface Answers extends SystemAnalysis {
   readonly hasTriedLoad: boolean;
 }
 
-const answers = new AnchoredMemo<Answers>(60);
+const answers = new AnchoredMemo<SystemCode, Answers>(40, ({ protocols }) => protocols);
 
 /**
  * What the requirements of a system's deployments come to. While a handler is edited the answers stand, as long as the load
@@ -40,7 +40,7 @@ export function rememberedRequirements(checked: SystemUnderCheck, circumstances:
   const awaited = code.protocols.map((protocol) => `${protocol.handlers.length > 0} ${[...quorumsAwaited(protocol)].sort()}`);
   const load = code.protocols.some((protocol) => asksForLoad(protocol.requirements, protocol, system)) ? loadContent(checked) : '';
   const besides = `${circumstances}|${awaited.join('|')}|${load}`;
-  const known = answers.getNamed(`${code.uri} ${code.name}`, bare, ({ protocols }) => protocols, besides, compute);
+  const known = answers.get(`${code.uri} ${code.name}`, bare, besides, compute);
   return known.hasTriedLoad && !isNew ? compute() : known;
 }
 

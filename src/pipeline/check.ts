@@ -132,15 +132,15 @@ export function checkSystem(code: SystemCode, options: CheckOptions, computer: C
   };
 }
 
-const analyses = new AnchoredMemo<SystemAnalysis>(40);
-const lints = new AnchoredMemo<{ readonly findings: readonly Finding[] }>(300);
+const analyses = new AnchoredMemo<SystemCode, SystemAnalysis>(40, sharedParts);
+const lints = new AnchoredMemo<ProtocolCode, { readonly findings: readonly Finding[] }>(300);
 
 /** What a system has in common with others of its file: for `anchored`, which must always be given the same. */
 export function sharedParts({ protocols, adversaries, specifications }: SystemCode): readonly object[] {
   return [...protocols, ...adversaries, ...specifications];
 }
 
-/** The analysis of a system, computed anew only when what it says has changed. */
+/** The analysis of a system, computed again only when what it says has changed. */
 function analysisOf(
   code: SystemCode,
   expansion: Expansion & { readonly system: System },
@@ -154,13 +154,13 @@ function analysisOf(
   // What may be broken off is not remembered.
   if (options.shouldStop !== undefined) return analyze();
   const circumstances = JSON.stringify([options.effort ?? 1, overrides]);
-  return analyses.getNamed(`${code.uri} ${code.name}`, code, sharedParts, circumstances, () => analyze(circumstances));
+  return analyses.get(`${code.uri} ${code.name}`, code, circumstances, () => analyze(circumstances));
 }
 
 function lintOf(protocol: ProtocolCode, { protocols, systems }: CheckedFile, computer: Computer): readonly Finding[] {
   const read = readOf(protocol, protocols, systems);
   const lint = () => computer(() => ({ findings: lintFindings(protocol, read) }));
-  return lints.getNamed(`${protocol.span.uri} ${protocol.name}`, protocol, () => [], [...read].sort().join(), lint).findings;
+  return lints.get(`${protocol.span.uri} ${protocol.name}`, protocol, [...read].sort().join(), lint).findings;
 }
 
 /** Errors inside another system of the same file do not keep this one from being checked; all others do. */

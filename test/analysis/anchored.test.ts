@@ -17,10 +17,10 @@ const finding = (at: Span, more: Partial<Finding> = {}): Finding => ({
 });
 
 function memoOf(said: (first: Span, second: Span) => Finding) {
-  const memo = new AnchoredMemo();
+  const memo = new AnchoredMemo(1);
   let computed = 0;
   const check = (first: Span, second: Span, name?: string): readonly Finding[] =>
-    memo.get(anchored(code(first, second, name)), '', () => {
+    memo.get('P', code(first, second, name), '', () => {
       computed++;
       return { findings: [said(first, second)] };
     }).findings;
@@ -95,19 +95,13 @@ describe('content', () => {
 });
 
 describe('code that has a name', () => {
-  const memo = new AnchoredMemo();
+  const memo = new AnchoredMemo(1, ({ parts }: ReturnType<typeof code>) => parts);
   let computed = 0;
   const check = (named: ReturnType<typeof code>): readonly Finding[] =>
-    memo.getNamed(
-      'P',
-      named,
-      ({ parts }) => parts,
-      '',
-      () => {
-        computed++;
-        return { findings: [finding(named.parts[1]!.span)] };
-      },
-    ).findings;
+    memo.get('P', named, '', () => {
+      computed++;
+      return { findings: [finding(named.parts[1]!.span)] };
+    }).findings;
   const first = code(span(0, 4), span(5, 9));
 
   it('is looked at once as long as it is the same object, and moves with its places when it comes anew', () => {
@@ -121,5 +115,12 @@ describe('code that has a name', () => {
   it('is looked at again when it says something else', () => {
     expect(check(code(span(0, 4), span(6, 9), 'y'))).toEqual([finding(span(6, 9))]);
     expect(computed).toBe(2);
+  });
+
+  it('is kept for the last three versions', () => {
+    for (const name of ['x', 'y', 'z', 'x', 'y']) check(code(span(0, 4), span(6, 9), name));
+    expect(computed).toBe(3);
+    for (const name of ['w', 'z']) check(code(span(0, 4), span(6, 9), name));
+    expect(computed).toBe(5);
   });
 });
