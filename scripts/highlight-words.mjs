@@ -1,25 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { importSource } from './import-source.mjs';
 
 const file = new URL('../syntaxes/dsys.tmLanguage.json', import.meta.url);
 
 /** Puts the words that src/model declares into the editor's grammar: a rule with `words` lists those of that table. */
 export async function highlightWords() {
-  const { outputFiles } = await build({
-    stdin: {
-      contents: `
-        export { criteria } from './src/model/words/criteria.ts';
-        export { faultActions } from './src/model/words/fault-actions.ts';
-        export { timingModels } from './src/model/words/attributes.ts';
-      `,
-      resolveDir: fileURLToPath(new URL('..', import.meta.url)),
-    },
-    bundle: true,
-    format: 'esm',
-    write: false,
-  });
-  const tables = await import(`data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString('base64')}`);
+  const tables = await importSource(`
+    export { criteria } from './src/model/words/criteria.ts';
+    export { faultActions } from './src/model/words/fault-actions.ts';
+    export { timingModels } from './src/model/words/attributes.ts';
+  `);
   const text = readFileSync(file, 'utf8');
   const grammar = JSON.parse(text, (_, rule) => {
     if (typeof rule?.words !== 'string') return rule;

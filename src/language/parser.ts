@@ -4,9 +4,9 @@ import { type Expression, type File, isAssignment, isBlock, isMember, isNameUse,
 import { MAX_FILE_LENGTH, MAX_FINDINGS, MAX_NESTING, MAX_SYNTAX_ERRORS } from './limits.ts';
 import { lexicalFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
 import { matchBrackets } from './syntax/brackets.ts';
-import { tokenize, withoutToken } from './syntax/lexer.ts';
+import { type Tokens, tokenize, withoutToken } from './syntax/lexer.ts';
 import { parseTokens } from './syntax/parse.ts';
-import { unchangedDeclarations } from './syntax/unchanged.ts';
+import { unchangedParts } from './syntax/unchanged.ts';
 import { spanOf } from './syntax.ts';
 
 /** A text as read: its tree, and what is wrong with its form. A text that is refused has an empty tree. */
@@ -20,17 +20,21 @@ export interface ParsedFile {
   readonly dropped: readonly string[];
   /** Whether every brace is closed. */
   readonly balanced: boolean;
+  /** Kept for the next version, once a text has been edited. */
+  readonly tokens?: Tokens;
 }
 
 /**
  * Reads a text. Never throws, and takes time linear in the text's length.
  *
- * @param before an earlier version: declarations that an edit has left alone or only moved aren't read again. Its tree is used up.
+ * @param before an earlier version: declarations, handlers and functions that an edit has left alone or only moved aren't read
+ * again. Its tree is used up.
  */
 export function parseText(uri: string, text: string, before?: ParsedFile): ParsedFile {
   const refused = refusal(uri, text);
   if (refused) return empty(uri, text, [refused]);
-  let tokens = tokenize(uri, text, MAX_SYNTAX_ERRORS);
+  const read = tokenize(uri, text, MAX_SYNTAX_ERRORS, before?.tokens);
+  let tokens = read;
   const findings: Finding[] = tokens.errors.map((error) => lexicalFinding(uri, text, error));
   if (findings.length >= MAX_SYNTAX_ERRORS) return empty(uri, text, [...findings, givenUp(uri, findings)]);
 
@@ -52,7 +56,7 @@ export function parseText(uri: string, text: string, before?: ParsedFile): Parse
     ]);
   }
   const balanced = problem === undefined;
-  const unchanged = balanced && before?.balanced ? unchangedDeclarations(before.ast, before.findings, tokens) : new Map();
+  const unchanged = balanced && tokens === read && before?.balanced ? unchangedParts(before.ast, before.findings, tokens) : new Map();
   const { file, mistakes, dropped, bare } = parseTokens(tokens, uri, MAX_SYNTAX_ERRORS, balanced, unchanged);
   // Once a brace is missing the parser is lost: what it says from there on is not about the text.
   const reliable = problem?.kind === 'unclosed' ? problem.open : tokens.count;
@@ -68,7 +72,7 @@ export function parseText(uri: string, text: string, before?: ParsedFile): Parse
   if (problem?.kind === 'unclosed' && !cutOff) findings.push(unclosedFinding(uri, tokens, problem.open, problem.at));
   if (mistakes.length >= MAX_SYNTAX_ERRORS) findings.push(givenUp(uri, findings));
   findings.sort((a, b) => a.span.start - b.span.start);
-  return { uri, text, lines: new LineIndex(text), ast: file, findings, dropped, balanced };
+  return { uri, text, lines: new LineIndex(text), ast: file, findings, dropped, balanced, tokens: before && read };
 }
 
 /** What makes a text not worth reading at all. */

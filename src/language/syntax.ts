@@ -1,13 +1,13 @@
-import type { AstNode, CstNode } from 'langium';
+import type { AstNode } from 'langium';
 import type { Span } from '../base/source.ts';
 
-/** The text that a declaration was parsed from, shared by all of its nodes. */
+/** The text that a declaration, handler or function stands in, shared by its nodes. */
 export interface SourceText {
   readonly uri: string;
-  readonly text: string;
+  text: string;
   /** Comments `/** … *\/` by the offset of the first token behind them. */
-  readonly documentation: ReadonlyMap<number, Span>;
-  /** How many characters further on the declaration stands in the file's present text. */
+  documentation: ReadonlyMap<number, Span>;
+  /** How many characters further on it stands than where it was read. */
   movedBy: number;
 }
 
@@ -19,12 +19,12 @@ const NONE: readonly (string | number)[] = [];
  * `text`. Words and literals that are properties of the node (`name`, `operator`, …) have places of their own.
  */
 export class SyntaxPlace {
-  /** Property name, start and end in the source; again and again. */
+  /** Property name, start and end as they were read; again and again. */
   properties: readonly (string | number)[] = NONE;
 
   constructor(
     readonly source: SourceText,
-    /** Where the node begins and ends in the source. */
+    /** Where the node began and ended when it was read. */
     readonly from: number,
     public to: number,
   ) {}
@@ -48,26 +48,17 @@ export class SyntaxPlace {
   }
 
   get text(): string {
-    return this.source.text.slice(this.from, this.to);
+    return this.source.text.slice(this.offset, this.end);
   }
 }
 
-/** The place of a node. A node without text has an empty span at the start of the file. */
-export function placeOf(node: AstNode): SyntaxPlace {
-  const place = node.$cstNode as unknown;
-  if (place instanceof SyntaxPlace) return place;
-  throw new Error(`a ${node.$type} without a place`);
-}
-
-/** For the parser: gives a node its place, under the property that Langium's types have for it. */
-export function setPlace(node: AstNode, place: SyntaxPlace): void {
-  (node as { $cstNode?: CstNode }).$cstNode = place as unknown as CstNode;
-}
+/** The parser gives one to every node. */
+export const placeOf = (node: AstNode): SyntaxPlace => node.$cstNode as unknown as SyntaxPlace;
 
 /** The node's whole text, without comments around it. */
 export function spanOf(node: AstNode): Span {
-  const place = placeOf(node);
-  return { uri: place.source.uri, start: place.offset, end: place.end };
+  const { source, from, to } = placeOf(node);
+  return { uri: source.uri, start: from + source.movedBy, end: to + source.movedBy };
 }
 
 /** The word or literal that a property was read from (the `index`-th of a list); the whole node when there is none. */
@@ -94,7 +85,7 @@ export const textOf = (node: AstNode): string => placeOf(node).text;
 /** The text of the `/** … *\/` comment before a declaration, without its stars; empty when there is none. */
 export function documentationOf(node: AstNode): string {
   const place = placeOf(node);
-  const comment = place.source.documentation.get(place.from);
+  const comment = place.source.documentation.get(place.offset);
   if (!comment) return '';
   return place.source.text
     .slice(comment.start + 3, comment.end - 2)

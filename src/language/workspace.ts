@@ -94,7 +94,7 @@ export class Workspace {
     const parsed = this.parse(uri);
     const targets = this.targetsOf(parsed);
     const dependencies = targets.map((target) => [target.uri ?? target.path, target.state] as const);
-    if (!entry.checked || entry.checked.text !== parsed.text || !sameStates(entry.dependencies, dependencies)) {
+    if (!entry.checked || entry.checked.ast !== parsed.ast || !sameStates(entry.dependencies, dependencies)) {
       const suggestions = { files: () => this.knownFiles(uri), exporting: (name: string) => this.exporting(uri, name) };
       entry.checked = elaborateFile(parsed, readImports(parsed, targets, suggestions), suggestions);
       entry.dependencies = dependencies;

@@ -51,7 +51,8 @@ export function rolesIn(file: AstNode): Roles {
   return { items, actions, ends, apart, literals, operators, padded };
 }
 
-const followsCondition = (parent: AstNode | undefined): boolean => parent !== undefined && 'condition' in parent && !('wait' in parent);
+const followsCondition = (parent: (AstNode & { condition?: unknown; wait?: unknown }) | undefined): boolean =>
+  parent?.condition !== undefined && parent.wait === undefined;
 
 const kindOf = (node: AstNode): unknown => (node.$type === 'Requires' ? (node as AstNode & { kind?: unknown }).kind : undefined);
 

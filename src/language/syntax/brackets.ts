@@ -1,5 +1,5 @@
 import type { Tokens } from './lexer.ts';
-import { kindOf } from './tokens.ts';
+import { kindNames, kindOf } from './tokens.ts';
 
 /** Matches brackets before parsing: indentation shows where a brace is missing, better than the token where the parser gives up. */
 export type BracketProblem =
@@ -17,6 +17,8 @@ const CLOSER = new Map([
   [OPEN_BRACE, CLOSE_BRACE],
 ]);
 const CLOSERS = new Set(CLOSER.values());
+/** By token kind: the kind that closes it, -1 if it closes, else 0. */
+const roles = kindNames.map((_, kind) => CLOSER.get(kind) ?? (CLOSERS.has(kind) ? -1 : 0));
 
 export interface Brackets {
   readonly problem: BracketProblem | undefined;
@@ -25,6 +27,21 @@ export interface Brackets {
 }
 
 export function matchBrackets(tokens: Tokens, maxNesting: number): Brackets {
+  return { problem: isNested(tokens, maxNesting) ? undefined : problemIn(tokens, maxNesting), openAt: (token) => openAt(tokens, token) };
+}
+
+/** Whether each bracket is closed by its own kind, as in most texts. */
+function isNested({ kind, count }: Tokens, maxNesting: number): boolean {
+  const due: number[] = [];
+  for (let at = 0; at < count; at++) {
+    const role = roles[kind[at] as number] as number;
+    if (role > 0 && due.push(role) > maxNesting) return false;
+    if (role < 0 && due.pop() !== kind[at]) return false;
+  }
+  return due.length === 0;
+}
+
+function problemIn(tokens: Tokens, maxNesting: number): BracketProblem | undefined {
   const open: number[] = [];
   let suspect: { open: number; at: number } | undefined;
   let problem: BracketProblem | undefined;
@@ -63,7 +80,7 @@ export function matchBrackets(tokens: Tokens, maxNesting: number): Brackets {
       : { kind: 'unclosed', open: unclosed[unclosed.length - 1] as number, at: tokens.count };
   }
   if (!problem && tooMany && stray !== undefined) problem = { kind: 'stray', at: stray };
-  return { problem, openAt: (token) => openAt(tokens, token) };
+  return problem;
 }
 
 /** Whether a line begins no further right than the block that it stands in, whose first line was indented. */

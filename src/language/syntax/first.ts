@@ -1,4 +1,6 @@
-import type { CompiledGrammar, Element } from './grammar.ts';
+import { compiledGrammar } from '../generated/rules.ts';
+import type { Element } from './grammar.ts';
+import { ladder } from './ladder.ts';
 import { isName, kindNames, kindOf } from './tokens.ts';
 
 interface First {
@@ -12,12 +14,10 @@ const nothing: First = { tokens: new Uint8Array(kindNames.length), empty: true }
 
 /**
  * What can stand at the beginning of a piece of grammar. Most choices are decided by one token; where two ways begin
- * alike the second token decides, and the answer is remembered by the pair.
+ * alike the second token decides.
  */
-export class FirstTokens {
+class FirstTokens {
   private readonly sets = new Map<Element, First>();
-
-  constructor(private readonly grammar: CompiledGrammar) {}
 
   of(element: Element): First {
     let set = this.sets.get(element);
@@ -65,7 +65,7 @@ export class FirstTokens {
   }
 
   private ruleBody(name: string): Element {
-    const rule = this.grammar.rules[name];
+    const rule = compiledGrammar.rules[name];
     if (!rule) throw new Error(`no rule ${name}`);
     return rule.body;
   }
@@ -101,6 +101,30 @@ export class FirstTokens {
     if ('choice' in element) return element.choice.some((part) => this.walk(part, tokens, at, then));
     return then(at);
   }
+}
+
+export const first = new FirstTokens();
+
+/** The keywords that items of a list begin with as keywords; not those that may be names there. */
+export function leadingKeywords(element: Element): ReadonlySet<number> {
+  const found = new Set<number>();
+  const visit = (part: Element): void => {
+    if ('token' in part) {
+      if (part.token !== 'ID') found.add(kindOf(part.token));
+    } else if ('rule' in part) {
+      const rule = compiledGrammar.rules[part.rule];
+      if (rule && part.rule !== ladder.base) visit(rule.body);
+    } else if ('assign' in part) visit(part.value);
+    else if ('choice' in part) for (const way of part.choice) visit(way);
+    else if ('sequence' in part) {
+      for (const item of part.sequence) {
+        visit(item);
+        if (!first.of(item).empty) return;
+      }
+    }
+  };
+  visit(element);
+  return found;
 }
 
 const matching = new Map<string, Uint8Array>();

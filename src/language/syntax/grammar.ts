@@ -2,8 +2,8 @@
 export interface CompiledGrammar {
   readonly entry: string;
   readonly rules: Readonly<Record<string, { /** null: gives a word, not a node */ readonly type: string | null; readonly body: Element }>>;
-  /** Properties that every node of a type has, though the text may not mention them: empty lists and flags. */
-  readonly defaults: Readonly<Record<string, Readonly<Record<string, 'list' | 'flag'>>>>;
+  /** By the type of a node. Where the text doesn't mention them, lists are empty, flags false and values undefined. */
+  readonly properties: Readonly<Record<string, Readonly<Record<string, 'list' | 'flag' | 'value'>>>>;
 }
 
 export type Element = { readonly many?: '?' | '*' | '+' } & (

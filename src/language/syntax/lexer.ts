@@ -1,7 +1,8 @@
+import { sameEnds } from '../../base/same-ends.ts';
 import type { Span } from '../../base/source.ts';
 import { DsysTerminals } from '../generated/ast.ts';
 import { foreignOperators } from './habits.ts';
-import { END, ID, keywords, NUMBER, punctuation, QUANTITY, STRING } from './tokens.ts';
+import { END, ID, keywords, kindOf, NUMBER, punctuation, QUANTITY, STRING } from './tokens.ts';
 
 /** The tokens of one text as columns. Behind the last, at `count`, stands the end of the file, with the last one's end as its place. */
 export interface Tokens {
@@ -27,8 +28,17 @@ const string = new RegExp(DsysTerminals.STRING, 'y');
 const identifier = new RegExp(DsysTerminals.ID, 'y');
 /** No strings of ours, but to those who write them. */
 const otherQuotes = /'[^'\r\n]*'|`[^`\r\n]*`/y;
+/** Our punctuation and the operators of other languages, longest first. */
+const mark = new RegExp(
+  [...punctuation.keys(), ...foreignOperators.keys()]
+    .sort((a, b) => b.length - a.length)
+    .map((each) => each.replace(/./g, '\\$&'))
+    .join('|'),
+  'y',
+);
 
 const NEWLINE = 10;
+const SPACE = 32;
 const QUOTE = 34;
 const HASH = 35;
 const APOSTROPHE = 39;
@@ -59,131 +69,219 @@ export function withoutToken(tokens: Tokens, at: number): Tokens {
   };
 }
 
-/** The length of an operator of other languages; 0 where there is none. */
-function foreignOperatorAt(text: string, at: number): number {
-  if (!'&|!%=<*:'.includes(text[at] as string)) return 0;
-  for (const length of [3, 2]) if (at + length <= text.length && foreignOperators.has(text.slice(at, at + length))) return length;
-  return foreignOperators.has(text[at] as string) && !punctuation.has(text.slice(at, at + 2)) ? 1 : 0;
+/** The first token that begins at an offset or behind it; the end of the file if there is none. */
+export function firstTokenFrom({ start, count }: Tokens, offset: number): number {
+  let low = 0;
+  let high = count;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((start[middle] as number) < offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
-/** Splits a text into tokens in one pass. After `maxErrors` errors it gives up: such a text is not dsys. */
-export function tokenize(uri: string, text: string, maxErrors: number): Tokens {
-  const capacity = text.length + 1;
-  let kind = new Uint8Array(Math.min(capacity, 1024));
-  let start = new Int32Array(kind.length);
-  let end = new Int32Array(kind.length);
-  let firstOfLine = new Uint8Array(kind.length);
-  const errors: LexicalError[] = [];
-  const documentation = new Map<number, Span>();
-  let comment: Span | undefined;
-  let count = 0;
-  let newline = true;
-  let at = 0;
+/**
+ * Splits a text into tokens in one pass. After `maxErrors` errors it gives up: such a text is not dsys.
+ *
+ * @param before those of an earlier version: only what stands around the change is read again.
+ */
+export function tokenize(uri: string, text: string, maxErrors: number, before?: Tokens): Tokens {
+  if (!before || before.errors.length > 0) {
+    const lexer = new Lexer(uri, text, maxErrors, text.length >> 2);
+    lexer.readPast(text.length);
+    return lexer.finish();
+  }
+  const { head, tail } = sameEnds(before.text, text);
+  const lexer = new Lexer(uri, text, maxErrors, before.count + 16);
+  // What a token is depends on nothing behind its line.
+  lexer.copy(before, 0, firstTokenFrom(before, text.slice(0, head).lastIndexOf('\n') + 1), 0);
+  const grown = text.length - before.text.length;
+  // Once a token behind the change begins where one began before, all the others do.
+  for (let start = lexer.readPast(text.length - tail); start >= 0; start = lexer.readPast(start + 1)) {
+    const same = firstTokenFrom(before, start - grown);
+    if (same === before.count || before.start[same] !== start - grown) continue;
+    lexer.copy(before, same + 1, before.count, grown);
+    lexer.readPast(text.length);
+    break;
+  }
+  return lexer.finish();
+}
 
-  const grow = (): void => {
-    const size = Math.min(capacity, kind.length * 2);
+class Lexer {
+  private kind: Uint8Array;
+  private start: Int32Array;
+  private end: Int32Array;
+  private firstOfLine: Uint8Array;
+  private readonly errors: LexicalError[] = [];
+  private readonly documentation = new Map<number, Span>();
+  private count = 0;
+  private at = 0;
+  /** What has come since the last token. */
+  private newline = true;
+  private comment: Span | undefined = undefined;
+
+  constructor(
+    private readonly uri: string,
+    private readonly text: string,
+    private readonly maxErrors: number,
+    capacity: number,
+  ) {
+    this.kind = new Uint8Array(capacity);
+    this.start = new Int32Array(capacity);
+    this.end = new Int32Array(capacity);
+    this.firstOfLine = new Uint8Array(capacity);
+  }
+
+  /** Reads up to the first token that begins at an offset or behind it, and gives its start; -1 where reading is over. */
+  readPast(offset: number): number {
+    const { text, errors, maxErrors } = this;
+    while (this.at < text.length && errors.length < maxErrors) {
+      const { at, count } = this;
+      const code = text.charCodeAt(at);
+      if (code === SPACE) this.at++;
+      else this.read(code);
+      if (at >= offset && this.count > count && errors.length < maxErrors) return at;
+    }
+    return -1;
+  }
+
+  /** Goes on with some tokens of an earlier version, which now stand so many characters further on. */
+  copy(before: Tokens, from: number, to: number, by: number): void {
+    if (from >= to) return;
+    const { count } = this;
+    this.count += to - from;
+    this.makeRoom();
+    const { start, end } = this;
+    this.kind.set(before.kind.subarray(from, to), count);
+    this.firstOfLine.set(before.firstOfLine.subarray(from, to), count);
+    start.set(before.start.subarray(from, to), count);
+    end.set(before.end.subarray(from, to), count);
+    if (by !== 0) {
+      shift(start.subarray(count, this.count), by);
+      shift(end.subarray(count, this.count), by);
+    }
+    before.documentation.forEach((comment, token) => {
+      if (token < (before.start[from] as number) || token > (before.start[to - 1] as number)) return;
+      this.documentation.set(token + by, by === 0 ? comment : { uri: this.uri, start: comment.start + by, end: comment.end + by });
+    });
+    this.at = end[this.count - 1] as number;
+    this.newline = false;
+  }
+
+  finish(): Tokens {
+    this.at = this.count > 0 ? (this.end[this.count - 1] as number) : 0;
+    this.push(END, this.at);
+    const { text, count, kind, start, end, firstOfLine, errors, documentation } = this;
+    return { text, count: count - 1, kind, start, end, firstOfLine, errors, documentation };
+  }
+
+  /** Reads what begins with this character. */
+  private read(code: number): void {
+    const { text, at } = this;
+    if (isLetter(code)) {
+      const to = this.endOf(identifier);
+      this.push(keywords.get(text.slice(at, to)) ?? ID, to);
+    } else if (isSpace(code)) {
+      if (code === NEWLINE) this.newline = true;
+      this.at++;
+    } else if (isDigit(code)) this.readNumber();
+    else if (code === SLASH && text.charCodeAt(at + 1) === SLASH) this.at = this.lineEnd();
+    else if (code === SLASH && text.charCodeAt(at + 1) === STAR) this.readComment();
+    else if (code === QUOTE) {
+      const to = this.endOf(string);
+      if (to < 0) this.fail('unterminated-string', this.lineEnd());
+      this.push(STRING, to < 0 ? this.lineEnd() : to);
+    } else if ((code === APOSTROPHE || code === BACKTICK) && this.endOf(otherQuotes) >= 0) {
+      const to = this.endOf(otherQuotes);
+      this.fail('other-quotes', to);
+      this.push(STRING, to);
+    } else this.readMark(code);
+  }
+
+  private readNumber(): void {
+    const withUnit = this.endOf(quantity);
+    let to = withUnit >= 0 ? withUnit : this.endOf(number);
+    if (withUnit < 0 && to < this.text.length && isLetter(this.text.charCodeAt(to))) {
+      to = this.endOf(identifier, to);
+      this.fail('unit', to);
+    }
+    this.push(withUnit >= 0 ? QUANTITY : NUMBER, to);
+  }
+
+  private readComment(): void {
+    const { uri, text, at } = this;
+    const close = text.indexOf('*/', at + 2);
+    if (close < 0) {
+      this.fail('unclosed-comment', at + 2);
+      this.at = text.length;
+      return;
+    }
+    const isDocumentation = text.charCodeAt(at + 2) === STAR && close > at + 2;
+    if (isDocumentation) this.comment = { uri, start: at, end: close + 2 };
+    this.newline ||= text.slice(at, close).includes('\n');
+    this.at = close + 2;
+  }
+
+  private readMark(code: number): void {
+    const to = this.endOf(mark);
+    if (to < 0) {
+      this.fail('character', this.at + 1);
+      // A comment of other languages: its words are no mistakes of their own.
+      this.at = code === HASH ? this.lineEnd() : this.at + 1;
+      return;
+    }
+    const written = this.text.slice(this.at, to);
+    const kind = punctuation.get(written);
+    if (kind === undefined) this.fail('operator', to);
+    this.push(kind ?? kindOf(foreignOperators.get(written) as string), to);
+  }
+
+  /** Where a match ends; -1 without one. */
+  private endOf(pattern: RegExp, from = this.at): number {
+    pattern.lastIndex = from;
+    return pattern.test(this.text) ? pattern.lastIndex : -1;
+  }
+
+  private lineEnd(): number {
+    const end = this.text.indexOf('\n', this.at);
+    return end < 0 ? this.text.length : end;
+  }
+
+  private push(kind: number, to: number): void {
+    const token = this.count++;
+    if (token >= this.kind.length) this.makeRoom();
+    this.kind[token] = kind;
+    this.start[token] = this.at;
+    this.end[token] = to;
+    this.firstOfLine[token] = this.newline ? 1 : 0;
+    if (this.comment) this.documentation.set(this.at, this.comment);
+    this.comment = undefined;
+    this.newline = false;
+    this.at = to;
+  }
+
+  private makeRoom(): void {
+    if (this.count <= this.kind.length) return;
+    const size = this.count * 2;
     const widen = <T extends Uint8Array | Int32Array>(wide: T, narrow: T): T => {
       wide.set(narrow);
       return wide;
     };
-    kind = widen(new Uint8Array(size), kind);
-    start = widen(new Int32Array(size), start);
-    end = widen(new Int32Array(size), end);
-    firstOfLine = widen(new Uint8Array(size), firstOfLine);
-  };
-  const push = (tokenKind: number, to: number): void => {
-    if (count + 1 >= kind.length) grow();
-    kind[count] = tokenKind;
-    start[count] = at;
-    end[count] = to;
-    firstOfLine[count] = newline ? 1 : 0;
-    if (comment) {
-      documentation.set(at, comment);
-      comment = undefined;
-    }
-    newline = false;
-    count++;
-    at = to;
-  };
-  const matchEnd = (pattern: RegExp): number => {
-    pattern.lastIndex = at;
-    return pattern.test(text) ? pattern.lastIndex : -1;
-  };
-  const fail = (errorKind: LexicalError['kind'], to: number): void => {
-    const last = errors[errors.length - 1];
-    if (errorKind === 'character' && last?.kind === 'character' && last.end === at) errors[errors.length - 1] = { ...last, end: to };
-    else errors.push({ kind: errorKind, start: at, end: to });
-  };
-
-  while (at < text.length && errors.length < maxErrors) {
-    const code = text.charCodeAt(at);
-    if (code === NEWLINE) {
-      newline = true;
-      at++;
-    } else if (isSpace(code)) {
-      at++;
-    } else if (isLetter(code)) {
-      const to = matchEnd(identifier);
-      push(keywords.get(text.slice(at, to)) ?? ID, to);
-    } else if (isDigit(code)) {
-      const withUnit = matchEnd(quantity);
-      if (withUnit >= 0) {
-        push(QUANTITY, withUnit);
-        continue;
-      }
-      const to = matchEnd(number);
-      if (to < text.length && isLetter(text.charCodeAt(to))) {
-        identifier.lastIndex = to;
-        identifier.test(text);
-        fail('unit', identifier.lastIndex);
-        push(NUMBER, identifier.lastIndex);
-      } else push(NUMBER, to);
-    } else if (code === SLASH && text.charCodeAt(at + 1) === SLASH) {
-      const lineEnd = text.indexOf('\n', at);
-      at = lineEnd < 0 ? text.length : lineEnd;
-    } else if (code === SLASH && text.charCodeAt(at + 1) === STAR) {
-      const close = text.indexOf('*/', at + 2);
-      if (close < 0) {
-        fail('unclosed-comment', at + 2);
-        at = text.length;
-        continue;
-      }
-      const isDocumentation = text.charCodeAt(at + 2) === STAR && close > at + 2;
-      if (isDocumentation) comment = { uri, start: at, end: close + 2 };
-      newline ||= text.slice(at, close).includes('\n');
-      at = close + 2;
-    } else if (code === QUOTE) {
-      const to = matchEnd(string);
-      if (to >= 0) {
-        push(STRING, to);
-        continue;
-      }
-      const lineEnd = text.indexOf('\n', at);
-      const stop = lineEnd < 0 ? text.length : lineEnd;
-      fail('unterminated-string', stop);
-      push(STRING, stop);
-    } else if ((code === APOSTROPHE || code === BACKTICK) && matchEnd(otherQuotes) >= 0) {
-      const to = matchEnd(otherQuotes);
-      fail('other-quotes', to);
-      push(STRING, to);
-    } else if (foreignOperatorAt(text, at) > 0) {
-      const to = at + foreignOperatorAt(text, at);
-      fail('operator', to);
-      const ours = foreignOperators.get(text.slice(at, to)) as string;
-      push(keywords.get(ours) ?? (punctuation.get(ours) as number), to);
-    } else {
-      const two = at + 1 < text.length ? punctuation.get(text.slice(at, at + 2)) : undefined;
-      const one = two ?? punctuation.get(text[at] as string);
-      if (one === undefined) {
-        fail('character', at + 1);
-        // A comment of other languages: its words are no mistakes of their own.
-        const lineEnd = code === HASH ? text.indexOf('\n', at) : at + 1;
-        at = lineEnd < 0 ? text.length : lineEnd;
-      } else push(one, at + (two === undefined ? 1 : 2));
-    }
+    this.kind = widen(new Uint8Array(size), this.kind);
+    this.start = widen(new Int32Array(size), this.start);
+    this.end = widen(new Int32Array(size), this.end);
+    this.firstOfLine = widen(new Uint8Array(size), this.firstOfLine);
   }
-  const last = count > 0 ? (end[count - 1] as number) : 0;
-  at = last;
-  push(END, last);
-  return { text, count: count - 1, kind, start, end, firstOfLine, errors, documentation };
+
+  private fail(kind: LexicalError['kind'], to: number): void {
+    const { errors, at } = this;
+    const last = errors[errors.length - 1];
+    if (kind === 'character' && last?.kind === 'character' && last.end === at) errors[errors.length - 1] = { ...last, end: to };
+    else errors.push({ kind, start: at, end: to });
+  }
+}
+
+function shift(offsets: Int32Array, by: number): void {
+  for (let at = 0; at < offsets.length; at++) offsets[at] = (offsets[at] as number) + by;
 }

@@ -1,8 +1,5 @@
-import { compiledGrammar } from '../generated/rules.ts';
 import { nearest } from '../suggestions.ts';
-import { ladder } from './ladder.ts';
-import { first } from './parse.ts';
-import { leadingKeywords } from './recovery.ts';
+import { leadingKeywords } from './first.ts';
 import { kindNames } from './tokens.ts';
 
 interface ItemList {
@@ -146,11 +143,7 @@ const keywords = new Map<string, ReadonlySet<string>>();
 function keywordsOf(rule: string): ReadonlySet<string> {
   let found = keywords.get(rule);
   if (!found) {
-    found = new Set(
-      [...leadingKeywords({ rule }, compiledGrammar, first, ladder.base)]
-        .map((kind) => kindNames[kind] as string)
-        .filter((name) => /^\w/.test(name)),
-    );
+    found = new Set([...leadingKeywords({ rule })].map((kind) => kindNames[kind] as string).filter((name) => /^\w/.test(name)));
     keywords.set(rule, found);
   }
   return found;

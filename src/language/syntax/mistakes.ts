@@ -20,42 +20,37 @@ export class Mistakes {
   private readonly rules: string[] = [];
   private readonly starts: number[] = [];
   private readonly before: number[] = [];
-  private depth = 0;
+  /** How many of them there are. */
+  levels = 0;
   private at = -1;
-  private expected: (readonly string[])[] = [];
-
-  get levels(): number {
-    return this.depth;
-  }
+  /** Only the first `count` are about this token: a new list for each would be garbage. */
+  private readonly expected: (readonly string[])[] = [];
+  private count = 0;
 
   enter(rule: string, token: number): void {
-    const level = this.depth++;
+    const level = this.levels++;
     this.rules[level] = rule;
     this.starts[level] = token;
-    this.before[level] = this.at === token ? this.expected.length : 0;
-  }
-
-  backTo(levels: number): void {
-    this.depth = levels;
+    this.before[level] = this.at === token ? this.count : 0;
   }
 
   expect(token: number, names: readonly string[]): void {
     if (this.at !== token) {
       this.at = token;
-      this.expected = [];
+      this.count = 0;
     }
-    this.expected.push(names);
+    this.expected[this.count++] = names;
   }
 
   /** Reports that the token cannot stand there; a second mistake at one token is the same mistake. */
   report(token: number, kind: 'unexpected' | 'left-out'): void {
     if (this.found[this.found.length - 1]?.token === token) return;
     let outermost = 1;
-    while (outermost < this.depth && this.starts[outermost] !== token) outermost++;
-    const begins = outermost < this.depth;
-    const wanted = (begins ? this.expected.slice(0, this.before[outermost]) : this.expected).flat();
+    while (outermost < this.levels && this.starts[outermost] !== token) outermost++;
+    const begins = outermost < this.levels;
+    const wanted = this.expected.slice(0, begins ? this.before[outermost] : this.count).flat();
     if (begins) wanted.push(this.rules[outermost] as string);
-    this.found.push({ token, expected: [...new Set(wanted)], within: this.rules.slice(0, begins ? outermost : this.depth), kind });
+    this.found.push({ token, expected: [...new Set(wanted)], within: this.rules.slice(0, begins ? outermost : this.levels), kind });
   }
 
   tooDeep(token: number): void {

@@ -1,5 +1,3 @@
-import type { FirstTokens } from './first.ts';
-import type { CompiledGrammar, Element } from './grammar.ts';
 import type { Tokens } from './lexer.ts';
 import { END, ID, isName, kindOf, NUMBER, QUANTITY } from './tokens.ts';
 
@@ -8,7 +6,7 @@ import { END, ID, isName, kindOf, NUMBER, QUANTITY } from './tokens.ts';
 const OPEN = new Set(['(', '[', '{'].map(kindOf));
 const CLOSE = new Set([')', ']', '}'].map(kindOf));
 const OPEN_BRACE = kindOf('{');
-export const CLOSE_BRACE = kindOf('}');
+const CLOSE_BRACE = kindOf('}');
 const BEFORE_DELAY = new Set(['every', 'for'].map(kindOf));
 
 export const isCloser = (kind: number): boolean => CLOSE.has(kind);
@@ -45,7 +43,7 @@ export function mayBeLeftOut(tokens: Tokens, at: number): boolean {
  * one, such a line as far left as the broken item, or the list's end. `from` is the broken item's first token, `stopped`
  * the one at which reading stopped.
  */
-export function nextItem(tokens: Tokens, from: number, stopped: number, begins: Uint8Array, ends: number): number {
+export function nextItem(tokens: Tokens, from: number, stopped: number, begins: readonly number[], ends: number): number {
   const open: number[] = [];
   const column = columnOf(tokens, from);
   const startsLine = tokens.firstOfLine[from] === 1;
@@ -67,26 +65,4 @@ export function nextItem(tokens: Tokens, from: number, stopped: number, begins: 
 function columnOf(tokens: Tokens, token: number): number {
   const offset = tokens.start[token] as number;
   return offset - (tokens.text.lastIndexOf('\n', offset - 1) + 1);
-}
-
-/** The keywords that items of a list begin with as keywords; not those that may be names there. */
-export function leadingKeywords(element: Element, grammar: CompiledGrammar, first: FirstTokens, operand: string): ReadonlySet<number> {
-  const found = new Set<number>();
-  const visit = (part: Element): void => {
-    if ('token' in part) {
-      if (part.token !== 'ID') found.add(kindOf(part.token));
-    } else if ('rule' in part) {
-      const rule = grammar.rules[part.rule];
-      if (rule && part.rule !== operand) visit(rule.body);
-    } else if ('assign' in part) visit(part.value);
-    else if ('choice' in part) for (const way of part.choice) visit(way);
-    else if ('sequence' in part) {
-      for (const item of part.sequence) {
-        visit(item);
-        if (!first.of(item).empty) return;
-      }
-    }
-  };
-  visit(element);
-  return found;
 }

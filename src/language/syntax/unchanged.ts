@@ -1,35 +1,58 @@
 import type { Finding } from '../../base/finding.ts';
-import type { Span } from '../../base/source.ts';
-import type { Declaration, File } from '../generated/ast.ts';
-import { placeOf, spanOf } from '../syntax.ts';
+import type { Declaration, File, FunctionDeclaration, Handler, Role } from '../generated/ast.ts';
+import { placeOf } from '../syntax.ts';
 import type { Tokens } from './lexer.ts';
 
-/** Declarations of an earlier version of the text that stand in this one word for word, by where they begin in it. */
-export type Unchanged = ReadonlyMap<number, Declaration>;
+/** What an edit may move by itself: each has a SourceText of its own. */
+export type Part = Declaration | Handler | FunctionDeclaration;
 
-/** The declarations of an earlier version that had nothing wrong in them, and stand before or behind what has changed. */
-export function unchangedDeclarations(before: File, findings: readonly Finding[], { text, documentation }: Tokens): Unchanged {
-  const unchanged = new Map<number, Declaration>();
-  const grown = text.length - spanOf(before).end;
-  for (const declaration of before.declarations) {
-    const { source, from, to, offset, end } = placeOf(declaration);
-    const isSound = !findings.some(({ span }) => offset <= span.end && span.start <= end);
+/** Parts of an earlier version of the text that stand in this one word for word, by where they begin in it. */
+export type Unchanged = ReadonlyMap<number, { readonly part: Part /** How many lists of items it is in. */; readonly level: number }>;
+
+/** The parts of an earlier version that had nothing wrong in them, and stand before or behind what has changed. */
+export function unchangedParts(before: File, findings: readonly Finding[], { text, documentation }: Tokens): Unchanged {
+  const unchanged = new Map<number, { part: Part; level: number }>();
+  // It hides other mistakes on its line.
+  if (findings.some(({ code }) => code === 'DS0006')) return unchanged;
+  const grown = text.length - placeOf(before).end;
+  const startOf = (part: Part): number | undefined => {
+    const { source, offset, end } = placeOf(part);
     // What ends without a brace may go on.
-    if (!isSound || declaration.$type === 'Const') continue;
-    const explained = from - (source.documentation.get(from)?.start ?? from);
-    const written = source.text.slice(from - explained, to);
+    const isClosed = part.$type !== 'Const' && (part.$type !== 'FunctionDeclaration' || part.body !== undefined);
+    if (!isClosed || findings.some(({ span }) => offset <= span.end && span.start <= end)) return undefined;
+    const explained = offset - (source.documentation.get(offset)?.start ?? offset);
+    const written = source.text.slice(offset - explained, end);
     // A comment that begins further up may have swallowed its documentation.
     const standsAt = (start: number): boolean =>
-      start - (documentation.get(start)?.start ?? start) === explained && text.slice(start - explained, start + to - from) === written;
-    const start = [offset, offset + grown].find(standsAt);
-    if (start !== undefined) unchanged.set(start, declaration);
-  }
+      start - (documentation.get(start)?.start ?? start) === explained && text.slice(start - explained, start + end - offset) === written;
+    return [offset, offset + grown].find(standsAt);
+  };
+  const note = (part: Part, level: number): boolean => {
+    const start = startOf(part);
+    if (start !== undefined) unchanged.set(start, { part, level });
+    return start !== undefined;
+  };
+  for (const declaration of before.declarations) if (!note(declaration, 1)) eachPartIn(declaration, 2, note);
   return unchanged;
 }
 
-/** Lets a declaration with all that is in it begin at another place; its span there. */
-export function moveTo(declaration: Declaration, start: number): Span {
-  const { source, from } = placeOf(declaration);
-  source.movedBy = start - from;
-  return spanOf(declaration);
+/** Lets a part with all that is in it begin at a place of the present text. */
+export function moveTo(part: Part, start: number, { text, documentation }: Tokens): void {
+  const by = start - placeOf(part).offset;
+  const move = (each: Part): void => {
+    const { source } = placeOf(each);
+    source.movedBy += by;
+    source.text = text;
+    source.documentation = documentation;
+  };
+  move(part);
+  eachPartIn(part, 0, move);
+}
+
+function eachPartIn(owner: Part | Role, level: number, visit: (part: Part, level: number) => void): void {
+  if (!('members' in owner)) return;
+  owner.members.forEach((member) => {
+    if (member.$type === 'Handler' || member.$type === 'FunctionDeclaration') visit(member, level);
+    else if (member.$type === 'Role') eachPartIn(member, level + 1, visit);
+  });
 }
