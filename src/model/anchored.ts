@@ -31,7 +31,7 @@ function takenApart(code: object, parts: readonly object[]): Anchored {
     const { content, spans } = anchored(origin.original);
     return { content, spans: spans.map((span) => movedSpan(span, origin.by)) };
   }
-  const walk = new Walk(new Set(parts));
+  const walk = new Walk(parts.length > 0 ? new Set(parts) : null);
   walk.fields(code);
   return { content: walk.fingerprint.text, spans: walk.spans };
 }
@@ -43,7 +43,6 @@ enum Mark {
   list,
   end,
   text,
-  word,
   number,
   span,
   part,
@@ -57,7 +56,8 @@ enum Mark {
 const longestWord = 40;
 const mostWords = 20_000;
 const numbers = new Map<string, number>();
-let lastNumber = 0;
+/** They begin behind the marks. */
+let lastNumber: number = Mark.absent;
 
 /** Names and keys come again and again: a number stands for each, and never for another. */
 function numberOf(word: string): number {
@@ -70,58 +70,59 @@ function numberOf(word: string): number {
 
 /** Goes over code once. */
 class Walk {
-  readonly spans: Span[] = [];
+  spans: Span[] = [];
   readonly fingerprint = new Fingerprint();
 
-  constructor(private readonly parts: ReadonlySet<object>) {}
+  constructor(private readonly parts: ReadonlySet<object> | null) {}
 
   fields(object: object): void {
-    this.mix(Mark.open);
+    const { fingerprint } = this;
+    fingerprint.word(Mark.open);
     for (const key in object) {
-      this.text(key);
-      this.value((object as Record<string, unknown>)[key]);
+      const value = (object as Record<string, unknown>)[key];
+      fingerprint.word(numberOf(key));
+      if (typeof value === 'string') this.text(value);
+      else this.value(value);
     }
-    this.mix(Mark.close);
+    fingerprint.word(Mark.close);
   }
 
   private value(value: unknown): void {
-    if (typeof value === 'string') this.text(value);
-    else if (typeof value === 'number') this.number(value);
-    else if (typeof value === 'boolean') this.mix(value ? Mark.yes : Mark.no);
-    else if (typeof value !== 'object') this.mix(Mark.absent);
-    else if (value === null) this.mix(Mark.none);
-    else if (isSpan(value)) {
-      this.mix(Mark.span);
-      this.spans.push(value);
-    } else if (this.parts.has(value)) {
-      const { content, spans } = anchored(value);
-      this.mix(Mark.part);
+    const { fingerprint } = this;
+    if (typeof value === 'object' && value !== null) this.object(value);
+    else if (typeof value === 'string') this.text(value);
+    else if (typeof value === 'number') {
+      fingerprint.word(Mark.number);
+      fingerprint.number(value);
+    } else if (typeof value === 'boolean') fingerprint.word(value ? Mark.yes : Mark.no);
+    else fingerprint.word(value === null ? Mark.none : Mark.absent);
+  }
+
+  private object(object: object): void {
+    const { fingerprint } = this;
+    if (Array.isArray(object)) {
+      fingerprint.word(Mark.list);
+      for (let at = 0; at < object.length; at++) this.value(object[at]);
+      fingerprint.word(Mark.end);
+    } else if (isSpan(object)) {
+      fingerprint.word(Mark.span);
+      this.spans.push(object);
+    } else if (this.parts?.has(object)) {
+      const { content, spans } = anchored(object);
+      fingerprint.word(Mark.part);
       this.text(content);
-      for (const span of spans) this.spans.push(span);
-    } else if (Array.isArray(value)) {
-      this.mix(Mark.list);
-      for (const item of value) this.value(item);
-      this.mix(Mark.end);
-    } else this.fields(value);
+      this.spans = this.spans.concat(spans);
+    } else this.fields(object);
   }
 
   private text(text: string): void {
+    const { fingerprint } = this;
     if (text.length <= longestWord) {
-      this.mix(Mark.word);
-      this.mix(numberOf(text));
+      fingerprint.word(numberOf(text));
       return;
     }
-    this.mix(Mark.text);
-    this.mix(text.length);
-    for (let i = 0; i < text.length; i++) this.mix(text.charCodeAt(i));
-  }
-
-  private number(value: number): void {
-    this.mix(Mark.number);
-    this.fingerprint.number(value);
-  }
-
-  private mix(word: number): void {
-    this.fingerprint.word(word);
+    fingerprint.word(Mark.text);
+    fingerprint.word(text.length);
+    for (let i = 0; i < text.length; i++) fingerprint.word(text.charCodeAt(i));
   }
 }

@@ -27,7 +27,7 @@ export function childrenOf(expression: Expression): readonly Expression[] {
     case 'intrinsic':
       return expression.arguments;
     case 'method':
-      return [expression.receiver, ...expression.arguments];
+      return expression.arguments.length === 0 ? [expression.receiver] : [expression.receiver, ...expression.arguments];
     case 'field':
       return [expression.object];
     case 'index':
@@ -57,6 +57,7 @@ export function expressionsOf(statement: Statement): readonly Expression[] {
     case 'let':
       return [statement.value];
     case 'assign':
+      if (statement.place.steps.length === 0) return [statement.value];
       return [...statement.place.steps.flatMap((step) => (step.kind === 'index' ? [step.index] : [])), statement.value];
     case 'if':
     case 'assert':
@@ -115,9 +116,19 @@ export function isNone(expression: Expression): boolean {
 /** Visits an expression and all inside it, outermost first. */
 export function walkExpression(expression: Expression, visit: (expression: Expression) => void): void {
   visit(expression);
-  const children = childrenOf(expression);
+  const { kind } = expression;
+  // The most frequent kinds need no list of their children.
+  if (kind === 'local' || kind === 'state' || kind === 'literal') return;
+  if (kind === 'field') walkExpression(expression.object, visit);
+  else if (kind === 'binary') {
+    walkExpression(expression.left, visit);
+    walkExpression(expression.right, visit);
+  } else walkExpressions(childrenOf(expression), visit);
+}
+
+function walkExpressions(expressions: readonly Expression[], visit: (expression: Expression) => void): void {
   // Until V8 has optimized it, `for … of` takes three times as long.
-  for (let at = 0; at < children.length; at++) walkExpression(children[at] as Expression, visit);
+  for (let at = 0; at < expressions.length; at++) walkExpression(expressions[at] as Expression, visit);
 }
 
 /** Visits statements and all inside them in source order, and every expression in them. */
@@ -126,9 +137,10 @@ export function walkStatements(
   visit: (statement: Statement) => void,
   visitExpression?: (expression: Expression) => void,
 ): void {
-  for (const statement of statements) {
+  for (let index = 0; index < statements.length; index++) {
+    const statement = statements[index] as Statement;
     visit(statement);
-    if (visitExpression) for (const expression of expressionsOf(statement)) walkExpression(expression, visitExpression);
+    if (visitExpression) walkExpressions(expressionsOf(statement), visitExpression);
     const blocks = blocksOf(statement);
     for (let at = 0; at < blocks.length; at++) walkStatements(blocks[at] as readonly Statement[], visit, visitExpression);
   }

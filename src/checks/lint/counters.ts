@@ -1,8 +1,8 @@
 import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import type { ProtocolCode } from '../../model/code.ts';
-import { expressionsOf, walkExpression, walkStatements } from '../../model/walk.ts';
 import { asWritten } from '../print.ts';
+import { contentsOf } from './contents.ts';
 import { thresholdsOf } from './thresholds.ts';
 
 /** A whole number that counts messages as they come: set to numbers, and raised by one in handlers of messages. */
@@ -36,8 +36,8 @@ function gather(protocol: ProtocolCode): Map<string, Counter> {
     else other.add(name);
   }
   for (const { trigger, body } of [...protocol.handlers, ...protocol.functions.map((code) => ({ trigger: null, body: code.body }))]) {
-    const looks = trigger?.kind === 'message' && trigger.sender !== null && mentionsLocal(body, trigger.sender);
-    walkStatements(body, (statement) => {
+    const { statements, expressions } = contentsOf(body);
+    statements.forEach((statement) => {
       if (statement.kind !== 'assign' || statement.place.root.kind !== 'state') return;
       const { name } = statement.place.root;
       const value = statement.value.kind === 'literal' && typeof statement.value.value === 'number' ? statement.value.value : null;
@@ -45,6 +45,7 @@ function gather(protocol: ProtocolCode): Map<string, Counter> {
       else if (statement.operator === 'set') starts.set(name, Math.max(starts.get(name) ?? 0, value));
       else if (value !== 1 || trigger?.kind !== 'message') other.add(name);
       else {
+        const looks = expressions.some((part) => part.kind === 'local' && part.name === trigger.sender);
         const { messages = new Set<string>(), blind = null } = raised.get(name) ?? {};
         raised.set(name, { messages: messages.add(trigger.message), blind: blind ?? (looks ? null : statement.span) });
       }
@@ -53,18 +54,6 @@ function gather(protocol: ProtocolCode): Map<string, Counter> {
   return new Map(
     [...raised].filter(([name]) => !other.has(name)).map(([name, counter]) => [name, { self: (starts.get(name) ?? 0) >= 1, ...counter }]),
   );
-}
-
-function mentionsLocal(body: ProtocolCode['handlers'][number]['body'], local: string): boolean {
-  let found = false;
-  walkStatements(body, (statement) => {
-    for (const expression of expressionsOf(statement)) {
-      walkExpression(expression, (part) => {
-        if (part.kind === 'local' && part.name === local) found = true;
-      });
-    }
-  });
-  return found;
 }
 
 /** DS4027: a decision that waits for a number of messages instead of a number of senders. */

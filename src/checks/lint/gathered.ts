@@ -1,5 +1,6 @@
 import type { Expression, Handler, ProtocolCode, Statement } from '../../model/code.ts';
-import { walkExpression, walkStatements } from '../../model/walk.ts';
+import { walkExpression } from '../../model/walk.ts';
+import { contentsOf } from './contents.ts';
 
 /** Where a value may come from: the sender of a message or the signer of what it holds, and the node itself. */
 export interface Sources {
@@ -57,7 +58,7 @@ export class Gathered {
     };
     const visit = (body: readonly Statement[], owner: Handler | { readonly function: string }): void => {
       const locals = this.localsOf(body, owner);
-      const { state, calls, sent } = flowsOf(body);
+      const { state, sent } = flowsOf(body);
       const answersItself = 'trigger' in owner && owner.trigger.kind === 'message' && this.toItself.has(owner.trigger.message);
       for (const { message, target } of sent) {
         if (this.toItself.has(message) || !(target === null ? answersItself : this.mayBeItself(target, locals))) continue;
@@ -65,7 +66,7 @@ export class Gathered {
         changed = true;
       }
       for (const { name, value } of state) put(this.state, name, this.sourcesOf(value, locals));
-      for (const call of calls) {
+      for (const call of contentsOf(body).calls) {
         const code = this.protocol.functions.find(({ name }) => name === call.function);
         code?.parameters.forEach(({ name }, at) => {
           const argument = call.arguments[at];
@@ -89,7 +90,6 @@ export class Gathered {
 interface Flows {
   readonly locals: { readonly name: string; readonly value: Expression }[];
   readonly state: { readonly name: string; readonly value: Expression }[];
-  readonly calls: (Expression & { readonly kind: 'call' })[];
   /** Messages to nodes that are named; `target` is null for an answer to a message. */
   readonly sent: { readonly message: string; readonly target: Expression | null }[];
 }
@@ -107,25 +107,19 @@ function flowsOf(body: readonly Statement[]): Flows {
 }
 
 function readFlows(body: readonly Statement[]): Flows {
-  const flows: Flows = { locals: [], state: [], calls: [], sent: [] };
-  walkStatements(
-    body,
-    (statement) => {
-      if (statement.kind === 'let') flows.locals.push({ name: statement.name, value: statement.value });
-      else if (statement.kind === 'for') flows.locals.push({ name: statement.variable, value: statement.domain });
-      else if (statement.kind === 'send') flows.sent.push(statement);
-      else if (statement.kind === 'reply-message') flows.sent.push({ message: statement.message, target: null });
-      if (statement.kind !== 'assign') return;
-      const { root, steps } = statement.place;
-      if (root.kind === 'local') flows.locals.push({ name: root.name, value: statement.value });
-      if (root.kind !== 'state') return;
-      flows.state.push({ name: root.name, value: statement.value });
-      for (const step of steps) if (step.kind === 'index') flows.state.push({ name: root.name, value: step.index });
-    },
-    (expression) => {
-      if (expression.kind === 'call') flows.calls.push(expression);
-    },
-  );
+  const flows: Flows = { locals: [], state: [], sent: [] };
+  contentsOf(body).statements.forEach((statement) => {
+    if (statement.kind === 'let') flows.locals.push({ name: statement.name, value: statement.value });
+    else if (statement.kind === 'for') flows.locals.push({ name: statement.variable, value: statement.domain });
+    else if (statement.kind === 'send') flows.sent.push(statement);
+    else if (statement.kind === 'reply-message') flows.sent.push({ message: statement.message, target: null });
+    if (statement.kind !== 'assign') return;
+    const { root, steps } = statement.place;
+    if (root.kind === 'local') flows.locals.push({ name: root.name, value: statement.value });
+    if (root.kind !== 'state') return;
+    flows.state.push({ name: root.name, value: statement.value });
+    for (const step of steps) if (step.kind === 'index') flows.state.push({ name: root.name, value: step.index });
+  });
   return flows;
 }
 

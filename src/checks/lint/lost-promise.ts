@@ -1,6 +1,7 @@
 import type { Finding } from '../../base/finding.ts';
 import type { ProtocolCode, Statement } from '../../model/code.ts';
-import { walkExpression, walkStatements } from '../../model/walk.ts';
+import { walkExpression } from '../../model/walk.ts';
+import { contentsOf } from './contents.ts';
 import { incarnationsOf, withinIncarnation } from './incarnations.ts';
 import { type AnswerEffects, answerEffects } from './promises.ts';
 import { statementsReached } from './reached.ts';
@@ -36,15 +37,16 @@ export function promisesLost(protocol: ProtocolCode): Finding[] {
         protocol.handlers.every((handler, at) => !concerns(effects[at], variable) || withinIncarnation(incarnation, handler)),
     );
   const findings: Finding[] = [];
+  const allDeciding = effects.flatMap((effect) => effect.deciding);
+  const promised = effects.flatMap((effect) => effect.promised).filter((made) => !(atStart.has(made) && restored.has(made.state)));
   const syncs = saysSync(protocol);
   for (const variable of protocol.state) {
     // Durable means safe at once, unless the protocol says itself when what it has written is safe.
     if (variable.durable ? !syncs : rebuilt.has(variable.name) || ended(variable.name)) continue;
-    const deciding = effects.flatMap((effect) => effect.deciding).filter(({ state }) => state === variable.name);
-    const promise = effects
-      .flatMap((effect) => effect.promised)
-      .filter((made) => !(atStart.has(made) && restored.has(made.state)))
-      .find(({ state, audience }) => state === variable.name && deciding.some((answer) => answer.audience === audience));
+    const deciding = allDeciding.filter(({ state }) => state === variable.name);
+    const promise = promised.find(
+      ({ state, audience }) => state === variable.name && deciding.some((answer) => answer.audience === audience),
+    );
     if (!promise) continue;
     const starting = atStart.has(promise);
     const later = deciding.find(({ audience }) => audience === promise.audience);
@@ -87,13 +89,7 @@ function concerns(effects: AnswerEffects | undefined, variable: string): boolean
 }
 
 function saysSync({ handlers, functions }: ProtocolCode): boolean {
-  let says = false;
-  for (const { body } of [...handlers, ...functions]) {
-    walkStatements(body, ({ kind }) => {
-      says ||= kind === 'sync';
-    });
-  }
-  return says;
+  return [...handlers, ...functions].some(({ body }) => contentsOf(body).statements.some(({ kind }) => kind === 'sync'));
 }
 
 /** A durable variable that the node answers about after setting it and before the next `sync`. */

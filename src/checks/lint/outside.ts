@@ -3,7 +3,8 @@ import type { Span } from '../../base/source.ts';
 import type { Expression, ProtocolCode, Statement } from '../../model/code.ts';
 import { blocksOf, childrenOf, expressionsOf, walkExpression, walkStatements } from '../../model/walk.ts';
 import { asWritten } from '../print.ts';
-import { pureExpressionsOf } from './expressions-in.ts';
+import { contentsOf } from './contents.ts';
+import { pureExpressionsOf } from './pure-expressions.ts';
 
 type Range = Expression & { readonly kind: 'binary' };
 
@@ -11,13 +12,24 @@ type Range = Expression & { readonly kind: 'binary' };
 type Bounds = ReadonlyMap<string, { readonly list: string; readonly end: Expression }>;
 
 const noBounds: Bounds = new Map();
+const connectives: ReadonlySet<string> = new Set(['and', 'or', 'implies']);
 
 /** DS4032: an index that no element can have. Other languages count from the end, or leave out the end of a range. */
 export function indicesOutside(protocol: ProtocolCode): Finding[] {
   const reading = new Reading();
   for (const expression of pureExpressionsOf(protocol)) reading.expression(expression, noBounds);
-  for (const { body } of [...protocol.handlers, ...protocol.functions]) reading.block(body, noBounds);
+  for (const { body } of [...protocol.handlers, ...protocol.functions]) {
+    const { statements, expressions } = contentsOf(body);
+    if (expressions.some(readsElement) || statements.some(writesElement)) reading.block(body, noBounds);
+  }
   return reading.findings;
+}
+
+const readsElement = (part: Expression): boolean => part.kind === 'index' && part.object.type.kind === 'List';
+
+function writesElement(statement: Statement): boolean {
+  const step = statement.kind === 'assign' ? statement.place.steps[0] : undefined;
+  return step?.kind === 'index' && step.container.kind === 'List';
 }
 
 class Reading {
@@ -52,11 +64,11 @@ class Reading {
       this.expression(expression.body, within(expression.variable, expression.domain, bounds));
     } else {
       // Behind a condition on the index, it may be inside.
-      const [first, ...others] = childrenOf(expression);
-      const guards =
-        expression.kind === 'conditional' || (expression.kind === 'binary' && ['and', 'or', 'implies'].includes(expression.operator));
-      if (first) this.expression(first, bounds);
-      for (const other of others) this.expression(other, guards && first ? without(bounds, first) : bounds);
+      const children = childrenOf(expression);
+      const guards = expression.kind === 'conditional' || (expression.kind === 'binary' && connectives.has(expression.operator));
+      for (let at = 0; at < children.length; at++) {
+        this.expression(children[at] as Expression, guards && at > 0 ? without(bounds, children[0] as Expression) : bounds);
+      }
     }
   }
 

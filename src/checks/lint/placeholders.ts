@@ -1,11 +1,12 @@
 import type { Finding } from '../../base/finding.ts';
 import type { Expression, Handler, ProtocolCode } from '../../model/code.ts';
 import { expressionsOf, walkExpression, walkStatements } from '../../model/walk.ts';
+import { codeWith } from './contents.ts';
 
 /** DS4034: `"id ${x}"`. Other languages put the value there; here the text stays as it is. */
 export function placeholders(protocol: ProtocolCode): Finding[] {
   const state = [...protocol.state, ...protocol.parameters, ...protocol.constants].map(({ name }) => name);
-  return [...protocol.handlers, ...protocol.functions].flatMap((code) => {
+  return codeWith(protocol, hasBrace).flatMap((code) => {
     const names = new Set([...state, ...('trigger' in code ? boundBy(code) : code.parameters.map(({ name }) => name))]);
     const findings: Finding[] = [];
     walkStatements(code.body, (statement) => {
@@ -18,6 +19,8 @@ export function placeholders(protocol: ProtocolCode): Finding[] {
     return findings;
   });
 }
+
+const hasBrace = (part: Expression): boolean => part.kind === 'literal' && typeof part.value === 'string' && part.value.includes('{');
 
 function boundBy({ trigger }: Handler): readonly string[] {
   const sender = 'sender' in trigger && trigger.sender !== null ? [trigger.sender] : [];

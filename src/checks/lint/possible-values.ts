@@ -1,7 +1,8 @@
 import type { Expression, ProtocolCode, Statement } from '../../model/code.ts';
 import { type Environment, EvaluationError, evaluate } from '../../model/evaluate/evaluate.ts';
 import type { Value } from '../../model/values.ts';
-import { childrenOf, walkStatements } from '../../model/walk.ts';
+import { childrenOf } from '../../model/walk.ts';
+import { contentsOf } from './contents.ts';
 import { usesOf } from './uses.ts';
 
 /** The values that something may have; null for any. */
@@ -42,12 +43,14 @@ function reachable(protocol: ProtocolCode): Map<string, Values> {
   const initial = initialValues(protocol);
   const values = new Map(protocol.state.map(({ name }) => [name, initial(name, null)]));
   const of: StateValues = (name) => values.get(name) ?? null;
-  const assignments = stateAssignments(bodiesThatRun(protocol));
+  const assignments = bodiesThatRun(protocol).flatMap((body) =>
+    contentsOf(body).statements.filter((statement) => statement.kind === 'assign'),
+  );
   for (let changed = true; changed; ) {
     changed = false;
     for (const { place, operator, value } of assignments) {
       const { root, steps } = place;
-      const before = of(root.name, null);
+      const before = root.kind === 'state' ? of(root.name, null) : null;
       if (before === null) continue;
       const assigned = steps.length === 0 && operator === 'set' ? valuesOf(value, protocol, of) : null;
       const after = joined([before, assigned]);
@@ -57,16 +60,6 @@ function reachable(protocol: ProtocolCode): Map<string, Values> {
     }
   }
   return values;
-}
-
-function stateAssignments(bodies: readonly (readonly Statement[])[]): (Statement & { readonly kind: 'assign' })[] {
-  const assignments: (Statement & { readonly kind: 'assign' })[] = [];
-  for (const body of bodies) {
-    walkStatements(body, (statement) => {
-      if (statement.kind === 'assign' && statement.place.root.kind === 'state') assignments.push(statement);
-    });
-  }
-  return assignments;
 }
 
 /** All code but that of timers that are never set and of functions that nothing calls. A Byzantine node can send any message. */
@@ -82,6 +75,7 @@ function bodiesThatRun(protocol: ProtocolCode): readonly (readonly Statement[])[
 export function valuesOf(expression: Expression, protocol: ProtocolCode, state: StateValues): Values {
   if (expression.kind === 'state') return state(expression.name, null);
   if (expression.kind === 'remote-state') return state(expression.name, expression.node);
+  if (expression.kind === 'literal') return [expression.value];
   // Only a run knows these.
   if (expression.kind === 'local' || expression.kind === 'given') return null;
   if (expression.kind === 'convert' && expression.type.kind === 'Data') return null;

@@ -1,6 +1,7 @@
 import type { Finding } from '../../base/finding.ts';
 import type { Expression, ProtocolCode, Statement } from '../../model/code.ts';
-import { blocksOf, walkExpression, walkStatements } from '../../model/walk.ts';
+import { blocksOf, walkExpression } from '../../model/walk.ts';
+import { contentsOf } from './contents.ts';
 import { statementsReached } from './reached.ts';
 
 type SetTimer = Statement & { readonly kind: 'set-timer' };
@@ -14,7 +15,7 @@ export function postponedTimers(protocol: ProtocolCode): Finding[] {
   return protocol.handlers.flatMap(({ trigger, body }) => {
     if (trigger.kind !== 'operation') return [];
     return bodiesReached(protocol, body).flatMap((each): Finding[] => {
-      const added = new Set(allIn(each).flatMap(entriesOf));
+      const added = new Set(contentsOf(each).statements.flatMap(entriesOf));
       const set = added.size > 0 ? setIn(each) : undefined;
       const waiting = set && sweptBy(protocol, set.timer, added);
       if (set === undefined || waiting === undefined || reported.has(set)) return [];
@@ -37,22 +38,12 @@ export function postponedTimers(protocol: ProtocolCode): Finding[] {
 function bodiesReached({ functions }: ProtocolCode, body: readonly Statement[]): readonly (readonly Statement[])[] {
   const found = new Set([body]);
   for (const each of found) {
-    walkStatements(
-      each,
-      () => {},
-      (part) => {
-        const called = part.kind === 'call' ? functions.find(({ name }) => name === part.function) : undefined;
-        if (called) found.add(called.body);
-      },
-    );
+    for (const call of contentsOf(each).calls) {
+      const called = functions.find(({ name }) => name === call.function);
+      if (called) found.add(called.body);
+    }
   }
   return [...found];
-}
-
-function allIn(body: readonly Statement[]): readonly Statement[] {
-  const found: Statement[] = [];
-  walkStatements(body, (statement) => found.push(statement));
-  return found;
 }
 
 /** Lists and maps that a statement puts something into. */

@@ -1,6 +1,7 @@
 import type { Span } from '../../base/source.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../model/code.ts';
-import { childrenOf, walkStatements } from '../../model/walk.ts';
+import { childrenOf } from '../../model/walk.ts';
+import { contentsOf } from './contents.ts';
 import { statementsReached } from './reached.ts';
 import { alwaysReturns } from './unreachable.ts';
 
@@ -51,12 +52,8 @@ export function answerEffects(protocol: ProtocolCode, handler: Handler): AnswerE
 /** Whether anything in a handler could be an answer: most have none, and their functions needn't be read for each call. */
 function mayAnswer(protocol: ProtocolCode, { trigger, body }: Handler): boolean {
   if (trigger.kind === 'start') return true;
-  let sends = false;
-  walkStatements(body, ({ kind }) => {
-    sends ||= kind === 'send';
-  });
   const knowsSender = trigger.kind === 'message' && trigger.sender !== null;
-  if (sends && knowsSender) return true;
+  if (knowsSender && contentsOf(body).statements.some(({ kind }) => kind === 'send')) return true;
   return statementsReached(protocol, body).some(
     ({ kind }) => kind === 'reply-message' || (kind === 'reply-call' && trigger.kind === 'operation'),
   );
@@ -230,7 +227,11 @@ class Reading {
       case 'local':
         return path.locals.get(expression.name) ?? nothing;
       case 'state':
-        return { ...nothing, states: new Set([expression.name]) };
+        return { received: false, clock: false, sender: false, states: new Set<string>().add(expression.name), compared: nothing.compared };
+      case 'literal':
+        return nothing;
+      case 'field':
+        return withoutSender(this.origin(expression.object, path));
       case 'given':
         return expression.name === 'now' || expression.name === 'monotonic' ? { ...nothing, clock: true } : nothing;
       case 'convert':
@@ -314,9 +315,13 @@ function join(left: Origin, right: Origin): Origin {
 function union(left: ReadonlySet<string>, right: ReadonlySet<string>): ReadonlySet<string> {
   if (left === right || right.size === 0) return left;
   if (left.size === 0) return right;
-  const both = new Set(left);
-  for (const name of right) both.add(name);
-  return both.size === left.size ? left : both;
+  let both: Set<string> | undefined;
+  right.forEach((name) => {
+    if (left.has(name)) return;
+    both ??= new Set(left);
+    both.add(name);
+  });
+  return both ?? left;
 }
 
 function withoutSender(origin: Origin): Origin {

@@ -1,10 +1,11 @@
 import type { Finding } from '../../base/finding.ts';
 import type { Expression, ProtocolCode } from '../../model/code.ts';
 import type { SystemCode } from '../../model/system-code.ts';
-import { childrenOf } from '../../model/walk.ts';
+import { expressionsOf, walkExpression } from '../../model/walk.ts';
 import { isNumberFunction, numberFunctions } from '../../model/words/functions.ts';
 import { asWritten } from '../print.ts';
-import { expressionsIn } from './expressions-in.ts';
+import { codeWith, contentsOf } from './contents.ts';
+import { pureExpressionsOf } from './pure-expressions.ts';
 
 type Division = Expression & { readonly kind: 'binary'; readonly operator: '/' };
 
@@ -13,7 +14,9 @@ type Division = Expression & { readonly kind: 'binary'; readonly operator: '/' }
  * where an Int is asked for, so a division is reported if a function of fractions takes it, or a Real in the same product.
  */
 export function roundedTooSoon(protocol: ProtocolCode): Finding[] {
-  return expressionsIn(protocol).flatMap(findingsIn);
+  const dividing = codeWith(protocol, (part) => part.kind === 'binary' && part.operator === '/');
+  const inCode = dividing.flatMap(({ body }) => contentsOf(body).statements.flatMap(expressionsOf));
+  return [...pureExpressionsOf(protocol), ...inCode].flatMap(findingsIn);
 }
 
 /** The same in a system's own constants, quorum systems and arguments. */
@@ -36,12 +39,11 @@ function findingsIn(expression: Expression): Finding[] {
     // `2 / 3` can only be meant as a fraction.
     const fraction = part.kind === 'binary' && part.left.kind === 'literal' && part.right.kind === 'literal' ? divisionIn(part) : null;
     note(fraction, null);
-    for (const child of childrenOf(part)) visit(child);
   };
   const note = (division: Division | null, taker: string | null): void => {
     if (division && !found.has(division)) found.set(division, taker);
   };
-  visit(expression);
+  walkExpression(expression, visit);
   return [...found].map(([division, taker]) => findingFor(division, taker));
 }
 

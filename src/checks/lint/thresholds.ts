@@ -3,6 +3,7 @@ import { mentioned } from '../../facts/mentions.ts';
 import type { BinaryOperator, Expression, Handler, ProtocolCode, Statement } from '../../model/code.ts';
 import { type Environment, EvaluationError, evaluate } from '../../model/evaluate/evaluate.ts';
 import { blocksOf, childrenOf, expressionsOf, walkExpression } from '../../model/walk.ts';
+import { codeWith } from './contents.ts';
 import { type Counter, countersOf } from './counters.ts';
 import { Gathered } from './gathered.ts';
 import { statementsReached } from './reached.ts';
@@ -44,11 +45,23 @@ const known = new WeakMap<ProtocolCode, readonly Threshold[]>();
 
 /** The thresholds on gathered senders in a protocol's handlers and functions, in order. */
 export function thresholdsOf(protocol: ProtocolCode): readonly Threshold[] {
-  const cached = known.get(protocol);
-  if (cached) return cached;
+  let found = known.get(protocol);
+  if (found === undefined) {
+    found = findThresholds(protocol);
+    known.set(protocol, found);
+  }
+  return found;
+}
+
+function findThresholds(protocol: ProtocolCode): Threshold[] {
+  const counters = countersOf(protocol);
+  const counting = codeWith(
+    protocol,
+    (part) => part.kind === 'binary' && comparisons.has(part.operator) && countIn(part, counters) !== null,
+  );
+  if (counting.length === 0) return [];
   const gathered = new Gathered(protocol);
   const found: Threshold[] = [];
-  const counters = countersOf(protocol);
   const visit = (body: readonly Statement[], owner: Handler | { readonly function: string }, role: string | null): void => {
     const locals = gathered.localsOf(body, owner);
     const look = (expression: Expression, positive: boolean, gate: (reached: boolean) => Span | null): void => {
@@ -103,33 +116,26 @@ export function thresholdsOf(protocol: ProtocolCode): readonly Threshold[] {
     };
     block(body, []);
   };
-  for (const handler of protocol.handlers) visit(handler.body, handler, handler.role);
-  for (const code of protocol.functions) visit(code.body, { function: code.name }, code.role);
-  known.set(protocol, found);
+  for (const code of counting) visit(code.body, 'trigger' in code ? code : { function: code.name }, code.role);
   return found;
 }
 
+type Counted = Pick<Threshold, 'collected' | 'count' | 'needed'> & { readonly added: number };
+
 /** `votes.size >= k`, `k < votes.size + 1`, `2 * votes.size > n`: what is counted, and what is added to the count. */
-function countIn(
-  comparison: Expression & { readonly kind: 'binary' },
-  counters: ReadonlyMap<string, Counter>,
-): { collected: Expression; count: Expression; added: number; needed: Expression | null } | null {
-  for (const [side, other] of [
-    [comparison.left, comparison.right],
-    [comparison.right, comparison.left],
-  ] as const) {
-    const direct = countOf(side, counters);
-    if (direct) return { ...direct, added: 0, needed: other };
-    if (side.kind !== 'binary') continue;
-    const left = countOf(side.left, counters);
-    const right = countOf(side.right, counters);
-    const counted = left ?? right;
-    const factor = left ? side.right : side.left;
-    if (!counted || factor.kind !== 'literal' || typeof factor.value !== 'number') continue;
-    if (side.operator === '+') return { ...counted, added: factor.value, needed: null };
-    if (side.operator === '*') return { ...counted, added: 0, needed: null };
-  }
-  return null;
+function countIn(comparison: Expression & { readonly kind: 'binary' }, counters: ReadonlyMap<string, Counter>): Counted | null {
+  return countOn(comparison.left, comparison.right, counters) ?? countOn(comparison.right, comparison.left, counters);
+}
+
+function countOn(side: Expression, other: Expression, counters: ReadonlyMap<string, Counter>): Counted | null {
+  const direct = countOf(side, counters);
+  if (direct) return { ...direct, added: 0, needed: other };
+  if (side.kind !== 'binary' || (side.operator !== '+' && side.operator !== '*')) return null;
+  const left = countOf(side.left, counters);
+  const counted = left ?? countOf(side.right, counters);
+  const factor = left ? side.right : side.left;
+  if (!counted || factor.kind !== 'literal' || typeof factor.value !== 'number') return null;
+  return { ...counted, added: side.operator === '+' ? factor.value : 0, needed: null };
 }
 
 function countOf(expression: Expression, counters: ReadonlyMap<string, Counter>): { collected: Expression; count: Expression } | null {

@@ -1,7 +1,8 @@
 import type { Finding } from '../../base/finding.ts';
-import type { ProtocolCode, Statement } from '../../model/code.ts';
-import { blocksOf, isNone, walkStatements } from '../../model/walk.ts';
+import type { Expression, ProtocolCode, Statement } from '../../model/code.ts';
+import { blocksOf, isNone } from '../../model/walk.ts';
 import { asWritten } from '../print.ts';
+import { contentsOf } from './contents.ts';
 import { removal } from './fixes.ts';
 
 /** DS4013: statements behind a `return`, which never run. One finding per block, over all of them. */
@@ -38,34 +39,33 @@ function visit(statements: readonly Statement[], findings: Finding[]): void {
 export function missingKeys(protocol: ProtocolCode): Finding[] {
   const findings: Finding[] = [];
   for (const { body } of [...protocol.handlers, ...protocol.functions]) {
-    walkStatements(
-      body,
-      () => {},
-      (expression) => {
-        if (expression.kind !== 'binary' || !['==', '!='].includes(expression.operator)) return;
-        const [value, other] = [expression.left, expression.right].map((side) => (side.kind === 'convert' ? side.value : side));
-        if (!value || !other || !isNone(other)) return;
-        if (value.kind !== 'index' || value.object.type.kind !== 'Map' || value.type.kind === 'Optional') return;
-        const written = `${asWritten(value.object)}.get(${asWritten(value.index)})`;
-        findings.push({
-          code: 'DS4013',
-          severity: 'warning',
-          span: expression.span,
-          message: `This is always ${expression.operator === '!='}: \`${asWritten(value)}\` is never \`none\`.`,
-          why: 'If a map lacks the key, reading it in brackets stops the run with an error.',
-          help: `Write \`${written}\`, which can be \`none\`.`,
-          fixes: [{ title: `Write \`${written}\``, edits: [{ span: value.span, text: written }], preferred: true }],
-        });
-      },
-    );
+    contentsOf(body).expressions.forEach((expression) => {
+      if (expression.kind !== 'binary' || (expression.operator !== '==' && expression.operator !== '!=')) return;
+      if (!isNone(unconverted(expression.right))) return;
+      const value = unconverted(expression.left);
+      if (value.kind !== 'index' || value.object.type.kind !== 'Map' || value.type.kind === 'Optional') return;
+      const written = `${asWritten(value.object)}.get(${asWritten(value.index)})`;
+      findings.push({
+        code: 'DS4013',
+        severity: 'warning',
+        span: expression.span,
+        message: `This is always ${expression.operator === '!='}: \`${asWritten(value)}\` is never \`none\`.`,
+        why: 'If a map lacks the key, reading it in brackets stops the run with an error.',
+        help: `Write \`${written}\`, which can be \`none\`.`,
+        fixes: [{ title: `Write \`${written}\``, edits: [{ span: value.span, text: written }], preferred: true }],
+      });
+    });
   }
   return findings;
 }
+
+const unconverted = (side: Expression): Expression => (side.kind === 'convert' ? side.value : side);
 
 const known = new WeakMap<Statement, boolean>();
 
 /** Whether no path leads past a statement. A loop may run zero times, a match needs an `else` to be sure. */
 export function alwaysReturns(statement: Statement): boolean {
+  if (statement.kind !== 'if' && statement.kind !== 'match') return statement.kind === 'return';
   let returns = known.get(statement);
   if (returns === undefined) {
     returns = endsInReturn(statement);
@@ -74,16 +74,8 @@ export function alwaysReturns(statement: Statement): boolean {
   return returns;
 }
 
-function endsInReturn(statement: Statement): boolean {
+function endsInReturn(statement: Statement & { readonly kind: 'if' | 'match' }): boolean {
   const ends = (block: readonly Statement[]): boolean => block.some(alwaysReturns);
-  switch (statement.kind) {
-    case 'return':
-      return true;
-    case 'if':
-      return ends(statement.then) && ends(statement.otherwise);
-    case 'match':
-      return statement.arms.some((arm) => arm.patterns.length === 0) && statement.arms.every((arm) => ends(arm.body));
-    default:
-      return false;
-  }
+  if (statement.kind === 'if') return ends(statement.then) && ends(statement.otherwise);
+  return statement.arms.some((arm) => arm.patterns.length === 0) && statement.arms.every((arm) => ends(arm.body));
 }

@@ -1,7 +1,8 @@
 import { mentioned } from '../../facts/mentions.ts';
 import type { Expression, ProtocolCode, Statement } from '../../model/code.ts';
 import type { SystemCode } from '../../model/system-code.ts';
-import { walkExpression, walkStatements } from '../../model/walk.ts';
+import { walkExpression } from '../../model/walk.ts';
+import { contentsOf } from './contents.ts';
 
 /** Where a protocol uses its own declarations, gathered once for all checks. Names as declared. */
 export interface Uses {
@@ -67,11 +68,12 @@ function gather(protocol: ProtocolCode): Uses {
   const constantsUsed = new Set<string>();
 
   const readIn = (within: string | null) => (expression: Expression) => {
-    if (expression.kind === 'state' || expression.kind === 'remote-state') stateRead.add(expression.name);
-    else if (expression.kind === 'call' && expression.function !== within) called.add(expression.function);
-    else if (expression.kind === 'quorum') quorumsUsed.add(expression.name);
-    else if (expression.kind === 'parameter') parametersUsed.add(expression.name);
-    else if (expression.kind === 'constant') constantsUsed.add(expression.name);
+    const { kind } = expression;
+    if (kind === 'state' || kind === 'remote-state') stateRead.add(expression.name);
+    else if (kind === 'call' && expression.function !== within) called.add(expression.function);
+    else if (kind === 'quorum') quorumsUsed.add(expression.name);
+    else if (kind === 'parameter') parametersUsed.add(expression.name);
+    else if (kind === 'constant') constantsUsed.add(expression.name);
   };
   const effect = (statement: Statement): void => {
     switch (statement.kind) {
@@ -96,7 +98,11 @@ function gather(protocol: ProtocolCode): Uses {
         break;
     }
   };
-  const body = (statements: readonly Statement[], within: string | null): void => walkStatements(statements, effect, readIn(within));
+  const body = (statements: readonly Statement[], within: string | null): void => {
+    const contents = contentsOf(statements);
+    contents.statements.forEach(effect);
+    contents.expressions.forEach(readIn(within));
+  };
   const expression = (item: Expression | null): void => {
     if (item) walkExpression(item, readIn(null));
   };

@@ -1,0 +1,39 @@
+import type { Expression, ProtocolCode, Statement } from '../../model/code.ts';
+import { walkStatements } from '../../model/walk.ts';
+
+/** All that is in some statements, however deep, in source order. */
+export interface Contents {
+  readonly statements: readonly Statement[];
+  readonly expressions: readonly Expression[];
+  readonly calls: readonly (Expression & { readonly kind: 'call' })[];
+}
+
+const known = new WeakMap<readonly Statement[], Contents>();
+
+/** One walk for all lints: most look for something rare, and need not go through a body that has none of it. */
+export function contentsOf(body: readonly Statement[]): Contents {
+  const before = known.get(body);
+  if (before) return before;
+  const statements: Statement[] = [];
+  const expressions: Expression[] = [];
+  const calls: Contents['calls'][number][] = [];
+  walkStatements(
+    body,
+    (statement) => statements.push(statement),
+    (expression) => {
+      expressions.push(expression);
+      if (expression.kind === 'call') calls.push(expression);
+    },
+  );
+  const contents = { statements, expressions, calls };
+  known.set(body, contents);
+  return contents;
+}
+
+/** The handlers and functions of a protocol in which there is such an expression. */
+export function codeWith(
+  { handlers, functions }: ProtocolCode,
+  fits: (expression: Expression) => boolean,
+): ProtocolCode['handlers' | 'functions'][number][] {
+  return [...handlers, ...functions].filter(({ body }) => contentsOf(body).expressions.some(fits));
+}
