@@ -10,6 +10,10 @@ export function isSpan(value: object): value is Span {
   return 'uri' in value && 'start' in value && 'end' in value;
 }
 
+export function sameSpan(a: Span, b: Span): boolean {
+  return a.start === b.start && a.end === b.end && a.uri === b.uri;
+}
+
 /** A place in a text, both counted from 0; `column` in UTF-16 units, as LSP and SARIF want it. */
 export interface Position {
   readonly line: number;

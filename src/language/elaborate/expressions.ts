@@ -57,15 +57,15 @@ export function inferExpression(node: ExpressionNode, hint: Type | null, scope: 
     return errorExpression(spanOf(node));
   }
   context.depth++;
-  const expression = inferByKind(node, isOpenFor(node, hint) ? hint : null, scope, context);
+  const expression = inferByKind(node, hint && isOpenFor(node, hint) ? hint : null, scope, context);
   context.depth--;
   return expression;
 }
 
 /** Whether the hint says anything: a Data takes what is there as it is, and only branches that differ meet in it. */
-function isOpenFor(node: ExpressionNode, hint: Type | null): boolean {
-  const plain = hint?.kind === 'Optional' ? hint.of : hint;
-  return plain?.kind !== 'Data' || node.$type === 'Conditional' || node.$type === 'Parenthesized';
+function isOpenFor(node: ExpressionNode, hint: Type): boolean {
+  const plain = hint.kind === 'Optional' ? hint.of : hint;
+  return plain.kind !== 'Data' || node.$type === 'Conditional' || node.$type === 'Parenthesized';
 }
 
 /** A value that must be given: an error where the expression is a call that gives nothing or an open `none`. */
@@ -79,34 +79,33 @@ export function elaborateValue(node: ExpressionNode, hint: Type | null, scope: S
 }
 
 function inferByKind(node: ExpressionNode, hint: Type | null, scope: Scope, context: Elaboration): Expression {
-  const span = spanOf(node);
   switch (node.$type) {
     case 'NameUse':
       return elaborateName(node, hint, scope, context);
     case 'Member':
       return elaborateMember(node, hint, scope, context);
-    case 'Index':
-      return elaborateIndex(node, scope, context);
     case 'Binary':
       return elaborateBinary(node, hint, scope, context);
+    case 'NumberLiteral':
+      return elaborateNumber(node, context);
+    case 'Index':
+      return elaborateIndex(node, scope, context);
     case 'Unary':
       return elaborateUnary(node, hint, scope, context);
     case 'Carried':
       return elaborateCarried(node, scope, context);
     case 'Parenthesized':
-      return node.value ? { ...inferExpression(node.value, hint, scope, context), span } : errorExpression(span);
-    case 'NumberLiteral':
-      return elaborateNumber(node, context);
+      return node.value ? { ...inferExpression(node.value, hint, scope, context), span: spanOf(node) } : errorExpression(spanOf(node));
     case 'Quantity': {
       const quantity = parseQuantity(node.text);
-      return quantity ? { kind: 'literal', value: quantity.value, type: quantity.type, span } : errorExpression(span);
+      return quantity ? { kind: 'literal', value: quantity.value, type: quantity.type, span: spanOf(node) } : errorExpression(spanOf(node));
     }
     case 'StringLiteral':
-      return { kind: 'literal', value: node.value, type: STRING, span };
+      return { kind: 'literal', value: node.value, type: STRING, span: spanOf(node) };
     case 'BooleanLiteral':
-      return { kind: 'literal', value: node.value === 'true', type: BOOL, span };
+      return { kind: 'literal', value: node.value === 'true', type: BOOL, span: spanOf(node) };
     case 'NoneLiteral':
-      return { kind: 'literal', value: null, type: hint?.kind === 'Optional' ? hint : NEVER, span };
+      return { kind: 'literal', value: null, type: hint?.kind === 'Optional' ? hint : NEVER, span: spanOf(node) };
     case 'ListLiteral':
       return elaborateList(node, hint, scope, context);
     case 'BraceLiteral':
@@ -119,7 +118,7 @@ function inferByKind(node: ExpressionNode, hint: Type | null, scope: Scope, cont
       return elaborateLambda(node, hint, scope, context);
     default:
       // What the parser's recovery made up; it has said what is missing.
-      return errorExpression(span);
+      return errorExpression(spanOf(node));
   }
 }
 

@@ -285,6 +285,14 @@ class FileElaboration {
   }
 
   private allFindings(): Finding[] {
+    const own = withoutConsequences(this.context, this.parsed, this.failed);
+    return [...this.parsed.findings, ...this.imports.findings, ...own, ...this.unusedImports()].sort(
+      (a, b) => a.span.start - b.span.start || a.span.end - b.span.end,
+    );
+  }
+
+  private unusedImports(): readonly Finding[] {
+    if (this.parsed.findings.length > 0 || this.imports.imports.length === 0) return [];
     const { notes } = this.context;
     const inImports = new Set(this.imports.imports.flatMap(({ names }) => names.map(({ span }) => span)));
     const used = new Set(notes.uses.filter(({ span }) => !inImports.has(span)).map(({ declaration }) => declaration));
@@ -292,10 +300,6 @@ class FileElaboration {
       const exported = this.imports.names.get(local);
       return exported !== undefined && used.has(exported.declaration);
     };
-    const unused = this.parsed.findings.length > 0 ? [] : unusedImports(this.parsed, this.imports, isUsed);
-    const own = withoutConsequences(this.context, this.parsed, this.failed);
-    return [...this.parsed.findings, ...this.imports.findings, ...own, ...unused].sort(
-      (a, b) => a.span.start - b.span.start || a.span.end - b.span.end,
-    );
+    return unusedImports(this.parsed, this.imports, isUsed);
   }
 }

@@ -64,10 +64,10 @@ function localSymbol(declaration: Declaration, type: Type, assignable: boolean):
     name: declaration.name,
     declaration,
     callable: false,
-    ...(assignable ? { assignable: { root: { kind: 'local', name: declaration.name }, type } } : {}),
+    assignable: assignable ? { root: { kind: 'local', name: declaration.name }, type } : undefined,
     use(site): Expression {
       const expression: Expression = { kind: 'local', name: declaration.name, type, span: site.span };
-      return refuseArguments(site, typeToString(type)) ?? narrowed(expression, site.scope);
+      return refuseArguments(site, () => typeToString(type)) ?? narrowed(expression, site.scope);
     },
   };
 }

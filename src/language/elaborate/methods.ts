@@ -82,7 +82,7 @@ export function elaborateMethod(
 
 /** What the letters in the signatures of a type's methods stand for. */
 function lettersOf(type: Type): Map<string, Type> {
-  const letters = new Map([['Collection', type]]);
+  const letters = new Map<string, Type>().set('Collection', type);
   if ('of' in type) letters.set('T', type.of);
   if (type.kind === 'Map') letters.set('K', type.key).set('V', type.value);
   return letters;

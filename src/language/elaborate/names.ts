@@ -1,4 +1,4 @@
-import type { Span } from '../../base/source.ts';
+import { type Span, sameSpan } from '../../base/source.ts';
 import type { Expression } from '../../model/code.ts';
 import type { Type } from '../../model/types.ts';
 import type { Index, Member, NameUse } from '../generated/ast.ts';
@@ -27,7 +27,9 @@ export function elaborateName(node: NameUse, expected: Type | null, scope: Scope
   const expression = symbol.use({ node, span, expected, scope, context });
   context.hover(span, expression.type);
   // The whole call is what the expression's text is; a bare name is its own span.
-  return node.arguments ? { ...expression, span: spanOf(node) } : expression;
+  if (!node.arguments) return expression;
+  const whole = spanOf(node);
+  return sameSpan(expression.span, whole) ? expression : { ...expression, span: whole };
 }
 
 function unknownName(node: NameUse, span: Span, scope: Scope, context: Elaboration): Expression {
@@ -103,20 +105,21 @@ function unknownName(node: NameUse, span: Span, scope: Scope, context: Elaborati
 
 /** `receiver.member` and `receiver.member(…)`: an enum's member, a field, a method, another node's state. */
 export function elaborateMember(node: Member, expected: Type | null, scope: Scope, context: Elaboration): Expression {
-  const memberSpan = spanOfProperty(node, 'member');
   const { receiver, member } = node;
   if (!receiver) return errorExpression(spanOf(node));
   if (receiver.$type === 'NameUse' && !receiver.arguments) {
-    const span = nameSpanOf(receiver);
     const symbol = scope.find(receiver.name);
     if (symbol?.member) {
+      const span = nameSpanOf(receiver);
       context.use(span, symbol.declaration);
-      return symbol.member(member, { node: receiver, span, expected, scope, context }, memberSpan);
+      return symbol.member(member, { node: receiver, span, expected, scope, context }, spanOfProperty(node, 'member'));
     }
     // An argument of a protocol may be of an enum that only the protocol has in scope: `run Proxy(strategy: Strategy.Random)`.
     const wanted = expected?.kind === 'Optional' ? expected.of : expected;
     const foreign = wanted?.kind === 'Enum' && shortName(wanted.name) === receiver.name ? context.types.enums.get(wanted.name) : null;
     if (!symbol && foreign) {
+      const span = nameSpanOf(receiver);
+      const memberSpan = spanOfProperty(node, 'member');
       context.use(span, foreign.declaration);
       return enumMember(foreign, member, memberSpan, { uri: context.uri, start: span.start, end: memberSpan.end }, context);
     }

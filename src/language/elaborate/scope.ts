@@ -59,7 +59,8 @@ export interface NamedSymbol {
 
 /** The names in force at a place: a chain of maps, innermost first. */
 export class Scope {
-  private readonly symbols = new Map<string, NamedSymbol>();
+  /** Most scopes never get a name. */
+  private symbols: Map<string, NamedSymbol> | null = null;
   private accomplices: ReadonlyMap<string, StateSymbol> | null = null;
 
   constructor(
@@ -93,6 +94,7 @@ export class Scope {
 
   /** Adds a name; an earlier one of this very scope stays and is returned. */
   declare(symbol: NamedSymbol): NamedSymbol | null {
+    this.symbols ??= new Map();
     const earlier = this.symbols.get(symbol.name);
     if (earlier) return earlier;
     this.symbols.set(symbol.name, symbol);
@@ -103,7 +105,7 @@ export class Scope {
   find(name: string, called = false): NamedSymbol | null {
     let first: NamedSymbol | null = null;
     for (let scope: Scope | null = this; scope; scope = scope.parent) {
-      const symbol = scope.symbols.get(name);
+      const symbol = scope.symbols?.get(name);
       if (!symbol) continue;
       if (!called || symbol.callable) return symbol;
       first ??= symbol;
@@ -115,7 +117,7 @@ export class Scope {
   *visible(): Generator<NamedSymbol> {
     const seen = new Set<string>();
     for (let scope: Scope | null = this; scope; scope = scope.parent) {
-      for (const symbol of scope.symbols.values()) {
+      for (const symbol of scope.symbols?.values() ?? []) {
         if (seen.has(symbol.name)) continue;
         seen.add(symbol.name);
         yield symbol;

@@ -69,9 +69,21 @@ export function hasOrder(type: Type, call: WordCall): boolean {
  * the arguments tell the others. An `Ordered` that no argument tells is the element, `T`.
  */
 export function checkBySignature(signature: SignaturePattern, call: WordCall, letters: Map<string, Type> = new Map()): CheckedCall | null {
+  const given = call.nodes.length === 0 ? [] : argumentsBy(signature, call, letters);
+  if (given.includes(null)) return null;
+  if (mentionsOrder(signature)) {
+    const ordered = letters.get('Ordered') ?? letters.get('T') ?? NEVER;
+    if (!hasOrder(ordered, call)) return null;
+    letters.set('Ordered', ordered);
+  }
+  return { arguments: given as Expression[], type: typeOf(signature.result, letters) };
+}
+
+/** Null for an argument that doesn't fit. */
+function argumentsBy(signature: SignaturePattern, call: WordCall, letters: Map<string, Type>): (Expression | null)[] {
   const hints = new Map(letters);
   if (call.expected) learn(signature.result, call.expected, hints);
-  const given = call.nodes.map((_, at) => {
+  return call.nodes.map((_, at) => {
     const pattern = signature.parameters[Math.min(at, signature.parameters.length - 1)]!.type;
     if (pattern.name === '=>') {
       const result = pattern.of.at(-1)!;
@@ -87,21 +99,14 @@ export function checkBySignature(signature: SignaturePattern, call: WordCall, le
     letters.set(pattern.name, value.type);
     return value;
   });
-  if (given.includes(null)) return null;
-  if (mentionsOrder(signature)) {
-    const ordered = letters.get('Ordered') ?? letters.get('T') ?? NEVER;
-    if (!hasOrder(ordered, call)) return null;
-    letters.set('Ordered', ordered);
-  }
-  return { arguments: given as Expression[], type: typeOf(signature.result, letters) };
 }
 
 const isLetter = (pattern: TypePattern): boolean => pattern.of.length === 0 && simpleType(pattern.name) === undefined;
 
-function mentionsOrder({ parameters, result }: SignaturePattern): boolean {
-  const mentions = (pattern: TypePattern): boolean => pattern.name === 'Ordered' || pattern.of.some(mentions);
-  return mentions(result) || parameters.some(({ type }) => mentions(type));
-}
+const mentionsOrder = ({ parameters, result }: SignaturePattern): boolean =>
+  hasOrdered(result) || parameters.some(({ type }) => hasOrdered(type));
+
+const hasOrdered = (pattern: TypePattern): boolean => pattern.name === 'Ordered' || pattern.of.some(hasOrdered);
 
 /** The type that a pattern stands for; a letter that is not known yet is Never, an open type. */
 export function typeOf(pattern: TypePattern, letters: ReadonlyMap<string, Type>): Type {
@@ -160,6 +165,7 @@ export function orderArguments(
     );
     return null;
   }
+  if (items.every(({ name }) => name === undefined)) return items.map(({ value }) => value);
   const ordered = new Map<number, ExpressionNode | undefined>();
   for (const [position, item] of items.entries()) {
     const index = item.name === undefined ? position : parameters.findIndex((parameter) => parameter.name === item.name);

@@ -90,7 +90,7 @@ export class StateInfo implements NamedSymbol {
 
   use(site: UseSite): Expression {
     const { scope, span, context } = site;
-    const refused = refuseArguments(site, 'a state variable');
+    const refused = refuseArguments(site, () => 'a state variable');
     if (refused) return refused;
     switch (scope.setting) {
       case 'handler':

@@ -42,12 +42,13 @@ export function elaborateBlock(block: Block, scope: Scope, context: Elaboration)
 function elaborateStatements(nodes: readonly StatementNode[], scope: Scope, context: Elaboration): Elaborated {
   const statements: Statement[] = [];
   let ends = false;
-  for (const node of nodes) {
-    const elaborated = elaborateStatement(node, scope, context);
+  for (let at = 0; at < nodes.length; at++) {
+    const elaborated = elaborateStatement(nodes[at] as StatementNode, scope, context);
     statements.push(...elaborated.statements);
     ends ||= elaborated.ends;
   }
-  return { statements, ends };
+  // A copy has no room to spare, and code is kept for long.
+  return { statements: statements.slice(), ends };
 }
 
 const single = (statement: Statement | null): Elaborated => ({ statements: statement ? [statement] : [], ends: false });
@@ -170,8 +171,8 @@ function elaborateFor(node: For, scope: Scope, context: Elaboration): Statement[
   if (!node.domain || !node.body || !node.variable) return [];
   const { domain, element } = elaborateDomain(node.domain, scope, context);
   // A later round sees what an earlier one assigned, here or in a function that it calls.
-  const assigned = assignedIn(node.body);
   if (body && body.facts.size > 0) {
+    const assigned = assignedIn(node.body);
     for (const name of assigned.variables) body.forget(name);
     for (const name of assigned.calls) {
       const written = scope.find(name, true)?.writes?.();
@@ -189,6 +190,7 @@ function elaborateFor(node: For, scope: Scope, context: Elaboration): Statement[
   const variable = node.variable.name;
   if (!node.value || !pairs) return [{ kind: 'for', variable, domain, body: statements, span }];
   // What the body changes isn't what the loop goes over.
+  const assigned = assignedIn(node.body);
   const root = pathOf(domain)?.split('.')[0];
   const written = [...assigned.calls].map((name) => scope.find(name, true)?.writes?.());
   const isKept = root !== undefined && !assigned.variables.has(root) && !written.some((names) => names === null || names?.has(root));

@@ -17,17 +17,17 @@ export function valueSymbol(declaration: Declaration, value: (span: Span) => Exp
     name: declaration.name,
     declaration,
     callable: false,
-    use: (site) => refuseArguments(site, withArticle(declaration.kind)) ?? narrowed(value(site.span), site.scope),
+    use: (site) => refuseArguments(site, () => withArticle(declaration.kind)) ?? narrowed(value(site.span), site.scope),
   };
 }
 
 /** Reports arguments behind a name that takes none; null when there are none. */
-export function refuseArguments(site: UseSite, what: string): Expression | null {
+export function refuseArguments(site: UseSite, what: () => string): Expression | null {
   if (!site.node.arguments) return null;
   const { items } = site.node.arguments;
   const options = site.scope.setting === 'system' && items.every((item) => item.name !== undefined);
   const index = items.length === 1 && !items[0]?.name;
-  site.context.error('DS1012', site.span, `\`${site.node.name}\` is ${what}, so it can't be called`, {
+  site.context.error('DS1012', site.span, `\`${site.node.name}\` is ${what()}, so it can't be called`, {
     ...(items.length === 0
       ? { fixes: [{ title: 'Remove the parentheses', edits: [{ span: spanOf(site.node), text: site.node.name }], preferred: true }] }
       : options
@@ -71,7 +71,7 @@ function givenSymbol(name: GivenName, { signature, summary, example }: WordEntry
     given: true,
     settings: allowed.settings,
     use(site) {
-      const refused = refuseArguments(site, 'a value');
+      const refused = refuseArguments(site, () => 'a value');
       if (refused) return refused;
       const { scope, span, context } = site;
       if (!allowed.settings.has(scope.setting)) {

@@ -18,7 +18,7 @@ export function convert(expression: Expression, target: Type, context: Elaborati
 /** The same without a report: null when the language has no such conversion. */
 export function tryConvert(expression: Expression, target: Type): Expression | null {
   const from = expression.type;
-  if (isError(from) || isError(target) || sameType(from, target)) return expression;
+  if (sameType(from, target) || isError(from) || isError(target)) return expression;
   switch (target.kind) {
     case 'Optional': {
       if (from.kind === 'Never') return { kind: 'literal', value: null, type: target, span: expression.span };
