@@ -3,7 +3,6 @@ import { betterSystem, choiceWords, type Deployed, deployedStrategy } from '../f
 import type { Expression } from '../model/code.ts';
 import { nodeNames } from '../model/node-names.ts';
 import { quorumText } from '../model/quorum-text.ts';
-import type { System } from '../model/system.ts';
 import type { QuorumSystem } from '../model/values.ts';
 import { dual, type Formula } from '../theory/quorums/formula.ts';
 import type { Choice } from '../theory/strategy/strategy.ts';
@@ -70,7 +69,7 @@ function systemRow(subject: CardSubject, { name, system }: Named): CardRow | nul
   if (typeof strategies === 'string') {
     return { label, value: `${survival}; load undecided: ${strategies}`, notes: [lost], data: { ...known, undecided: strategies } };
   }
-  const [{ space, strategy: alike }, { strategy: busy }] = strategies;
+  const [{ space, strategy: alike, numbered }, { strategy: busy }] = strategies;
   if (space === null || alike === null) return null;
   const workload = [{ reads: 1, weight: 1 }];
   const load = alike.load(workload);
@@ -87,14 +86,14 @@ function systemRow(subject: CardSubject, { name, system }: Named): CardRow | nul
       `the busiest node takes part in ${formatRatio(load)} of operations`,
       ...(Number.isFinite(capacity) ? [`at most ${formatRate(capacity)} at one message each`] : []),
     ].join('; '),
-    notes: [lost, `Best strategy: ${choiceWords(shown.choices.reads, shown.orbits, subject.system)}.`],
+    notes: [lost, `Best strategy: ${choiceWords(shown.choices.reads, shown.orbits, numbered)}.`],
     data: {
       ...known,
       smallest,
       minimal,
       load,
       capacity: Number.isFinite(capacity) ? capacity : null,
-      strategy: choicesData(shown.choices.reads, subject.system),
+      strategy: choicesData(shown.choices.reads, numbered),
     },
   };
 }
@@ -114,16 +113,18 @@ const shares = [0.1, 0.5, 0.9];
 function pairRow(subject: CardSubject, [reads, writes]: readonly [Named, Named]): CardRow | null {
   const { facts, system } = subject;
   const points = shares.map((share) => {
-    const { strategy: alike } = deployedStrategy(facts, reads.system, writes.system, share, 'alike');
+    const { strategy: alike, numbered } = deployedStrategy(facts, reads.system, writes.system, share, 'alike');
     const { strategy: busy } = deployedStrategy(facts, reads.system, writes.system, share, 'stated');
     if (alike === null || busy === null) return null;
     const workload = [{ reads: share, weight: 1 }];
     const capacity = busy.capacity(workload);
-    return { share, load: alike.load(workload), capacity, strategy: Number.isFinite(capacity) ? busy : alike };
+    return { share, load: alike.load(workload), capacity, strategy: Number.isFinite(capacity) ? busy : alike, numbered };
   });
   if (points.some((point) => point === null)) return null;
   const known = points.filter((point) => point !== null);
-  const half = known.find(({ share }) => share === 0.5)?.strategy;
+  const half = known.find(({ share }) => share === 0.5);
+  const words = ({ strategy, numbered }: (typeof known)[number], of: 'reads' | 'writes'): string =>
+    choiceWords(strategy.choices[of], strategy.orbits, numbered);
   const better = betterSystem(facts, reads.system, writes.system, 0.5);
   const text = (formula: Formula): string => quorumText(formula, system);
   return {
@@ -137,9 +138,7 @@ function pairRow(subject: CardSubject, [reads, writes]: readonly [Named, Named])
     notes: [
       ...(half === undefined
         ? []
-        : [
-            `Best strategy with 50% reads: read from ${choiceWords(half.choices.reads, half.orbits, system)}; write to ${choiceWords(half.choices.writes, half.orbits, system)}.`,
-          ]),
+        : [`Best strategy with 50% reads: read from ${words(half, 'reads')}; write to ${words(half, 'writes')}.`]),
       ...(better === null
         ? []
         : [
@@ -149,12 +148,12 @@ function pairRow(subject: CardSubject, [reads, writes]: readonly [Named, Named])
     data: {
       reads: reads.name,
       writes: writes.name,
-      shares: known.map(({ share, load, capacity, strategy }) => ({
+      shares: known.map(({ share, load, capacity, strategy, numbered }) => ({
         reads: share,
         load,
         capacity: Number.isFinite(capacity) ? capacity : null,
-        readStrategy: choicesData(strategy.choices.reads, system),
-        writeStrategy: choicesData(strategy.choices.writes, system),
+        readStrategy: choicesData(strategy.choices.reads, numbered),
+        writeStrategy: choicesData(strategy.choices.writes, numbered),
       })),
       better: better === null ? null : { times: better.times, reads: text(better.reads), writes: text(dual(better.reads)) },
     },
@@ -186,7 +185,7 @@ function pairsOf({ system, deployment }: CardSubject, systems: readonly Named[])
 /** Enough for anyone who reads on; the rest is left to other tools. */
 const mostChoices = 20;
 
-function choicesData(choices: readonly Choice[], system: System): CardData {
+function choicesData(choices: readonly Choice[], system: Deployed['numbered']): CardData {
   return choices.slice(0, mostChoices).map(({ orbit, probability }) => ({
     probability,
     quorums: orbit.ways,

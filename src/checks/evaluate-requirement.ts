@@ -23,7 +23,7 @@ export type Cause =
   | { readonly kind: 'numbers' };
 
 export type Outcome =
-  | { readonly holds: true; readonly used: ReadonlySet<GivenName> }
+  | { readonly holds: true; readonly used: readonly GivenName[] }
   | {
       readonly holds: false;
       readonly cause: Cause;
@@ -47,23 +47,23 @@ class Without extends NoValue {
 
 /** A requirement's verdict for one deployment under one fault model. */
 export function evaluateRequirement(requirement: Requirement, facts: Facts): Outcome {
-  const used = new Set<GivenName>();
+  let used: readonly GivenName[] = none;
   const observed = observe(facts);
   for (const part of conjuncts(requirement.condition)) {
-    observed.used = new Set();
-    observed.causes = [];
-    observed.remarks = new Set();
+    observed.used = none;
+    observed.cause = null;
+    observed.remarks = none;
     try {
       const value = evaluate(part, observed.environment);
-      for (const name of observed.used) used.add(name);
+      used = observed.used.reduce(withItem, used);
       if (value === true) continue;
       const rules = disjuncts(part).filter((each) => conjuncts(each).length === 1);
       // `a or (b and c)`: an exception of several conditions doesn't tell what is wrong, `a` does.
       if (rules.length > 0 && rules.length < disjuncts(part).length) {
-        observed.causes = [];
+        observed.cause = null;
         for (const rule of rules) evaluate(rule, observed.environment);
       }
-      return failed(observed.causes[0] ?? { kind: 'numbers' }, part, observed);
+      return failed(observed.cause ?? { kind: 'numbers' }, part, observed);
     } catch (error) {
       if (error instanceof OutOfWork) return { holds: 'undecided', reason: error.reason };
       if (error instanceof Without) return failed(error.why, part, observed);
@@ -77,7 +77,14 @@ export function evaluateRequirement(requirement: Requirement, facts: Facts): Out
 }
 
 function failed(cause: Cause, part: Expression, { used, remarks }: Observed): Outcome {
-  return { holds: false, cause, part, used: new Set(used), remarks: [...remarks] };
+  return { holds: false, cause, part, used: new Set(used), remarks };
+}
+
+const none: readonly never[] = [];
+
+/** Most clauses use a name or two: lists cost less than sets. */
+function withItem<T>(items: readonly T[], item: T): readonly T[] {
+  return items.includes(item) ? items : [...items, item];
 }
 
 /** What requirements see of a deployment under a fault model. */
@@ -89,10 +96,10 @@ export function requirementEnvironment(facts: Facts): Environment {
 interface Observed {
   readonly environment: Environment;
   /** Given names that were asked for. */
-  used: Set<GivenName>;
-  /** Predicates that were false, in order. */
-  causes: Cause[];
-  remarks: Set<string>;
+  used: readonly GivenName[];
+  /** Of the first predicate that was false. */
+  cause: Cause | null;
+  remarks: readonly string[];
 }
 
 const environments = new WeakMap<Facts, Observed>();
@@ -135,25 +142,24 @@ function makeObserved(facts: Facts): Observed {
   };
   const environment = deploymentEnvironment(system, deployment, {
     given: (name) => {
-      observed.used.add(name);
+      observed.used = withItem(observed.used, name);
       if ((name === 'delay' || name === 'gst' || name === 'slow_delay') && system.timing.delay === null)
         throw new Without({ kind: 'no-delay' });
       if (name === 'diameter' && facts.diameter() === null) throw new Without({ kind: 'cut-off' });
       if (name === 'worst_diameter') throwWhereCutOff(facts);
       if (name === 'longest_partition') throwWhereUnhealed(facts);
-      const cutOff = name === 'stays_connected' ? causeOfCutOff(facts) : null;
-      if (cutOff !== null) observed.causes.push(cutOff);
+      if (name === 'stays_connected') observed.cause ??= causeOfCutOff(facts);
       return facts.given(name);
     },
     ask: ({ name, arguments: values, expression }) => {
       const { value, cause, remarks } = answerTo(name, values, expression);
-      if (name === 'quorum_delay') observed.used.add(value === system.timing.delay ? 'delay' : 'slow_delay');
-      if (cause !== undefined) observed.causes.push(cause);
-      for (const remark of remarks ?? []) observed.remarks.add(remark);
+      if (name === 'quorum_delay') observed.used = withItem(observed.used, value === system.timing.delay ? 'delay' : 'slow_delay');
+      observed.cause ??= cause ?? null;
+      if (remarks !== undefined) observed.remarks = remarks.reduce(withItem, observed.remarks);
       return value;
     },
   });
-  const observed: Observed = { environment, used: new Set(), causes: [], remarks: new Set() };
+  const observed: Observed = { environment, used: none, cause: null, remarks: none };
   return observed;
 }
 

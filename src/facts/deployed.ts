@@ -1,7 +1,7 @@
 import { formatNumber, formatRatio, listed } from '../base/units.ts';
 import { mean } from '../model/distributions.ts';
 import { nodeNames } from '../model/node-names.ts';
-import type { System } from '../model/system.ts';
+import type { System, SystemNode } from '../model/system.ts';
 import type { QuorumSystem } from '../model/values.ts';
 import { BoundedMemo } from '../theory/memo.ts';
 import { cheapestBlock } from '../theory/quorums/blocking.ts';
@@ -9,14 +9,21 @@ import { compile, type Formula, leaves } from '../theory/quorums/formula.ts';
 import type { Orbit, Orbits } from '../theory/strategy/orbits.ts';
 import { type Found, searchSystem } from '../theory/strategy/search.ts';
 import { type Choice, hasChoice, type Strategy, StrategySpace } from '../theory/strategy/strategy.ts';
+import type { Work } from '../theory/work.ts';
+import type { Seen } from './among.ts';
 import type { Facts } from './facts.ts';
+import { quorumsAmong } from './quorum-facts.ts';
 
 /** The optimal strategy of quorum systems as deployed. */
 export interface Deployed {
   /** Null for a system without quorums, or with the empty set as one. */
   readonly space: StrategySpace | null;
   readonly strategy: Strategy | null;
+  /** The nodes that the numbers in both stand for. */
+  readonly numbered: Pick<System, 'nodes'>;
 }
+
+type Best = Omit<Deployed, 'numbered'>;
 
 /** What a node can bear: `alike` counts operations; `stated` takes its capacities, or else the time that it takes for a message. */
 export type Capacities = 'alike' | 'stated';
@@ -27,7 +34,7 @@ export interface Rates {
   readonly writes: readonly number[];
 }
 
-const strategies = new BoundedMemo<Deployed>();
+const strategies = new BoundedMemo<Best>(50_000);
 const searches = new BoundedMemo<{ readonly found: Found | null }>();
 
 /**
@@ -44,24 +51,30 @@ export function deployedStrategy(
   capacities: Capacities,
 ): Deployed {
   const { system } = facts;
-  const { reads: readRates, writes: writeRates } = ratesOf(system, capacities);
+  const { among, seen } = quorumsAmong(facts, [reads, writes ?? reads]);
+  const [one, two] = seen as [Seen<QuorumSystem>, Seen<QuorumSystem>];
+  const numbered = { nodes: among.nodes.map((node) => system.nodes[node] as SystemNode) };
+  const stated = ratesOf({ ...numbered, groups: system.groups }, capacities);
   // Where one system serves all operations, any of them may be a write.
-  const rates = writes === null ? readRates.map((rate, node) => Math.min(rate, writeRates[node] as number)) : readRates;
-  const same = writes === null || writes === reads;
-  const key = `${JSON.stringify(reads)}|${same ? '' : JSON.stringify(writes)}|${writes === null ? 1 : share}|${rates}|${writeRates}`;
-  return strategies.get(key, facts.work(), (work) => {
-    const nodeCount = system.nodes.length;
-    const one = compile(reads);
-    const two = same ? one : compile(writes);
-    if (!hasChoice(one, nodeCount) || !hasChoice(two, nodeCount)) return { space: null, strategy: null };
-    const readCapacity = (node: number): number => rates[node] as number;
-    const writeCapacity = (node: number): number => writeRates[node] as number;
-    const space = new StrategySpace({ reads: one, writes: two, nodeCount, readCapacity, writeCapacity, latency: () => 0 }, work);
-    return { space, strategy: space.best([{ reads: writes === null ? 1 : share, weight: 1 }]) };
-  });
+  const rates =
+    writes === null ? { ...stated, reads: stated.reads.map((rate, node) => Math.min(rate, stated.writes[node] as number)) } : stated;
+  const ofReads = writes === null ? 1 : share;
+  const key = `${one.content}|${one === two ? '' : two.content}|${ofReads}|${rates.reads}|${rates.writes}`;
+  return { ...strategies.get(key, facts.work(), (work) => bestStrategy(one.value, two.value, ofReads, rates, work)), numbered };
 }
 
-export function ratesOf(system: System, capacities: Capacities): Rates {
+function bestStrategy(reads: QuorumSystem, writes: QuorumSystem, share: number, rates: Rates, work: Work): Best {
+  const nodeCount = rates.reads.length;
+  const one = compile(reads);
+  const two = writes === reads ? one : compile(writes);
+  if (!hasChoice(one, nodeCount) || !hasChoice(two, nodeCount)) return { space: null, strategy: null };
+  const readCapacity = (node: number): number => rates.reads[node] as number;
+  const writeCapacity = (node: number): number => rates.writes[node] as number;
+  const space = new StrategySpace({ reads: one, writes: two, nodeCount, readCapacity, writeCapacity, latency: () => 0 }, work);
+  return { space, strategy: space.best([{ reads: share, weight: 1 }]) };
+}
+
+export function ratesOf(system: Pick<System, 'nodes' | 'groups'>, capacities: Capacities): Rates {
   const rate = (group: number, stated: 'readCapacity' | 'writeCapacity'): number => {
     if (capacities === 'alike') return 1;
     const attributes = system.groups[group]?.attributes;
@@ -78,7 +91,7 @@ export function ratesOf(system: System, capacities: Capacities): Rates {
 const mostParts = 4;
 
 /** "any 2 of `a`, `b` and `c`, with any 1 of `d` and `e`": the quorums of an orbit. */
-function quorumWords({ counts, example, ways }: Orbit, { kinds, free }: Orbits, system: System): string {
+function quorumWords({ counts, example, ways }: Orbit, { kinds, free }: Orbits, system: Pick<System, 'nodes'>): string {
   if (example.length === 0) return 'nobody';
   if (!free && ways > 1) return `any of ${formatNumber(ways)} quorums like ${listed(nodeNames(system, example), 6)}`;
   const parts: string[] = [];
@@ -95,7 +108,7 @@ function quorumWords({ counts, example, ways }: Orbit, { kinds, free }: Orbits, 
 }
 
 /** "60 % any 3 of …; 40 % …": the most likely choices. */
-export function choiceWords(choices: readonly Choice[], orbits: Orbits, system: System, most = 3): string {
+export function choiceWords(choices: readonly Choice[], orbits: Orbits, system: Pick<System, 'nodes'>, most = 3): string {
   const [first] = choices;
   if (first !== undefined && choices.length === 1) return quorumWords(first.orbit, orbits, system);
   const shown = choices.slice(0, most).map(({ orbit, probability }) => `${formatRatio(probability)} ${quorumWords(orbit, orbits, system)}`);

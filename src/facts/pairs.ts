@@ -1,5 +1,6 @@
+import { Fingerprint } from '../model/fingerprint.ts';
 import type { System } from '../model/system.ts';
-import { BoundedMemo } from '../theory/memo.ts';
+import { BoundedMemo, shortName } from '../theory/memo.ts';
 import type { Part } from '../theory/probability/delay-sum.ts';
 import type { Work } from '../theory/work.ts';
 import { type Routes, routesOf } from './routes.ts';
@@ -187,28 +188,22 @@ function waysTo(routes: Routes, target: number, sources: readonly number[], ways
   return found;
 }
 
-const contents = new WeakMap<System['network'], string>();
+const contents = new WeakMap<System, string>();
 
-/** What routes and delays depend on, as text. Links are told by a digest: half a million of them would make keys of megabytes. */
+/** What routes and delays depend on, as text. Links are told by a fingerprint: half a million of them would make keys of megabytes. */
 function contentOf(system: System): string {
+  const known = contents.get(system);
+  if (known !== undefined) return known;
   const { network, nodes } = system;
-  const known = contents.get(network);
-  const columns = network.complete ? [network.kind, network.pairClass] : [network.from, network.to, network.directed, network.linkClass];
-  const links = known ?? `${network.complete}/${network.kinds}/${columns.map(digest).join('/')}`;
-  if (known === undefined) contents.set(network, links);
-  const latencies = JSON.stringify(network.classes.map(({ latency }) => latency));
-  return `${links}|${latencies}|${digest(nodes.map(({ group }) => group))}`;
-}
-
-/** 64 bits and the length: two multiplicative hashes of 32-bit integers. */
-function digest(numbers: ArrayLike<number>): string {
-  let first = 0x811c_9dc5 | 0;
-  let second = 0x9e37_79b9 | 0;
-  for (let i = 0; i < numbers.length; i++) {
-    const number = (numbers[i] as number) | 0;
-    first = Math.imul(first ^ number, 0x0100_0193);
-    first ^= first >>> 15;
-    second = Math.imul(second + number, 0x85eb_ca6b) ^ (second >>> 13);
+  const numbers = new Fingerprint();
+  for (const column of network.complete
+    ? [network.kind, network.pairClass]
+    : [network.from, network.to, network.directed, network.linkClass]) {
+    for (let i = 0; i < column.length; i++) numbers.word(column[i] as number);
   }
-  return `${numbers.length}:${first >>> 0}:${second >>> 0}`;
+  for (const { group } of nodes) numbers.word(group);
+  const latencies = shortName(JSON.stringify(network.classes.map(({ latency }) => latency)));
+  const content = `${network.complete}|${network.kinds}|${nodes.length}|${numbers.text}|${latencies}`;
+  contents.set(system, content);
+  return content;
 }

@@ -2,7 +2,7 @@ import type { System } from './system.ts';
 
 /** Nodes and zones by name, as messages say them. */
 
-export function nodeNames(system: System, nodes: readonly number[]): string[] {
+export function nodeNames(system: Pick<System, 'nodes'>, nodes: readonly number[]): string[] {
   return nodes.map((node) => system.nodes[node]?.name ?? `node ${node}`);
 }
 

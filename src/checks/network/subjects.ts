@@ -1,4 +1,6 @@
+import { Among } from '../../facts/among.ts';
 import { Facts } from '../../facts/facts.ts';
+import { areLinked } from '../../facts/links.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { graphOfFacts } from '../../facts/network-facts.ts';
 import type { GivenName, ProtocolCode } from '../../model/code.ts';
@@ -16,7 +18,7 @@ export interface Routed {
 
 /**
  * Every deployment under every fault model, where its members send each other messages over links that do not join every two
- * nodes, and reach each other as long as nothing fails (what does not is DS2101's and DS2102's).
+ * of them, and reach each other as long as nothing fails (what does not is DS2101's and DS2102's).
  *
  * @param concerns whether a check is about it at all: asked first, since the graph of a large network takes milliseconds.
  */
@@ -25,10 +27,9 @@ export function routedDeployments(
   { effort, shouldStop }: Pick<SystemUnderCheck, 'effort' | 'shouldStop'>,
   concerns: (candidate: Omit<Routed, 'facts'>) => boolean,
 ): Routed[] {
-  if (system.network.complete) return [];
   return system.deployments.flatMap((deployment) => {
     const protocol = system.protocols[deployment.protocol];
-    if (protocol === undefined || deployment.members.length < 2 || !talks(protocol)) return [];
+    if (protocol === undefined || !talks(protocol) || areLinked(system.network, Among.of(deployment.members))) return [];
     return system.faultModels.flatMap((model): Routed[] => {
       if (!concerns({ deployment, protocol, model })) return [];
       const facts = new Facts(system, deployment, model, { effort, shouldStop });

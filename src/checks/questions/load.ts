@@ -1,4 +1,4 @@
-import { type Capacities, choiceWords, deployedStrategy } from '../../facts/deployed.ts';
+import { type Capacities, choiceWords, type Deployed, deployedStrategy } from '../../facts/deployed.ts';
 import { mean } from '../../model/distributions.ts';
 import { nodeNames } from '../../model/node-names.ts';
 import { compile, leaves } from '../../theory/quorums/formula.ts';
@@ -10,15 +10,15 @@ import { type Answer, type Asked, BadArgument, quorumAt } from './answer.ts';
  * chosen with the best probabilities (Naor & Wool 1998); 0..1.
  */
 export function load(asked: Asked): Answer {
-  const { strategy, share } = best(asked, 'alike');
+  const { strategy, share, remarks } = best(asked, 'alike');
   const value = strategy.load([{ reads: share, weight: 1 }]);
-  return { value, remarks: remarksOf(asked, strategy) };
+  return { value, remarks };
 }
 
 /** `capacity(Q)`, `capacity(Read, Write, reads)`: how many operations a second the members bear under the best strategy. */
 export function capacity(asked: Asked): Answer {
   for (const index of [0, 1]) refuseEndlessService(asked, index);
-  const { strategy, share } = best(asked, 'stated');
+  const { strategy, share, remarks } = best(asked, 'stated');
   const value = strategy.capacity([{ reads: share, weight: 1 }]);
   if (!Number.isFinite(value)) {
     throw new BadArgument(
@@ -26,7 +26,7 @@ export function capacity(asked: Asked): Answer {
       0,
     );
   }
-  return { value, remarks: remarksOf(asked, strategy) };
+  return { value, remarks };
 }
 
 /** A service time with a tail so heavy that it has no mean leaves no capacity to speak of. */
@@ -39,13 +39,16 @@ function refuseEndlessService(asked: Asked, index: number): void {
   }
 }
 
-function best(asked: Asked, capacities: Capacities): { readonly strategy: Strategy; readonly share: number } {
+function best(
+  asked: Asked,
+  capacities: Capacities,
+): { readonly strategy: Strategy; readonly share: number; readonly remarks: readonly string[] } {
   const reads = quorumAt(asked, 0);
   const writes = quorumAt(asked, 1) ?? null;
   const share = writes === null ? 1 : shareAt(asked, 2);
-  const strategy = reads === undefined ? null : deployedStrategy(asked.facts, reads, writes, share, capacities).strategy;
-  if (strategy === null) throw new BadArgument('there is no quorum to choose: none can form, or an empty set counts as one', 0);
-  return { strategy, share };
+  const found = reads && deployedStrategy(asked.facts, reads, writes, share, capacities);
+  if (!found?.strategy) throw new BadArgument('there is no quorum to choose: none can form, or an empty set counts as one', 0);
+  return { strategy: found.strategy, share, remarks: remarksOf(asked, found.strategy, found.numbered) };
 }
 
 /** A share of reads, half where it is left out. */
@@ -56,8 +59,8 @@ function shareAt({ values }: Asked, index: number): number {
   return value;
 }
 
-function remarksOf({ facts, texts }: Asked, { choices, orbits }: Strategy): string[] {
-  const words = (of: Strategy['choices']['reads']): string => choiceWords(of, orbits, facts.system);
+function remarksOf({ texts }: Asked, { choices, orbits }: Strategy, numbered: Deployed['numbered']): string[] {
+  const words = (of: Strategy['choices']['reads']): string => choiceWords(of, orbits, numbered);
   if (texts.length < 2) return [`Best strategy: ${words(choices.reads)}.`];
   return [`Best strategy: read from ${words(choices.reads)}; write to ${words(choices.writes)}.`];
 }

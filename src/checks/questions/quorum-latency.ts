@@ -2,7 +2,7 @@ import { once } from '../../base/once.ts';
 import { formatDuration, listed } from '../../base/units.ts';
 import { answeringPart } from '../../facts/answering.ts';
 import type { Facts } from '../../facts/facts.ts';
-import { MeanTimes } from '../../facts/mean-times.ts';
+import { type Answers, answersTo, fewest } from '../../facts/first-answers.ts';
 import { availabilityQuestion } from '../../facts/quorum-facts.ts';
 import { nodeNames } from '../../model/node-names.ts';
 import { withinNodes } from '../../model/quorum-values.ts';
@@ -11,7 +11,7 @@ import type { QuorumSystem } from '../../model/values.ts';
 import { ChargedMemo, shortName } from '../../theory/memo.ts';
 import { isAvailable } from '../../theory/quorums/availability.ts';
 import { FaultFamily } from '../../theory/quorums/fault-sets.ts';
-import { compile, type Formula, holds, interchangeable, leaves, minimalQuorum } from '../../theory/quorums/formula.ts';
+import { compile, interchangeable, minimalQuorum } from '../../theory/quorums/formula.ts';
 import type { Work } from '../../theory/work.ts';
 import { type Answer, type Asked, BadArgument, quorumAt } from './answer.ts';
 
@@ -31,55 +31,46 @@ export function quorumLatency(asked: Asked): Answer {
   const { system, deployment } = facts;
   if (quorum === undefined) throw new BadArgument('there is no quorum', 0);
   const answering = answeringPart(facts, quorum);
-  const formula = compile(answering);
   const from = values[1];
   const work = facts.work();
   let slowest: Heard | null = null;
-  const times = new MeanTimes(system, work);
+  const answersAt = answersTo(system, answering);
   const strikes = facts.model !== null && answering.kind !== 'slices';
   const survivalOf = survival(facts, answering, work);
-  for (const node of typeof from === 'number' ? [from] : strikes ? deployment.members : distinct(system, deployment.members, formula)) {
-    const longest: number = slowest?.time ?? 0;
-    const trips = tripsOf(times, node, formula);
-    const calm = hear(trips, node, formula, times.nodeCount, work);
-    if (calm === null) throw new BadArgument('it can never form a quorum', 0);
-    const isExposed = strikes && calm.quorum?.length !== 0;
-    const heard = isExposed ? hearDespiteFaults(trips, calm, survivalOf(node), longest) : calm;
+  for (const node of typeof from === 'number' ? [from] : strikes ? deployment.members : distinct(system, deployment.members, answering)) {
+    const answers = answersAt(node, work);
+    if (answers === null) throw new BadArgument('it can never form a quorum', 0);
+    const calm = { answers, time: answers.times[answers.needed - 1] ?? 0, isCalm: true };
+    const heard: Heard = strikes && answers.needed > 0 ? hearDespiteFaults(calm, survivalOf(answers), slowest?.time ?? 0) : calm;
     if (slowest === null || heard.time > slowest.time) slowest = heard;
   }
   if (slowest === null) return { value: 0 };
-  return { value: slowest.time, remarks: [remarkOf(slowest, texts[0] ?? '', system)] };
+  return { value: slowest.time, remarks: [remarkOf(slowest, answering, texts[0] ?? '', system)] };
 }
 
-function remarkOf({ from, time, quorum }: Heard, name: string, system: System): string {
+function remarkOf({ answers: { from, nodes, needed }, time, isCalm }: Heard, quorum: QuorumSystem, name: string, system: System): string {
   const [waits] = nodeNames(system, [from]);
-  if (quorum === null && time === Infinity) return `The allowed faults can leave \`${waits}\` without a quorum of \`${name}\`.`;
-  if (quorum === null)
+  if (!isCalm && time === Infinity) return `The allowed faults can leave \`${waits}\` without a quorum of \`${name}\`.`;
+  if (!isCalm)
     return `After the worst allowed faults, \`${waits}\` waits ${formatDuration(time)} for a quorum of \`${name}\`, with mean latencies.`;
-  const of = quorum.filter((node) => node !== from);
+  const of = minimalQuorum(compile(quorum), nodes.slice(0, needed), system.nodes.length).filter((node) => node !== from);
   const who = of.length === 0 ? 'no other node' : listed(nodeNames(system, of), 6);
   return `\`${waits}\` waits for ${who} to have a quorum of \`${name}\`: ${formatDuration(time)} with mean latencies.`;
 }
 
-interface Trip {
-  readonly node: number;
-  /** ns. */
-  readonly time: number;
-}
-
 interface Heard {
-  readonly from: number;
+  readonly answers: Answers;
   /** ns; Infinity where no quorum can be reached. */
   readonly time: number;
-  /** Null where it depends on the faults. */
-  readonly quorum: readonly number[] | null;
+  /** Whether no allowed faults make it longer. */
+  readonly isCalm: boolean;
 }
 
 /** Of members that are alike to the network and in the formula, the first. */
-function distinct(system: System, members: readonly number[], formula: Formula): readonly number[] {
+function distinct(system: System, members: readonly number[], quorum: QuorumSystem): readonly number[] {
   const { network, nodes } = system;
   if (!network.complete) return members;
-  const places = interchangeable([formula], nodes.length);
+  const places = interchangeable([compile(quorum)], nodes.length);
   const first = new Map<string, number>();
   for (const node of members) {
     const key = `${network.kind[node]}/${nodes[node]?.group}/${places[node]}`;
@@ -88,46 +79,26 @@ function distinct(system: System, members: readonly number[], formula: Formula):
   return [...first.values()];
 }
 
-/** The nodes of a quorum system and when their answers are there, the first ones first. */
-function tripsOf(times: MeanTimes, from: number, formula: Formula): readonly Trip[] {
-  const trips = leaves(formula).map((node) => ({ node, time: node === from ? 0 : times.between(from, node) + times.between(node, from) }));
-  return trips.sort((a, b) => a.time - b.time || a.node - b.node);
-}
-
-/** The fewest of `count` items, the first ones, that are enough: with more there still are. */
-function fewest(count: number, areEnough: (count: number) => boolean): number {
-  let low = 0;
-  let high = count;
-  while (high - low > 1) {
-    const middle = (low + high) >> 1;
-    if (areEnough(middle)) high = middle;
-    else low = middle;
-  }
-  return high;
-}
-
-/** Whether these nodes keep a quorum among them, whichever fail. */
-type KeepQuorum = (nodes: readonly number[]) => boolean;
+/** Whether so many of those who answer first keep a quorum among them, whichever fail. */
+type KeepQuorum = (count: number) => boolean;
 
 /** Latencies decide which nodes are asked about, and nothing else: the answers outlast most edits. */
 const survivals = new ChargedMemo<boolean>(500_000);
 
 /** The question for each node that stays up. */
-function survival(facts: Facts, asked: QuorumSystem, work: Work): (from: number) => KeepQuorum {
+function survival(facts: Facts, asked: QuorumSystem, work: Work): (answers: Answers) => KeepQuorum {
   const { among, quorum, family, content } = availabilityQuestion(facts, asked);
   const subject = shortName(content);
   const faults = once(family);
-  return (from) => {
-    const spared = among.place(from) ?? -1;
+  return (answers) => {
+    const spared = among.place(answers.from) ?? -1;
     const others = once(() => sparing(faults(), spared));
-    return (nodes) => {
-      const places = nodes.map((node) => among.place(node) as number).sort((a, b) => a - b);
-      return survivals.get(`${subject}|${spared}|${places}`, work, () => {
-        const near = new Set(places);
+    return (count) =>
+      survivals.get(`${subject}|${spared}|${answers.firstContent(count)}`, work, () => {
+        const near = new Set(answers.nodes.slice(0, count).map((node) => among.place(node)));
         const part = withinNodes(quorum, (node) => near.has(node));
         return isAvailable(others(), part, work).verdict === 'holds';
       });
-    };
   };
 }
 
@@ -144,28 +115,12 @@ function sparing({ system, model }: FaultFamily, spared: number): FaultFamily {
  * The same for a node that stays up, whichever others fail: so long that those who have answered by then keep a quorum. Only
  * what takes longer than `longest` matters.
  */
-function hearDespiteFaults(trips: readonly Trip[], calm: Heard, keepQuorum: KeepQuorum, longest: number): Heard {
-  const { from } = calm;
-  const survives = (count: number): boolean => keepQuorum(trips.slice(0, count).map(({ node }) => node));
-  const soon = trips.filter(({ time }) => time <= longest).length;
+function hearDespiteFaults(calm: Heard, survives: KeepQuorum, longest: number): Heard {
+  const { answers } = calm;
+  const { times } = answers;
+  const soon = times.findLastIndex((time) => time <= longest) + 1;
   if (soon > 0 && survives(soon)) return calm;
-  if (!survives(trips.length)) return { from, time: Infinity, quorum: null };
-  const time = trips[fewest(trips.length, survives) - 1]?.time ?? 0;
-  return time > calm.time ? { from, time, quorum: null } : calm;
-}
-
-function hear(trips: readonly Trip[], from: number, formula: Formula, nodeCount: number, work: Work): Heard | null {
-  const present = new Uint8Array(nodeCount);
-  work.spend(10 * trips.length);
-  if (holds(formula, present)) return { from, time: 0, quorum: [] };
-  const among = (count: number): boolean => {
-    present.fill(0);
-    for (const { node } of trips.slice(0, count)) present[node] = 1;
-    work.spend(trips.length);
-    return holds(formula, present);
-  };
-  if (!among(trips.length)) return null;
-  const high = fewest(trips.length, among);
-  const answered = trips.slice(0, high).map(({ node }) => node);
-  return { from, time: trips[high - 1]?.time ?? 0, quorum: minimalQuorum(formula, answered, nodeCount) };
+  if (!survives(times.length)) return { answers, time: Infinity, isCalm: false };
+  const time = times[fewest(times.length, survives) - 1] ?? 0;
+  return time > calm.time ? { answers, time, isCalm: false } : calm;
 }
