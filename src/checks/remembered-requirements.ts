@@ -45,9 +45,9 @@ export function rememberedRequirements(checked: SystemUnderCheck, circumstances:
 }
 
 /** All of a system's load that clauses and their findings tell, as text. */
-function loadContent({ system, effort }: SystemUnderCheck): string {
+function loadContent({ system, effort, shouldStop }: SystemUnderCheck): string {
   if (!hasLoad(system)) return '';
-  const { nodes, calls, unknown } = systemLoad(system, { effort });
+  const { nodes, calls, unknown } = systemLoad(system, { effort, shouldStop });
   const told = nodes.map(({ node, service, rate, utilisation, shares, background }) => [
     node,
     service,

@@ -1,10 +1,10 @@
-import type { AdversaryCode, ProtocolCode } from '../model/code.ts';
+import type { AdversaryCode } from '../model/code.ts';
 import { spanKey } from '../model/span-key.ts';
-import type { System } from '../model/system.ts';
 import type { Type } from '../model/types.ts';
 import type { Value } from '../model/values.ts';
 import { adopt } from './adopt.ts';
-import { type Generated, generate } from './generate.ts';
+import type { CompiledSystem } from './context.ts';
+import { type Generated, type GenerateOptions, generate } from './generate.ts';
 import {
   type CompiledProperty,
   type Glimpse,
@@ -27,21 +27,11 @@ export interface CompileOptions {
 }
 
 /** Compiles one deployment of a system. The same system gives the same source, character by character. */
-export function compileDeployment(system: System, deployment: number, options: CompileOptions = {}): Program {
-  const deployed = system.deployments[deployment];
-  const protocol = deployed && system.protocols[deployed.protocol];
-  if (deployed === undefined || protocol === undefined) throw new Error(`no deployment ${deployment}`);
-  const adversaries = system.adversaries.filter((adversary) => adversary.protocol === protocol.name);
-  return new CompiledProgram(
-    system,
-    deployment,
-    protocol,
-    adversaries,
-    generate(system, deployed, protocol, adversaries, { coverage: options.coverage }),
-  );
+export function compileDeployment(system: CompiledSystem, deployment: number, { coverage }: CompileOptions = {}): Program {
+  return new CompiledProgram(system, deployment, { coverage });
 }
 
-class CompiledProgram implements Program {
+export class CompiledProgram implements Program {
   readonly protocol: string;
   readonly coverage: Program['coverage'];
   readonly messages: readonly PayloadInfo[];
@@ -62,14 +52,20 @@ class CompiledProgram implements Program {
   private readonly starts: NonNullable<TypeOperations['startsWith']>[] = [];
   /** By operation; null for those whose answer says nothing. */
   private readonly answerTypes: readonly (TypeOperations | null)[];
+  private readonly adversaries: readonly AdversaryCode[];
+  protected readonly generated: Generated;
 
   constructor(
-    private readonly system: System,
+    private readonly system: CompiledSystem,
     readonly deployment: number,
-    code: ProtocolCode,
-    private readonly adversaries: readonly AdversaryCode[],
-    private readonly generated: Generated,
+    options: GenerateOptions,
   ) {
+    const deployed = system.deployments[deployment];
+    const code = deployed && system.protocols[deployed.protocol];
+    if (deployed === undefined || code === undefined) throw new Error(`no deployment ${deployment}`);
+    this.adversaries = system.adversaries.filter((adversary) => adversary.protocol === code.name);
+    const generated = generate(system, deployed, code, this.adversaries, options);
+    this.generated = generated;
     const roleOf = (kind: 'message' | 'operation', name: string): { readonly role: string | null; readonly handled: boolean } => {
       const handlers = code.handlers.filter(({ trigger }) =>
         kind === 'message'

@@ -11,6 +11,12 @@ import { MASK_NODES } from './runtime/node-set.ts';
 import type { TypeTable } from './runtime/type-operations.ts';
 import type { LocalTrigger } from './used.ts';
 
+/** What compiled code depends on. */
+export type CompiledSystem = Pick<
+  System,
+  'nodes' | 'groups' | 'zones' | 'constants' | 'protocols' | 'deployments' | 'adversaries' | 'scenarios' | 'explorations'
+>;
+
 /** What the generated source is made of: its table of constants, its top-level declarations, and what they refer to. */
 export class Module {
   readonly constants: unknown[] = [];
@@ -22,7 +28,7 @@ export class Module {
   private counter = 0;
 
   constructor(
-    readonly system: System,
+    readonly system: CompiledSystem,
     readonly deployment: Deployment,
     readonly protocol: ProtocolCode,
     readonly declarations: Declarations,
@@ -32,6 +38,8 @@ export class Module {
     readonly localTriggers: readonly LocalTrigger[] = [],
     /** Null where nothing is counted. */
     readonly coverage: CoveragePoints | null = null,
+    /** Keeps the names apart from those of other modules of the same program. */
+    private readonly suffix = '',
   ) {
     this.smallNodes = system.nodes.length <= MASK_NODES;
   }
@@ -45,7 +53,7 @@ export class Module {
 
   /** A name that no other has. Names are numbers behind a letter: nothing of the user's text gets into them. */
   fresh(prefix: string): string {
-    return `${prefix}${this.counter++}_`;
+    return `${prefix}${this.counter++}_${this.suffix}`;
   }
   constant(value: unknown): string {
     return this.named(value, value);

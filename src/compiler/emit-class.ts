@@ -2,7 +2,7 @@ import type { AdversaryCode, Handler, ProtocolCode, Trigger } from '../model/cod
 import type { FieldType, Type } from '../model/types.ts';
 import { Context, type Local, type Module } from './context.ts';
 import { triggerWords } from './coverage.ts';
-import type { Scope, StateEntry } from './declarations.ts';
+import type { FunctionEntry, Scope, StateEntry } from './declarations.ts';
 import { scopeOf } from './effects.ts';
 import { membersArray } from './emit-collections.ts';
 import { store } from './emit-expression.ts';
@@ -34,6 +34,11 @@ export function emitNodeClass(name: string, adversary: number, module: Module, s
   return new NodeClass(name, adversary, module, specification).text();
 }
 
+/** A class with only the methods for one body: the handlers are counted first, then the functions. */
+export function emitBodyClass(body: number, module: Module): string {
+  return new NodeClass('', -1, module, false).bodyText(body);
+}
+
 interface Method {
   readonly trigger: Trigger;
   readonly name: string;
@@ -58,7 +63,9 @@ class NodeClass {
 
   text(): string {
     const methods = this.handlers();
-    this.functions();
+    for (const entry of this.module.declarations.functions) {
+      if (entry.adversary < 0 || entry.adversary === this.adversaryIndex) this.function(entry);
+    }
     this.members.push(
       this.constructorText(),
       this.initialText(),
@@ -72,6 +79,14 @@ class NodeClass {
       ...(this.syncs ? [this.syncText()] : []),
     );
     return `class ${this.name}{${this.members.join('\n')}}`;
+  }
+
+  bodyText(body: number): string {
+    const { handlers } = this.module.protocol;
+    const handler = handlers[body];
+    if (handler) this.handler(handler, body, { role: handler.role, adversary: -1 });
+    else this.function(this.module.declarations.functions[body - handlers.length] as FunctionEntry);
+    return `class{${this.members.join('\n')}}`;
   }
 
   /** Whether the node says `sync` anywhere; where it does not, every durable write is safe at once. */
@@ -105,12 +120,12 @@ unsynced(){const k=this.synced;if(k===null){this.initial(true);return;}${restore
     const { handlers } = this.module.protocol;
     const kept = [...handlers.filter(({ implied }) => implied), ...handlers.filter((handler) => !handler.implied && !replaced(handler))];
     return [
-      ...kept.map((handler) => this.handler(handler, { role: handler.role, adversary: -1 })),
-      ...own.map((handler) => this.handler(handler, { role: handler.role, adversary: this.adversaryIndex })),
+      ...kept.map((handler) => this.handler(handler, handlers.indexOf(handler), { role: handler.role, adversary: -1 })),
+      ...own.map((handler, i) => this.handler(handler, handlers.length + i, { role: handler.role, adversary: this.adversaryIndex })),
     ];
   }
 
-  private handler(handler: Handler, scope: Scope): Method {
+  private handler(handler: Handler, index: number, scope: Scope): Method {
     const c = this.context(scope);
     const { trigger } = handler;
     if (trigger.kind === 'message') {
@@ -128,7 +143,7 @@ unsynced(){const k=this.synced;if(k===null){this.initial(true);return;}${restore
     } else if (trigger.kind === 'used-event' || trigger.kind === 'answer') {
       c.declare(trigger.variable, { js: 'p', payload: { used: localTriggerName(trigger) } });
     }
-    const name = this.module.fresh('h');
+    const name = `h${index}_`;
     if (this.specification && trigger.kind === 'operation')
       this.fields(this.module.protocol.operations, trigger.operation).forEach((field, i) => {
         c.declare(field.name, { js: `p.fields.f${i}` });
@@ -147,27 +162,23 @@ unsynced(){const k=this.synced;if(k===null){this.initial(true);return;}${restore
     return list.find((each) => each.name === name)?.fields ?? [];
   }
 
-  private functions(): void {
-    const { declarations, effects } = this.module;
-    for (const entry of declarations.functions) {
-      if (entry.adversary >= 0 && entry.adversary !== this.adversaryIndex) continue;
-      const c = this.context(scopeOf(entry));
-      const parameters = entry.code.parameters.map((parameter) => c.declare(parameter.name));
-      const counted = c.hit('function', entry.code.name, entry.code.span);
-      const body = counted + emitBlock(entry.code.body, c, { result: entry.code.result, replyTo: null });
-      const paid = paidStep(entry.code.nameSpan, c);
-      const name = `f${entry.index}_`;
-      if (!effects.isRecursive(entry.index)) {
-        this.members.push(c.functionText(name, parameters, `${paid}${body}`));
-        continue;
-      }
-      // Depth is counted where a call can come back to itself; a failure resets it with the next handler.
-      const span = this.module.span(entry.code.nameSpan);
-      this.members.push(c.functionText(`${name}r`, parameters, body));
-      this.members.push(
-        `${name}(${parameters.join(',')}){${paid}if(++this.d>MAX_DEPTH)tooDeep(${this.module.constant(entry.code.name)},${span});const r=this.${name}r(${parameters.join(',')});this.d--;return r;}`,
-      );
+  private function(entry: FunctionEntry): void {
+    const c = this.context(scopeOf(entry));
+    const parameters = entry.code.parameters.map((parameter) => c.declare(parameter.name));
+    const counted = c.hit('function', entry.code.name, entry.code.span);
+    const body = counted + emitBlock(entry.code.body, c, { result: entry.code.result, replyTo: null });
+    const paid = paidStep(entry.code.nameSpan, c);
+    const name = `f${entry.index}_`;
+    if (!this.module.effects.isRecursive(entry.index)) {
+      this.members.push(c.functionText(name, parameters, `${paid}${body}`));
+      return;
     }
+    // Depth is counted where a call can come back to itself; a failure resets it with the next handler.
+    const span = this.module.span(entry.code.nameSpan);
+    this.members.push(c.functionText(`${name}r`, parameters, body));
+    this.members.push(
+      `${name}(${parameters.join(',')}){${paid}if(++this.d>MAX_DEPTH)tooDeep(${this.module.constant(entry.code.name)},${span});const r=this.${name}r(${parameters.join(',')});this.d--;return r;}`,
+    );
   }
 
   private constructorText(): string {

@@ -1,8 +1,8 @@
 import type { AdversaryCode, Expression, Property, ProtocolCode } from '../model/code.ts';
 import { headerBytes } from '../model/message-size.ts';
-import type { Deployment, System } from '../model/system.ts';
+import type { Deployment } from '../model/system.ts';
 import type { FieldType } from '../model/types.ts';
-import { Context, Module } from './context.ts';
+import { type CompiledSystem, Context, Module } from './context.ts';
 import { CoveragePoints, type ProgramCoverage } from './coverage.ts';
 import { Declarations, PROTOCOL_SCOPE, unqualified } from './declarations.ts';
 import { Effects } from './effects.ts';
@@ -55,6 +55,8 @@ interface Exports {
   readonly within: readonly (number | null)[];
   readonly sizeOf: (message: number, payload: Payload) => number;
   readonly texts: PayloadTexts;
+  /** Runs more source in the scope of this one, with its own constants as `K`. Only in a program that can be revised. */
+  readonly inside?: (constants: readonly unknown[], source: string) => unknown;
 }
 
 /** How the fields of messages, events and operations read, by their numbers. */
@@ -96,6 +98,14 @@ export interface Generated extends ValueShapes {
   }[];
   readonly sizeOf: (message: number, payload: Payload) => number;
   readonly texts: PayloadTexts;
+  readonly module: Module;
+  readonly inside: Exports['inside'];
+}
+
+export interface GenerateOptions {
+  readonly specification?: boolean;
+  readonly coverage?: boolean;
+  readonly revisable?: boolean;
 }
 
 /**
@@ -103,13 +113,13 @@ export interface Generated extends ValueShapes {
  * a `specification` an operation's fields are locals of its body, and `reply` leaves its value in the node.
  */
 export function generate(
-  system: System,
+  system: CompiledSystem,
   deployment: Deployment,
   code: ProtocolCode,
   adversaries: readonly AdversaryCode[],
-  options: { readonly specification?: boolean; readonly coverage?: boolean } = {},
+  options: GenerateOptions = {},
 ): Generated {
-  const { specification = false, coverage = false } = options;
+  const { specification = false, coverage = false, revisable = false } = options;
   const protocol = withUsedTypes(system, code);
   const declarations = new Declarations(protocol, adversaries);
   const shapes = new Map<string, ShapeOperations>();
@@ -135,7 +145,7 @@ export function generate(
   );
   const responses = protocol.responses.map((property, i) => emitResponse(property, `response${i}`, module));
   const asked = askedStates(system, deployment.index);
-  const source = sourceOf(module, protocol, adversaries, specification, responses, asked);
+  const source = sourceOf(module, protocol, adversaries, specification, responses, asked, revisable);
   const registered = new Map<string, Omit<ShapeOperations, 'name' | 'fields'>>();
   const sink = {
     set(key: string, operations: Omit<ShapeOperations, 'name' | 'fields'>) {
@@ -194,6 +204,8 @@ export function generate(
     selections: asked.selections.map((nodes, i) => ({ nodes, select: exports.selections[i] as CompiledSelection })),
     sizeOf: exports.sizeOf,
     texts: exports.texts,
+    module,
+    inside: exports.inside,
   };
 }
 
@@ -232,6 +244,7 @@ function sourceOf(
   specification: boolean,
   responses: readonly EmittedResponse[],
   asked: AskedStates,
+  revisable: boolean,
 ): string {
   const records = protocol.records.map(({ fields, name }, i) => emitRecord(i, fields, name, module));
   const shapes = emitShapes(protocol);
@@ -267,11 +280,10 @@ function sourceOf(
     ({ fields }, at) =>
       `case ${at}:return ${headerBytes}${fields.map((field, i) => `+${sizeText(`p.f${i}`, field.type, module)}`).join('')};`,
   );
-  const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, i) => `${prefix}${i}`).join(',');
   return [
     `'use strict';`,
     `const {${Object.keys(library).join(',')}}=R;`,
-    module.constants.length === 0 ? '' : `const [${numbered('K', module.constants.length)}]=K;`,
+    constantsText(module),
     'const G={fuel:0};let PENDING=null,TOUCHED=null;',
     emitAsk(module),
     ...records,
@@ -290,7 +302,17 @@ function sourceOf(
     `node:N,adversaries:[${numbered('A', lying.length)}],invariants:[${numbered('invariant', invariants.length)}],`,
     `eventualities:[${numbered('eventuality', eventualities.length)}],within:[${within.join(',')}],persistences:[${numbered('persistence', persistences.length)}],after:[${after.join(',')}],`,
     `scans:[${responses.map((_, i) => `response${i}_scan`).join(',')}],mets:[${responses.map((_, i) => `response${i}_met`).join(',')}],responsesWithin:[${responsesWithin.join(',')}],sizeOf(m,p){switch(m){${sizes.join('')}}},`,
+    revisable ? 'inside:(K,source)=>eval(source),' : '',
     `pointwiseInvariants:[${pointwiseInvariants}],pointwiseScans:[${pointwiseScans}],`,
     `texts:{message:[${texts.message}],event:[${texts.event}],operation:[${texts.operation}]}};`,
   ].join('\n');
+}
+
+/** Gives each of a module's constants its name. */
+export function constantsText({ constants }: Module): string {
+  return constants.length === 0 ? '' : `const [${numbered('K', constants.length)}]=K;`;
+}
+
+function numbered(prefix: string, count: number): string {
+  return Array.from({ length: count }, (_, i) => `${prefix}${i}`).join(',');
 }

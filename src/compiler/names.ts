@@ -10,7 +10,7 @@ export class Names {
   private readonly words = new Map<string, Piece>();
 
   constructor(
-    system: System,
+    system: Pick<System, 'nodes'>,
     /** An enum's members. */
     private readonly membersOf: (name: string) => readonly string[],
   ) {

@@ -5,10 +5,10 @@ import type { Deployment, System, Workload, WorkloadCall } from '../model/system
 import { meanWait, noService, type Service, serviceOf, utilisation } from '../theory/probability/queueing.ts';
 import { OutOfWork, Work } from '../theory/work.ts';
 import type { CallProfile } from './flow/call-profile.ts';
-import { routesOf, type Waits } from './flow/content.ts';
 import { type FlowBounds, flowProfile, knownBounds } from './flow/index.ts';
-import type { FlowProfile } from './flow/profile.ts';
-import type { Routes } from './flow/routes.ts';
+import type { FlowProfile } from './flow/profiler.ts';
+import type { Waits } from './flow/reference-run.ts';
+import { type Ways, waysOf } from './flow/ways.ts';
 
 /** One call of a workload with how often it is made. */
 export interface CallLoad {
@@ -96,8 +96,25 @@ export function isLeftOpen({ targets, profile, bounds }: Pick<CallLoad, 'targets
 
 /** The load of every node and line under all workloads together. Throws Cancelled. */
 export function systemLoad(system: System, options: LoadOptions = {}): SystemLoad {
-  return new Loads(system, options).compute();
+  const { down = [], allArrive = false, effort = 1, shouldStop } = options;
+  // Only the load without faults is asked for again and again.
+  if (down.length > 0 || allArrive) return new Loads(system, options).compute();
+  const leavesOut = options.lastingOnly === true && system.workloads.some(({ calls }) => calls.some(({ limit }) => limit !== null));
+  const loads = knownLoads.get(system) ?? [];
+  const known = loads.find((each) => each.effort === effort && each.leavesOut === leavesOut && each.shouldStop === shouldStop);
+  if (known !== undefined) return known.load;
+  const load = new Loads(system, options).compute();
+  knownLoads.set(system, [{ load, effort, leavesOut, shouldStop }, ...loads.slice(0, 2)]);
+  return load;
 }
+
+/** A load with what it was asked with. Parts of it are computed later, and stop as `shouldStop` says. */
+interface KnownLoad extends Pick<LoadOptions, 'effort' | 'shouldStop'> {
+  readonly load: SystemLoad;
+  readonly leavesOut: boolean;
+}
+
+const knownLoads = new WeakMap<System, readonly KnownLoad[]>();
 
 /** Whether a load can be told: something is called, and a node has a service time or a link a bandwidth. */
 export function hasLoad(system: System): boolean {
@@ -109,7 +126,7 @@ export function hasLoad(system: System): boolean {
 
 /** What other calls cost one that comes by: M/G/1 at nodes, M/D/1 on lines. Infinite waits are left at zero. */
 export function waits(system: System, load: SystemLoad): Waits {
-  const found = new Float64Array(system.nodes.length);
+  const found = system.nodes.map(() => 0);
   for (const { node, rate, service } of load.nodes) {
     const wait = meanWait(rate, service);
     found[node] = Number.isFinite(wait) ? wait : 0;
@@ -142,7 +159,7 @@ class Loads {
   private readonly down: Uint8Array;
   private readonly profiles = new Map<number, FlowProfile | null>();
   private readonly unknown = new Set<number>();
-  private readonly routes: Routes;
+  private readonly ways: Ways;
 
   constructor(
     private readonly system: System,
@@ -150,7 +167,7 @@ class Loads {
   ) {
     this.down = new Uint8Array(system.nodes.length);
     for (const node of options.down ?? []) this.down[node] = 1;
-    this.routes = routesOf(system, options.down ?? []);
+    this.ways = waysOf(system, options.down ?? []);
   }
 
   compute(): SystemLoad {
@@ -191,7 +208,7 @@ class Loads {
   private reachable(clients: readonly number[], targets: readonly number[]): number[] {
     const up = targets.filter((target) => this.down[target] === 0);
     if (this.system.network.complete || clients.length > mostClients) return up;
-    return up.filter((target) => clients.some((client) => Number.isFinite(this.routes.delay(client, target))));
+    return up.filter((target) => clients.some((client) => Number.isFinite(this.ways.delay(client, target))));
   }
 
   private rates(
@@ -323,11 +340,9 @@ class Loads {
 
   private lines(calls: readonly CallLoad[]): LineLoad[] {
     const { system } = this;
-    const { classes } = system.network;
     if (!this.hasBandwidths()) return [];
-    const { routes } = this;
     const count = system.nodes.length;
-    const perCall = calls.map((call) => this.bytesByLine(call, routes));
+    const perCall = calls.map((call) => this.bytesByLine(call));
     const background = new Map<number, number>();
     for (const deployment of system.deployments) {
       for (const [line, bytes] of this.flow(deployment)?.background.lines ?? []) {
@@ -337,8 +352,7 @@ class Loads {
     const loads: LineLoad[] = [];
     for (const line of new Set([...background.keys(), ...perCall.flatMap((lines) => [...lines.keys()])])) {
       const [from, to] = [Math.floor(line / count), line % count];
-      const bandwidth = classes[routes.classOf(from, to)]?.bandwidth ?? null;
-      if (bandwidth === null) continue;
+      const bandwidth = this.ways.bandwidth(from, to) as number;
       const shares = perCall.map((lines) => (8 * (lines.get(line) ?? 0)) / bandwidth);
       const own = (8 * (background.get(line) ?? 0)) / bandwidth;
       loads.push({ from, to, bandwidth, shares, background: own, utilisation: shares.reduce((sum, share) => sum + share, own) });
@@ -347,7 +361,7 @@ class Loads {
   }
 
   /** Bytes per second on each line because of a call. */
-  private bytesByLine({ rate, call, clients, targets, profile }: CallLoad, routes: Routes): Map<number, number> {
+  private bytesByLine({ rate, call, clients, targets, profile }: CallLoad): Map<number, number> {
     const lines = new Map<number, number>();
     const add = (line: number, bytes: number): void => {
       lines.set(line, (lines.get(line) ?? 0) + bytes);
@@ -357,11 +371,12 @@ class Loads {
     // Many pairs share the load so finely that none of their own lines is the busiest.
     if (pairs === 0 || pairs > mostPairs) return lines;
     const fields = call.arguments.length;
+    const count = this.system.nodes.length;
     for (const client of clients) {
       for (const target of targets) {
         const each = rate / pairs;
-        for (const line of routes.way(client, target).lines) add(line, each * callBytes(fields));
-        for (const line of routes.way(target, client).lines) add(line, each * (profile?.answered ?? 0) * answerBytes);
+        for (const { from, to } of this.ways.lines(client, target)) add(from * count + to, each * callBytes(fields));
+        for (const { from, to } of this.ways.lines(target, client)) add(from * count + to, each * (profile?.answered ?? 0) * answerBytes);
       }
     }
     return lines;

@@ -1,4 +1,5 @@
 import { isSpan, type Span } from '../base/source.ts';
+import type { ProtocolCode } from './code.ts';
 import { Fingerprint } from './fingerprint.ts';
 import { movedSpan, originOf } from './moved.ts';
 
@@ -31,7 +32,10 @@ function takenApart(code: object, parts: readonly object[]): Anchored {
     const { content, spans } = anchored(origin.original);
     return { content, spans: spans.map((span) => movedSpan(span, origin.by)) };
   }
-  const walk = new Walk(parts.length > 0 ? new Set(parts) : null);
+  // Reference runs ask for each handler and function, to find those that an edit has changed.
+  const { handlers = [], functions = [] } = code as Partial<ProtocolCode>;
+  const all = parts.concat(handlers, functions);
+  const walk = new Walk(all.length > 0 ? new Set(all) : null);
   walk.fields(code);
   return { content: walk.fingerprint.text, spans: walk.spans };
 }
@@ -70,7 +74,7 @@ function numberOf(word: string): number {
 
 /** Goes over code once. */
 class Walk {
-  spans: Span[] = [];
+  readonly spans: Span[] = [];
   readonly fingerprint = new Fingerprint();
 
   constructor(private readonly parts: ReadonlySet<object> | null) {}
@@ -111,7 +115,7 @@ class Walk {
       const { content, spans } = anchored(object);
       fingerprint.word(Mark.part);
       this.text(content);
-      this.spans = this.spans.concat(spans);
+      for (let at = 0; at < spans.length; at++) this.spans.push(spans[at] as Span);
     } else this.fields(object);
   }
 

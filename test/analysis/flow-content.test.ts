@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { codeContent, flowContent } from '../../src/facts/flow/content.ts';
-import { flowProfile } from '../../src/facts/flow/profile.ts';
-import type { System } from '../../src/model/system.ts';
+import { excerptOf } from '../../src/facts/flow/excerpt.ts';
+import { conditionsIn, flowProfile } from '../../src/facts/flow/profile.ts';
+import type { Deployment, System } from '../../src/model/system.ts';
 import { Work } from '../../src/theory/work.ts';
 import { librarySystem as systemOf } from './simulated.ts';
 
@@ -40,7 +41,15 @@ system S {
 }
 `;
 
-const keys = (system: System): string[] => system.deployments.map((deployment) => flowContent(system, deployment, [], null));
+const keys = (system: System): string[] =>
+  system.deployments.map((deployment) => {
+    const excerpt = excerptOf(system, deployment, []);
+    return flowContent(excerpt, conditionsIn(excerpt, {}));
+  });
+const code = (system: System): string => {
+  const excerpt = excerptOf(system, system.deployments[0] as Deployment, []);
+  return codeContent(excerpt.system, excerpt.deployment);
+};
 const known = keys(systemOf(text));
 
 /** Whether the flow of `Pinger` on `a` and of `Patient` on `b` is told apart from that of the text as it was. */
@@ -68,6 +77,19 @@ describe('what a flow depends on', () => {
     expect(changed('pause: Duration = 100ms', 'pause: Duration = 101ms')).toEqual([true, false]);
   });
 
+  it('is the same when a group grows that none of its messages comes to', () => {
+    expect(changed('a[3]', 'a[40]')).toEqual([true, false]);
+    expect(changed('b[3]', 'b[4]')).toEqual([false, true]);
+    expect(changed('user[2]', 'user[3]')).toEqual([true, false]);
+  });
+
+  it('is another when nodes that draw at random get other numbers, which name their streams', () => {
+    for (const delay of ['random(1s..2s)', 'uniform(1s, 2s)']) {
+      const drawing = text.replace('set again after pause', `set again after ${delay}`);
+      expect(keys(systemOf(drawing.replace('a[3]', 'a[4]')))[1]).not.toBe(keys(systemOf(drawing))[1]);
+    }
+  });
+
   it('reads constants where the code names them, and the delay where it bounds a latency', () => {
     expect(changed('const burst = 2', 'const burst = 3')).toEqual([true, false]);
     expect(changed('delay: 50ms', 'delay: 51ms')).toEqual([false, false]);
@@ -79,7 +101,7 @@ describe('what a flow depends on', () => {
     const [deployment] = later.deployments;
     if (deployment === undefined) throw new Error('nothing runs');
     const first = systemOf(text);
-    expect(codeContent(later, deployment)).toBe(codeContent(first, first.deployments[0] ?? deployment));
+    expect(code(later)).toBe(code(first));
     flowProfile(first, first.deployments[0] ?? deployment, { work: new Work() });
     const profile = flowProfile(later, deployment, { work: new Work() });
     // Request and answer 6 ms each, a round of 8 ms each way, and what is served: the request, four pings or pongs, the answer.

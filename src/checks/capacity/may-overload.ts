@@ -1,4 +1,4 @@
-import { nodesKnownTo } from '../../facts/flow/content.ts';
+import { nodesKnownTo } from '../../facts/flow/excerpt.ts';
 import type { SystemLoad } from '../../facts/load.ts';
 import type { System } from '../../model/system.ts';
 

@@ -2,9 +2,10 @@ import type { Handler, ProtocolCode } from '../../model/code.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import { BoundedMemo } from '../../theory/memo.ts';
 import type { Work } from '../../theory/work.ts';
-import { flowContent } from './content.ts';
+import { codeContent } from './content.ts';
 import { Known } from './decide.ts';
 import { type Addressee, type Effects, Interpreter, join, noEffects } from './effects.ts';
+import { excerptOf } from './excerpt.ts';
 import { either, type Interval, never, repeated, sum } from './interval.ts';
 
 /** What no execution without faults falls below or goes beyond, by the code alone. */
@@ -30,14 +31,16 @@ interface Stream {
   readonly at: Side;
 }
 
-const memo = new BoundedMemo<ReadonlyMap<string, FlowBounds>>();
+const memo = new BoundedMemo<ReadonlyMap<string, FlowBounds>>(3_000);
 
 /** Bounds on what one call of an operation causes in a deployment; null when it has no handler. Throws OutOfWork. */
 export function flowBounds(system: System, deployment: Deployment, operation: string, work: Work): FlowBounds | null {
   // What goes through other protocols is not followed.
   if (deployment.uses.length > 0) return null;
+  const excerpt = excerptOf(system, deployment, []);
+  const content = `${codeContent(excerpt.system, excerpt.deployment)}|${system.nodes.length}|${clientsAreMembers(system, deployment)}`;
   // Of all operations at once: most of the work is to read the handlers, which they share.
-  const byOperation = memo.get(flowContent(system, deployment, [], null), work, (limited) => {
+  const byOperation = memo.get(content, work, (limited) => {
     const protocol = system.protocols[deployment.protocol];
     if (protocol === undefined) return new Map();
     const bounds = new Bounds(system, deployment, protocol, limited);
@@ -49,6 +52,13 @@ export function flowBounds(system: System, deployment: Deployment, operation: st
     );
   });
   return byOperation.get(operation) ?? null;
+}
+
+function clientsAreMembers({ workloads }: System, { members, index }: Deployment): boolean {
+  const inside = new Set(members);
+  return workloads.some(
+    ({ clients, calls }) => calls.some(({ deployment }) => deployment === index) && clients.some((client) => inside.has(client)),
+  );
 }
 
 class Bounds {
@@ -186,7 +196,7 @@ class Bounds {
       if (trigger.kind === 'operation' && trigger.operation !== operation) starts.push({ effects: this.onHandler(handler), began: 1 });
     }
     const shortest = Math.min(...starts.map(({ effects, began }) => this.shortest(effects, began)));
-    const least = this.clientsAreMembers() ? 0 : Math.max(2, shortest);
+    const least = clientsAreMembers(this.system, this.deployment) ? 0 : Math.max(2, shortest);
     const longest = Math.max(...starts.map(({ effects }) => this.longest(effects, 0)));
     return { rounds: { least: Number.isFinite(least) ? least : 2, most: longest }, canAnswer: Number.isFinite(shortest) };
   }
@@ -262,14 +272,6 @@ class Bounds {
     const found = this.longest(this.effectsOf(key), steps + 1);
     this.longestKnown.set(key, found);
     return found;
-  }
-
-  private clientsAreMembers(): boolean {
-    const { members, index } = this.deployment;
-    const inside = new Set(members);
-    return this.system.workloads.some(
-      ({ clients, calls }) => calls.some(({ deployment }) => deployment === index) && clients.some((client) => inside.has(client)),
-    );
   }
 
   // ---- handlers -----------------------------------------------------------------------------------------------------

@@ -29,8 +29,8 @@ export interface CallProfile {
   /** How long the servers took over each answered call, ns, without the way to the node called and back. */
   readonly inside: readonly { readonly called: number; readonly time: number }[];
   /** Protocol messages that arrive at each node, the called node being drawn from the targets. */
-  readonly arrivals: Float64Array;
-  /** Bytes of protocol messages per call by line (from · nodes + to); empty where no link has a bandwidth. */
+  readonly arrivals: readonly number[];
+  /** Bytes of protocol messages per call by line (from · nodes + to); only of links with a bandwidth. */
   readonly lines: ReadonlyMap<number, number>;
 }
 
@@ -118,9 +118,9 @@ export function callProfile(
  * Where random numbers were drawn, the nodes of a group none of which is called stand for one another: which of them a few
  * draws hit tells nothing.
  */
-function arrivalsOf(tallies: readonly Tally[], targets: readonly number[], groups: readonly number[]): Float64Array {
+function arrivalsOf(tallies: readonly Tally[], targets: readonly number[], groups: readonly number[]): number[] {
   const nodeCount = groups.length;
-  const arrivals = new Float64Array(nodeCount);
+  const arrivals = groups.map(() => 0);
   if (tallies.length === 0) return arrivals;
   const called = new Set(tallies.map((tally) => tally.called));
   const own = new Map(
@@ -152,7 +152,7 @@ function arrivalsOf(tallies: readonly Tally[], targets: readonly number[], group
 }
 
 /** Each node gets the mean of its group, but for the groups told apart. */
-function evened(arrivals: Float64Array, groups: readonly number[], apart: ReadonlySet<number>): Float64Array {
+function evened(arrivals: readonly number[], groups: readonly number[], apart: ReadonlySet<number>): number[] {
   const sums = new Map<number, { sum: number; count: number }>();
   arrivals.forEach((count, node) => {
     const group = groups[node] as number;

@@ -2,7 +2,8 @@ import type { Deployment, System } from '../../model/system.ts';
 import { OutOfWork, Work } from '../../theory/work.ts';
 import { type FlowBounds, flowBounds } from './bounds.ts';
 import type { CallProfile } from './call-profile.ts';
-import { type BackgroundProfile, type FlowProfile, flowProfile } from './profile.ts';
+import { flowProfile } from './profile.ts';
+import type { BackgroundProfile, FlowProfile } from './profiler.ts';
 
 /**
  * How much happens when an operation is called: `least` and `most` hold in every execution without faults, by the code

@@ -1,32 +1,13 @@
-import { compileDeployment } from '../../compiler/compile.ts';
-import { type Program, RuntimeFailure } from '../../compiler/program.ts';
+import { RuntimeFailure } from '../../compiler/program.ts';
 import type { Deployment, System } from '../../model/system.ts';
-import { BoundedMemo, Memo } from '../../theory/memo.ts';
-import { OutOfWork, type Work } from '../../theory/work.ts';
-import { CallArguments } from './call-arguments.ts';
-import { average, type CallProfile, callProfile, type Subject } from './call-profile.ts';
-import { codeContent, flowContent, routesOf, serviceTimes, takingPart, type Waits } from './content.ts';
-import type { PartSetting } from './reference-part.ts';
-import { ReferenceRun } from './reference-run.ts';
-import type { Routes } from './routes.ts';
-import type { Tally } from './tally.ts';
-
-/** What a deployment does without calls, once it has started up. Per second. */
-export interface BackgroundProfile {
-  readonly messages: readonly { readonly kind: string; readonly rate: number; readonly bytes: number }[];
-  readonly total: number;
-  readonly arrivals: Float64Array;
-  /** Bytes per second by line. */
-  readonly lines: ReadonlyMap<number, number>;
-}
-
-export interface FlowProfile {
-  /** One for each call of the workloads that goes to this deployment, in their order. */
-  readonly calls: readonly CallProfile[];
-  /** Of the operations that no workload calls, as any member would be called. */
-  readonly others: readonly CallProfile[];
-  readonly background: BackgroundProfile;
-}
+import { BoundedMemo } from '../../theory/memo.ts';
+import type { Work } from '../../theory/work.ts';
+import { serviceTimes } from '../service-times.ts';
+import type { CallProfile } from './call-profile.ts';
+import { flowContent } from './content.ts';
+import { type Excerpt, excerptOf } from './excerpt.ts';
+import { type FlowProfile, Profiler } from './profiler.ts';
+import type { Conditions, Waits } from './reference-run.ts';
 
 export interface ProfileOptions {
   readonly work: Work;
@@ -37,333 +18,62 @@ export interface ProfileOptions {
   readonly seed?: number;
 }
 
-const profiles = new BoundedMemo<{ readonly profile: FlowProfile | null }>(1_000_000);
-
-/** Most nodes that are called in turn; of more some are chosen. */
-const mostProbes = 8;
-/** Calls put in where those of one node take turns with others: enough for each of so many to get its turns. */
-const mostTurns = 256;
-/** A call that takes so many events is looked at once, be it the first one. */
-const manyEvents = 6_000;
-/** Most events of the start-up and of the look at the background. */
-const mostSettling = 10_000;
-const mostBackground = 10_000;
-/** Most events that are waited for where an answer does not come from what a call causes. */
-const mostLate = 3_000;
-/** Most clients and most called nodes whose ways to each other are averaged. */
-const mostEnds = 100;
+/** A few hundred of small systems, by the numbers that nodes have in their excerpts. */
+const profiles = new BoundedMemo<{ readonly profile: FlowProfile | null }>(100_000);
 
 /**
  * The flow of a deployment. Null when the code fails at run time (a run shows it). Throws OutOfWork where one call causes
  * more than the work allows.
  */
 export function flowProfile(system: System, deployment: Deployment, options: ProfileOptions): FlowProfile | null {
-  const { work, down = [], waits, seed = 1 } = options;
-  return profiles.get(`${seed}|${flowContent(system, deployment, down, waits ?? null)}`, work, (limited) => {
+  const excerpt = excerptOf(system, deployment, options.down ?? []);
+  const conditions = conditionsIn(excerpt, options);
+  const { profile } = profiles.get(flowContent(excerpt, conditions), options.work, (limited) => {
     try {
-      return { profile: new Profiler(system, deployment, down, waits, seed, limited).profile() };
+      return { profile: new Profiler(excerpt, conditions, limited).profile() };
     } catch (error) {
       if (error instanceof RuntimeFailure) return { profile: null };
       throw error;
     }
-  }).profile;
-}
-
-/** A few dozen: each holds its code and its system, and serves only until the flow is known. */
-const programs = new Memo<Program>(40_000);
-
-/** The same code serves every look at a deployment, whoever is down: it need not be compiled, and is warm. */
-function programOf(system: System, deployment: Deployment): Program {
-  return programs.get(codeContent(system, deployment), () => compileDeployment(unwatched(system, deployment), deployment.index));
-}
-
-/** The system without what only simulations ask of a deployment's code. */
-function unwatched(system: System, deployment: Deployment): System {
-  const protocols = system.protocols.map((protocol, index) =>
-    index === deployment.protocol ? { ...protocol, invariants: [], eventualities: [], responses: [], persistences: [] } : protocol,
-  );
-  return { ...system, protocols, adversaries: [], scenarios: [], explorations: [] };
-}
-
-/**
- * A deployment, and those that it uses behind it, with the kinds of messages of all: of those that are used by protocol, `Raft.Append`,
- * whichever deployments of it there are.
- */
-function partsOf(
-  system: System,
-  deployment: Deployment,
-): { readonly parts: PartSetting[]; readonly kinds: readonly { readonly name: string }[] } {
-  const kinds: { readonly name: string }[] = [];
-  const first = new Map<number, number>();
-  const parts = takingPart(system, deployment).map((each): PartSetting => {
-    const program = programOf(system, each);
-    const known = first.get(each.protocol);
-    const firstKind = known ?? kinds.length;
-    first.set(each.protocol, firstKind);
-    const isOwn = each === deployment;
-    if (known === undefined) kinds.push(...program.messages.map(({ name }) => ({ name: isOwn ? name : `${program.protocol}.${name}` })));
-    return { program, deployment: each, firstKind };
   });
-  return { parts, kinds };
+  return profile === null || excerpt.nodes.length === system.nodes.length ? profile : inWholeSystem(profile, excerpt);
 }
 
-/** A call that was put in, by whom, and when (ns). */
-interface Probe {
-  readonly tally: Tally;
-  readonly client: number;
-  readonly began: number;
+export function conditionsIn(excerpt: Excerpt, { down = [], waits, seed = 1 }: Omit<ProfileOptions, 'work'>): Conditions {
+  const { system, deployment, reading, nodes, numbers } = excerpt;
+  return {
+    down: down.map((node) => numbers[node] as number).filter((node) => node >= 0),
+    service: serviceTimes(system),
+    waits: waits
+      ? { nodes: nodes.map((node) => waits.nodes[node] as number), lines: movedLines(waits.lines, numbers, nodes.length) }
+      : null,
+    seed,
+    streams: reading.draws || deployment.uses.length > 0 ? nodes : [],
+  };
 }
 
-type Pair = readonly [client: number, called: number];
-
-class Profiler {
-  private readonly program: Program;
-  /** Kinds of messages of all that take part. */
-  private readonly kinds: readonly { readonly name: string }[];
-  private readonly run: ReferenceRun;
-  private readonly routes: Routes;
-  private readonly down: Uint8Array;
-  private readonly live: readonly number[];
-
-  constructor(
-    private readonly system: System,
-    private readonly deployment: Deployment,
-    down: readonly number[],
-    waits: Waits | undefined,
-    seed: number,
-    work: Work,
-  ) {
-    const nodeCount = system.nodes.length;
-    this.down = new Uint8Array(nodeCount);
-    for (const node of down) this.down[node] = 1;
-    this.live = deployment.members.filter((node) => this.down[node] === 0);
-    this.program = programOf(system, deployment);
-    const { parts, kinds } = partsOf(system, deployment);
-    this.kinds = kinds;
-    this.routes = routesOf(system, down);
-    this.run = new ReferenceRun(
-      {
-        parts,
-        kinds: kinds.length,
-        nodeCount,
-        routes: this.routes,
-        service: serviceTimes(system),
-        wait: waits?.nodes ?? new Float64Array(nodeCount),
-        lineWait: waits?.lines ?? new Map(),
-        down: this.down,
-        seed,
-        countLines: system.network.classes.some(({ bandwidth }) => bandwidth !== null),
-      },
-      work,
-    );
-  }
-
-  profile(): FlowProfile {
-    this.settle();
-    const called = this.called();
-    const sources = called.map((subject) => this.source(subject));
-    const cold = called.map((subject, i) => this.firstCall(subject, sources[i] as CallArguments));
-    const background = this.background();
-    const calls = called.map((subject, i) => this.probe(subject, sources[i] as CallArguments, cold[i] ?? null));
-    // Behind the others, and one after the other: they may change what the others do, as one that removes a member.
-    const others = this.uncalled().map((subject) => {
-      const source = this.source(subject);
-      return this.probe(subject, source, this.firstCall(subject, source));
-    });
-    return { calls, others, background };
-  }
-
-  private source({ operation, call }: Subject): CallArguments {
-    return new CallArguments(this.program, operation, call, this.live[0] ?? 0);
-  }
-
-  /**
-   * Lets the deployment start up: longer than its longest timer, so that whoever waits for nothing to happen has acted. Where
-   * nodes are down, the others need several health checks to find out.
-   */
-  private settle(): void {
-    let events = 0;
-    const timers = this.live.length < this.deployment.members.length ? 8 : 2.2;
-    for (let rounds = 0; rounds < 20 && events < mostSettling; rounds++) {
-      const until = timers * this.run.longestTimer + 1e9;
-      if (this.run.time >= until) break;
-      events += this.run.advance(until, mostSettling - events);
-    }
-  }
-
-  private up(nodes: readonly number[]): number[] {
-    return nodes.filter((node) => this.down[node] === 0);
-  }
-
-  /** The calls of workloads. */
-  private called(): Subject[] {
-    const { system, deployment, program } = this;
-    const subjects: Subject[] = [];
-    for (const workload of system.workloads) {
-      for (const call of workload.calls) {
-        if (call.deployment !== deployment.index) continue;
-        const operation = program.operations.findIndex(({ name }) => name === call.operation);
-        subjects.push({ operation, call, clients: this.up(workload.clients), targets: this.up(call.targets) });
-      }
-    }
-    return subjects;
-  }
-
-  /** The operations that no workload calls. */
-  private uncalled(): Subject[] {
-    const { system, deployment, program } = this;
-    const isCalled = (operation: string): boolean =>
-      system.workloads.some(({ calls }) => calls.some((call) => call.deployment === deployment.index && call.operation === operation));
-    const outside = system.nodes.find(({ index }) => this.down[index] === 0 && !deployment.members.includes(index));
-    return program.operations.flatMap(({ name, role }, operation) => {
-      if (isCalled(name)) return [];
-      const targets = this.up(deployment.roles.find((each) => each.name === role)?.nodes ?? deployment.members);
-      return { operation, call: null, clients: outside === undefined ? targets : [outside.index], targets };
-    });
-  }
-
-  /** How long a call may take, ns: longer than the protocol's own patience. */
-  private patience(): number {
-    return 3 * this.run.longestTimer + 10e9;
-  }
-
-  /** The first call: what it costs to begin. Repeated while nobody answers, for a deployment may still be starting up. */
-  private firstCall(subject: Subject, source: CallArguments): Probe | null {
-    const [target] = subject.targets;
-    if (subject.clients.length === 0 || target === undefined) return null;
-    let first: Probe | null = null;
-    for (let attempt = 0; attempt < 3; attempt++) {
-      const probe = this.call(subject, source, 0, target, attempt === 0 ? mostLate : 0);
-      first ??= probe;
-      if (probe.tally.answeredAt >= 0) return probe;
-      this.run.advance(this.run.time + 1.2 * this.run.longestTimer + 1e9, mostSettling);
-    }
-    return first;
-  }
-
-  /** Puts in a call of another node if there is one, and counts request and answer as a message delay each in any case. */
-  private call({ operation, clients }: Subject, source: CallArguments, turn: number, target: number, late: number): Probe {
-    const own = clients[turn % clients.length] as number;
-    const client = own === target ? (clients[(turn + 1) % clients.length] as number) : own;
-    const began = this.run.time;
-    const tally = this.run.call(operation, source.next(), client, target, this.patience(), late);
-    if (client === target && tally.rounds >= 0) tally.rounds += 2;
-    return { tally, client, began };
-  }
-
-  private background(): BackgroundProfile {
-    const { run, system } = this;
-    // What was set before the look belongs to it too.
-    const before = { time: run.time, sent: run.background.sent.slice(), bytes: run.background.bytes.slice() };
-    const arrivals = run.background.arrivals.slice();
-    const lines = new Map(run.background.lines);
-    run.advance(run.time + Math.max(1e9, 2.2 * run.longestTimer), mostBackground);
-    const seconds = Math.max(1e-9, (run.time - before.time) / 1e9);
-    const messages = this.kinds.map(({ name }, kind) => {
-      const count = (run.background.sent[kind] as number) - (before.sent[kind] as number);
-      const bytes = (run.background.bytes[kind] as number) - (before.bytes[kind] as number);
-      return { kind: name, rate: count / seconds, bytes: count === 0 ? 0 : bytes / count };
-    });
-    const rates = new Float64Array(system.nodes.length);
-    for (let node = 0; node < rates.length; node++) {
-      rates[node] = ((run.background.arrivals[node] as number) - (arrivals[node] as number)) / seconds;
-    }
-    const perSecond = new Map<number, number>();
-    for (const [line, bytes] of run.background.lines) {
-      const more = bytes - (lines.get(line) ?? 0);
-      if (more > 0) perSecond.set(line, more / seconds);
-    }
-    return {
-      messages: messages.filter(({ rate }) => rate > 0),
-      total: messages.reduce((sum, { rate }) => sum + rate, 0),
-      arrivals: rates,
-      lines: perSecond,
-    };
-  }
-
-  private probe(subject: Subject, source: CallArguments, cold: Probe | null): CallProfile {
-    const { run } = this;
-    const { targets, clients } = subject;
-    const count = Math.min(mostProbes, targets.length);
-    const tallies: Probe[] = [];
-    const large = cold !== null && cold.tally.answeredAt >= 0 && cold.tally.sent.reduce((sum, sent) => sum + sent, 0) > manyEvents / 2;
-    if (large) tallies.push(cold);
-    const before = run.events;
-    const turns = Math.min(mostTurns, count * this.largestGroup());
-    const late = cold !== null && cold.tally.answeredAt >= 0 ? mostLate : 0;
-    for (let i = 0; i < turns && clients.length > 0 && !large; i++) {
-      if (run.events - before > manyEvents || (i === Math.max(2, count) && !uneven(tallies))) break;
-      const target = targets[Math.floor(((i % count) * targets.length) / count)] as number;
-      try {
-        tallies.push(this.call(subject, source, i, target, late));
-      } catch (error) {
-        // What a few calls cause is known by then.
-        if (!(error instanceof OutOfWork) || tallies.length === 0) throw error;
-        break;
-      }
-    }
-    const steady = tallies.map(({ tally }) => tally);
-    const first = cold === null ? 0 : shareOfFirst(subject);
-    const inside = this.inside(tallies);
-    const pairs = pairsOf(subject);
-    const toSelf = subject.call === null ? 0 : pairs.filter(([client, called]) => client === called).length / Math.max(1, pairs.length);
-    return callProfile(
-      { operations: this.program.operations, messages: this.kinds },
-      subject,
-      { steady, cold: first > 0 ? (cold?.tally ?? null) : null, shareOfCold: first, latency: this.latency(pairs, inside), inside, toSelf },
-      // Nodes that are down stand for none that is up.
-      this.system.nodes.map(({ index, group }) => (this.down[index] === 1 ? -1 : group)),
-    );
-  }
-
-  private way(client: number, target: number): number {
-    return this.routes.delay(client, target) + this.routes.delay(target, client);
-  }
-
-  private inside(probes: readonly Probe[]): CallProfile['inside'] {
-    return probes.flatMap(({ tally: { called, answeredAt }, client, began }) =>
-      answeredAt < 0 ? [] : [{ called, time: answeredAt - began - this.way(client, called) }],
-    );
-  }
-
-  /**
-   * How long the servers take on average, and the way to them and back. Each client calls few of them here, perhaps only those in
-   * its own region, so the way is the mean over all pairs.
-   */
-  private latency(pairs: readonly Pair[], inside: CallProfile['inside']): number | null {
-    if (inside.length === 0) return null;
-    const ways = pairs.map(([client, called]) => this.way(client, called)).filter(Number.isFinite);
-    return average(inside.map(({ time }) => time)) + average(ways);
-  }
-
-  private largestGroup(): number {
-    const sizes = new Map<number, number>();
-    for (const node of this.live) {
-      const { group } = this.system.nodes[node] as { readonly group: number };
-      sizes.set(group, (sizes.get(group) ?? 0) + 1);
-    }
-    return Math.max(1, ...sizes.values());
-  }
-}
-
-/** Who calls whom. An operation that no workload calls is called by another node, if there is one. */
-function pairsOf({ call, clients, targets }: Subject): Pair[] {
-  const pairs = clients.slice(0, mostEnds).flatMap((client) => targets.slice(0, mostEnds).map((target): Pair => [client, target]));
-  const apart = call === null ? pairs.filter(([client, target]) => client !== target) : [];
-  return apart.length > 0 ? apart : pairs;
-}
-
-/** Whether calls of one node have reached others unequally: by turns, say, of which a few calls tell nothing. */
-function uneven(probes: readonly Probe[]): boolean {
-  const first = new Map<number, Tally>();
-  return probes.some(({ tally }) => {
-    const other = first.get(tally.called);
-    if (!other) first.set(tally.called, tally);
-    return other?.arrivals.some((count, node) => count !== tally.arrivals[node]);
+function inWholeSystem({ calls, others, background }: FlowProfile, { nodes, numbers }: Excerpt): FlowProfile {
+  const byNode = (values: readonly number[]): number[] => numbers.map((number) => (number < 0 ? 0 : (values[number] as number)));
+  const ofCall = (call: CallProfile): CallProfile => ({
+    ...call,
+    inside: call.inside.map(({ called, time }) => ({ called: nodes[called] as number, time })),
+    arrivals: byNode(call.arrivals),
+    lines: movedLines(call.lines, nodes, numbers.length),
   });
+  return {
+    calls: calls.map(ofCall),
+    others: others.map(ofCall),
+    background: { ...background, arrivals: byNode(background.arrivals), lines: movedLines(background.lines, nodes, numbers.length) },
+  };
 }
 
-/** Of the calls that a workload makes in all, the share that the first one is. */
-function shareOfFirst({ call, clients }: Subject): number {
-  return call === null || call.limit === null ? 0 : 1 / Math.max(1, call.limit * clients.length);
+/** Values by line with other numbers for the nodes, out of `count`. Lines to or from a node without one are left out. */
+function movedLines(lines: ReadonlyMap<number, number>, numbers: readonly number[], count: number): Map<number, number> {
+  const moved = new Map<number, number>();
+  lines.forEach((value, line) => {
+    const from = numbers[Math.floor(line / numbers.length)] as number;
+    const to = numbers[line % numbers.length] as number;
+    if (from >= 0 && to >= 0) moved.set(from * count + to, value);
+  });
+  return moved;
 }

@@ -2,10 +2,9 @@ import { exp, ln } from '../../base/exact-math.ts';
 import { Random } from '../../base/random.ts';
 import type { Span } from '../../base/source.ts';
 import { type CallHandle, type Host, type Instance, type Payload, type Program, RuntimeFailure } from '../../compiler/program.ts';
-import { answerBytes, callBytes } from '../../model/message-size.ts';
 import type { Deployment } from '../../model/system.ts';
 import type { Distribution } from '../../model/values.ts';
-import { type Handle, handlerSteps, type ReferenceRun } from './reference-run.ts';
+import { type Conditions, type Handle, handlerSteps, type ReferenceRun } from './reference-run.ts';
 import type { Tally } from './tally.ts';
 
 /** A deployment that takes part in a reference execution. */
@@ -20,7 +19,6 @@ interface Timer {
   generation: number;
   set: boolean;
   tally: Tally;
-  depth: number;
 }
 
 /** One deployment in a reference execution: its instances and timers, and what their handlers may ask for. */
@@ -41,7 +39,7 @@ export class ReferencePart implements Host {
     /** What nobody calls for is caused by. */
     readonly background: Tally,
     nodeCount: number,
-    private readonly seed: number,
+    private readonly conditions: Conditions,
   ) {
     this.program = setting.program;
     this.deployment = setting.deployment;
@@ -50,7 +48,6 @@ export class ReferencePart implements Host {
       generation: 0,
       set: false,
       tally: background,
-      depth: 0,
     }));
   }
 
@@ -63,18 +60,12 @@ export class ReferencePart implements Host {
   }
 
   send(node: number, target: number, message: number, payload: Payload): void {
-    const bytes = this.program.sizeOf(message, payload);
-    this.run.count(this, node, target, message, bytes);
-    this.run.launch(this, node, target, { kind: 'message', index: message, payload, sender: node }, bytes);
+    this.run.send(this, node, target, message, payload, this.program.sizeOf(message, payload));
   }
 
   broadcast(node: number, message: number, payload: Payload): void {
     const bytes = this.program.sizeOf(message, payload);
-    for (const target of this.deployment.members) {
-      if (target === node) continue;
-      this.run.count(this, node, target, message, bytes);
-      this.run.launch(this, node, target, { kind: 'message', index: message, payload, sender: node }, bytes);
-    }
+    for (const target of this.deployment.members) if (target !== node) this.run.send(this, node, target, message, payload, bytes);
   }
 
   setTimer(node: number, index: number, delay: number): void {
@@ -87,9 +78,8 @@ export class ReferencePart implements Host {
       timer.tally.pending += 1;
     }
     timer.set = true;
-    timer.depth = run.depth;
     timer.generation += 1;
-    run.await(this, node, { kind: 'timer', index, generation: timer.generation }, delay, timer.tally);
+    run.await(this, node, index, timer.generation, delay, timer.tally);
   }
 
   cancelTimer(node: number, index: number): void {
@@ -102,7 +92,7 @@ export class ReferencePart implements Host {
     const { caller } = call as Handle;
     if (caller !== null && call.client === node)
       this.run.hand(caller.part, node, (instance) => caller.part.answered(instance, call, value));
-    else this.run.launch(this, node, call.client, { kind: 'answer', handle: call as Handle, value }, answerBytes);
+    else this.run.answer(this, node, call as Handle, value);
   }
 
   /** The answer to a call of the node's own. */
@@ -119,6 +109,7 @@ export class ReferencePart implements Host {
 
   emit(node: number, event: number, payload: Payload): void {
     // Events cost nothing by themselves.
+    if (this.place === 0) return;
     for (const part of this.run.parts) {
       part.deployment.uses.forEach(({ bound }, use) => {
         if (bound[node] !== this.deployment.index) return;
@@ -143,7 +134,7 @@ export class ReferencePart implements Host {
     if (callee === undefined) throw new RuntimeFailure('a node is called that does not run what it is called for', span);
     const handle = this.run.handle(operation, fields, node, callee.deployment.index, { part: this, use, done: false });
     if (at === node) this.run.hand(callee, node, (instance) => instance.operation(operation, handle));
-    else this.run.launch(callee, node, at, { kind: 'request', index: operation, handle }, callBytes(Object.keys(fields).length));
+    else this.run.request(callee, at, handle);
     return handle;
   }
 
@@ -206,7 +197,8 @@ export class ReferencePart implements Host {
   private randomOf(node: number): Random {
     let random = this.randoms.get(node);
     if (random === undefined) {
-      random = new Random(this.seed, this.place === 0 ? `reference ${node}` : `reference ${this.place}/${node}`);
+      const { seed, streams } = this.conditions;
+      random = new Random(seed, this.place === 0 ? `reference ${streams[node]}` : `reference ${this.place}/${streams[node]}`);
       this.randoms.set(node, random);
     }
     return random;

@@ -1,9 +1,9 @@
 import type { CallHandle, Instance, Payload } from '../../compiler/program.ts';
-import { callBytes } from '../../model/message-size.ts';
+import { answerBytes, callBytes } from '../../model/message-size.ts';
 import type { Work } from '../../theory/work.ts';
 import { EventHeap } from './event-heap.ts';
+import type { Excerpt } from './excerpt.ts';
 import { type PartSetting, ReferencePart } from './reference-part.ts';
-import { type Routes, sendingTime } from './routes.ts';
 import { Tally } from './tally.ts';
 
 /** Steps that one handler may take, as in a simulated run. */
@@ -12,24 +12,44 @@ export const handlerSteps = 100_000;
 /** Work of one event: what it takes compared with a step of a search. */
 const workOfEvent = 200;
 
-const noLines: readonly number[] = [];
-
-type What =
-  | { readonly kind: 'message'; readonly index: number; readonly payload: Payload; readonly sender: number }
-  | { readonly kind: 'request'; readonly index: number; readonly handle: Handle }
-  | { readonly kind: 'answer'; readonly handle: Handle; readonly value: unknown }
-  | { readonly kind: 'timer'; readonly index: number; readonly generation: number };
-
-interface Event {
-  time: number;
-  order: number;
-  readonly part: ReferencePart;
-  readonly node: number;
-  readonly what: What;
-  readonly depth: number;
-  readonly tally: Tally;
+/** What happens to a node. One class for all kinds: a run makes thousands. */
+class Event {
   /** Whether the node has done its service: then its handler runs. */
-  served: boolean;
+  served = false;
+
+  constructor(
+    public time: number,
+    public order: number,
+    readonly part: ReferencePart,
+    readonly node: number,
+    readonly kind: 'message' | 'request' | 'answer' | 'timer',
+    /** Of the message, operation or timer. */
+    readonly index: number,
+    readonly content: Payload | Handle | Answer | null,
+    /** The sender; of a timer, how often it has been set. */
+    readonly origin: number,
+    readonly depth: number,
+    readonly tally: Tally,
+  ) {}
+}
+
+interface Answer {
+  readonly handle: Handle;
+  readonly value: unknown;
+}
+
+/** From one node to another. */
+interface Way {
+  /** Mean one-way delay, ns; Infinity where no way leads. */
+  readonly delay: number;
+  readonly lines: readonly {
+    /** from · nodes + to */
+    readonly line: number;
+    /** Bits per second. */
+    readonly bandwidth: number;
+    /** How many times as long a message takes as it is sent for, since it waits for others first. */
+    readonly slowed: number;
+  }[];
 }
 
 /** What waits at the node that acts until its step is over. */
@@ -59,25 +79,34 @@ export class Handle implements CallHandle {
   ) {}
 }
 
+/** What other calls cost a message that comes by. */
+export interface Waits {
+  /** Mean wait for a service by node, ns. */
+  readonly nodes: readonly number[];
+  /** Mean wait for a line (from · nodes + to), as a multiple of the time that the message itself is sent for. */
+  readonly lines: ReadonlyMap<number, number>;
+}
+
+/** What a run depends on besides its excerpt, by the numbers that nodes have there. */
+export interface Conditions {
+  /** Nodes that are down from the beginning. */
+  readonly down: readonly number[];
+  /** Mean service time of a message, ns, by node. */
+  readonly service: readonly number[];
+  readonly waits: Waits | null;
+  /** Of random numbers. */
+  readonly seed: number;
+  /** By node: the number that names its stream of random numbers. Empty if the code draws none. */
+  readonly streams: readonly number[];
+}
+
 export interface RunSetting {
   /** The deployment whose flow is asked for, then those that it uses, each once. */
   readonly parts: readonly PartSetting[];
   /** Kinds of messages of all parts. */
   readonly kinds: number;
-  readonly nodeCount: number;
-  readonly routes: Routes;
-  /** Mean service time of a message, ns, by node. */
-  readonly service: Float64Array;
-  /** Mean wait before the service besides that for messages of the same call, ns, by node. */
-  readonly wait: Float64Array;
-  /** The same for lines, as a multiple of the time that a message is sent for. */
-  readonly lineWait: ReadonlyMap<number, number>;
-  /** By node: 1 for one that is down from the beginning. */
-  readonly down: Uint8Array;
-  /** Of random numbers. */
-  readonly seed: number;
-  /** Whether bytes are counted line by line. */
-  readonly countLines: boolean;
+  readonly excerpt: Excerpt;
+  readonly conditions: Conditions;
 }
 
 /**
@@ -101,7 +130,14 @@ export class ReferenceRun {
   private readonly below: Tally;
   private readonly own: ReferencePart;
   private readonly heap = new EventHeap<Event>();
+  private readonly nodeCount: number;
+  /** By node. */
+  readonly isDown: Uint8Array;
+  private readonly service: Float64Array;
+  private readonly wait: Float64Array;
   private readonly busyUntil: Float64Array;
+  /** By from · nodes + to. */
+  private readonly ways = new Map<number, Way>();
   private local: LocalStep[] = [];
   private orders = 0;
   private calls = 0;
@@ -110,17 +146,23 @@ export class ReferenceRun {
     private readonly setting: RunSetting,
     private readonly work: Work,
   ) {
-    const { parts, nodeCount, down } = setting;
+    const { parts, conditions } = setting;
+    const nodeCount = setting.excerpt.nodes.length;
+    this.nodeCount = nodeCount;
+    this.isDown = new Uint8Array(nodeCount);
+    for (const node of conditions.down) this.isDown[node] = 1;
+    this.service = new Float64Array(conditions.service);
+    this.wait = conditions.waits ? new Float64Array(conditions.waits.nodes) : new Float64Array(nodeCount);
     this.background = this.newTally(-1);
     this.below = parts.length === 1 ? this.background : this.newTally(-1);
     this.tally = this.background;
     this.busyUntil = new Float64Array(nodeCount);
     this.parts = parts.map(
-      (part, place) => new ReferencePart(this, place, part, place === 0 ? this.background : this.below, nodeCount, setting.seed),
+      (part, place) => new ReferencePart(this, place, part, place === 0 ? this.background : this.below, nodeCount, conditions),
     );
     this.own = this.parts[0] as ReferencePart;
     for (const part of this.parts) {
-      for (const node of part.deployment.members) if (down[node] === 0) part.instances[node] = part.program.instantiate(node, part);
+      for (const node of part.deployment.members) if (this.isDown[node] === 0) part.instances[node] = part.program.instantiate(node, part);
     }
     // What is used stands behind those who use it, and starts before them.
     for (const part of [...this.parts].reverse()) {
@@ -134,11 +176,12 @@ export class ReferenceRun {
   }
 
   newTally(called: number): Tally {
-    return new Tally(this.setting.kinds, this.setting.nodeCount, called);
+    return new Tally(this.setting.kinds, this.nodeCount, called);
   }
 
   neighbors(node: number): readonly number[] {
-    return this.setting.routes.neighbors(node);
+    // Code that asks for them has the whole system as its excerpt.
+    return this.setting.excerpt.ways.neighbors(node);
   }
 
   /** Lets time pass until `time` or until `most` events have been worked off; the number of them. */
@@ -163,7 +206,7 @@ export class ReferenceRun {
     this.tally = tally;
     this.depth = 0;
     const handle = this.handle(operation, fields, client, this.own.deployment.index, null);
-    this.launch(this.own, client, target, { kind: 'request', index: operation, handle }, callBytes(Object.keys(fields).length));
+    this.request(this.own, target, handle);
     this.tally = this.background;
     const end = this.time + patience;
     while (tally.pending > 0) {
@@ -195,24 +238,24 @@ export class ReferenceRun {
     this.events += 1;
     this.work.spend(workOfEvent);
     this.time = event.time;
-    const { part, what, node, tally } = event;
-    if (what.kind === 'timer') {
-      if (!part.runsOut(node, what.index, what.generation)) return;
+    const { part, kind, node, tally } = event;
+    if (kind === 'timer') {
+      if (!part.runsOut(node, event.index, event.origin)) return;
       tally.pending -= 1;
       this.act(event, part);
       return;
     }
-    if (this.setting.down[node] === 1) {
+    if (this.isDown[node] === 1) {
       tally.pending -= 1;
       return;
     }
     if (!event.served) {
-      if (what.kind === 'message') {
+      if (kind === 'message') {
         tally.arrived(node);
         if (this.isBackgroundToo(part, tally)) this.background.arrived(node);
       }
-      const service = this.setting.service[node] as number;
-      const wait = this.setting.wait[node] as number;
+      const service = this.service[node] as number;
+      const wait = this.wait[node] as number;
       // The background does not queue: one that is more than a node can do would never let a call through.
       if (service + wait > 0 && tally !== this.background && tally !== this.below) {
         const begins = Math.max(this.time, this.busyUntil[node] as number);
@@ -225,8 +268,8 @@ export class ReferenceRun {
       }
     }
     tally.pending -= 1;
-    if (what.kind !== 'answer') this.act(event, part);
-    else if (what.handle.caller !== null) this.act(event, what.handle.caller.part);
+    const caller = kind === 'answer' ? (event.content as Answer).handle.caller : null;
+    if (kind !== 'answer' || caller !== null) this.act(event, caller?.part ?? part);
     else if (tally.answeredAt < 0) {
       tally.answeredAt = this.time;
       tally.rounds = event.depth;
@@ -234,19 +277,19 @@ export class ReferenceRun {
   }
 
   /** Runs the handler that a part has for an event, and all that follows on its node. */
-  private act({ node, what, tally, depth }: Event, part: ReferencePart): void {
+  private act({ node, kind, index, content, origin, tally, depth }: Event, part: ReferencePart): void {
     this.tally = tally;
     this.depth = depth;
     const instance = part.instances[node];
     if (instance !== undefined) {
       part.fuel = handlerSteps;
-      if (what.kind === 'message') instance.message(what.index, what.payload, what.sender);
-      else if (what.kind === 'timer') instance.timeout(what.index);
-      else if (what.kind === 'request') instance.operation(what.index, what.handle);
-      else part.answered(instance, what.handle, what.value);
+      if (kind === 'message') instance.message(index, content as Payload, origin);
+      else if (kind === 'timer') instance.timeout(index);
+      else if (kind === 'request') instance.operation(index, content as Handle);
+      else part.answered(instance, (content as Answer).handle, (content as Answer).value);
       this.handled(part, instance);
     }
-    this.drain();
+    if (this.local.length > 0) this.drain();
     this.tally = this.background;
     this.depth = 0;
   }
@@ -272,50 +315,78 @@ export class ReferenceRun {
       handler(instance);
       this.handled(part, instance);
     }
-    if (this.local.length > 0) this.local = [];
+    this.local = [];
   }
 
-  /** Sends something on its way to a node of a part. */
-  launch(part: ReferencePart, from: number, to: number, what: Exclude<What, { kind: 'timer' }>, bytes: number): void {
-    // An answer belongs to its call, whoever caused the handler that gives it.
-    const tally = what.kind === 'answer' ? what.handle.tally : this.tally;
+  /** Counts a message, and sends it on its way to a node of a part. */
+  send(part: ReferencePart, from: number, to: number, message: number, payload: Payload, bytes: number): void {
+    // What is sent is kept until it arrives: large messages take memory and time.
+    this.work.spend(bytes);
+    const { tally } = this;
+    const way = this.way(from, to);
+    tally.count(part.firstKind + message, from, to, bytes, way.lines);
+    if (this.isBackgroundToo(part, tally)) this.background.count(part.firstKind + message, from, to, bytes, way.lines);
     const depth = from === to ? this.depth : this.depth + 1;
-    const { routes, countLines, lineWait } = this.setting;
-    const way = countLines ? routes.way(from, to) : null;
-    const delay = way === null ? routes.delay(from, to) : way.delay + sendingTime(way, bytes, lineWait);
-    if (!Number.isFinite(delay)) return;
-    tally.pending += 1;
-    this.heap.push({
-      time: this.time + delay,
-      order: this.nextOrder(),
-      part,
-      node: to,
-      what,
-      depth: what.kind === 'answer' && from !== to ? Math.max(2, depth) : depth,
-      tally,
-      served: false,
-    });
+    this.launch(new Event(this.arrival(way, bytes), this.nextOrder(), part, to, 'message', message, payload, from, depth, tally));
+  }
+
+  request(part: ReferencePart, to: number, handle: Handle): void {
+    const { client, operation, fields } = handle;
+    const time = this.arrival(this.way(client, to), callBytes(Object.keys(fields).length));
+    const depth = client === to ? this.depth : this.depth + 1;
+    this.launch(new Event(time, this.nextOrder(), part, to, 'request', operation, handle, client, depth, this.tally));
+  }
+
+  /** An answer belongs to its call, whoever caused the handler that gives it. */
+  answer(part: ReferencePart, from: number, handle: Handle, value: unknown): void {
+    const { client, operation, tally } = handle;
+    const time = this.arrival(this.way(from, client), answerBytes);
+    const depth = from === client ? this.depth : Math.max(2, this.depth + 1);
+    this.launch(new Event(time, this.nextOrder(), part, client, 'answer', operation, { handle, value }, from, depth, tally));
   }
 
   /** Puts the end of a timer on the agenda. */
-  await(part: ReferencePart, node: number, what: What, delay: number, tally: Tally): void {
-    const { depth } = this;
-    this.heap.push({ time: this.time + Math.max(0, delay), order: this.nextOrder(), part, node, what, depth, tally, served: true });
+  await(part: ReferencePart, node: number, timer: number, generation: number, delay: number, tally: Tally): void {
+    this.heap.push(
+      new Event(this.time + Math.max(0, delay), this.nextOrder(), part, node, 'timer', timer, null, generation, this.depth, tally),
+    );
+  }
+
+  private launch(event: Event): void {
+    if (!Number.isFinite(event.time)) return;
+    event.tally.pending += 1;
+    this.heap.push(event);
+  }
+
+  /** When so many bytes arrive that are sent now. */
+  private arrival({ delay, lines }: Way, bytes: number): number {
+    let sending = 0;
+    for (let i = 0; i < lines.length; i++) {
+      const { bandwidth, slowed } = lines[i] as Way['lines'][number];
+      sending += ((8e9 * bytes) / bandwidth) * slowed;
+    }
+    return this.time + (delay + sending);
+  }
+
+  private way(from: number, to: number): Way {
+    return this.ways.get(from * this.nodeCount + to) ?? this.newWay(from, to);
+  }
+
+  private newWay(from: number, to: number): Way {
+    const { ways, nodes, numbers } = this.setting.excerpt;
+    const lines: Way['lines'][number][] = [];
+    for (const each of ways.lines(nodes[from] as number, nodes[to] as number)) {
+      const line = (numbers[each.from] as number) * this.nodeCount + (numbers[each.to] as number);
+      lines.push({ line, bandwidth: each.bandwidth, slowed: 1 + (this.setting.conditions.waits?.lines.get(line) ?? 0) });
+    }
+    const way = { delay: ways.delay(nodes[from] as number, nodes[to] as number), lines };
+    this.ways.set(from * this.nodeCount + to, way);
+    return way;
   }
 
   /** What the deployment does of its own in answer to what others do unasked is background too. */
   private isBackgroundToo(part: ReferencePart, tally: Tally): boolean {
     return tally === this.below && part === this.own && tally !== this.background;
-  }
-
-  /** Counts a message that is sent. */
-  count(part: ReferencePart, from: number, to: number, message: number, bytes: number): void {
-    // What is sent is kept until it arrives: large messages take memory and time.
-    this.work.spend(bytes);
-    const kind = part.firstKind + message;
-    const lines = this.setting.countLines ? this.setting.routes.way(from, to).lines : noLines;
-    this.tally.count(kind, from, to, bytes, lines);
-    if (this.isBackgroundToo(part, this.tally)) this.background.count(kind, from, to, bytes, lines);
   }
 
   private nextOrder(): number {

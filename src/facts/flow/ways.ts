@@ -1,0 +1,183 @@
+import { mean, median } from '../../model/distributions.ts';
+import { Fingerprint } from '../../model/fingerprint.ts';
+import type { LinkAttributes, Network, System } from '../../model/system.ts';
+import { Memo } from '../../theory/memo.ts';
+import { LinkTable } from '../link-table.ts';
+import { EventHeap } from './event-heap.ts';
+
+/** With more nodes, the network as a whole is quicker to tell apart than the ways between each two of them. */
+export const mostPairwise = 64;
+
+const waysOfSystems = new WeakMap<System, Map<string, Ways>>();
+/** A dozen: most edits leave the network as it was. */
+const smallWays = new Memo<Ways>(360);
+
+/** The ways in a system while some nodes are down. */
+export function waysOf(system: System, down: readonly number[]): Ways {
+  const known = waysOfSystems.get(system) ?? new Map<string, Ways>();
+  waysOfSystems.set(system, known);
+  const key = down.join();
+  let found = known.get(key);
+  if (found === undefined) {
+    const { network, nodes, timing } = system;
+    const delays = network.classes.map((attributes) => Math.min(timing.delay ?? Number.POSITIVE_INFINITY, typical(attributes)));
+    const content = `${nodes.length}|${key}|${linksContent(network, delays)}`;
+    const make = (): Ways => new Ways(content, network, nodes.length, delays, new Set(down));
+    found = nodes.length > mostPairwise ? make() : smallWays.get(content, make);
+    known.set(key, found);
+  }
+  return found;
+}
+
+/** A link in one direction that has a bandwidth. */
+export interface Line {
+  readonly from: number;
+  readonly to: number;
+  /** Bits per second. */
+  readonly bandwidth: number;
+}
+
+/** The ways between the members of a deployment and the nodes that they know. */
+export interface WaysAmong {
+  /** These nodes and the ends of all lines on the ways, ascending. */
+  readonly nodes: readonly number[];
+  /** A fingerprint of the delays and lines, in which a node is its place in `nodes`. */
+  readonly content: string;
+}
+
+/** From one node: mean delay in ns to each other (Infinity for none), and the node before each on the way. */
+interface Tree {
+  readonly delay: Float64Array;
+  readonly before: Int32Array;
+}
+
+const noLines: readonly Line[] = [];
+
+/** Where messages go if each takes its mean time: directly where there is a link, else over the quickest path. */
+export class Ways {
+  readonly links: LinkTable;
+  private readonly hasBandwidths: boolean;
+  private readonly trees = new Map<number, Tree>();
+  private readonly knownAmong = new Memo<WaysAmong>(2_000);
+
+  constructor(
+    /** The same text, the same ways. */
+    readonly content: string,
+    private readonly network: Network,
+    private readonly nodeCount: number,
+    /** By class of links, ns. */
+    private readonly delays: readonly number[],
+    /** Nodes that relay nothing. */
+    private readonly down: ReadonlySet<number>,
+  ) {
+    this.links = new LinkTable(network, nodeCount, delays);
+    this.hasBandwidths = network.classes.some(({ bandwidth }) => bandwidth !== null);
+  }
+
+  /** Mean one-way delay, ns; Infinity where no way leads. */
+  delay(from: number, to: number): number {
+    if (from === to) return 0;
+    const direct = this.links.classOf(from, to);
+    return direct >= 0 ? (this.delays[direct] as number) : (this.tree(from).delay[to] as number);
+  }
+
+  /** The lines on the way, in order; none where no way leads. */
+  lines(from: number, to: number): readonly Line[] {
+    if (from === to || !this.hasBandwidths) return noLines;
+    if (this.links.classOf(from, to) >= 0) return this.prepend(from, to, noLines);
+    const { before } = this.tree(from);
+    let lines = noLines;
+    for (let via = to; (before[via] as number) >= 0; via = before[via] as number) lines = this.prepend(before[via] as number, via, lines);
+    return lines;
+  }
+
+  /** Of the direct link, bits per second; null for unlimited. */
+  bandwidth(from: number, to: number): number | null {
+    return this.network.classes[this.links.classOf(from, to)]?.bandwidth ?? null;
+  }
+
+  /** Nodes that a direct link leads to, ascending. */
+  neighbors(node: number): readonly number[] {
+    return (
+      this.links.outgoing[node]?.slice() ?? Array.from({ length: this.nodeCount }, (_, index) => index).filter((other) => other !== node)
+    );
+  }
+
+  /** @param known ascending, with the members. */
+  among(members: readonly number[], known: readonly number[]): WaysAmong {
+    return this.knownAmong.get(`${members}|${known}`, () => {
+      const isMember = new Set(members);
+      const content = new Fingerprint();
+      const ends: number[] = [];
+      for (let i = 0; i < known.length ** 2; i++) {
+        const from = known[Math.floor(i / known.length)] as number;
+        const to = known[i % known.length] as number;
+        // Whoever is no member sends to members only, and members to it.
+        if (!isMember.has(from) && !isMember.has(to)) continue;
+        const lines = this.lines(from, to);
+        content.number(this.delay(from, to));
+        content.word(lines.length);
+        for (const line of lines) {
+          content.number(line.bandwidth);
+          ends.push(line.from, line.to);
+        }
+      }
+      const nodes = [...new Set(known.concat(ends))].sort((a, b) => a - b);
+      for (const end of ends) content.word(nodes.indexOf(end));
+      return { nodes, content: content.text };
+    });
+  }
+
+  private prepend(from: number, to: number, lines: readonly Line[]): readonly Line[] {
+    const bandwidth = this.bandwidth(from, to);
+    if (bandwidth === null) return lines;
+    return lines.length === 0 ? [{ from, to, bandwidth }] : [{ from, to, bandwidth }, ...lines];
+  }
+
+  /** Dijkstra 1959. */
+  private tree(from: number): Tree {
+    const known = this.trees.get(from);
+    if (known !== undefined) return known;
+    const delay = new Float64Array(this.nodeCount).fill(Number.POSITIVE_INFINITY);
+    const before = new Int32Array(this.nodeCount).fill(-1);
+    delay[from] = 0;
+    // Of two nodes that are equally far, the lower comes first.
+    const heap = new EventHeap<{ time: number; order: number }>();
+    heap.push({ time: 0, order: from });
+    for (let next = heap.pop(); next !== undefined; next = heap.pop()) {
+      const node = next.order;
+      if (next.time > (delay[node] as number) || (node !== from && this.down.has(node))) continue;
+      for (const to of this.links.outgoing[node] ?? []) {
+        const time = next.time + Math.max(1, this.delays[this.links.classOf(node, to)] as number);
+        if (time >= (delay[to] as number)) continue;
+        delay[to] = time;
+        before[to] = node;
+        heap.push({ time, order: to });
+      }
+    }
+    const tree = { delay, before };
+    this.trees.set(from, tree);
+    return tree;
+  }
+}
+
+/** The mean latency, or the median of a tail without a mean; draws below zero count as zero. */
+function typical({ latency }: LinkAttributes): number {
+  const found = mean(latency);
+  return Math.max(0, Number.isFinite(found) ? found : median(latency));
+}
+
+/** A mesh of a thousand nodes has half a million links, too many to keep as text. */
+function linksContent(network: Network, delays: readonly number[]): string {
+  const content = new Fingerprint();
+  content.word(network.complete ? network.kinds : -1);
+  for (const column of [network.from, network.to, network.directed, network.linkClass, network.kind, network.pairClass]) {
+    content.word(column.length);
+    for (let i = 0; i < column.length; i++) content.word(column[i] as number);
+  }
+  network.classes.forEach(({ bandwidth }, i) => {
+    content.number(delays[i] as number);
+    content.number(bandwidth ?? -1);
+  });
+  return content.text;
+}

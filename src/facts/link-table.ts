@@ -1,0 +1,65 @@
+import type { Network } from '../model/system.ts';
+
+/** Pairs up to this many (nodes squared) stand in a table: 8 MB of 16-bit classes, one more than the class, 0 for no link. */
+const densePairsMax = 4_000_000;
+
+/** The direct link between each two nodes. Of several links between the same two, the first of the cheapest counts. */
+export class LinkTable {
+  /** By node: the nodes that it has a link to, and those that have a link to it, ascending. Empty for a complete network. */
+  readonly outgoing: readonly number[][];
+  readonly incoming: readonly number[][];
+  /** The class of the link of each pair, plus one; one of the two is empty. */
+  private readonly dense: Uint16Array;
+  private readonly sparse: readonly Map<number, number>[];
+
+  /** @param costs by class of links. */
+  constructor(
+    private readonly network: Network,
+    private readonly nodes: number,
+    private readonly costs: readonly number[],
+  ) {
+    const length = network.complete ? 0 : nodes;
+    const isDense = length ** 2 <= densePairsMax && network.classes.length < 65_535;
+    this.dense = new Uint16Array(isDense ? length ** 2 : 0);
+    this.sparse = isDense ? [] : Array.from({ length }, () => new Map<number, number>());
+    this.outgoing = Array.from({ length }, () => []);
+    this.incoming = Array.from({ length }, () => []);
+    for (let link = 0; link < network.from.length; link++) {
+      const from = network.from[link] as number;
+      const to = network.to[link] as number;
+      const linkClass = network.linkClass[link] as number;
+      this.add(from, to, linkClass);
+      if (network.directed[link] !== 1) this.add(to, from, linkClass);
+    }
+    transpose(this.outgoing, this.incoming);
+    transpose(this.incoming, this.outgoing);
+  }
+
+  /** Class of the direct link, -1 where there is none. */
+  classOf(from: number, to: number): number {
+    const { network } = this;
+    if (network.complete) return network.pairClass[(network.kind[from] as number) * network.kinds + (network.kind[to] as number)] ?? -1;
+    const found = this.dense.length > 0 ? this.dense[from * this.nodes + to] : this.sparse[from]?.get(to);
+    return (found ?? 0) - 1;
+  }
+
+  private add(from: number, to: number, linkClass: number): void {
+    const present = this.classOf(from, to);
+    if (present < 0) this.outgoing[from]?.push(to);
+    else if ((this.costs[present] as number) <= (this.costs[linkClass] as number)) return;
+    if (this.dense.length > 0) this.dense[from * this.nodes + to] = linkClass + 1;
+    else this.sparse[from]?.set(to, linkClass + 1);
+  }
+}
+
+/** Writes the lists of the opposite direction, which come out ascending. */
+function transpose(lists: readonly number[][], opposite: readonly number[][]): void {
+  const written = new Int32Array(lists.length);
+  for (let node = 0; node < lists.length; node++) {
+    const others = lists[node] as number[];
+    for (let i = 0; i < others.length; i++) {
+      const other = others[i] as number;
+      (opposite[other] as number[])[(written[other] as number)++] = node;
+    }
+  }
+}
