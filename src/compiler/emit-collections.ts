@@ -71,17 +71,20 @@ export function emitIndex(e: Extract<Expression, { kind: 'index' }>, c: Context)
   }
   if (e.index.type.kind === 'Range') {
     const list = type.kind === 'List' ? emit(e.object, c) : `new List(${arrayOf(e.object, c)})`;
-    const bounds =
-      e.index.kind === 'binary' && e.index.operator === '..'
-        ? `${emit(e.index.left, c)},${emit(e.index.right, c)}`
-        : `...bounds(${emit(e.index, c)})`;
-    const sliced = `slice(${list},${bounds},${c.host},${span})`;
+    const sliced = `slice(${list},${boundsText(e.index, c)},${c.host},${span})`;
     return type.kind === 'Set' ? setFromArray(`${sliced}.items`, type.of, c) : markedElements(sliced, type, c);
   }
   const items = knownNodes(e.object, c) ?? arrayOf(e.object, c, [e.index]);
   const array = c.temp();
   const index = c.temp();
   return `(${array}=${items},(${index}=${emit(e.index, c)})>=0&&${index}<${array}.length?${array}[${index}]:indexFailure(${index},${array}.length,${span}))`;
+}
+
+/** The two ends of a range as arguments of a call. */
+export function boundsText(range: Expression, c: Context): string {
+  if (range.kind === 'binary' && range.operator === '..') return `${emit(range.left, c)},${emit(range.right, c)}`;
+  const held = c.temp();
+  return `(${held}=${emit(range, c)}).min,${held}.max`;
 }
 
 /** The nodes of `members` and the like as a constant array, where they do not change during a run. */

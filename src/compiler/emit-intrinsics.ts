@@ -5,7 +5,7 @@ import type { FunctionName, NumberFunction } from '../model/words/functions.ts';
 import { isNumberFunction } from '../model/words/functions.ts';
 import { isQuestion } from '../model/words/questions.ts';
 import type { Context } from './context.ts';
-import { arrayOf, membersArray, setFromArray } from './emit-collections.ts';
+import { arrayOf, boundsText, membersArray, setFromArray } from './emit-collections.ts';
 import { emit, store } from './emit-expression.ts';
 import { elementType } from './emit-loops.ts';
 import { comparison, markedElements } from './emit-operators.ts';
@@ -116,9 +116,7 @@ function emitRandom(call: Call): string {
   const node = call.node();
   if (range.type.kind === 'Distribution') return `this.h.draw(this.node,${emit(range, c)})`;
   const draw = e.type.kind === 'Int' ? 'randomInt' : e.type.kind === 'Duration' ? 'randomDuration' : 'randomReal';
-  const bounds =
-    range.kind === 'binary' && range.operator === '..' ? `${emit(range.left, c)},${emit(range.right, c)}` : `...bounds(${emit(range, c)})`;
-  return `${draw}(${node},${bounds})`;
+  return `${draw}(${node},${boundsText(range, c)})`;
 }
 
 /** `min(a, b, …)`, `max(a, b, …)`; of equal ones the first. */

@@ -158,6 +158,8 @@ export function arrivingShare({ targets, timeout, retries }: WorkloadCall, up: n
 class Loads {
   private readonly down: Uint8Array;
   private readonly profiles = new Map<number, FlowProfile | null>();
+  /** By deployment: how many of its calls have their profile. */
+  private readonly taken = new Map<number, number>();
   private readonly unknown = new Set<number>();
   private readonly ways: Ways;
 
@@ -194,7 +196,7 @@ class Loads {
     for (const call of workload.calls) {
       const deployment = system.deployments[call.deployment];
       if (deployment === undefined) continue;
-      const profile = this.profileOf(deployment, workload, call);
+      const profile = this.nextProfile(deployment);
       if (call.limit !== null && options.lastingOnly) continue;
       const targets = this.reachable(clients, call.targets);
       const bounds = once(() => knownBounds(system, deployment, call.operation, this.work()));
@@ -227,14 +229,11 @@ class Loads {
     return { rate: time > 0 && Number.isFinite(time) ? (clients * 1e9) / time : 0, openRate: 0 };
   }
 
-  private profileOf(deployment: Deployment, workload: Workload, call: WorkloadCall): CallProfile | null {
-    const profile = this.flow(deployment);
-    if (profile === null) return null;
-    // Profiles stand in the order of the calls that go to the deployment.
-    const all = this.system.workloads.flatMap((each) =>
-      each.calls.filter((other) => other.deployment === deployment.index).map((other) => ({ each, other })),
-    );
-    return profile.calls[all.findIndex(({ each, other }) => each === workload && other === call)] ?? null;
+  /** Profiles stand in the order of the calls that go to the deployment. */
+  private nextProfile(deployment: Deployment): CallProfile | null {
+    const taken = this.taken.get(deployment.index) ?? 0;
+    this.taken.set(deployment.index, taken + 1);
+    return this.flow(deployment)?.calls[taken] ?? null;
   }
 
   private flow(deployment: Deployment): FlowProfile | null {
@@ -270,7 +269,7 @@ class Loads {
     const { system, down } = this;
     const arrivals = calls.map((call) => this.arrivals(call));
     const certainArrivals = once(() => calls.map((call) => this.certainArrivals(call)));
-    const background = new Float64Array(system.nodes.length);
+    const background = system.nodes.map(() => 0);
     for (const deployment of system.deployments) {
       const rates = this.flow(deployment)?.background.arrivals;
       rates?.forEach((rate, node) => {
@@ -278,7 +277,8 @@ class Loads {
       });
     }
     const loads: NodeLoad[] = [];
-    for (const [node, service] of services.entries()) {
+    for (let node = 0; node < services.length; node++) {
+      const service = services[node] as Service;
       if (service.mean === 0 || down[node] === 1) continue;
       const rates = arrivals.map((each) => each[node] as number);
       const rate = rates.reduce((sum, each) => sum + each, background[node] as number);
@@ -304,8 +304,8 @@ class Loads {
   }
 
   /** Messages per second at each node because of a call: protocol messages, requests and answers. */
-  private arrivals({ rate, clients, targets, profile }: CallLoad): Float64Array {
-    const found = new Float64Array(this.system.nodes.length);
+  private arrivals({ rate, clients, targets, profile }: CallLoad): number[] {
+    const found = this.system.nodes.map(() => 0);
     profile?.arrivals.forEach((count, node) => {
       found[node] = rate * count;
     });
@@ -315,8 +315,8 @@ class Loads {
     return found;
   }
 
-  private certainArrivals({ openRate, call, targets, bounds }: CallLoad): Float64Array {
-    const found = new Float64Array(this.system.nodes.length);
+  private certainArrivals({ openRate, call, targets, bounds }: CallLoad): number[] {
+    const found = this.system.nodes.map(() => 0);
     if (targets.length === 0) return found;
     const { called = 0, eachOther = 0 } = bounds()?.arrivals ?? {};
     // A message that may be lost is not sure to arrive.
@@ -339,46 +339,51 @@ class Loads {
   }
 
   private lines(calls: readonly CallLoad[]): LineLoad[] {
-    const { system } = this;
     if (!this.hasBandwidths()) return [];
-    const count = system.nodes.length;
-    const perCall = calls.map((call) => this.bytesByLine(call));
-    const background = new Map<number, number>();
-    for (const deployment of system.deployments) {
-      for (const [line, bytes] of this.flow(deployment)?.background.lines ?? []) {
-        background.set(line, (background.get(line) ?? 0) + bytes);
-      }
+    const count = this.system.nodes.length;
+    /** Bytes per second on each line: by each call, then by the background. */
+    const bytes = new Map<number, number[]>();
+    const add = (cause: number, line: number, more: number): void => {
+      const causes = bytes.get(line) ?? new Array<number>(calls.length + 1).fill(0);
+      causes[cause] = (causes[cause] as number) + more;
+      bytes.set(line, causes);
+    };
+    calls.forEach((call, i) => {
+      this.countBytes(call, (line, more) => add(i, line, more));
+    });
+    for (const deployment of this.system.deployments) {
+      this.flow(deployment)?.background.lines.forEach((more, line) => {
+        add(calls.length, line, more);
+      });
     }
     const loads: LineLoad[] = [];
-    for (const line of new Set([...background.keys(), ...perCall.flatMap((lines) => [...lines.keys()])])) {
-      const [from, to] = [Math.floor(line / count), line % count];
+    bytes.forEach((causes, line) => {
+      const from = Math.floor(line / count);
+      const to = line % count;
       const bandwidth = this.ways.bandwidth(from, to) as number;
-      const shares = perCall.map((lines) => (8 * (lines.get(line) ?? 0)) / bandwidth);
-      const own = (8 * (background.get(line) ?? 0)) / bandwidth;
-      loads.push({ from, to, bandwidth, shares, background: own, utilisation: shares.reduce((sum, share) => sum + share, own) });
-    }
+      const shares = causes.map((each) => (8 * each) / bandwidth);
+      const background = shares.pop() as number;
+      loads.push({ from, to, bandwidth, shares, background, utilisation: shares.reduce((sum, share) => sum + share, background) });
+    });
     return loads.sort((a, b) => b.utilisation - a.utilisation || a.from - b.from || a.to - b.to);
   }
 
-  /** Bytes per second on each line because of a call. */
-  private bytesByLine({ rate, call, clients, targets, profile }: CallLoad): Map<number, number> {
-    const lines = new Map<number, number>();
-    const add = (line: number, bytes: number): void => {
-      lines.set(line, (lines.get(line) ?? 0) + bytes);
-    };
-    for (const [line, bytes] of profile?.lines ?? []) add(line, rate * bytes);
+  /** Tells the bytes per second that a call puts on lines: protocol messages, requests and answers. */
+  private countBytes({ rate, call, clients, targets, profile }: CallLoad, add: (line: number, bytes: number) => void): void {
+    profile?.lines.forEach((bytes, line) => {
+      add(line, rate * bytes);
+    });
     const pairs = clients.length * targets.length;
     // Many pairs share the load so finely that none of their own lines is the busiest.
-    if (pairs === 0 || pairs > mostPairs) return lines;
-    const fields = call.arguments.length;
+    if (pairs === 0 || pairs > mostPairs) return;
     const count = this.system.nodes.length;
+    const requests = (rate / pairs) * callBytes(call.arguments.length);
+    const answers = (rate / pairs) * (profile?.answered ?? 0) * answerBytes;
     for (const client of clients) {
       for (const target of targets) {
-        const each = rate / pairs;
-        for (const { from, to } of this.ways.lines(client, target)) add(from * count + to, each * callBytes(fields));
-        for (const { from, to } of this.ways.lines(target, client)) add(from * count + to, each * (profile?.answered ?? 0) * answerBytes);
+        for (const { from, to } of this.ways.lines(client, target)) add(from * count + to, requests);
+        for (const { from, to } of this.ways.lines(target, client)) add(from * count + to, answers);
       }
     }
-    return lines;
   }
 }

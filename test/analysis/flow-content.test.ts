@@ -63,6 +63,8 @@ describe('what a flow depends on', () => {
     expect(changed('rate: 10/s', 'rate: 11/s')).toEqual([false, false]);
     expect(changed('crash 1 of a', 'crash 2 of a')).toEqual([false, false]);
     expect(changed('requires liveness available(Q)', 'requires liveness available(Q) because "so"')).toEqual([false, false]);
+    expect(changed('pause: Duration = 100ms', 'pause: Duration = 101ms')).toEqual([false, false]);
+    expect(changed('majority(members)', 'atleast(3, members)')).toEqual([false, false]);
     expect(changed('gst: 1s', 'gst: 2s')).toEqual([false, false]);
   });
 
@@ -74,7 +76,6 @@ describe('what a flow depends on', () => {
     expect(changed('latency: 4ms', 'latency: 9ms')).toEqual([true, false]);
     expect(changed('latency: 6ms', 'latency: 9ms')).toEqual([true, false]);
     expect(changed('broadcast Ping(i)', 'broadcast Ping(i + 1)')).toEqual([true, false]);
-    expect(changed('pause: Duration = 100ms', 'pause: Duration = 101ms')).toEqual([true, false]);
   });
 
   it('is the same when a group grows that none of its messages comes to', () => {

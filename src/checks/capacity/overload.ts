@@ -58,8 +58,7 @@ function keepsUp(load: NodeLoad): boolean {
 /** Nodes at 1 or beyond by what takes most of them: one finding for each, at its place. */
 function byCause(load: SystemLoad): Map<number, NodeLoad[]> {
   const groups = new Map<number, NodeLoad[]>();
-  for (const node of [...load.nodes].sort((a, b) => b.utilisation - a.utilisation || a.node - b.node)) {
-    if (keepsUp(node)) continue;
+  for (const node of load.nodes.filter((each) => !keepsUp(each)).sort((a, b) => b.utilisation - a.utilisation || a.node - b.node)) {
     const cause = heaviest(node);
     groups.set(cause, [...(groups.get(cause) ?? []), node]);
   }
@@ -149,12 +148,13 @@ function saturatedLines(
   after?: { readonly before: SystemLoad; readonly model: FaultModel; readonly outage: Outage },
 ): Finding[] {
   const reported = new Set<number>();
-  return load.lines().flatMap((line) => {
+  const saturated = load.lines().filter((line) => line.utilisation >= 1);
+  return saturated.flatMap((line) => {
     const cause = heaviest(line);
     const place = placeOf(system, load.calls[cause]);
-    if (line.utilisation < 1 || reported.has(cause) || place === null) return [];
+    if (reported.has(cause) || place === null) return [];
     reported.add(cause);
-    const others = load.lines().filter((other) => other.utilisation >= 1 && other !== line).length;
+    const others = saturated.length - 1;
     const link = `${nodeName(system, line.from)} → ${nodeName(system, line.to)}`;
     const now = after?.before.lines().find(({ from, to }) => from === line.from && to === line.to)?.utilisation ?? 0;
     const when = after ? ` if ${faultPhrase(system, after.outage.faults)}` : '';

@@ -82,10 +82,6 @@ export function inRangeValue(value: number, range: Range): boolean {
   return value >= range.min && value <= range.max;
 }
 
-export function bounds(range: Range): [number, number] {
-  return [range.min, range.max];
-}
-
 /** A Range of Int as an array; paid before it is made, so that a huge one ends the step and not the process. */
 export function rangeItems(range: Range, fuel: Fuel, span: Span): number[] {
   const size = Math.max(0, range.max - range.min + 1);

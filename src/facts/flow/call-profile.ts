@@ -174,13 +174,15 @@ function linesOf(tallies: readonly Tally[], targets: readonly number[], nodeCoun
   const share = 1 / Math.max(1, targets.length);
   const lines = new Map<number, number>();
   for (const tally of tallies) {
-    for (const [line, bytes] of tally.lines) {
-      const ends = [Math.floor(line / nodeCount), line % nodeCount];
-      const elsewhere = tallies.length - ends.reduce((sum, end) => sum + (times.get(end) ?? 0), 0);
-      const others = 1 - share * ends.filter((end) => isTarget.has(end)).length;
-      const weight = ends.includes(tally.called) ? share / (times.get(tally.called) ?? 1) : others / Math.max(1, elsewhere);
+    const own = share / (times.get(tally.called) ?? 1);
+    tally.lines.forEach((bytes, line) => {
+      const from = Math.floor(line / nodeCount);
+      const to = line % nodeCount;
+      const elsewhere = tallies.length - (times.get(from) ?? 0) - (times.get(to) ?? 0);
+      const others = 1 - share * (Number(isTarget.has(from)) + Number(isTarget.has(to)));
+      const weight = from === tally.called || to === tally.called ? own : others / Math.max(1, elsewhere);
       lines.set(line, (lines.get(line) ?? 0) + bytes * weight);
-    }
+    });
   }
   return lines;
 }

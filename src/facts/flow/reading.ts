@@ -15,6 +15,8 @@ export interface Reading {
   readonly bodies: readonly string[];
   /** The constants that it names, with their types. */
   readonly constants: ReadonlyMap<string, Type>;
+  /** The parameters and quorum systems that it names. Others serve only requirements. */
+  readonly values: ReadonlySet<string>;
   readonly asksForNeighbors: boolean;
   /** Whether it asks where nodes are, or can tell their numbers and not only their order. */
   readonly locatesNodes: boolean;
@@ -55,6 +57,7 @@ function read(protocol: ProtocolCode): Reading {
     frame: frame.content,
     bodies: bodies.map((body) => anchored(body).content),
     constants: names.constants,
+    values: names.values,
     asksForNeighbors: names.asksForNeighbors,
     locatesNodes: names.locatesNodes || keepsQuorums,
     draws: names.draws,
@@ -68,6 +71,7 @@ function isQuorum({ kind }: Type): boolean {
 /** Collects what statements and expressions name. */
 class NamesInCode {
   readonly constants = new Map<string, Type>();
+  readonly values = new Set<string>();
   asksForNeighbors = false;
   locatesNodes = false;
   draws = false;
@@ -92,6 +96,10 @@ class NamesInCode {
         break;
       case 'constant':
         this.constants.set(expression.name, expression.type);
+        break;
+      case 'parameter':
+      case 'quorum':
+        this.values.add(expression.name);
         break;
       case 'given':
         if (expression.name === 'neighbors') this.asksForNeighbors = true;

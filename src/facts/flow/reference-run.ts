@@ -287,17 +287,16 @@ export class ReferenceRun {
       else if (kind === 'timer') instance.timeout(index);
       else if (kind === 'request') instance.operation(index, content as Handle);
       else part.answered(instance, (content as Answer).handle, (content as Answer).value);
-      this.handled(part, instance);
+      this.handled(part);
     }
     if (this.local.length > 0) this.drain();
     this.tally = this.background;
     this.depth = 0;
   }
 
-  private handled(part: ReferencePart, instance: Instance): void {
+  private handled(part: ReferencePart): void {
     // Long handlers are rare, and what they take counts: copies of large collections are charged for by an eighth of them.
     this.work.spend(8 * (handlerSteps - part.fuel));
-    instance.dirty = 0;
   }
 
   /** A step of another protocol on the node, once the running one is over: it has the same cause. */
@@ -313,7 +312,7 @@ export class ReferenceRun {
       if (instance === undefined) continue;
       part.fuel = handlerSteps;
       handler(instance);
-      this.handled(part, instance);
+      this.handled(part);
     }
     this.local = [];
   }

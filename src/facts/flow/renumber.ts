@@ -5,7 +5,7 @@ import type { FieldType, Type } from '../../model/types.ts';
 import type { QuorumSystem, Value } from '../../model/values.ts';
 import type { Reading } from './reading.ts';
 
-/** A deployment with the constants that its code names and the calls that it gets. */
+/** A deployment with only the values that its code names, and the calls that it gets. */
 export interface Surroundings {
   readonly deployment: Deployment;
   readonly constants: System['constants'];
@@ -16,13 +16,16 @@ export interface Surroundings {
 export function renumbered(system: System, deployment: Deployment, reading: Reading, number: (node: number) => number): Surroundings {
   const { parameters, operations } = reading.code;
   const values = new Renumbering(number, (record) => new Declarations(withUsedTypes(system, reading.code), []).recordFields(record));
+  const isNamed = ({ name }: { readonly name: string }): boolean => reading.values.has(name);
   return {
     deployment: {
       ...deployment,
       members: deployment.members.map(number),
       roles: deployment.roles.map((role) => ({ ...role, nodes: role.nodes.map(number) })),
-      arguments: deployment.arguments.map((each) => ({ ...each, value: values.value(each.value, typeOf(parameters, each.name)) })),
-      quorums: deployment.quorums.map((each) => ({ ...each, system: each.system && values.quorum(each.system) })),
+      arguments: deployment.arguments
+        .filter(isNamed)
+        .map((each) => ({ ...each, value: values.value(each.value, typeOf(parameters, each.name)) })),
+      quorums: deployment.quorums.filter(isNamed).map((each) => ({ ...each, system: each.system && values.quorum(each.system) })),
     },
     constants: system.constants
       .filter(({ name }) => reading.constants.has(name))

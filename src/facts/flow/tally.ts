@@ -1,13 +1,13 @@
 /** What one call, or everything that no call causes, has caused. */
 export class Tally {
   /** Messages sent and their bytes, by kind. */
-  readonly sent: Float64Array;
-  readonly bytes: Float64Array;
+  readonly sent: number[];
+  readonly bytes: number[];
   /** Messages sent by the node that was called, and to it, by kind. */
-  readonly sentByCalled: Float64Array;
-  readonly sentToCalled: Float64Array;
+  readonly sentByCalled: number[];
+  readonly sentToCalled: number[];
   /** Protocol messages that arrived, by node. */
-  readonly arrivals: Float64Array;
+  readonly arrivals: number[];
   /** Bytes by line (from · nodes + to), of protocol messages. */
   readonly lines = new Map<number, number>();
   /** Messages under way and timers set. */
@@ -24,11 +24,11 @@ export class Tally {
     nodes: number,
     readonly called: number,
   ) {
-    this.sent = new Float64Array(kinds);
-    this.bytes = new Float64Array(kinds);
-    this.sentByCalled = new Float64Array(kinds);
-    this.sentToCalled = new Float64Array(kinds);
-    this.arrivals = new Float64Array(nodes);
+    this.sent = new Array<number>(kinds).fill(0);
+    this.bytes = new Array<number>(kinds).fill(0);
+    this.sentByCalled = new Array<number>(kinds).fill(0);
+    this.sentToCalled = new Array<number>(kinds).fill(0);
+    this.arrivals = new Array<number>(nodes).fill(0);
   }
 
   /** Counts a message that is sent over these lines. */
