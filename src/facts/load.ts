@@ -360,7 +360,7 @@ class Loads {
     bytes.forEach((causes, line) => {
       const from = Math.floor(line / count);
       const to = line % count;
-      const bandwidth = this.ways.bandwidth(from, to) as number;
+      const bandwidth = this.ways.bandwidth(line) as number;
       const shares = causes.map((each) => (8 * each) / bandwidth);
       const background = shares.pop() as number;
       loads.push({ from, to, bandwidth, shares, background, utilisation: shares.reduce((sum, share) => sum + share, background) });
@@ -376,13 +376,12 @@ class Loads {
     const pairs = clients.length * targets.length;
     // Many pairs share the load so finely that none of their own lines is the busiest.
     if (pairs === 0 || pairs > mostPairs) return;
-    const count = this.system.nodes.length;
     const requests = (rate / pairs) * callBytes(call.arguments.length);
     const answers = (rate / pairs) * (profile?.answered ?? 0) * answerBytes;
     for (const client of clients) {
       for (const target of targets) {
-        for (const { from, to } of this.ways.lines(client, target)) add(from * count + to, requests);
-        for (const { from, to } of this.ways.lines(target, client)) add(from * count + to, answers);
+        for (const line of this.ways.lines(client, target)) add(line, requests);
+        for (const line of this.ways.lines(target, client)) add(line, answers);
       }
     }
   }

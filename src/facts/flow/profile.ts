@@ -8,6 +8,7 @@ import { flowContent } from './content.ts';
 import { type Excerpt, excerptOf } from './excerpt.ts';
 import { type FlowProfile, Profiler } from './profiler.ts';
 import type { Conditions, Waits } from './reference-run.ts';
+import { movedLine } from './ways.ts';
 
 export interface ProfileOptions {
   readonly work: Work;
@@ -71,9 +72,8 @@ function inWholeSystem({ calls, others, background }: FlowProfile, { nodes, numb
 function movedLines(lines: ReadonlyMap<number, number>, numbers: readonly number[], count: number): Map<number, number> {
   const moved = new Map<number, number>();
   lines.forEach((value, line) => {
-    const from = numbers[Math.floor(line / numbers.length)] as number;
-    const to = numbers[line % numbers.length] as number;
-    if (from >= 0 && to >= 0) moved.set(from * count + to, value);
+    const there = movedLine(line, numbers, count);
+    if (there >= 0) moved.set(there, value);
   });
   return moved;
 }

@@ -5,6 +5,7 @@ import { EventHeap } from './event-heap.ts';
 import type { Excerpt } from './excerpt.ts';
 import { type PartSetting, ReferencePart } from './reference-part.ts';
 import { Tally } from './tally.ts';
+import { movedLine } from './ways.ts';
 
 /** Steps that one handler may take, as in a simulated run. */
 export const handlerSteps = 100_000;
@@ -42,15 +43,14 @@ interface Answer {
 interface Way {
   /** Mean one-way delay, ns; Infinity where no way leads. */
   readonly delay: number;
-  readonly lines: readonly {
-    /** from · nodes + to */
-    readonly line: number;
-    /** Bits per second. */
-    readonly bandwidth: number;
-    /** How many times as long a message takes as it is sent for, since it waits for others first. */
-    readonly slowed: number;
-  }[];
+  /** Each as from · nodes + to. */
+  readonly lines: readonly number[];
+  /** Of each line, bits per second. */
+  readonly bandwidths: readonly number[];
 }
+
+/** So many ways are kept: among thousands of nodes, most are taken once. */
+const mostWays = 20_000;
 
 /** What waits at the node that acts until its step is over. */
 interface LocalStep {
@@ -358,11 +358,11 @@ export class ReferenceRun {
   }
 
   /** When so many bytes arrive that are sent now. */
-  private arrival({ delay, lines }: Way, bytes: number): number {
+  private arrival({ delay, lines, bandwidths }: Way, bytes: number): number {
+    const { waits } = this.setting.conditions;
     let sending = 0;
     for (let i = 0; i < lines.length; i++) {
-      const { bandwidth, slowed } = lines[i] as Way['lines'][number];
-      sending += ((8e9 * bytes) / bandwidth) * slowed;
+      sending += ((8e9 * bytes) / (bandwidths[i] as number)) * (1 + (waits?.lines.get(lines[i] as number) ?? 0));
     }
     return this.time + (delay + sending);
   }
@@ -373,13 +373,13 @@ export class ReferenceRun {
 
   private newWay(from: number, to: number): Way {
     const { ways, nodes, numbers } = this.setting.excerpt;
-    const lines: Way['lines'][number][] = [];
-    for (const each of ways.lines(nodes[from] as number, nodes[to] as number)) {
-      const line = (numbers[each.from] as number) * this.nodeCount + (numbers[each.to] as number);
-      lines.push({ line, bandwidth: each.bandwidth, slowed: 1 + (this.setting.conditions.waits?.lines.get(line) ?? 0) });
-    }
-    const way = { delay: ways.delay(nodes[from] as number, nodes[to] as number), lines };
-    this.ways.set(from * this.nodeCount + to, way);
+    const lines = ways.lines(nodes[from] as number, nodes[to] as number);
+    const way = {
+      delay: ways.delay(nodes[from] as number, nodes[to] as number),
+      lines: lines.map((line) => movedLine(line, numbers, this.nodeCount)),
+      bandwidths: lines.map((line) => ways.bandwidth(line) as number),
+    };
+    if (this.ways.size < mostWays) this.ways.set(from * this.nodeCount + to, way);
     return way;
   }
 

@@ -32,13 +32,13 @@ export class Tally {
   }
 
   /** Counts a message that is sent over these lines. */
-  count(kind: number, from: number, to: number, bytes: number, lines: readonly { readonly line: number }[]): void {
+  count(kind: number, from: number, to: number, bytes: number, lines: readonly number[]): void {
     this.sent[kind] = (this.sent[kind] as number) + 1;
     this.bytes[kind] = (this.bytes[kind] as number) + bytes;
     if (from === this.called) this.sentByCalled[kind] = (this.sentByCalled[kind] as number) + 1;
     if (to === this.called) this.sentToCalled[kind] = (this.sentToCalled[kind] as number) + 1;
     for (let i = 0; i < lines.length; i++) {
-      const { line } = lines[i] as (typeof lines)[number];
+      const line = lines[i] as number;
       this.lines.set(line, (this.lines.get(line) ?? 0) + bytes);
     }
   }

@@ -29,14 +29,6 @@ export function waysOf(system: System, down: readonly number[]): Ways {
   return found;
 }
 
-/** A link in one direction that has a bandwidth. */
-export interface Line {
-  readonly from: number;
-  readonly to: number;
-  /** Bits per second. */
-  readonly bandwidth: number;
-}
-
 /** The ways between the members of a deployment and the nodes that they know. */
 export interface WaysAmong {
   /** These nodes and the ends of all lines on the ways, ascending. */
@@ -51,13 +43,15 @@ interface Tree {
   readonly before: Int32Array;
 }
 
-const noLines: readonly Line[] = [];
+const noLines: readonly number[] = [];
 
 /** Where messages go if each takes its mean time: directly where there is a link, else over the quickest path. */
 export class Ways {
-  readonly links: LinkTable;
+  private readonly links: LinkTable;
   private readonly hasBandwidths: boolean;
   private readonly trees = new Map<number, Tree>();
+  /** By node: its links as neighbor and delay, again and again. */
+  private readonly outgoing: (readonly number[])[] = [];
   private readonly knownAmong = new Memo<WaysAmong>(2_000);
 
   constructor(
@@ -81,19 +75,21 @@ export class Ways {
     return direct >= 0 ? (this.delays[direct] as number) : (this.tree(from).delay[to] as number);
   }
 
-  /** The lines on the way, in order; none where no way leads. */
-  lines(from: number, to: number): readonly Line[] {
+  /** The lines on the way, in order: its links that have a bandwidth, each as from · nodes + to. None where no way leads. */
+  lines(from: number, to: number): readonly number[] {
     if (from === to || !this.hasBandwidths) return noLines;
-    if (this.links.classOf(from, to) >= 0) return this.prepend(from, to, noLines);
-    const { before } = this.tree(from);
-    let lines = noLines;
-    for (let via = to; (before[via] as number) >= 0; via = before[via] as number) lines = this.prepend(before[via] as number, via, lines);
-    return lines;
+    const before = this.links.classOf(from, to) >= 0 ? null : this.tree(from).before;
+    const lines: number[] = [];
+    for (let via = to, at = before?.[to] ?? from; at >= 0; via = at, at = before?.[at] ?? -1) {
+      const line = at * this.nodeCount + via;
+      if (this.bandwidth(line) !== null) lines.push(line);
+    }
+    return lines.reverse();
   }
 
-  /** Of the direct link, bits per second; null for unlimited. */
-  bandwidth(from: number, to: number): number | null {
-    return this.network.classes[this.links.classOf(from, to)]?.bandwidth ?? null;
+  /** Of a link (from · nodes + to), bits per second; null for unlimited. */
+  bandwidth(line: number): number | null {
+    return this.network.classes[this.links.classOf(Math.floor(line / this.nodeCount), line % this.nodeCount)]?.bandwidth ?? null;
   }
 
   /** Nodes that a direct link leads to, ascending. */
@@ -105,33 +101,45 @@ export class Ways {
 
   /** @param known ascending, with the members. */
   among(members: readonly number[], known: readonly number[]): WaysAmong {
-    return this.knownAmong.get(`${members}|${known}`, () => {
-      const isMember = new Set(members);
-      const content = new Fingerprint();
-      const ends: number[] = [];
-      for (let i = 0; i < known.length ** 2; i++) {
-        const from = known[Math.floor(i / known.length)] as number;
-        const to = known[i % known.length] as number;
+    return this.knownAmong.get(`${members}|${known}`, () => this.findAmong(new Set(members), known));
+  }
+
+  private findAmong(members: ReadonlySet<number>, known: readonly number[]): WaysAmong {
+    const content = new Fingerprint();
+    /** Each line with a number, in the order in which they are met. */
+    const met = new Map<number, number>();
+    for (const from of known) {
+      for (const to of known) {
         // Whoever is no member sends to members only, and members to it.
-        if (!isMember.has(from) && !isMember.has(to)) continue;
+        if (!members.has(from) && !members.has(to)) continue;
         const lines = this.lines(from, to);
         content.number(this.delay(from, to));
         content.word(lines.length);
         for (const line of lines) {
-          content.number(line.bandwidth);
-          ends.push(line.from, line.to);
+          if (!met.has(line)) met.set(line, met.size);
+          content.word(met.get(line) as number);
         }
       }
-      const nodes = [...new Set(known.concat(ends))].sort((a, b) => a - b);
-      for (const end of ends) content.word(nodes.indexOf(end));
-      return { nodes, content: content.text };
-    });
+    }
+    const all = new Set(known);
+    for (const line of met.keys()) all.add(Math.floor(line / this.nodeCount)).add(line % this.nodeCount);
+    const nodes = [...all].sort((a, b) => a - b);
+    const places = new Map(nodes.map((node, place) => [node, place]));
+    for (const line of met.keys()) {
+      content.word(places.get(Math.floor(line / this.nodeCount)) as number);
+      content.word(places.get(line % this.nodeCount) as number);
+      content.number(this.bandwidth(line) as number);
+    }
+    return { nodes, content: content.text };
   }
 
-  private prepend(from: number, to: number, lines: readonly Line[]): readonly Line[] {
-    const bandwidth = this.bandwidth(from, to);
-    if (bandwidth === null) return lines;
-    return lines.length === 0 ? [{ from, to, bandwidth }] : [{ from, to, bandwidth }, ...lines];
+  private outgoingOf(node: number): readonly number[] {
+    const known = this.outgoing[node];
+    if (known !== undefined) return known;
+    const links: number[] = [];
+    for (const to of this.links.outgoing[node] ?? []) links.push(to, Math.max(1, this.delays[this.links.classOf(node, to)] as number));
+    this.outgoing[node] = links;
+    return links;
   }
 
   /** Dijkstra 1959. */
@@ -147,8 +155,10 @@ export class Ways {
     for (let next = heap.pop(); next !== undefined; next = heap.pop()) {
       const node = next.order;
       if (next.time > (delay[node] as number) || (node !== from && this.down.has(node))) continue;
-      for (const to of this.links.outgoing[node] ?? []) {
-        const time = next.time + Math.max(1, this.delays[this.links.classOf(node, to)] as number);
+      const links = this.outgoingOf(node);
+      for (let i = 0; i < links.length; i += 2) {
+        const to = links[i] as number;
+        const time = next.time + (links[i + 1] as number);
         if (time >= (delay[to] as number)) continue;
         delay[to] = time;
         before[to] = node;
@@ -159,6 +169,13 @@ export class Ways {
     this.trees.set(from, tree);
     return tree;
   }
+}
+
+/** A line (from · nodes + to) among `count` nodes, by the numbers that its ends have there; -1 if one of them has none. */
+export function movedLine(line: number, numbers: readonly number[], count: number): number {
+  const from = numbers[Math.floor(line / numbers.length)] as number;
+  const to = numbers[line % numbers.length] as number;
+  return from < 0 || to < 0 ? -1 : from * count + to;
 }
 
 /** The mean latency, or the median of a tail without a mean; draws below zero count as zero. */
