@@ -56,7 +56,7 @@ export class CompiledProgram implements Program {
   protected readonly generated: Generated;
 
   constructor(
-    private readonly system: CompiledSystem,
+    protected system: CompiledSystem,
     readonly deployment: number,
     options: GenerateOptions,
   ) {

@@ -17,6 +17,17 @@ export type CompiledSystem = Pick<
   'nodes' | 'groups' | 'zones' | 'constants' | 'protocols' | 'deployments' | 'adversaries' | 'scenarios' | 'explorations'
 >;
 
+/** Makes the text of a value for the deployment of a module. */
+export type GivenText = (module: Module) => string;
+
+/** What a module needs as a part of a program that can be revised. */
+export interface Revision {
+  /** Keeps its names apart from those of the program's other modules. */
+  readonly suffix: string;
+  /** What the program's table `V` holds, in order. */
+  readonly given: { readonly key: string; readonly text: GivenText }[];
+}
+
 /** What the generated source is made of: its table of constants, its top-level declarations, and what they refer to. */
 export class Module {
   readonly constants: unknown[] = [];
@@ -38,8 +49,8 @@ export class Module {
     readonly localTriggers: readonly LocalTrigger[] = [],
     /** Null where nothing is counted. */
     readonly coverage: CoveragePoints | null = null,
-    /** Keeps the names apart from those of other modules of the same program. */
-    private readonly suffix = '',
+    /** Null in a program that never changes. */
+    readonly revision: Revision | null = null,
   ) {
     this.smallNodes = system.nodes.length <= MASK_NODES;
   }
@@ -53,7 +64,14 @@ export class Module {
 
   /** A name that no other has. Names are numbers behind a letter: nothing of the user's text gets into them. */
   fresh(prefix: string): string {
-    return `${prefix}${this.counter++}_${this.suffix}`;
+    return `${prefix}${this.counter++}_${this.revision?.suffix ?? ''}`;
+  }
+  /** A value that depends on the deployment. A program that can be revised reads it from a table, where `key` tells it from the others. */
+  given(key: string, text: GivenText): string {
+    if (this.revision === null) return text(this);
+    const { given } = this.revision;
+    const known = given.findIndex((each) => each.key === key);
+    return `V[${known >= 0 ? known : given.push({ key, text }) - 1}]`;
   }
   constant(value: unknown): string {
     return this.named(value, value);

@@ -185,9 +185,7 @@ unsynced(){const k=this.synced;if(k===null){this.initial(true);return;}${restore
     const { smallNodes } = this.module;
     const members = membersArray({ module: this.module });
     // Each member's list of all others is made when it is first asked for: together they are the square of the members.
-    const peers = smallNodes
-      ? 'maskOf(this.peerList)'
-      : `shared(peersOf(${topConstant(`NodeSet.of(${members})`, { module: this.module })},this.node))`;
+    const peers = smallNodes ? 'maskOf(this.peerList)' : `shared(peersOf(${this.module.given('all members', allMembers)},this.node))`;
     // A first value of the right kind: the engine keeps small integers as such only in a property that never held another kind.
     const declared = this.state.map(({ index, code }) => `this.s${index}=${this.placeholder(code.type)};`).join('');
     return `constructor(node,h,roles){this.node=node;this.h=h;this.roles=roles;this.dirty=-1;this.d=0;this.place=${members}.indexOf(node);this.others=null;this.othersSet=null;${declared}${this.specification ? 'this.result=null;' : ''}${this.syncs ? 'this.synced=null;' : ''}this.initial(true);}
@@ -269,6 +267,10 @@ crash(loses){if(loses==='all'){this.initial(true);${this.syncs ? 'this.synced=nu
 save(){${marks}return [${all.join(',')}];}
 restore(state){${restored}${synced}${marks}this.dirty=-1;}`;
   }
+}
+
+function allMembers(module: Module): string {
+  return topConstant(`NodeSet.of(${membersArray({ module })})`, { module });
 }
 
 export function triggerText(trigger: Trigger): string {

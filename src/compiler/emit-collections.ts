@@ -3,7 +3,7 @@ import type { Expression } from '../model/code.ts';
 import type { Type } from '../model/types.ts';
 import type { Context } from './context.ts';
 import { emit, emitOperand, store } from './emit-expression.ts';
-import { topConstant } from './emit-given.ts';
+import { roleNodes, topConstant } from './emit-given.ts';
 import { markedElements, singleton, standIn } from './emit-operators.ts';
 import { mapText, setText } from './emit-values.ts';
 import { hasDirectKeys, type SequenceType } from './layout.ts';
@@ -92,16 +92,13 @@ export function knownNodes(e: Expression, c: Context): string | null {
   if (e.kind === 'given' && e.name === 'members' && c.mode !== 'property') return membersArray(c);
   if (e.kind === 'method' && e.method === 'to_list') return knownNodes(e.receiver, c);
   if (e.kind === 'given' && e.name === 'peers' && c.mode === 'node') return 'this.peerList';
-  if (e.kind === 'role' && c.mode !== 'property') {
-    const role = c.module.deployment.roles.find(({ name }) => name === e.name);
-    return role === undefined ? null : topConstant(`[${role.nodes.join(',')}]`, c);
-  }
-  return null;
+  if (e.kind !== 'role' || c.mode === 'property' || e.name.includes('.')) return null;
+  return c.module.given(`role array ${e.name}`, (module) => topConstant(`[${roleNodes(e.name, module).join(',')}]`, { module }));
 }
 
 /** The members of the deployment as a constant array, ascending. */
 export function membersArray(c: Pick<Context, 'module'>): string {
-  return topConstant(`[${c.module.deployment.members.join(',')}]`, c);
+  return c.module.given('members array', (module) => topConstant(`[${module.deployment.members.join(',')}]`, { module }));
 }
 
 /** The elements (of a Map the keys) as an array in the language's order, to be read only. */

@@ -11,6 +11,7 @@ import { emitIntrinsic } from './emit-intrinsics.ts';
 import { emitQuantifier } from './emit-loops.ts';
 import { emitMethod } from './emit-methods.ts';
 import { emitBinary } from './emit-operators.ts';
+import { declaredQuorum } from './emit-quorums.ts';
 import { valueText } from './emit-values.ts';
 import { isOpen } from './layout.ts';
 import { isFresh, isMarkable, marked, meets, rootsOf } from './ownership.ts';
@@ -55,8 +56,7 @@ export function emit(e: Expression, c: Context, type: Type = e.type): string {
     case 'quorum': {
       const used = usedName(e.name);
       if (used) return boundValue(used.use, c, (index) => module.constant(quorumOf(index, used.member, c)));
-      const declared = module.deployment.quorums.find(({ name }) => name === e.name);
-      return module.constant(declared?.system ?? null);
+      return module.given(`quorum ${e.name}`, (given) => given.constant(declaredQuorum(e.name, given)));
     }
     case 'unary':
       return e.operator === 'not' ? `!${emit(e.operand, c)}` : `(0-${emit(e.operand, c)})`;
@@ -167,18 +167,22 @@ function emitParameter(name: string, type: Type, c: Context): string {
       return valueText(given?.value ?? null, type, c.module);
     });
   }
-  const argument = c.module.deployment.arguments.find((each) => each.name === name);
-  if (argument === undefined) throw new Error(`no argument for the parameter ${name}`);
   const declared = c.module.protocol.parameters.find((each) => each.name === name);
-  return valueText(argument.value, declared?.type ?? type, c.module);
+  return c.module.given(`parameter ${name}`, (module) => {
+    const argument = module.deployment.arguments.find((each) => each.name === name);
+    if (argument === undefined) throw new Error(`no argument for the parameter ${name}`);
+    return valueText(argument.value, declared?.type ?? type, module);
+  });
 }
 
 function emitConstant(name: string, type: Type, c: Context): string {
   const own = c.module.protocol.constants.findIndex((each) => each.name === name);
   if (own >= 0) return `c${own}_`;
-  const constant = c.module.system.constants.find((each) => each.name === name);
-  if (constant === undefined) throw new Error(`unknown constant ${name}`);
-  return valueText(constant.value, type, c.module);
+  return c.module.given(`constant ${name}`, (module) => {
+    const constant = module.system.constants.find((each) => each.name === name);
+    if (constant === undefined) throw new Error(`unknown constant ${name}`);
+    return valueText(constant.value, type, module);
+  });
 }
 
 function emitGroup(name: string, type: Type, c: Context): string {

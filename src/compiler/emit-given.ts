@@ -1,6 +1,6 @@
 import type { Type } from '../model/types.ts';
 import type { GivenName, RunName } from '../model/words/names.ts';
-import type { Context } from './context.ts';
+import type { Context, Module } from './context.ts';
 import { maskOf } from './runtime/node-set.ts';
 import { usedNodes } from './used.ts';
 
@@ -11,7 +11,7 @@ export function emitGiven(name: GivenName, type: Type, c: Context): string {
 }
 
 const emitters: Readonly<Record<RunName, (type: Type, c: Context) => string>> = {
-  n: (_, c) => String(c.module.deployment.members.length),
+  n: (_, c) => c.module.given('n', ({ deployment }) => String(deployment.members.length)),
   members: (type, c) => memberNodes('MEMBERS', type, c),
   correct: (type, c) => memberNodes('CORRECT', type, c),
   self: (_, c) => ofNode('this.node', c),
@@ -34,7 +34,8 @@ function ofNode(text: string, c: Context): string {
 
 /** The members, in a property those in the module's variable of that name. */
 function memberNodes(variable: string, type: Type, c: Context): string {
-  return c.mode === 'property' ? nodesFrom(variable, type, c) : emitNodeSet(c.module.deployment.members, type, c);
+  if (c.mode === 'property') return nodesFrom(variable, type, c);
+  return c.module.given(`members ${type.kind}`, (module) => emitNodeSet(module.deployment.members, type, { module }));
 }
 
 /** A set (or list) over an array of nodes that belongs to somebody else. */
@@ -44,7 +45,7 @@ function nodesFrom(array: string, type: Type, c: Context): string {
 }
 
 /** A set (or list) of nodes that is known now. */
-export function emitNodeSet(nodes: readonly number[], type: Type, c: Context): string {
+export function emitNodeSet(nodes: readonly number[], type: Type, c: Pick<Context, 'module'>): string {
   if (type.kind === 'List') return topConstant(`constantList([${nodes.join(',')}])`, c);
   if (c.module.smallNodes) return String(maskOf(nodes));
   return topConstant(`shared(NodeSet.of([${nodes.join(',')}]))`, c);
@@ -54,14 +55,15 @@ export function emitNodeSet(nodes: readonly number[], type: Type, c: Context): s
 export function emitRole(name: string, type: Type, c: Context): string {
   const used = usedNodes(name, c, (nodes) => emitNodeSet(nodes, type, c));
   if (used !== null) return used;
-  const nodes = roleNodes(name, c);
-  if (c.mode !== 'property') return emitNodeSet(nodes, type, c);
+  if (c.mode !== 'property')
+    return c.module.given(`role ${type.kind} ${name}`, (module) => emitNodeSet(roleNodes(name, module), type, { module }));
+  const nodes = roleNodes(name, c.module);
   if (type.kind === 'List') return `constantList(within(${topConstant(`[${nodes.join(',')}]`, c)},MEMBERS))`;
   return c.module.smallNodes ? `(maskOf(MEMBERS)&${maskOf(nodes)})` : `NodeSet.of(MEMBERS).intersection(${emitNodeSet(nodes, type, c)})`;
 }
 
-export function roleNodes(name: string, c: Context): readonly number[] {
-  const role = c.module.deployment.roles.find((each) => each.name === name);
+export function roleNodes(name: string, { deployment }: Module): readonly number[] {
+  const role = deployment.roles.find((each) => each.name === name);
   if (role === undefined) throw new Error(`unknown role ${name}`);
   return role.nodes;
 }

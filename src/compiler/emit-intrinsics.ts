@@ -4,7 +4,7 @@ import { zonesAround } from '../model/placement.ts';
 import type { FunctionName, NumberFunction } from '../model/words/functions.ts';
 import { isNumberFunction } from '../model/words/functions.ts';
 import { isQuestion } from '../model/words/questions.ts';
-import type { Context } from './context.ts';
+import type { Context, Module } from './context.ts';
 import { arrayOf, boundsText, membersArray, setFromArray } from './emit-collections.ts';
 import { emit, store } from './emit-expression.ts';
 import { elementType } from './emit-loops.ts';
@@ -75,21 +75,21 @@ const emitters: Readonly<Record<Exclude<FunctionName, NumberFunction>, (call: Ca
   hash: (call) => `hashText(${call.c.module.operations(call.argument(0).type)}.canonical(${call.value(0)}))`,
   min: (call) => emitExtreme(call, '<='),
   max: (call) => emitExtreme(call, '>='),
-  weight: ({ e, c }) => `weightOf(${arrayOf(e.arguments[0] as Expression, c)},${c.module.constant(weights(c))})`,
+  weight: ({ e, c }) => `weightOf(${arrayOf(e.arguments[0] as Expression, c)},${c.module.given('weights', weights)})`,
   spread: (call) => {
     const { e, c } = call;
     const nodes = arrayOf(call.argument(0), c, e.arguments.slice(1));
     const from = e.arguments.length > 2 ? call.value(2) : '0';
-    return `new List(spreadOver(${nodes},${call.value(1)},${from},${zones(c)},${c.host},${call.span}))`;
+    return `new List(spreadOver(${nodes},${call.value(1)},${from},${c.module.given('zones', zones)},${c.host},${call.span}))`;
   },
   by_zone: (call) => {
     const { e, c } = call;
-    const groups = `groupsByZone(${arrayOf(call.argument(0), c)},${zones(c)},${c.host},${call.span})`;
+    const groups = `groupsByZone(${arrayOf(call.argument(0), c)},${c.module.given('zones', zones)},${c.host},${call.span})`;
     return markedElements(`new List(${groups}.map((group)=>${setFromArray('group', elementType(elementType(e.type)), c)}))`, e.type, c);
   },
   majority: (call) => `majorityOf(${partsArray(call.argument(0), call.c)},${call.span})`,
   atleast: (call) => `atleastOf(${call.value(0)},${partsArray(call.argument(1), call.c)},${call.span})`,
-  weighted: (call) => `weightedOf(${arrayOf(call.argument(0), call.c)},${call.value(1)},${call.c.module.constant(weights(call.c))})`,
+  weighted: (call) => `weightedOf(${arrayOf(call.argument(0), call.c)},${call.value(1)},${call.c.module.given('weights', weights)})`,
   grid: (call) => `gridOf(${arrayOf(call.argument(0), call.c)},${call.value(1)},${call.value(2)},${call.span})`,
   uniform: distribution,
   normal: distribution,
@@ -136,25 +136,26 @@ function emitExtreme(call: Call, order: '<=' | '>='): string {
 const zonesOf = new WeakMap<object, readonly (readonly number[])[]>();
 const weightsOf = new WeakMap<object, readonly number[]>();
 
-function weights(c: Context): readonly number[] {
-  let known = weightsOf.get(c.module.system);
+/** The weight of each node, as a constant of the program. */
+function weights(module: Module): string {
+  let known = weightsOf.get(module.system);
   if (known === undefined) {
-    known = c.module.system.nodes.map((node) => node.weight);
-    weightsOf.set(c.module.system, known);
+    known = module.system.nodes.map((node) => node.weight);
+    weightsOf.set(module.system, known);
   }
-  return known;
+  return module.constant(known);
 }
 
 /** The zones around each node, as a constant of the program. */
-function zones(c: Context): string {
-  const { system } = c.module;
+function zones(module: Module): string {
+  const { system } = module;
   let known = zonesOf.get(system);
   if (known === undefined) {
     const around = zonesAround(system.nodes, system.zones);
     known = system.nodes.map(({ index }) => around(index));
     zonesOf.set(system, known);
   }
-  return c.module.constant(known);
+  return module.constant(known);
 }
 
 /** What a quorum system counts: nodes, or other quorum systems. */

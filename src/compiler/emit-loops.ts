@@ -110,7 +110,7 @@ export function propertyDomain(domain: Expression, c: Context): string | null {
   if (domain.kind === 'given' && domain.name === 'members') return 'MEMBERS';
   if (domain.kind === 'given' && domain.name === 'correct') return 'CORRECT';
   if (domain.kind !== 'role') return null;
-  return roleNodes(domain.name, c).length === c.module.deployment.members.length ? 'MEMBERS' : c.module.membersOf(domain.name);
+  return roleNodes(domain.name, c.module).length === c.module.deployment.members.length ? 'MEMBERS' : c.module.membersOf(domain.name);
 }
 
 function nodeArrayLoop(array: string, name: string | null, c: Context, step: string, body: (element: string) => string): string {

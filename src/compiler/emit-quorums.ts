@@ -1,7 +1,7 @@
 import type { Expression } from '../model/code.ts';
 import type { QuorumSystem } from '../model/values.ts';
 import type { MethodOf } from '../model/words/methods.ts';
-import type { Context } from './context.ts';
+import type { Context, Module } from './context.ts';
 import { arrayOf, setFromArray } from './emit-collections.ts';
 import { emit } from './emit-expression.ts';
 import { topConstant } from './emit-given.ts';
@@ -14,53 +14,53 @@ type Asked = (call: MethodCall) => string;
 const ofNode =
   (test: 'satisfiedBy' | 'blockedBy'): Asked =>
   ({ receiver, arguments: [nodes, node], c }) =>
-    `${test}(${emitSystem(receiver, c)},${setOfNodes(nodes as Expression, c)},${emit(node as Expression, c)})`;
+    `${test}(${emit(receiver, c)},${setOfNodes(nodes as Expression, c)},${emit(node as Expression, c)})`;
 
 export const quorumMethods: Readonly<Record<MethodOf<'Quorum'>, Asked>> = {
   met: ({ receiver, arguments: [nodes, by], c }) => emitMet(receiver, nodes as Expression, c, by),
   satisfied: ofNode('satisfiedBy'),
   blocked: ofNode('blockedBy'),
   trusted: ({ receiver, arguments: [node], c }) =>
-    setFromArray(`trustedBy(${emitSystem(receiver, c)},${emit(node as Expression, c)})`, { kind: 'Node' }, c),
+    setFromArray(`trustedBy(${emit(receiver, c)},${emit(node as Expression, c)})`, { kind: 'Node' }, c),
 };
-
-function emitSystem(receiver: Expression, c: Context): string {
-  const system = knownSystem(receiver, c);
-  return system === undefined || system === null ? emit(receiver, c) : c.module.constant(system);
-}
 
 /** `Q.met(nodes)`, or `Q.met(nodes, node)`. Quorum systems of the deployment are known now and become a test of their own. */
 function emitMet(receiver: Expression, nodes: Expression, c: Context, by?: Expression): string {
-  const system = knownSystem(receiver, c);
-  const { module } = c;
-  if (by !== undefined) {
-    return `metWith(${emitSystem(receiver, c)},${setOfNodes(nodes, c)},${emit(by, c)})`;
+  if (by !== undefined) return `metWith(${emit(receiver, c)},${setOfNodes(nodes, c)},${emit(by, c)})`;
+  const isKnown = (receiver.kind === 'quorum' || receiver.kind === 'parameter') && !receiver.name.includes('.');
+  if (!isKnown) return `metBy(${emit(receiver, c)},${setOfNodes(nodes, c)})`;
+  const isSet = nodes.type.kind === 'Set';
+  const given = isSet ? emit(nodes, c) : setOfNodes(nodes, c);
+  if (c.module.revision !== null) {
+    const test = c.module.given(
+      `met ${isSet} ${receiver.kind} ${receiver.name}`,
+      (module) => `(s)=>${metText(receiver, 's', isSet, module)}`,
+    );
+    return `${test}(${given})`;
   }
-  if (system?.kind === 'slices') return `metBy(${module.constant(system)},${setOfNodes(nodes, c)})`;
-  if (system === undefined) return `metBy(${emit(receiver, c)},${setOfNodes(nodes, c)})`;
-  if (system === null) return `fail('this quorum system could not be worked out for this deployment',${module.span(receiver.span)})`;
-  if (nodes.type.kind === 'Set' && module.smallNodes) {
-    const mask = c.temp();
-    return `(${mask}=${emit(nodes, c)},${maskTest(system, mask)})`;
-  }
-  if (nodes.type.kind !== 'Set') return `metBy(${module.constant(system)},new Set(${arrayOf(nodes, c)}))`;
-  const plain = plainThreshold(system);
-  if (plain !== null) {
-    const all = topConstant(`NodeSet.of([${plain.nodes.join(',')}])`, c);
-    return `(${emit(nodes, c)}.sharedWith(${all})>=${plain.count})`;
-  }
-  return `metBy(${module.constant(system)},${emit(nodes, c)})`;
+  const held = c.temp();
+  return `(${held}=${given},${metText(receiver, held, isSet, c.module)})`;
 }
 
-/** Undefined when the system depends on the run, null when it could not be evaluated. */
-function knownSystem(receiver: Expression, c: Context): QuorumSystem | null | undefined {
-  if ((receiver.kind === 'quorum' || receiver.kind === 'parameter') && receiver.name.includes('.')) return undefined;
-  if (receiver.kind === 'quorum') return c.module.deployment.quorums.find(({ name }) => name === receiver.name)?.system ?? null;
-  if (receiver.kind === 'parameter') {
-    const value = c.module.deployment.arguments.find(({ name }) => name === receiver.name)?.value;
-    return (value as QuorumSystem | undefined) ?? null;
-  }
-  return undefined;
+/**
+ * Whether the nodes in a variable meet a quorum system of the deployment.
+ *
+ * @param isSet whether they are a set of the language; else one of JavaScript.
+ */
+function metText(receiver: Extract<Expression, { name: string }>, nodes: string, isSet: boolean, module: Module): string {
+  const argument = module.deployment.arguments.find(({ name }) => name === receiver.name)?.value as QuorumSystem | undefined;
+  const system = receiver.kind === 'quorum' ? declaredQuorum(receiver.name, module) : (argument ?? null);
+  if (system === null) return `fail('this quorum system could not be worked out for this deployment',${module.span(receiver.span)})`;
+  if (isSet && module.smallNodes)
+    return system.kind === 'slices' ? `metBy(${module.constant(system)},new Set(nodesOfMask(${nodes})))` : maskTest(system, nodes);
+  const plain = isSet ? plainThreshold(system) : null;
+  if (plain === null) return `metBy(${module.constant(system)},${nodes})`;
+  return `${nodes}.sharedWith(${topConstant(`NodeSet.of([${plain.nodes.join(',')}])`, { module })})>=${plain.count}`;
+}
+
+/** Null where it could not be evaluated. */
+export function declaredQuorum(name: string, { deployment }: Module): QuorumSystem | null {
+  return deployment.quorums.find((each) => each.name === name)?.system ?? null;
 }
 
 function plainThreshold(system: QuorumSystem): { readonly nodes: readonly number[]; readonly count: number } | null {

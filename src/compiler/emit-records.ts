@@ -5,6 +5,7 @@ import { shapeClass } from './emit-class.ts';
 import { sizeText } from './emit-sizes.ts';
 import { fieldsWriter } from './emit-texts.ts';
 import { isIdentical, isPlain } from './layout.ts';
+import { MASK_NODES } from './runtime/node-set.ts';
 
 /**
  * A record: its class, equality, order and stand-in key as functions of their own. Records that some assignment writes
@@ -59,6 +60,8 @@ function bitsOf(type: Type, module: Module): number | null | undefined {
     case 'Bool':
       return 1;
     case 'Node':
+      // A program that can be revised may get more nodes, though far fewer than 24 bits can number.
+      if (module.revision !== null) return module.smallNodes ? bitsFor(MASK_NODES) : 24;
       return bitsFor(module.system.nodes.length);
     case 'Enum':
       return bitsFor(module.protocol.enums[module.declarations.enum(type.name)]?.members.length ?? 1);

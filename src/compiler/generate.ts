@@ -142,10 +142,11 @@ export function generate(
     names,
     localTriggers(system, protocol, adversaries),
     coverage ? new CoveragePoints() : null,
+    revisable ? { suffix: '', given: [] } : null,
   );
   const responses = protocol.responses.map((property, i) => emitResponse(property, `response${i}`, module));
   const asked = askedStates(system, deployment.index);
-  const source = sourceOf(module, protocol, adversaries, specification, responses, asked, revisable);
+  const source = sourceOf(module, protocol, adversaries, specification, responses, asked);
   const registered = new Map<string, Omit<ShapeOperations, 'name' | 'fields'>>();
   const sink = {
     set(key: string, operations: Omit<ShapeOperations, 'name' | 'fields'>) {
@@ -244,14 +245,14 @@ function sourceOf(
   specification: boolean,
   responses: readonly EmittedResponse[],
   asked: AskedStates,
-  revisable: boolean,
 ): string {
   const records = protocol.records.map(({ fields, name }, i) => emitRecord(i, fields, name, module));
   const shapes = emitShapes(protocol);
   protocol.constants.forEach(({ type, value }, i) => {
     const c = new Context(module, 'constant', PROTOCOL_SCOPE, module.top);
     const text = isMarkable(type, module) ? `shared(${store(value, c, type)})` : store(value, c, type);
-    module.top.push(c.functionText(`function c${i}_initial`, [], `return ${text};`), `G.fuel=1e6;const c${i}_=c${i}_initial();`);
+    module.top.push(c.functionText(`function c${i}_initial`, [], `return ${text};`));
+    module.top.push(module.revision ? `let c${i}_;` : `G.fuel=1e6;const c${i}_=c${i}_initial();`);
   });
   const node = emitNodeClass('N', -1, module, specification);
   const lying = adversaries.map((_, i) => emitNodeClass(`A${i}`, i, module, specification));
@@ -285,6 +286,7 @@ function sourceOf(
     `const {${Object.keys(library).join(',')}}=R;`,
     constantsText(module),
     'const G={fuel:0};let PENDING=null,TOUCHED=null;',
+    module.revision ? 'const V=[];' : '',
     emitAsk(module),
     ...records,
     ...shapes,
@@ -302,7 +304,7 @@ function sourceOf(
     `node:N,adversaries:[${numbered('A', lying.length)}],invariants:[${numbered('invariant', invariants.length)}],`,
     `eventualities:[${numbered('eventuality', eventualities.length)}],within:[${within.join(',')}],persistences:[${numbered('persistence', persistences.length)}],after:[${after.join(',')}],`,
     `scans:[${responses.map((_, i) => `response${i}_scan`).join(',')}],mets:[${responses.map((_, i) => `response${i}_met`).join(',')}],responsesWithin:[${responsesWithin.join(',')}],sizeOf(m,p){switch(m){${sizes.join('')}}},`,
-    revisable ? 'inside:(K,source)=>eval(source),' : '',
+    module.revision ? 'inside:(K,source)=>eval(source),' : '',
     `pointwiseInvariants:[${pointwiseInvariants}],pointwiseScans:[${pointwiseScans}],`,
     `texts:{message:[${texts.message}],event:[${texts.event}],operation:[${texts.operation}]}};`,
   ].join('\n');

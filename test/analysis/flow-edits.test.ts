@@ -12,7 +12,8 @@ import { librarySystem } from './simulated.ts';
 /** What an edit can put in each place of the text. */
 const places = {
   idle: ['1', '4', '35'],
-  servers: ['3', '4'],
+  servers: ['3', '4', '5', '29', '31'],
+  quorum: ['majority(members)', 'atleast(1, members)', 'weighted(members, 2)', 'slices { members: atleast(2, members) }'],
   zones: ['x, y', 'y, y, x'],
   latency: ['2ms', '9ms'],
   bandwidth: ['1Mbps', '2Mbps'],
@@ -28,12 +29,14 @@ const places = {
     'for p in spread(members.to_list(), 2) { send Ping(seen) to p }',
     'let before = seen  note()  broadcast Ping(before)',
     'for i in 1..rounds { broadcast Ping(seen) }',
+    'for i in 1..text(members).size / 10 + floor(weight(peers)) { send Ping(seen) to helper }',
+    'if Q.met({self, members.last}) or Q.met({self}) { send Ping(seen) to choose(peers) }',
   ],
   ping: ['reply Pong()', 'note()  reply Pong()', 'if members.any(p => p > self) { reply Pong() }'],
   note: ['', 'seen += 1', 'seen += 1  seen += 2'],
   grown: ['return list', 'return list + [1]'],
   count: ['2', '3'],
-  rounds: ['2', 'count()'],
+  rounds: ['2', 'count()', 'n - 1'],
 } as const;
 
 type Choices = Record<keyof typeof places, string>;
@@ -43,7 +46,7 @@ function textOf(c: Choices, name = 'P', more = ''): string {
   record Route(next: Node, cost: Int)
   const rounds = ${c.rounds}
   const routes = hops.associate(p => Route(p, 1))
-  quorum Q = majority(members)
+  quorum Q = ${c.quorum}
   message Ping(seen: List<Int>)
   message Pong()
   operation Go(via: Node): Int
@@ -120,10 +123,31 @@ describe('flows after edits', () => {
     ['a function gives a constant another value', 'Counting', { go: places.go[8], rounds: 'count()' }, { count: '3' }],
     ['nodes that are hashed get other numbers', 'Hashing', { go: places.go[5] }, { idle: '4' }],
     ['nodes that draw get other numbers', 'Drawing', { tick: places.tick[3] }, { idle: '4' }],
+    ['a constant counts the members', 'Sized', { go: places.go[8], rounds: 'n - 1' }, { servers: '4' }],
+    ['new members are named', 'Naming', { go: places.go[9] }, { servers: '4' }],
+    ['a quorum system changes', 'Meeting', { go: places.go[10] }, { quorum: places.quorum[1] }],
     ['nodes that are spread move to other zones', 'Spreading', { go: places.go[6] }, { zones: 'y, y, x' }],
   ])('are right where %s', (_, name, before, edit) => {
     expectFresh({ ...first, ...before }, name);
     expectFresh({ ...first, ...before, ...edit }, name);
+  });
+
+  it('are right where roles get other nodes, or are bound in another order', () => {
+    const arrivals = (roles: string): readonly number[] | undefined => {
+      const system = librarySystem(`protocol Roles {
+        message Note()
+        role front { operation Go(): Int  on op: Go { send Note() to back  send Note() to back[0]  reply 1 } }
+        role back { on m: Note { } }
+      }
+      system S {
+        node a  node b[2]  node user
+        run Roles on ${roles}
+      }`);
+      return flowProfile(system, system.deployments[0] as Deployment, { work: new Work() })?.others[0]?.arrivals;
+    };
+    expect(arrivals('front: a, back: b')).toEqual([0, 2, 1, 0]);
+    expect(arrivals('back: b, front: a')).toEqual([0, 2, 1, 0]);
+    expect(arrivals('back: a, front: b')).toEqual([2, 0, 0, 0]);
   });
 
   it('keep the program, unless other handlers would be compiled differently', () => {
@@ -134,7 +158,8 @@ describe('flows after edits', () => {
     };
     const kept = program({});
     expect(program({ idle: '35' })).toBe(kept);
-    expect(program({ go: places.go[3], count: '3' })).toBe(kept);
+    expect(program({ ping: places.ping[2], count: '3' })).toBe(kept);
+    expect(program({ servers: '4' })).toBe(kept);
     const writing = program({ note: 'seen += 1' });
     expect(writing).not.toBe(kept);
     expect(program({ note: 'seen += 2' })).toBe(writing);

@@ -1,4 +1,5 @@
 import type { CompiledSystem } from '../../compiler/context.ts';
+import { MASK_NODES } from '../../compiler/runtime/node-set.ts';
 import { kinOf } from '../../compiler/used.ts';
 import type { ProtocolCode } from '../../model/code.ts';
 import type { Deployment } from '../../model/system.ts';
@@ -28,26 +29,30 @@ export function flowContent(excerpt: Excerpt, { down, service, waits, seed, stre
 /** What the compiled code of a deployment depends on, as text. */
 export function codeContent(system: CompiledSystem, deployment: Deployment): string {
   const { bodies } = readingOf(system.protocols[deployment.protocol] as ProtocolCode);
-  return shortName(`${frameContent(system, deployment)}|${bodies}`);
+  return shortName(`${frameContent(system, deployment)}|${valuesContent(system, deployment)}|${bodies}`);
 }
 
-/** The same without the bodies of its own handlers and functions. */
+/** The part that a kept program can't take over: all but its values and the bodies of its own handlers and functions. */
 export function frameContent(system: CompiledSystem, deployment: Deployment): string {
   const protocol = system.protocols[deployment.protocol] as ProtocolCode;
-  const { frame, constants, locatesNodes } = readingOf(protocol);
-  const own = [
-    frame,
-    system.groups.map(({ first, size }) => [system.nodes[first]?.name, size]),
-    system.nodes.map(({ weight }) => weight),
-    locatesNodes ? [system.nodes.map(({ zone }) => zone), system.zones.map(({ parent }) => parent)] : null,
-    system.constants.filter(({ name }) => constants.has(name)).map(({ name, value }) => [name, value]),
-    valuesOf(deployment),
-  ];
+  const own = `${readingOf(protocol).frame}|${system.nodes.length <= MASK_NODES}|${deployment.roles.map(({ name }) => name)}`;
   const kin = kinOf(system, protocol).map(readingOf);
-  if (kin.length === 0) return JSON.stringify(own);
+  if (kin.length === 0) return own;
   // Values go from one to the other, and each names the other by its number.
-  const used = takingPart(system, deployment).map((each) => [each.index, each.uses, valuesOf(each)]);
-  return JSON.stringify([own, kin.map((each) => [each.frame, each.bodies]), used]);
+  const used = takingPart(system, deployment).map((each) => [each.index, each.protocol, each.uses, valuesOf(each)]);
+  return JSON.stringify([own, kin.map(({ frame, bodies }) => [frame, bodies]), used]);
+}
+
+/** The nodes of a system, the values of a deployment, and the constants that its code names. */
+export function valuesContent({ protocols, groups, nodes, zones, constants }: CompiledSystem, deployment: Deployment): string {
+  const reading = readingOf(protocols[deployment.protocol] as ProtocolCode);
+  return JSON.stringify([
+    groups.map(({ first, size }) => [nodes[first]?.name, size]),
+    nodes.map(({ weight }) => weight),
+    reading.locatesNodes ? [nodes.map(({ zone }) => zone), zones.map(({ parent }) => parent)] : null,
+    constants.filter(({ name }) => reading.constants.has(name)).map(({ name, value }) => [name, value]),
+    valuesOf(deployment),
+  ]);
 }
 
 function valuesOf({ members, roles, arguments: given, quorums }: Deployment): unknown {

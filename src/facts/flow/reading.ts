@@ -47,7 +47,8 @@ function read(protocol: ProtocolCode): Reading {
     [messages, events, operations].map((signatures) => signatures.map((each) => ({ ...each, documentation: '' }))),
     protocol.parameters.map((parameter) => [parameter.name, parameter.type]),
     handlers.map(({ trigger, role, implied }) => [trigger, role, implied]),
-    // Constants are computed once, when the program is made.
+    [[...names.values].sort(), [...names.constants.keys()].sort().map((each) => [each, names.constants.get(each)])],
+    // Constants call copies of the functions, which aren't replaced.
     constantsCall ? functions : functions.map((each) => [each.name, each.role, each.parameters, each.result]),
   ]);
   // A quorum system that is compared or sent counts as its text, which has the numbers of nodes.
