@@ -27,6 +27,17 @@ const common = {
   legalComments: 'none',
 };
 
+/** Commander starts processes only for commands that are programs of their own. dsys has none, and needn't load Node's module for that. */
+const withoutSubprocesses = {
+  name: 'without-subprocesses',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^node:child_process$/ }, ({ path, importer }) =>
+      importer.includes(`${sep}commander${sep}`) ? { path, namespace: 'left-out' } : undefined,
+    );
+    onLoad({ filter: /./, namespace: 'left-out' }, () => ({ contents: '' }));
+  },
+};
+
 /** What runs on Node alone: the command line, the language server and the workers. They are one file, which each starts in its own way. */
 async function buildForNode() {
   // `import` isn't there in what `start.ts` runs.
@@ -43,6 +54,7 @@ async function buildForNode() {
     footer: { js: '})' },
     // Users install them when they need them.
     external: ['bullmq', 'ioredis'],
+    plugins: [withoutSubprocesses],
     metafile: true,
   });
   const [bundle] = Object.keys(metafile.outputs).map((file) => basename(file));

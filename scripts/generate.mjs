@@ -50,7 +50,9 @@ function generateLanguage() {
         "import * as langium from 'langium';",
         "import type * as langium from 'langium';\nimport { Reflection } from '../syntax/reflection.ts';",
       )
-      .replace('extends langium.AbstractAstReflection', 'extends Reflection'),
+      .replace('extends langium.AbstractAstReflection', 'extends Reflection')
+      // Only tests need it.
+      .replace('= new DsysAstReflection', '= /* @__PURE__ */ new DsysAstReflection'),
   );
 
   rmSync(new URL('module.ts', generated));

@@ -1,6 +1,6 @@
 import type { Finding } from '../base/finding.ts';
 import { LineIndex, type Span } from '../base/source.ts';
-import { type Expression, type File, isAssignment, isBlock, isMember, isNameUse, type Reply, type Return } from './generated/ast.ts';
+import type { Expression, File, Reply, Return } from './generated/ast.ts';
 import { MAX_FILE_LENGTH, MAX_FINDINGS, MAX_NESTING, MAX_SYNTAX_ERRORS } from './limits.ts';
 import { lexicalFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
 import { matchBrackets } from './syntax/brackets.ts';
@@ -99,10 +99,10 @@ function refusal(uri: string, text: string): Finding | undefined {
 
 /** Finds the value of a `return` or `reply` on the line below it, where it is a statement of its own. */
 function strayValue(statement: Return | Reply): Finding[] {
-  if (!isBlock(statement.$container)) return [];
+  if (statement.$container.$type !== 'Block') return [];
   const statements = statement.$container.statements;
   const next = statements[(statement.$containerIndex ?? 0) + 1];
-  if (!next || !isAssignment(next) || next.operator || isCall(next.target)) return [];
+  if (next?.$type !== 'Assignment' || next.operator || isCall(next.target)) return [];
   const word = statement.$type === 'Return' ? 'return' : 'reply';
   const value = spanOf(next);
   const gap = { uri: value.uri, start: spanOf(statement).end, end: value.start };
@@ -118,7 +118,7 @@ function strayValue(statement: Return | Reply): Finding[] {
   ];
 }
 
-const isCall = (node: Expression): boolean => (isNameUse(node) || isMember(node)) && node.arguments !== undefined;
+const isCall = (node: Expression): boolean => (node.$type === 'NameUse' || node.$type === 'Member') && node.arguments !== undefined;
 
 function givenUp(uri: string, findings: readonly Finding[]): Finding {
   const last = findings[findings.length - 1]?.span ?? { uri, start: 0, end: 0 };

@@ -4,7 +4,6 @@ import {
   type Block,
   type For,
   type If,
-  isStatement,
   type Let,
   type Match,
   type MatchArm,
@@ -265,7 +264,7 @@ function elaborateMatch(node: Match, scope: Scope, context: Elaboration): Elabor
 
 function elaborateArm(arm: MatchArm, scope: Scope, context: Elaboration): Elaborated {
   if (!arm.body) return { statements: [], ends: false };
-  if (!isStatement(arm.body)) return elaborateBlock(arm.body, scope, context);
+  if (arm.body.$type === 'Block') return elaborateBlock(arm.body, scope, context);
   return elaborateStatements([arm.body], scope.child(), context);
 }
 
