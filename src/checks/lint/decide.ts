@@ -1,3 +1,4 @@
+import { anchored } from '../../model/anchored.ts';
 import type { BinaryOperator, Expression, ProtocolCode } from '../../model/code.ts';
 import type { Value } from '../../model/values.ts';
 import { draws, walkExpression } from '../../model/walk.ts';
@@ -93,13 +94,19 @@ class Decider {
   /** Whether it comes out the same whatever its unknown parts are: `a implies a`, `a or not a`. */
   private byConnectives(expression: Expression): Decision {
     const atoms = new Map<string, number>();
+    let uses = 0;
     const collect = (part: Expression): void => {
       const shape = connective(part);
       if (shape) for (const inner of shape) collect(inner);
-      else if (this.decide(part).answer === null && !atoms.has(atomOf(part).key)) atoms.set(atomOf(part).key, atoms.size);
+      else if (this.decide(part).answer === null) {
+        const { key } = atomOf(part);
+        if (!atoms.has(key)) atoms.set(key, atoms.size);
+        uses++;
+      }
     };
     collect(expression);
-    if (atoms.size === 0 || atoms.size > mostAtoms) return undecided;
+    // Where no unknown part comes twice, the two sides have told all.
+    if (atoms.size === uses || atoms.size > mostAtoms) return undecided;
     const evaluated = (part: Expression, bits: number): boolean => {
       if (part.kind === 'convert') return evaluated(part.value, bits);
       if (part.kind === 'unary' && part.operator === 'not') return !evaluated(part.operand, bits);
@@ -189,16 +196,7 @@ function atomOf(part: Expression): { readonly key: string; readonly opposite: bo
 }
 
 /** An expression without its places: the same for what reads the same. */
-function keyOf(expression: Expression): string {
-  let key = keys.get(expression);
-  if (key === undefined) {
-    key = JSON.stringify(expression, (name, value) => (name === 'span' ? undefined : value));
-    keys.set(expression, key);
-  }
-  return key;
-}
-
-const keys = new WeakMap<Expression, string>();
+const keyOf = (expression: Expression): string => anchored(expression).content;
 
 function isDrawn(expression: Expression): boolean {
   let drawn = false;

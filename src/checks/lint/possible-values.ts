@@ -83,6 +83,7 @@ export function valuesOf(expression: Expression, protocol: ProtocolCode, state: 
   if (expression.kind === 'conditional') {
     return joined([valuesOf(expression.then, protocol, state), valuesOf(expression.otherwise, protocol, state)]);
   }
+  if (needsRun(expression)) return null;
   const leaves = stateIn(expression);
   const choices: Value[][] = [];
   for (const leaf of leaves) {
@@ -104,6 +105,19 @@ export function valuesOf(expression: Expression, protocol: ProtocolCode, state: 
     if (results === null) return null;
   }
   return results;
+}
+
+/** Whether what is evaluated first has no value before a run. That is true of most code, and trying it would throw. */
+function needsRun(expression: Expression): boolean {
+  switch (expression.kind) {
+    case 'binary':
+      return needsRun(expression.left);
+    case 'field':
+    case 'index':
+      return needsRun(expression.object);
+    default:
+      return expression.kind === 'local' || expression.kind === 'given' || expression.kind === 'parameter' || expression.kind === 'call';
+  }
 }
 
 function stateIn(expression: Expression): (Expression & { readonly kind: 'state' | 'remote-state' })[] {

@@ -28,9 +28,17 @@ const types: Readonly<Record<Typed, Type>> = {
   'Real | bursty(share, length)': REAL,
 };
 
+const declarations = new WeakMap<ValueWord, Declaration>();
+
 /** An attribute or argument as the editor tells of it. */
 export function valueDeclaration(name: string, word: ValueWord): Declaration {
-  return wordDeclaration(name, valueEntry(name, word), typeOf(word));
+  let declaration = declarations.get(word);
+  // Some words go by several names.
+  if (declaration?.name !== name) {
+    declaration = wordDeclaration(name, valueEntry(name, word), typeOf(word));
+    declarations.set(word, declaration);
+  }
+  return declaration;
 }
 
 /** The type that its value has; undefined where that is not one alone. */
@@ -93,7 +101,8 @@ export function elaborateNamedValues(
     if (takes === 'Message' || takes === 'Timer') continue;
     found.set(name, { name, value: elaborateWordValue(item.value, takes, name, scope, context), span: spanOf(item) });
   }
-  for (const [name, { required, summary, example }] of Object.entries(words)) {
+  for (const name in words) {
+    const { required, summary, example } = words[name] as ValueWord;
     if (!required || found.has(name)) continue;
     context.error('DS1214', owner, `${what} needs a \`${name}\``, { why: summary, help: `Add \`${name}: ${example}\` in parentheses.` });
   }
