@@ -27,7 +27,10 @@ export class Attributes<Words extends AttributeWords> {
   values(): ValuesOf<Words> {
     const { words } = this;
     const values: Record<string, unknown> = {};
-    for (const name in words) values[name] = this.valueOf(name, words[name] as AttributeWord) ?? words[name]?.default ?? null;
+    for (const name in words) {
+      const word = words[name] as AttributeWord;
+      values[name] = (this.byName.has(name) ? this.valueOf(name, word) : null) ?? word.default ?? null;
+    }
     return values as ValuesOf<Words>;
   }
 

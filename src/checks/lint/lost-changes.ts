@@ -3,6 +3,7 @@ import type { Span } from '../../base/source.ts';
 import type { Expression, ProtocolCode, Statement } from '../../model/code.ts';
 import { blocksOf, childrenOf, expressionsOf } from '../../model/walk.ts';
 import { asWritten } from '../print.ts';
+import { contentsOf } from './contents.ts';
 import { removal } from './fixes.ts';
 
 type Assignment = Statement & { readonly kind: 'assign' };
@@ -27,12 +28,14 @@ interface Change {
  */
 export function lostChanges(protocol: ProtocolCode): Finding[] {
   return [...protocol.handlers, ...protocol.functions].flatMap(({ body }) => {
-    const changes = changesIn(body);
+    const changes = contentsOf(body).statements.some(changesLocal) ? changesIn(body) : [];
     if (changes.length === 0) return [];
     const reads = readsIn(body);
     return changes.filter((change) => !reads.some((read) => sees(read, change))).map(findingFor);
   });
 }
+
+const changesLocal = (statement: Statement): boolean => statement.kind === 'assign' && statement.place.root.kind === 'local';
 
 function changesIn(body: readonly Statement[]): Change[] {
   const found: Change[] = [];

@@ -77,8 +77,8 @@ interface Path {
   enclosing: Origin;
   /** Those and the guards passed: conditions whose other branch has returned. */
   control: Origin;
-  /** State set from received data so far. */
-  assigned: Map<string, Span>;
+  /** State set from received data so far. Paths share it until one of them sets more. */
+  assigned: ReadonlyMap<string, Span>;
   /** What a function may return. */
   readonly returned: Origin[];
 }
@@ -99,7 +99,8 @@ class Reading {
   }
 
   block(statements: readonly Statement[], path: Path): void {
-    for (const statement of statements) {
+    for (let at = 0; at < statements.length; at++) {
+      const statement = statements[at] as Statement;
       if (++this.steps > stepLimit) return;
       this.statement(statement, path);
       if (alwaysReturns(statement)) return;
@@ -117,7 +118,8 @@ class Reading {
         const value = joinAll([origin(statement.value), ...steps]);
         const { root } = statement.place;
         if (root.kind === 'local') path.locals.set(root.name, join(path.locals.get(root.name) ?? nothing, value));
-        else if (value.received || path.enclosing.received || this.starts) path.assigned.set(root.name, statement.span);
+        else if (value.received || path.enclosing.received || this.starts)
+          path.assigned = new Map(path.assigned).set(root.name, statement.span);
         break;
       }
       case 'if':
@@ -176,9 +178,12 @@ class Reading {
       case 'do':
         origin(statement.call);
         break;
-      case 'sync':
-        for (const { name, durable } of this.protocol.state) if (durable) path.assigned.delete(name);
+      case 'sync': {
+        const unsafe = new Map(path.assigned);
+        for (const { name, durable } of this.protocol.state) if (durable) unsafe.delete(name);
+        path.assigned = unsafe;
         break;
+      }
       case 'cancel-timer':
         break;
     }
@@ -186,23 +191,15 @@ class Reading {
 
   /** Reads branches side by side; what either sets may be set behind them, and a branch that returns leaves a guard. */
   private branches(condition: Origin, blocks: readonly (readonly Statement[])[], path: Path): void {
-    const after = new Map(path.assigned);
-    let guarded = false;
-    for (const block of blocks) {
-      const branch: Path = {
-        locals: path.locals,
-        enclosing: join(path.enclosing, condition),
-        control: join(path.control, condition),
-        assigned: new Map(path.assigned),
-        returned: path.returned,
-      };
+    const { locals, assigned, returned } = path;
+    const enclosing = join(path.enclosing, condition);
+    const control = join(path.control, condition);
+    blocks.forEach((block) => {
+      const branch: Path = { locals, enclosing, control, assigned, returned };
       this.block(block, branch);
-      if (block.some(alwaysReturns)) guarded = true;
-      else for (const [state, span] of branch.assigned) after.set(state, span);
-    }
-    path.assigned.clear();
-    for (const [state, span] of after) path.assigned.set(state, span);
-    if (guarded) path.control = join(path.control, condition);
+      if (block.some(alwaysReturns)) path.control = control;
+      else if (branch.assigned !== path.assigned) path.assigned = overlaid(path.assigned, branch.assigned);
+    });
   }
 
   private answer(audience: Audience, span: Span, told: readonly Origin[], path: Path): void {
@@ -281,6 +278,7 @@ class Reading {
     this.active.push(code.name);
     this.block(code.body, inner);
     this.active.pop();
+    path.assigned = inner.assigned;
     return joinAll(inner.returned);
   }
 }
@@ -293,6 +291,14 @@ function compare(left: Origin, right: Origin): Origin {
   if (left.received || left.clock) compared = union(compared, right.states);
   if (right.received || right.clock) compared = union(compared, left.states);
   return compared === joined.compared ? joined : { ...joined, compared };
+}
+
+function overlaid(below: Path['assigned'], above: Path['assigned']): Path['assigned'] {
+  const both = new Map(below);
+  above.forEach((span, state) => {
+    both.set(state, span);
+  });
+  return both;
 }
 
 function joinAll(origins: readonly Origin[]): Origin {

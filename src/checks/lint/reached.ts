@@ -2,7 +2,7 @@ import type { ProtocolCode, Statement } from '../../model/code.ts';
 import { contentsOf } from './contents.ts';
 
 /** All statements that may run with these: those inside them, and those of the functions that they call, each once. */
-export function statementsReached(protocol: ProtocolCode, statements: readonly Statement[]): readonly Statement[] {
+export function statementsReached(protocol: ProtocolCode, ...bodies: readonly (readonly Statement[])[]): readonly Statement[] {
   const reached: (readonly Statement[])[] = [];
   const visited = new Set<string>();
   const visit = (body: readonly Statement[]): void => {
@@ -16,6 +16,6 @@ export function statementsReached(protocol: ProtocolCode, statements: readonly S
       });
     });
   };
-  visit(statements);
+  bodies.forEach(visit);
   return ([] as Statement[]).concat(...reached);
 }

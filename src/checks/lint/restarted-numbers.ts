@@ -1,6 +1,7 @@
 import type { Finding } from '../../base/finding.ts';
 import type { Expression, ProtocolCode, Statement, StateVariable } from '../../model/code.ts';
 import { childrenOf, walkExpression, walkStatements } from '../../model/walk.ts';
+import { contentsOf } from './contents.ts';
 import { expectsRecovery } from './lost-promise.ts';
 import { statementsReached } from './reached.ts';
 
@@ -46,7 +47,7 @@ function countersOf(protocol: ProtocolCode): readonly StateVariable[] {
     if (statement.kind !== 'assign' || statement.place.root.kind !== 'state') return;
     (statement.operator === 'add' ? added : set).add(statement.place.root.name);
   };
-  for (const { body } of [...protocol.handlers, ...protocol.functions]) walkStatements(body, visit);
+  for (const { body } of [...protocol.handlers, ...protocol.functions]) contentsOf(body).statements.forEach(visit);
   const recovery = protocol.handlers.filter(({ trigger }) => trigger.kind === 'recover');
   for (const statement of recovery.flatMap(({ body }) => statementsReached(protocol, body))) {
     if (statement.kind === 'assign') set.add(statement.place.root.name);

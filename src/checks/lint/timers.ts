@@ -122,11 +122,13 @@ export function timersLostInCrash(protocol: ProtocolCode): Finding[] {
 
 /** DS4035: a timer that only the start of a node sets, so that it fires once. Mostly `on timeout` was meant to set it again. */
 export function timersThatFireOnce(protocol: ProtocolCode): Finding[] {
-  const setBy = (handler: Handler): Set<string> =>
-    new Set(statementsReached(protocol, handler.body).flatMap((statement) => (statement.kind === 'set-timer' ? [statement.timer] : [])));
+  const setBy = (handlers: readonly Handler[]): Set<string> => {
+    const reached = statementsReached(protocol, ...handlers.map(({ body }) => body));
+    return new Set(reached.filter((statement) => statement.kind === 'set-timer').map(({ timer }) => timer));
+  };
   const begins = ({ trigger }: Handler): boolean => trigger.kind === 'start' || trigger.kind === 'recover';
-  const atStart = new Set(protocol.handlers.filter(begins).flatMap((handler) => [...setBy(handler)]));
-  const later = new Set(protocol.handlers.filter((handler) => !begins(handler)).flatMap((handler) => [...setBy(handler)]));
+  const atStart = setBy(protocol.handlers.filter(begins));
+  const later = setBy(protocol.handlers.filter((handler) => !begins(handler)));
   return protocol.handlers.flatMap(({ trigger, headSpan }) => {
     if (trigger.kind !== 'timeout' || !atStart.has(trigger.timer) || later.has(trigger.timer)) return [];
     return [

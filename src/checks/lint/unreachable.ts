@@ -8,7 +8,9 @@ import { removal } from './fixes.ts';
 /** DS4013: statements behind a `return`, which never run. One finding per block, over all of them. */
 export function unreachableStatements(protocol: ProtocolCode): Finding[] {
   const findings: Finding[] = [];
-  for (const { body } of [...protocol.handlers, ...protocol.functions]) visit(body, findings);
+  for (const { body } of [...protocol.handlers, ...protocol.functions]) {
+    if (contentsOf(body).statements.some(({ kind }) => kind === 'return')) visit(body, findings);
+  }
   return findings;
 }
 

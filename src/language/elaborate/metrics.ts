@@ -40,7 +40,15 @@ export interface ExpectationWord {
   readonly isMany: boolean;
 }
 
+const known = new Map<string, ExpectationWord>();
+
 export function expectationWord(name: string): ExpectationWord {
+  const word = known.get(name) ?? declaredWord(name);
+  known.set(name, word);
+  return word;
+}
+
+function declaredWord(name: string): ExpectationWord {
   const { signature, summary, example } = words[name]!;
   const { parameters } = signaturePattern(signature);
   const documentation = isCriterion(name)

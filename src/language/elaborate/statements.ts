@@ -1,15 +1,6 @@
 import type { Expression, Statement } from '../../model/code.ts';
 import { isNone } from '../../model/walk.ts';
-import {
-  type Block,
-  type For,
-  type If,
-  type Let,
-  type Match,
-  type MatchArm,
-  type Return,
-  type Statement as StatementNode,
-} from '../generated/ast.ts';
+import type { Block, For, If, Let, Match, MatchArm, Return, Statement as StatementNode } from '../generated/ast.ts';
 import { nameSpanOf, spanOf, textOf } from '../syntax.ts';
 import { resolveType } from '../types/resolve.ts';
 import { BOOL, containsKind, ERROR, INT, isError, rangeOf, typeToString } from '../types/type.ts';

@@ -46,35 +46,20 @@ function expandBudget(context: ExpandContext, code: BudgetCode): Budget | null {
   }
   const words = budgetAttributes[code.kind];
   const values: AnyOf<ValuesOf<typeof words>> = new Attributes(context, words, code.attributes).values();
-  const { recovers = false, side = 'both', loses = null, slowdown = 1, colludes = false, heals = null, ...others } = values;
-  const { skew = null, pause = null, ...unread } = others;
+  const { recovers = false, side = 'both', loses, slowdown = 1, colludes, heals = null, skew = null, pause = null, ...unread } = values;
   allRead(unread);
   if (code.kind === 'partition') return { kind: 'partition', heals, span };
   const count = context.number(code.count);
   if (count === undefined || !checked(context, code.kind, count, bounds.count, code.count.span)) return null;
-  const shared = {
-    count,
-    recovers,
-    span,
-    countSpan: code.count.span,
-    countIsLiteral: code.count.kind === 'literal',
-    targetsSpan: code.targets.span,
-  };
+  const countSpan = code.count.span;
+  const countIsLiteral = code.count.kind === 'literal';
+  const targetsSpan = code.targets.span;
   if (code.kind === 'outage') {
     const zones = [...new Set(code.zones)].map((name) => context.zone(name)?.index).filter((index) => index !== undefined);
-    return { kind: 'outage', zones: zones.sort((a, b) => a - b), ...shared };
+    return { kind: 'outage', zones: zones.sort((a, b) => a - b), count, recovers, span, countSpan, countIsLiteral, targetsSpan };
   }
   const nodes = context.nodeSet(code.targets);
   if (!nodes) return null;
-  return {
-    kind: code.kind,
-    nodes,
-    side,
-    ...(loses && { loses }),
-    slowdown,
-    ...(skew !== null && { skew }),
-    ...(pause !== null && { pause }),
-    ...(colludes && { colludes }),
-    ...shared,
-  };
+  const budget = { kind: code.kind, nodes, side, slowdown, count, recovers, span, countSpan, countIsLiteral, targetsSpan };
+  return Object.assign(budget, loses && { loses }, skew !== null && { skew }, pause !== null && { pause }, colludes && { colludes });
 }

@@ -311,27 +311,33 @@ class LinkClasses {
     if (found !== undefined) return found;
     const a = this.kinds.examples[fromKind] ?? 0;
     const b = this.kinds.examples[toKind] ?? 0;
-    const applied: number[] = [];
+    const applied: Channel[] = [];
+    let content = `${declaration}`;
     this.channels.forEach((channel, index) => {
       const along = channel.from.has(a) && channel.to.has(b);
       const against = !channel.directed && channel.from.has(b) && channel.to.has(a);
       if (!along && !against) return;
-      channel.used = true;
-      applied.push(index);
+      applied.push(channel);
+      content += ` ${index}`;
     });
-    const content = `${declaration}/${applied.join()}`;
     let number = this.byContent.get(content);
     if (number === undefined) {
-      number = this.list.length;
-      let written: LinkAttributes & WrittenLink = { ...defaultLink, ...this.links[declaration] };
-      for (const index of applied) written = { ...written, ...this.channels[index]?.attributes };
-      const { reorderSpan, ...attributes } = written;
-      if (attributes.fifo && attributes.reorder > 0 && reorderSpan) this.reportOrder(reorderSpan);
-      this.list.push(attributes.fifo ? { ...attributes, reorder: 0 } : attributes);
+      number = this.list.push(this.attributesOf(this.links[declaration] as WrittenLink, applied)) - 1;
       this.byContent.set(content, number);
     }
     this.known.set(key, number);
     return number;
+  }
+
+  private attributesOf(link: WrittenLink, channels: readonly Channel[]): LinkAttributes {
+    const written: LinkAttributes & WrittenLink = Object.assign({}, defaultLink, link);
+    for (const channel of channels) {
+      channel.used = true;
+      Object.assign(written, channel.attributes);
+    }
+    const { latency, loss, burst, duplicate, reorder, bandwidth, fifo, span, reorderSpan } = written;
+    if (fifo && reorder > 0 && reorderSpan) this.reportOrder(reorderSpan);
+    return { latency, loss, burst, duplicate, reorder: fifo ? 0 : reorder, bandwidth, fifo, span };
   }
 
   private reportOrder(span: Span): void {
