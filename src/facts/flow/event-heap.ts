@@ -50,5 +50,8 @@ export class EventHeap<T extends Timed> {
 }
 
 function before(a: Timed, b: Timed): boolean {
-  return a.time < b.time || (a.time === b.time && a.order < b.order);
+  // Until V8 has optimized this, each reading of a time makes garbage.
+  const { time } = a;
+  const other = b.time;
+  return time < other || (time === other && a.order < b.order);
 }
