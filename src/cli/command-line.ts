@@ -1,9 +1,6 @@
 import { Argument, Command, Option } from 'commander';
-import type { DesignGoal, DesignWish } from '../design/wish.ts';
 import { type Criterion, criteria } from '../model/words/criteria.ts';
-import type { Schedule } from '../model/words/schedules.ts';
 import { defaultLimits, shrinkRunsDefault, thorough } from '../pipeline/api.ts';
-import type { Shard } from '../pipeline/campaign-record.ts';
 import { searchRunsDefault } from '../pipeline/search.ts';
 import { type ExportFormat, exportFormats } from '../report/exports/formats.ts';
 import type { ImportFormat } from './commands/import.ts';
@@ -23,167 +20,34 @@ import {
   time,
   twoNames,
 } from './option-values.ts';
-import type { ExportChoice } from './run-traces.ts';
+import {
+  type AnalyzeOptions,
+  type CommonOptions,
+  type DesignOptions,
+  documentFormats,
+  type ExploreOptions,
+  type ExportOptions,
+  type FmtOptions,
+  type ImportOptions,
+  type InitOptions,
+  type JudgeOptions,
+  type MergeOptions,
+  type RunOptions,
+  type TestOptions,
+  type TraceOptions,
+  type Watched,
+  type WorkerOptions,
+} from './options.ts';
 import { templates } from './templates.ts';
-import type { ColorChoice, Terminal } from './terminal.ts';
-
-/** Of one document, unlike text, which is printed as it comes. */
-const documentFormats = ['json', 'sarif', 'junit', 'github', 'markdown'] as const;
-export type DocumentFormat = (typeof documentFormats)[number];
-export type Format = 'text' | DocumentFormat;
-
-/** Options of `check`, `run` and `test`. */
-export interface CommonOptions {
-  readonly format: Format;
-  /** Further reports, each in a file of its own. */
-  readonly report: readonly { readonly format: DocumentFormat; readonly path: string }[];
-  readonly set: readonly string[];
-  readonly stdinFilename?: string;
-  readonly verbose: boolean;
-  readonly quiet: boolean;
-  readonly color: ColorChoice;
-}
-
-/** Options of `check` and `test`. */
-interface Watched {
-  readonly watch: boolean;
-}
-
-export interface FmtOptions {
-  readonly check: boolean;
-  readonly stdinFilename?: string;
-}
-
-export interface InitOptions {
-  readonly out?: string;
-}
-
-export interface ImportOptions {
-  readonly out?: string;
-  readonly force: boolean;
-  readonly trusted: boolean;
-}
-
-export interface RunOptions extends CommonOptions {
-  readonly seed?: number;
-  readonly runs?: number;
-  readonly jobs?: number;
-  /** Whose workers run the seeds. */
-  readonly queue?: string;
-  readonly campaign?: string;
-  readonly shard?: Shard;
-  readonly coverage: boolean;
-  readonly plot?: string;
-  readonly schedule?: Schedule;
-  readonly search?: number;
-  readonly shrink?: boolean;
-  readonly shrinkRuns?: number;
-  readonly trace?: string;
-  /** One message in so many. */
-  readonly traceSample: number;
-  readonly traceWhen: 'always' | 'failing';
-  readonly export: readonly ExportChoice[];
-  readonly system?: string;
-}
-
-export interface ExploreOptions extends CommonOptions {
-  readonly jobs?: number;
-  /** Whose workers help. */
-  readonly queue?: string;
-  /** Of the states in each worker, MB. */
-  readonly memory?: number;
-  /** The folder where it is saved. */
-  readonly resume?: string;
-  readonly system?: string;
-}
-
-export type WorkerOptions = Pick<ExploreOptions, 'jobs' | 'memory'>;
-
-export interface ExportOptions {
-  readonly out?: string;
-  /** ns. */
-  readonly from?: number;
-  readonly to?: number;
-  readonly nodes?: readonly string[];
-  readonly limit?: number;
-}
-
-export interface JudgeOptions {
-  readonly criterion: Criterion;
-  readonly specification?: string;
-  readonly effort: number;
-  readonly format: 'text' | 'json';
-  readonly color: ColorChoice;
-}
-
-export interface TraceOptions {
-  readonly deployment?: string;
-  readonly hidden: number;
-  readonly format: 'text' | 'json';
-  readonly color: ColorChoice;
-}
-
-export interface MergeOptions extends Omit<CommonOptions, 'set'> {
-  readonly out?: string;
-  readonly spec?: string;
-}
-
-export interface TestOptions extends CommonOptions {
-  readonly seed?: number;
-  readonly runs?: number;
-  readonly jobs?: number;
-  /** Whose workers run the seeds. */
-  readonly queue?: string;
-  readonly schedule?: Schedule;
-  readonly search?: number;
-  readonly shrink?: boolean;
-  readonly shrinkRuns?: number;
-}
-
-export interface AnalyzeOptions {
-  readonly format: 'text' | 'json' | 'markdown';
-  readonly set: readonly string[];
-  readonly stdinFilename?: string;
-  /** Name of the system. */
-  readonly system?: string;
-  /** Name of the protocol that is deployed. */
-  readonly deployment?: string;
-  readonly effort: number;
-  readonly verbose: boolean;
-  readonly color: ColorChoice;
-}
-
-export interface DesignOptions {
-  readonly goal: DesignGoal;
-  readonly reads: DesignWish['workload'];
-  /** Per second. */
-  readonly minThroughput?: number;
-  /** ns. */
-  readonly maxLatency?: number;
-  readonly maxNodes?: number;
-  readonly survive?: number;
-  readonly surviveZones?: number;
-  readonly spare: number;
-  readonly from?: string;
-  readonly nodes?: readonly string[];
-  readonly quorums?: readonly [string, string];
-  readonly system?: string;
-  readonly effort: number;
-  readonly fix: boolean;
-  readonly plot?: string;
-  readonly format: 'text' | 'json';
-  readonly set: readonly string[];
-  readonly stdinFilename?: string;
-  readonly color: ColorChoice;
-}
+import type { Terminal } from './terminal.ts';
 
 const exportChoice = formatAndFile(exportFormats, 'chrome=run.json');
 const reportChoice = formatAndFile(documentFormats, 'sarif=dsys.sarif');
 
 const specifications = 'files, folders, patterns, or - for standard input (default: `paths` in dsys.json)';
 
-/** What the user can write. Every command loads its own parts when it runs. */
-export function commandLine(terminal: Terminal): Command {
+/** What the user can write; of the commands only the `named` one, if there is such a one. Each loads its own parts when it runs. */
+export function commandLine(terminal: Terminal, named: string | undefined): Command {
   const program = new Command('dsys')
     .usage('<command> [options]')
     .description(introduction)
@@ -198,237 +62,265 @@ export function commandLine(terminal: Terminal): Command {
       outputError: (text, write) => write(text.replace(/^error: /, 'dsys: ')),
     })
     .exitOverride();
-
-  program
-    .command('init')
-    .description('write a specification to start from')
-    .argument('[template]', `${Object.keys(templates).join(', ')} (default: list them)`)
-    .option('--out <file>', 'file to write (default: named like the template)')
-    .action(async (template: string | undefined, options: InitOptions) =>
-      (await import('./commands/init.ts')).init(terminal, template, options),
-    );
-
-  settable(reported(watched(program.command('check'))))
-    .description('find problems in files')
-    .argument('[path...]', specifications)
-    .action(async (paths: string[], options: CommonOptions & Watched) => {
-      if (options.watch) await (await import('./watch.ts')).watch(terminal, paths);
-      else await (await import('./commands/check.ts')).check(terminal, paths, options);
-    });
-
-  const run = program
-    .command('run')
-    .description('simulate the scenarios in a file')
-    .argument('<file>', 'a .dsys file, or - for standard input')
-    .argument('[scenario]', 'scenario to run (default: all)')
-    .option('--system <name>', 'run only this system, if the file has several');
-  seeded(run)
-    .option('--campaign <file>', 'save results to a file, and resume from it')
-    .option('--shard <i/n>', 'run every n-th seed, starting with the i-th; `dsys merge` combines the shards', shard);
-  reported(shrinking(run).optionsGroup('Report:'))
-    .option('--coverage', 'show what the runs exercised, and what none of them did', false)
-    .option('--plot <file>', 'plot what scenarios with `vary` measured, as SVG')
-    .optionsGroup('Traces:')
-    .option('--trace <file>', 'save the events of one run for `dsys export`; in a folder, those of each failing seed')
-    .addOption(
-      new Option('--trace-sample <1/n>', 'keep one message in n, and all other events').argParser(fraction).default(1, 'every message'),
-    )
-    .addOption(new Option('--trace-when <when>', 'save every run, or only failing ones').choices(['always', 'failing']).default('always'))
-    .option('--export <format=file>', 'save one run as `dsys export` does, such as chrome=run.json (repeatable)', exportChoice, [])
-    .addHelpText('after', '\nExample: dsys run bank.dsys Outage --seed 7 --runs 1')
-    .action(async (file: string, scenario: string | undefined, options: RunOptions) =>
-      (await import('./commands/run.ts')).run(terminal, file, scenario, options),
-    );
-
-  reported(
-    settable(
-      program
-        .command('explore')
-        .description('try every possible run of the explorations in a file: prove that nothing breaks, or show the shortest run that does')
-        .argument('<file>', 'a .dsys file, or - for standard input')
-        .argument('[name]', 'exploration to run (default: all)')
-        .option('--system <name>', 'explore only this system, if the file has several')
-        .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
-        .option('--queue <url>', 'divide long explorations with the machines where `dsys worker` runs')
-        .option('--memory <mb>', memoryHelp, integer(1))
-        .option('--resume <folder>', 'save long explorations there, and go on with what is there already'),
-    ),
-  )
-    .addHelpText('after', '\nExample: dsys explore bank.dsys TwoProposals')
-    .action(async (file: string, name: string | undefined, options: ExploreOptions) =>
-      (await import('./commands/explore.ts')).explore(terminal, file, name, options),
-    );
-
-  const test = program
-    .command('test')
-    .description('check files, run all their scenarios, and report what fails')
-    .argument('[path...]', specifications);
-  reported(shrinking(seeded(watched(test))).optionsGroup('Report:')).action(async (paths: string[], options: TestOptions & Watched) => {
-    if (options.watch) await (await import('./watch.ts')).watch(terminal, paths);
-    else await (await import('./commands/test.ts')).test(terminal, paths, options);
-  });
-
-  coloured(
-    settable(
-      program
-        .command('analyze')
-        .description('show what each deployment survives, what breaks it first, and its key numbers')
-        .argument('[path...]', specifications)
-        .option('--system <name>', 'show only this system')
-        .option('--deployment <protocol>', 'show only deployments of this protocol')
-        .option('--effort <n>', 'how hard to search; the editor uses 1 as you type', integer(1), thorough)
-        .addOption(new Option('--format <format>', 'output format').choices(['text', 'json', 'markdown']).default('text'))
-        .option('--verbose', 'also show assumptions and sources', false),
-    ),
-  ).action(async (paths: string[], options: AnalyzeOptions) => (await import('./commands/analyze.ts')).analyze(terminal, paths, options));
-
-  coloured(
-    settable(
-      program
-        .command('design')
-        .description('find the best quorums for the nodes of a system')
-        .argument('<file>', 'a .dsys file, or - for standard input')
-        .option('--system <name>', 'the system, if the file has several')
-        .addOption(
-          new Option('--goal <goal>', 'highest throughput, lowest latency, or fewest nodes asked')
-            .choices(['throughput', 'latency', 'network'])
-            .default('throughput'),
-        )
-        .addOption(
-          new Option('--reads <share>', 'share of reads, such as 90%; or several and how common each is: 90%:3,50%:1')
-            .argParser(readShares)
-            .default([{ reads: 0.5, weight: 1 }], '50%'),
-        )
-        .option('--quorums <reads,writes>', 'quorums of the system to replace (default: those that a protocol needs to meet)', twoNames)
-        .option('--nodes <name...>', 'nodes to use (default: those of these quorums, or those that run a protocol)')
-        .option('--from <name>', 'who asks (default: the clients of the workloads, or the nodes themselves)')
-        .optionsGroup('Limits:')
-        .option('--min-throughput <rate>', 'operations per second, such as 2000/s', rate)
-        .option('--max-latency <time>', 'mean latency, such as 20ms', time)
-        .option('--max-nodes <n>', 'nodes that an operation asks, on average', positive)
-        .option('--survive <n>', 'how many nodes can fail (default: the faults of the file, or else 1)', integer(0))
-        .option('--survive-zones <n>', 'how many zones can fail', integer(0))
-        .option('--spare <n>', 'how many nodes can fail during an operation without a second try', integer(0, 10), 0)
-        .optionsGroup('Output:')
-        .option('--fix', 'replace the quorums in the file', false)
-        .option('--plot <file>', 'plot what else you can have, as SVG')
-        .option('--effort <n>', 'how hard to search', integer(1), thorough)
-        .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
-    ),
-  )
-    .addHelpText('after', '\nExample: dsys design store.dsys --reads 90% --max-latency 20ms')
-    .action(async (file: string, options: DesignOptions) => (await import('./commands/design.ts')).design(terminal, file, options));
-
-  fromInput(program.command('fmt').alias('format'))
-    .description('format files')
-    .argument('[path...]', specifications)
-    .option('--check', "change nothing, and fail if a file isn't formatted", false)
-    .action(async (paths: string[], options: FmtOptions) => (await import('./commands/fmt.ts')).fmt(terminal, paths, options));
-
-  program
-    .command('explain')
-    .description('explain a finding, or list all findings')
-    .argument('[code]', 'code of the finding, such as DS3004 (default: list all)')
-    .action(async (code: string | undefined) => (await import('./commands/explain.ts')).explain(terminal, code));
-
-  program
-    .command('export')
-    .description('convert a trace for other tools, such as Perfetto or Jepsen')
-    .addArgument(new Argument('<format>', 'format to write').choices(exportFormats))
-    .argument('<trace>', 'file written by `dsys run --trace`')
-    .option('--out <file>', 'write to a file (default: print)')
-    .option('--from <time>', 'skip what happened before this time of the run, such as 1.5s', time)
-    .option('--to <time>', 'skip what happened after this time', time)
-    .option('--nodes <name...>', 'export only these nodes, and the messages between them')
-    .option('--limit <n>', 'number of events to draw (mermaid and shiviz only)', integer(1))
-    .addHelpText('after', '\nExample: dsys run bank.dsys Outage --trace run.trace && dsys export chrome run.trace --out run.json')
-    .action(async (format: ExportFormat, trace: string, options: ExportOptions) =>
-      (await import('./commands/export.ts')).exportTrace(terminal, format, trace, options),
-    );
-
-  reported(program.command('merge'))
-    .description('combine campaign shards into the report that one run of all seeds would give')
-    .argument('<campaign...>', 'files written by `dsys run --campaign`')
-    .option('--spec <file>', 'the .dsys file (default: the one named in the first campaign file)')
-    .option('--out <file>', 'also save the combined campaign')
-    .action(async (paths: string[], options: MergeOptions) => (await import('./commands/merge.ts')).merge(terminal, paths, options));
-
-  program
-    .command('worker')
-    .description('run seeds for `dsys run --queue` and `dsys test --queue` on other machines')
-    .argument('<url>', 'a Redis or Valkey server, such as redis://queue.example.com')
-    .option('--jobs <n>', 'number of batches at a time (default: one per processor)', integer(1))
-    .option('--memory <mb>', memoryHelp, integer(1))
-    .addHelpText('after', '\nThe password comes from DSYS_QUEUE_PASSWORD, or from the file that DSYS_QUEUE_PASSWORD_FILE names.')
-    .action(async (url: string, options: WorkerOptions) => (await import('./commands/worker.ts')).worker(terminal, url, options));
-
-  program
-    .command('import')
-    .description('turn Kubernetes manifests, or a Stellar or XRP Ledger network, into a .dsys file')
-    .addArgument(
-      new Argument('<format>', 'manifests, nodes with quorum sets, or unique node lists').choices(['kubernetes', 'stellar', 'unl']),
-    )
-    .argument('<file...>', 'a JSON file; for kubernetes, YAML or JSON files that belong together')
-    .option('--out <file>', 'write to a file (default: print)')
-    .option('--force', 'overwrite the file if it exists', false)
-    .option('--trusted', 'leave out nodes that no other node trusts', false)
-    .action(async (format: ImportFormat, files: string[], options: ImportOptions) =>
-      (await import('./commands/import.ts')).importNetwork(terminal, format, files, options),
-    );
-
-  reported(program.command('audit'))
-    .description('find out what Kubernetes manifests allow to go wrong')
-    .argument('<path...>', 'YAML or JSON files, folders with them, or - for standard input')
-    .addHelpText('after', '\nExample: kubectl get nodes,pods,sts,pdb -A -o json | dsys audit -')
-    .action(async (paths: string[], options: CommonOptions) => (await import('./commands/audit.ts')).audit(terminal, paths, options));
-
-  coloured(
-    program
-      .command('judge')
-      .description('find out whether a specification explains what clients of a real system saw')
-      .argument('<spec>', 'a .dsys file with a specification, or one of the library, such as dsys/replication/register')
-      .argument('<history...>', 'recorded calls: JSON Lines, or a history or log of Jepsen')
-      .addOption(
-        new Option('--criterion <name>', 'what the results must satisfy')
-          .choices(Object.keys(criteria))
-          .default('linearizable' satisfies Criterion),
-      )
-      .option('--specification <name>', 'the specification, if the file has several')
-      .option('--effort <n>', 'search n times as long before giving up', integer(1), 1)
-      .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
-  ).action(async (spec: string, histories: string[], options: JudgeOptions) =>
-    (await import('./commands/judge.ts')).judge(terminal, spec, histories, options),
-  );
-
-  coloured(
-    program
-      .command('trace')
-      .description("find out whether an implementation's log matches its protocol")
-      .argument('<spec>', 'a .dsys file with a system that runs the protocol')
-      .argument('<log...>', 'JSON Lines, one for each step of a node')
-      .option('--deployment <protocol>', 'the protocol, if the file runs several')
-      .option('--hidden <n>', 'steps that the log can lack before a line', integer(0), 0)
-      .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
-  ).action(async (spec: string, logs: string[], options: TraceOptions) =>
-    (await import('./commands/trace.ts')).trace(terminal, spec, logs, options),
-  );
-
-  program
-    .command('mcp')
-    .description('let coding agents check, simulate and explain (Model Context Protocol, over standard input and output)')
-    .action(async () => (await import('./commands/mcp.ts')).mcp());
-
-  program
-    .command('lsp')
-    .description('start the language server, for editors')
-    .option('--stdio', 'use standard input and output (the only way)')
-    .action(async () => (await import('./commands/lsp.ts')).lsp());
-
+  const isNamed = named !== undefined && Object.hasOwn(commands, named);
+  for (const name of isNamed ? [named] : Object.keys(commands)) commands[name]?.(program.command(name), terminal);
   program.addHelpText('after', afterHelp);
   program.showHelpAfterError('(for help: dsys --help)');
   program.commands.forEach(showHelpAfterError);
   return program;
 }
+
+/** Each is given its arguments, options and action, in the order of the help. */
+const commands: Readonly<Record<string, (command: Command, terminal: Terminal) => void>> = {
+  init(command, terminal) {
+    command
+      .description('write a specification to start from')
+      .argument('[template]', `${Object.keys(templates).join(', ')} (default: list them)`)
+      .option('--out <file>', 'file to write (default: named like the template)')
+      .action(async (template: string | undefined, options: InitOptions) =>
+        (await import('./commands/init.ts')).init(terminal, template, options),
+      );
+  },
+
+  check(command, terminal) {
+    settable(reported(watched(command)))
+      .description('find problems in files')
+      .argument('[path...]', specifications)
+      .action(async (paths: string[], options: CommonOptions & Watched) => {
+        if (options.watch) await (await import('./watch.ts')).watch(terminal, paths);
+        else await (await import('./commands/check.ts')).check(terminal, paths, options);
+      });
+  },
+
+  run(command, terminal) {
+    command
+      .description('simulate the scenarios in a file')
+      .argument('<file>', 'a .dsys file, or - for standard input')
+      .argument('[scenario]', 'scenario to run (default: all)')
+      .option('--system <name>', 'run only this system, if the file has several');
+    seeded(command)
+      .option('--campaign <file>', 'save results to a file, and resume from it')
+      .option('--shard <i/n>', 'run every n-th seed, starting with the i-th; `dsys merge` combines the shards', shard);
+    reported(shrinking(command).optionsGroup('Report:'))
+      .option('--coverage', 'show what the runs exercised, and what none of them did', false)
+      .option('--plot <file>', 'plot what scenarios with `vary` measured, as SVG')
+      .optionsGroup('Traces:')
+      .option('--trace <file>', 'save the events of one run for `dsys export`; in a folder, those of each failing seed')
+      .addOption(
+        new Option('--trace-sample <1/n>', 'keep one message in n, and all other events').argParser(fraction).default(1, 'every message'),
+      )
+      .addOption(new Option('--trace-when <when>', 'save every run, or only failing ones').choices(['always', 'failing']).default('always'))
+      .option('--export <format=file>', 'save one run as `dsys export` does, such as chrome=run.json (repeatable)', exportChoice, [])
+      .addHelpText('after', '\nExample: dsys run bank.dsys Outage --seed 7 --runs 1')
+      .action(async (file: string, scenario: string | undefined, options: RunOptions) =>
+        (await import('./commands/run.ts')).run(terminal, file, scenario, options),
+      );
+  },
+
+  explore(command, terminal) {
+    reported(
+      settable(
+        command
+          .description(
+            'try every possible run of the explorations in a file: prove that nothing breaks, or show the shortest run that does',
+          )
+          .argument('<file>', 'a .dsys file, or - for standard input')
+          .argument('[name]', 'exploration to run (default: all)')
+          .option('--system <name>', 'explore only this system, if the file has several')
+          .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
+          .option('--queue <url>', 'divide long explorations with the machines where `dsys worker` runs')
+          .option('--memory <mb>', memoryHelp, integer(1))
+          .option('--resume <folder>', 'save long explorations there, and go on with what is there already'),
+      ),
+    )
+      .addHelpText('after', '\nExample: dsys explore bank.dsys TwoProposals')
+      .action(async (file: string, name: string | undefined, options: ExploreOptions) =>
+        (await import('./commands/explore.ts')).explore(terminal, file, name, options),
+      );
+  },
+
+  test(command, terminal) {
+    command.description('check files, run all their scenarios, and report what fails').argument('[path...]', specifications);
+    reported(shrinking(seeded(watched(command))).optionsGroup('Report:')).action(
+      async (paths: string[], options: TestOptions & Watched) => {
+        if (options.watch) await (await import('./watch.ts')).watch(terminal, paths);
+        else await (await import('./commands/test.ts')).test(terminal, paths, options);
+      },
+    );
+  },
+
+  analyze(command, terminal) {
+    coloured(
+      settable(
+        command
+          .description('show what each deployment survives, what breaks it first, and its key numbers')
+          .argument('[path...]', specifications)
+          .option('--system <name>', 'show only this system')
+          .option('--deployment <protocol>', 'show only deployments of this protocol')
+          .option('--effort <n>', 'how hard to search; the editor uses 1 as you type', integer(1), thorough)
+          .addOption(new Option('--format <format>', 'output format').choices(['text', 'json', 'markdown']).default('text'))
+          .option('--verbose', 'also show assumptions and sources', false),
+      ),
+    ).action(async (paths: string[], options: AnalyzeOptions) => (await import('./commands/analyze.ts')).analyze(terminal, paths, options));
+  },
+
+  design(command, terminal) {
+    coloured(
+      settable(
+        command
+          .description('find the best quorums for the nodes of a system')
+          .argument('<file>', 'a .dsys file, or - for standard input')
+          .option('--system <name>', 'the system, if the file has several')
+          .addOption(
+            new Option('--goal <goal>', 'highest throughput, lowest latency, or fewest nodes asked')
+              .choices(['throughput', 'latency', 'network'])
+              .default('throughput'),
+          )
+          .addOption(
+            new Option('--reads <share>', 'share of reads, such as 90%; or several and how common each is: 90%:3,50%:1')
+              .argParser(readShares)
+              .default([{ reads: 0.5, weight: 1 }], '50%'),
+          )
+          .option('--quorums <reads,writes>', 'quorums of the system to replace (default: those that a protocol needs to meet)', twoNames)
+          .option('--nodes <name...>', 'nodes to use (default: those of these quorums, or those that run a protocol)')
+          .option('--from <name>', 'who asks (default: the clients of the workloads, or the nodes themselves)')
+          .optionsGroup('Limits:')
+          .option('--min-throughput <rate>', 'operations per second, such as 2000/s', rate)
+          .option('--max-latency <time>', 'mean latency, such as 20ms', time)
+          .option('--max-nodes <n>', 'nodes that an operation asks, on average', positive)
+          .option('--survive <n>', 'how many nodes can fail (default: the faults of the file, or else 1)', integer(0))
+          .option('--survive-zones <n>', 'how many zones can fail', integer(0))
+          .option('--spare <n>', 'how many nodes can fail during an operation without a second try', integer(0, 10), 0)
+          .optionsGroup('Output:')
+          .option('--fix', 'replace the quorums in the file', false)
+          .option('--plot <file>', 'plot what else you can have, as SVG')
+          .option('--effort <n>', 'how hard to search', integer(1), thorough)
+          .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
+      ),
+    )
+      .addHelpText('after', '\nExample: dsys design store.dsys --reads 90% --max-latency 20ms')
+      .action(async (file: string, options: DesignOptions) => (await import('./commands/design.ts')).design(terminal, file, options));
+  },
+
+  fmt(command, terminal) {
+    fromInput(command.alias('format'))
+      .description('format files')
+      .argument('[path...]', specifications)
+      .option('--check', "change nothing, and fail if a file isn't formatted", false)
+      .action(async (paths: string[], options: FmtOptions) => (await import('./commands/fmt.ts')).fmt(terminal, paths, options));
+  },
+
+  explain(command, terminal) {
+    command
+      .description('explain a finding, or list all findings')
+      .argument('[code]', 'code of the finding, such as DS3004 (default: list all)')
+      .action(async (code: string | undefined) => (await import('./commands/explain.ts')).explain(terminal, code));
+  },
+
+  export(command, terminal) {
+    command
+      .description('convert a trace for other tools, such as Perfetto or Jepsen')
+      .addArgument(new Argument('<format>', 'format to write').choices(exportFormats))
+      .argument('<trace>', 'file written by `dsys run --trace`')
+      .option('--out <file>', 'write to a file (default: print)')
+      .option('--from <time>', 'skip what happened before this time of the run, such as 1.5s', time)
+      .option('--to <time>', 'skip what happened after this time', time)
+      .option('--nodes <name...>', 'export only these nodes, and the messages between them')
+      .option('--limit <n>', 'number of events to draw (mermaid and shiviz only)', integer(1))
+      .addHelpText('after', '\nExample: dsys run bank.dsys Outage --trace run.trace && dsys export chrome run.trace --out run.json')
+      .action(async (format: ExportFormat, trace: string, options: ExportOptions) =>
+        (await import('./commands/export.ts')).exportTrace(terminal, format, trace, options),
+      );
+  },
+
+  merge(command, terminal) {
+    reported(command)
+      .description('combine campaign shards into the report that one run of all seeds would give')
+      .argument('<campaign...>', 'files written by `dsys run --campaign`')
+      .option('--spec <file>', 'the .dsys file (default: the one named in the first campaign file)')
+      .option('--out <file>', 'also save the combined campaign')
+      .action(async (paths: string[], options: MergeOptions) => (await import('./commands/merge.ts')).merge(terminal, paths, options));
+  },
+
+  worker(command, terminal) {
+    command
+      .description('run seeds for `dsys run --queue` and `dsys test --queue` on other machines')
+      .argument('<url>', 'a Redis or Valkey server, such as redis://queue.example.com')
+      .option('--jobs <n>', 'number of batches at a time (default: one per processor)', integer(1))
+      .option('--memory <mb>', memoryHelp, integer(1))
+      .addHelpText('after', '\nThe password comes from DSYS_QUEUE_PASSWORD, or from the file that DSYS_QUEUE_PASSWORD_FILE names.')
+      .action(async (url: string, options: WorkerOptions) => (await import('./commands/worker.ts')).worker(terminal, url, options));
+  },
+
+  import(command, terminal) {
+    command
+      .description('turn Kubernetes manifests, or a Stellar or XRP Ledger network, into a .dsys file')
+      .addArgument(
+        new Argument('<format>', 'manifests, nodes with quorum sets, or unique node lists').choices(['kubernetes', 'stellar', 'unl']),
+      )
+      .argument('<file...>', 'a JSON file; for kubernetes, YAML or JSON files that belong together')
+      .option('--out <file>', 'write to a file (default: print)')
+      .option('--force', 'overwrite the file if it exists', false)
+      .option('--trusted', 'leave out nodes that no other node trusts', false)
+      .action(async (format: ImportFormat, files: string[], options: ImportOptions) =>
+        (await import('./commands/import.ts')).importNetwork(terminal, format, files, options),
+      );
+  },
+
+  audit(command, terminal) {
+    reported(command)
+      .description('find out what Kubernetes manifests allow to go wrong')
+      .argument('<path...>', 'YAML or JSON files, folders with them, or - for standard input')
+      .addHelpText('after', '\nExample: kubectl get nodes,pods,sts,pdb -A -o json | dsys audit -')
+      .action(async (paths: string[], options: CommonOptions) => (await import('./commands/audit.ts')).audit(terminal, paths, options));
+  },
+
+  judge(command, terminal) {
+    coloured(
+      command
+        .description('find out whether a specification explains what clients of a real system saw')
+        .argument('<spec>', 'a .dsys file with a specification, or one of the library, such as dsys/replication/register')
+        .argument('<history...>', 'recorded calls: JSON Lines, or a history or log of Jepsen')
+        .addOption(
+          new Option('--criterion <name>', 'what the results must satisfy')
+            .choices(Object.keys(criteria))
+            .default('linearizable' satisfies Criterion),
+        )
+        .option('--specification <name>', 'the specification, if the file has several')
+        .option('--effort <n>', 'search n times as long before giving up', integer(1), 1)
+        .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
+    ).action(async (spec: string, histories: string[], options: JudgeOptions) =>
+      (await import('./commands/judge.ts')).judge(terminal, spec, histories, options),
+    );
+  },
+
+  trace(command, terminal) {
+    coloured(
+      command
+        .description("find out whether an implementation's log matches its protocol")
+        .argument('<spec>', 'a .dsys file with a system that runs the protocol')
+        .argument('<log...>', 'JSON Lines, one for each step of a node')
+        .option('--deployment <protocol>', 'the protocol, if the file runs several')
+        .option('--hidden <n>', 'steps that the log can lack before a line', integer(0), 0)
+        .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
+    ).action(async (spec: string, logs: string[], options: TraceOptions) =>
+      (await import('./commands/trace.ts')).trace(terminal, spec, logs, options),
+    );
+  },
+
+  mcp(command) {
+    command
+      .description('let coding agents check, simulate and explain (Model Context Protocol, over standard input and output)')
+      .action(async () => (await import('./commands/mcp.ts')).mcp());
+  },
+
+  lsp(command) {
+    command
+      .description('start the language server, for editors')
+      .option('--stdio', 'use standard input and output (the only way)')
+      .action(async () => (await import('./commands/lsp.ts')).lsp());
+  },
+};
 
 /** Options of every command that reports findings or runs. */
 function reported(command: Command): Command {

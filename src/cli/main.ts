@@ -15,8 +15,8 @@ export async function main(early?: EarlyThread): Promise<void> {
   const terminal = new Terminal();
   try {
     process.exitCode = ExitCode.good;
-    const program = commandLine(terminal);
     const [, , first] = process.argv;
+    const program = commandLine(terminal, first);
     // Whoever names another command needs none of it.
     if (!program.commands.some((command) => command.name() === first)) (await import('./completion.ts')).addCompletion(program);
     if (early) (await import('../pipeline/threads-node.ts')).offerThread(early);

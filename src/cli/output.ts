@@ -8,9 +8,9 @@ import { renderScenario, renderScenarioBriefly } from '../report/scenario-text.t
 import { Places, type Sources } from '../report/sources.ts';
 import { isShown, renderCards, renderFinding, renderSummary, type TextOptions } from '../report/text.ts';
 import { renderVary, type VarySeries } from '../report/vary.ts';
-import type { CommonOptions, Format } from './command-line.ts';
 import { ExitCode } from './exit-code.ts';
 import { pages, toolVersion } from './installation.ts';
+import type { CommonOptions, Format } from './options.ts';
 import { OutFile } from './out-file.ts';
 import type { Terminal } from './terminal.ts';
 

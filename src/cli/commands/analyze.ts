@@ -11,10 +11,10 @@ import { renderAnalysisJson } from '../../report/analysis-json.ts';
 import { renderAnalysisMarkdown } from '../../report/analysis-markdown.ts';
 import { type AnalysisTextOptions, CardPrinter, renderAnalysisSummary } from '../../report/analysis-text.ts';
 import { Checker, suggestion } from '../checker.ts';
-import type { AnalyzeOptions } from '../command-line.ts';
 import { ExitCode, UsageError } from '../exit-code.ts';
 import { collectFiles } from '../files.ts';
 import { installed, toolVersion } from '../installation.ts';
+import type { AnalyzeOptions } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** How often the line of progress is written anew, ms. */

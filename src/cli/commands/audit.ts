@@ -2,9 +2,9 @@ import { audit as auditResources } from '../../audit/audit.ts';
 import type { Finding } from '../../base/finding.ts';
 import { printable } from '../../base/printable.ts';
 import { listed } from '../../base/units.ts';
-import type { CommonOptions } from '../command-line.ts';
 import { ExitCode } from '../exit-code.ts';
 import { Manifests } from '../manifests.ts';
+import type { CommonOptions } from '../options.ts';
 import { Output } from '../output.ts';
 import type { Terminal } from '../terminal.ts';
 

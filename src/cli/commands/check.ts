@@ -1,6 +1,6 @@
 import { Checker, toFileReport } from '../checker.ts';
-import type { CommonOptions } from '../command-line.ts';
 import { collectFiles } from '../files.ts';
+import type { CommonOptions } from '../options.ts';
 import { Output } from '../output.ts';
 import type { Terminal } from '../terminal.ts';
 

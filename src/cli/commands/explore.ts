@@ -1,9 +1,9 @@
 import type { CheckedSystem } from '../../pipeline/api.ts';
 import type { SimulationPool } from '../../pipeline/pool.ts';
 import { Checker, suggestion, toFileReport } from '../checker.ts';
-import type { ExploreOptions } from '../command-line.ts';
 import { UsageError } from '../exit-code.ts';
 import { singleFile } from '../files.ts';
+import type { ExploreOptions } from '../options.ts';
 import { Output } from '../output.ts';
 import { reportScenarios } from '../report-scenarios.ts';
 import type { SavedExploration } from '../saved-exploration.ts';

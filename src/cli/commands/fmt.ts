@@ -4,9 +4,9 @@ import { formatText } from '../../language/format/format.ts';
 import { Places } from '../../report/sources.ts';
 import { plain } from '../../report/style.ts';
 import { renderFinding } from '../../report/text.ts';
-import type { FmtOptions } from '../command-line.ts';
 import { ExitCode } from '../exit-code.ts';
 import { collectFiles, displayPath, isInput, readNamed, repositoryPath } from '../files.ts';
+import type { FmtOptions } from '../options.ts';
 import { rewrite } from '../rewrite.ts';
 import type { Terminal } from '../terminal.ts';
 

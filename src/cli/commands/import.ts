@@ -8,10 +8,10 @@ import { readStellar } from '../../import/stellar.ts';
 import { readUniqueNodeLists } from '../../import/unique-node-lists.ts';
 import { writeNetwork } from '../../import/write.ts';
 import { formatText } from '../../language/format/format.ts';
-import type { ImportOptions } from '../command-line.ts';
 import { UsageError } from '../exit-code.ts';
 import { readData } from '../files.ts';
 import { Manifests } from '../manifests.ts';
+import type { ImportOptions } from '../options.ts';
 import { outFailure } from '../out-file.ts';
 import type { Terminal } from '../terminal.ts';
 

@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { suggestion } from '../checker.ts';
-import type { InitOptions } from '../command-line.ts';
 import { UsageError } from '../exit-code.ts';
+import type { InitOptions } from '../options.ts';
 import { outFailure } from '../out-file.ts';
 import { templates } from '../templates.ts';
 import type { Terminal } from '../terminal.ts';

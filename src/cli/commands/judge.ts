@@ -8,10 +8,10 @@ import { type Judgement, judge as judgeCalls, type ShownCall } from '../../recor
 import { readCalls } from '../../recorded/read.ts';
 import type { Style } from '../../report/style.ts';
 import { Checker, suggestion } from '../checker.ts';
-import type { JudgeOptions } from '../command-line.ts';
 import { ExitCode, UsageError } from '../exit-code.ts';
 import { readData, singleFile } from '../files.ts';
 import { toolVersion } from '../installation.ts';
+import type { JudgeOptions } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** Calls to list; a part that is refused is rarely larger. */

@@ -1,8 +1,8 @@
 import type { SystemCode } from '../../model/system-code.ts';
 import type { SimulationPool } from '../../pipeline/pool.ts';
 import { Checker, toFileReport } from '../checker.ts';
-import type { TestOptions } from '../command-line.ts';
 import { collectFiles } from '../files.ts';
+import type { TestOptions } from '../options.ts';
 import { Output } from '../output.ts';
 import { reportScenarios } from '../report-scenarios.ts';
 import { exploreAll, type Searched, searchOrders, simulate, type TimedReport, withPool } from '../simulate.ts';

@@ -6,10 +6,10 @@ import { type LogLine, readLog } from '../../recorded/trace/log.ts';
 import { type Replayed, replay } from '../../recorded/trace/replay.ts';
 import type { Style } from '../../report/style.ts';
 import { Checker, suggestion } from '../checker.ts';
-import type { TraceOptions } from '../command-line.ts';
 import { ExitCode, UsageError } from '../exit-code.ts';
 import { readData, singleFile } from '../files.ts';
 import { toolVersion } from '../installation.ts';
+import type { TraceOptions } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** `dsys trace SPEC LOG…`: does what an implementation logged match its protocol? */

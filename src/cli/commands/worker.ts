@@ -8,7 +8,7 @@ import { defaultLimits, type RunRequest } from '../../pipeline/api.ts';
 import { type CrewMemory, crewMemory, dismiss } from '../../pipeline/crew-memory.ts';
 import { defaultWorkers, type SimulationPool } from '../../pipeline/pool.ts';
 import { queuedSystem } from '../campaign-specification.ts';
-import type { WorkerOptions } from '../command-line.ts';
+import type { WorkerOptions } from '../options.ts';
 import {
   type Batch,
   buildName,

@@ -1,0 +1,157 @@
+// What each command is given, once the command line is read.
+import type { DesignGoal, DesignWish } from '../design/wish.ts';
+import type { Criterion } from '../model/words/criteria.ts';
+import type { Schedule } from '../model/words/schedules.ts';
+import type { Shard } from '../pipeline/campaign-record.ts';
+import type { ExportChoice } from './run-traces.ts';
+import type { ColorChoice } from './terminal.ts';
+
+/** Of one document, unlike text, which is printed as it comes. */
+export const documentFormats = ['json', 'sarif', 'junit', 'github', 'markdown'] as const;
+export type DocumentFormat = (typeof documentFormats)[number];
+export type Format = 'text' | DocumentFormat;
+
+/** Options of `check`, `run` and `test`. */
+export interface CommonOptions {
+  readonly format: Format;
+  /** Further reports, each in a file of its own. */
+  readonly report: readonly { readonly format: DocumentFormat; readonly path: string }[];
+  readonly set: readonly string[];
+  readonly stdinFilename?: string;
+  readonly verbose: boolean;
+  readonly quiet: boolean;
+  readonly color: ColorChoice;
+}
+
+/** Options of `check` and `test`. */
+export interface Watched {
+  readonly watch: boolean;
+}
+
+export interface FmtOptions {
+  readonly check: boolean;
+  readonly stdinFilename?: string;
+}
+
+export interface InitOptions {
+  readonly out?: string;
+}
+
+export interface ImportOptions {
+  readonly out?: string;
+  readonly force: boolean;
+  readonly trusted: boolean;
+}
+
+export interface RunOptions extends CommonOptions {
+  readonly seed?: number;
+  readonly runs?: number;
+  readonly jobs?: number;
+  /** Whose workers run the seeds. */
+  readonly queue?: string;
+  readonly campaign?: string;
+  readonly shard?: Shard;
+  readonly coverage: boolean;
+  readonly plot?: string;
+  readonly schedule?: Schedule;
+  readonly search?: number;
+  readonly shrink?: boolean;
+  readonly shrinkRuns?: number;
+  readonly trace?: string;
+  /** One message in so many. */
+  readonly traceSample: number;
+  readonly traceWhen: 'always' | 'failing';
+  readonly export: readonly ExportChoice[];
+  readonly system?: string;
+}
+
+export interface ExploreOptions extends CommonOptions {
+  readonly jobs?: number;
+  /** Whose workers help. */
+  readonly queue?: string;
+  /** Of the states in each worker, MB. */
+  readonly memory?: number;
+  /** The folder where it is saved. */
+  readonly resume?: string;
+  readonly system?: string;
+}
+
+export type WorkerOptions = Pick<ExploreOptions, 'jobs' | 'memory'>;
+
+export interface ExportOptions {
+  readonly out?: string;
+  /** ns. */
+  readonly from?: number;
+  readonly to?: number;
+  readonly nodes?: readonly string[];
+  readonly limit?: number;
+}
+
+export interface JudgeOptions {
+  readonly criterion: Criterion;
+  readonly specification?: string;
+  readonly effort: number;
+  readonly format: 'text' | 'json';
+  readonly color: ColorChoice;
+}
+
+export interface TraceOptions {
+  readonly deployment?: string;
+  readonly hidden: number;
+  readonly format: 'text' | 'json';
+  readonly color: ColorChoice;
+}
+
+export interface MergeOptions extends Omit<CommonOptions, 'set'> {
+  readonly out?: string;
+  readonly spec?: string;
+}
+
+export interface TestOptions extends CommonOptions {
+  readonly seed?: number;
+  readonly runs?: number;
+  readonly jobs?: number;
+  /** Whose workers run the seeds. */
+  readonly queue?: string;
+  readonly schedule?: Schedule;
+  readonly search?: number;
+  readonly shrink?: boolean;
+  readonly shrinkRuns?: number;
+}
+
+export interface AnalyzeOptions {
+  readonly format: 'text' | 'json' | 'markdown';
+  readonly set: readonly string[];
+  readonly stdinFilename?: string;
+  /** Name of the system. */
+  readonly system?: string;
+  /** Name of the protocol that is deployed. */
+  readonly deployment?: string;
+  readonly effort: number;
+  readonly verbose: boolean;
+  readonly color: ColorChoice;
+}
+
+export interface DesignOptions {
+  readonly goal: DesignGoal;
+  readonly reads: DesignWish['workload'];
+  /** Per second. */
+  readonly minThroughput?: number;
+  /** ns. */
+  readonly maxLatency?: number;
+  readonly maxNodes?: number;
+  readonly survive?: number;
+  readonly surviveZones?: number;
+  readonly spare: number;
+  readonly from?: string;
+  readonly nodes?: readonly string[];
+  readonly quorums?: readonly [string, string];
+  readonly system?: string;
+  readonly effort: number;
+  readonly fix: boolean;
+  readonly plot?: string;
+  readonly format: 'text' | 'json';
+  readonly set: readonly string[];
+  readonly stdinFilename?: string;
+  readonly color: ColorChoice;
+}
