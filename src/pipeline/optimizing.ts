@@ -5,7 +5,7 @@ type Flag = readonly [own: string, command: string];
 
 const collecting: readonly Flag[] = [
   // Most of what a command allocates at first stays alive: fewer collections copy it less often.
-  ['--semi-space-growth-factor=2', '--semi-space-growth-factor=8'],
+  ['--semi-space-growth-factor=2', '--semi-space-growth-factor=16'],
   // The first time that a command has nothing to do is at its end, and Node would wait for these collections.
   ['--incremental-marking-task', '--no-incremental-marking-task'],
   ['--minor-gc-task', '--no-minor-gc-task'],
@@ -16,7 +16,12 @@ const collecting: readonly Flag[] = [
  * what optimizing a function costs. Later versions have a cheaper compiler in between.
  */
 const flags: { readonly [version: string]: readonly Flag[] | undefined } = {
-  '11.3': [['--interrupt-budget=67584', '--interrupt-budget=1000000'], ...collecting],
+  '11.3': [
+    ['--interrupt-budget=67584', '--interrupt-budget=1000000'],
+    // One such task is waiting from before the flags are set.
+    ['--minor-gc-task-trigger=80', '--minor-gc-task-trigger=100'],
+    ...collecting,
+  ],
   '12.4': [['--invocation-count-for-turbofan=3000', '--invocation-count-for-turbofan=30000'], ...collecting],
 };
 

@@ -36,7 +36,7 @@ export async function start(part: Part, name: string): Promise<void> {
   loaded = module.exports;
   process.once('exit', () => {
     optimize('own');
-    kept.keep(script);
+    kept.keep(script, part === 'cli' ? process.argv.join(' ') : undefined);
   });
   await loaded.parts[part](early);
   if (part !== 'analysis') return;

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, Package } from './dsys.ts';
@@ -38,6 +38,19 @@ it('the first process leaves what it has compiled to the next ones', async () =>
   expect(await check()).toEqual(first);
   expect(readFileSync(join(folder, name)).equals(damaged)).toBe(false);
   expect(readdirSync(folder)).toEqual([name]);
+});
+
+it('a command that compiles much more than the last one leaves that too', async () => {
+  rmSync(folder, { recursive: true, force: true });
+  const size = (): number => statSync(join(folder, readdirSync(folder)[0] ?? '')).size;
+  await dsys.run(['--version'], { cwd });
+  const small = size();
+  await check();
+  const large = size();
+  expect(large).toBeGreaterThan(small * 1.1);
+  // One that compiles less notes only that it has looked.
+  await dsys.run(['--version'], { cwd });
+  expect(size()).toBe(large);
 });
 
 it('commands work where nothing can be written', async () => {
