@@ -39,8 +39,8 @@ export class SyntaxPlace {
 
   /** Keeps where a property that is a word or literal stands. */
   noteProperty(name: string, start: number, end: number): void {
-    if (this.properties === NONE) this.properties = [name, start, end];
-    else (this.properties as (string | number)[]).push(name, start, end);
+    // `push` would make room for many more.
+    this.properties = this.properties === NONE ? [name, start, end] : this.properties.concat([name, start, end]);
   }
 
   get length(): number {

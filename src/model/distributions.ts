@@ -157,6 +157,7 @@ function upperNormalQuantile(tail: number): number {
   let high = 40;
   for (let step = 0; step < 70; step++) {
     const middle = (low + high) / 2;
+    if (middle === low || middle === high) break;
     if (normalTail(middle) > tail) low = middle;
     else high = middle;
   }

@@ -27,7 +27,7 @@ export function childrenOf(expression: Expression): readonly Expression[] {
     case 'intrinsic':
       return expression.arguments;
     case 'method':
-      return expression.arguments.length === 0 ? [expression.receiver] : [expression.receiver, ...expression.arguments];
+      return [expression.receiver].concat(expression.arguments);
     case 'field':
       return [expression.object];
     case 'index':
@@ -58,7 +58,7 @@ export function expressionsOf(statement: Statement): readonly Expression[] {
       return [statement.value];
     case 'assign':
       if (statement.place.steps.length === 0) return [statement.value];
-      return [...statement.place.steps.flatMap((step) => (step.kind === 'index' ? [step.index] : [])), statement.value];
+      return statement.place.steps.flatMap((step) => (step.kind === 'index' ? step.index : none)).concat(statement.value);
     case 'if':
     case 'assert':
       return [statement.condition];
@@ -69,7 +69,7 @@ export function expressionsOf(statement: Statement): readonly Expression[] {
     case 'return':
       return statement.value ? [statement.value] : [];
     case 'send':
-      return [...statement.fields, statement.target];
+      return statement.fields.concat(statement.target);
     case 'broadcast':
     case 'reply-message':
     case 'emit':
@@ -123,6 +123,9 @@ export function walkExpression(expression: Expression, visit: (expression: Expre
   else if (kind === 'binary') {
     walkExpression(expression.left, visit);
     walkExpression(expression.right, visit);
+  } else if (kind === 'method') {
+    walkExpression(expression.receiver, visit);
+    walkExpressions(expression.arguments, visit);
   } else walkExpressions(childrenOf(expression), visit);
 }
 

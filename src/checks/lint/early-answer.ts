@@ -1,4 +1,5 @@
 import type { Finding } from '../../base/finding.ts';
+import { once } from '../../base/once.ts';
 import type { Span } from '../../base/source.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../model/code.ts';
 import { walkExpression, walkStatements } from '../../model/walk.ts';
@@ -17,15 +18,15 @@ export function earlyAnswers(protocol: ProtocolCode): Finding[] {
 
 /** The same where nodes do come back, whether the code expects it or not. */
 export function answersLost(protocol: ProtocolCode): Finding[] {
-  const told = new Set(promisesLost(protocol).map(({ span }) => span.start));
+  const told = once(() => new Set(promisesLost(protocol).map(({ span }) => span.start)));
   const findings: Finding[] = [];
   for (const variable of protocol.state) {
     const { kind } = variable.type;
-    if (variable.durable || (kind !== 'List' && kind !== 'Set' && kind !== 'Map') || told.has(variable.nameSpan.start)) continue;
+    if (variable.durable || (kind !== 'List' && kind !== 'Set' && kind !== 'Map')) continue;
     for (const handler of protocol.handlers) {
       if (handler.trigger.kind !== 'message' && handler.trigger.kind !== 'operation') continue;
       const promise = answerEffects(protocol, handler).promised.find(({ state }) => state === variable.name);
-      if (!promise || writesDurable(handler, protocol)) continue;
+      if (!promise || told().has(variable.nameSpan.start) || writesDurable(handler, protocol)) continue;
       const move = moveOf(variable.name, handler, protocol);
       if (!move) continue;
       const { into, span } = move;

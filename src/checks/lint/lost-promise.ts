@@ -1,4 +1,5 @@
 import type { Finding } from '../../base/finding.ts';
+import { once } from '../../base/once.ts';
 import type { ProtocolCode, Statement } from '../../model/code.ts';
 import { walkExpression } from '../../model/walk.ts';
 import { contentsOf } from './contents.ts';
@@ -28,10 +29,10 @@ export function promisesLost(protocol: ProtocolCode): Finding[] {
   const effects = protocol.handlers.map((handler) => answerEffects(protocol, handler));
   const atStart = new Set(effects.filter((_, at) => protocol.handlers[at]?.trigger.kind === 'start').flatMap(({ promised }) => promised));
   const restored = assignedOnRecovery(protocol);
-  const rebuilt = rebuiltOnRecovery(protocol);
-  const incarnations = incarnationsOf(protocol);
+  const rebuilt = once(() => rebuiltOnRecovery(protocol));
+  const incarnations = once(() => incarnationsOf(protocol));
   const ended = (variable: string): boolean =>
-    incarnations.some(
+    incarnations().some(
       (incarnation) =>
         incarnation.renewed.has(variable) &&
         protocol.handlers.every((handler, at) => !concerns(effects[at], variable) || withinIncarnation(incarnation, handler)),
@@ -42,12 +43,12 @@ export function promisesLost(protocol: ProtocolCode): Finding[] {
   const syncs = saysSync(protocol);
   for (const variable of protocol.state) {
     // Durable means safe at once, unless the protocol says itself when what it has written is safe.
-    if (variable.durable ? !syncs : rebuilt.has(variable.name) || ended(variable.name)) continue;
+    if (variable.durable && !syncs) continue;
     const deciding = allDeciding.filter(({ state }) => state === variable.name);
     const promise = promised.find(
       ({ state, audience }) => state === variable.name && deciding.some((answer) => answer.audience === audience),
     );
-    if (!promise) continue;
+    if (!promise || (!variable.durable && (rebuilt().has(variable.name) || ended(variable.name)))) continue;
     const starting = atStart.has(promise);
     const later = deciding.find(({ audience }) => audience === promise.audience);
     const to = promise.audience === 'peer' ? 'other nodes' : 'clients';

@@ -40,26 +40,32 @@ export function initialValues(protocol: ProtocolCode): StateValues {
 }
 
 function reachable(protocol: ProtocolCode): Map<string, Values> {
+  const assignments = bodiesThatRun(protocol)
+    .flatMap((body) => contentsOf(body).statements.filter((statement) => statement.kind === 'assign'))
+    .filter(({ place }) => place.root.kind === 'state');
+  // Most state can hold anything, which one look at an assignment tells.
+  const open = new Set(assignments.filter(isOpen).map(({ place }) => place.root.name));
   const initial = initialValues(protocol);
-  const values = new Map(protocol.state.map(({ name }) => [name, initial(name, null)]));
+  const values = new Map(protocol.state.filter(({ name }) => !open.has(name)).map(({ name }) => [name, initial(name, null)]));
   const of: StateValues = (name) => values.get(name) ?? null;
-  const assignments = bodiesThatRun(protocol).flatMap((body) =>
-    contentsOf(body).statements.filter((statement) => statement.kind === 'assign'),
-  );
+  const others = assignments.filter(({ place }) => !open.has(place.root.name));
   for (let changed = true; changed; ) {
     changed = false;
-    for (const { place, operator, value } of assignments) {
-      const { root, steps } = place;
-      const before = root.kind === 'state' ? of(root.name, null) : null;
+    for (const { place, value } of others) {
+      const { root } = place;
+      const before = of(root.name, null);
       if (before === null) continue;
-      const assigned = steps.length === 0 && operator === 'set' ? valuesOf(value, protocol, of) : null;
-      const after = joined([before, assigned]);
+      const after = joined([before, valuesOf(value, protocol, of)]);
       if (after !== null && after.length === before.length) continue;
       values.set(root.name, after);
       changed = true;
     }
   }
   return values;
+}
+
+function isOpen({ place, operator, value }: Statement & { readonly kind: 'assign' }): boolean {
+  return place.steps.length > 0 || operator !== 'set' || needsRun(value);
 }
 
 /** All code but that of timers that are never set and of functions that nothing calls. A Byzantine node can send any message. */
@@ -76,8 +82,6 @@ export function valuesOf(expression: Expression, protocol: ProtocolCode, state: 
   if (expression.kind === 'state') return state(expression.name, null);
   if (expression.kind === 'remote-state') return state(expression.name, expression.node);
   if (expression.kind === 'literal') return [expression.value];
-  // Only a run knows these.
-  if (expression.kind === 'local' || expression.kind === 'given') return null;
   if (expression.kind === 'convert' && expression.type.kind === 'Data') return null;
   if (expression.kind === 'convert') return valuesOf(expression.value, protocol, state);
   if (expression.kind === 'conditional') {
@@ -152,11 +156,9 @@ function replaced(expression: Expression, values: ReadonlyMap<Expression, Value>
 
 /** Both, each once; null as soon as one may be anything or there are too many. */
 export function joined(all: readonly Values[]): Values {
+  if (all.includes(null)) return null;
   const distinct = new Map<string, Value>();
-  for (const values of all) {
-    if (values === null) return null;
-    for (const value of values) distinct.set(JSON.stringify(value), value);
-  }
+  for (const values of all) for (const value of values ?? []) distinct.set(JSON.stringify(value), value);
   return distinct.size > mostValues ? null : [...distinct.values()];
 }
 

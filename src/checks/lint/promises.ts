@@ -1,6 +1,6 @@
 import type { Span } from '../../base/source.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../model/code.ts';
-import { childrenOf } from '../../model/walk.ts';
+import { blocksOf, childrenOf, expressionsOf } from '../../model/walk.ts';
 import { contentsOf } from './contents.ts';
 import { statementsReached } from './reached.ts';
 import { alwaysReturns } from './unreachable.ts';
@@ -108,14 +108,14 @@ class Reading {
   }
 
   private statement(statement: Statement, path: Path): void {
-    const origin = (expression: Expression): Origin => this.origin(expression, path);
     switch (statement.kind) {
       case 'let':
-        path.locals.set(statement.name, origin(statement.value));
+        path.locals.set(statement.name, this.origin(statement.value, path));
         break;
       case 'assign': {
-        const steps = statement.place.steps.flatMap((step) => (step.kind === 'index' ? [origin(step.index)] : []));
-        const value = joinAll([origin(statement.value), ...steps]);
+        // Its indices come first, its value last.
+        const parts = this.origins(expressionsOf(statement), path);
+        const value = joinAll([parts.pop() as Origin].concat(parts));
         const { root } = statement.place;
         if (root.kind === 'local') path.locals.set(root.name, join(path.locals.get(root.name) ?? nothing, value));
         else if (value.received || path.enclosing.received || this.starts)
@@ -123,33 +123,29 @@ class Reading {
         break;
       }
       case 'if':
-        this.branches(origin(statement.condition), [statement.then, statement.otherwise], path);
+        this.branches(this.origin(statement.condition, path), [statement.then, statement.otherwise], path);
         break;
       case 'match':
-        this.branches(
-          joinAll([origin(statement.subject), ...statement.arms.flatMap((arm) => arm.patterns.map(origin))]),
-          statement.arms.map((arm) => arm.body),
-          path,
-        );
+        this.branches(joinAll(this.origins(expressionsOf(statement), path)), blocksOf(statement), path);
         break;
       case 'for': {
-        const domain = origin(statement.domain);
+        const domain = this.origin(statement.domain, path);
         path.locals.set(statement.variable, domain);
         this.branches(domain, [statement.body], path);
         break;
       }
       case 'return':
-        path.returned.push(join(statement.value ? origin(statement.value) : nothing, path.control));
+        path.returned.push(join(statement.value ? this.origin(statement.value, path) : nothing, path.control));
         break;
       case 'send': {
-        const target = origin(statement.target);
-        const told = statement.fields.map(origin);
+        const target = this.origin(statement.target, path);
+        const told = this.origins(statement.fields, path);
         if (target.sender) this.answer('peer', statement.span, told, path);
         this.announce(statement.span, told, path);
         break;
       }
       case 'reply-message':
-        this.answer('peer', statement.span, statement.fields.map(origin), path);
+        this.answer('peer', statement.span, this.origins(statement.fields, path), path);
         break;
       case 'reply-call': {
         const { trigger } = this.handler;
@@ -158,25 +154,25 @@ class Reading {
           trigger.kind === 'operation' &&
           statement.call.kind === 'local' &&
           statement.call.name === trigger.variable &&
-          origin(statement.call).received;
-        const told = statement.value ? [origin(statement.value)] : [];
+          this.origin(statement.call, path).received;
+        const told = statement.value ? [this.origin(statement.value, path)] : [];
         if (own) this.answer('client', statement.span, told, path);
         break;
       }
       case 'broadcast':
-        this.announce(statement.span, statement.fields.map(origin), path);
+        this.announce(statement.span, this.origins(statement.fields, path), path);
         break;
       case 'emit':
-        statement.fields.forEach(origin);
+        this.origins(statement.fields, path);
         break;
       case 'set-timer':
-        origin(statement.delay);
+        this.origin(statement.delay, path);
         break;
       case 'assert':
-        origin(statement.condition);
+        this.origin(statement.condition, path);
         break;
       case 'do':
-        origin(statement.call);
+        this.origin(statement.call, path);
         break;
       case 'sync': {
         const unsafe = new Map(path.assigned);
@@ -218,6 +214,10 @@ class Reading {
     }
   }
 
+  private origins(expressions: readonly Expression[], path: Path): Origin[] {
+    return expressions.map((expression) => this.origin(expression, path));
+  }
+
   private origin(expression: Expression, path: Path): Origin {
     if (++this.steps > stepLimit) return nothing;
     switch (expression.kind) {
@@ -247,7 +247,7 @@ class Reading {
         for (const argument of expression.arguments) {
           if (argument.kind === 'lambda') for (const name of argument.parameters) path.locals.set(name, withoutSender(receiver));
         }
-        const parts = joinAll(expression.arguments.map((argument) => this.origin(argument, path)));
+        const parts = joinAll(this.origins(expression.arguments, path));
         return expression.method === 'contains' ? compare(receiver, parts) : join(receiver, parts);
       }
       case 'quantifier': {
@@ -256,7 +256,7 @@ class Reading {
         return join(domain, this.origin(expression.body, path));
       }
       default:
-        return joinAll(childrenOf(expression).map((child) => this.origin(child, path)));
+        return joinAll(this.origins(childrenOf(expression), path));
     }
   }
 
@@ -265,11 +265,15 @@ class Reading {
    * no answer, even to the sender: it starts something new as often (the next batch, another round).
    */
   private call(expression: Expression & { readonly kind: 'call' }, path: Path): Origin {
-    const parts = expression.arguments.map((argument) => this.origin(argument, path));
+    const parts = this.origins(expression.arguments, path);
     const code = this.protocol.functions.find(({ name }) => name === expression.function);
     if (!code || this.active.includes(code.name)) return joinAll(parts);
+    const locals = new Map<string, Origin>();
+    code.parameters.forEach(({ name }, at) => {
+      locals.set(name, withoutSender(parts[at] ?? nothing));
+    });
     const inner: Path = {
-      locals: new Map(code.parameters.map((parameter, i) => [parameter.name, withoutSender(parts[i] ?? nothing)])),
+      locals,
       enclosing: path.enclosing,
       control: path.control,
       assigned: path.assigned,

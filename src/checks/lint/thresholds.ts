@@ -1,11 +1,11 @@
 import type { Span } from '../../base/source.ts';
 import { mentioned } from '../../facts/mentions.ts';
-import type { BinaryOperator, Expression, Handler, ProtocolCode, Statement } from '../../model/code.ts';
+import type { BinaryOperator, Expression, FunctionCode, Handler, ProtocolCode, Statement } from '../../model/code.ts';
 import { type Environment, EvaluationError, evaluate } from '../../model/evaluate/evaluate.ts';
 import { blocksOf, childrenOf, expressionsOf, walkExpression } from '../../model/walk.ts';
 import { codeWith } from './contents.ts';
 import { type Counter, countersOf } from './counters.ts';
-import { Gathered } from './gathered.ts';
+import { Gathered, Source } from './gathered.ts';
 import { statementsReached } from './reached.ts';
 import { alwaysReturns } from './unreachable.ts';
 
@@ -62,8 +62,9 @@ function findThresholds(protocol: ProtocolCode): Threshold[] {
   if (counting.length === 0) return [];
   const gathered = new Gathered(protocol);
   const found: Threshold[] = [];
-  const visit = (body: readonly Statement[], owner: Handler | { readonly function: string }, role: string | null): void => {
-    const locals = gathered.localsOf(body, owner);
+  const visit = (code: Handler | FunctionCode): void => {
+    const { body, role } = code;
+    const locals = gathered.localsOf(code);
     const look = (expression: Expression, positive: boolean, gate: (reached: boolean) => Span | null): void => {
       if (expression.kind === 'unary' && expression.operator === 'not') {
         look(expression.operand, !positive, gate);
@@ -73,18 +74,19 @@ function findThresholds(protocol: ProtocolCode): Threshold[] {
         const counted = countIn(expression, counters);
         const { collected } = counted ?? {};
         const counter = collected?.kind === 'state' ? counters.get(collected.name) : undefined;
-        const sources = counter ? { sender: true, self: counter.self } : collected && gathered.sourcesOf(collected, locals);
-        if (counted && sources?.sender) {
+        const sources = counter ? Source.sender | (counter.self ? Source.self : 0) : collected ? gathered.sourcesOf(collected, locals) : 0;
+        if (counted && sources & Source.sender) {
+          const countsItself = (sources & Source.self) !== 0;
           const state = collected?.kind === 'state' ? collected.name : gatheringState(counted.collected, gathered);
           const isReached = isReachedWhenTrue(expression, counted.count) === positive;
           const decides = gate(isReached);
           const decidesBelow = gate(!isReached) !== null;
           const among = rolesIn(expression, protocol);
           // A node of another role is not one of those that are counted.
-          const beside = counted.added + (sources.self || role !== among ? 0 : 1);
+          const beside = counted.added + (countsItself || role !== among ? 0 : 1);
           const mayHearItself = counter
             ? [...counter.messages].some((message) => gathered.toItself.has(message))
-            : (gathered.state.get(state)?.anyone ?? false);
+            : gathered.holds(state, Source.anyone);
           found.push({
             ...counted,
             comparison: expression,
@@ -92,7 +94,7 @@ function findThresholds(protocol: ProtocolCode): Threshold[] {
             beside,
             among,
             role,
-            countsItself: sources.self,
+            countsItself,
             mayHearItself,
             decides,
             decidesBelow,
@@ -116,7 +118,7 @@ function findThresholds(protocol: ProtocolCode): Threshold[] {
     };
     block(body, []);
   };
-  for (const code of counting) visit(code.body, 'trigger' in code ? code : { function: code.name }, code.role);
+  counting.forEach(visit);
   return found;
 }
 
@@ -159,7 +161,7 @@ function rolesIn(comparison: Expression, protocol: ProtocolCode): string | null 
 function gatheringState(collected: Expression, gathered: Gathered): string {
   let state = '';
   walkExpression(collected, (part) => {
-    if (state === '' && part.kind === 'state' && gathered.state.get(part.name)?.sender) state = part.name;
+    if (state === '' && part.kind === 'state' && gathered.holds(part.name, Source.sender)) state = part.name;
   });
   return state;
 }

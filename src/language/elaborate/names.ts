@@ -179,9 +179,9 @@ export function fieldsOf(type: Type, scope: Scope, context: Elaboration): readon
 function fieldOf(object: Expression, name: string, scope: Scope, context: Elaboration): FieldSymbol | { readonly wrong: true } | null {
   const { type } = object;
   if (type.kind === 'Error') return { wrong: true };
-  const found = fieldsOf(type, scope, context).filter((field) => field.name === name);
-  const [first] = found;
-  if (first && found.some((field) => !sameType(field.type, first.type))) {
+  const fields = fieldsOf(type, scope, context);
+  const first = fields.find((field) => field.name === name);
+  if (first && fields.some((field) => field.name === name && !sameType(field.type, first.type))) {
     context.error('DS1006', object.span, `\`${name}\` has a different type in each operation, so it can't be read from a Call`, {
       help: 'Read it in the handler of the operation, and keep it next to the call.',
     });

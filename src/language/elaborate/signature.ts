@@ -150,7 +150,7 @@ export function orderArguments(
 ): ExpressionNode[] | null {
   const items = given?.items ?? [];
   const repeats = parameters.at(-1)?.repeated ?? false;
-  const required = parameters.filter((parameter) => !parameter.optional).length;
+  const required = parameters.reduce((count, { optional }) => (optional ? count : count + 1), 0);
   const more = parameters.length > 0 ? { help } : {};
   if (items.length < required || (!repeats && items.length > parameters.length)) {
     const few = items.length < required;

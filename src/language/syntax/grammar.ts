@@ -1,6 +1,8 @@
 /** The grammar's rules as scripts/compile-grammar.mjs writes them from src/language/grammar/*.langium. */
 export interface CompiledGrammar {
   readonly entry: string;
+  /** Keywords and punctuation, sorted. */
+  readonly keywords: readonly string[];
   readonly rules: Readonly<Record<string, { /** null: gives a word, not a node */ readonly type: string | null; readonly body: Element }>>;
   /** By the type of a node. Where the text doesn't mention them, lists are empty, flags false and values undefined. */
   readonly properties: Readonly<Record<string, Readonly<Record<string, 'list' | 'flag' | 'value'>>>>;
@@ -83,18 +85,6 @@ function tokensOf(element: Element): string[] {
   if ('token' in element) return [element.token];
   if ('choice' in element) return element.choice.flatMap(tokensOf);
   throw new Error('an operator that is not a token');
-}
-
-/** All tokens that the grammar names: keywords, punctuation and terminals. */
-export function tokenNames(grammar: CompiledGrammar): Set<string> {
-  const names = new Set<string>();
-  const visit = (element: Element): void => {
-    if ('token' in element) names.add(element.token);
-    else if ('assign' in element) visit(element.value);
-    else for (const part of 'choice' in element ? element.choice : 'sequence' in element ? element.sequence : []) visit(part);
-  };
-  for (const rule of Object.values(grammar.rules)) visit(rule.body);
-  return names;
 }
 
 /** `members+=Member*`: items without separators between them. */

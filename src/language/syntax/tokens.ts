@@ -1,5 +1,4 @@
 import { compiledGrammar } from '../generated/rules.ts';
-import { tokenNames } from './grammar.ts';
 
 /** Token kinds are small integers: the end of the file, four terminals, then every keyword and punctuation mark. */
 export const END = 0;
@@ -9,13 +8,10 @@ export const STRING = 3;
 export const ID = 4;
 
 const TERMINALS = ['end of file', 'QUANTITY', 'NUMBER', 'STRING', 'ID'];
-const WORD = /^\p{L}/u;
+const WORD = /^[a-z]/i;
 
 /** Names by kind; for keywords and punctuation the text itself. */
-export const kindNames: readonly string[] = [
-  ...TERMINALS,
-  ...[...tokenNames(compiledGrammar)].filter((name) => !TERMINALS.includes(name)).sort(),
-];
+export const kindNames: readonly string[] = TERMINALS.concat(compiledGrammar.keywords);
 
 const kinds = new Map(kindNames.map((name, kind) => [name, kind]));
 
@@ -32,14 +28,14 @@ export const DOT = kindOf('.');
 export const ARROW = kindOf('=>');
 
 /** Every word that is a keyword somewhere, with its kind. */
-export const keywords: ReadonlyMap<string, number> = new Map(
-  kindNames.flatMap((name, kind) => (kind > ID && WORD.test(name) ? [[name, kind] as const] : [])),
-);
+export const keywords: ReadonlyMap<string, number> = kindsOf((name) => WORD.test(name));
 
 /** Punctuation by its text. */
-export const punctuation: ReadonlyMap<string, number> = new Map(
-  kindNames.flatMap((name, kind) => (kind > ID && !WORD.test(name) ? [[name, kind] as const] : [])),
-);
+export const punctuation: ReadonlyMap<string, number> = kindsOf((name) => !keywords.has(name));
+
+function kindsOf(fits: (name: string) => boolean): Map<string, number> {
+  return new Map(compiledGrammar.keywords.filter(fits).map((name) => [name, kindOf(name)]));
+}
 
 /** The words that can never be names, as the rule AnyWord lists them beside ID: they begin a statement or join an expression. */
 export const reservedWords: ReadonlySet<string> = reserved();

@@ -119,15 +119,14 @@ export function sameType(a: Type, b: Type): boolean {
     case 'Event':
       return a.kind === b.kind && a.name === (b as { name: string }).name;
     case 'Function':
-      return (
-        b.kind === 'Function' &&
-        a.parameters.length === b.parameters.length &&
-        a.parameters.every((parameter, at) => sameType(parameter, b.parameters[at] as Type)) &&
-        sameType(a.result, b.result)
-      );
+      return b.kind === 'Function' && sameTypes(a.parameters, b.parameters) && sameType(a.result, b.result);
     default:
       return a.kind === b.kind;
   }
+}
+
+function sameTypes(a: readonly Type[], b: readonly Type[]): boolean {
+  return a.length === b.length && a.every((type, at) => sameType(type, b[at] as Type));
 }
 
 /** Whether part of the type is still open (`none`, an empty collection) or already reported as wrong. */
