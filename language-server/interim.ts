@@ -1,4 +1,5 @@
 import type { Finding } from '../src/base/finding.ts';
+import { sameEnds } from '../src/base/same-ends.ts';
 import type { Span } from '../src/base/source.ts';
 import { spanKey } from '../src/model/span-key.ts';
 import { languageFindings } from '../src/pipeline/check.ts';
@@ -71,10 +72,7 @@ const keyOf = ({ code, span }: Finding): string => `${code} ${spanKey(span)}`;
 
 /** Moves spans of a file as an editor moves its underlines: those that begin or end within what was replaced cover what replaced it. */
 function following(uri: string, before: string, now: string): (span: Span) => Span {
-  const shorter = Math.min(before.length, now.length);
-  const head = agreeing(shorter, (from, to) => before.slice(from, to) === now.slice(from, to));
-  const fromEnd = (text: string, from: number, to: number): string => text.slice(text.length - to, text.length - from);
-  const tail = agreeing(shorter - head, (from, to) => fromEnd(before, from, to) === fromEnd(now, from, to));
+  const { head, tail } = sameEnds(before, now);
   const behind = before.length - tail;
   const grown = now.length - before.length;
   return (span) => {
@@ -83,16 +81,4 @@ function following(uri: string, before: string, now: string): (span: Span) => Sp
     const end = span.end <= head ? span.end : Math.max(span.end, behind) + grown;
     return { uri, start, end: Math.max(start, end) };
   };
-}
-
-/** How many of so many characters agree in a row, by halving. */
-function agreeing(most: number, agree: (from: number, to: number) => boolean): number {
-  let low = 0;
-  let high = most;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (agree(low, middle)) low = middle;
-    else high = middle - 1;
-  }
-  return low;
 }
