@@ -23,7 +23,7 @@ interface Checked {
 }
 
 /** A check that takes longer than this doesn't hold up the findings of syntax, names and types, ms. */
-const patienceMs = 8;
+const patienceMs = 20;
 
 /** Tells a file's findings in two steps where its check takes long. Requests never see the first: they wait for the check. */
 export class Interim {
@@ -56,7 +56,9 @@ export class Interim {
     const isAtHand = session.isReportAtHand(uri);
     const started = performance.now();
     const { findings } = session.report(uri);
-    const tookMs = isAtHand ? (this.checked.get(uri)?.tookMs ?? Number.POSITIVE_INFINITY) : performance.now() - started;
+    const before = this.checked.get(uri)?.tookMs;
+    // Until a file has been edited, its checks count as slow.
+    const tookMs = before === undefined ? Number.POSITIVE_INFINITY : isAtHand ? before : performance.now() - started;
     const ofLanguage = new Set(file.findings.map(keyOf));
     this.checked.set(uri, { text: file.text, findings: findings.filter((finding) => !ofLanguage.has(keyOf(finding))), tookMs });
     this.given.delete(uri);

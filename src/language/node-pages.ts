@@ -18,6 +18,8 @@ class PagesOnDisk implements Pages {
   private readonly folder: string | undefined;
   /** Where each page begins in the one file, and what it says. */
   private joined: ReadonlyMap<string, { readonly line: number; readonly text: string }> | undefined;
+  /** The editor asks for each finding, at every keystroke. */
+  private readonly links = new Map<string, string | undefined>();
 
   /** @param from a file of the package: the running bundle. */
   constructor(from: string) {
@@ -42,6 +44,11 @@ class PagesOnDisk implements Pages {
   }
 
   link(code: string): string | undefined {
+    if (!this.links.has(code)) this.links.set(code, this.findLink(code));
+    return this.links.get(code);
+  }
+
+  private findLink(code: string): string | undefined {
     const file = this.file(code);
     if (file !== undefined) return pathToFileURL(file).href;
     const page = this.all.get(code);

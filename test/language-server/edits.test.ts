@@ -90,7 +90,7 @@ it('says after any edits what a new server says', async () => {
 it('keeps earlier findings in their places while it checks, and says that they may change', async () => {
   const uri = 'file:///edits/pending.dsys';
   const pending: Diagnostic[][] = [];
-  // Nothing is known of a protocol with another name, so its check takes long.
+  // Nothing is known of a protocol with another name, so there is something to compute.
   const own = text.replaceAll('Raft', 'Log');
   const before = await client.open(uri, own);
   client.onPending = (diagnostics) => pending.push(diagnostics);
