@@ -7,7 +7,7 @@ import type { WordEntry } from '../../model/words/word.ts';
 import { documentationOf, nameSpanOf, spanOf } from '../syntax.ts';
 import { TypeTable } from '../types/environment.ts';
 import { ERROR } from '../types/type.ts';
-import { Notebook, type NotesMark, type Passage } from './notes.ts';
+import { Notebook, type Notes, type NotesMark } from './notes.ts';
 
 export type DeclarationKind =
   | 'protocol'
@@ -192,12 +192,12 @@ export class Elaboration {
    * What was noted since a mark; null where something was wrong, or where a name refers to what stands outside of `whole`: then
    * the same text may mean something else another time.
    */
-  notedSince(from: Mark, whole: Span): Passage | null {
+  notedSince(from: Mark, whole: Span): Notes | null {
     if (this.complaints !== from.complaints) return null;
     const isOwn = ({ uri, span }: Declaration): boolean =>
       uri === '' || (uri === whole.uri && whole.start <= span.start && span.end <= whole.end);
-    const isClosed = this.notes.uses.slice(from.notes.uses).every(({ declaration }) => isOwn(declaration));
-    return isClosed ? { notebook: this.notes, from: from.notes, to: this.notes.mark } : null;
+    const notes = this.notes.between(from.notes, this.notes.mark);
+    return notes.uses.every(({ declaration }) => isOwn(declaration)) ? notes : null;
   }
 }
 

@@ -3,7 +3,7 @@ import type { Protocol } from '../generated/ast.ts';
 import { spanOf } from '../syntax.ts';
 import { Environment } from '../types/environment.ts';
 import { Elaboration } from './context.ts';
-import type { Passage } from './notes.ts';
+import type { Notes } from './notes.ts';
 import { type ElaboratedProtocol, elaborateProtocol } from './protocol.ts';
 import type { Scope } from './scope.ts';
 
@@ -32,7 +32,7 @@ export class KeptProtocol {
   constructor(
     private readonly node: Protocol,
     private readonly first: ElaboratedProtocol,
-    private readonly notes: Passage,
+    private readonly notes: Notes,
     { names, written }: Surroundings,
   ) {
     this.start = first.code.span.start;

@@ -20,19 +20,12 @@ export interface Notes {
 /** How many notes of each kind were taken up to a moment. */
 export type NotesMark = { readonly [Kind in keyof Notes]: number };
 
-/** What a notebook has taken between two moments. */
-export interface Passage {
-  readonly notebook: Notebook;
-  readonly from: NotesMark;
-  readonly to: NotesMark;
-}
-
 /** Takes the notes of one elaboration. Those of an earlier one are moved to their new places only when somebody reads them. */
 export class Notebook implements Notes {
   readonly declarations: Declaration[] = [];
   readonly uses: Use[] = [];
   readonly hovers: Hover[] = [];
-  private readonly repeated: { readonly at: NotesMark; readonly passage: Passage; readonly by: number }[] = [];
+  private readonly repeated: { readonly at: NotesMark; readonly notes: Notes; readonly by: number }[] = [];
   private whole: Notes | undefined;
 
   get mark(): NotesMark {
@@ -40,7 +33,7 @@ export class Notebook implements Notes {
   }
 
   /** What was noted between two moments, without what was repeated. */
-  private between(from: NotesMark, to: NotesMark): Notes {
+  between(from: NotesMark, to: NotesMark): Notes {
     return {
       declarations: this.declarations.slice(from.declarations, to.declarations),
       uses: this.uses.slice(from.uses, to.uses),
@@ -49,8 +42,8 @@ export class Notebook implements Notes {
   }
 
   /** Notes again what was noted of a text that now stands so many characters further on, and that refers to nothing else in its file. */
-  repeat(passage: Passage, by: number): void {
-    this.repeated.push({ at: this.mark, passage, by });
+  repeat(notes: Notes, by: number): void {
+    this.repeated.push({ at: this.mark, notes, by });
   }
 
   /** Everything, once the elaboration is over. */
@@ -62,8 +55,7 @@ export class Notebook implements Notes {
   private joined(): Notes {
     const parts: Notes[] = [];
     let from: NotesMark = { declarations: 0, uses: 0, hovers: 0 };
-    for (const { at, passage, by } of this.repeated) {
-      const notes = passage.notebook.between(passage.from, passage.to);
+    for (const { at, notes, by } of this.repeated) {
       parts.push(this.between(from, at), by === 0 ? notes : movedNotes(notes, by));
       from = at;
     }
