@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { closeSync, fstatSync, mkdirSync, openSync, readFileSync, readSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { getHeapCodeStatistics } from 'node:v8';
 import type { Script } from 'node:vm';
@@ -26,9 +26,10 @@ export class Compiled {
 
   constructor(private readonly file: string) {}
 
-  read(): Buffer | undefined {
+  /** `spare` is written over if it is large enough: memory that was used before is faster to fill. */
+  read(spare: Buffer): Buffer | undefined {
     try {
-      const content = readFileSync(this.file);
+      const content = readInto(spare, this.file);
       const data = content.subarray(At.data);
       // V8 would crash on damaged ones.
       if (zlib.crc32(data) !== content.readUInt32LE(At.checksum)) return undefined;
@@ -70,5 +71,14 @@ export class Compiled {
     head.writeUInt32LE(zlib.crc32(data), At.checksum);
     writeFileSync(written, Buffer.concat([head, data]));
     renameSync(written, this.file);
+  }
+}
+
+function readInto(spare: Buffer, file: string): Buffer {
+  const descriptor = openSync(file, 'r');
+  try {
+    return fstatSync(descriptor).size > spare.length ? readFileSync(descriptor) : spare.subarray(0, readSync(descriptor, spare));
+  } finally {
+    closeSync(descriptor);
   }
 }

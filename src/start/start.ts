@@ -27,10 +27,7 @@ export async function start(part: Part, name: string): Promise<void> {
     new Compiled(join(__dirname, '../cache', `${name}-${each}-${process.versions.v8}-${process.arch}`));
   const kept = keptOf(part);
   // A short command ends its analyst before that can keep anything: what the command has compiled serves it too.
-  const script = new Script(readFileSync(path, 'latin1'), {
-    filename: path,
-    cachedData: kept.read() ?? (part === 'analysis' ? keptOf('cli').read() : undefined),
-  });
+  const script = scriptOf(path, (spare) => kept.read(spare) ?? (part === 'analysis' ? keptOf('cli').read(spare) : undefined));
   const module = { exports: {} as Bundle };
   script.runInThisContext()(require, module, pathToFileURL(path).href);
   loaded = module.exports;
@@ -38,11 +35,19 @@ export async function start(part: Part, name: string): Promise<void> {
     optimize('own');
     kept.keep(script, part === 'cli' ? process.argv.join(' ') : undefined);
   });
+  // All is done and written by then. Left to itself, Node would first give its memory back page by page.
+  if (part === 'cli') process.once('beforeExit', () => process.exit());
   await loaded.parts[part](early);
   if (part !== 'analysis') return;
   // An analyst is ended from outside and has no last moment: the end of its first task does.
   const { parentPort } = await import('node:worker_threads');
   parentPort?.once('message', () => setImmediate(() => kept.keep(script)));
+}
+
+function scriptOf(path: string, compiled: (spare: Buffer) => Buffer | undefined): Script {
+  const bytes = readFileSync(path);
+  const source = bytes.toString('latin1');
+  return new Script(source, { filename: path, cachedData: compiled(bytes) });
 }
 
 /** Commands that simulate wait for their first worker, which takes longer to start than they do: it begins before all else. */
