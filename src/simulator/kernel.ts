@@ -1,9 +1,9 @@
 import type { Random } from '../base/random.ts';
 import type { CallHandle, Instance, Program, UsedAnswer } from '../compiler/program.ts';
 import { RuntimeFailure } from '../compiler/program.ts';
-import { relayedCallBytes } from '../model/message-size.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { System } from '../model/system.ts';
+import { Arrivals } from './arrivals.ts';
 import type { Calls } from './calls.ts';
 import { ComposedHost, Composition, isComposed } from './composition.ts';
 import type { CoverageRecorder, RunObserver } from './coverage-recorder.ts';
@@ -56,6 +56,7 @@ export class Kernel {
   readonly cut: Cut;
   readonly routing: Routing;
   readonly network: Network;
+  readonly arrivals: Arrivals;
   readonly hosts: readonly DeploymentHost[];
   /** Null where no protocol uses another. */
   readonly composition: Composition | null;
@@ -69,8 +70,6 @@ export class Kernel {
   /** The workloads' calls; set before the run begins. */
   calls: Calls | null = null;
 
-  private readonly serviceDraws: Random;
-  private readonly omissionDraws: Random;
   /** Who acts, for messages about errors. */
   private actor = -1;
   private actorHost: DeploymentHost | null = null;
@@ -99,8 +98,7 @@ export class Kernel {
     this.liars = new Liars(this);
     this.held = new HeldMessages(this);
     this.violations = new ViolationLog(this);
-    this.serviceDraws = this.random('service');
-    this.omissionDraws = this.random('omission');
+    this.arrivals = new Arrivals(this);
     const byDeployment = system.deployments.map(({ index }) => programOf(system, index, programs));
     coverage?.attach(this);
     this.recorder = trace ? new Recorder(this, byDeployment, limits, trace === true ? null : trace) : coverage;
@@ -240,16 +238,16 @@ export class Kernel {
       switch ((store.cells[slot << 3] as number) & 15) {
         case EventCode.arrive:
           if (this.cut.active === false && !this.status.mayHave(Flag.hindersArrival)) this.handle(slot);
-          else this.arrive(slot);
+          else this.arrivals.arrive(slot);
           break;
         case EventCode.served:
-          this.served(slot);
+          this.arrivals.served(slot);
           break;
         case EventCode.timer:
           this.timer(slot);
           break;
         case EventCode.relay:
-          this.relay(slot);
+          this.arrivals.relay(slot);
           break;
         default:
           this.task(slot);
@@ -268,105 +266,8 @@ export class Kernel {
 
   // ---- messages -----------------------------------------------------------------------------------------------------
 
-  private arrive(slot: number): void {
-    const { cells } = this.store;
-    const at = slot << 3;
-    const node = cells[at + Cell.node] as number;
-    if (this.cut.active && this.cut.separates(cells[at + Cell.hop] as number, node)) {
-      this.lose(slot);
-      return;
-    }
-    const { status } = this;
-    if (status.has(node, Flag.catchesUp)) this.held.hold(slot, node);
-    else if (status.isDown(node)) this.miss(slot, node);
-    else if (status.has(node, Flag.omitsReceive) && this.omissionDraws.chance(status.omitsReceipts[node] as number)) this.lose(slot);
-    else if (status.has(node, Flag.paused)) this.held.hold(slot, node);
-    else if (status.has(node, Flag.queues)) this.enqueue(slot, node);
-    else this.handle(slot);
-  }
-
-  enqueue(slot: number, node: number): void {
-    const { status, store } = this;
-    if (status.busy[node] === 0) {
-      this.serve(slot, node);
-      return;
-    }
-    store.waiting[slot] = -1;
-    if ((status.queueHead[node] as number) < 0) status.queueHead[node] = slot;
-    else store.waiting[status.queueTail[node] as number] = slot;
-    status.queueTail[node] = slot;
-  }
-
-  /** Begins the service of a message; its handler runs when the service is over. */
-  private serve(slot: number, node: number): void {
-    const { status, store } = this;
-    const at = slot << 3;
-    status.busy[node] = 1;
-    store.cells[at + Cell.head] = (store.cells[at + Cell.head] as number) | EventCode.served;
-    store.cells[at + Cell.hop] = status.epoch[node] as number;
-    const time = (status.service[node]?.draw(this.serviceDraws) ?? 0) * (status.slowness[node] as number);
-    const done = this.now + Math.floor(time + 0.5);
-    // A service that outlasts the run keeps its node busy to the end.
-    if (done > this.end) store.release(slot);
-    else store.queue.push(slot, done);
-  }
-
-  private served(slot: number): void {
-    const { status, store } = this;
-    const at = slot << 3;
-    const node = store.cells[at + Cell.node] as number;
-    if (store.cells[at + Cell.hop] !== status.epoch[node]) {
-      this.lose(slot);
-      return;
-    }
-    // The work of a node that stands still ends when it goes on.
-    if (status.has(node, Flag.paused)) {
-      const until = status.pausedUntil[node] as number;
-      // One that stands still to the end of the run never does.
-      if (until > this.end) store.release(slot);
-      else store.queue.push(slot, until);
-      return;
-    }
-    status.busy[node] = 0;
-    const next = status.queueHead[node] as number;
-    if (next >= 0) {
-      status.queueHead[node] = store.waiting[next] as number;
-      this.serve(next, node);
-    }
-    this.handle(slot);
-  }
-
-  /** What waits at a node that goes down is lost. */
-  dropQueue(node: number): void {
-    const { status, store } = this;
-    status.epoch[node] = (status.epoch[node] as number) + 1;
-    status.busy[node] = 0;
-    let slot = status.queueHead[node] as number;
-    status.queueHead[node] = -1;
-    for (const held of this.held.take(node)) this.lose(held);
-    while (slot >= 0) {
-      const next = store.waiting[slot] as number;
-      this.lose(slot);
-      slot = next;
-    }
-  }
-
-  /** What comes to a node that is down is lost. */
-  private miss(slot: number, node: number): void {
-    const { cells, payloads } = this.store;
-    const payload = payloads[slot];
-    const number = cells[(slot << 3) + Cell.number] as number;
-    this.cause = cells[(slot << 3) + Cell.depth] as number;
-    this.lose(slot);
-    this.calls?.missed(payload, node, number);
-  }
-
-  private lose(slot: number): void {
-    this.digest.add(this.now, 1, this.store.cells[(slot << 3) + Cell.number] as number);
-    this.network.drop(slot);
-  }
-
-  private handle(slot: number): void {
+  /** Lets the receiver of a message handle it now. */
+  handle(slot: number): void {
     const { cells, payloads } = this.store;
     const at = slot << 3;
     const head = cells[at] as number;
@@ -407,42 +308,6 @@ export class Kernel {
     if (answer instanceof Refusal) this.calls?.refused(answer);
     else if (this.composition !== null && answer.call instanceof UsedCall) this.composition.arrived(answer.call, sender, answer.value);
     else this.calls?.answered(answer.call, sender, answer.value, this.cause & 0xffff);
-  }
-
-  /** Passes a message on; relays forward what they receive as fast as they can. */
-  private relay(slot: number): void {
-    const { status, cut } = this;
-    const { cells, payloads } = this.store;
-    const at = slot << 3;
-    const node = cells[at + Cell.node] as number;
-    if (status.isDown(node) || cut.separates(cells[at + Cell.hop] as number, node)) {
-      this.lose(slot);
-      return;
-    }
-    if (status.has(node, Flag.paused)) {
-      this.held.hold(slot, node);
-      return;
-    }
-    const head = (cells[at] as number) & ~15;
-    const index = cells[at + Cell.index] as number;
-    this.cause = cells[at + Cell.depth] as number;
-    cells[at] = head;
-    cells[at + Cell.depth] = this.cause & 0xffff;
-    this.digest.add(this.now, cells[at + Cell.number] as number, node);
-    let bytes = relayedCallBytes;
-    if (((head >> 4) & 3) === Category.protocol) {
-      const host = this.hosts[head >> 8] as DeploymentHost;
-      if (status.has(node, Flag.lies)) {
-        const told = this.liars.relayed(host, node, index, payloads[slot] as object);
-        if (told === null) {
-          this.network.drop(slot);
-          return;
-        }
-        payloads[slot] = told;
-      }
-      bytes = host.program.sizeOf(index, payloads[slot] as object);
-    }
-    this.network.forward(slot, node, bytes);
   }
 
   // ---- timers and tasks ---------------------------------------------------------------------------------------------

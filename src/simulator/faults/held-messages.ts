@@ -51,7 +51,7 @@ export class HeldMessages {
       const at = slot << 3;
       const head = store.cells[at + Cell.head] as number;
       if ((head & 15) === EventCode.relay) store.queue.push(slot, now);
-      else if (status.has(node, Flag.queues)) this.kernel.enqueue(slot, node);
+      else if (status.has(node, Flag.queues)) this.kernel.arrivals.enqueue(slot, node);
       else {
         // Like a message whose service is over: what cuts it off now comes too late.
         store.cells[at + Cell.head] = head | EventCode.served;

@@ -136,7 +136,7 @@ export class NodeDowns {
     kernel.digest.add(kernel.now, 2, node);
     kernel.recorder?.note(EventKind.crash, node, '', lossText(loses));
     status.setFlag(node, Flag.paused, false);
-    kernel.dropQueue(node);
+    kernel.arrivals.dropQueue(node);
     for (const host of kernel.hosts) {
       const instance = host.instances[node];
       if (!instance) continue;
