@@ -4,6 +4,7 @@ import type { RunProgress, RunReport, RunRequest } from './api.ts';
 import { Part } from './campaign-part.ts';
 import { type CampaignRecord, PartRecord, type Shard } from './campaign-record.ts';
 import type { Assignment, Crew, Death, PoolTask } from './pool-task.ts';
+import { received } from './sent-result.ts';
 import type { WorkerMessage } from './worker-messages.ts';
 
 export interface CampaignHooks {
@@ -84,7 +85,7 @@ export class Campaign implements PoolTask<RunReport> {
     } else if (message.kind === 'ran') part.ended(message.milliseconds);
     else if (message.kind === 'concluded') {
       part.concluding = false;
-      part.result = message.result;
+      part.result = received(message.sent);
     } else if (message.kind === 'refused') {
       if (part.concluding) part.concluding = false;
       else part.ended();

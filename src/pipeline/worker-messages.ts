@@ -1,13 +1,13 @@
 import type { Finding } from '../base/finding.ts';
 import type { CoverageData } from '../simulator/coverage.ts';
 import type { LostSeed } from '../simulator/lost-seeds.ts';
-import type { ScenarioResult } from '../simulator/result.ts';
 import type { ShrinkOptions } from '../simulator/shrink/shrink-result.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { RunReport, RunRequest } from './api.ts';
 import type { StoredBlock } from './campaign-record.ts';
 import type { Seat } from './crew-memory.ts';
 import type { Plan, PlannedPart } from './plan.ts';
+import type { SentResult } from './sent-result.ts';
 
 /** What the pool tells a worker. Every order but `begin` and `forget` is answered by one message that ends it. */
 export type WorkerOrder =
@@ -40,7 +40,7 @@ export type WorkerMessage =
   /** ms that the seeds took, without what had to be compiled first. */
   | { readonly kind: 'ran'; readonly milliseconds: number }
   | { readonly kind: 'planned'; readonly plan: Plan }
-  | { readonly kind: 'concluded'; readonly result: ScenarioResult }
+  | { readonly kind: 'concluded'; readonly sent: SentResult }
   /** The next rows of a trace, in order. No more than `partsAhead` of them are on their way. */
   | { readonly kind: 'rows'; readonly part: Trace }
   /** The trace is whole, with the digest of its run; null: it was stopped. */

@@ -5,6 +5,7 @@ import { RunningCode } from '../model/running-code.ts';
 import { addCoverage, type CoverageData } from '../simulator/coverage.ts';
 import { reachedLimit } from '../simulator/judged-seed.ts';
 import { encodeOutcome } from '../simulator/outcome-text.ts';
+import { buffersOf } from '../simulator/packed-trace.ts';
 import { concludeScenario, SeedRunner } from '../simulator/scenario.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { RunRequest } from './api.ts';
@@ -13,6 +14,7 @@ import { runExplorations } from './explore.ts';
 import { type Plan, type PlannedPart, planOf, setUp } from './plan.ts';
 import { type PreparedSystem, PreparedSystems } from './prepared-system.ts';
 import { SeedBlockBuilder } from './seed-block.ts';
+import { toSend } from './sent-result.ts';
 import { judgedSeeds } from './stored-seeds.ts';
 import { streamTrace } from './stream-trace.ts';
 import type { Port } from './threads.ts';
@@ -123,7 +125,8 @@ class SimulationWorker {
     };
     const { running, request } = this.known(campaign);
     const seeds = judgedSeeds(runs.blocks, openBlock, { code: request.code, running, scenario: runner.setup.scenario });
-    this.tell({ kind: 'concluded', result: concludeScenario(runner, { ...runs, seeds, onShrink }) });
+    const sent = toSend(concludeScenario(runner, { ...runs, seeds, onShrink }));
+    this.port.post({ kind: 'concluded', sent }, sent.packed ? buffersOf(sent.packed) : []);
   }
 
   private trace({ campaign, variant, seed }: Extract<WorkerOrder, { kind: 'trace' }>): void {

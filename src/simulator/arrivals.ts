@@ -26,7 +26,7 @@ export class Arrivals {
     else if (status.has(node, Flag.omitsReceive) && this.omissionDraws.chance(status.omitsReceipts[node] as number)) this.lose(slot);
     else if (status.has(node, Flag.paused)) held.hold(slot, node);
     else if (status.has(node, Flag.queues)) this.enqueue(slot, node);
-    else this.kernel.handle(slot);
+    else this.kernel.handle(slot, null);
   }
 
   enqueue(slot: number, node: number): void {
@@ -77,7 +77,7 @@ export class Arrivals {
       status.queueHead[node] = store.waiting[next] as number;
       this.serve(next, node);
     }
-    this.kernel.handle(slot);
+    this.kernel.handle(slot, null);
   }
 
   /** What waits at a node that goes down is lost. */

@@ -1,9 +1,11 @@
 import { isPlain } from '../compiler/layout.ts';
 import type { CallHandle, Instance, Program } from '../compiler/program.ts';
+import type { Deployment } from '../model/system.ts';
 import { type CoverageData, countFingerprint, type DeploymentCoverage, emptyCoverage } from './coverage.ts';
 import { Category } from './event-store.ts';
 import type { Kernel } from './kernel.ts';
 import type { Recorder } from './recorder.ts';
+import type { StateObserver } from './state-recorder.ts';
 import { EventKind, type EventKindValue, type Trace } from './trace.ts';
 
 /** What a kernel tells of a run as it goes: to a trace, or to who counts what it exercises. */
@@ -51,6 +53,10 @@ export class CoverageRecorder implements RunObserver {
 
   sent(category: number, deployment: number, _from: number, _to: number, index: number): void {
     if (category === Category.protocol) raise(this.of(deployment).sent, index);
+  }
+
+  sentToAll({ index: deployment, members }: Deployment, _from: number, index: number): void {
+    raise(this.of(deployment).sent, index, members.length - 1);
   }
 
   delivered(category: number, deployment: number, _from: number, _to: number, index: number): void {
@@ -104,8 +110,12 @@ export class CoverageRecorder implements RunObserver {
     if (kinds.length > 0) this.data.faults[kinds.sort().join(' + ')] = 1;
   }
 
+  stateObserver(deployment: number): StateObserver {
+    return { changed: (node, instance) => this.stateChanged(deployment, node, instance) };
+  }
+
   /** Fingerprints what the node's plain variables hold now; collections would cost more to read than the run. */
-  stateChanged(deployment: number, node: number, instance: Instance): void {
+  private stateChanged(deployment: number, node: number, instance: Instance): void {
     if (this.states.size === 0) this.fingerprintAll();
     this.fingerprint(deployment, node, instance);
     this.data.changes += 1;
@@ -154,8 +164,8 @@ export class CoverageRecorder implements RunObserver {
   }
 }
 
-function raise(counts: number[], index: number): void {
-  counts[index] = (counts[index] ?? 0) + 1;
+function raise(counts: number[], index: number, by = 1): void {
+  counts[index] = (counts[index] ?? 0) + by;
 }
 
 /** Murmur3's last step: every bit of the value moves every bit of what comes out. */

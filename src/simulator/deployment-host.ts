@@ -9,6 +9,7 @@ import type { Kernel } from './kernel.ts';
 import { Flag } from './node-status.ts';
 import { PropertyMonitor } from './property-monitor.ts';
 import { Sampler } from './sampler.ts';
+import type { StateObserver } from './state-recorder.ts';
 
 /** What happened of one declared event over a run. */
 export interface EventTally {
@@ -34,6 +35,7 @@ export class DeploymentHost implements Host {
   readonly monitor: PropertyMonitor;
   readonly tallies: readonly EventTally[];
 
+  private readonly stateObserver: StateObserver | null;
   private readonly timerCount: number;
   /** When a timer is due, -1 for not set; by node * timerCount + timer. */
   private readonly due: Float64Array;
@@ -53,6 +55,7 @@ export class DeploymentHost implements Host {
     const nodes = kernel.system.nodes.length;
     this.index = deployment.index;
     this.members = deployment.members;
+    this.stateObserver = kernel.recorder?.stateObserver(deployment.index) ?? null;
     this.timerCount = program.timers.length;
     const timers = nodes * this.timerCount;
     this.due = new Float64Array(timers).fill(-1);
@@ -82,12 +85,11 @@ export class DeploymentHost implements Host {
   }
 
   broadcast(node: number, message: number, payload: Payload): void {
-    const { members } = this;
     if (this.kernel.status.has(node, Flag.lies)) {
-      for (const member of members) if (member !== node) this.kernel.liars.send(this, node, member, message, payload);
+      for (const member of this.members) if (member !== node) this.kernel.liars.send(this, node, member, message, payload);
       return;
     }
-    this.kernel.network.broadcast(this.index, node, members, message, payload, this.program.sizeOf(message, payload));
+    this.kernel.network.broadcast(this, node, message, payload, this.program.sizeOf(message, payload));
   }
 
   setTimer(node: number, timer: number, delay: number): void {
@@ -205,7 +207,7 @@ export class DeploymentHost implements Host {
     this.kernel.digest.addCount(this.fuel, dirty, node);
     if (dirty === 0) return;
     instance.dirty = 0;
-    if (this.kernel.recorder !== null) this.kernel.recorder.stateChanged(this.index, node, instance, dirty);
+    if (this.stateObserver !== null) this.stateObserver.changed(node, instance, dirty);
     if ((dirty & this.monitor.reads) !== 0) this.monitor.check(node, dirty);
   }
 

@@ -18,12 +18,14 @@ export class Digest {
   }
 
   private mix(low: number, high: number, what: number, where: number): void {
-    let a = Math.imul(this.a ^ low, 0xcc9e_2d51);
+    // Shorter code, so that the engine inlines it twice into a step.
+    const { imul } = Math;
+    let a = imul(this.a ^ low, 0xcc9e_2d51);
     a = (a << 15) | (a >>> 17);
-    a = Math.imul(a ^ what, 0x1b87_3593);
-    let b = Math.imul(this.b ^ where, 0x85eb_ca6b);
+    a = imul(a ^ what, 0x1b87_3593);
+    let b = imul(this.b ^ where, 0x85eb_ca6b);
     b = (b << 13) | (b >>> 19);
-    b = Math.imul(b ^ high, 0xc2b2_ae35);
+    b = imul(b ^ high, 0xc2b2_ae35);
     this.a = (a + (b >>> 16)) | 0;
     this.b = (b ^ (this.a + (a >>> 15))) | 0;
   }

@@ -2,8 +2,11 @@ import { EventHeap } from './event-heap.ts';
 import { FarCalendar } from './far-calendar.ts';
 import { sortBucket } from './sort-bucket.ts';
 
-/** The buckets are this many of the far calendar's spans, so that at least all but one lie ahead. A power of two. */
-const spansAhead = 8;
+enum Calendar {
+  /** The buckets are this many of the far calendar's spans, so that at least all but one lie ahead. A power of two. */
+  spansAhead = 8,
+}
+
 /** Events after which the queue looks how far apart they are. */
 const stretch = 64;
 /** How far an event may have to look for its place among those of the bucket at hand. */
@@ -27,6 +30,8 @@ export class EventQueue {
 
   /** Buckets a ns: a power of two, so that the bucket of a time is exact. */
   private perWidth = 1;
+  /** Of a bucket, ns. */
+  private width = 1;
   private mask = 0;
   /** By bucket modulo their number: the event pushed last, linked to those before it. */
   private heads = new Int32Array(0);
@@ -81,15 +86,33 @@ export class EventQueue {
     else this.far.push(slot, time, this.next);
   }
 
+  /**
+   * Adds the events in the slots `first + start` to before `first + end`, which come `delays[start]` … ns from now. Stops at the first
+   * one that has no delay, one above `longest`, or no bucket. Returns its place in `delays`, or `end`.
+   */
+  pushMany(first: number, delays: Float64Array, start: number, end: number, longest: number): number {
+    if (first + end > this.times.length) this.grow(first + end);
+    const { times, now, bound, horizon, perWidth, mask } = this;
+    let at = start | 0;
+    for (; at < end; at += 1) {
+      const delay = delays[at] as number;
+      const time = now + delay;
+      if (delay === 0 || delay > longest || time < bound || time >= horizon) break;
+      times[first + at] = time;
+      this.link(first + at, (time * perWidth) & mask);
+    }
+    this.pushed += at - start;
+    return at;
+  }
+
   pushMessage(slot: number, time: number): void {
     this.push(slot, time);
   }
 
   /** The next event, or -1 when there is none; `now` becomes its time. */
   pop(): number {
-    const slot = this.upcoming();
+    const slot = this.takeNext();
     if (slot < 0) return -1;
-    this.first = this.next[slot] as number;
     this.now = this.times[slot] as number;
     this.popped += 1;
     if (this.popped >= this.lookAfter) this.look();
@@ -98,28 +121,23 @@ export class EventQueue {
 
   /** Time of the next event, ns; Infinity when there is none. */
   nextTime(): number {
-    const slot = this.upcoming();
+    const slot = this.takeNext();
     if (slot < 0) return Number.POSITIVE_INFINITY;
     const time = this.times[slot] as number;
-    if (slot !== this.first) {
-      this.first = slot;
-      this.bound = Math.max(this.bound, this.bucketEnd(time));
-    }
+    // It goes back as the first of the sorted ones.
+    this.next[slot] = this.first;
+    this.first = slot;
+    this.bound = Math.max(this.bound, this.bucketEnd(time));
     return time;
   }
 
-  /** The next event, linked to the sorted ones after it; -1 when there is none. */
-  private upcoming(): number {
-    if (this.late.size > 0) return this.upcomingBesideLate();
-    return this.first < 0 ? this.takeBucket() : this.first;
-  }
-
-  private upcomingBesideLate(): number {
+  /** Takes out the next event; -1 when there is none. */
+  private takeNext(): number {
     const { late, first } = this;
-    if (first >= 0 && (this.times[first] as number) <= late.firstTime) return first;
-    const slot = late.pop();
-    this.next[slot] = first;
-    return slot;
+    if (late.size > 0 && (first < 0 || late.firstTime < (this.times[first] as number))) return late.pop();
+    if (first < 0) return this.takeBucket();
+    this.first = this.next[first] as number;
+    return first;
   }
 
   private link(slot: number, bucket: number): void {
@@ -148,24 +166,38 @@ export class EventQueue {
     else next[before] = slot;
   }
 
-  /** Takes out the next bucket that holds something, and returns its first event, linked to the others; -1 when there is none. */
+  /** Takes out the next bucket that holds something. Returns its first event, and the others become the sorted ones; -1 for none. */
   private takeBucket(): number {
-    const { occupied, heads } = this;
-    if (occupied[this.word] === 0 && !this.nextWord()) return -1;
-    const { word } = this;
+    const { occupied, heads, word } = this;
     const bits = occupied[word] as number;
+    if (bits === 0) return this.nextWord() ? this.takeBucket() | 0 : -1;
     const bit = Math.clz32(bits);
     occupied[word] = bits ^ (0x80000000 >>> bit);
     const bucket = (word << 5) | bit;
     const slot = heads[bucket] as number;
     heads[bucket] = -1;
-    if ((this.next[slot] as number) < 0) return slot;
-    this.bound = this.bucketEnd(this.times[slot] as number);
-    return sortBucket(slot, this.times, this.next);
+    return (this.next[slot] as number) < 0 ? slot : this.sort(slot) | 0;
+  }
+
+  /** The same for a bucket of several events, given the one pushed last. Most such buckets hold two. */
+  private sort(newest: number): number {
+    const { times, next } = this;
+    const time = times[newest] as number;
+    this.bound = this.bucketEnd(time);
+    const older = next[newest] as number;
+    if ((next[older] as number) < 0) {
+      const slot = time < (times[older] as number) ? newest : older;
+      next[newest] = -1;
+      this.first = slot === newest ? older : newest;
+      return slot;
+    }
+    const slot = sortBucket(newest, times, next);
+    this.first = next[slot] as number;
+    return slot;
   }
 
   private bucketEnd(time: number): number {
-    return (Math.floor(time * this.perWidth) + 1) / this.perWidth;
+    return (Math.floor(time * this.perWidth) + 1) * this.width;
   }
 
   /** Moves on to the next word of `occupied` that is not zero. */
@@ -173,7 +205,7 @@ export class EventQueue {
     if (this.size === 0) return false;
     const { occupied } = this;
     const wordMask = occupied.length - 1;
-    const spanMask = occupied.length / spansAhead - 1;
+    const spanMask = occupied.length / Calendar.spansAhead - 1;
     let { word } = this;
     let empty = 0;
     do {
@@ -192,8 +224,8 @@ export class EventQueue {
   private skipToFar(): number {
     const { far, occupied } = this;
     far.skip(this.next);
-    const word = (far.first * (occupied.length / spansAhead)) & (occupied.length - 1);
-    for (let ahead = 0; ahead < spansAhead; ahead += 1) this.deal();
+    const word = (far.first * (occupied.length / Calendar.spansAhead)) & (occupied.length - 1);
+    for (let ahead = 0; ahead < Calendar.spansAhead; ahead += 1) this.deal();
     return word;
   }
 
@@ -255,14 +287,15 @@ export class EventQueue {
 
   /** Empty buckets from `now` on. */
   private layOut(width: number, buckets: number): void {
+    this.width = width;
     this.perWidth = 1 / width;
     this.mask = (buckets - 1) | 0;
     this.heads = new Int32Array(buckets).fill(-1);
     this.occupied = new Int32Array(buckets / 32);
     this.word = ((this.now * this.perWidth) & this.mask) >> 5;
     this.bound = 0;
-    const span = (width * buckets) / spansAhead;
-    this.far.reset(Math.floor(this.now / span) + spansAhead, span);
+    const span = (width * buckets) / Calendar.spansAhead;
+    this.far.reset(Math.floor(this.now / span) + Calendar.spansAhead, span);
     this.horizon = this.far.firstStart;
   }
 

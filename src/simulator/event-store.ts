@@ -1,8 +1,10 @@
+import { grown } from '../base/grown.ts';
+import type { Broadcast } from './broadcasts.ts';
 import { EventQueue } from './event-queue.ts';
 
 /**
  * The events of a run as columns: eight integers an event in one cache line, and a reference to a payload. Slots are
- * used again, so a run allocates nothing per event.
+ * used again, so a run allocates nothing per event. The slots of a `Broadcast` use neither.
  */
 export enum Cell {
   /** EventCode | category << 4 | deployment << 8. */
@@ -71,20 +73,55 @@ export class EventStore {
   live = 0;
   /** The slot that was released last, -1 for none; its `Cell.target` is the one released before. */
   private free = -1;
+  /** Slots from here on were never used. */
+  private used = 0;
+  /** By eight slots: the broadcast that they belong to; null where they have cells. */
+  private broadcasts: (Broadcast | null)[] = Array.from({ length: 128 >> 3 }, () => null);
 
   /** A slot for a new event; its cells hold rubbish. */
   take(): number {
     const slot = this.free;
     this.live += 1;
-    if (slot < 0) return this.unused();
+    if (slot < 0) return this.unused(1);
     this.free = this.cells[(slot << 3) + Cell.target] as number;
     return slot;
   }
 
-  /** Where none is free, all slots so far are alive: the next one. */
-  private unused(): number {
-    if (this.live > this.payloads.length) this.grow();
-    return this.live - 1;
+  /** Gives a broadcast so many slots in a row, for good. Returns the first. */
+  reserve(broadcast: Broadcast, count: number): number {
+    this.unused(-this.used & 7);
+    const first = this.unused((count + 7) & ~7);
+    this.broadcasts.fill(broadcast, first >> 3, this.used >> 3);
+    return first;
+  }
+
+  /** The broadcast of which a slot is a message; null for an event with cells. */
+  broadcastOf(slot: number): Broadcast | null {
+    return this.broadcasts[slot >> 3] as Broadcast | null;
+  }
+
+  /** The first of so many slots that were never used. */
+  private unused(count: number): number {
+    const first = this.used;
+    this.used = first + count;
+    while (this.used > this.payloads.length) this.grow();
+    return first;
+  }
+
+  /** Makes a slot a message that is at its sender. `head` and `depth` are as in `Cell`. */
+  write(slot: number, head: number, from: number, to: number, index: number, number: number, depth: number, payload: unknown): void {
+    const { cells } = this;
+    const at = slot << 3;
+    // Without `| 0`, the engine takes each for a fraction at first.
+    cells[at | Cell.head] = head | 0;
+    cells[at | Cell.node] = to | 0;
+    cells[at | Cell.sender] = from | 0;
+    cells[at | Cell.index] = index | 0;
+    cells[at | Cell.number] = number | 0;
+    cells[at | Cell.depth] = depth | 0;
+    cells[at | Cell.hop] = from | 0;
+    cells[at | Cell.target] = to | 0;
+    this.payloads[slot] = payload;
   }
 
   /** A slot for an event that is like another. */
@@ -113,14 +150,9 @@ export class EventStore {
 
   private grow(): void {
     const length = this.payloads.length * 2;
-    this.cells = enlarged(this.cells, 8 * length);
-    this.waiting = enlarged(this.waiting, length);
+    this.cells = grown(this.cells, 8 * length);
+    this.waiting = grown(this.waiting, length);
     for (let at = this.payloads.length; at < length; at += 1) this.payloads.push(null);
+    while (this.broadcasts.length < length >> 3) this.broadcasts.push(null);
   }
-}
-
-function enlarged(from: Int32Array, length: number): Int32Array<ArrayBuffer> {
-  const to = new Int32Array(length);
-  to.set(from);
-  return to;
 }

@@ -4,6 +4,7 @@ import { RuntimeFailure } from '../compiler/program.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { System } from '../model/system.ts';
 import { Arrivals } from './arrivals.ts';
+import type { Broadcast } from './broadcasts.ts';
 import type { Calls } from './calls.ts';
 import { ComposedHost, Composition, isComposed } from './composition.ts';
 import type { CoverageRecorder, RunObserver } from './coverage-recorder.ts';
@@ -30,8 +31,10 @@ import { UsedCall } from './used-call.ts';
 import { ViolationLog } from './violation-log.ts';
 import { isWritten, WrittenOrder } from './written-order.ts';
 
-/** How many events pass between two looks at `shouldStop`. */
-const eventsPerLook = 4096;
+enum Look {
+  /** How many events pass between two looks at `shouldStop`. A power of two. */
+  events = 4096,
+}
 
 /**
  * One run: takes the next event and lets its node act, until nothing is left or the scenario's time is up. What acts and
@@ -144,9 +147,19 @@ export class Kernel {
 
   /** The bits of `Cell.depth` for an event that follows the running one within the same instant. */
   nextInInstant(): number {
-    const steps = (this.cause >> 16) + 1;
-    if (steps > this.limits.instantSteps) this.stopInstant(steps - 1);
-    return steps << 16;
+    const steps = this.cause >> 16;
+    if (this.isInstantFull) this.stopInstant(steps);
+    return (steps + 1) << 16;
+  }
+
+  /** `Cell.depth` of a message that the running handler sends to another node. */
+  depthOfSent(): number {
+    return Math.min((this.cause & 0xffff) + 1, 0xffff);
+  }
+
+  /** Whether one more event within this instant would be beyond the limit. */
+  get isInstantFull(): boolean {
+    return this.cause >> 16 >= this.limits.instantSteps;
   }
 
   // ---- the loop -----------------------------------------------------------------------------------------------------
@@ -224,34 +237,21 @@ export class Kernel {
   private loop(): void {
     const { store } = this;
     const { queue } = store;
-    let untilLook = eventsPerLook;
     for (;;) {
       const slot = queue.pop();
       if (slot < 0) return;
       this.now = queue.now;
       this.steps += 1;
-      untilLook -= 1;
-      if (untilLook <= 0) {
-        untilLook = eventsPerLook;
-        this.look();
-      }
-      switch ((store.cells[slot << 3] as number) & 15) {
-        case EventCode.arrive:
-          if (this.cut.active === false && !this.status.mayHave(Flag.hindersArrival)) this.handle(slot);
-          else this.arrivals.arrive(slot);
-          break;
-        case EventCode.served:
-          this.arrivals.served(slot);
-          break;
-        case EventCode.timer:
-          this.timer(slot);
-          break;
-        case EventCode.relay:
-          this.arrivals.relay(slot);
-          break;
-        default:
-          this.task(slot);
-      }
+      if ((this.steps & (Look.events - 1)) === 0) this.look();
+      const broadcast = store.broadcastOf(slot);
+      const code = broadcast === null ? (store.cells[slot << 3] as number) & 15 : EventCode.arrive;
+      if (code === EventCode.arrive) {
+        if (this.cut.active === false && !this.status.mayHave(Flag.hindersArrival)) this.handle(slot, broadcast);
+        else this.arrivals.arrive(broadcast === null ? slot : broadcast.separate(slot));
+      } else if (code === EventCode.timer) this.timer(slot);
+      else if (code === EventCode.served) this.arrivals.served(slot);
+      else if (code === EventCode.relay) this.arrivals.relay(slot);
+      else this.task(slot);
     }
   }
 
@@ -266,22 +266,40 @@ export class Kernel {
 
   // ---- messages -----------------------------------------------------------------------------------------------------
 
-  /** Lets the receiver of a message handle it now. */
-  handle(slot: number): void {
-    const { cells, payloads } = this.store;
-    const at = slot << 3;
-    const head = cells[at] as number;
-    const node = cells[at + Cell.node] as number;
-    const sender = cells[at + Cell.sender] as number;
-    const index = cells[at + Cell.index] as number;
-    const number = cells[at + Cell.number] as number;
-    const category = (head >> 4) & 3;
-    const host = this.hosts[head >> 8] as DeploymentHost;
-    const payload = payloads[slot];
-    this.cause = cells[at + Cell.depth] as number;
-    this.store.release(slot);
+  /**
+   * Lets the receiver of a message handle it now; `broadcast` is what the slot belongs to, if anything. One long function, which
+   * the engine doesn't inline into the loop: there, it would have no room left to inline the digest and the handler.
+   */
+  handle(slot: number, broadcast: Broadcast | null): void {
+    let category: number = Category.protocol;
+    let host: DeploymentHost;
+    let sender: number;
+    let node: number;
+    let index: number;
+    let number: number;
+    let payload: unknown;
+    if (broadcast !== null) {
+      ({ host, sender, index, payload } = broadcast);
+      node = broadcast.receiverOf(slot);
+      number = broadcast.numberOf(slot);
+      this.cause = broadcast.depth;
+      broadcast.release();
+    } else {
+      const { cells, payloads } = this.store;
+      const at = slot << 3;
+      const head = cells[at] as number;
+      category = (head >> 4) & 3;
+      host = this.hosts[head >> 8] as DeploymentHost;
+      sender = cells[at | Cell.sender] as number;
+      node = cells[at | Cell.node] as number;
+      index = cells[at | Cell.index] as number;
+      number = cells[at | Cell.number] as number;
+      payload = payloads[slot];
+      this.cause = cells[at | Cell.depth] as number;
+      this.store.release(slot);
+    }
     this.digest.add(this.now, number, Math.imul(node, 0x0001_0003) ^ (sender << 8) ^ (index << 4) ^ category);
-    if (this.recorder !== null) this.recorder.delivered(category, head >> 8, sender, node, index, number);
+    if (this.recorder !== null) this.recorder.delivered(category, host.index, sender, node, index, number);
     if (category === Category.answer) {
       this.answered(sender, payload as Refusal | UsedAnswer);
       return;

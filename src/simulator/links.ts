@@ -1,11 +1,21 @@
 import { routingCost } from '../model/distributions.ts';
-import type { LinkAttributes, System } from '../model/system.ts';
+import type { Deployment, LinkAttributes, System } from '../model/system.ts';
 import { Sampler } from './sampler.ts';
 
 /** Pairs up to this many (nodes squared) are looked up in a dense table: 8 MB of 16-bit classes. */
 const densePairsMax = 4_000_000;
 /** Pairs up to this many have a table of their latencies, which fits into the processor's cache. */
 const fewPairsMax = 16_384;
+
+/** A sender with more stretches than this has no list of them: the lists of all senders would take too much memory. */
+const stretchesMax = 256;
+
+/** Receivers of a broadcast that follow one another and have the same latency: their places among all receivers. */
+export interface Stretch {
+  readonly latency: Sampler;
+  readonly start: number;
+  end: number;
+}
 
 /** The physical network ready for use: the class of a pair of nodes, and each class's attributes as columns. */
 export class Links {
@@ -36,6 +46,8 @@ export class Links {
   private readonly dense: Int16Array;
   private readonly sparse: readonly Map<number, number>[];
   private readonly neighborLists: (readonly number[] | undefined)[];
+  /** By deployment * nodes + sender, as they are asked for. */
+  private readonly stretches: (readonly Stretch[] | null | undefined)[];
 
   constructor(system: System) {
     const { network } = system;
@@ -58,6 +70,7 @@ export class Links {
       this.hasLine[at] === 0 && this.loss[at] === 0 && this.duplicate[at] === 0 ? latency : null,
     );
     this.neighborLists = new Array<readonly number[] | undefined>(this.nodes);
+    this.stretches = new Array<readonly Stretch[] | null | undefined>(system.deployments.length * this.nodes);
 
     const dense = !network.complete && this.nodes * this.nodes <= densePairsMax;
     this.dense = new Int16Array(dense ? this.nodes * this.nodes : 0).fill(-1);
@@ -82,6 +95,30 @@ export class Links {
   private findPlain(from: number, to: number): Sampler | null {
     const linkClass = from === to ? -1 : this.classOf(from, to);
     return linkClass < 0 ? null : (this.plain[linkClass] as Sampler | null);
+  }
+
+  /** The plain latencies from a member of a deployment to all others, in their order; null where some link isn't plain. */
+  stretchesOf({ index, members }: Deployment, from: number): readonly Stretch[] | null {
+    let stretches = this.stretches[index * this.nodes + from];
+    if (stretches === undefined) {
+      stretches = this.findStretches(members, from);
+      this.stretches[index * this.nodes + from] = stretches;
+    }
+    return stretches;
+  }
+
+  private findStretches(members: readonly number[], from: number): readonly Stretch[] | null {
+    const stretches: Stretch[] = [];
+    for (const to of members) {
+      if (to === from) continue;
+      const latency = this.findPlain(from, to);
+      if (latency === null || stretches.length > stretchesMax) return null;
+      const last = stretches.at(-1);
+      const start = last?.end ?? 0;
+      if (last?.latency === latency) last.end += 1;
+      else stretches.push({ latency, start, end: start + 1 });
+    }
+    return stretches;
   }
 
   /** Nodes that `node` has a direct link to, ascending. */

@@ -1,6 +1,8 @@
 import type { Random } from '../base/random.ts';
-import type { CallHandle } from '../compiler/program.ts';
+import type { CallHandle, Payload } from '../compiler/program.ts';
 import type { FaultModel, Timing } from '../model/system.ts';
+import { Broadcasts } from './broadcasts.ts';
+import type { DeploymentHost } from './deployment-host.ts';
 import { Category, Cell, EventCode } from './event-store.ts';
 import { LinkFaults } from './faults/link-faults.ts';
 import type { Kernel } from './kernel.ts';
@@ -38,7 +40,9 @@ export class Network {
   /** When a line is free again, and when what was sent last on it arrives, ns. */
   private readonly freeAt: PairTable;
   private readonly lastArrival: PairTable;
-  private readonly delayBound: number;
+  /** Δ, ns; Infinity for none. */
+  readonly delayBound: number;
+  private readonly broadcasts: Broadcasts;
   private readonly gst: number;
 
   constructor(
@@ -57,6 +61,7 @@ export class Network {
     this.lastArrival = new PairTable(lines);
     this.linkFaults = new LinkFaults(kernel);
     this.delayBound = timing.model === 'asynchronous' ? Number.POSITIVE_INFINITY : (timing.delay ?? Number.POSITIVE_INFINITY);
+    this.broadcasts = new Broadcasts(kernel, this.latencyDraws);
     this.gst = timing.gst ?? 0;
     for (const budget of faultModel?.budgets ?? []) {
       if (budget.kind !== 'loss' && budget.kind !== 'duplicate') continue;
@@ -73,22 +78,27 @@ export class Network {
 
   /** Sends a message on behalf of the handler that is running, and returns its number. `bytes` is its size on the wire. */
   send(category: number, deployment: number, from: number, to: number, index: number, payload: unknown, bytes: number): number {
-    if (category === Category.protocol) {
-      this.count(deployment, from, 1, bytes);
-      if (this.isCalm(from)) return this.launchCalmly(deployment, from, to, index, payload, bytes);
-    }
-    return this.launch(category, deployment, from, to, index, payload, bytes);
+    const { kernel, numbers: number } = this;
+    if (category === Category.protocol) this.count(deployment, from, 1, bytes);
+    const plain = category === Category.protocol && this.isCalm(from) ? kernel.links.plainLatency(from, to) : null;
+    this.launch(category, deployment, from, to, index, payload, bytes, plain);
+    return number;
   }
 
   /** Sends a message of a protocol to all of its members but the sender. */
-  broadcast(deployment: number, from: number, members: readonly number[], index: number, payload: unknown, bytes: number): void {
-    this.count(deployment, from, members.length - 1, bytes);
+  broadcast(host: DeploymentHost, from: number, index: number, payload: Payload, bytes: number): void {
+    const { members } = host;
+    const { links } = this.kernel;
+    this.count(host.index, from, members.length - 1, bytes);
     const isCalm = this.isCalm(from);
+    if (isCalm && this.broadcasts.send(host, from, index, payload, this.numbers)) {
+      this.numbers = (this.numbers + members.length - 1) | 0;
+      return;
+    }
     for (let at = 0; at < members.length; at += 1) {
-      const member = members[at] as number;
-      if (member === from) continue;
-      if (isCalm) this.launchCalmly(deployment, from, member, index, payload, bytes);
-      else this.launch(Category.protocol, deployment, from, member, index, payload, bytes);
+      const to = members[at] as number;
+      if (to === from) continue;
+      this.launch(Category.protocol, host.index, from, to, index, payload, bytes, isCalm ? links.plainLatency(from, to) : null);
     }
   }
 
@@ -99,72 +109,51 @@ export class Network {
     return kernel.written === null && kernel.cut.active === false && this.linkFaults.active === false;
   }
 
-  /** What `launch` does with a protocol's message where all `isCalm`: over a plain link it only needs a latency. */
-  private launchCalmly(deployment: number, from: number, to: number, index: number, payload: unknown, bytes: number): number {
-    const { kernel } = this;
-    const { store, links, now } = kernel;
-    const plain = links.plainLatency(from, to);
-    if (plain === null) return this.launch(Category.protocol, deployment, from, to, index, payload, bytes);
-    const number = this.numbers;
-    this.numbers = (number + 1) | 0;
-    if (kernel.recorder !== null) kernel.recorder.sent(Category.protocol, deployment, from, to, index, number, payload);
-    let latency = plain.fixedTime < 0 ? plain.drawTime(this.latencyDraws) : plain.fixedTime;
-    if (latency > this.delayBound) latency = this.bounded(latency);
-    const time = now + latency;
-    if (time > kernel.end) return number;
-    const slot = store.take();
-    store.payloads[slot] = payload;
-    const { cells } = store;
-    const at = slot << 3;
-    const depth = Math.min((kernel.cause & 0xffff) + 1, 0xffff);
-    cells[at + Cell.head] = EventCode.arrive | (Category.protocol << 4) | (deployment << 8);
-    cells[at + Cell.node] = to | 0;
-    cells[at + Cell.sender] = from | 0;
-    cells[at + Cell.index] = index | 0;
-    cells[at + Cell.number] = number;
-    cells[at + Cell.depth] = depth;
-    cells[at + Cell.hop] = from | 0;
-    cells[at + Cell.target] = to | 0;
-    if (latency === 0) this.put(slot, now);
-    else store.queue.pushMessage(slot, time);
-    return number;
-  }
-
   private count(deployment: number, from: number, messages: number, bytes: number): void {
     this.sentByNode[from] = (this.sentByNode[from] as number) + messages;
     this.sentBy[deployment] = (this.sentBy[deployment] as number) + messages;
     this.bytes += messages * bytes;
   }
 
-  private launch(category: number, deployment: number, from: number, to: number, index: number, payload: unknown, bytes: number): number {
-    const { kernel } = this;
-    const number = this.numbers;
+  /** `plain`: the latency, where the message needs nothing else. */
+  private launch(
+    category: number,
+    deployment: number,
+    from: number,
+    to: number,
+    index: number,
+    payload: unknown,
+    bytes: number,
+    plain: Sampler | null,
+  ): void {
+    const { kernel, numbers: number } = this;
+    const { store, now } = kernel;
     this.numbers = (number + 1) | 0;
     if (kernel.recorder !== null) kernel.recorder.sent(category, deployment, from, to, index, number, payload);
-    const { store } = kernel;
     const slot = store.take();
-    store.payloads[slot] = payload;
-    const { cells } = store;
-    const at = slot << 3;
-    cells[at + Cell.head] = EventCode.arrive | (category << 4) | (deployment << 8);
-    // Without `| 0`, the engine takes each for a fraction at first.
-    cells[at + Cell.sender] = from | 0;
-    cells[at + Cell.index] = index | 0;
-    cells[at + Cell.number] = number;
-    cells[at + Cell.target] = to | 0;
-    const depth = kernel.cause & 0xffff;
+    store.write(slot, EventCode.arrive | (category << 4) | (deployment << 8), from, to, index, number, kernel.depthOfSent(), payload);
+    if (plain === null) {
+      this.depart(slot, category, from, to, bytes);
+      return;
+    }
+    const latency = plain.fixedTime < 0 ? plain.drawTime(this.latencyDraws) : plain.fixedTime;
+    if (latency > 0 && latency <= this.delayBound && now + latency <= kernel.end) store.queue.pushMessage(slot, now + latency);
+    else this.putAfter(slot, latency);
+  }
+
+  /** A message that needs more than a latency. */
+  private depart(slot: number, category: number, from: number, to: number, bytes: number): void {
+    const { store, status, now, cause } = this.kernel;
+    const depth = (slot << 3) + Cell.depth;
     if (from === to) {
-      cells[at + Cell.depth] = depth;
-      cells[at + Cell.node] = to;
-      cells[at + Cell.hop] = to;
-      this.put(slot, kernel.now);
-      return number;
+      store.cells[depth] = cause & 0xffff;
+      this.put(slot, now);
+      return;
     }
     // A node that answers a call later, from a timer of its own, has still had to hear of it.
-    cells[at + Cell.depth] = category === Category.answer && depth === 0 ? 2 : Math.min(depth + 1, 0xffff);
-    if (kernel.status.has(from, Flag.omitsSend | Flag.dying) && !this.getsOut(from)) this.drop(slot);
+    if (category === Category.answer && (cause & 0xffff) === 0) store.cells[depth] = 2;
+    if (status.has(from, Flag.omitsSend | Flag.dying) && !this.getsOut(from)) this.drop(slot);
     else this.forward(slot, from, bytes);
-    return number;
   }
 
   /** Whether a failing sender gets this message out. */
@@ -301,6 +290,11 @@ export class Network {
       this.lastArrival.set(at, via, arrival);
     }
     return arrival;
+  }
+
+  /** Lets a message arrive after a latency that was drawn, ns, or as early as Δ requires. */
+  putAfter(slot: number, latency: number): void {
+    this.put(slot, this.kernel.now + this.bounded(latency));
   }
 
   /** Lets a message that crosses a link arrive at `time`, ns. */

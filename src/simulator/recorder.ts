@@ -1,8 +1,10 @@
-import type { CallHandle, Glimpse, Instance, Payload, Program } from '../compiler/program.ts';
+import type { CallHandle, Payload, Program } from '../compiler/program.ts';
+import type { Deployment } from '../model/system.ts';
 import { Category } from './event-store.ts';
 import type { Kernel } from './kernel.ts';
 import type { SimulatorLimits } from './limits.ts';
 import { Refusal } from './refusal.ts';
+import { type StateObserver, StateRecorder } from './state-recorder.ts';
 import { EventKind, type EventKindValue, type Trace, type TraceSink } from './trace.ts';
 import { TraceBuilder } from './trace-builder.ts';
 
@@ -16,7 +18,7 @@ export class Recorder {
 
   constructor(kernel: Kernel, programs: readonly Program[], limits: SimulatorLimits, sink: TraceSink | null = null) {
     this.builder = new TraceBuilder(kernel.system, limits, sink && ((part) => this.handOut(part, sink)), kernel);
-    this.names = programs.map((program) => new ProgramNames(program, this.builder, kernel.system.nodes.length));
+    this.names = programs.map((program, at) => new ProgramNames(program, this.builder, kernel.system.deployments[at] as Deployment));
   }
 
   /** The trace as it stands. */
@@ -34,7 +36,17 @@ export class Recorder {
     this.builder.add(EventKind.send, from, to, this.messageName(category, deployment, index), number, this.lastDetail);
   }
 
+  /** The sends of a message to all other members, numbered from `firstNumber` on. */
+  sentToAll({ index: deployment, members }: Deployment, from: number, index: number, firstNumber: number, payload: Payload): void {
+    if (payload !== this.lastPayload) this.writeMessage(Category.protocol, deployment, index, payload);
+    const name = this.messageName(Category.protocol, deployment, index);
+    if (this.builder.addBroadcast(deployment, from, members.length - 1, name, firstNumber, this.lastDetail)) return;
+    let number = firstNumber;
+    for (const to of members) if (to !== from) this.sent(Category.protocol, deployment, from, to, index, number++ | 0, payload);
+  }
+
   delivered(category: number, deployment: number, from: number, to: number, index: number, number: number): void {
+    if (this.builder.addDelivery(number)) return;
     this.builder.add(EventKind.deliver, to, from, this.messageName(category, deployment, index), number, -1);
   }
 
@@ -91,78 +103,13 @@ export class Recorder {
     this.builder.add(kind, node, -1, nameIndex, link, this.builder.detail());
   }
 
-  /**
-   * Adds a row for each variable of the node that reads otherwise than before. Values are written out only as far as the
-   * trace keeps them, and only where something in that part has changed: a long log after each append would cost the square of
-   * its length.
-   */
-  stateChanged(deployment: number, node: number, instance: Instance, dirty: number): void {
-    if (this.builder.full) return;
-    const names = this.of(deployment);
-    const shownBefore = names.shownOf(node);
-    const { length } = shownBefore;
-    // Bit 31 stands for the 32nd variable and all after it.
-    for (let rest = dirty; rest !== 0; rest &= rest - 1) {
-      const first = 31 - Math.clz32(rest & -rest);
-      const last = first === 31 ? length : Math.min(first + 1, length);
-      for (let variable = first; variable < last; variable += 1) {
-        const shown = shownBefore[variable] as Shown;
-        const value = instance.read(variable);
-        const differs = typeof value === 'number' ? this.showNumber(shown, value) : this.show(shown, value);
-        if (differs) this.builder.add(EventKind.state, node, -1, shown.variable.name, -1, shown.detail);
-      }
-    }
-  }
-
-  /** `show` for numbers. Nodes count alike: most have been written for another one. */
-  private showNumber(shown: Shown, value: number): boolean {
-    const before = shown.detail;
-    const known = before < 0 ? -1 : shown.variable.numbers.detailOf(value);
-    if (known < 0) {
-      const differs = this.show(shown, value);
-      if (differs) shown.variable.numbers.remember(value, shown.detail);
-      return differs;
-    }
-    shown.value = value;
-    shown.detail = known;
-    return known !== before;
-  }
-
-  /** Brings what is shown of a variable up to date; whether it reads otherwise than before. */
-  private show(shown: Shown, value: unknown): boolean {
-    if (readsAsBefore(shown, value)) return false;
-    const { program, index } = shown.variable;
-    shown.value = value;
-    program.glimpse(index, value, this.builder.texts.begin(), shown);
-    return !this.showsAsBefore(shown);
-  }
-
-  /** Whether the text at hand is what the trace has last shown; remembers it. */
-  private showsAsBefore(shown: Shown): boolean {
-    const { builder } = this;
-    const detail = builder.detail();
-    if (detail >= 0 && shown.detail >= 0) {
-      if (detail === shown.detail) return true;
-      shown.detail = detail;
-      return false;
-    }
-    const before = shown.detail >= 0 ? builder.texts.textOf(shown.detail) : shown.text;
-    const text = detail >= 0 ? builder.texts.textOf(detail) : builder.texts.read();
-    shown.detail = detail;
-    shown.text = detail >= 0 ? '' : text;
-    return text === before;
+  stateObserver(deployment: number): StateObserver {
+    return this.of(deployment).state;
   }
 
   /** The texts' numbers end with the part. */
   private handOut(part: Trace, sink: TraceSink): void {
-    for (const names of this.names) {
-      names.forgetNumbers();
-      for (const each of names.allShown()) {
-        if (each.detail < 0) continue;
-        each.text = part.details[each.detail] as string;
-        each.detail = -1;
-      }
-    }
+    for (const { state } of this.names) state.forgetDetails(part.details);
     this.lastPayload = null;
     sink(part);
   }
@@ -188,93 +135,26 @@ export class Recorder {
   }
 }
 
-/** A state variable, on all nodes. */
-interface Variable {
-  readonly program: Program;
-  readonly index: number;
-  /** The number of its name in the trace. */
-  readonly name: number;
-  readonly numbers: WrittenNumbers;
-}
-
-/** What a trace last showed of a variable. */
-interface Shown extends Glimpse {
-  readonly variable: Variable;
-  value: unknown;
-  /** The text's number in the part at hand, or -1 and the text itself. */
-  detail: number;
-  text: string;
-}
-
-function readsAsBefore(shown: Shown, value: unknown): boolean {
-  // Collections change in place: of them only the parts tell.
-  if (typeof value !== 'object' || value === null) return shown.value === value;
-  return typeof shown.value === 'object' && shown.value !== null && shown.variable.program.readsAs(shown.variable.index, value, shown);
-}
-
 /** Numbers of a program's names in the trace. */
 class ProgramNames {
   readonly messages: readonly number[];
   readonly operations: readonly number[];
   readonly events: readonly number[];
   readonly timers: readonly number[];
-  private readonly variables: readonly Variable[];
+  readonly state: StateRecorder;
   readonly localTriggers: readonly number[];
-  /** By node: what its variables read like when they last changed. */
-  private readonly shown: (Shown[] | undefined)[];
 
   constructor(
     readonly program: Program,
     builder: TraceBuilder,
-    nodes: number,
+    { members }: Deployment,
   ) {
     const numbers = (items: readonly { readonly name: string }[]): readonly number[] => items.map((item) => builder.nameOf(item.name));
     this.messages = numbers(program.messages);
     this.operations = numbers(program.operations);
     this.events = numbers(program.events);
     this.timers = program.timers.map((timer) => builder.nameOf(timer));
-    this.variables = numbers(program.state).map((name, index) => ({ program, index, name, numbers: new WrittenNumbers() }));
+    this.state = new StateRecorder(program, builder, members);
     this.localTriggers = numbers(program.localTriggers);
-    this.shown = new Array<Shown[] | undefined>(nodes).fill(undefined);
-  }
-
-  shownOf(node: number): Shown[] {
-    return this.shown[node] ?? this.beginToShow(node);
-  }
-
-  private beginToShow(node: number): Shown[] {
-    const shown = this.variables.map((variable) => ({ variable, value: undefined, parts: [], whole: true, detail: -1, text: '' }));
-    this.shown[node] = shown;
-    return shown;
-  }
-
-  forgetNumbers(): void {
-    for (const { numbers } of this.variables) numbers.forget();
-  }
-
-  allShown(): readonly Shown[] {
-    return this.shown.flatMap((shown) => shown ?? []);
-  }
-}
-
-/** Numbers that a variable was lately, and the details that tell them. */
-class WrittenNumbers {
-  private readonly values = new Float64Array(256).fill(Number.NaN);
-  private readonly details = new Int32Array(256);
-
-  /** -1 where it isn't known. */
-  detailOf(value: number): number {
-    const place = value & 255;
-    return this.values[place] === value ? (this.details[place] as number) : -1;
-  }
-
-  forget(): void {
-    this.values.fill(Number.NaN);
-  }
-
-  remember(value: number, detail: number): void {
-    const place = value & 255;
-    this.values[place] = value;
-    this.details[place] = detail;
   }
 }

@@ -47,6 +47,21 @@ export class Sampler {
     return wholeTime(this.drawSigned(random));
   }
 
+  /** As `drawTime`, for each place from `start` to before `end`. */
+  drawTimes(random: Random, into: Float64Array, start: number, end: number): void {
+    if (this.kind === Kind.normal) this.drawNormalTimes(random, into, start, end);
+    else for (let at = start; at < end; at += 1) into[at] = this.drawTime(random);
+  }
+
+  /** The usual kind of latency has a loop of its own, with nothing else in it. */
+  private drawNormalTimes(random: Random, into: Float64Array, start: number, end: number): void {
+    const { first, second } = this;
+    for (let at = start | 0; at < end; at += 1) {
+      const value = first + second * standardNormal(random);
+      into[at] = value > 0 ? Math.floor(value + 0.5) : 0;
+    }
+  }
+
   private drawSigned(random: Random): number {
     switch (this.kind) {
       case Kind.constant:

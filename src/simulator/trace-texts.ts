@@ -1,21 +1,12 @@
 import { grown } from '../base/grown.ts';
 import { type Piece, Writer } from '../compiler/runtime/writer.ts';
+import { half, numberAt, type PackedTexts, spell, Word } from './packed-texts.ts';
 
 /** Longest text of a trace, UTF-16 units. */
 export const textLengthMax = 200;
 
-/** The two lowest bits of a word say what it is: the number of a piece, a number, or the high half of one whose low half follows. */
-enum Word {
-  piece = 0,
-  number = 1,
-  high = 2,
-}
 /** Numbers below it, and their negatives, fit into a word. */
 const wordMax = 2 ** 29;
-const half = 2 ** 32;
-
-/** Characters of texts that are spelled together: so many that the engine does not move them about. */
-const togetherMax = 2 ** 18;
 
 /**
  * The texts of a trace, each kept once: as words, for most texts that a run writes are there already, and need not be spelled out
@@ -107,30 +98,16 @@ export class TraceTexts extends Writer {
   /** How the text at hand reads, which is left. */
   read(): string {
     if (this.full) this.cut();
-    return this.spell(this.start, this.end);
+    return spell(this.words, this.pieces, this.start, this.end);
   }
 
   textOf(number: number): string {
-    return this.spell(number === 0 ? 0 : (this.ends[number - 1] as number), this.ends[number] as number);
+    return spell(this.words, this.pieces, number === 0 ? 0 : (this.ends[number - 1] as number), this.ends[number] as number);
   }
 
-  /** By number. Many are spelled as one string and cut out of it: each by itself would be a tree of its pieces. */
-  all(): string[] {
-    const texts: string[] = [];
-    while (texts.length < this.count) {
-      let together = '';
-      const ends: number[] = [];
-      for (let text = texts.length; text < this.count && together.length < togetherMax; text += 1) {
-        together += this.textOf(text);
-        ends.push(together.length);
-      }
-      let from = 0;
-      for (const end of ends) {
-        texts.push(together.slice(from, end));
-        from = end;
-      }
-    }
-    return texts;
+  /** All that were taken. */
+  packed(): PackedTexts {
+    return { words: this.words.subarray(0, this.start), ends: this.ends.subarray(0, this.count), pieces: this.pieces };
   }
 
   private numberOf(text: string): number {
@@ -150,12 +127,12 @@ export class TraceTexts extends Writer {
     for (;;) {
       const word = words[at] as number;
       const next = (word & 3) === Word.high ? at + 2 : at + 1;
-      const length = (word & 3) === Word.piece ? lengthAt(pieces, word) : digits(this.numberAt(at));
+      const length = (word & 3) === Word.piece ? lengthAt(pieces, word) : digits(numberAt(words, at));
       if (length >= room) break;
       room -= length;
       at = next;
     }
-    const rest = this.spell(at, at + 1);
+    const rest = spell(this.words, this.pieces, at, at + 1);
     words[at] = this.numberOf(`${rest.slice(0, room)}…`);
     this.end = at + 1;
     this.length = textLengthMax;
@@ -206,23 +183,6 @@ export class TraceTexts extends Writer {
       places[place + 1] = hash;
     }
     this.places = places;
-  }
-
-  private numberAt(at: number): number {
-    const word = this.words[at] as number;
-    return (word & 3) === Word.number ? word >> 2 : (word >> 2) * half + ((this.words[at + 1] as number) >>> 0);
-  }
-
-  private spell(from: number, to: number): string {
-    const { words, pieces } = this;
-    let text = '';
-    for (let at = from; at < to; at += 1) {
-      const word = words[at] as number;
-      if ((word & 3) === Word.piece) text += pieces[word >> 2];
-      else text += this.numberAt(at);
-      if ((word & 3) === Word.high) at += 1;
-    }
-    return text;
   }
 }
 

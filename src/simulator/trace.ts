@@ -1,6 +1,7 @@
 /**
  * A run as columns: typed arrays of equal length, one row an event in order of (time, sequence); payloads and texts by
- * reference into side tables. Transferable: a million events reach the panel as a few buffers.
+ * reference into side tables. Transferable: a million events reach the panel as a few buffers. A run gives a `LazyTrace`, which
+ * makes the columns when they are first read.
  */
 export interface Trace {
   readonly version: 1;

@@ -5,6 +5,7 @@ import { runOnce } from '../../src/simulator/run-once.ts';
 import { EventKind, type Trace } from '../../src/simulator/trace.ts';
 import { TraceBuilder } from '../../src/simulator/trace-builder.ts';
 import { systemOf } from '../support/compile-text.ts';
+import { rowsOf } from './rows.ts';
 
 const system = systemOf(
   `protocol Chat {
@@ -33,16 +34,6 @@ const system = systemOf(
 const [scenario] = system.scenarios;
 if (!scenario) throw new Error('no scenario');
 const programs = system.deployments.map(({ index }) => compileDeployment(system, index));
-
-/** Each row in words, whatever the numbers of its texts. */
-function rowsOf(trace: Trace): string[] {
-  return Array.from({ length: trace.length }, (_, row) =>
-    [
-      ...[trace.time[row], trace.kind[row], trace.node[row], trace.peer[row], trace.link[row]],
-      ...[trace.names[trace.name[row] as number], trace.details[trace.detail[row] as number]],
-    ].join(' '),
-  );
-}
 
 describe('a trace handed out in parts', () => {
   it('has the rows of the whole one, and none of them changes the digest', () => {
@@ -78,46 +69,41 @@ describe('a trace handed out in parts', () => {
   });
 });
 
+describe('the rows of state', () => {
+  it('come for each variable that has changed, also beyond the 32nd, and for a number that comes back', () => {
+    const names = Array.from({ length: 34 }, (_, at) => `v${at}`);
+    const many = systemOf(
+      `protocol Many {
+        timer tick
+        var maybe: Int? = none
+        ${names.map((name) => `var ${name} = 0`).join(' ')}
+        on start { set tick after 1ms }
+        on timeout tick { v0 += 1  v1 = 0  v33 = v0 mod 2  maybe = if v0 mod 2 == 0 then none else 5  set tick after 1ms }
+      }`,
+      { system: 'system Test { node r[2] run Many on r scenario Short (duration: 4ms, seeds: 1) { } }' },
+    );
+    const trace = runOnce(many, [compileDeployment(many, 0)], many.scenarios[0] as typeof scenario, 1, { trace: true }).trace as Trace;
+    const later = rowsOf(trace).filter((_, row) => trace.kind[row] === EventKind.state && trace.node[row] === 1 && trace.time[row] !== 0);
+    expect(later.map((row) => row.split(' ').slice(5).join('='))).toEqual(
+      [1, 2, 3, 4].flatMap((step) => [`maybe=${step % 2 === 0 ? 'none' : 5}`, `v0=${step}`, `v33=${step % 2}`]),
+    );
+  });
+});
+
 describe('a long trace', () => {
   const rows = 400_000;
-  /** Of a run of a million ns whose rows come at these times. */
-  const traced = (timeOf: (row: number) => number, traceEvents = 1_000_000): Trace => {
-    const clock = { now: 0, end: 1e6 };
-    const builder = new TraceBuilder(system, { ...defaultSimulatorLimits, traceEvents }, null, clock);
-    for (let row = 0; row < rows; row += 1) {
-      clock.now = timeOf(row);
-      builder.add(EventKind.send, row % 4, 3, -1, row, -1);
-    }
-    return builder.finish();
-  };
-
-  it.each<[string, (row: number) => number]>([
-    ['evenly', (row) => 2.5 * row],
-    ['all at the beginning', () => 0],
-    ['most of them late', (row) => (row < 1_000 ? 900 * row : 9e5 + row / 4)],
-    ['most of them early', (row) => row / 100],
-  ])('keeps every row that comes %s', (_, timeOf) => {
-    const { length, truncated, time, node, link } = traced(timeOf);
-    expect([length, truncated, time.length, node.length, link.length]).toEqual([rows, false, rows, rows, rows]);
-    expect(link.every((number, row) => number === row && time[row] === timeOf(row) && node[row] === row % 4)).toBe(true);
-  });
 
   it('keeps the numbers of more nodes, names and details than narrow columns hold', () => {
     const nodes = Array.from({ length: 129 }, () => system.nodes[0] as (typeof system.nodes)[number]);
-    const builder = new TraceBuilder({ ...system, nodes }, defaultSimulatorLimits, null, { now: 1, end: 1 });
+    const builder = new TraceBuilder({ ...system, nodes }, defaultSimulatorLimits, null, { now: 1 });
     for (let row = 0; row < rows; row += 1) {
       builder.texts.begin().number(row >> 3);
-      builder.add(EventKind.send, row % 129, 128, builder.nameOf(`name ${row >> 3}`), -1, builder.detail());
+      builder.add(EventKind.emit, row % 129, 128, builder.nameOf(`name ${row >> 3}`), -1, builder.detail());
     }
     const { node, peer, name, detail } = builder.finish();
     expect(name.length).toBe(rows);
     expect(name.every((number, row) => number === row >> 3 && detail[row] === number && node[row] === row % 129 && peer[row] === 128)).toBe(
       true,
     );
-  });
-
-  it('says where it was cut off', () => {
-    const { length, truncated, link } = traced((row) => row, 300_000);
-    expect([length, truncated, link.length, link[299_999]]).toEqual([300_000, true, 300_000, 299_999]);
   });
 });

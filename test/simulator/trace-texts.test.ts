@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Piece, StringWriter, type Writer } from '../../src/compiler/runtime/writer.ts';
+import { spellAll } from '../../src/simulator/packed-texts.ts';
 import { TraceTexts, textLengthMax } from '../../src/simulator/trace-texts.ts';
 import { tries } from '../support/tries.ts';
 
@@ -53,7 +54,7 @@ describe('the texts of a trace', () => {
           expect(number).toBe(before < 0 ? known.push(text) - 1 : before);
           expect(texts.textOf(number)).toBe(text);
         }
-        expect(texts.all()).toEqual(known);
+        expect(spellAll(texts.packed())).toEqual(known);
         expect(texts.size).toBe(known.reduce((sum, { length }) => sum + length, 0));
       }),
       { numRuns: tries(300) },
@@ -70,7 +71,7 @@ describe('the texts of a trace', () => {
         expect(texts.textOf(texts.take())).toBe(asString(values));
       }
     }
-    const all = texts.all();
+    const all = spellAll(texts.packed());
     expect(new Set(all).size).toBe(all.length);
     expect(Math.max(...all.map((text) => text.length))).toBe(textLengthMax);
   });
@@ -84,12 +85,12 @@ describe('the texts of a trace', () => {
     const count = 30_000;
     for (let i = 0; i < count; i += 1) expect(numberOf(i)).toBe(i);
     for (let i = count - 1; i >= 0; i -= 7) expect(numberOf(i)).toBe(i);
-    expect(texts.all()).toEqual(Array.from({ length: count }, (_, i) => `[${i}, "v${i % 977}", ${i * 2 ** 33}]`));
+    expect(spellAll(texts.packed())).toEqual(Array.from({ length: count }, (_, i) => `[${i}, "v${i % 977}", ${i * 2 ** 33}]`));
   });
 
   it('have no number where they are empty', () => {
     const texts = new TraceTexts();
     texts.begin().text('');
-    expect([texts.take(), texts.all()]).toEqual([-1, []]);
+    expect([texts.take(), spellAll(texts.packed())]).toEqual([-1, []]);
   });
 });

@@ -142,7 +142,7 @@ export class NodeDowns {
       if (!instance) continue;
       host.dropTimers(node);
       instance.crash(loses ?? undefined);
-      if (kernel.recorder !== null) kernel.recorder.stateChanged(host.index, node, instance, -1);
+      kernel.recorder?.stateObserver(host.index).changed(node, instance, -1);
       instance.dirty = 0;
     }
     kernel.routing.forget();
