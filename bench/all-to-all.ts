@@ -3,6 +3,7 @@
 import { prepare, simulate, timed } from './dsys.ts';
 import { ObjectHeap } from './heaps.ts';
 import { report } from './report.ts';
+import { reportTraced } from './traced.ts';
 
 const nodes = 64;
 const seconds = Number(process.argv[2] ?? 3);
@@ -57,16 +58,12 @@ function byHand(durationMs: number): number {
   }
 }
 
-const best = { ours: 0, traced: 0, hand: 0 };
+const best = { ours: 0, hand: 0 };
 for (let round = 0; round < rounds; round += 1) {
   const run = timed(() => simulate(prepared, round + 1).steps);
   best.ours = Math.max(best.ours, run.value / run.ms / 1000);
   const hand = timed(() => byHand(seconds * 1000));
   best.hand = Math.max(best.hand, hand.value / hand.ms / 1000);
-}
-for (let round = 0; round < rounds; round += 1) {
-  const run = timed(() => simulate(prepared, 1, { trace: true, limits: { traceEvents: 4_000_000 } }).steps);
-  best.traced = Math.max(best.traced, run.value / run.ms / 1000);
 }
 report({
   name: 'all to all, 64 nodes, events',
@@ -75,10 +72,4 @@ report({
   reference: { name: 'by hand', value: best.hand },
   atLeast: 2.6 * best.hand,
 });
-report({
-  name: '  with a full trace',
-  value: best.traced,
-  unit: 'M/s',
-  reference: { name: 'without', value: best.ours },
-  atLeast: 0.6 * best.ours,
-});
+reportTraced(prepared, { rounds, traceEvents: 4_000_000, counted: 'steps', share: 0.6 });

@@ -3,6 +3,7 @@
 import { prepare, simulate } from './dsys.ts';
 import { pbftByHand } from './pbft-by-hand.ts';
 import { report } from './report.ts';
+import { reportTraced } from './traced.ts';
 
 const seconds = Number(process.argv[2] ?? 6);
 const rounds = 5;
@@ -42,10 +43,4 @@ report({
   reference: { name: 'by hand', value: byHand },
   atLeast: 2,
 });
-let traced = 0;
-for (let round = 0; round < rounds; round++)
-  traced = Math.max(
-    traced,
-    rate(() => simulate(prepared, 1, { trace: true, limits: { traceEvents: 20_000_000 } }).delivered),
-  );
-report({ name: '  with a full trace', value: traced, unit: 'M/s', reference: { name: 'without', value: best }, atLeast: best / 2 });
+reportTraced(prepared, { rounds, traceEvents: 20_000_000, counted: 'delivered', share: 0.5 });

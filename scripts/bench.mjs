@@ -18,6 +18,7 @@ const helpers = new Set([
   'dsys.ts',
   'heaps.ts',
   'pbft-by-hand.ts',
+  'traced.ts',
   'voting-by-hand.ts',
   'voting-system.ts',
   'wing-gong-lowe.ts',
