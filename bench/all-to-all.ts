@@ -72,4 +72,4 @@ report({
   reference: { name: 'by hand', value: best.hand },
   atLeast: 2.6 * best.hand,
 });
-reportTraced(prepared, { rounds, traceEvents: 4_000_000, counted: 'steps', share: 0.6 });
+reportTraced(prepared, { traceEvents: 4_000_000, counted: 'steps', share: 0.6 });

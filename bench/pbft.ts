@@ -43,4 +43,4 @@ report({
   reference: { name: 'by hand', value: byHand },
   atLeast: 2,
 });
-reportTraced(prepared, { rounds, traceEvents: 20_000_000, counted: 'delivered', share: 0.5 });
+reportTraced(prepared, { traceEvents: 20_000_000, counted: 'delivered', share: 0.5 });
