@@ -35,8 +35,8 @@ export function requirementFindings(checked: SystemUnderCheck, onTriedLoad?: () 
       looked.set(tried, look);
       return look.mends(failure);
     };
-    const costly = new Set(failures.filter(({ broken }) => isCostly(system, broken)));
     const isPutOff = trials.putsOff(failures.length);
+    const costly = new Set(failures.filter(({ broken }) => !isPutOff && isCostly(system, broken)));
     // Those come last, so that they take no work from the others.
     for (const failure of [...failures.filter((each) => !costly.has(each)), ...costly]) {
       const { finding, broken } = failure;

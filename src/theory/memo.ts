@@ -5,25 +5,27 @@ import { OutOfWork, type Work } from './work.ts';
  * most questions as they were. The answers asked for longest ago go first.
  */
 export class Memo<T> {
-  private readonly answers = new Map<string, T>();
+  private readonly answers = new Map<string, { readonly answer: T; readonly since: number }>();
   private length = 0;
+  /** Characters of all questions that were put at the end of the line. */
+  private added = 0;
 
   /** @param most characters of all questions together: large systems ask long ones. */
   constructor(private readonly most = 4_000_000) {}
 
   get(key: string, compute: () => T): T {
-    const known = this.answers.get(key);
-    if (known !== undefined) {
-      this.answers.delete(key);
-      this.answers.set(key, known);
-      return known;
-    }
-    const answer = compute();
-    this.answers.set(key, answer);
-    this.length += key.length;
-    for (const oldest of this.answers.keys()) {
-      if (this.length <= this.most || oldest === key) break;
-      this.answers.delete(oldest);
+    const { answers, most } = this;
+    const known = answers.get(key);
+    // Going to the end of the line takes longer than the answer: only those in its older half do.
+    if (known !== undefined && this.added - known.since < most / 2) return known.answer;
+    const answer = known === undefined ? compute() : known.answer;
+    if (!answers.delete(key)) this.length += key.length;
+    this.added += key.length;
+    answers.set(key, { answer, since: this.added });
+    if (this.length <= most) return answer;
+    for (const oldest of answers.keys()) {
+      if (this.length <= most || oldest === key) break;
+      answers.delete(oldest);
       this.length -= oldest.length;
     }
     return answer;

@@ -1,6 +1,6 @@
 import type { Finding } from '../../base/finding.ts';
 import { formatDuration, formatRatio } from '../../base/units.ts';
-import { mentioned } from '../../facts/mentions.ts';
+import { readingOf } from '../../facts/flow/reading.ts';
 import { type Slowest, slowestBetween } from '../../facts/slowest.ts';
 import type { Handler, ProtocolCode } from '../../model/code.ts';
 import { nodeNames } from '../../model/node-names.ts';
@@ -73,7 +73,7 @@ export function earlyBy(checked: SystemUnderCheck, system: System, deployment: D
 
 /** A protocol that only talks to its neighbours doesn't ask the node that is farthest away. */
 function speaksToNeighbors(protocol: ProtocolCode, system: System): boolean {
-  return !system.network.complete && mentioned([protocol.handlers, protocol.functions], 'given').has('neighbors');
+  return !system.network.complete && readingOf(protocol).asksForNeighbors;
 }
 
 function describe(checked: SystemUnderCheck, deployment: Deployment, wait: Wait, { shortest, state, slowest, chance }: Early): Finding {
