@@ -33,7 +33,7 @@ export async function start(part: Part, name: string): Promise<void> {
   loaded = module.exports;
   process.once('exit', () => {
     optimize('own');
-    kept.keep(script, part === 'cli' ? process.argv.join(' ') : undefined);
+    kept.keep(script);
   });
   // All is done and written by then. Left to itself, Node would first give its memory back page by page.
   if (part === 'cli') process.once('beforeExit', () => process.exit());

@@ -48,7 +48,6 @@ it('a command that compiles much more than the last one leaves that too', async 
   await check();
   const large = size();
   expect(large).toBeGreaterThan(small * 1.1);
-  // One that compiles less notes only that it has looked.
   await dsys.run(['--version'], { cwd });
   expect(size()).toBe(large);
 });
