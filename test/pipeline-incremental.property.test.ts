@@ -149,3 +149,17 @@ it('is said the same where a clause asks for the load, whether handlers change i
     }
   }
 });
+
+it('has too few members exactly while no handler signs', () => {
+  const workspace = new Workspace({ readText: () => undefined, library });
+  const uri = 'file:///incremental/signing.dsys';
+  const hasTooFew = (value: string): boolean => {
+    workspace.setText(
+      uri,
+      `protocol Agree { solves consensus  message Say(v: Int)  on start { broadcast Say(${value}) }  on m: Say { assert m.v >= 0 } }
+      system Three { node a[3]  timing synchronous(delay: 10ms)  faults Liar { byzantine 1 of a }  run Agree on a }`,
+    );
+    return checkFile(workspace, uri).findings.some(({ code }) => code === 'DS3703');
+  };
+  expect(['1', 'sign(1).value', '2'].map(hasTooFew)).toEqual([true, false, true]);
+});

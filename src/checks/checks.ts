@@ -6,6 +6,7 @@ import { unknownByzantine } from './byzantine-safety.ts';
 import { capacityFindings } from './capacity/index.ts';
 import { federatedShapeFindings } from './federated/shape.ts';
 import { impossibilityFindings } from './impossible/index.ts';
+import { tooFewMembers } from './impossible/too-few-members.ts';
 import { hasLeftOutCalls } from './left-out-calls.ts';
 import { unknownLostDisks } from './lost-disks.ts';
 import type { Trials } from './mends/mends.ts';
@@ -35,23 +36,24 @@ export interface SystemUnderCheck {
  */
 export type SystemCheck = (checked: SystemUnderCheck) => readonly Finding[];
 
-const checks: readonly SystemCheck[] = [
+/** Those that are remembered with the requirements: they know of handlers only what requirements do, and whether they sign. */
+export const requirementChecks: readonly SystemCheck[] = [probabilityFindings, unknownByzantine, tooFewMembers];
+
+const otherChecks: readonly SystemCheck[] = [
   ({ code, system }) => structuralFindings(system, !hasLeftOutCalls(code, system)),
   // One line a family, so that registrations do not meet.
   capacityFindings,
-  probabilityFindings,
   quorumShapeFindings,
   federatedShapeFindings,
   unknownLostDisks,
-  unknownByzantine,
   impossibilityFindings,
   ...networkChecks,
   ...systemLintChecks,
   timingFindings,
 ];
 
-/** What every family has to say. A check that runs out of work says nothing where it has no better words of its own. */
-export function systemFindings(checked: SystemUnderCheck): Finding[] {
+/** What these families have to say. A check that runs out of work says nothing where it has no better words of its own. */
+export function systemFindings(checked: SystemUnderCheck, checks = otherChecks): Finding[] {
   const findings: Finding[] = [];
   for (const check of checks) {
     try {

@@ -1,13 +1,14 @@
 import { quorumsAwaited } from '../facts/answering.ts';
-import { hasLoad, systemLoad } from '../facts/load.ts';
+import { hasLoad, systemLoad, wasLoadAsked } from '../facts/load.ts';
 import { asksForCosts, asksForLoad } from '../facts/mentions.ts';
 import { anchored } from '../model/anchored.ts';
 import type { ProtocolCode } from '../model/code.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { SystemAnalysis } from './analyze.ts';
 import { AnchoredMemo } from './anchored-memo.ts';
-import type { SystemUnderCheck } from './checks.ts';
+import { requirementChecks, type SystemUnderCheck, systemFindings } from './checks.ts';
 import { requirementFindings } from './requirements.ts';
+import { usesSignatures } from './signatures.ts';
 
 interface Answers extends SystemAnalysis {
   /** Whether a change was tried for which handlers had to run. */
@@ -27,19 +28,20 @@ export function rememberedRequirements(checked: SystemUnderCheck, circumstances:
   let isNew = false;
   const compute = (): Answers => {
     isNew = true;
-    const trials = checked.trials.anew();
-    let hasTriedLoad = false;
-    const found = requirementFindings({ ...checked, trials }, () => {
-      hasTriedLoad = true;
-    });
-    return { ...found, leftOpen: trials.leftOpen, hasTriedLoad };
+    const [own, beside] = [checked.trials.fresh(), checked.trials.fresh()];
+    const others = systemFindings({ ...checked, trials: beside }, requirementChecks);
+    const { findings, cards } = requirementFindings({ ...checked, trials: own });
+    const hasTriedLoad = own.hasTried(wasLoadAsked) || beside.hasTried(wasLoadAsked);
+    return { findings: [...others, ...findings], cards, leftOpen: own.leftOpen || beside.leftOpen, hasTriedLoad };
   };
   if (circumstances === undefined || code.protocols.some((protocol) => asksForCosts(protocol.requirements, protocol))) return compute();
   const bare = bareSystem(code);
   // Whether code waits for a quorum tells which nodes must answer.
   const awaited = code.protocols.map((protocol) => `${protocol.handlers.length > 0} ${[...quorumsAwaited(protocol)].sort()}`);
   const load = code.protocols.some((protocol) => asksForLoad(protocol.requirements, protocol, system)) ? loadContent(checked) : '';
-  const besides = `${circumstances}|${awaited.join('|')}|${load}`;
+  // Only under this timing do signatures allow for fewer members.
+  const signing = system.timing.model === 'synchronous' ? code.protocols.map(usesSignatures) : '';
+  const besides = `${circumstances}|${awaited.join('|')}|${signing}|${load}`;
   const known = answers.get(`${code.uri} ${code.name}`, bare, besides, compute);
   return known.hasTriedLoad && !isNew ? compute() : known;
 }

@@ -18,10 +18,8 @@ import { makeCard, ResilienceCards } from './resilience.ts';
 /**
  * Evaluates every `requires` of every deployment under every fault model (without faults where the system has none) and
  * says what breaks each that does not hold, with the smallest changes that mend it.
- *
- * @param onTriedLoad told when the load of a changed system is asked for.
  */
-export function requirementFindings(checked: SystemUnderCheck, onTriedLoad?: () => void): Pick<SystemAnalysis, 'findings' | 'cards'> {
+export function requirementFindings(checked: SystemUnderCheck): Pick<SystemAnalysis, 'findings' | 'cards'> {
   const { code, system, trials, shouldStop } = checked;
   const findings: Finding[] = [];
   const cards = new ResilienceCards();
@@ -31,7 +29,7 @@ export function requirementFindings(checked: SystemUnderCheck, onTriedLoad?: () 
     const known: Known = { failed: new Set(failures.flatMap((failure) => failure.keys)), valueless, met: quorumsMetByNobody(system) };
     const looked = new Map<System, Tried>();
     const mends = (tried: System, failure: Failed): boolean => {
-      const look = looked.get(tried) ?? new Tried(tried, known, { limit: trialLimit, shouldStop, onLoad: onTriedLoad });
+      const look = looked.get(tried) ?? new Tried(tried, known, { limit: trialLimit, shouldStop });
       looked.set(tried, look);
       return look.mends(failure);
     };

@@ -93,8 +93,6 @@ export interface FactsOptions {
   /** Factor on the limit. */
   readonly effort?: number | undefined;
   readonly shouldStop?: (() => boolean) | undefined;
-  /** Told when the load is asked for: answers then depend on what handlers do. */
-  readonly onLoad?: (() => void) | undefined;
 }
 
 /**
@@ -233,8 +231,7 @@ export class Facts {
 
   /** The load under all workloads without faults; null where nothing is called or no service time is given. */
   load(): SystemLoad | null {
-    const { effort, shouldStop, onLoad } = this.options;
-    onLoad?.();
+    const { effort, shouldStop } = this.options;
     if (this.knownLoad === undefined) {
       this.knownLoad = hasLoad(this.system) ? systemLoad(this.system, { ...(effort === undefined ? {} : { effort }), shouldStop }) : null;
     }

@@ -74,8 +74,13 @@ export class Trials {
   ) {}
 
   /** The same with nothing tried yet, for findings that must not depend on what else was tried. */
-  anew(): Trials {
+  fresh(): Trials {
     return new Trials(this.system, this.expand, this.effort);
+  }
+
+  /** Whether one of the changed systems so far meets a condition. */
+  hasTried(condition: (tried: System) => boolean): boolean {
+    return [...this.tried.values()].some((tried) => tried !== null && tried !== this.system && condition(tried));
   }
 
   /** Whether changes were left untried: with more effort there may be a mend. */
