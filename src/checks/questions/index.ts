@@ -49,7 +49,18 @@ const answerers: Readonly<Record<QuestionName, Answerer>> = {
 };
 
 /** Those that ask nothing about faults. */
-export const faultless: ReadonlySet<QuestionName> = new Set(['resilience', 'load', 'capacity', 'splitting', 'message_time', 'round_trip']);
+export const faultless: ReadonlySet<QuestionName> = new Set([
+  'resilience',
+  'load',
+  'capacity',
+  'splitting',
+  'message_time',
+  'round_trip',
+  'committee_failure',
+  'hypergeometric_tail',
+  'binomial_tail',
+  'poisson_tail',
+]);
 
 export function answerQuestion(name: QuestionName, asked: Asked): Answer {
   return answerers[name](asked);
