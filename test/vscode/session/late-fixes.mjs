@@ -1,0 +1,44 @@
+// A large system with several errors: an edit changes them at once, and the menu has their fixes.
+
+import { rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+
+export const name = 'session: errors of a large system follow an edit, and get their fixes';
+
+const text = `system Store {
+  node keeper[3]
+  node other[1000]
+  faults Two { crash 2 of keeper }
+  faults Three { crash 3 of keeper }
+  run Keep on keeper
+}
+protocol Keep {
+  requires liveness available(majority(members))
+}
+`;
+
+/** @param {import('../workbench.mjs').Workbench} workbench */
+export default async function lateFixes(workbench) {
+  const { page } = workbench;
+  const file = path.join(workbench.workspace, 'large.dsys');
+  await writeFile(file, text);
+  await workbench.openFile('large.dsys');
+  await workbench.command('Problems: Focus on Problems View');
+  const problem = (hasText) => page.locator('.markers-panel .monaco-list-row', { hasText }).first();
+  await problem('1 of 3 members').waitFor();
+
+  const word = (line, hasText) => page.locator('.view-line', { hasText: line }).locator('span span', { hasText }).first();
+  await word(/node\s+keeper/, /^3$/).dblclick();
+  await page.keyboard.type('4');
+  await problem('2 of 4 members').waitFor();
+
+  await word(/run\s+Keep/, /Keep/).click();
+  await page.keyboard.press('Control+.');
+  const fix = page.locator('.action-widget .monaco-list-row', { hasText: /from 4 to 7 nodes/ }).first();
+  await fix.waitFor();
+  await workbench.picture('late-fixes');
+  await fix.click({ force: true });
+  await problem('`Keep` on `keeper`').waitFor({ state: 'detached' });
+  await workbench.command('File: Revert File');
+  await rm(file);
+}
