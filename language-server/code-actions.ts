@@ -9,9 +9,12 @@ import type { Session } from './session.ts';
 export function codeActions(session: Session, uri: string, range: Range): CodeAction[] {
   const lines = session.linesOf(uri);
   if (!lines) return [];
-  return findingsAt(session, uri, range)
+  const actions = findingsAt(session, uri, range)
     .flatMap((finding) => [...(finding.fixes ?? []), ...acceptance(finding, lines)].map((fix) => toAction(session, finding, fix)))
     .filter((action) => action !== undefined);
+  // One change may mend several findings.
+  const changes = actions.map(({ title, edit }) => JSON.stringify([title, edit]));
+  return actions.filter((_, at) => changes.indexOf(changes[at] as string) === at);
 }
 
 /** How long a menu that was asked for waits for fixes that are still being tried, ms. */

@@ -28,13 +28,17 @@ const place = { line: 5, character: 7 };
 async function titles(uri: string, triggerKind: CodeActionTriggerKind): Promise<string[]> {
   const params = { textDocument: { uri }, range: { start: place, end: place }, context: { diagnostics: [], triggerKind } };
   const actions = await client.request<CodeAction[]>('textDocument/codeAction', params);
-  return actions.map(({ title }) => title).filter((title) => !title.startsWith('Accept'));
+  return actions.map(({ title }) => title);
 }
 
-test('a small system has its fixes at once', async () => {
+test('a small system has its fixes at once, and each only once', async () => {
   const uri = 'file:///fixes/small.dsys';
   await client.open(uri, text(10));
-  expect(await titles(uri, CodeActionTriggerKind.Automatic)).toContain('Raise `keeper` from 3 to 5 nodes');
+  expect(await titles(uri, CodeActionTriggerKind.Automatic)).toEqual([
+    'Raise `keeper` from 3 to 5 nodes',
+    'Accept DS3004 here, with a comment',
+    'Raise `keeper` from 3 to 7 nodes',
+  ]);
 });
 
 test('a large one has the same errors at once, and a menu that is asked for waits for the fixes', async () => {
