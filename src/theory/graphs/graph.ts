@@ -20,30 +20,47 @@ export function graphOf(network: Network, nodeCount: number): Graph {
   if (network.complete) return { nodeCount, complete: true, directed: false, out: [], in: [] };
   const known = graphs.get(network);
   if (known !== undefined && known.nodeCount === nodeCount) return known;
-  const edges: [number, number][] = [];
+  const out = lists(nodeCount);
   for (let i = 0; i < network.from.length; i++) {
     const from = network.from[i] as number;
     const to = network.to[i] as number;
-    edges.push([from, to]);
-    if (network.directed[i] !== 1) edges.push([to, from]);
+    out[from]?.push(to);
+    if (network.directed[i] !== 1) out[to]?.push(from);
   }
-  const graph = makeGraph(nodeCount, edges);
+  const graph = graphWith(out);
   graphs.set(network, graph);
   return graph;
 }
 
 /** A graph of arcs; an undirected edge is given as two. Self-loops are dropped. */
 export function makeGraph(nodeCount: number, arcs: readonly (readonly [number, number])[]): Graph {
-  const out = Array.from({ length: nodeCount }, () => new Set<number>());
-  const into = Array.from({ length: nodeCount }, () => new Set<number>());
-  for (const [from, to] of arcs) {
-    if (from === to) continue;
-    out[from]?.add(to);
-    into[to]?.add(from);
-  }
-  const sorted = (set: Set<number>): number[] => [...set].sort((a, b) => a - b);
-  const directed = out.some((targets, from) => [...targets].some((to) => !out[to]?.has(from)));
-  return { nodeCount, complete: false, directed, out: out.map(sorted), in: into.map(sorted) };
+  const out = lists(nodeCount);
+  for (const [from, to] of arcs) out[from]?.push(to);
+  return graphWith(out);
+}
+
+const lists = (count: number): number[][] => Array.from({ length: count }, () => []);
+
+/** @param targets by node, in any order and with repetitions. */
+function graphWith(targets: readonly (readonly number[])[]): Graph {
+  const into = reversed(targets);
+  const out = reversed(into);
+  const directed = out.some((tos, node) => tos.length !== into[node]?.length || tos.some((to, i) => to !== into[node]?.[i]));
+  return { nodeCount: targets.length, complete: false, directed, out, in: directed ? into : out };
+}
+
+/** By node, who lists it: ascending, each once, and never itself. */
+function reversed(targets: readonly (readonly number[])[]): number[][] {
+  const sources = lists(targets.length);
+  const last = new Int32Array(targets.length).fill(-1);
+  targets.forEach((tos, from) => {
+    for (const to of tos) {
+      if (to === from || last[to] === from) continue;
+      last[to] = from;
+      sources[to]?.push(from);
+    }
+  });
+  return sources;
 }
 
 /**
