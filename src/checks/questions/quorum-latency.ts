@@ -1,9 +1,9 @@
 import { once } from '../../base/once.ts';
 import { formatDuration, listed } from '../../base/units.ts';
+import { Among } from '../../facts/among.ts';
 import { answeringPart } from '../../facts/answering.ts';
-import type { Facts } from '../../facts/facts.ts';
 import { type Answers, answersTo, fewest } from '../../facts/first-answers.ts';
-import { availabilityQuestion } from '../../facts/quorum-facts.ts';
+import { availabilityQuestion, type Subject } from '../../facts/quorum-facts.ts';
 import { nodeNames } from '../../model/node-names.ts';
 import { withinNodes } from '../../model/quorum-values.ts';
 import type { Budget, System } from '../../model/system.ts';
@@ -36,7 +36,9 @@ export function quorumLatency(asked: Asked): Answer {
   let slowest: Heard | null = null;
   const answersAt = answersTo(system, answering);
   const strikes = facts.model !== null && answering.kind !== 'slices';
-  const survivalOf = survival(facts, answering, work);
+  // Who asks must be among the nodes, so that its zones can be spared.
+  const members = typeof from === 'number' && facts.members.place(from) === undefined ? Among.all(system) : facts.members;
+  const survivalOf = survival({ system, members, model: facts.model }, answering, work);
   for (const node of typeof from === 'number' ? [from] : strikes ? deployment.members : distinct(system, deployment.members, answering)) {
     const answers = answersAt(node, work);
     if (answers === null) throw new BadArgument('it can never form a quorum', 0);
@@ -86,12 +88,12 @@ type KeepQuorum = (count: number) => boolean;
 const survivals = new ChargedMemo<boolean>(500_000);
 
 /** The question for each node that stays up. */
-function survival(facts: Facts, asked: QuorumSystem, work: Work): (answers: Answers) => KeepQuorum {
-  const { among, quorum, family, content } = availabilityQuestion(facts, asked);
+function survival(of: Subject, asked: QuorumSystem, work: Work): (answers: Answers) => KeepQuorum {
+  const { among, quorum, family, content } = availabilityQuestion(of, asked);
   const subject = shortName(content);
   const faults = once(family);
   return (answers) => {
-    const spared = among.place(answers.from) ?? -1;
+    const spared = among.place(answers.from) as number;
     const others = once(() => sparing(faults(), spared));
     return (count) =>
       survivals.get(`${subject}|${spared}|${answers.firstContent(count)}`, work, () => {
