@@ -13,8 +13,14 @@ export function codeActions(session: Session, uri: string, range: Range): CodeAc
     .flatMap((finding) => [...(finding.fixes ?? []), ...acceptance(finding, lines)].map((fix) => toAction(session, finding, fix)))
     .filter((action) => action !== undefined);
   // One change may mend several findings.
-  const changes = actions.map(({ title, edit }) => JSON.stringify([title, edit]));
-  return actions.filter((_, at) => changes.indexOf(changes[at] as string) === at);
+  const distinct = new Map<string, CodeAction>();
+  for (const action of actions) {
+    const change = JSON.stringify([action.title, action.edit]);
+    const same = distinct.get(change);
+    const diagnostics = [...(same?.diagnostics ?? []), ...(action.diagnostics ?? [])];
+    distinct.set(change, same ? { ...same, isPreferred: same.isPreferred || action.isPreferred, diagnostics } : action);
+  }
+  return [...distinct.values()];
 }
 
 /** How long a menu that was asked for waits for fixes that are still being tried, ms. */

@@ -1,3 +1,4 @@
+import { nodesOfQuorum, renumberedQuorum } from '../model/quorum-values.ts';
 import type { Budget, FaultModel, Network, System, SystemNode } from '../model/system.ts';
 import type { QuorumSystem } from '../model/values.ts';
 import { quorumContent } from '../theory/federated/answers.ts';
@@ -54,9 +55,9 @@ export class Among {
   quorum(quorum: QuorumSystem): Seen<QuorumSystem> | null {
     let seen = this.quorums.get(quorum);
     if (seen === undefined) {
-      const renumbered = this.renumbered(quorum, new Map());
+      const isInside = nodesOfQuorum(quorum).every((node) => this.places.has(node));
       // What was found out about slices is kept with their object.
-      const value = renumbered !== null && this.isFirst ? quorum : renumbered;
+      const value = !isInside ? null : this.isFirst ? quorum : renumberedQuorum(quorum, (node) => this.places.get(node) as number);
       seen = value && { value, content: shortName(quorumContent(value)) };
       this.quorums.set(quorum, seen);
     }
@@ -115,48 +116,10 @@ export class Among {
     }
     return seen;
   }
-
-  /** @param needs those of slices that are done: many nodes may need the same. */
-  private renumbered(quorum: QuorumSystem, needs: Map<QuorumSystem, QuorumSystem | null>): QuorumSystem | null {
-    switch (quorum.kind) {
-      case 'node': {
-        const node = this.places.get(quorum.node);
-        return node === undefined ? null : { kind: 'node', node };
-      }
-      case 'atleast': {
-        const of = every(quorum.of, (part) => this.renumbered(part, needs));
-        return of && { kind: 'atleast', count: quorum.count, of };
-      }
-      case 'weighted': {
-        const nodes = every(quorum.nodes, (node) => this.places.get(node) ?? null);
-        return nodes && { ...quorum, nodes };
-      }
-      case 'slices': {
-        const slices = every(quorum.slices, (slice) => {
-          const node = this.places.get(slice.node);
-          const own = needs.get(slice.needs) ?? this.renumbered(slice.needs, needs);
-          needs.set(slice.needs, own);
-          return node === undefined || own === null ? null : { node, needs: own };
-        });
-        return slices && { kind: 'slices', slices };
-      }
-    }
-  }
 }
 
 /** A partition that heals takes no quorum away. */
 function isOf(budget: Budget, kinds: FaultKinds): boolean {
   if (budget.kind === 'partition') return budget.heals === null && kinds.includes('crash');
   return 'countSpan' in budget && kinds.includes(budget.kind === 'outage' ? 'crash' : budget.kind);
-}
-
-/** Null if one of the results is. */
-function every<T, R>(items: readonly T[], change: (item: T) => R | null): R[] | null {
-  const results: R[] = [];
-  for (const item of items) {
-    const result = change(item);
-    if (result === null) return null;
-    results.push(result);
-  }
-  return results;
 }

@@ -1,4 +1,5 @@
 import type { Network } from '../model/system.ts';
+import { reversed } from '../theory/graphs/graph.ts';
 
 /** Pairs up to this many (nodes squared) stand in a table: 8 MB of 16-bit classes, one more than the class, 0 for no link. */
 const densePairsMax = 4_000_000;
@@ -23,7 +24,6 @@ export class LinkTable {
     this.dense = new Uint16Array(isDense ? length ** 2 : 0);
     this.sparse = isDense ? [] : Array.from({ length }, () => new Map<number, number>());
     this.outgoing = Array.from({ length }, () => []);
-    this.incoming = Array.from({ length }, () => []);
     for (let link = 0; link < network.from.length; link++) {
       const from = network.from[link] as number;
       const to = network.to[link] as number;
@@ -31,8 +31,8 @@ export class LinkTable {
       this.add(from, to, linkClass);
       if (network.directed[link] !== 1) this.add(to, from, linkClass);
     }
-    transpose(this.outgoing, this.incoming);
-    transpose(this.incoming, this.outgoing);
+    this.incoming = reversed(this.outgoing);
+    this.outgoing = reversed(this.incoming);
   }
 
   /** Class of the direct link, -1 where there is none. */
@@ -49,17 +49,5 @@ export class LinkTable {
     else if ((this.costs[present] as number) <= (this.costs[linkClass] as number)) return;
     if (this.dense.length > 0) this.dense[from * this.nodes + to] = linkClass + 1;
     else this.sparse[from]?.set(to, linkClass + 1);
-  }
-}
-
-/** Writes the lists of the opposite direction, which come out ascending. */
-function transpose(lists: readonly number[][], opposite: readonly number[][]): void {
-  const written = new Int32Array(lists.length);
-  for (let node = 0; node < lists.length; node++) {
-    const others = lists[node] as number[];
-    for (let i = 0; i < others.length; i++) {
-      const other = others[i] as number;
-      (opposite[other] as number[])[(written[other] as number)++] = node;
-    }
   }
 }

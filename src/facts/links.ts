@@ -20,6 +20,17 @@ export function networkContent(system: System): string {
   return content;
 }
 
+/** Which link of which class joins which nodes. Half a million links would make megabytes of text. */
+export function classesFingerprint(network: Network): Fingerprint {
+  const content = new Fingerprint();
+  content.word(network.complete ? network.kinds : -1);
+  for (const column of [network.from, network.to, network.directed, network.linkClass, network.kind, network.pairClass]) {
+    content.word(column.length);
+    for (let i = 0; i < column.length; i++) content.word(column[i] as number);
+  }
+  return content;
+}
+
 const linked = new WeakMap<Among, { readonly network: Network; readonly answer: boolean }>();
 
 /** Whether a link leads from each of the nodes to each other. */

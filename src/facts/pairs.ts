@@ -1,8 +1,8 @@
-import { Fingerprint } from '../model/fingerprint.ts';
 import type { System } from '../model/system.ts';
 import { BoundedMemo, shortName } from '../theory/memo.ts';
 import type { Part } from '../theory/probability/delay-sum.ts';
 import type { Work } from '../theory/work.ts';
+import { classesFingerprint } from './links.ts';
 import { type Routes, routesOf } from './routes.ts';
 
 /** Pairs of nodes between which messages take equally long, there and back. */
@@ -190,20 +190,15 @@ function waysTo(routes: Routes, target: number, sources: readonly number[], ways
 
 const contents = new WeakMap<System, string>();
 
-/** What routes and delays depend on, as text. Links are told by a fingerprint: half a million of them would make keys of megabytes. */
+/** What routes and delays depend on, as text. */
 function contentOf(system: System): string {
   const known = contents.get(system);
   if (known !== undefined) return known;
   const { network, nodes } = system;
-  const numbers = new Fingerprint();
-  for (const column of network.complete
-    ? [network.kind, network.pairClass]
-    : [network.from, network.to, network.directed, network.linkClass]) {
-    for (let i = 0; i < column.length; i++) numbers.word(column[i] as number);
-  }
+  const numbers = classesFingerprint(network);
   for (const { group } of nodes) numbers.word(group);
   const latencies = shortName(JSON.stringify(network.classes.map(({ latency }) => latency)));
-  const content = `${network.complete}|${network.kinds}|${nodes.length}|${numbers.text}|${latencies}`;
+  const content = `${numbers.text}|${latencies}`;
   contents.set(system, content);
   return content;
 }

@@ -99,6 +99,24 @@ export function nodesOfQuorum(quorum: QuorumSystem): number[] {
   return [...found].sort((a, b) => a - b);
 }
 
+/** The same quorum system with another number for each node. */
+export function renumberedQuorum(quorum: QuorumSystem, number: (node: number) => number): QuorumSystem {
+  switch (quorum.kind) {
+    case 'node':
+      return { kind: 'node', node: number(quorum.node) };
+    case 'atleast':
+      return { kind: 'atleast', count: quorum.count, of: quorum.of.map((part) => renumberedQuorum(part, number)) };
+    case 'weighted':
+      return { ...quorum, nodes: quorum.nodes.map(number) };
+    case 'slices': {
+      // Nodes that need the same share one object, which is asked once for all of them.
+      const needed = new Map<QuorumSystem, QuorumSystem>();
+      for (const { needs } of quorum.slices) if (!needed.has(needs)) needed.set(needs, renumberedQuorum(needs, number));
+      return { ...quorum, slices: quorum.slices.map(({ node, needs }) => ({ node: number(node), needs: needed.get(needs) ?? needs })) };
+    }
+  }
+}
+
 /** The same quorum system where only these nodes can take part. */
 export function withinNodes(system: QuorumSystem, takesPart: (node: number) => boolean): QuorumSystem {
   switch (system.kind) {

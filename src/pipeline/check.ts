@@ -110,7 +110,7 @@ export function reportOf(
 /** A system without errors of the language, from its code to its bounds. */
 export function checkSystem(code: SystemCode, options: CheckOptions, computer: Computer = computing): CheckedSystem {
   const overrides: Overrides = options.constants ? { constants: options.constants } : {};
-  const expansion = options.constants ? expand(code, overrides) : asWritten(code);
+  const expansion = options.constants ? expand(code, overrides) : expansionOf(code);
   if (!expansion.system)
     return { code, system: null, findings: applyExpectedFindings(code, expansion.findings), cards: [], leftOpen: false, runnable: false };
   const analysis = analysisOf(code, { ...expansion, system: expansion.system }, overrides, options, computer);
@@ -135,7 +135,7 @@ export function checkSystem(code: SystemCode, options: CheckOptions, computer: C
 /** The editor looks for a remembered check before it makes one. */
 const expansions = new WeakMap<SystemCode, Expansion>();
 
-function asWritten(code: SystemCode): Expansion {
+function expansionOf(code: SystemCode): Expansion {
   const expansion = expansions.get(code) ?? expand(code);
   expansions.set(code, expansion);
   return expansion;

@@ -6,7 +6,7 @@ enum Recent {
   numbers = 256,
 }
 
-/** Is told of each step that wrote variables of a deployment. `dirty` has a bit for each of them. */
+/** Called after each step that writes a deployment's variables. `dirty` has one bit for each variable written. */
 export interface StateObserver {
   changed(node: number, instance: Instance, dirty: number): void;
 }

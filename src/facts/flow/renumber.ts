@@ -1,8 +1,9 @@
 import { Declarations } from '../../compiler/declarations.ts';
 import { withUsedTypes } from '../../compiler/used.ts';
+import { renumberedQuorum } from '../../model/quorum-values.ts';
 import type { Deployment, Generator, System, Workload } from '../../model/system.ts';
 import type { FieldType, Type } from '../../model/types.ts';
-import type { QuorumSystem, Value } from '../../model/values.ts';
+import type { Value } from '../../model/values.ts';
 import type { Reading } from './reading.ts';
 
 /** A deployment with only the values that its code names, and the calls that it gets. */
@@ -25,7 +26,9 @@ export function renumbered(system: System, deployment: Deployment, reading: Read
       arguments: deployment.arguments
         .filter(isNamed)
         .map((each) => ({ ...each, value: values.value(each.value, typeOf(parameters, each.name)) })),
-      quorums: deployment.quorums.filter(isNamed).map((each) => ({ ...each, system: each.system && values.quorum(each.system) })),
+      quorums: deployment.quorums
+        .filter(isNamed)
+        .map((each) => ({ ...each, system: each.system && renumberedQuorum(each.system, number) })),
     },
     constants: system.constants
       .filter(({ name }) => reading.constants.has(name))
@@ -87,29 +90,9 @@ class Renumbering {
       case 'atleast':
       case 'weighted':
       case 'slices':
-        return this.quorum(value);
+        return renumberedQuorum(value, this.number);
       default:
         return value;
-    }
-  }
-
-  quorum(quorum: QuorumSystem): QuorumSystem {
-    switch (quorum.kind) {
-      case 'node':
-        return { kind: 'node', node: this.number(quorum.node) };
-      case 'atleast':
-        return { kind: 'atleast', count: quorum.count, of: quorum.of.map((part) => this.quorum(part)) };
-      case 'weighted':
-        return { ...quorum, nodes: quorum.nodes.map(this.number) };
-      case 'slices': {
-        // Nodes that need the same share one object, and a run asks it once for all of them.
-        const needed = new Map<QuorumSystem, QuorumSystem>();
-        for (const { needs } of quorum.slices) if (!needed.has(needs)) needed.set(needs, this.quorum(needs));
-        return {
-          ...quorum,
-          slices: quorum.slices.map(({ node, needs }) => ({ node: this.number(node), needs: needed.get(needs) ?? needs })),
-        };
-      }
     }
   }
 }

@@ -3,6 +3,7 @@ import { Fingerprint } from '../../model/fingerprint.ts';
 import type { LinkAttributes, Network, System } from '../../model/system.ts';
 import { Memo } from '../../theory/memo.ts';
 import { LinkTable } from '../link-table.ts';
+import { classesFingerprint } from '../links.ts';
 import { EventHeap } from './event-heap.ts';
 
 /** With more nodes, the network as a whole is quicker to tell apart than the ways between each two of them. */
@@ -184,14 +185,8 @@ function typical({ latency }: LinkAttributes): number {
   return Math.max(0, Number.isFinite(found) ? found : median(latency));
 }
 
-/** A mesh of a thousand nodes has half a million links, too many to keep as text. */
 function linksContent(network: Network, delays: readonly number[]): string {
-  const content = new Fingerprint();
-  content.word(network.complete ? network.kinds : -1);
-  for (const column of [network.from, network.to, network.directed, network.linkClass, network.kind, network.pairClass]) {
-    content.word(column.length);
-    for (let i = 0; i < column.length; i++) content.word(column[i] as number);
-  }
+  const content = classesFingerprint(network);
   network.classes.forEach(({ bandwidth }, i) => {
     content.number(delays[i] as number);
     content.number(bandwidth ?? -1);

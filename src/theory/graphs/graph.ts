@@ -50,7 +50,7 @@ function graphWith(targets: readonly (readonly number[])[]): Graph {
 }
 
 /** By node, who lists it: ascending, each once, and never itself. */
-function reversed(targets: readonly (readonly number[])[]): number[][] {
+export function reversed(targets: readonly (readonly number[])[]): number[][] {
   const sources = lists(targets.length);
   const last = new Int32Array(targets.length).fill(-1);
   targets.forEach((tos, from) => {
