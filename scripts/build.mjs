@@ -38,13 +38,25 @@ const withoutSubprocesses = {
   },
 };
 
-/** What runs on Node alone: the command line, the language server and the workers. They are one file, which each starts in its own way. */
-async function buildForNode() {
-  // `import` isn't there in what `start.ts` runs.
-  const node = { ...common, platform: 'node', format: 'cjs', supported: { 'dynamic-import': false } };
+/** Leaves out what is loaded only for other commands than `check`, or only outside of the command line. */
+const onlyForCheck = {
+  name: 'only-for-check',
+  setup({ onResolve }) {
+    const filter = /\/(commands\/[\w-]+|completion|language-server\/main|worker|analysis-worker)\.ts$/;
+    onResolve({ filter }, ({ path, kind }) =>
+      kind === 'dynamic-import' && path !== './commands/check.ts' ? { path, external: true } : undefined,
+    );
+  },
+};
+
+// `import` isn't there in what `start.ts` runs.
+const node = { ...common, platform: 'node', format: 'cjs', supported: { 'dynamic-import': false } };
+
+/** Gives the name of the file. */
+async function bundleForNode(name, ...plugins) {
   const { metafile } = await build({
     ...node,
-    entryPoints: { dsys: 'src/start/parts.ts' },
+    entryPoints: { [name]: 'src/start/parts.ts' },
     outdir: join(into, 'shared'),
     entryNames: '[name]-[hash]',
     outExtension: { '.js': '.cjs' },
@@ -54,12 +66,17 @@ async function buildForNode() {
     footer: { js: '})' },
     // Users install them when they need them.
     external: ['bullmq', 'ioredis'],
-    plugins: [withoutSubprocesses],
+    plugins: [withoutSubprocesses, ...plugins],
     metafile: true,
   });
-  const [bundle] = Object.keys(metafile.outputs).map((file) => basename(file));
+  return basename(Object.keys(metafile.outputs)[0]);
+}
+
+/** What runs on Node alone: the command line, the language server and the workers. They are one file, which each starts in its own way. */
+async function buildForNode() {
+  const [all, check] = await Promise.all([bundleForNode('dsys'), bundleForNode('check', onlyForCheck)]);
   await build({ ...node, entryPoints: ['src/start/start.ts'], outfile: join(into, 'shared/start.cjs') });
-  const starting = (part) => `require('../shared/start.cjs').start('${part}', '${bundle}');`;
+  const starting = (part) => `require('../shared/start.cjs').start('${part}', ${JSON.stringify({ all, check })});`;
   const entries = {
     'cli/dsys.cjs': starting('cli'),
     // For scripts that name this file.
@@ -73,7 +90,7 @@ async function buildForNode() {
     writeFileSync(join(into, file), `#!/usr/bin/env node\n${text}\n`, { mode: 0o755 });
   }
   // An older build's files would be packed too.
-  const files = [...Object.keys(entries), 'shared/start.cjs', `shared/${bundle}`];
+  const files = [...Object.keys(entries), 'shared/start.cjs', `shared/${all}`, `shared/${check}`];
   for (const folder of new Set(files.map(dirname))) {
     for (const name of readdirSync(join(into, folder))) {
       if (!files.includes(`${folder}/${name}`)) rmSync(join(into, folder, name), { recursive: true });

@@ -18,9 +18,16 @@ type Part = keyof typeof parts;
 type Bundle = { readonly parts: typeof parts };
 let loaded: Bundle | undefined;
 
-/** `name` is the bundle, which is called by its contents and stands beside this file. */
-export async function start(part: Part, name: string): Promise<void> {
+/** Files beside this one, which are called by their contents. */
+interface Bundles {
+  readonly all: string;
+  /** With only what `dsys check` needs: it is run most often, and is short. */
+  readonly check: string;
+}
+
+export async function start(part: Part, bundles: Bundles): Promise<void> {
   if (loaded) return void (await loaded.parts[part]());
+  const name = part === 'cli' && process.argv[2] === 'check' ? bundles.check : bundles.all;
   const early = part === 'cli' ? await firstWorker(process.argv.slice(2)) : undefined;
   const path = join(__dirname, name);
   const keptOf = (each: Part): Compiled =>

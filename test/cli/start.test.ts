@@ -45,7 +45,7 @@ it('a command that compiles much more than the last one leaves that too', async 
   const size = (): number => statSync(join(folder, readdirSync(folder)[0] ?? '')).size;
   await dsys.run(['--version'], { cwd });
   const small = size();
-  await check();
+  await dsys.run(['analyze', 'main.dsys'], { cwd });
   const large = size();
   expect(large).toBeGreaterThan(small * 1.1);
   await dsys.run(['--version'], { cwd });
