@@ -18,7 +18,8 @@ export function* typing(): Generator<Replaced> {
 
 /**
  * Replaces values by others that are valid, in turn, so that every text on the way is checked in full; each is new until
- * there are no more, since an answer that is remembered takes no time.
+ * there are no more, since an answer that is remembered takes no time. Each also indents its line by one more space:
+ * like a keystroke, it moves all the text behind it.
  *
  * @param places what to look for, `#` standing for the value, and the values that it gets.
  */
@@ -30,9 +31,10 @@ function* valid(text: string, places: readonly (readonly [pattern: string, value
       const at = now.indexOf(before) + before.length;
       const length = now.slice(at).indexOf(after);
       if (at < before.length || length < 0) throw new Error(`the text has no ${pattern}`);
-      const value = values[round % values.length] as string;
-      now = now.slice(0, at) + value + now.slice(at + length);
-      yield { at, length, text: value };
+      const line = now.lastIndexOf('\n', at - 1) + 1;
+      const put = ` ${now.slice(line, at)}${values[round % values.length]}`;
+      now = now.slice(0, line) + put + now.slice(at + length);
+      yield { at: line, length: at + length - line, text: put };
     }
   }
 }
@@ -52,7 +54,7 @@ export const values = (text: string): Generator<Replaced> =>
     ['crash # of keeper  byzantine', ['2', '3', '4']],
     ['keeper[9] in [e1, u1, asia] (availability: 99.#%', numbers(50, 1)],
     ['run Register1(reads: #,', ['7', '6']],
-    ['(heals: #s) }\n  faults Split', numbers(11, 1)],
+    ['omission 1 of keeper  partition with (heals: #s', numbers(11, 1)],
     ['drift: 0.0#%', numbers(11, 1)],
   ]);
 

@@ -4,7 +4,7 @@ import type { SystemCode } from '../src/model/system-code.ts';
 import type { AnalysisRequest } from '../src/pipeline/analysis-worker.ts';
 import { Analyst } from '../src/pipeline/analyst.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard } from '../src/pipeline/api.ts';
-import { reportOf, sharedParts } from '../src/pipeline/check.ts';
+import { reportOf } from '../src/pipeline/check.ts';
 import { Background, Waiting } from './background.ts';
 import type { Session } from './session.ts';
 
@@ -37,7 +37,7 @@ const contentsMax = 128;
 
 type CardKind = Extract<AnalysisRequest['kind'], 'cards' | 'explored'>;
 
-const contentOf = (code: SystemCode, kind: CardKind): string => `${kind} ${anchored(code, sharedParts(code)).content}`;
+const contentOf = (code: SystemCode, kind: CardKind): string => `${kind} ${anchored(code).content}`;
 
 /**
  * What takes longer than a keystroke may: resilience cards, and the answers that the quick check left open. Both are

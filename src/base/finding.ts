@@ -89,3 +89,15 @@ export interface Finding {
   readonly numbers?: Readonly<Record<string, number>>;
   readonly tags?: readonly ('unnecessary' | 'deprecated')[];
 }
+
+/** The same finding at other places. */
+export function movedFinding(finding: Finding, move: (span: Span) => Span): Finding {
+  return {
+    ...finding,
+    span: move(finding.span),
+    ...(finding.labels && { labels: finding.labels.map((label) => ({ ...label, span: move(label.span) })) }),
+    ...(finding.fixes && {
+      fixes: finding.fixes.map((fix) => ({ ...fix, edits: fix.edits.map((edit) => ({ ...edit, span: move(edit.span) })) })),
+    }),
+  };
+}

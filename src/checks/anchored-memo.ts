@@ -1,4 +1,4 @@
-import type { Finding } from '../base/finding.ts';
+import { type Finding, movedFinding } from '../base/finding.ts';
 import type { Span } from '../base/source.ts';
 import { type Anchored, anchored } from '../model/anchored.ts';
 
@@ -10,7 +10,7 @@ interface Said<Code, T> {
   readonly code: Code;
   readonly circumstances: string;
   readonly result: T;
-  /** First and last index among the code's places of each one, made when it is first needed. */
+  /** Made when it is first needed. */
   index: Index | null;
 }
 
@@ -22,35 +22,28 @@ export class AnchoredMemo<Code extends object, T extends { readonly findings: re
   /** The latest version first, the latest name last. */
   private readonly byName = new Map<string, readonly Said<Code, T>[]>();
 
-  /**
-   * @param mostNames those asked for longest ago go first.
-   * @param parts as of `anchored`.
-   */
-  constructor(
-    private readonly mostNames: number,
-    private readonly parts: (code: Code) => readonly object[] = () => [],
-  ) {}
+  /** @param mostNames those asked for longest ago go first. */
+  constructor(private readonly mostNames: number) {}
 
   /** @param circumstances what the result depends on besides the code. */
   get(name: string, code: Code, circumstances: string, compute: () => T): T {
     const { byName } = this;
-    const apart = (of: Code): Anchored => anchored(of, this.parts(of));
     const versions = byName.get(name) ?? [];
     const said = versions.find(
-      (each) => each.circumstances === circumstances && (each.code === code || apart(each.code).content === apart(code).content),
+      (each) => each.circumstances === circumstances && (each.code === code || anchored(each.code).content === anchored(code).content),
     ) ?? { code, circumstances, result: compute(), index: null };
     byName.delete(name);
     byName.set(name, [said, ...versions.filter((each) => each !== said)].slice(0, mostVersions));
     if (byName.size > this.mostNames) byName.delete(byName.keys().next().value as string);
     if (said.code === code || said.result.findings.length === 0) return said.result;
-    said.index ??= indexOf(apart(said.code).spans);
-    const findings = moved(said.result.findings, said.index, apart(code).spans);
+    said.index ??= indexOf(anchored(said.code), said.result.findings);
+    const findings = moved(said.result.findings, said.index, anchored(code));
     // A place that was put together from others in a way of its own cannot be followed.
     return findings === null ? compute() : { ...said.result, findings };
   }
 }
 
-function moved(findings: readonly Finding[], index: Index, to: readonly Span[]): Finding[] | null {
+function moved(findings: readonly Finding[], index: Index, to: Anchored): Finding[] | null {
   let lost = false;
   const move = (span: Span): Span => {
     const whole = found(index, to, wholeKey(span), (place) => wholeKey(place));
@@ -68,23 +61,19 @@ function moved(findings: readonly Finding[], index: Index, to: readonly Span[]):
   return lost ? null : result;
 }
 
+/** First and last index among the code's places of each one. */
 type Index = ReadonlyMap<string, readonly [first: number, last: number]>;
 
 /** The place now of what had this key; undefined when nothing had it, null when what had it went to several places. */
-function found(index: Index, to: readonly Span[], key: string, now: (place: Span) => string | number): Span | null | undefined {
+function found(index: Index, to: Anchored, key: string, now: (place: Span) => string | number): Span | null | undefined {
   const at = index.get(key);
   if (at === undefined) return undefined;
-  const [first, last] = [to[at[0]] as Span, to[at[1]] as Span];
+  const [first, last] = [to.spanAt(at[0]), to.spanAt(at[1])];
   return first === last || (first.uri === last.uri && now(first) === now(last)) ? first : null;
 }
 
 /** Where a position is now that was the start or the end of something; null when it was neither, or may be two. */
-function offsetNow(
-  index: Index,
-  to: readonly Span[],
-  uri: string,
-  offset: number,
-): { readonly uri: string; readonly offset: number } | null {
+function offsetNow(index: Index, to: Anchored, uri: string, offset: number): { readonly uri: string; readonly offset: number } | null {
   const start = found(index, to, `<${offset} ${uri}`, (place) => place.start);
   const end = found(index, to, `>${offset} ${uri}`, (place) => place.end);
   if (start === null || end === null) return null;
@@ -93,30 +82,28 @@ function offsetNow(
   return end ? { uri: end.uri, offset: end.end } : null;
 }
 
-function indexOf(spans: readonly Span[]): Map<string, readonly [number, number]> {
+/** Of the thousands of places in code, only those that begin or end where a finding does. */
+function indexOf(code: Anchored, findings: readonly Finding[]): Index {
+  const wanted = new Set<number>();
+  const want = (span: Span): Span => {
+    wanted.add(span.start).add(span.end);
+    return span;
+  };
+  for (const finding of findings) movedFinding(finding, want);
   const index = new Map<string, readonly [number, number]>();
   const add = (key: string, at: number): void => {
     index.set(key, [index.get(key)?.[0] ?? at, at]);
   };
-  spans.forEach((span, at) => {
+  for (let at = 0; at < code.count; at++) {
+    const span = code.spanAt(at);
+    if (!wanted.has(span.start) && !wanted.has(span.end)) continue;
     add(wholeKey(span), at);
     add(`<${span.start} ${span.uri}`, at);
     add(`>${span.end} ${span.uri}`, at);
-  });
+  }
   return index;
 }
 
 function wholeKey({ uri, start, end }: Span): string {
   return `${start} ${end} ${uri}`;
-}
-
-function movedFinding(finding: Finding, move: (span: Span) => Span): Finding {
-  return {
-    ...finding,
-    span: move(finding.span),
-    ...(finding.labels && { labels: finding.labels.map((label) => ({ ...label, span: move(label.span) })) }),
-    ...(finding.fixes && {
-      fixes: finding.fixes.map((fix) => ({ ...fix, edits: fix.edits.map((edit) => ({ ...edit, span: move(edit.span) })) })),
-    }),
-  };
 }

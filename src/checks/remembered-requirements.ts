@@ -15,7 +15,7 @@ interface Answers extends SystemAnalysis {
   readonly hasTriedLoad: boolean;
 }
 
-const answers = new AnchoredMemo<SystemCode, Answers>(40, ({ protocols }) => protocols);
+const answers = new AnchoredMemo<SystemCode, Answers>(40);
 
 /**
  * What the requirements of a system's deployments come to. While a handler is edited the answers stand, as long as the load

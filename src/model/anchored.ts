@@ -1,5 +1,4 @@
 import { isSpan, type Span } from '../base/source.ts';
-import type { ProtocolCode } from './code.ts';
 import { Fingerprint } from './fingerprint.ts';
 import { movedSpan, originOf } from './moved.ts';
 
@@ -7,38 +6,46 @@ import { movedSpan, originOf } from './moved.ts';
 export interface Anchored {
   /** A fingerprint of everything but the places: 64 bits, and how much there is. */
   readonly content: string;
-  /** The places, in the order in which they stand in the code. */
-  readonly spans: readonly Span[];
+  /** How many places it has. */
+  readonly count: number;
+  /** The same content has its places in the same order. */
+  spanAt(index: number): Span;
 }
 
 const known = new WeakMap<object, Anchored>();
 
-/**
- * Takes plain data apart. Remembered by object: code of files that were not edited is the same object again.
- *
- * @param parts objects inside that are taken apart on their own, so that they are remembered too.
- */
-export function anchored(code: object, parts: readonly object[] = []): Anchored {
+/** Takes plain data apart. Remembered by object: code that was not edited is the same object again. */
+export function anchored(code: object): Anchored {
   const before = known.get(code);
   if (before !== undefined) return before;
-  const result = takenApart(code, parts);
+  const result = takenApart(code);
   known.set(code, result);
   return result;
 }
 
-function takenApart(code: object, parts: readonly object[]): Anchored {
+function takenApart(code: object): Anchored {
   const origin = originOf(code);
   if (origin !== undefined) {
-    const { content, spans } = anchored(origin.original);
-    return { content, spans: spans.map((span) => movedSpan(span, origin.by)) };
+    const original = anchored(origin.original);
+    return { content: original.content, count: original.count, spanAt: (index) => movedSpan(original.spanAt(index), origin.by) };
   }
-  // Reference runs ask for each handler and function, to find those that an edit has changed.
-  const { handlers = [], functions = [] } = code as Partial<ProtocolCode>;
-  const all = parts.concat(handlers, functions);
-  const walk = new Walk(all.length > 0 ? new Set(all) : null);
-  walk.fields(code);
-  return { content: walk.fingerprint.text, spans: walk.spans };
+  const walk = new Walk();
+  if ('handlers' in code || 'protocols' in code) walk.declaration(code);
+  else walk.value(code);
+  const { fingerprint, spans, parts } = walk;
+  const spanAt = (index: number): Span => {
+    let rest = index;
+    for (const part of parts) {
+      if (rest < part.count) return part.spanAt(rest);
+      rest -= part.count;
+    }
+    return spans[rest] as Span;
+  };
+  return { content: fingerprint.text, count: parts.reduce((sum, { count }) => sum + count, spans.length), spanAt };
 }
+
+/** Lists whose items are in other lists too, or are asked for one by one. */
+const sharing: ReadonlySet<string> = new Set(['protocols', 'adversaries', 'specifications', 'handlers', 'functions']);
 
 /** What may follow in the code, told apart before its own content is mixed in. */
 enum Mark {
@@ -50,6 +57,7 @@ enum Mark {
   number,
   span,
   part,
+  type,
   yes,
   no,
   none,
@@ -72,26 +80,32 @@ function numberOf(word: string): number {
   return lastNumber;
 }
 
+/** Most expressions have one of a few types, each of which is one object. */
+const typeNumbers = new WeakMap<object, number>();
+
+function numberOfType(type: object): number {
+  const number = typeNumbers.get(type) ?? numberOf(JSON.stringify(type));
+  typeNumbers.set(type, number);
+  return number;
+}
+
 /** Goes over code once. */
 class Walk {
   readonly spans: Span[] = [];
+  readonly parts: Anchored[] = [];
   readonly fingerprint = new Fingerprint();
 
-  constructor(private readonly parts: ReadonlySet<object> | null) {}
-
-  fields(object: object): void {
+  /** A system or a protocol. Its lists are taken apart on their own: copies that leave something out have the others. */
+  declaration(code: object): void {
     const { fingerprint } = this;
-    fingerprint.word(Mark.open);
-    for (const key in object) {
-      const value = (object as Record<string, unknown>)[key];
+    for (const [key, value] of Object.entries(code)) {
       fingerprint.word(numberOf(key));
-      if (typeof value === 'string') this.text(value);
-      else this.value(value);
+      if (!Array.isArray(value) || value.length === 0) this.value(value);
+      else for (const part of sharing.has(key) ? value : [value]) this.part(anchored(part));
     }
-    fingerprint.word(Mark.close);
   }
 
-  private value(value: unknown): void {
+  value(value: unknown): void {
     const { fingerprint } = this;
     if (typeof value === 'object' && value !== null) this.object(value);
     else if (typeof value === 'string') this.text(value);
@@ -102,21 +116,44 @@ class Walk {
     else fingerprint.word(value === null ? Mark.none : Mark.absent);
   }
 
+  private part(part: Anchored): void {
+    this.fingerprint.word(Mark.part);
+    this.text(part.content);
+    this.parts.push(part);
+  }
+
   private object(object: object): void {
     const { fingerprint } = this;
     if (Array.isArray(object)) {
       fingerprint.word(Mark.list);
       for (let at = 0; at < object.length; at++) this.value(object[at]);
       fingerprint.word(Mark.end);
-    } else if (isSpan(object)) {
-      fingerprint.word(Mark.span);
-      this.spans.push(object);
-    } else if (this.parts?.has(object)) {
-      const { content, spans } = anchored(object);
-      fingerprint.word(Mark.part);
-      this.text(content);
-      for (let at = 0; at < spans.length; at++) this.spans.push(spans[at] as Span);
-    } else this.fields(object);
+    } else if (isSpan(object)) this.span(object);
+    else this.fields(object);
+  }
+
+  private span(span: Span): void {
+    this.fingerprint.word(Mark.span);
+    this.spans.push(span);
+  }
+
+  private fields(object: object): void {
+    const { fingerprint } = this;
+    fingerprint.word(Mark.open);
+    for (const key in object) {
+      const value = (object as Record<string, unknown>)[key];
+      // Nearly every object has these two.
+      if (key === 'span' && value) this.span(value as Span);
+      else if (key === 'type' && typeof value === 'object' && value !== null) {
+        fingerprint.word(Mark.type);
+        fingerprint.word(numberOfType(value));
+      } else {
+        fingerprint.word(numberOf(key));
+        if (typeof value === 'string') this.text(value);
+        else this.value(value);
+      }
+    }
+    fingerprint.word(Mark.close);
   }
 
   private text(text: string): void {

@@ -15,27 +15,46 @@ export function originOf(code: object): Origin | undefined {
   return origins.get(code);
 }
 
-type Bodies = Pick<ProtocolCode, 'handlers' | 'functions'>;
+/** Of a copy whose parts are made on demand: how far it is moved, and those that have been read. */
+const made = Symbol('made');
+type Lazy = { readonly [made]: { readonly by: number; readonly parts: Fields } };
 
-/** The code of a protocol, ready to be copied. Handlers and functions are most of it, and are copied when somebody reads them. */
-export class MovableProtocol {
-  private readonly head: Movable<ProtocolCode>;
-  private readonly bodies: () => Movable<Bodies>;
+/** Data of which few parts are read before it moves again: each is copied when somebody first reads it. */
+export class MovableParts<T extends object> {
+  /** All copies have the same getters: V8 would keep those of each one, with all that they hold, until its next full collection. */
+  private readonly fields: PropertyDescriptorMap = {};
 
-  constructor(private readonly original: ProtocolCode) {
-    this.head = new Movable<ProtocolCode>({ ...original, handlers: [], functions: [] });
-    this.bodies = once(() => new Movable({ handlers: original.handlers, functions: original.functions }));
+  constructor(protected readonly original: T) {
+    for (const [key, part] of Object.entries(original)) {
+      const movable = once(() => new Movable<object>(part));
+      function get(this: Lazy): unknown {
+        const { by, parts } = this[made];
+        parts[key] ??= movable().moved(by);
+        return parts[key];
+      }
+      this.fields[key] = typeof part === 'object' && part !== null ? { get, enumerable: true } : { value: part, enumerable: true };
+    }
   }
 
-  moved(by: number): ProtocolCode {
-    const bodies = once(() => this.bodies().moved(by));
-    const copy = Object.defineProperties(this.head.moved(by), {
-      handlers: { get: () => bodies().handlers },
-      functions: { get: () => bodies().functions },
-    });
+  moved(by: number): T {
+    return Object.defineProperty(Object.defineProperties({}, this.fields), made, { value: { by, parts: {} } }) as T;
+  }
+}
+
+/** The code of a protocol, ready to be copied. */
+export class MovableProtocol extends MovableParts<ProtocolCode> {
+  override moved(by: number): ProtocolCode {
+    const copy = super.moved(by);
     origins.set(copy, { original: this.original, by });
     return copy;
   }
+}
+
+/** All of a protocol so many characters further on. */
+export function copiedProtocol(original: ProtocolCode, by: number): ProtocolCode {
+  const copy = new Movable(original).moved(by);
+  origins.set(copy, { original, by });
+  return copy;
 }
 
 /** A span so many characters further on. What the language gives stands in no file, and stays. */
@@ -53,10 +72,10 @@ interface Holder {
 }
 
 /**
- * Plain data of one file, ready to be copied to other places in it. It is gone over once. A copy shares with it what has no
+ * Plain data and maps of one file, ready to be copied to other places in it. It is gone over once. A copy shares with it what has no
  * places, and what is one object in it is one in the copy.
  */
-export class Movable<T extends object> {
+class Movable<T extends object> {
   /** Each behind all of its parts. */
   private readonly steps: (Span | Holder)[] = [];
 
@@ -84,8 +103,7 @@ export class Movable<T extends object> {
   private holder(object: object, numbers: Map<object, number>): Holder | null {
     const keys: (string | number)[] = [];
     const parts: number[] = [];
-    for (const key of Array.isArray(object) ? object.keys() : Object.keys(object)) {
-      const value = (object as Fields)[key];
+    for (const [key, value] of Array.isArray(object) || object instanceof Map ? object.entries() : Object.entries(object)) {
       const part = typeof value === 'object' && value !== null ? this.add(value, numbers) : -1;
       if (part < 0) continue;
       keys.push(key);
@@ -96,6 +114,7 @@ export class Movable<T extends object> {
 }
 
 function copyOf({ object, keys, parts }: Holder, copies: readonly object[]): object {
+  if (object instanceof Map) return keys.reduce((map, key, i) => map.set(key, copies[parts[i] as number]), new Map(object));
   const copy = (Array.isArray(object) ? object.slice() : { ...object }) as Fields;
   for (let i = 0; i < keys.length; i++) copy[keys[i] as string | number] = copies[parts[i] as number];
   return copy;

@@ -1,4 +1,5 @@
-import type { Finding, Severities } from '../base/finding.ts';
+import { type Finding, movedFinding, type Severities } from '../base/finding.ts';
+import { once } from '../base/once.ts';
 import type { Span } from '../base/source.ts';
 import { analyzeSystem, type SystemAnalysis } from '../checks/analyze.ts';
 import { AnchoredMemo } from '../checks/anchored-memo.ts';
@@ -13,12 +14,14 @@ import type { CheckedFile } from '../language/check-file.ts';
 import type { Workspace } from '../language/workspace.ts';
 import type { ProtocolCode } from '../model/code.ts';
 import { type Expansion, expand, type Overrides } from '../model/expand/expand.ts';
+import { movedSpan, originOf } from '../model/moved.ts';
 import { spanKey } from '../model/span-key.ts';
 import type { System } from '../model/system.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { Value } from '../model/values.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { applyExpectedFindings, applyExpectedInComments, withSeverities } from './expected-findings.ts';
+import { parked } from './parked.ts';
 
 export interface CheckOptions {
   /** Constants replaced by name (`--set`). */
@@ -110,19 +113,25 @@ export function reportOf(
 /** A system without errors of the language, from its code to its bounds. */
 export function checkSystem(code: SystemCode, options: CheckOptions, computer: Computer = computing): CheckedSystem {
   const overrides: Overrides = options.constants ? { constants: options.constants } : {};
-  const expansion = options.constants ? expand(code, overrides) : expansionOf(code);
-  if (!expansion.system)
-    return { code, system: null, findings: applyExpectedFindings(code, expansion.findings), cards: [], leftOpen: false, runnable: false };
-  const analysis = analysisOf(code, { ...expansion, system: expansion.system }, overrides, options, computer);
+  const expanded = (of: SystemCode): Expansion => (options.constants ? expand(of, overrides) : expansionOf(of));
+  const moved = parked(code);
+  const checked = moved?.code ?? code;
+  const told = (found: readonly Finding[]): readonly Finding[] => applyExpectedFindings(code, moved ? found.map(moved.inText) : found);
+  const expansion = expanded(checked);
   const { system } = expansion;
+  if (!system) return { code, system: null, findings: told(expansion.findings), cards: [], leftOpen: false, runnable: false };
+  const analysis = analysisOf(checked, { ...expansion, system }, overrides, options, computer);
   const unexplored = system.explorations.flatMap((exploration) => obstaclesOf(system, exploration));
-  const findings = applyExpectedFindings(code, [...expansion.findings, ...analysis.findings, ...unexplored]);
+  const findings = told([...expansion.findings, ...analysis.findings, ...unexplored]);
   // A requirement that does not hold is no reason not to look at a run; what the model could not be built from is.
   const runnable = !expansion.findings.some((finding) => finding.severity === 'error');
   const leftOpen = analysis.leftOpen || findings.some(isUndecided);
+  const inText = once(() => (moved ? expanded(code).system : system));
   return {
     code,
-    system,
+    get system() {
+      return inText();
+    },
     findings,
     get cards() {
       return analysis.cards.all;
@@ -141,13 +150,8 @@ function expansionOf(code: SystemCode): Expansion {
   return expansion;
 }
 
-const analyses = new AnchoredMemo<SystemCode, SystemAnalysis>(40, sharedParts);
+const analyses = new AnchoredMemo<SystemCode, SystemAnalysis>(40);
 const lints = new AnchoredMemo<ProtocolCode, { readonly findings: readonly Finding[] }>(300);
-
-/** What a system has in common with others of its file: for `anchored`, which must always be given the same. */
-export function sharedParts({ protocols, adversaries, specifications }: SystemCode): readonly object[] {
-  return [...protocols, ...adversaries, ...specifications];
-}
 
 /** The analysis of a system, computed again only when what it says has changed. */
 function analysisOf(
@@ -168,8 +172,10 @@ function analysisOf(
 
 function lintOf(protocol: ProtocolCode, { protocols, systems }: CheckedFile, computer: Computer): readonly Finding[] {
   const read = readOf(protocol, protocols, systems);
-  const lint = () => computer(() => ({ findings: lintFindings(protocol, read) }));
-  return lints.get(`${protocol.span.uri} ${protocol.name}`, protocol, [...read].sort().join(), lint).findings;
+  const { original, by } = originOf(protocol) ?? { original: protocol, by: 0 };
+  const lint = () => computer(() => ({ findings: lintFindings(original, read) }));
+  const { findings } = lints.get(`${protocol.span.uri} ${protocol.name}`, original, [...read].sort().join(), lint);
+  return by === 0 ? findings : findings.map((finding) => movedFinding(finding, (span) => movedSpan(span, by)));
 }
 
 /** Errors inside another system of the same file do not keep this one from being checked; all others do. */

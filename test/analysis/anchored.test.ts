@@ -85,17 +85,23 @@ describe('content', () => {
 
   it('has the parts of code in their places', () => {
     const part = { text: 'p', span: span(3, 4) };
-    const whole = { before: span(1, 2), part, after: span(5, 6) };
-    const again = structuredClone(whole);
-    expect(anchored(whole, [part])).toEqual(anchored(again, [again.part]));
-    const other = { ...whole, part: { ...part, text: 'q' } };
-    expect(anchored(other, [other.part]).content).not.toBe(anchored(whole).content);
-    expect(anchored(whole).spans.map(({ start }) => start)).toEqual([1, 3, 5]);
+    const whole = { before: span(1, 2), handlers: [part], state: [{ span: span(5, 6) }], after: span(7, 8) };
+    expect(anchored(structuredClone(whole)).content).toBe(anchored(whole).content);
+    const others = [
+      { ...whole, handlers: [{ ...part, text: 'q' }] },
+      { ...whole, handlers: [part, part] },
+      { ...whole, state: [] },
+      { ...whole, state: [{ span: span(5, 6), type: { kind: 'Int' } }] },
+      { ...whole, state: [{ span: span(5, 6), type: { kind: 'List', of: { kind: 'Int' } } }] },
+    ];
+    expect(new Set([whole, ...others].map((each) => anchored(each).content)).size).toBe(6);
+    const { count, spanAt } = anchored(whole);
+    expect(Array.from({ length: count }, (_, at) => spanAt(at).start).sort()).toEqual([1, 3, 5, 7]);
   });
 });
 
 describe('code that has a name', () => {
-  const memo = new AnchoredMemo(1, ({ parts }: ReturnType<typeof code>) => parts);
+  const memo = new AnchoredMemo(1);
   let computed = 0;
   const check = (named: ReturnType<typeof code>): readonly Finding[] =>
     memo.get('P', named, '', () => {

@@ -1,9 +1,9 @@
-import { Movable, MovableProtocol } from '../../model/moved.ts';
+import { MovableParts, MovableProtocol } from '../../model/moved.ts';
 import type { Protocol } from '../generated/ast.ts';
 import { spanOf } from '../syntax.ts';
-import { Environment } from '../types/environment.ts';
+import type { Environment } from '../types/environment.ts';
 import { Elaboration } from './context.ts';
-import type { Notes } from './notes.ts';
+import { movedDeclaration, type Notes } from './notes.ts';
 import { type ElaboratedProtocol, elaborateProtocol } from './protocol.ts';
 import type { Scope } from './scope.ts';
 
@@ -16,9 +16,6 @@ export interface Surroundings {
   readonly written: string;
 }
 
-/** The tables of an environment as plain data. */
-type Tables = ReturnType<typeof tablesOf>;
-
 /**
  * A protocol without mistakes that names nothing outside of itself. While its text stays, it isn't elaborated again: where an edit
  * has moved it, its code is copied to the new place.
@@ -26,7 +23,7 @@ type Tables = ReturnType<typeof tablesOf>;
 export class KeptProtocol {
   private readonly start: number;
   private readonly known: ReadonlySet<string>;
-  private movable: { readonly code: MovableProtocol; readonly tables: Movable<Tables> } | undefined;
+  private movable: { readonly code: MovableProtocol; readonly environment: MovableParts<Environment> } | undefined;
   private last: { readonly value: ElaboratedProtocol; readonly written: string };
 
   constructor(
@@ -57,9 +54,13 @@ export class KeptProtocol {
   }
 
   private movedBy(by: number): Placed {
-    this.movable ??= { code: new MovableProtocol(this.first.code), tables: new Movable(tablesOf(this.first)) };
-    const tables = this.movable.tables.moved(by);
-    return { code: this.movable.code.moved(by), declaration: tables.declaration, environment: environmentOf(tables) };
+    const { code, declaration, environment } = this.first;
+    this.movable ??= { code: new MovableProtocol(code), environment: new MovableParts(asData(environment)) };
+    return {
+      code: this.movable.code.moved(by),
+      declaration: movedDeclaration(declaration, by),
+      environment: this.movable.environment.moved(by),
+    };
   }
 }
 
@@ -96,37 +97,8 @@ function hasWord(text: string, word: string): boolean {
   return false;
 }
 
-function tablesOf({ declaration, environment }: ElaboratedProtocol) {
-  return {
-    declaration,
-    records: [...environment.types.records],
-    enums: [...environment.types.enums],
-    parameters: [...environment.parameters],
-    messages: [...environment.messages],
-    events: [...environment.events],
-    operations: [...environment.operations],
-    timers: [...environment.timers],
-    state: [...environment.state].map(([key, { name, type, role, declaration }]) => [key, { name, type, role, declaration }] as const),
-    roles: [...environment.roles],
-    properties: [...environment.properties],
-  };
-}
-
-function environmentOf(tables: Tables): Environment {
-  const environment = new Environment(tables.declaration.name, 'protocol');
-  fill(environment.types.records, tables.records);
-  fill(environment.types.enums, tables.enums);
-  fill(environment.parameters, tables.parameters);
-  fill(environment.messages, tables.messages);
-  fill(environment.events, tables.events);
-  fill(environment.operations, tables.operations);
-  fill(environment.timers, tables.timers);
-  fill(environment.state, tables.state);
-  fill(environment.roles, tables.roles);
-  fill(environment.properties, tables.properties);
-  return environment;
-}
-
-function fill<Value>(table: Map<string, Value>, entries: readonly (readonly [string, Value])[]): void {
-  for (const [name, value] of entries) table.set(name, value);
+/** Without what its variables were elaborated with. */
+function asData(environment: Environment): Environment {
+  const state = [...environment.state].map(([key, { name, type, role, declaration }]) => [key, { name, type, role, declaration }] as const);
+  return { ...environment, state: new Map(state) };
 }

@@ -68,13 +68,17 @@ export class Notebook implements Notes {
   }
 }
 
+export function movedDeclaration(declaration: Declaration, by: number): Declaration {
+  return { ...declaration, span: movedSpan(declaration.span, by), nameSpan: movedSpan(declaration.nameSpan, by) };
+}
+
 function movedNotes({ declarations, uses, hovers }: Notes, by: number): Notes {
   const copies = new Map<Declaration, Declaration>();
   const moved = (declaration: Declaration): Declaration => {
     if (declaration.uri === '') return declaration;
     let copy = copies.get(declaration);
     if (copy === undefined) {
-      copy = { ...declaration, span: movedSpan(declaration.span, by), nameSpan: movedSpan(declaration.nameSpan, by) };
+      copy = movedDeclaration(declaration, by);
       copies.set(declaration, copy);
     }
     return copy;

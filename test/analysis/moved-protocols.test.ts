@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { nodeLibrary } from '../../src/language/node-library.ts';
+import { Workspace } from '../../src/language/workspace.ts';
+import { originOf } from '../../src/model/moved.ts';
+import { checkFile } from '../../src/pipeline/check.ts';
+import { examplesOf, pagesOf } from '../support/check-pages.ts';
+
+/* Protocols that an edit has moved are checked elsewhere than they stand. Nothing may show that. */
+
+const library = nodeLibrary(import.meta.url);
+const workspace = () => new Workspace({ readText: () => undefined, library });
+
+const shown = pagesOf(/^DS[2-9]/).flatMap((code) => {
+  const text = examplesOf(code).find(({ name }) => name === undefined)?.text ?? '';
+  return /^protocol /m.test(text) && /^system /m.test(text) && !/^import /m.test(text) ? [{ code, text }] : [];
+});
+
+function said(within: Workspace, uri: string, text: string): unknown {
+  within.setText(uri, text);
+  const { findings, systems } = checkFile(within, uri);
+  const all = [findings, systems.map(({ system, cards, runnable }) => [system, cards, runnable])];
+  return JSON.parse(JSON.stringify(all).replaceAll(uri, ''));
+}
+
+it.each(shown)('$code is told at the same places after edits as in a new file', ({ code, text }) => {
+  const edited = workspace();
+  const uri = `file:///${code}.dsys`;
+  said(edited, uri, text);
+  // Only places change; then what the systems say changes too; then they move back.
+  for (const [i, above] of ['// A line.\n', 'const unheard_of = 1\n', 'const unheard_of = 22222\n', ''].entries()) {
+    expect(said(edited, uri, above + text)).toEqual(said(workspace(), `file:///${code}-${i}.dsys`, above + text));
+  }
+});
+
+it('the protocols of these texts are moved, not elaborated again', () => {
+  const moved = shown.filter(({ text }) => {
+    const edited = workspace();
+    for (const each of [text, `\n${text}`]) {
+      edited.setText('file:///moved.dsys', each);
+      edited.check('file:///moved.dsys');
+    }
+    return edited.check('file:///moved.dsys').systems.some(({ protocols }) => protocols.some(originOf));
+  });
+  expect(moved.length).toBeGreaterThan(30);
+});
