@@ -76,29 +76,47 @@ export class Network {
     return this.sentBy.reduce((sum, count) => sum + count, 0);
   }
 
-  /** Sends a message on behalf of the handler that is running, and returns its number. `bytes` is its size on the wire. */
+  /**
+   * Sends a message on behalf of the handler that is running, and returns its number. `bytes` is its size on the wire. One long
+   * function, which the engine doesn't inline into handlers: there, it would have no room left to inline what this calls.
+   */
   send(category: number, deployment: number, from: number, to: number, index: number, payload: unknown, bytes: number): number {
     const { kernel, numbers: number } = this;
+    const { store, now } = kernel;
+    this.numbers = (number + 1) | 0;
     if (category === Category.protocol) this.count(deployment, from, 1, bytes);
+    if (kernel.recorder !== null) kernel.recorder.sent(category, deployment, from, to, index, number, payload);
+    const slot = store.take();
+    store.write(slot, EventCode.arrive | (category << 4) | (deployment << 8), from, to, index, number, kernel.depthOfSent(), payload);
+    // The latency, where the message needs nothing else.
     const plain = category === Category.protocol && this.isCalm(from) ? kernel.links.plainLatency(from, to) : null;
-    this.launch(category, deployment, from, to, index, payload, bytes, plain);
+    if (plain !== null) {
+      const latency = plain.fixedTime < 0 ? plain.drawTime(this.latencyDraws) : plain.fixedTime;
+      if (latency > 0 && latency <= this.delayBound && now + latency <= kernel.end) store.queue.pushMessage(slot, now + latency);
+      else this.putAfter(slot, latency);
+    } else if (from === to) {
+      store.cells[(slot << 3) + Cell.depth] = kernel.cause & 0xffff;
+      this.put(slot, now);
+    } else {
+      // A node that answers a call later, from a timer of its own, has still had to hear of it.
+      if (category === Category.answer && (kernel.cause & 0xffff) === 0) store.cells[(slot << 3) + Cell.depth] = 2;
+      if (kernel.status.has(from, Flag.omitsSend | Flag.dying) && !this.getsOut(from)) this.drop(slot);
+      else this.forward(slot, from, bytes);
+    }
     return number;
   }
 
   /** Sends a message of a protocol to all of its members but the sender. */
   broadcast(host: DeploymentHost, from: number, index: number, payload: Payload, bytes: number): void {
     const { members } = host;
-    const { links } = this.kernel;
-    this.count(host.index, from, members.length - 1, bytes);
-    const isCalm = this.isCalm(from);
-    if (isCalm && this.broadcasts.send(host, from, index, payload, this.numbers)) {
+    if (this.isCalm(from) && this.broadcasts.send(host, from, index, payload, this.numbers)) {
+      this.count(host.index, from, members.length - 1, bytes);
       this.numbers = (this.numbers + members.length - 1) | 0;
       return;
     }
     for (let at = 0; at < members.length; at += 1) {
       const to = members[at] as number;
-      if (to === from) continue;
-      this.launch(Category.protocol, host.index, from, to, index, payload, bytes, isCalm ? links.plainLatency(from, to) : null);
+      if (to !== from) this.send(Category.protocol, host.index, from, to, index, payload, bytes);
     }
   }
 
@@ -113,47 +131,6 @@ export class Network {
     this.sentByNode[from] = (this.sentByNode[from] as number) + messages;
     this.sentBy[deployment] = (this.sentBy[deployment] as number) + messages;
     this.bytes += messages * bytes;
-  }
-
-  /** `plain`: the latency, where the message needs nothing else. */
-  private launch(
-    category: number,
-    deployment: number,
-    from: number,
-    to: number,
-    index: number,
-    payload: unknown,
-    bytes: number,
-    plain: Sampler | null,
-  ): void {
-    const { kernel, numbers: number } = this;
-    const { store, now } = kernel;
-    this.numbers = (number + 1) | 0;
-    if (kernel.recorder !== null) kernel.recorder.sent(category, deployment, from, to, index, number, payload);
-    const slot = store.take();
-    store.write(slot, EventCode.arrive | (category << 4) | (deployment << 8), from, to, index, number, kernel.depthOfSent(), payload);
-    if (plain === null) {
-      this.depart(slot, category, from, to, bytes);
-      return;
-    }
-    const latency = plain.fixedTime < 0 ? plain.drawTime(this.latencyDraws) : plain.fixedTime;
-    if (latency > 0 && latency <= this.delayBound && now + latency <= kernel.end) store.queue.pushMessage(slot, now + latency);
-    else this.putAfter(slot, latency);
-  }
-
-  /** A message that needs more than a latency. */
-  private depart(slot: number, category: number, from: number, to: number, bytes: number): void {
-    const { store, status, now, cause } = this.kernel;
-    const depth = (slot << 3) + Cell.depth;
-    if (from === to) {
-      store.cells[depth] = cause & 0xffff;
-      this.put(slot, now);
-      return;
-    }
-    // A node that answers a call later, from a timer of its own, has still had to hear of it.
-    if (category === Category.answer && (cause & 0xffff) === 0) store.cells[depth] = 2;
-    if (status.has(from, Flag.omitsSend | Flag.dying) && !this.getsOut(from)) this.drop(slot);
-    else this.forward(slot, from, bytes);
   }
 
   /** Whether a failing sender gets this message out. */

@@ -6,6 +6,8 @@ import { below, type Strategy } from './strategy.ts';
 export class RandomStrategy implements Strategy {
   readonly jitters = true;
   private readonly pool = new SlotPool();
+  /** Where in it the last pick was. */
+  private picked = 0;
 
   constructor(private readonly random: Random) {}
 
@@ -22,11 +24,14 @@ export class RandomStrategy implements Strategy {
   pick(clock: boolean): number {
     const { size } = this.pool;
     const at = below(this.random, clock ? size + 1 : size);
+    this.picked = at;
     return at === size ? -1 : this.pool.at(at);
   }
 
   delivered(slot: number): void {
-    this.pool.remove(slot);
+    const { pool, picked } = this;
+    if (picked < pool.size && pool.at(picked) === slot) pool.removeAt(picked);
+    else pool.remove(slot);
   }
 
   ticked(): void {}

@@ -1,34 +1,54 @@
 /** A set of event slots from which any can be taken at random: adding and removing take constant time. */
 export class SlotPool {
   size = 0;
-  private slots = new Int32Array(256);
-  /** By slot: where it lies, plus one; 0 for not in here. */
-  private places = new Int32Array(1024);
+  private readonly slots: number[] = [];
+  /** By slot: where it lies, plus one; 0 for not in here. Null until a slot is looked for: most runs only take what they have drawn. */
+  private places: Int32Array | null = null;
 
   at(index: number): number {
     return this.slots[index] as number;
   }
 
   has(slot: number): boolean {
-    return slot < this.places.length && this.places[slot] !== 0;
+    return this.indexOf(slot) >= 0;
   }
 
   add(slot: number): void {
-    if (this.size === this.slots.length) this.slots = enlarged(this.slots, this.size + 1);
-    if (slot >= this.places.length) this.places = enlarged(this.places, slot + 1);
-    this.slots[this.size] = slot;
-    this.size += 1;
-    this.places[slot] = this.size;
+    const { size } = this;
+    this.slots[size] = slot;
+    this.size = size + 1;
+    if (this.places !== null) this.note(slot, size);
   }
 
-  /** `slot` is in here; the last one takes its place. */
+  /** `slot` is in here. */
   remove(slot: number): void {
-    const place = this.places[slot] as number;
-    const last = this.slots[this.size - 1] as number;
-    this.slots[place - 1] = last;
-    this.places[last] = place;
-    this.places[slot] = 0;
+    this.removeAt(this.indexOf(slot));
+  }
+
+  /** The last one takes its place. */
+  removeAt(index: number): void {
+    const { slots, places } = this;
     this.size -= 1;
+    const last = slots[this.size] as number;
+    if (places !== null) {
+      places[last] = index + 1;
+      places[slots[index] as number] = 0;
+    }
+    slots[index] = last;
+  }
+
+  private indexOf(slot: number): number {
+    if (this.places === null) {
+      this.places = new Int32Array(1024);
+      for (let index = 0; index < this.size; index += 1) this.note(this.at(index), index);
+    }
+    return slot < this.places.length ? (this.places[slot] as number) - 1 : -1;
+  }
+
+  private note(slot: number, index: number): void {
+    const places = this.places as Int32Array;
+    this.places = slot < places.length ? places : enlarged(places, slot + 1);
+    this.places[slot] = index + 1;
   }
 }
 
