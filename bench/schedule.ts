@@ -1,12 +1,13 @@
 // Steps a second of two-phase commit, one coordinator and seven participants, when a strategy chooses the order of deliveries
 // and an invariant is checked after each step. Reference: the same by hand in JavaScript (a pool of messages from which one is
 // taken at random, the same invariant after each step over all pairs with the node that acted), in the same process, in turn.
-import { prepare, simulate, timed } from './dsys.ts';
+import { prepare, simulate } from './dsys.ts';
+import { inTurns } from './in-turns.ts';
 import { report } from './report.ts';
 
 const participants = 7;
-const seconds = Number(process.argv[2] ?? 5);
-const rounds = 5;
+const seconds = Number(process.argv[2] ?? 1);
+const rounds = 41;
 
 /** The scenario with a schedule. */
 const specification = (schedule: string): string => `
@@ -116,18 +117,17 @@ function byHand(most: number): number {
 
 for (const schedule of ['random', 'latency', 'pct(3)', 'delay_bounded(3)', 'targeted']) {
   const prepared = prepare(specification(schedule));
-  const best = { ours: 0, hand: 0 };
-  for (let round = 0; round < rounds; round += 1) {
-    const run = timed(() => simulate(prepared, round + 1).steps);
-    best.ours = Math.max(best.ours, run.value / run.ms / 1000);
-    const hand = timed(() => byHand(run.value));
-    best.hand = Math.max(best.hand, hand.value / hand.ms / 1000);
-  }
+  const { steps } = simulate(prepared, 1);
+  const { value, reference } = inTurns(
+    rounds,
+    (seed) => simulate(prepared, seed).steps,
+    () => byHand(steps),
+  );
   report({
     name: `two-phase commit, ${schedule}, an invariant after each step`,
-    value: best.ours,
+    value,
     unit: 'M/s',
-    reference: { name: 'by hand', value: best.hand },
-    ...(schedule === 'random' ? { atLeast: 0.42 * best.hand } : {}),
+    reference: { name: 'by hand', value: reference },
+    ...(schedule === 'random' ? { atLeast: 0.42 * reference } : {}),
   });
 }

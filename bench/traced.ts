@@ -1,10 +1,10 @@
 import type { RunResult } from '../src/simulator/result.ts';
 import type { Trace } from '../src/simulator/trace.ts';
-import { type Prepared, simulate, timed } from './dsys.ts';
+import { type Prepared, simulate } from './dsys.ts';
+import { inTurns } from './in-turns.ts';
 import { report } from './report.ts';
 
-/** The engine takes about five rounds to compile what a trace adds to a run. */
-const rounds = 15;
+const rounds = 21;
 
 interface Plan {
   /** More rows than the run has. */
@@ -17,34 +17,18 @@ interface Plan {
 
 /**
  * Reports how fast a run is with a full trace, and how fast if every row is then read: a trace makes its rows only when they are
- * read. Runs with and without take turns, so that both meet the same machine.
+ * read.
  */
 export function reportTraced(prepared: Prepared, { traceEvents, counted, share }: Plan): void {
   const options = { trace: true, limits: { traceEvents } };
-  const speedOf = (run: () => RunResult): number => {
-    const { value, ms } = timed(run);
-    return value[counted] / ms / 1000;
+  const without = (): number => simulate(prepared, 1)[counted];
+  const tell = (name: string, run: () => RunResult, least?: number): void => {
+    const { value, reference } = inTurns(rounds, () => run()[counted], without);
+    report({ name, value, unit: 'M/s', reference: { name: 'without', value: reference }, ...(least && { atLeast: least * reference }) });
   };
-  const best = { without: 0, traced: 0, read: 0 };
-  for (let round = 0; round < rounds; round += 1) {
-    best.without = Math.max(
-      best.without,
-      speedOf(() => simulate(prepared, 1)),
-    );
-    best.traced = Math.max(
-      best.traced,
-      speedOf(() => simulate(prepared, 1, options)),
-    );
-  }
+  tell('  with a full trace', () => simulate(prepared, 1, options), share);
   // Afterwards, so that collecting the rows as garbage isn't counted against runs that make none.
-  for (let round = 0; round < rounds; round += 1)
-    best.read = Math.max(
-      best.read,
-      speedOf(() => readAll(simulate(prepared, 1, options))),
-    );
-  const reference = { name: 'without', value: best.without };
-  report({ name: '  with a full trace', value: best.traced, unit: 'M/s', reference, atLeast: share * best.without });
-  report({ name: '  with a full trace, and every row read', value: best.read, unit: 'M/s', reference });
+  tell('  with a full trace, and every row read', () => readAll(simulate(prepared, 1, options)));
 }
 
 /** Reads every cell of a run's trace, with all texts spelled out. */
