@@ -101,10 +101,9 @@ export class Broadcasts {
   /** Sends a message to all other members, numbered from `firstNumber` on. False where they must be sent one by one. */
   send(host: DeploymentHost, from: number, index: number, payload: Payload, firstNumber: number): boolean {
     const { kernel } = this;
-    const { queue } = kernel.store;
     if (host.members.length < membersMin) return false;
-    // Strategies look at each message. And at the limit of an instant, one without latency ends the run before the next is sent.
-    if (!(queue instanceof EventQueue) || kernel.isInstantFull) return false;
+    // At the limit of an instant, a message without latency ends the run before the next is sent.
+    if (kernel.store.queue.readsMessages || kernel.isInstantFull) return false;
     const stretches = kernel.links.stretchesOf(host.deployment, from);
     if (stretches === null) return false;
     const broadcast = this.take(host);
@@ -112,7 +111,7 @@ export class Broadcasts {
     for (const { latency, start, end } of stretches) latency.drawTimes(this.latencyDraws, this.latencies, start, end);
     if (kernel.recorder !== null) kernel.recorder.sentToAll(host.deployment, from, index, firstNumber, payload);
     broadcast.begin(from, index, kernel.depthOfSent(), payload, firstNumber);
-    this.post(broadcast, queue);
+    this.post(broadcast);
     return true;
   }
 
@@ -124,18 +123,20 @@ export class Broadcasts {
     return new Broadcast(host, this.kernel.store, idle);
   }
 
-  private post(broadcast: Broadcast, queue: EventQueue): void {
-    const { network, now, end } = this.kernel;
+  private post(broadcast: Broadcast): void {
+    const { network, now, end, store } = this.kernel;
+    const { queue } = store;
+    const calendar = queue instanceof EventQueue ? queue : null;
     const { latencies } = this;
     const { firstSlot } = broadcast;
     const count = broadcast.host.members.length - 1;
     const longest = Math.min(network.delayBound, end - now);
     for (let place = 0; place < count; place += 1) {
       // Most go in a row. The one at which that stops takes a longer way.
-      place = queue.pushMany(firstSlot, latencies, place, count, longest);
+      if (calendar !== null) place = calendar.pushMany(firstSlot, latencies, place, count, longest);
       if (place === count) return;
       const latency = latencies[place] as number;
-      if (latency > 0 && latency <= longest) queue.push(firstSlot + place, now + latency);
+      if (latency > 0 && latency <= longest) queue.pushMessage(firstSlot + place, now + latency);
       else this.postAlone(broadcast, place);
     }
   }

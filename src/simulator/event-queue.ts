@@ -22,6 +22,7 @@ const longestWalk = 16;
  * never part, and no sequence number is stored for most events. Most buckets hold none or one, which needs no sorting.
  */
 export class EventQueue {
+  readonly readsMessages = false;
   /** Time of the event that was popped last. */
   now = 0;
 

@@ -53,6 +53,8 @@ export interface Task {
 export interface PendingEvents {
   /** ns: time of the event that was popped last. */
   readonly now: number;
+  /** Whether it looks at the cells of what `pushMessage` is given. The messages of a `Broadcast` have none. */
+  readonly readsMessages: boolean;
   /** Adds an event; `time` is not before `now`. */
   push(slot: number, time: number): void;
   /** The same for a message that arrives at another node later than `now`: most events, and the queue needn't find that out. */

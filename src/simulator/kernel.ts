@@ -78,6 +78,7 @@ export class Kernel {
   private actorHost: DeploymentHost | null = null;
   private trigger: 'message' | 'timeout' | 'operation' | 'local' = 'message';
   private triggerIndex = -1;
+  private readonly handlerSteps: number;
 
   constructor(
     readonly system: System,
@@ -91,6 +92,7 @@ export class Kernel {
     private readonly draws: Draws = seeded(seed),
   ) {
     this.end = scenario.duration;
+    this.handlerSteps = limits.handlerSteps;
     this.gst = system.timing.gst ?? 0;
     this.status = new NodeStatus(system, seed);
     this.links = linksOf(system);
@@ -182,7 +184,7 @@ export class Kernel {
   private enter(host: DeploymentHost, node: number): void {
     this.actor = node;
     this.actorHost = host;
-    host.fuel = this.limits.handlerSteps;
+    host.fuel = this.handlerSteps;
   }
 
   /** Calls a handler that no message or timer triggers: `start` and `recover`. */

@@ -49,7 +49,9 @@ export class Sampler {
 
   /** As `drawTime`, for each place from `start` to before `end`. */
   drawTimes(random: Random, into: Float64Array, start: number, end: number): void {
-    if (this.kind === Kind.normal) this.drawNormalTimes(random, into, start, end);
+    const { fixedTime } = this;
+    if (fixedTime >= 0) for (let at = start; at < end; at += 1) into[at] = fixedTime;
+    else if (this.kind === Kind.normal) this.drawNormalTimes(random, into, start, end);
     else for (let at = start; at < end; at += 1) into[at] = this.drawTime(random);
   }
 

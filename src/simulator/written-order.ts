@@ -23,6 +23,7 @@ export function namesArrivals(actions: Scenario['actions']): boolean {
  * nodes and all timers wait for that. What clients ask and hear arrives at once, unless a `delay` holds it up.
  */
 export class WrittenOrder implements PendingEvents {
+  readonly readsMessages = true;
   /** What the scenario has planned. */
   private readonly clock = new EventQueue();
   /** What follows at once from what it has done, before its next action. */

@@ -16,6 +16,7 @@ interface Line {
  */
 export class DelayBoundedStrategy implements Strategy {
   readonly jitters = false;
+  readonly readsMessages = false;
   size = 0;
   private next = new Int32Array(1024);
   private previous = new Int32Array(1024);

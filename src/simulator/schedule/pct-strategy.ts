@@ -13,6 +13,7 @@ import { drawPoint, type Strategy } from './strategy.ts';
  */
 export class PctStrategy implements Strategy {
   readonly jitters = true;
+  readonly readsMessages = false;
   /** By the negative priority: the highest first. */
   private readonly heap = new SlotHeap();
   private priorities = new Float64Array(1024);

@@ -5,6 +5,7 @@ import { below, type Strategy } from './strategy.ts';
 /** Each of the pending deliveries, and the clock, is as likely as any other to be next: a random walk. */
 export class RandomStrategy implements Strategy {
   readonly jitters = true;
+  readonly readsMessages = false;
   private readonly pool = new SlotPool();
   /** Where in it the last pick was. */
   private picked = 0;

@@ -36,11 +36,16 @@ enum Held {
  */
 export class ScheduledQueue implements PendingEvents {
   now = 0;
+  readonly readsMessages: boolean;
   private readonly clock = new EventQueue();
   private readonly background = new EventQueue();
   /** ns: when the next event of each comes; Infinity for none. */
   private due = Number.POSITIVE_INFINITY;
   private dueAside = Number.POSITIVE_INFINITY;
+  /** ns: what is chosen for a time before it comes at once, unless a message has a deadline. */
+  private horizon = 0;
+  /** Whether the clock has anything before the end. */
+  private hasClock = false;
   /** What was chosen and has to wait for the background: a message's slot, or one of `Held`. */
   private held: number = Held.nothing;
   /** ns: when it comes. */
@@ -62,6 +67,8 @@ export class ScheduledQueue implements PendingEvents {
     private readonly nodes: number,
   ) {
     this.isFree = rules.delayBound === Number.POSITIVE_INFINITY && !rules.anyFifo;
+    this.readsMessages = strategy.readsMessages || rules.anyFifo;
+    this.setDue(this.due, this.dueAside);
   }
 
   push(slot: number, time: number): void {
@@ -75,35 +82,37 @@ export class ScheduledQueue implements PendingEvents {
     }
     // Every delivery takes time here, so none follows within an instant, whatever its latency.
     (cells[at + Cell.depth] as number) &= 0xffff;
+    this.pushMessage(slot, time);
+  }
+
+  pushMessage(slot: number, time: number): void {
     this.strategy.sent(slot);
     if (this.isFree === true) this.strategy.enable(slot);
     else this.pushBound(slot, time);
   }
 
-  pushMessage(slot: number, time: number): void {
-    if (this.isFree === false) {
-      this.push(slot, time);
-      return;
-    }
-    this.strategy.sent(slot);
-    this.strategy.enable(slot);
-  }
-
   private pushTimed(slot: number, code: EventCode, time: number): void {
     if (code === EventCode.task) {
       this.background.push(slot, time);
-      if (time < this.dueAside) this.dueAside = time;
+      if (time < this.dueAside) this.setDue(this.due, time);
     } else {
       this.clock.push(slot, time);
-      if (time < this.due) this.due = time;
+      if (time < this.due) this.setDue(time, this.dueAside);
     }
+  }
+
+  private setDue(due: number, aside: number): void {
+    this.due = due;
+    this.dueAside = aside;
+    this.horizon = Math.min(due, aside, this.rules.end);
+    this.hasClock = due <= this.rules.end;
   }
 
   /** A message that may have a deadline, or a line to wait in. */
   private pushBound(slot: number, time: number): void {
     const { rules } = this;
     const deadline = Math.max(time, Math.max(this.now, rules.gst) + rules.delayBound);
-    if (!this.waitsInLine(slot, deadline)) this.enable(slot, deadline);
+    if (!rules.anyFifo || !this.waitsInLine(slot, deadline)) this.enable(slot, deadline);
   }
 
   /** A message that may be delivered from now on; one behind others in line must not be, whatever its deadline. */
@@ -113,13 +122,30 @@ export class ScheduledQueue implements PendingEvents {
   }
 
   pop(): number {
+    const { strategy } = this;
+    // What follows is `popBound` for the usual case: no deadlines, and nothing else to come at once.
+    if (this.isFree === false || this.held !== Held.nothing || strategy.size === 0 || this.horizon <= this.now) return this.popBound();
+    const chosen = strategy.pick(this.hasClock);
+    const time = chosen < 0 ? this.due : this.afterDelivery();
+    if (time >= this.horizon) return this.popChosen(chosen, time, Number.POSITIVE_INFINITY);
+    this.now = time;
+    strategy.delivered(chosen);
+    return chosen;
+  }
+
+  private popBound(): number {
     const { due, strategy } = this;
     // Where nothing is left to choose, nothing is drawn nor held.
     if (this.held !== Held.nothing || strategy.size === 0 || due <= this.now) return this.popWithoutChoice();
     // What comes next, and when, is chosen as if there were nothing aside.
     const latest = this.deadlines.size > 0 ? this.deadlines.firstKey : Number.POSITIVE_INFINITY;
     const chosen = strategy.pick(due <= latest && due <= this.rules.end);
-    const time = chosen < 0 ? due : this.afterDelivery();
+    return this.popChosen(chosen, chosen < 0 ? due : this.afterDelivery(), latest);
+  }
+
+  /** `time` is when it comes, `latest` the first deadline, ns. */
+  private popChosen(chosen: number, time: number, latest: number): number {
+    const { due } = this;
     if (time < due && time < this.dueAside && time <= latest) return this.deliver(chosen, time);
     if (chosen < 0 || (due <= time && due <= latest)) this.hold(Held.clockTurn, due);
     else if (time > latest) this.hold(this.deadlines.first, Math.max(latest, this.now));
@@ -144,14 +170,14 @@ export class ScheduledQueue implements PendingEvents {
 
   private aside(time: number): number {
     const slot = this.background.pop();
-    this.dueAside = this.background.nextTime();
+    this.setDue(this.due, this.background.nextTime());
     if (slot >= 0) this.now = Math.max(this.now, time);
     return slot;
   }
 
   private tick(due: number): number {
     const slot = this.clock.pop();
-    this.due = this.clock.nextTime();
+    this.setDue(this.clock.nextTime(), this.dueAside);
     if (slot >= 0) {
       this.now = due;
       this.strategy.ticked();

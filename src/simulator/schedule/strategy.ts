@@ -10,6 +10,8 @@ export interface Strategy {
   readonly size: number;
   /** Whether the time that a delivery takes is random. */
   readonly jitters: boolean;
+  /** Whether it asks what a message is, or who sent or gets it. */
+  readonly readsMessages: boolean;
   /** The handler that is running has sent a message; `enable` comes now, or when its FIFO line lets it. */
   sent(slot: number): void;
   enable(slot: number): void;

@@ -26,6 +26,7 @@ export interface Targets {
  */
 export class TargetedStrategy implements Strategy {
   readonly jitters = true;
+  readonly readsMessages = true;
   private readonly free = new SlotPool();
   /** By the count of deciding steps at which they are let go. */
   private readonly held = new SlotHeap();
