@@ -45,7 +45,7 @@ export class EdgeList {
 
 /**
  * A set of ordered node pairs with a number each, by open addressing over typed arrays: about ten times less memory
- * and five times faster than a Map with pair keys.
+ * and five times faster than a Map with pair keys. Where there is room for all pairs, each has its own place.
  */
 export class PairTable {
   private mask: number;
@@ -79,10 +79,15 @@ export class PairTable {
       this.used++;
     }
     this.numbers[slot] = number;
-    if (this.used * 2 > this.mask) this.grow();
+    if (this.used * 2 > this.mask && !this.hasRoomForAll) this.grow();
+  }
+
+  private get hasRoomForAll(): boolean {
+    return this.nodes * this.nodes <= this.mask;
   }
 
   private slot(key: number): number {
+    if (this.hasRoomForAll) return key;
     let at = (Math.imul(key | 0, 0x9e3779b1) ^ Math.imul(Math.floor(key / 0x1_0000_0000), 0x85ebca6b)) >>> 0;
     at = (at ^ (at >>> 15)) & this.mask;
     while (this.keys[at] !== -1 && this.keys[at] !== key) at = (at + 1) & this.mask;

@@ -51,6 +51,9 @@ const mostVisited = 5_000;
 /** With fewer trials than these for each finding, hardly a fix would be found. */
 const fewestForEach = 3;
 
+/** In a system with more nodes and links, even one trial takes longer than a keystroke may. */
+const mostInOneTrial = 50_000;
+
 /** Thrown for each direction that is left: making an error takes as long as a small trial. */
 const tooMany = new OutOfWork('too many changes were tried');
 
@@ -90,7 +93,8 @@ export class Trials {
 
   /** While one types, the fixes of more findings than the trials would do for are all left to the check that follows. */
   putsOff(findings: number): boolean {
-    const isTooMuch = this.effort <= 1 && findings > 1 && findings * fewestForEach * this.size > mostVisited;
+    const most = findings > 1 ? mostVisited / (findings * fewestForEach) : mostInOneTrial;
+    const isTooMuch = this.effort <= 1 && findings > 0 && this.size > most;
     this.exhausted ||= isTooMuch;
     return isTooMuch;
   }

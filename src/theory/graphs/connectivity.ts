@@ -161,9 +161,10 @@ export function sidesOf(graph: Graph, members: readonly number[], cut: readonly 
  * and sends at 2v + 1. Links pass any amount.
  */
 class DisjointPaths {
-  private readonly flow: FlowNetwork;
+  private built: FlowNetwork | null = null;
   private readonly through: number[] = [];
   private readonly toSink: number[] = [];
+  private readonly targets: number[] = [];
   private readonly sink: number;
 
   constructor(
@@ -171,12 +172,24 @@ class DisjointPaths {
     private readonly removable?: Uint8Array,
   ) {
     this.sink = 2 * next.length;
-    this.flow = new FlowNetwork(this.sink + 1);
+  }
+
+  /** Made when it is needed: in a mesh, where it is largest, neighbours answer every question. */
+  private get flow(): FlowNetwork {
+    if (this.built !== null) return this.built;
+    const { next } = this;
+    const flow = new FlowNetwork(
+      this.sink + 1,
+      next.reduce((arcs, targets) => arcs + 2 + targets.length, 0),
+    );
     next.forEach((targets, node) => {
-      this.through.push(this.flow.addArc(2 * node, 2 * node + 1, this.capacityOf(node)));
-      this.toSink.push(this.flow.addArc(2 * node, this.sink, 0));
-      for (const to of targets) this.flow.addArc(2 * node + 1, 2 * to, next.length + 1);
+      this.through.push(flow.addArc(2 * node, 2 * node + 1, this.capacityOf(node)));
+      this.toSink.push(flow.addArc(2 * node, this.sink, 0));
+      for (const to of targets) flow.addArc(2 * node + 1, 2 * to, next.length + 1);
     });
+    this.built = flow;
+    for (const node of this.targets) this.makeTarget(node);
+    return flow;
   }
 
   private capacityOf(node: number): number {
@@ -192,6 +205,10 @@ class DisjointPaths {
 
   /** From now on paths end at this node. */
   makeTarget(node: number): void {
+    if (this.built === null) {
+      this.targets.push(node);
+      return;
+    }
     this.flow.setCapacity(this.through[node] as number, 0);
     this.flow.setCapacity(this.toSink[node] as number, this.capacityOf(node));
   }

@@ -1,3 +1,4 @@
+import { grown } from '../../base/grown.ts';
 import type { Work } from '../work.ts';
 
 /**
@@ -6,17 +7,23 @@ import type { Work } from '../work.ts';
  */
 export class FlowNetwork {
   private readonly head: Int32Array;
-  private readonly next: number[] = [];
-  private readonly target: number[] = [];
-  private readonly capacity: number[] = [];
-  /** `capacity` as an array of numbers that is cheap to copy; made anew after a change. */
-  private base: Int32Array | null = null;
+  private next: Int32Array;
+  private target: Int32Array;
+  private capacity: Int32Array;
+  private arcs = 0;
   private residual: Int32Array = new Int32Array(0);
   private readonly level: Int32Array;
   private readonly at: Int32Array;
   private readonly queue: Int32Array;
 
-  constructor(private readonly vertexCount: number) {
+  /** @param expected how many times `addArc` is likely to be called. */
+  constructor(
+    private readonly vertexCount: number,
+    expected = 8,
+  ) {
+    this.next = new Int32Array(2 * expected);
+    this.target = new Int32Array(2 * expected);
+    this.capacity = new Int32Array(2 * expected);
     this.head = new Int32Array(vertexCount).fill(-1);
     this.level = new Int32Array(vertexCount);
     this.at = new Int32Array(vertexCount);
@@ -25,29 +32,32 @@ export class FlowNetwork {
 
   /** An arc with capacities there and back; returns its number. */
   addArc(from: number, to: number, capacity: number, back = 0): number {
-    this.base = null;
+    if (this.arcs === this.next.length) {
+      this.next = grown(this.next, 2 * this.arcs + 2);
+      this.target = grown(this.target, 2 * this.arcs + 2);
+      this.capacity = grown(this.capacity, 2 * this.arcs + 2);
+    }
     this.push(from, to, capacity);
     this.push(to, from, back);
-    return this.target.length - 2;
+    return this.arcs - 2;
   }
 
   setCapacity(arc: number, capacity: number): void {
     this.capacity[arc] = capacity;
-    if (this.base !== null) this.base[arc] = capacity;
   }
 
   private push(from: number, to: number, capacity: number): void {
-    this.next.push(this.head[from] as number);
-    this.target.push(to);
-    this.capacity.push(capacity);
-    this.head[from] = this.target.length - 1;
+    const arc = this.arcs++;
+    this.next[arc] = this.head[from] as number;
+    this.target[arc] = to;
+    this.capacity[arc] = capacity;
+    this.head[from] = arc;
   }
 
   /** The maximum flow, or `limit` as soon as that much is found. Starts afresh each time. */
   maximum(source: number, sink: number, limit: number, work: Work): number {
-    this.base ??= Int32Array.from(this.capacity);
-    if (this.residual.length === this.base.length) this.residual.set(this.base);
-    else this.residual = this.base.slice();
+    if (this.residual.length === this.capacity.length) this.residual.set(this.capacity);
+    else this.residual = this.capacity.slice();
     let flow = 0;
     while (flow < limit && this.buildLevels(source, sink, work)) {
       this.at.set(this.head);
