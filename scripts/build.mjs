@@ -38,25 +38,13 @@ const withoutSubprocesses = {
   },
 };
 
-/** Leaves out what is loaded only for other commands than `check`, or only outside of the command line. */
-const onlyForCheck = {
-  name: 'only-for-check',
-  setup({ onResolve }) {
-    const filter = /\/(commands\/[\w-]+|completion|language-server\/main|worker|analysis-worker)\.ts$/;
-    onResolve({ filter }, ({ path, kind }) =>
-      kind === 'dynamic-import' && path !== './commands/check.ts' ? { path, external: true } : undefined,
-    );
-  },
-};
-
-// `import` isn't there in what `start.ts` runs.
-const node = { ...common, platform: 'node', format: 'cjs', supported: { 'dynamic-import': false } };
-
-/** Gives the name of the file. */
-async function bundleForNode(name, ...plugins) {
+/** What runs on Node alone: the command line, the language server and the workers. They are one file, which each starts in its own way. */
+async function buildForNode() {
+  // `import` isn't there in what `start.ts` runs.
+  const node = { ...common, platform: 'node', format: 'cjs', supported: { 'dynamic-import': false } };
   const { metafile } = await build({
     ...node,
-    entryPoints: { [name]: 'src/start/parts.ts' },
+    entryPoints: { dsys: 'src/start/parts.ts' },
     outdir: join(into, 'shared'),
     entryNames: '[name]-[hash]',
     outExtension: { '.js': '.cjs' },
@@ -66,17 +54,12 @@ async function bundleForNode(name, ...plugins) {
     footer: { js: '})' },
     // Users install them when they need them.
     external: ['bullmq', 'ioredis'],
-    plugins: [withoutSubprocesses, ...plugins],
+    plugins: [withoutSubprocesses],
     metafile: true,
   });
-  return basename(Object.keys(metafile.outputs)[0]);
-}
-
-/** What runs on Node alone: the command line, the language server and the workers. They are one file, which each starts in its own way. */
-async function buildForNode() {
-  const [all, check] = await Promise.all([bundleForNode('dsys'), bundleForNode('check', onlyForCheck)]);
+  const [bundle] = Object.keys(metafile.outputs).map((file) => basename(file));
   await build({ ...node, entryPoints: ['src/start/start.ts'], outfile: join(into, 'shared/start.cjs') });
-  const starting = (part) => `require('../shared/start.cjs').start('${part}', ${JSON.stringify({ all, check })});`;
+  const starting = (part) => `require('../shared/start.cjs').start('${part}', '${bundle}');`;
   const entries = {
     'cli/dsys.cjs': starting('cli'),
     // For scripts that name this file.
@@ -90,7 +73,7 @@ async function buildForNode() {
     writeFileSync(join(into, file), `#!/usr/bin/env node\n${text}\n`, { mode: 0o755 });
   }
   // An older build's files would be packed too.
-  const files = [...Object.keys(entries), 'shared/start.cjs', `shared/${all}`, `shared/${check}`];
+  const files = [...Object.keys(entries), 'shared/start.cjs', `shared/${bundle}`];
   for (const folder of new Set(files.map(dirname))) {
     for (const name of readdirSync(join(into, folder))) {
       if (!files.includes(`${folder}/${name}`)) rmSync(join(into, folder, name), { recursive: true });

@@ -18,21 +18,15 @@ type Part = keyof typeof parts;
 type Bundle = { readonly parts: typeof parts };
 let loaded: Bundle | undefined;
 
-/** Files beside this one, which are called by their contents. */
-interface Bundles {
-  readonly all: string;
-  /** With only what `dsys check` needs: it is run most often, and is short. */
-  readonly check: string;
-}
-
-export async function start(part: Part, bundles: Bundles): Promise<void> {
+/** `name` is the bundle, which is called by its contents and stands beside this file. */
+export async function start(part: Part, name: string): Promise<void> {
   if (loaded) return void (await loaded.parts[part]());
-  const name = part === 'cli' && process.argv[2] === 'check' ? bundles.check : bundles.all;
   const early = part === 'cli' ? await firstWorker(process.argv.slice(2)) : undefined;
   const path = join(__dirname, name);
-  const keptOf = (each: Part): Compiled =>
+  const keptOf = (each: string): Compiled =>
     new Compiled(join(__dirname, '../cache', `${name}-${each}-${process.versions.v8}-${process.arch}`));
-  const kept = keptOf(part);
+  // `check` is run most often and is short: it doesn't load what other commands have compiled.
+  const kept = keptOf(part === 'cli' && process.argv[2] === 'check' ? 'check' : part);
   // A short command ends its analyst before that can keep anything: what the command has compiled serves it too.
   const script = scriptOf(path, (spare) => kept.read(spare) ?? (part === 'analysis' ? keptOf('cli').read(spare) : undefined));
   const module = { exports: {} as Bundle };

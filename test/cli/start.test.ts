@@ -42,7 +42,7 @@ it('the first process leaves what it has compiled to the next ones', async () =>
 
 it('a command that compiles much more than the last one leaves that too', async () => {
   rmSync(folder, { recursive: true, force: true });
-  const size = (): number => statSync(join(folder, readdirSync(folder)[0] ?? '')).size;
+  const size = (): number => statSync(join(folder, readdirSync(folder).find((name) => name.includes('-cli-')) ?? '')).size;
   await dsys.run(['--version'], { cwd });
   const small = size();
   await dsys.run(['analyze', 'main.dsys'], { cwd });
@@ -50,6 +50,16 @@ it('a command that compiles much more than the last one leaves that too', async 
   expect(large).toBeGreaterThan(small * 1.1);
   await dsys.run(['--version'], { cwd });
   expect(size()).toBe(large);
+});
+
+it("`check` doesn't load what other commands have compiled", async () => {
+  rmSync(folder, { recursive: true, force: true });
+  await check();
+  const [name = ''] = readdirSync(folder);
+  const kept = readFileSync(join(folder, name));
+  await dsys.run(['analyze', 'explored.dsys'], { cwd });
+  await check();
+  expect(readFileSync(join(folder, name)).equals(kept)).toBe(true);
 });
 
 it('commands work where nothing can be written', async () => {
