@@ -1,13 +1,14 @@
 // Events a second of a trivial protocol written in dsys: 64 nodes, each of which tells all others something every 10 ms.
 // Reference: the same by hand in JavaScript (event objects in a binary heap), in the same process, in turn.
-import { prepare, simulate, timed } from './dsys.ts';
+import { prepare, simulate } from './dsys.ts';
 import { ObjectHeap } from './heaps.ts';
+import { inTurns } from './in-turns.ts';
 import { report } from './report.ts';
 import { reportTraced } from './traced.ts';
 
 const nodes = 64;
 const seconds = Number(process.argv[2] ?? 3);
-const rounds = 5;
+const rounds = 9;
 const prepared = prepare(`
 protocol AllToAll {
   message Tell(round: Int)
@@ -58,18 +59,16 @@ function byHand(durationMs: number): number {
   }
 }
 
-const best = { ours: 0, hand: 0 };
-for (let round = 0; round < rounds; round += 1) {
-  const run = timed(() => simulate(prepared, round + 1).steps);
-  best.ours = Math.max(best.ours, run.value / run.ms / 1000);
-  const hand = timed(() => byHand(seconds * 1000));
-  best.hand = Math.max(best.hand, hand.value / hand.ms / 1000);
-}
+const { value, reference } = inTurns(
+  rounds,
+  (seed) => simulate(prepared, seed).steps,
+  () => byHand(seconds * 1000),
+);
 report({
   name: 'all to all, 64 nodes, events',
-  value: best.ours,
+  value,
   unit: 'M/s',
-  reference: { name: 'by hand', value: best.hand },
-  atLeast: 2.6 * best.hand,
+  reference: { name: 'by hand', value: reference },
+  atLeast: 2.6 * reference,
 });
 reportTraced(prepared, { traceEvents: 4_000_000, counted: 'steps', share: 0.6 });

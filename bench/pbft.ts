@@ -1,12 +1,13 @@
 // Delivered messages a second of the PBFT of the library with 16 replicas, without a trace; reference: the same protocol
 // simulated by hand in JavaScript, in the same process, in turn.
 import { prepare, simulate } from './dsys.ts';
+import { inTurns } from './in-turns.ts';
 import { pbftByHand } from './pbft-by-hand.ts';
 import { report } from './report.ts';
 import { reportTraced } from './traced.ts';
 
 const seconds = Number(process.argv[2] ?? 6);
-const rounds = 5;
+const rounds = 9;
 const prepared = prepare(`import Pbft from "dsys/consensus/pbft"
 system Bench {
   node replica[16]
@@ -19,28 +20,16 @@ system Bench {
   workload submits on client { call Submit(command: unique) to any(replica) with (rate: 100/s, timeout: 10s) }
   scenario Calm (duration: ${seconds}s, seeds: 1) { expect success(Submit) >= 90% }
 }`);
-const rate = (run: () => number) => {
-  const started = performance.now();
-  const delivered = run();
-  return delivered / (performance.now() - started) / 1000;
-};
-let best = 0;
-let byHand = 0;
-for (let round = 0; round < rounds; round++) {
-  best = Math.max(
-    best,
-    rate(() => simulate(prepared, round + 1).delivered),
-  );
-  byHand = Math.max(
-    byHand,
-    rate(() => pbftByHand({ replicas: 16, durationMs: seconds * 1000, requestsPerSecond: 400 }).delivered),
-  );
-}
+const { value, reference } = inTurns(
+  rounds,
+  (seed) => simulate(prepared, seed).delivered,
+  () => pbftByHand({ replicas: 16, durationMs: seconds * 1000, requestsPerSecond: 400 }).delivered,
+);
 report({
   name: 'PBFT, 16 replicas, delivered messages',
-  value: best,
+  value,
   unit: 'M/s',
-  reference: { name: 'by hand', value: byHand },
+  reference: { name: 'by hand', value: reference },
   atLeast: 2,
 });
 reportTraced(prepared, { traceEvents: 20_000_000, counted: 'delivered', share: 0.5 });

@@ -19,13 +19,16 @@ rmSync(folder, { recursive: true });
 
 /** Gives the seconds of the reference. */
 function checkCold(how: string, env: NodeJS.ProcessEnv): number {
-  const median = (args: readonly string[]): number =>
+  const command = [join(root, 'dist/cli/dsys.cjs'), 'check', file];
+  // In turns, so that both meet the same machine.
+  const times = Array.from({ length: runs }, () => ({ node: secondsOf(['-e', '0'], [0], env), check: secondsOf(command, [0, 1], env) }));
+  const median = (of: 'node' | 'check'): number =>
     percentile(
-      Array.from({ length: runs }, () => secondsOf(args, [0, 1], env)),
+      times.map((each) => each[of]),
       0.5,
     );
-  const reference = { name: 'node -e 0', value: median(['-e', '0']) };
-  const value = median([join(root, 'dist/cli/dsys.cjs'), 'check', file]);
+  const reference = { name: 'node -e 0', value: median('node') };
+  const value = median('check');
   report({ name: `dsys check, 1,000 lines, cold${how}, median`, value, unit: 's', reference, atMost: 0.25 });
   return reference.value;
 }

@@ -23,7 +23,7 @@ interface Checked {
 }
 
 /** A check that takes longer than this doesn't hold up the findings of syntax, names and types, ms. */
-const patienceMs = 20;
+const patienceMs = 30;
 
 /** Tells a file's findings in two steps where its check takes long. Requests never see the first: they wait for the check. */
 export class Interim {
