@@ -6,7 +6,6 @@ import type { GivenName, Requirement } from '../model/code.ts';
 import { nodeNames, zoneNames } from '../model/node-names.ts';
 import { isMet } from '../model/quorum-values.ts';
 import { isQuorum } from '../model/value-operations.ts';
-import type { QuorumSystem } from '../model/values.ts';
 import { type FaultSet, goneNodes, unresponsive } from '../theory/quorums/fault-sets.ts';
 import { breakingFaults, breakingPhrase, breakWords, type Failure, separateSets, spentBudgets } from './breaking-faults.ts';
 import { loadNotes } from './capacity/notes.ts';
@@ -51,10 +50,14 @@ const consequence = {
 /** Characters of a requirement that a sentence can carry twice. */
 const longestClause = 80;
 
-function needsAll(quorum: QuorumSystem | null | undefined): boolean {
-  return (
-    quorum?.kind === 'atleast' && quorum.count > 1 && quorum.count === quorum.of.length && quorum.of.every(({ kind }) => kind === 'node')
-  );
+/** Whether a quorum is written to need all its nodes. A majority of two needs both too, but a third one mends that. */
+function needsAll(name: string, { system, deployment }: Facts): boolean {
+  const quorum = deployment.quorums.find((each) => each.name === name)?.system;
+  if (quorum?.kind !== 'atleast' || quorum.count < 2 || quorum.count !== quorum.of.length) return false;
+  const written = system.protocols[deployment.protocol]?.quorums.find((each) => each.name === name)?.value;
+  const [count] = written?.kind === 'intrinsic' && written.name === 'atleast' ? written.arguments : [];
+  const countsNodes = (count?.kind === 'given' && count.name === 'n') || (count?.kind === 'method' && count.method === 'size');
+  return countsNodes && quorum.of.every(({ kind }) => kind === 'node');
 }
 
 /** The clause that says how many nodes have the role of these ones, such as `broker.size == 1`. */
@@ -82,7 +85,7 @@ function helpOf(requirement: Requirement, { cause, part, used }: Failure, facts:
     case 'available':
       if (cause.loss.how === 'partition') return 'Say when the partition heals: `partition with (heals: 30s)`.';
       if (cause.loss.how === 'apart') return "Add links, so that a few faults can't cut the members off from each other.";
-      if (needsAll(facts.deployment.quorums.find(({ name }) => name === cause.quorum)?.system)) {
+      if (needsAll(cause.quorum, facts)) {
         return `\`${cause.quorum}\` needs all its nodes, however many there are. Use another protocol, or accept it: \`expect finding DS3004 because "…"\`.`;
       }
       if (sizeClause(cause.nodes, facts) !== null) {

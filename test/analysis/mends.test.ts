@@ -506,6 +506,12 @@ it('what no change mends says what else to do', () => {
 system S { node m[3]  faults F { ${fault} 1 of m }  run P on m }`)[0]?.help;
   expect(help('byzantine == 0', 'byzantine')).toContain('Use a protocol for Byzantine nodes');
   expect(help('available(All)', 'crash')).toContain('`All` needs all its nodes');
+  const ofTwo = (quorum: string) =>
+    check(`protocol P { quorum Q = ${quorum}  requires liveness available(Q) }
+system S { node a  node b  faults F { crash 1 of nodes }  run P on nodes }`)[0]?.help;
+  expect(ofTwo('atleast(members.size, members)')).toContain('`Q` needs all its nodes');
+  expect(ofTwo('majority(members)')).toContain('Add members');
+  expect(ofTwo('atleast(2, members)')).toContain('Add members');
   const single = check(`protocol P {
   role broker { }
   role reader { }
