@@ -213,7 +213,7 @@ connection.onCodeAction(
     if (isAsked && lacksFix(session, uri, range)) await insights.waitForCheck(uri, fixesPatienceMs);
     const fixes = codeActions(session, uri, range);
     // What is wrong comes first, and at once.
-    return fixes.length > 0 ? fixes : quorumFixes.at(uri, range);
+    return fixes.length > 0 ? fixes : quorumFixes.at(uri, range, isAsked ? fixesPatienceMs : undefined);
   }),
 );
 connection.languages.inlayHint.on(

@@ -8,8 +8,8 @@ import type { Session } from './session.ts';
 
 /** Nothing is searched for until nobody has typed for so long, ms. */
 const quietMs = 300;
-/** How long a menu waits for a search, ms. It goes on, and the next menu has its result. */
-const patienceMs = 1000;
+/** How long an editor that asks by itself waits for a search, ms. */
+const automaticMs = 1000;
 
 /** On the line of a quorum: better ones for the same nodes, where there are some. */
 export class QuorumFixes {
@@ -22,14 +22,17 @@ export class QuorumFixes {
     private readonly log: (message: string) => void,
   ) {}
 
-  async at(uri: string, range: Range): Promise<CodeAction[]> {
+  /** A search that takes longer than `patienceMs` goes on, and the next menu has its result. */
+  async at(uri: string, range: Range, patienceMs = automaticMs): Promise<CodeAction[]> {
     const code = this.systemAt(uri, range);
     if (code === undefined) return [];
-    if (!this.known.has(code)) {
+    const end = performance.now() + patienceMs;
+    // The search that is under way may be for an earlier text.
+    while (!this.known.has(code) && this.systemAt(uri, range) === code && performance.now() < end) {
       this.searching ??= this.search(uri, range, code).finally(() => {
         this.searching = null;
       });
-      await Promise.race([this.searching, after(patienceMs)]);
+      await Promise.race([this.searching, after(end - performance.now())]);
     }
     const fix = this.known.get(code);
     return fix && this.systemAt(uri, range) === code ? [fixAction(this.session, fix)].filter((action) => action !== undefined) : [];

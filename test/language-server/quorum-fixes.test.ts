@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CodeAction, TextEdit } from 'vscode-languageserver-protocol';
 import { LspClient } from '../support/lsp-client.ts';
 
-/** Better quorums, offered on the line of a quorum. A search takes longer than a menu waits, so editors ask again. */
+/** Better quorums, offered on the line of a quorum. On a busy machine, a search takes longer than a menu waits. */
 
 let client: LspClient;
 beforeAll(async () => {

@@ -1,0 +1,68 @@
+// Fixes land in the right places after typing has moved them: one in a protocol, and the best quorums for a system.
+
+import { rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+
+export const name = 'session: a protocol is mended and quorums are designed after an edit above them';
+
+const text = `system Store {
+  node keeper[3]
+  node big[3] (read_capacity: 4000/s, write_capacity: 2000/s)
+  node small[2] (read_capacity: 400/s, write_capacity: 200/s)
+  faults One { crash 1 of keeper with (recovers: true)  crash 1 of big + small }
+  quorum Read = majority(big + small)
+  quorum Write = majority(big + small)
+  run Keep on keeper
+}
+protocol Keep {
+  message Alive
+  event Heard
+  timer beat
+  on start { set beat after 1s }
+  on timeout beat { broadcast Alive  set beat after 1s }
+  on m: Alive { emit Heard }
+}
+`;
+
+/** @param {import('../workbench.mjs').Workbench} workbench */
+export default async function quorumFixes(workbench) {
+  const { page } = workbench;
+  const file = path.join(workbench.workspace, 'quorums.dsys');
+  await writeFile(file, text);
+  await workbench.openFile('quorums.dsys');
+  await workbench.command('Problems: Focus on Problems View');
+  const problem = (hasText) => page.locator('.markers-panel .monaco-list-row', { hasText }).first();
+  await problem(/nothing sets/).waitFor();
+
+  const line = (hasText) => page.locator('.view-line', { hasText });
+  const word = (within, hasText) => line(within).locator('span span', { hasText }).first();
+  await word(/faults\s+One/, /One/).dblclick();
+  await page.keyboard.type('OneOfEach');
+  await problem(/nothing sets.*OneOfEach/).waitFor();
+
+  const take = async (title, picture) => {
+    const fix = page.locator('.action-widget .monaco-list-row', { hasText: title }).first();
+    // A moment after a click, VS Code asks for fixes by itself, and gives up a menu that is still waiting.
+    await page.waitForTimeout(400);
+    // On a busy machine the first menu may end before the search does.
+    for (let menus = 1; !(await fix.isVisible()); menus++) {
+      await page.keyboard.press('Control+.');
+      await fix.waitFor({ timeout: 5_000 }).catch((error) => {
+        if (menus === 10) throw error;
+      });
+    }
+    await workbench.picture(picture);
+    await fix.click({ force: true });
+  };
+  await word(/run\s+Keep/, /Keep/).click();
+  await take(/on recover/, 'protocol-fix');
+  await problem(/nothing sets/).waitFor({ state: 'detached' });
+  await line(/^\s*on\srecover\s\{\sset\sbeat\safter\s1s\s\}$/).waitFor();
+
+  await word(/quorum\s+Read/, /Read/).click();
+  await take(/the same nodes can serve/, 'design-fix');
+  await line(/quorum\sRead\s=\smajority\(big\s\+\ssmall\)/).waitFor({ state: 'detached' });
+  await workbench.picture('designed');
+  await workbench.command('File: Revert File');
+  await rm(file);
+}
