@@ -43,3 +43,22 @@ it('the protocols of these texts are moved, not elaborated again', () => {
   });
   expect(moved.length).toBeGreaterThan(30);
 });
+
+it('places in an imported protocol follow an edit of its file', () => {
+  const lock = `protocol Lock {
+  quorum Most = majority(members)
+  requires liveness available(Most)
+}`;
+  const edited = workspace();
+  const labeled = (above: string, size: number): string[] => {
+    edited.setText('file:///lock.dsys', above + lock);
+    edited.setText(
+      'file:///shop.dsys',
+      `import Lock from "./lock"\nsystem Shop { node a[${size}]  faults F { crash 2 of a }  run Lock on a }`,
+    );
+    const labels = checkFile(edited, 'file:///shop.dsys').findings.flatMap(({ labels = [] }) => labels);
+    return labels.flatMap(({ span }) => (span.uri === 'file:///lock.dsys' ? (above + lock).slice(span.start, span.end) : []));
+  };
+  const clause = ['requires liveness available(Most)'];
+  expect([labeled('', 3), labeled('// A line.\n', 3), labeled('\n', 4)]).toEqual([clause, clause, clause]);
+});
