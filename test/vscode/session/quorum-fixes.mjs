@@ -30,15 +30,14 @@ export default async function quorumFixes(workbench) {
   const file = path.join(workbench.workspace, 'quorums.dsys');
   await writeFile(file, text);
   await workbench.openFile('quorums.dsys');
-  await workbench.command('Problems: Focus on Problems View');
-  const problem = (hasText) => page.locator('.markers-panel .monaco-list-row', { hasText }).first();
-  await problem(/nothing sets/).waitFor();
+  const warning = page.locator('.monaco-editor .squiggly-warning').first();
+  await warning.waitFor({ state: 'attached' });
 
   const line = (hasText) => page.locator('.view-line', { hasText });
   const word = (within, hasText) => line(within).locator('span span', { hasText }).first();
   await word(/faults\s+One/, /One/).dblclick();
   await page.keyboard.type('OneOfEach');
-  await problem(/nothing sets.*OneOfEach/).waitFor();
+  await line(/faults\s+OneOfEach/).waitFor();
 
   const take = async (title, picture) => {
     const fix = page.locator('.action-widget .monaco-list-row', { hasText: title }).first();
@@ -56,7 +55,7 @@ export default async function quorumFixes(workbench) {
   };
   await word(/run\s+Keep/, /Keep/).click();
   await take(/on recover/, 'protocol-fix');
-  await problem(/nothing sets/).waitFor({ state: 'detached' });
+  await warning.waitFor({ state: 'detached' });
   await line(/^\s*on\srecover\s\{\sset\sbeat\safter\s1s\s\}$/).waitFor();
 
   await word(/quorum\s+Read/, /Read/).click();
