@@ -1,4 +1,4 @@
-import type { Finding } from '../src/base/finding.ts';
+import { type Finding, movedFinding } from '../src/base/finding.ts';
 import { sameEnds } from '../src/base/same-ends.ts';
 import type { Span } from '../src/base/source.ts';
 import { spanKey } from '../src/model/span-key.ts';
@@ -41,11 +41,7 @@ export class Interim {
     if (file.text === before.text || file.text === this.given.get(uri) || this.session.isReportAtHand(uri)) return null;
     this.given.set(uri, file.text);
     const move = following(uri, before.text, file.text);
-    const earlier = before.findings.map((finding) => ({
-      ...finding,
-      span: move(finding.span),
-      labels: (finding.labels ?? []).map((label) => ({ ...label, span: move(label.span) })),
-    }));
+    const earlier = before.findings.map((finding) => movedFinding(finding, move));
     return { settled: languageFindings(file, this.session.severitiesOf(uri)), earlier };
   }
 

@@ -22,7 +22,7 @@ function said(within: Workspace, uri: string, text: string): unknown {
   return JSON.parse(JSON.stringify(all).replaceAll(uri, ''));
 }
 
-it.each(shown)('$code is told at the same places after edits as in a new file', ({ code, text }) => {
+it.each(shown)('$code points to the same places after an edit as in a new file', ({ code, text }) => {
   const edited = workspace();
   const uri = `file:///${code}.dsys`;
   said(edited, uri, text);
