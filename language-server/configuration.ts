@@ -7,7 +7,7 @@ import { toRange } from './convert.ts';
 
 /** What `dsys.json` says of the files that the editor shows. What is wrong with it is shown in it. */
 export class Configuration {
-  private readonly configs = new Configs(host.pages.codes(), {
+  private readonly configs = new Configs(() => host.pages.codes(), {
     parent: (folder) => (isOutermost(folder) ? undefined : parentOf(folder)),
     file: (folder) => `${folder}/${configName}`,
     read: (uri) => {

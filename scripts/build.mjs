@@ -1,10 +1,12 @@
 // Bundles every face of dsys with esbuild, where something has changed since the last time. `--watch` is not offered: a build
 // takes well under a second. Tests that run the bundles build their own (`--into FOLDER`), so that they do not change under each
 // other's feet.
+import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve, sep } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { scriptOf } from './chunks.mjs';
 import { digestOf } from './digest.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -27,14 +29,18 @@ const common = {
   legalComments: 'none',
 };
 
-/** Commander starts processes only for commands that are programs of their own. dsys has none, and needn't load Node's module for that. */
-const withoutSubprocesses = {
-  name: 'without-subprocesses',
+/**
+ * Node's modules that Commander needn't load. It starts processes only for commands that are programs of their own, and dsys has
+ * none. `process` is there already.
+ */
+const lighterCommander = {
+  name: 'lighter-commander',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^node:child_process$/ }, ({ path, importer }) =>
-      importer.includes(`${sep}commander${sep}`) ? { path, namespace: 'left-out' } : undefined,
+    const instead = { 'node:child_process': 'module.exports = {};', 'node:process': 'module.exports = process;' };
+    onResolve({ filter: /^node:/ }, ({ path, importer }) =>
+      path in instead && importer.includes(`${sep}commander${sep}`) ? { path, namespace: 'left-out' } : undefined,
     );
-    onLoad({ filter: /./, namespace: 'left-out' }, () => ({ contents: '' }));
+    onLoad({ filter: /./, namespace: 'left-out' }, ({ path }) => ({ contents: instead[path] }));
   },
 };
 
@@ -42,22 +48,25 @@ const withoutSubprocesses = {
 async function buildForNode() {
   // `import` isn't there in what `start.ts` runs.
   const node = { ...common, platform: 'node', format: 'cjs', supported: { 'dynamic-import': false } };
-  const { metafile } = await build({
+  const chunks = await build({
     ...node,
-    entryPoints: { dsys: 'src/start/parts.ts' },
-    outdir: join(into, 'shared'),
-    entryNames: '[name]-[hash]',
-    outExtension: { '.js': '.cjs' },
+    entryPoints: ['src/start/parts.ts'],
+    // What a command doesn't import, V8 needn't look at.
+    format: 'esm',
+    splitting: true,
+    outdir: into,
+    chunkNames: '[hash]',
+    write: false,
+    metafile: true,
     define: { 'import.meta.url': 'moduleUrl' },
-    // What `start.ts` calls. Put around it there, the whole text would be copied.
-    banner: { js: '(function (require, module, moduleUrl) {' },
-    footer: { js: '})' },
     // Users install them when they need them.
     external: ['bullmq', 'ioredis'],
-    plugins: [withoutSubprocesses],
-    metafile: true,
+    plugins: [lighterCommander],
   });
-  const [bundle] = Object.keys(metafile.outputs).map((file) => basename(file));
+  const script = scriptOf(chunks);
+  const bundle = `dsys-${createHash('sha256').update(script).digest('hex').slice(0, 10)}.cjs`;
+  mkdirSync(join(into, 'shared'), { recursive: true });
+  writeFileSync(join(into, 'shared', bundle), script);
   await build({ ...node, entryPoints: ['src/start/start.ts'], outfile: join(into, 'shared/start.cjs') });
   const starting = (part) => `require('../shared/start.cjs').start('${part}', '${bundle}');`;
   const entries = {

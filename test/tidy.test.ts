@@ -163,6 +163,13 @@ describe('a run is a function of its seed', () => {
   });
 });
 
+it('no module for Node exports a variable: other chunks of the bundle would keep its first value', () => {
+  const exporting = [...sources('src'), ...sources('language-server')].filter((file) =>
+    /^export (let|var) /m.test(readFileSync(join(root, file), 'utf8')),
+  );
+  expect(exporting).toEqual([join('language-server', 'web-start.ts')]);
+});
+
 describe('protocols are data to the tool', () => {
   it('no protocol of the library is named in code', () => {
     const names = sourcesOfLibrary().flatMap((text) => [...text.matchAll(/^protocol (\w+)/gm)].map((match) => match[1] as string));

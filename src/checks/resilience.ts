@@ -1,7 +1,7 @@
 import { counted, formatDuration } from '../base/units.ts';
 import { Facts } from '../facts/facts.ts';
 import type { GivenName, Requirement } from '../model/code.ts';
-import type { Deployment, NodeFault, System } from '../model/system.ts';
+import type { Deployment, FaultModel, NodeFault, System } from '../model/system.ts';
 import { FaultFamily, unresponsive } from '../theory/quorums/fault-sets.ts';
 import { Cancelled, OutOfWork } from '../theory/work.ts';
 import { breakingPhrase, failurePhrase } from './breaking-faults.ts';
@@ -83,13 +83,14 @@ export function makeCard(facts: Facts, outcomes: readonly Evaluated[]): Resilien
     survives,
     numbers,
     summary,
-    isFragile: deployment.members.length > 1 && bearsNoCrash && !canMembersFail(system, deployment),
+    isFragile: bearsNoCrash && mayBeFragile(system, deployment),
   };
 }
 
-/** Whether any fault model says that members fail. */
-function canMembersFail(system: System, { members }: Deployment): boolean {
-  return system.faultModels.some((model) => new FaultFamily(system, model).budgetsThatReach(unresponsive, members).length > 0);
+/** Whether it has several members, and no fault model says that they fail. */
+export function mayBeFragile(system: System, { members }: Deployment): boolean {
+  const failsSome = (model: FaultModel): boolean => new FaultFamily(system, model).budgetsThatReach(unresponsive, members).length > 0;
+  return members.length > 1 && !system.faultModels.some(failsSome);
 }
 
 /** A requirement's verdict as faces show it. */

@@ -1,3 +1,4 @@
+import { mayBeFragile } from '../checks/resilience.ts';
 import { nodeLibrary } from '../language/node-library.ts';
 import { nearest } from '../language/suggestions.ts';
 import { Workspace, type WorkspaceHost } from '../language/workspace.ts';
@@ -13,6 +14,7 @@ import { severitiesFor } from './configuration.ts';
 import { UsageError } from './exit-code.ts';
 import { displayPath, readImported, readNamed, repositoryPath } from './files.ts';
 import { installed } from './installation.ts';
+import type { Output } from './output.ts';
 
 /** Where a command's files are read from. */
 export interface FileSource {
@@ -136,9 +138,10 @@ function remembered<Result>(find: (uri: string) => Result): (uri: string) => Res
   };
 }
 
-/** The check of a file, as reports show it. @param begun when it began, as `process.uptime()` says it */
-export function toFileReport(report: CheckReport, begun = process.uptime()): FileReport {
-  const cards = report.systems.flatMap((system) => system.cards.map((card) => ({ system: system.code.name, card })));
+/** The check of a file, as an output shows it. @param begun when it began, as `process.uptime()` says it */
+export function toFileReport(report: CheckReport, { showsCards }: Output, begun = process.uptime()): FileReport {
+  const told = report.systems.filter(({ system }) => showsCards || system?.deployments.some((each) => mayBeFragile(system, each)));
+  const cards = told.flatMap((system) => system.cards.map((card) => ({ system: system.code.name, card })));
   return { uri: report.uri, findings: report.findings, cards, seconds: process.uptime() - begun };
 }
 

@@ -8,7 +8,7 @@ import { type Config, ConfigError, Configs, configName } from '../project/config
 import { UsageError } from './exit-code.ts';
 import { pages } from './installation.ts';
 
-const configs = new Configs(pages.codes(), {
+const configs = new Configs(() => pages.codes(), {
   parent: (folder) => (dirname(folder) === folder ? undefined : dirname(folder)),
   file: (folder) => join(folder, configName),
   read: (file) => {

@@ -14,12 +14,12 @@ import type { CommonOptions, Format } from './options.ts';
 import { OutFile } from './out-file.ts';
 import type { Terminal } from './terminal.ts';
 
+const runsToLookAt = 1_000;
+
 /**
  * Takes what a command finds, as it finds it. Text is printed at once; the other formats are one document, printed at the
  * end.
  */
-const runsToLookAt = 1_000;
-
 export class Output {
   private readonly places: Places;
   private readonly text: TextOptions | null;
@@ -44,8 +44,16 @@ export class Output {
 
   /** How many runs a result has to list: all for JSON, else some to look at. */
   get runsListed(): number | undefined {
-    const isListing = [this.options, ...this.options.report].some(({ format }) => format === 'json');
-    return isListing ? undefined : runsToLookAt;
+    return this.hasJson ? undefined : runsToLookAt;
+  }
+
+  /** Whether it tells what each deployment survives. Otherwise it names only those that are fragile. */
+  get showsCards(): boolean {
+    return this.hasJson || this.text?.verbose === true;
+  }
+
+  private get hasJson(): boolean {
+    return [this.options, ...this.options.report].some(({ format }) => format === 'json');
   }
 
   file(file: FileReport): void {

@@ -42,9 +42,9 @@ export interface ConfigFolders {
 export class Configs {
   private readonly known = new Map<string, Config | null>();
 
-  /** @param codes of all findings. */
+  /** @param codes of all findings. They are asked for only where there is a `dsys.json`. */
   constructor(
-    private readonly codes: readonly string[],
+    private readonly codes: () => readonly string[],
     private readonly folders: ConfigFolders,
   ) {}
 
@@ -72,7 +72,7 @@ export class Configs {
     } catch (error) {
       throw new ConfigError(path, '', `can't be read: ${(error as Error).message}`, 0, 0);
     }
-    return text === undefined ? null : { ...parseConfig(path, text, this.codes), folder };
+    return text === undefined ? null : { ...parseConfig(path, text, this.codes()), folder };
   }
 }
 

@@ -19,6 +19,7 @@ export interface FileReport {
   readonly uri: string;
   /** What the checks say; what runs say stands in `Report.scenarios`. */
   readonly findings: readonly Finding[];
+  /** Only JSON and verbose text get all; other formats at least those that are fragile. */
   readonly cards: readonly { readonly system: string; readonly card: ResilienceCard }[];
   /** How long the check took; left out where nobody measured. */
   readonly seconds?: number;

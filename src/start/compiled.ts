@@ -32,6 +32,8 @@ export class Compiled {
   keep(script: Script): void {
     // Node has checksums since 20.15.
     if (zlib.crc32 === undefined) return;
+    // Measuring walks the whole heap, which takes 3 ms and more. Processes that last less than a second do it only now and then.
+    if (this.size > 0 && !script.cachedDataRejected && Math.random() > process.uptime()) return;
     const size = getHeapCodeStatistics().bytecode_and_metadata_size;
     if (!script.cachedDataRejected && size < this.size * growth) return;
     // Threads of one process may write at the same time.

@@ -16,6 +16,10 @@ import type { parts } from './parts.ts';
 type Part = keyof typeof parts;
 
 type Bundle = { readonly parts: typeof parts };
+type Load = (name: string) => unknown;
+/** What `scripts/chunks.mjs` writes. Each gives its exports. */
+type Chunks = Readonly<Record<string, (load: Load, moduleUrl: string) => object>>;
+
 let loaded: Bundle | undefined;
 
 /** `name` is the bundle, which is called by its contents and stands beside this file. */
@@ -29,9 +33,7 @@ export async function start(part: Part, name: string): Promise<void> {
   const kept = keptOf(part === 'cli' && process.argv[2] === 'check' ? 'check' : part);
   // A short command ends its analyst before that can keep anything: what the command has compiled serves it too.
   const script = scriptOf(path, (spare) => kept.read(spare) ?? (part === 'analysis' ? keptOf('cli').read(spare) : undefined));
-  const module = { exports: {} as Bundle };
-  script.runInThisContext()(require, module, pathToFileURL(path).href);
-  loaded = module.exports;
+  loaded = loaderOf(script.runInThisContext(), pathToFileURL(path).href)('./parts.js') as Bundle;
   process.once('exit', () => {
     optimize('own');
     kept.keep(script);
@@ -43,6 +45,16 @@ export async function start(part: Part, name: string): Promise<void> {
   // An analyst is ended from outside and has no last moment: the end of its first task does.
   const { parentPort } = await import('node:worker_threads');
   parentPort?.once('message', () => setImmediate(() => kept.keep(script)));
+}
+
+/** Runs each chunk once, when it is first asked for. Other names are those of Node's modules and of packages. */
+function loaderOf(chunks: Chunks, moduleUrl: string): Load {
+  const known = new Map<string, unknown>();
+  const load: Load = (name) => {
+    if (!known.has(name)) known.set(name, chunks[name]?.(load, moduleUrl) ?? require(name));
+    return known.get(name);
+  };
+  return load;
 }
 
 function scriptOf(path: string, compiled: (spare: Buffer) => Buffer | undefined): Script {

@@ -45,7 +45,8 @@ it('a command that compiles much more than the last one leaves that too', async 
   const size = (): number => statSync(join(folder, readdirSync(folder).find((name) => name.includes('-cli-')) ?? '')).size;
   await dsys.run(['--version'], { cwd });
   const small = size();
-  await dsys.run(['analyze', 'main.dsys'], { cwd });
+  // A short one doesn't always look.
+  for (let tries = 0; tries < 200 && size() === small; tries++) await dsys.run(['analyze', 'main.dsys'], { cwd });
   const large = size();
   expect(large).toBeGreaterThan(small * 1.1);
   await dsys.run(['--version'], { cwd });

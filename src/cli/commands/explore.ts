@@ -33,7 +33,7 @@ async function exploreChosen(
     systems.some(({ runnable }) => !runnable) ||
     (systems.length === 0 && checked.findings.some(({ severity }) => severity === 'error'))
   ) {
-    output.file(toFileReport(checked));
+    output.file(toFileReport(checked, output));
     process.exitCode = await output.finish();
     return;
   }

@@ -42,7 +42,7 @@ async function runChosen(
   const systems = chosenSystems(checked, scenario, options.system, checker.sources.pathOf(uri));
   const output = new Output(terminal, 'run', checker.sources, options);
   if (systems === null) {
-    output.file(toFileReport(checked));
+    output.file(toFileReport(checked, output));
     process.exitCode = await output.finish();
     return;
   }

@@ -29,7 +29,7 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
     terminal.progress.update(`checking ${checker.sources.pathOf(uri)}`);
     const begun = process.uptime();
     const report = checker.check(uri);
-    output.file(toFileReport(report, begun));
+    output.file(toFileReport(report, output, begun));
     const runnable = report.systems.filter((system) => system.runnable);
     for (const { code, findings } of runnable) {
       jobs.push(...code.scenarios.map(({ name }) => ({ uri, code, scenario: name, explores: false })));
