@@ -9,7 +9,12 @@ await init;
 export function scriptOf({ outputFiles, metafile }) {
   refuseLateExports(metafile);
   const chunks = outputFiles.map(({ path, text }) => `"./${basename(path)}"(require,moduleUrl){"use strict";${bodyOf(text)}}`);
-  return `({${chunks.join(',\n')}})`;
+  return inAscii(`({${chunks.join(',\n')}})`);
+}
+
+/** With one other character, V8 would take two bytes for each. esbuild escapes them in strings, but not in regular expressions. */
+function inAscii(text) {
+  return text.replace(/[\u0080-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** Exports are copied once a chunk has run. But an ES module that somebody `require`s gets its values only then. */

@@ -59,7 +59,7 @@ function loaderOf(chunks: Chunks, moduleUrl: string): Load {
 
 function scriptOf(path: string, compiled: (spare: Buffer) => Buffer | undefined): Script {
   const bytes = readFileSync(path);
-  const source = bytes.toString('latin1');
+  const source = bytes.toString();
   return new Script(source, { filename: path, cachedData: compiled(bytes) });
 }
 
