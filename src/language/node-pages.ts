@@ -7,24 +7,22 @@ import { type Pages, theoryIn } from './pages.ts';
 
 /** The pages that explain findings, found from a file of the package: the running bundle. */
 export function nodePages(from: string): Pages {
-  const texts = bundledTexts(packageFolder(from));
-  return texts ? bundledPages(texts) : new PagesOnDisk(from);
+  const folder = packageFolder(from);
+  const texts = bundledTexts(folder);
+  return texts ? bundledPages(texts) : new PagesOnDisk(folder);
 }
 
 /**
  * The files of `docs/checks`, or in the npm package `dist/checks.md`, which has all of them in one file.
  */
 class PagesOnDisk implements Pages {
-  private readonly folder: string | undefined;
   /** Where each page begins in the one file, and what it says. */
   private joined: ReadonlyMap<string, { readonly line: number; readonly text: string }> | undefined;
   /** The editor asks for each finding, at every keystroke. */
   private readonly links = new Map<string, string | undefined>();
 
-  /** @param from a file of the package: the running bundle. */
-  constructor(from: string) {
-    this.folder = packageFolder(from);
-  }
+  /** @param folder of the package. */
+  constructor(private readonly folder: string | undefined) {}
 
   codes(): string[] {
     const folder = this.path('docs/checks');

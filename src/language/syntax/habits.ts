@@ -1,3 +1,4 @@
+import { once } from '../../base/once.ts';
 import { ourRate, ourUnit } from './units.ts';
 
 /** What people write who come from other languages, and how the same is written here. */
@@ -28,8 +29,8 @@ function roles(said: string | undefined, part: RegExp, written: string): string 
 /** `int` and `string` with their capital. */
 const capital = (type: string | undefined): string => `${type?.slice(0, 1).toUpperCase()}${type?.slice(1)}`;
 
-/** In the order in which they are tried. */
-const habits: readonly Habit[] = [
+/** In the order in which they are tried. Most texts have no mistake, and never need them. */
+const habits = once((): readonly Habit[] => [
   // Roles of a run, and parameters: here `=` means something else than elsewhere
   {
     seen: /(?<=\brun\b.*\bon\s+)[\w[\].]+\s+as\s+\w+(?:\s*(?:,|and)\s*[\w[\].]+\s+as\s+\w+)*/g,
@@ -380,7 +381,7 @@ const habits: readonly Habit[] = [
 
   // What other languages begin a file with
   { seen: /^\s*(?:-{3,}|={3,}|package\b|module\b|EXTENDS\b).*/g, write: '', says: "this line isn't needed" },
-];
+]);
 
 /** A stretch of text to write differently. */
 export interface Correction {
@@ -400,7 +401,7 @@ export function habitAt(text: string, at: number, expected: readonly string[]): 
   const lineStart = Math.max(text.lastIndexOf('\n', at - 1) + 1, at - REACH);
   const lineEnd = text.indexOf('\n', at);
   const line = text.slice(lineStart, Math.min(lineEnd < 0 ? text.length : lineEnd, at + REACH));
-  for (const { seen, write, says, help, where } of habits) {
+  for (const { seen, write, says, help, where } of habits()) {
     if (where !== undefined && !where.some((name) => expected.includes(name))) continue;
     for (const match of line.matchAll(seen)) {
       const start = lineStart + match.index;
