@@ -55,16 +55,30 @@ export class StateRecorder implements StateObserver {
    * its length.
    */
   changed(node: number, instance: Instance, dirty: number): void {
-    if (this.builder.full) return;
-    const { variables } = this;
-    for (let rest = dirty; rest !== 0; ) {
-      const variable = 31 - Math.clz32(rest & -rest);
-      if (variable >= variables) return;
-      this.record(node, variable, instance.read(variable));
-      rest ^= 1 << variable;
-    }
+    const { builder, variables, last, recent } = this;
+    if (builder.full) return;
+    const first = Math.imul(node - this.firstNode, variables);
+    let variable = -1;
     // Bit 31 stands for the 32nd variable and all after it.
-    if (dirty < 0) for (let variable = 32; variable < variables; variable += 1) this.record(node, variable, instance.read(variable));
+    for (let rest = dirty; rest !== 0; ) {
+      variable = variable >= 31 ? variable + 1 : 31 - Math.clz32(rest & -rest);
+      if (variable >= variables) return;
+      if (variable < 31) rest ^= 1 << variable;
+      const place = (first + variable) | 0;
+      const value = instance.read(variable);
+      if (typeof value === 'number') {
+        const at = recentPlace(variable, value);
+        const before = last[(place << 1) | 1] as number;
+        const detail = recent[at | 1] as number;
+        if (recent[at] === value && before >= 0 && detail >= 0) {
+          last[place << 1] = value;
+          last[(place << 1) | 1] = detail;
+          if (detail !== before) builder.addState(this.firstSubject + place, detail | 0);
+          continue;
+        }
+      }
+      this.writeOut(place, variable, value);
+    }
   }
 
   /** The details end with the part: `texts` are theirs. */
@@ -75,23 +89,6 @@ export class StateRecorder implements StateObserver {
       if (shown !== null && detail >= 0) shown.text = texts[detail] as string;
       this.last[2 * place + 1] = -1;
     });
-  }
-
-  private record(node: number, variable: number, value: unknown): void {
-    const place = (Math.imul(node - this.firstNode, this.variables) + variable) | 0;
-    if (typeof value === 'number') {
-      const { last, recent } = this;
-      const at = recentPlace(variable, value);
-      const before = last[(place << 1) | 1] as number;
-      const detail = recent[at | 1] as number;
-      if (recent[at] === value && before >= 0 && detail >= 0) {
-        last[place << 1] = value;
-        last[(place << 1) | 1] = detail;
-        if (detail !== before) this.builder.addState(this.firstSubject + place, detail | 0);
-        return;
-      }
-    }
-    this.writeOut(place, variable, value);
   }
 
   private writeOut(place: number, variable: number, value: unknown): void {
