@@ -14,7 +14,9 @@ export interface StateObserver {
 /** A variable on a node, as it was when its text was last written out. */
 interface Shown extends Glimpse {
   value: unknown;
-  /** How it reads, where it has no detail in the part at hand. */
+  /** In the part at hand, -1 for none. If the variable has another one, it has since become a recent number. */
+  detail: number;
+  /** How the variable reads, where it has no detail in the part at hand. */
   text: string;
 }
 
@@ -27,11 +29,11 @@ export class StateRecorder implements StateObserver {
   private readonly firstNode: number;
   /** The trace's number for place 0. The others follow it. */
   private readonly firstSubject: number;
-  /** By place, a pair: the value if it is a number, else NaN; its detail in the part at hand, -1 for none. */
-  private readonly last: Float64Array;
+  /** By place: the detail of its value in the part at hand, -1 for none. */
+  private readonly details: Int32Array;
   private readonly shown: (Shown | null)[];
-  /** Such pairs for numbers that each variable was lately. Nodes count alike, so most were written for another one. */
-  private readonly recent: Float64Array;
+  /** Whole numbers that each variable was lately, each with its detail. Nodes count alike, so most were written for another one. */
+  private readonly recent: Int32Array;
 
   constructor(
     private readonly program: Program,
@@ -44,9 +46,9 @@ export class StateRecorder implements StateObserver {
     const names = program.state.map(({ name }) => builder.nameOf(name));
     this.firstSubject = builder.newSubjects(names, this.firstNode, end);
     const length = (end - this.firstNode) * this.variables;
-    this.last = Float64Array.from({ length: 2 * length }, (_, at) => (at % 2 === 0 ? Number.NaN : -1));
+    this.details = new Int32Array(length).fill(-1);
     this.shown = Array.from({ length }, () => null);
-    this.recent = new Float64Array(2 * Recent.numbers * this.variables).fill(Number.NaN);
+    this.recent = new Int32Array(2 * Recent.numbers * this.variables).fill(-1);
   }
 
   /**
@@ -55,53 +57,65 @@ export class StateRecorder implements StateObserver {
    * its length.
    */
   changed(node: number, instance: Instance, dirty: number): void {
-    const { builder, variables, last, recent } = this;
-    if (builder.full) return;
-    const first = Math.imul(node - this.firstNode, variables);
-    let variable = -1;
-    // Bit 31 stands for the 32nd variable and all after it.
-    for (let rest = dirty; rest !== 0; ) {
-      variable = variable >= 31 ? variable + 1 : 31 - Math.clz32(rest & -rest);
-      if (variable >= variables) return;
-      if (variable < 31) rest ^= 1 << variable;
-      const place = (first + variable) | 0;
-      const value = instance.read(variable);
-      if (typeof value === 'number') {
-        const at = recentPlace(variable, value);
-        const before = last[(place << 1) | 1] as number;
-        const detail = recent[at | 1] as number;
-        if (recent[at] === value && before >= 0 && detail >= 0) {
-          last[place << 1] = value;
-          last[(place << 1) | 1] = detail;
-          if (detail !== before) builder.addState(this.firstSubject + place, detail | 0);
-          continue;
-        }
-      }
-      this.writeOut(place, variable, value);
-    }
+    if (this.builder.truncated) return;
+    const variable = 31 - Math.clz32(dirty);
+    // Most steps write one variable. A loop around it would make its row much slower.
+    if (dirty === 1 << variable && variable < 31) this.record(node, variable, instance.read(variable));
+    else this.recordAll(node, instance, dirty);
   }
 
   /** The details end with the part: `texts` are theirs. */
   forgetDetails(texts: readonly string[]): void {
-    this.recent.fill(Number.NaN);
     this.shown.forEach((shown, place) => {
-      const detail = this.last[2 * place + 1] as number;
-      if (shown !== null && detail >= 0) shown.text = texts[detail] as string;
-      this.last[2 * place + 1] = -1;
+      const detail = this.details[place] as number;
+      if (shown === null || detail < 0) return;
+      if (detail !== shown.detail) shown.value = undefined;
+      shown.detail = -1;
+      shown.text = texts[detail] as string;
     });
+    this.details.fill(-1);
+    this.recent.fill(-1);
+  }
+
+  private recordAll(node: number, instance: Instance, dirty: number): void {
+    const { variables } = this;
+    for (let rest = dirty; rest !== 0; ) {
+      const variable = 31 - Math.clz32(rest & -rest);
+      if (variable >= variables) return;
+      this.record(node, variable, instance.read(variable));
+      rest ^= 1 << variable;
+    }
+    // Bit 31 stands for the 32nd variable and all after it.
+    if (dirty < 0) for (let variable = 32; variable < variables; variable += 1) this.record(node, variable, instance.read(variable));
+  }
+
+  private record(node: number, variable: number, value: unknown): void {
+    const place = (Math.imul(node - this.firstNode, this.variables) + variable) | 0;
+    if (typeof value === 'number') {
+      const { details, recent } = this;
+      const at = recentPlace(variable, value);
+      const before = details[place] as number;
+      const detail = recent[at | 1] as number;
+      if (recent[at] === value && (before | detail) >= 0) {
+        details[place] = detail;
+        if (detail !== before) this.builder.addState((this.firstSubject + place) | 0, detail);
+        return;
+      }
+    }
+    this.writeOut(place, variable, value);
   }
 
   private writeOut(place: number, variable: number, value: unknown): void {
     const shown = this.shown[place] ?? this.beginToShow(place);
-    if (this.readsAsBefore(place, variable, value, shown)) return;
+    const before = this.details[place] as number;
+    if (before === shown.detail && this.readsAs(variable, value, shown)) return;
     this.program.glimpse(variable, value, this.builder.texts.begin(), shown);
     const detail = this.builder.detail();
-    const before = (this.last[2 * place + 1] as number) | 0;
     shown.value = value;
-    this.last[2 * place] = typeof value === 'number' ? value : Number.NaN;
-    this.last[2 * place + 1] = detail;
+    shown.detail = detail;
+    this.details[place] = detail;
     if (detail >= 0 && before >= 0 ? detail === before : this.isSameText(before, detail, shown)) return;
-    if (typeof value === 'number') {
+    if (typeof value === 'number' && (value | 0) === value) {
       const at = recentPlace(variable, value);
       this.recent[at] = value;
       this.recent[at + 1] = detail;
@@ -110,17 +124,15 @@ export class StateRecorder implements StateObserver {
   }
 
   private beginToShow(place: number): Shown {
-    const shown: Shown = { parts: [], whole: true, value: undefined, text: '' };
+    const shown: Shown = { parts: [], whole: true, value: undefined, detail: -1, text: '' };
     this.shown[place] = shown;
     return shown;
   }
 
-  private readsAsBefore(place: number, variable: number, value: unknown, shown: Shown): boolean {
-    const number = this.last[2 * place] as number;
-    const before = Number.isNaN(number) ? shown.value : number;
+  private readsAs(variable: number, value: unknown, shown: Shown): boolean {
     // Collections change in place: of them only the parts tell.
-    if (typeof value !== 'object' || value === null) return before === value;
-    return typeof before === 'object' && before !== null && this.program.readsAs(variable, value, shown);
+    if (typeof value !== 'object' || value === null) return shown.value === value;
+    return typeof shown.value === 'object' && shown.value !== null && this.program.readsAs(variable, value, shown);
   }
 
   /** Where one of the two has no detail: whether the text at hand is what was shown before. Remembers it. */
@@ -134,5 +146,5 @@ export class StateRecorder implements StateObserver {
 }
 
 function recentPlace(variable: number, value: number): number {
-  return (variable * Recent.numbers + (value & (Recent.numbers - 1))) << 1;
+  return (Math.imul(variable, Recent.numbers) | (value & (Recent.numbers - 1))) << 1;
 }

@@ -24,7 +24,8 @@ export class TraceBuilder {
   length = 0;
   /** The details: those of a part, with a sink. */
   texts = new TraceTexts();
-  private truncated = false;
+  /** Whether a row was left out. */
+  truncated = false;
   private readonly lengthMax: number;
   /** Parts handed out so far: a text's number holds within one. */
   private part = 0;
@@ -59,7 +60,7 @@ export class TraceBuilder {
   }
 
   /** Whether further rows would be left out. */
-  get full(): boolean {
+  private get full(): boolean {
     return this.length >= this.lengthMax;
   }
 

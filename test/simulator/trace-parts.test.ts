@@ -88,6 +88,34 @@ describe('the rows of state', () => {
       [1, 2, 3, 4].flatMap((step) => [`maybe=${step % 2 === 0 ? 'none' : 5}`, `v0=${step}`, `v33=${step % 2}`]),
     );
   });
+
+  it('are the same in parts, and a trace without the last of them says that it is cut off', () => {
+    const counting = systemOf(
+      `protocol Counting {
+        timer tick
+        var count = 0
+        var half = 0.0
+        on start { set tick after 1ms }
+        on timeout tick {
+          count = (count + random(0..2)) mod 3
+          if count == 0 { half = count / 2 + random(0..1) / 2 }
+          if now > 9990ms { count = 7 } else { set tick after 1ms }
+        }
+      }`,
+      { system: 'system Test { node r[3] run Counting on r scenario Long (duration: 11s, seeds: 1) { } }' },
+    );
+    const run = (options: Parameters<typeof runOnce>[4]) =>
+      runOnce(counting, [compileDeployment(counting, 0)], counting.scenarios[0] as typeof scenario, 1, options).trace as Trace;
+    const whole = run({ trace: true });
+    const parts: string[][] = [];
+    run({ trace: (part) => void parts.push(rowsOf(part)) });
+    expect(parts.length).toBeGreaterThan(2);
+    expect(parts.flat()).toEqual(rowsOf(whole));
+
+    expect(whole.kind[whole.length - 1]).toBe(EventKind.state);
+    const isCutOff = (traceEvents: number) => run({ trace: true, limits: { traceEvents } }).truncated;
+    expect([whole.length - 2, whole.length - 1, whole.length].map(isCutOff)).toEqual([true, true, false]);
+  });
 });
 
 describe('a long trace', () => {
