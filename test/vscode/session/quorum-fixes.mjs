@@ -6,7 +6,7 @@ import path from 'node:path';
 export const name = 'session: a protocol is mended and quorums are designed after an edit above them';
 
 const text = `system Store {
-  node keeper[3]
+  node keeper[3] (cpu: 50µs)
   node big[3] (read_capacity: 4000/s, write_capacity: 2000/s)
   node small[2] (read_capacity: 400/s, write_capacity: 200/s)
   faults One { crash 1 of keeper with (recovers: true)  crash 1 of big + small }
