@@ -1,5 +1,5 @@
-// Turns the ES modules that esbuild splits a program into, into functions that `src/start/start.ts` can call. V8 keeps compiled
-// code only for scripts. What esbuild itself makes of ES modules would call a getter for each use of a name from another one.
+// esbuild splits a program only into ES modules. Here they become the functions of one script, which `src/start/start.ts` runs and
+// keeps compiled. esbuild's own conversion would call a getter for each use of a name from another chunk.
 import { basename } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 
