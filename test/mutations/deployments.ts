@@ -3,6 +3,8 @@ const inventor = `adversary Inventor for Gossip {
   on m: Tell { for r in m.rumours { send Tell({Rumour(self, r.number + 1000)}) to peers } }
 }`;
 
+const lostDisk = 'faults NewDisk { crash 1 of replica with (recovers: true, loses: all)  partition with (heals: 6s) }';
+
 /**
  * Deployments of each protocol of the library, by the file's name: at both sides of its bounds, so that a bound that is
  * moved shows. What a system's requirements accept must also go well in its scenario, where it has one.
@@ -69,6 +71,17 @@ export const deployments: Readonly<Record<string, string>> = {
       delay: '100ms',
       latency: '100ms',
       scenario: calm('expect count(Entered) == 0'),
+    }),
+    system('OneLostDisk', 3, lostDisk, 'run Pbft(f: 0, patience: 400ms) on replica', {
+      scenario: `
+  node client
+  scenario SameNumber under NewDisk (duration: 5s) {
+    at 0s isolate(replica[2], for: 790ms)
+    at 100ms call Submit(command: "a") from client to replica[1]
+    at 800ms isolate(replica[0], for: 5s)
+    at 810ms crash(replica[1], loses: all, for: 1ms)
+    at 1s call Submit(command: "b") from client to replica[2]
+  }`,
     }),
   ]),
   gossip: text('Gossip', 'broadcast/gossip', [
