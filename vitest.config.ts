@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { isDivided } from './test/support/shards.ts';
 
 /** What takes longest, which comes first: at the end no processor waits long for the other. */
 const longest = [
@@ -15,12 +16,21 @@ const longest = [
   'test/library/',
 ];
 
+function place({ moduleId }: TestSpecification): number {
+  const at = longest.findIndex((name) => moduleId.includes(`/${name}`));
+  return at < 0 ? longest.length : at;
+}
+
 class LongestFirst extends BaseSequencer {
+  /** Deals the files out longest first, so that the slow ones end up in different shards. */
+  override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const { index, count } = this.ctx.config.shard ?? { index: 1, count: 1 };
+    const whole = files.filter(({ moduleId }) => !isDivided(moduleId));
+    whole.sort((a, b) => place(a) - place(b) || (a.moduleId < b.moduleId ? -1 : 1));
+    return [...files.filter(({ moduleId }) => isDivided(moduleId)), ...whole.filter((_, at) => at % count === index - 1)];
+  }
+
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification): number => {
-      const at = longest.findIndex((name) => moduleId.includes(`/${name}`));
-      return at < 0 ? longest.length : at;
-    };
     return (await super.sort(files)).sort((a, b) => place(a) - place(b));
   }
 }
@@ -29,7 +39,7 @@ export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
     exclude: ['test/vscode/**'],
-    globalSetup: ['test/support/compile.ts'],
+    globalSetup: ['test/support/compile.ts', 'test/support/choose-seed.ts'],
     setupFiles: ['test/support/native.mjs', 'test/support/seed.ts'],
     server: { deps: { external: [/(?<!\/test)\/(src|language-server)\/.*\.ts$/, /\/native\.mjs$/] } },
     pool: 'forks',

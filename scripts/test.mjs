@@ -1,15 +1,21 @@
 // `npm test`: everything that must hold, and one line with the sum at the end. VS Code runs beside the other steps, since it
 // mostly waits; what it prints comes last.
-//   --fast   leaves out the real VS Code
-//   --all    tries all generated cases; without it a tenth of them
+//   --fast        leaves out the real VS Code
+//   --all         tries all generated cases; without it, the commit or TENTH=n chooses a tenth of them
+//   --shard 3/8   runs one shard; the first also checks types, lints and runs VS Code
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { constants, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const bin = (name) => join(root, 'node_modules', '.bin', name);
+const { all, fast, shard } = parseArgs({
+  options: { all: { type: 'boolean' }, fast: { type: 'boolean' }, shard: { type: 'string' } },
+}).values;
+const isFirstShard = shard === undefined || shard.startsWith('1/');
 const scratch = mkdtempSync(join(tmpdir(), 'dsys-test-'));
 // Tests that run the bundles take these: others may build into dist at any time.
 const bundles = join(scratch, 'dist');
@@ -19,9 +25,16 @@ const env = {
   NO_COLOR: '1',
   DSYS_TEST_BUNDLES: bundles,
   DSYS_TEST_PACKED: packed,
-  ...(process.argv.includes('--all') ? { DSYS_TEST_ALL: '1' } : {}),
+  ...(all ? { DSYS_TEST_ALL: '1' } : { TENTH: process.env.TENTH ?? tenthOfCommit() }),
+  ...(shard ? { DSYS_TEST_SHARD: shard } : {}),
 };
 const vitestReport = join(scratch, 'vitest.json');
+
+/** Derived from the commit's files rather than its id, so that rewording a commit doesn't change which cases run. */
+function tenthOfCommit() {
+  const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD^{tree}'], { cwd: root, encoding: 'utf8' });
+  return String(status === 0 ? Number.parseInt(stdout.slice(0, 8), 16) % 10 : 0);
+}
 
 /** Runs a step and returns its exit code, its output and how long it took. The output of one that runs beside others is kept. */
 function run({ command, args, beside, clicks }) {
@@ -57,7 +70,7 @@ const checking = [
 const testing = {
   name: 'vitest',
   command: bin('vitest'),
-  args: ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${vitestReport}`],
+  args: ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${vitestReport}`, ...(shard ? [`--shard=${shard}`] : [])],
   count: countVitest,
 };
 const editor = {
@@ -79,9 +92,9 @@ await show(packing, run(packing));
 // The first command leaves what V8 has compiled beside the bundles: every copy has it.
 spawnSync(process.execPath, [join(root, 'dist/cli/dsys.cjs'), 'test', join(root, 'test/vscode/workspace/counter.dsys')]);
 if (existsSync(join(root, 'dist'))) cpSync(join(root, 'dist'), bundles, { recursive: true });
-const edited = process.argv.includes('--fast') ? null : run(editor);
-const checked = checking.map(run);
-for (const [at, step] of checking.entries()) await show(step, checked[at]);
+const edited = fast || !isFirstShard ? null : run(editor);
+const checked = isFirstShard ? checking.map(run) : [];
+for (const [at, running] of checked.entries()) await show(checking[at], running);
 await show(testing, run(testing));
 if (edited) await show(editor, edited);
 rmSync(scratch, { recursive: true, force: true });

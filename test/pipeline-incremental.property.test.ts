@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { nodeLibrary } from '../src/language/node-library.ts';
 import { Workspace } from '../src/language/workspace.ts';
 import { checkFile } from '../src/pipeline/check.ts';
-import { someOf, tries } from './support/tries.ts';
+import { casesOf, someOf } from './support/tries.ts';
 
 /*
  * What is remembered of a text before an edit gives the same findings, at the same places, as a check that remembers
@@ -70,7 +70,7 @@ describe.each(someOf(texts, 15))('%s', (name, text) => {
         const fromScratch = checkFile(workspace, uri, { shouldStop: () => false }).findings;
         expect(remembered).toEqual(fromScratch);
       }),
-      { numRuns: tries(25, 3) },
+      casesOf(25, 3),
     );
   });
 
@@ -80,7 +80,7 @@ describe.each(someOf(texts, 15))('%s', (name, text) => {
     workspace.setText(uri, text);
     checkFile(workspace, uri);
     const numbers = [...text.matchAll(/(?<=\[|crash |outage |byzantine )\d(?=\]| )/g)].map(({ index }) => index);
-    for (const at of numbers.slice(0, tries(numbers.length, 2))) {
+    for (const at of someOf(numbers, 2)) {
       workspace.setText(uri, `${text.slice(0, at)}${(Number(text[at]) % 5) + 1}${text.slice(at + 1)}`);
       expect(checkFile(workspace, uri).findings).toEqual(checkFile(workspace, uri, { shouldStop: () => false }).findings);
     }

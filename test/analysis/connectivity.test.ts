@@ -5,7 +5,7 @@ import { connectivity, decideConnectivity, diameter, inseparable } from '../../s
 import { edgeConnectivity } from '../../src/theory/graphs/edge-connectivity.ts';
 import { type Graph, makeGraph } from '../../src/theory/graphs/graph.ts';
 import { Work } from '../../src/theory/work.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { bits, components, maskOf } from './brute-force.ts';
 import { range } from './systems.ts';
 
@@ -64,7 +64,7 @@ describe('against the removal of every set', () => {
           expect(left === 0 || sides.some((side) => (left & ~side) === 0)).toBe(true);
         }
       }),
-      { numRuns: tries(500) },
+      casesOf(500),
     );
   });
 
@@ -89,7 +89,7 @@ describe('against the removal of every set', () => {
           expect(decideConnectivity(graph, members, wanted, new Work())).toBe(separating.length === 0 || least >= wanted);
         }
       }),
-      { numRuns: tries(1000) },
+      casesOf(1000),
     );
   });
 });

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decide } from '../../src/checks/lint/decide.ts';
 import { possibleValues } from '../../src/checks/lint/possible-values.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf, tries } from '../support/tries.ts';
 import { checkText } from './findings-of.ts';
 
 /** What is decided of a condition, against all values that its state can have in a run. */
@@ -77,7 +77,7 @@ describe('conditions that are decided by the values of state', () => {
         const all = outcomes.every((outcome) => outcome === answer);
         expect(all).toBe(true);
       }),
-      { numRuns: tries(800) },
+      casesOf(800),
     );
     expect(told).toBeGreaterThan(tries(100, 0));
   });

@@ -9,7 +9,7 @@ import { floorOf } from '../../src/theory/strategy/floor.ts';
 import { leastCost } from '../../src/theory/strategy/linear-programme.ts';
 import type { Task } from '../../src/theory/strategy/task.ts';
 import { Work } from '../../src/theory/work.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { bits, maskOf } from './brute-force.ts';
 import { checkText } from './findings-of.ts';
 import { range } from './systems.ts';
@@ -210,7 +210,7 @@ describe('quorums over several regions', () => {
         near(best.latency, seen.latency);
         near(best.network, seen.network);
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 
@@ -239,7 +239,7 @@ describe('quorums over several regions', () => {
         expect(isProved).toBe(true);
         expect(floorOf(task, new Work())).toBeLessThanOrEqual(bound * (1 + sameCost));
       }),
-      { numRuns: tries(1000, 100) },
+      casesOf(1000, 100),
     );
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { operationFlow } from '../../src/facts/flow/index.ts';
 import type { System } from '../../src/model/system.ts';
 import { Work } from '../../src/theory/work.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf, tries } from '../support/tries.ts';
 import { librarySystem, simulate } from './simulated.ts';
 
 /**
@@ -97,7 +97,7 @@ describe('bounds of flow', () => {
         expect(perCall).toBeLessThanOrEqual(flow?.total.most ?? 0);
         if ((flow?.total.least ?? 0) > 0) told += 1;
       }),
-      { numRuns: tries(120) },
+      casesOf(120),
     );
     // Bounds that say nothing would hold too.
     expect(told).toBeGreaterThan(tries(20, 0));

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { systemLoad } from '../../src/facts/load.ts';
 import { worstOutages } from '../../src/facts/outage.ts';
 import type { FaultModel, System } from '../../src/model/system.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { librarySystem } from './simulated.ts';
 
 const zones = ['a', 'b', 'c'];
@@ -58,7 +58,7 @@ describe('the worst outages', () => {
           expect(mostWork([[], ...found.map(({ down }) => down)]), group).toBeCloseTo(all, 6);
         }
       }),
-      { numRuns: tries(200) },
+      casesOf(200),
     );
   });
 });

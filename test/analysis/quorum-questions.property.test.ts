@@ -9,7 +9,7 @@ import { FaultFamily, type FaultKinds, type FaultSet, goneNodes, unresponsive } 
 import { compile, dual, holds } from '../../src/theory/quorums/formula.ts';
 import { findSplit, searchSplit } from '../../src/theory/quorums/intersection.ts';
 import { Work } from '../../src/theory/work.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { admissible, maskOf, meets, met, smallestTransversal, unions } from './brute-force.ts';
 import { type Case, cases, quorumSystem, runs, subset } from './random-systems.ts';
 import { nowhere, range, strike } from './systems.ts';
@@ -201,7 +201,7 @@ describe('what does not matter', () => {
         const everyone = range(system.nodes.length);
         expect(after.cover(everyone, 2, unresponsive) === null).toBe(before.cover(everyone, 2, unresponsive) === null);
       }),
-      { numRuns: tries(500) },
+      casesOf(500),
     );
   });
 
@@ -247,7 +247,7 @@ describe('what does not matter', () => {
         ];
         for (const ask of asked) if (ask(after)) expect(ask(before)).toBe(true);
       }),
-      { numRuns: tries(500) },
+      casesOf(500),
     );
   });
 });

@@ -8,7 +8,7 @@ import type { QuorumSystem } from '../../src/model/values.ts';
 import type { CheckReport } from '../../src/pipeline/api.ts';
 import { deploymentCards } from '../../src/pipeline/cards.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { admissible, available, intersects, maskOf, met, smallestTransversal } from './brute-force.ts';
 import { isSplitBy } from './federations.ts';
 import { files, type Naming, textOf } from './random-files.ts';
@@ -16,7 +16,7 @@ import { files, type Naming, textOf } from './random-files.ts';
 /** The whole pipeline on random files: what it says is well-formed, true by brute force, and does not hang on names or order. */
 
 const uri = 'test:///random.dsys';
-const runs = { numRuns: tries(50) };
+const runs = casesOf(50);
 
 function check(text: string): CheckReport {
   const workspace = new Workspace({ readText: () => undefined, library: { list: () => [], read: () => undefined } });

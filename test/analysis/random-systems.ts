@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { gridQuorum } from '../../src/model/quorum-values.ts';
 import type { Budget, FaultModel, NodeFault, System } from '../../src/model/system.ts';
 import type { QuorumSystem } from '../../src/model/values.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { atleast, faults, nowhere, outage, range, sketch, strike } from './systems.ts';
 
 /** Random quorum systems, zones and fault models over at most 7 nodes: small enough to try every subset. */
@@ -125,4 +125,4 @@ export const cases: fc.Arbitrary<Case> = size.chain((nodes) =>
 );
 
 /** fast-check prints the seed of what fails. */
-export const runs = { numRuns: tries(1000) };
+export const runs = casesOf(1000);

@@ -3,7 +3,7 @@ import Logic from 'logic-solver';
 import { describe, expect, it } from 'vitest';
 import { Sat } from '../../src/theory/sat.ts';
 import { OutOfWork, Work } from '../../src/theory/work.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 /** Clauses over variables 1…n as signed numbers, as in DIMACS. */
 type Clauses = readonly (readonly number[])[];
@@ -43,7 +43,7 @@ describe('the solver', () => {
         if (model === null) refuted++;
         else expect(satisfies(clauses, model)).toBe(true);
       }),
-      { numRuns: tries(60) },
+      casesOf(60),
     );
     expect(refuted).toBeGreaterThan(0);
   });
@@ -60,7 +60,7 @@ describe('the solver', () => {
         expect(model !== null).toBe(tried.some((each) => satisfies(all, each)));
         if (model !== null) expect(satisfies(all, model)).toBe(true);
       }),
-      { numRuns: tries(200) },
+      casesOf(200),
     );
   });
 

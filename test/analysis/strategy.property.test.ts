@@ -6,7 +6,7 @@ import { orbitsOf } from '../../src/theory/strategy/orbits.ts';
 import { classesOf, minimalProfiles, multiplicity, representative, resilientProfiles } from '../../src/theory/strategy/profiles.ts';
 import { hasChoice, StrategySpace, snap } from '../../src/theory/strategy/strategy.ts';
 import { Work } from '../../src/theory/work.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { bits, maskOf, met, minimalQuorums } from './brute-force.ts';
 import { quorumSystem, runs } from './random-systems.ts';
 import { atleast, range } from './systems.ts';
@@ -41,7 +41,7 @@ describe('minimal quorums by symmetry', () => {
         for (const profile of profiles) expect(minimal).toContain(maskOf(representative(profile, classes)));
         expect(profiles.reduce((sum, profile) => sum + multiplicity(profile, classes), 0)).toBe(minimal.length);
       }),
-      { numRuns: tries(250) },
+      casesOf(250),
     );
   });
 });
@@ -119,7 +119,7 @@ describe('like parts exchanged as a whole', () => {
         const apart = new StrategySpace({ ...figures, latency: (node) => node }, new Work()).best(workload)?.load(workload);
         expect(apart).toBeCloseTo(load, 8);
       }),
-      { numRuns: tries(500) },
+      casesOf(500),
     );
   });
 
@@ -159,7 +159,7 @@ describe('the load of an optimal strategy', () => {
         expect(apart.best(workload)?.load(workload)).toBeCloseTo(load, 8);
         expect(load).toBeLessThanOrEqual(apart.uniform().load(workload) + 1e-9);
       }),
-      { numRuns: tries(250) },
+      casesOf(250),
     );
   });
 
@@ -183,7 +183,7 @@ describe('the load of an optimal strategy', () => {
         if (intersecting)
           expect((smallestBlockingSet(formula, nodeCount, new Work())?.length ?? 0) - 1).toBeLessThanOrEqual(n * load + 1e-9);
       }),
-      { numRuns: tries(250) },
+      casesOf(250),
     );
   });
 });

@@ -7,7 +7,7 @@ import { expand } from '../../src/model/expand/expand.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { judge } from '../../src/simulator/expectations.ts';
 import { type Sample, sampleKey } from '../../src/simulator/metrics.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf, tries } from '../support/tries.ts';
 
 /** What the checks claim, against plain evaluation. */
 
@@ -104,7 +104,7 @@ describe('expectations that say nothing', () => {
         else if (whole) expect(held).toBe(true);
       }
     });
-    fc.assert(property, { numRuns: tries(600) });
+    fc.assert(property, casesOf(600));
     expect(told).toBeGreaterThan(tries(20, 0));
   });
 });

@@ -10,7 +10,7 @@ import type { Finding } from '../../src/base/finding.ts';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const uri = 'file:///manifest.yaml';
 
@@ -226,7 +226,7 @@ describe('placement', () => {
           if (places === needed - 1) expect(isSafe).toBe(false);
         },
       ),
-      { numRuns: tries(1000, 10) },
+      casesOf(1000, 10),
     );
   });
 
@@ -522,7 +522,7 @@ describe('the file that `dsys import kubernetes` writes', () => {
         const checked = codesOf(written(resources).replace(/ {2}faults MachineLoss.*\n/, ''));
         expect(checked.includes('DS3004')).toBe(drains);
       }),
-      { numRuns: tries(100, 10) },
+      casesOf(100, 10),
     );
   });
 
@@ -540,7 +540,7 @@ describe('the file that `dsys import kubernetes` writes', () => {
         );
         expect(checked.includes('DS3004')).toBe(isLost || placed.length === 2);
       }),
-      { numRuns: tries(100, 10) },
+      casesOf(100, 10),
     );
   });
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bitAnd, bitLength, bitOr, xor } from '../../src/base/bits.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const whole = fc.oneof(
   fc.nat(),
@@ -17,6 +17,6 @@ it('bits of whole numbers up to 2^53 - 1 are those of big integers', () => {
       expect(bitOr(a, b)).toBe(Number(BigInt(a) | BigInt(b)));
       expect(bitLength(a)).toBe(a === 0 ? 0 : a.toString(2).length);
     }),
-    { numRuns: tries(2000), seed: 5 },
+    { ...casesOf(2000), seed: 5 },
   );
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clopperPearson, regularizedBeta } from '../../src/base/confidence.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 /** P(X <= seen) of a binomial distribution, term by term. */
 function atMost(seen: number, trials: number, p: number): number {
@@ -37,7 +37,7 @@ describe('the interval for a probability', () => {
         expect(low).toBeLessThanOrEqual(seen / trials);
         expect(high).toBeGreaterThanOrEqual(seen / trials);
       }),
-      { numRuns: tries(200) },
+      casesOf(200),
     );
   });
 

@@ -6,7 +6,7 @@ import type { Type } from '../../src/model/types.ts';
 import { keyOf } from '../../src/model/value-operations.ts';
 import type { DataValue, Value } from '../../src/model/values.ts';
 import { compileText, RecordingHost, shown } from '../support/compile-text.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const DATA: Type = { kind: 'Data' };
 const declarations = 'enum Colour { Red, Green }  record Put(key: Int, colour: Colour)  record Box(inside: Data)';
@@ -187,7 +187,7 @@ describe('values of any type', () => {
         expect(dataOperations.key(a) === dataOperations.key(b)).toBe(same);
         expect(dataOperations.equals(a, box(one))).toBe(true);
       }),
-      { numRuns: tries(500), seed: 7 },
+      { ...casesOf(500), seed: 7 },
     );
   });
 
@@ -199,7 +199,7 @@ describe('values of any type', () => {
         expect(Math.sign(compare(a, b))).toBe(-Math.sign(compare(b, a)) + 0);
         if (compare(a, b) <= 0 && compare(b, c) <= 0) expect(compare(a, c)).toBeLessThanOrEqual(0);
       }),
-      { numRuns: tries(500), seed: 7 },
+      { ...casesOf(500), seed: 7 },
     );
   });
 

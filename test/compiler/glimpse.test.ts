@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { Glimpse } from '../../src/compiler/program.ts';
 import { StringWriter } from '../../src/compiler/runtime/writer.ts';
 import { compileText, RecordingHost } from '../support/compile-text.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf, tries } from '../support/tries.ts';
 
 const text = `protocol P {
   record Point(x: Int, name: String)
@@ -69,7 +69,7 @@ it.each([3, 40])('what a trace of %i nodes shows of a variable is how it reads, 
         });
       }
     }),
-    { numRuns: tries(150) },
+    casesOf(150),
   );
   expect(kept).toBeGreaterThan(tries(1000, 0));
 });

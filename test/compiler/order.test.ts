@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Order } from '../../src/compiler/runtime/order.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf, tries } from '../support/tries.ts';
 
 const step = fc.record({
   kind: fc.oneof({ weight: 8, arbitrary: fc.constant('add') }, fc.constantFrom('remove', 'look', 'copy', 'begins', 'begins', 'keep')),
@@ -36,7 +36,7 @@ it('knows what it begins with, whatever was added, removed and looked at', () =>
       }
       expect(order.items()).toEqual(model);
     }),
-    { numRuns: tries(60) },
+    casesOf(60),
   );
   expect(Math.min(yes, no)).toBeGreaterThan(tries(50, 0));
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compileText, RecordingHost } from '../support/compile-text.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const text = `protocol P {
   enum Role { A, B }
@@ -61,7 +61,7 @@ describe('properties', () => {
           }
         }
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
     // Each of them was broken at times: the comparison was not idle.
     expect([...broken.keys()].sort()).toEqual(program.invariants.map(({ name }) => name).sort());

@@ -4,7 +4,7 @@ import { RuntimeFailure } from '../../src/compiler/program.ts';
 import { compileText, RecordingHost } from '../support/compile-text.ts';
 import { NaiveInterpreter, TooMuch, text } from '../support/naive-interpreter.ts';
 import { RandomProgram } from '../support/random-program.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 /** Runs `on start` of the program `rounds` times, compiled and by an interpreter that copies everything. */
 function compare(source: string, rounds: number, nodes: number): number {
@@ -48,7 +48,7 @@ function compare(source: string, rounds: number, nodes: number): number {
 
 describe('collections are values', () => {
   it('random programs do the same as with full copies', () => {
-    const runs = tries(100);
+    const cases = casesOf(100);
     let compared = 0;
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(3, 40), (seed, nodes) => {
@@ -59,10 +59,10 @@ describe('collections are values', () => {
           throw new Error(`${String(error)}\n${source}`);
         }
       }),
-      { numRuns: runs, endOnFailure: true },
+      { ...cases, endOnFailure: true },
     );
     // Programs that grow without end are given up, but not most of them.
-    expect(compared).toBeGreaterThan(runs);
+    expect(compared).toBeGreaterThan(cases.numRuns);
   });
 });
 

@@ -9,7 +9,7 @@ import type { ExploreOptions } from '../../src/explorer/explore.ts';
 import { crewMemory, dismiss, Word } from '../../src/pipeline/crew-memory.ts';
 import type { SavedSearch } from '../../src/pipeline/saved-search.ts';
 import { findSaved } from '../../src/pipeline/search-file.ts';
-import { tries } from '../support/tries.ts';
+import { numbersOf } from '../support/tries.ts';
 import type { Share } from './divided-worker.ts';
 import { exploredText, OftenSaved, outcomeOf } from './kit.ts';
 import { randomProtocol, randomTalk } from './random-protocol.ts';
@@ -60,7 +60,7 @@ function divided(
 }
 
 describe('the same with one worker and with several', () => {
-  test.each(Array.from({ length: tries(120, 14) }, (_, seed) => seed))('random protocol %i', async (seed) => {
+  test.each(numbersOf(120, 14))('random protocol %i', async (seed) => {
     const random = new Random(seed, 'divided');
     const oneIn = (count: number): boolean => random.nextInt(count) === 0;
     const talks = !oneIn(3);

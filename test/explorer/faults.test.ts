@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../src/base/random.ts';
-import { tries } from '../support/tries.ts';
+import { numbersOf } from '../support/tries.ts';
 import { exploredText } from './kit.ts';
 import { plainFaults } from './plain-faults.ts';
 import { randomTalk } from './random-protocol.ts';
@@ -74,20 +74,23 @@ system S {
   return { plain: plain && [...plain].filter((name) => names.includes(name)).sort(), broken: [...broken].sort(), text };
 }
 
-const seeds = Array.from({ length: tries(400) }, (_, seed) => seed);
+const tooLarge = 'The state space is too large to compare.';
+const seeds = numbersOf(400);
 
 describe('a plain search finds the same under partitions, omissions, outages and crashes', () => {
-  test.each(seeds)('with a clock: %i', (seed) => {
+  test.for(seeds)('with a clock: %i', (seed, { skip }) => {
     const { plain, broken, text } = both(seed, 'in time');
-    if (plain) expect(broken, text).toEqual(plain);
+    skip(!plain, tooLarge);
+    expect(broken, text).toEqual(plain);
   });
-  test.each(seeds)('to the end: %i', (seed) => {
+  test.for(seeds)('to the end: %i', (seed, { skip }) => {
     const { plain, broken, text } = both(seed, 'to the end');
-    if (plain) expect(broken, text).toEqual(plain);
+    skip(!plain, tooLarge);
+    expect(broken, text).toEqual(plain);
   });
-  test.each(seeds)('in whatever order: %i', (seed) => {
+  test.for(seeds)('in whatever order: %i', (seed, { skip }) => {
     const { plain, broken, text } = both(seed, 'at all');
-    if (!plain) return;
+    if (!plain) return skip(tooLarge);
     // There the network may split as often as it likes.
     if (text.includes('partition')) expect(broken, text).toEqual(expect.arrayContaining(plain));
     else expect(broken, text).toEqual(plain);

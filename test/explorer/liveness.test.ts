@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../src/base/random.ts';
-import { tries } from '../support/tries.ts';
+import { numbersOf } from '../support/tries.ts';
 import { checked, exploredText, reportOf } from './kit.ts';
 import { randomTalk } from './random-protocol.ts';
 
@@ -156,7 +156,7 @@ system S {
     expect(under('partition with (heals: 1s)', relayed).claims).toEqual(['A run of 3 steps breaks All']);
   });
 
-  test.each(Array.from({ length: tries(200) }, (_, seed) => seed))('leaving out dead messages changes nothing: %i', (seed) => {
+  test.for(numbersOf(200))('leaving out dead messages changes nothing: %i', (seed, { skip }) => {
     const random = new Random(seed, 'liveness');
     const text = `${randomTalk(random, random.nextInt(2) > 0)}
 system S {
@@ -174,6 +174,7 @@ system S {
       const broken = explored.found.map(({ question }) => explored.questions[question]?.text).sort();
       return { ending: explored.ending, broken, undecided: explored.undecided.map((reason) => reason !== undefined) };
     });
-    if (plain?.ending !== 'states') expect(reduced).toEqual(plain);
+    skip(plain?.ending === 'states', 'The search stopped at its state limit.');
+    expect(reduced).toEqual(plain);
   });
 });

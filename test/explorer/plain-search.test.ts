@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../src/base/random.ts';
-import { tries } from '../support/tries.ts';
+import { numbersOf } from '../support/tries.ts';
 import { exploredText } from './kit.ts';
 import { plainSearch } from './plain-search.ts';
 import { randomProtocol } from './random-protocol.ts';
 
 describe('a plain search finds the same', () => {
-  test.each(Array.from({ length: tries(300) }, (_, seed) => seed))('random protocol %i', (seed) => {
+  test.each(numbersOf(300))('random protocol %i', (seed) => {
     const random = new Random(seed, 'explorer');
     const loses = [undefined, 'unsynced', 'all'][random.nextInt(3)] as 'unsynced' | 'all' | undefined;
     const recovers = random.nextInt(2) === 0;

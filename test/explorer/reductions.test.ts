@@ -5,7 +5,7 @@ import type { Automata } from '../../src/explorer/automata.ts';
 import type { ExploreOptions } from '../../src/explorer/explore.ts';
 import { Questions } from '../../src/explorer/questions.ts';
 import { Search } from '../../src/explorer/search.ts';
-import { tries } from '../support/tries.ts';
+import { numbersOf } from '../support/tries.ts';
 import { exploredText, outcomeOf } from './kit.ts';
 import { randomTalk } from './random-protocol.ts';
 
@@ -66,7 +66,7 @@ function writtenState(automata: Automata, state: number): string {
 }
 
 describe('what a search leaves out changes neither verdicts nor what properties see', () => {
-  test.each(Array.from({ length: tries(300) }, (_, seed) => seed))('random protocol %i', (seed) => {
+  test.for(numbersOf(300))('random protocol %i', (seed, { skip }) => {
     const random = new Random(seed, 'reductions');
     const members = 2 + random.nextInt(2);
     const faults = `crash ${random.nextInt(2)} of r with (recovers: ${random.nextInt(2) === 0})  duplicate ${random.nextInt(4) === 0 ? 1 : 0}%  byzantine ${random.nextInt(4) === 0 ? 1 : 0} of r`;
@@ -87,7 +87,7 @@ system S {
   }
 }`;
     const plain = searched(text, { plainStates: Number.POSITIVE_INFINITY });
-    if (plain.explored.ending === 'states') return;
+    skip(plain.explored.ending === 'states', 'The search stopped at its state limit.');
     const plainStates = random.nextInt(3) * 100;
     const reduced = searched(text, { plainStates });
     expect(reduced.explored.ending).toBe(plain.explored.ending);

@@ -1,5 +1,5 @@
-import { describe, expect, test } from 'vitest';
-import { tries } from '../support/tries.ts';
+import { describe, expect, type TestContext, test } from 'vitest';
+import { numbersOf } from '../support/tries.ts';
 import { clientRuns } from './client-runs.ts';
 import { clockedRuns } from './clocked-runs.ts';
 import type { compared } from './compared.ts';
@@ -8,28 +8,29 @@ import { pausedRuns } from './paused-runs.ts';
 import { plainRuns } from './plain-runs.ts';
 import { retryRuns } from './retry-runs.ts';
 
-function agree({ ending, missed, unrepeated, text }: ReturnType<typeof compared>) {
-  if (ending !== 'states') expect(missed, text).toEqual([]);
+function agree({ ending, missed, unrepeated, text }: ReturnType<typeof compared>, { skip }: TestContext) {
   expect(unrepeated, text).toEqual([]);
+  skip(ending === 'states', 'The search stopped at its state limit.');
+  expect(missed, text).toEqual([]);
 }
 
 describe('an exploration finds whatever a simulation finds within its limits', () => {
-  test.each(Array.from({ length: tries(400) }, (_, seed) => seed))('random protocol %i', (seed) => {
-    agree(plainRuns(seed));
+  test.for(numbersOf(400))('random protocol %i', (seed, context) => {
+    agree(plainRuns(seed), context);
   });
-  test.each(Array.from({ length: tries(300) }, (_, seed) => seed))('with clocks: %i', (seed) => {
-    agree(clockedRuns(seed));
+  test.for(numbersOf(300))('with clocks: %i', (seed, context) => {
+    agree(clockedRuns(seed), context);
   });
-  test.each(Array.from({ length: tries(100) }, (_, seed) => seed))('with leases that end between two steps: %i', (seed) => {
-    agree(leaseRuns(seed));
+  test.for(numbersOf(100))('with leases that end between two steps: %i', (seed, context) => {
+    agree(leaseRuns(seed), context);
   });
-  test.each(Array.from({ length: tries(200) }, (_, seed) => seed))('with nodes that stand still: %i', (seed) => {
-    agree(pausedRuns(seed));
+  test.for(numbersOf(200))('with nodes that stand still: %i', (seed, context) => {
+    agree(pausedRuns(seed), context);
   });
-  test.each(Array.from({ length: tries(300) }, (_, seed) => seed))('with clients that try again in time: %i', (seed) => {
-    agree(retryRuns(seed));
+  test.for(numbersOf(300))('with clients that try again in time: %i', (seed, context) => {
+    agree(retryRuns(seed), context);
   });
-  test.each(Array.from({ length: tries(300) }, (_, seed) => seed))('with clients that try again: %i', (seed) => {
-    agree(clientRuns(seed));
+  test.for(numbersOf(300))('with clients that try again: %i', (seed, context) => {
+    agree(clientRuns(seed), context);
   });
 });

@@ -5,7 +5,7 @@ import { compileSpecification } from '../../src/compiler/specification.ts';
 import { checkCriterion } from '../../src/history/criteria.ts';
 import type { HistoryOperation, SequentialModel } from '../../src/history/linearizability.ts';
 import { systemOf } from '../support/compile-text.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { bruteForce } from './brute-force.ts';
 
 /** A value that is read, set and appended to. */
@@ -85,7 +85,7 @@ describe('values that are appended to', () => {
           seen.add(`${criterion} ${verdict}`);
         }
       }),
-      { numRuns: tries(3000), seed: 5 },
+      { ...casesOf(3000), seed: 5 },
     );
     expect(seen.size).toBe(6);
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { checkCriterion } from '../../src/history/criteria.ts';
 import type { HistoryOperation, SequentialModel } from '../../src/history/linearizability.ts';
 import type { Criterion } from '../../src/model/words/criteria.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { bruteForce } from './brute-force.ts';
 import { registers, sessions, store } from './kit.ts';
 
@@ -147,7 +147,7 @@ describe('against the definitions', () => {
           for (const model of models) expect([criterion, verdict(criterion, history, model)]).toEqual([criterion, expected]);
         }
       }),
-      { numRuns: tries(120) },
+      casesOf(120),
     );
     for (const criterion of all)
       expect(Math.min(counts.get(`${criterion} yes`) ?? 0, counts.get(`${criterion} no`) ?? 0)).toBeGreaterThan(
@@ -173,7 +173,7 @@ describe('what implies what', () => {
         for (const [stronger, weaker] of implied)
           if (held.has(stronger)) expect([stronger, held.has(weaker) && weaker]).toEqual([stronger, weaker]);
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 });

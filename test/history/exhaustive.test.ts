@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkCriterion } from '../../src/history/criteria.ts';
 import type { HistoryOperation, SequentialModel } from '../../src/history/linearizability.ts';
 import type { Criterion } from '../../src/model/words/criteria.ts';
+import { isFullSuite, tenth } from '../support/tries.ts';
 import { bruteForce } from './brute-force.ts';
 
 /** One register that starts with 0. */
@@ -139,17 +140,17 @@ function compare(
 }
 
 /** One in so many histories is gone through. */
-const share = process.env.DSYS_TEST_ALL ? 1 : 10;
+const share = isFullSuite ? 1 : 10;
 
 function* some(histories: Iterable<HistoryOperation[]>): Generator<HistoryOperation[]> {
   let at = 0;
-  for (const history of histories) if (at++ % share === 0) yield history;
+  for (const history of histories) if (at++ % share === tenth % share) yield history;
 }
 
 /** How many histories there are, and how many of them each criterion accepts; of a share, how many were gone through. */
 function expectCounts({ count, accepted }: ReturnType<typeof compare>, all: readonly number[]): void {
   if (share === 1) expect([count, ...accepted]).toEqual(all);
-  else expect(count).toBe(Math.ceil((all[0] as number) / share));
+  else expect(count).toBe(Math.ceil(((all[0] as number) - tenth) / share));
 }
 
 const inSessions = ['sequential', 'causal', 'read_your_writes', 'monotonic_reads', 'monotonic_writes', 'writes_follow_reads'] as const;

@@ -5,7 +5,7 @@ import { checkCriterion } from '../../src/history/criteria.ts';
 import { byPossibilities } from '../../src/history/inferred.ts';
 import type { HistoryOperation, SequentialModel } from '../../src/history/linearizability.ts';
 import { Transitions } from '../../src/history/transitions.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { bruteForce } from './brute-force.ts';
 import { generated, keyed, withBadRead } from './generated.ts';
 
@@ -84,7 +84,7 @@ describe('what calls can have done', () => {
           expect(found.verdict).toBe(bruteForce('linearizable', history, cell));
         }
       }),
-      { numRuns: tries(20_000) },
+      casesOf(20_000),
     );
     expect(Math.min(counts.yes, counts.no)).toBeGreaterThan(4 * counts.open);
   });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable, type HistoryOperation, type SequentialModel } from '../../src/history/linearizability.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf, tries } from '../support/tries.ts';
 
 /** A register: Write(v), Read() → v, Add(v) → the value before. */
 const register: SequentialModel = {
@@ -191,7 +191,7 @@ describe('against every permutation', () => {
           ).toBe(true);
         }
       }),
-      { numRuns: tries(5_000) },
+      casesOf(5_000),
     );
     expect(Math.min(counts.yes, counts.no)).toBeGreaterThan(tries(200, 0));
   });

@@ -6,7 +6,7 @@ import { readUniqueNodeLists } from '../../src/import/unique-node-lists.ts';
 import { writeNetwork } from '../../src/import/write.ts';
 import { Workspace } from '../../src/language/workspace.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const uri = 'test:///import.dsys';
 
@@ -320,7 +320,7 @@ describe('whatever nodes and organisations are called', () => {
         ).toEqual([]);
         expect(systems[0]?.system?.nodes.length).toBe(network.nodes.length);
       }),
-      { numRuns: tries(150) },
+      casesOf(150),
     );
   });
 });

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Diagnostic } from 'vscode-languageserver-protocol';
 import { updatingSource } from '../../src/protocol/messages.ts';
 import { LspClient } from '../support/lsp-client.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 /* A server remembers what it can across edits. It must say what one says that has just started, and has seen no other text. */
 
@@ -73,7 +73,7 @@ it('says after any edits what a new server says', async () => {
   const uri = 'file:///edits/random.dsys';
   await client.open(uri, text);
   let now = text;
-  for (const edits of fc.sample(fc.array(edit, { minLength: 6, maxLength: 8 }), { numRuns: tries(20, 2), seed: 1 })) {
+  for (const edits of fc.sample(fc.array(edit, { minLength: 6, maxLength: 8 }), { ...casesOf(20, 2), seed: 1 })) {
     for (const each of edits) {
       now = edited(now, each);
       await client.change(uri, now);

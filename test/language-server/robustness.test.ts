@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LspClient } from '../support/lsp-client.ts';
-import { someOf, tries } from '../support/tries.ts';
+import { someOf } from '../support/tries.ts';
 
 /* Whatever the text, the server answers and lives on: every example half-typed at many places, garbage, texts that are too large. */
 
@@ -44,9 +44,9 @@ describe('half-typed', () => {
   for (const name of someOf(examples, 10)) {
     test(`${name}, cut at many places`, async () => {
       const text = readFileSync(folder + name, 'utf8');
-      const cuts = tries(40, 4);
-      for (let cut = 1; cut <= cuts; cut++) {
-        const half = text.slice(0, Math.floor((text.length * (cut - 0.4)) / cuts));
+      const cuts = Array.from({ length: 40 }, (_, at) => at + 1);
+      for (const cut of someOf(cuts, 4)) {
+        const half = text.slice(0, Math.floor((text.length * (cut - 0.4)) / cuts.length));
         const diagnostics = await client.change(uri, half);
         expect(Array.isArray(diagnostics)).toBe(true);
         await askAll(half);

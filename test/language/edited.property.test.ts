@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { CheckedFile } from '../../src/language/check-file.ts';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 /*
  * A workspace reads only what an edit may have changed. Whatever was typed before, it must say the same of a text as one that has
@@ -72,6 +72,6 @@ it('says of an edited text what it says of a new one', () => {
         if (sameLength) now = now.slice(0, start) + word + now.slice(end);
       }
     }),
-    { numRuns: tries(100, 10) },
+    casesOf(100, 10),
   );
 });

@@ -9,7 +9,7 @@ import { parseText } from '../../src/language/parser.ts';
 import { documentationOf } from '../../src/language/syntax.ts';
 import { plainTree } from '../support/plain-tree.ts';
 import { Draws, RandomProgram } from '../support/random-program.ts';
-import { someOf, tries } from '../support/tries.ts';
+import { seedsOf, someOf } from '../support/tries.ts';
 import { samples } from './samples.ts';
 
 const uri = 'file:///a.dsys';
@@ -71,11 +71,11 @@ describe('every text keeps its meaning, and formatting it twice changes nothing 
   it.each(Object.keys(files))('%s', (name) => {
     const text = files[name] as string;
     expectFormattable(text);
-    for (let seed = 1; toShake.has(name) && seed <= tries(20, 1); seed++) expectFormattable(shaken(text, new Draws(seed)));
+    for (const seed of toShake.has(name) ? seedsOf(20, 1) : []) expectFormattable(shaken(text, new Draws(seed)));
   });
 
   it('generated programs', () => {
-    for (let seed = 1; seed <= tries(300, 30); seed++) expectFormattable(new RandomProgram(seed).text());
+    for (const seed of seedsOf(300, 30)) expectFormattable(new RandomProgram(seed).text());
   });
 });
 

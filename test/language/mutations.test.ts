@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
-import { tries } from '../support/tries.ts';
+import { seedsOf } from '../support/tries.ts';
 
 /*
  * Text in the middle of being written: library files with words left out, doubled, swapped or replaced by others. The
@@ -44,7 +44,7 @@ describe('texts that are being written', () => {
   for (const path of library.list()) {
     it(`${path}: mutations are checked without an exception`, () => {
       const text = library.read(path) ?? '';
-      for (let seed = 1; seed <= tries(60, 6); seed++) {
+      for (const seed of seedsOf(60, 6)) {
         const mutated = mutate(text, generator(seed));
         const workspace = new Workspace({ readText: () => undefined, library });
         workspace.setText('file:///mutated.dsys', mutated);

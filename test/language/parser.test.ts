@@ -5,7 +5,7 @@ import { parseText } from '../../src/language/parser.ts';
 import { documentationOf, spanOfProperty, textOf } from '../../src/language/syntax.ts';
 import { createLangiumParser } from '../support/langium-parser.ts';
 import { plainTree } from '../support/plain-tree.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { samples } from './samples.ts';
 
 /** Processor time of this process, ms: what a busy machine does not stretch. */
@@ -123,7 +123,7 @@ describe('any text at all', () => {
     }
   };
   it('is read without a crash', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 400 }), soundly), { numRuns: tries(300) });
+    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 400 }), soundly), casesOf(300));
   });
   it('made of words of the language is read without a crash', () => {
     const words = [
@@ -136,7 +136,7 @@ describe('any text at all', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...words, '\n', '}', '{'), { maxLength: 200 }), (list) => soundly(list.join(' '))),
       {
-        numRuns: tries(300),
+        ...casesOf(300),
       },
     );
   });
@@ -150,7 +150,7 @@ describe('any text at all', () => {
         const { findings } = parseText('file:///a.dsys', text.slice(0, start) + text.slice(start + length));
         expect(findings.length).toBeLessThan(6);
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 });

@@ -4,7 +4,7 @@ import type { Protocol } from '../../src/language/generated/ast.ts';
 import { type ParsedFile, parseText } from '../../src/language/parser.ts';
 import { type Tokens, tokenize } from '../../src/language/syntax/lexer.ts';
 import { documentationOf, nameSpanOf, spanOf, textOf } from '../../src/language/syntax.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 /* Of an edited text only a part is read again. Tokens and tree must be those of a text that is read for the first time. */
 const uri = 'file:///reread.dsys';
@@ -91,7 +91,7 @@ it('finds the tokens of an edited text that it finds in a new one', () => {
         expect(listed(tokens), version).toBe(listed(tokenize(uri, version, maxErrors)));
       }
     }),
-    { numRuns: tries(3000, 300) },
+    casesOf(3000, 300),
   );
 });
 
@@ -104,7 +104,7 @@ it('builds the tree of an edited text that it builds of a new one', () => {
         expect(written(parsed), version).toBe(written(parseText(uri, version)));
       }
     }),
-    { numRuns: tries(1000, 100) },
+    casesOf(1000, 100),
   );
 });
 

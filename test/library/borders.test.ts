@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest';
 import type { Budget } from '../../src/model/system.ts';
 import { breaks, breaksBeyond, type Ladder, laddersOf, refusals } from '../support/borders.ts';
 import { type Target, targetsOf } from '../support/called-safe.ts';
-import { someOf } from '../support/tries.ts';
+import { inShard } from '../support/shards.ts';
+import { isFullSuite, someOf, tenth } from '../support/tries.ts';
 
 /*
  * The checks and the runs agree about products: the most that is accepted of each kind of fault breaks nothing, and one step more
@@ -13,9 +14,8 @@ import { someOf } from '../support/tries.ts';
 
 const files = readdirSync(fileURLToPath(new URL('products', import.meta.url)));
 const targets = files.flatMap((name) => targetsOf(`test/library/products/${name}`));
-const isWhole = Boolean(process.env.DSYS_TEST_ALL);
 
-const compared = someOf(targets, 4).map((target) => [target.system.name, target] as const);
+const compared = inShard(someOf(targets, 4)).map((target) => [target.system.name, target] as const);
 
 /** Faults that are refused with reason, although these runs seldom show it. */
 const seldom: readonly { readonly systems: RegExp; readonly faults: RegExp; readonly because: string }[] = [
@@ -51,7 +51,7 @@ describe('what is accepted breaks nothing', { timeout: 600_000 }, () => {
     const ladders = laddersOf(target).map((ladder, index) => ({ ladder, index }));
     const broken = someOf(ladders, 2).flatMap(({ ladder, index }) => {
       const { all, safe } = accepted(target, ladder);
-      const seeds = isWhole ? [1, 2, 3, 4, 5, 6, 7, 8] : [1 + (index % 4)];
+      const seeds = isFullSuite ? [1, 2, 3, 4, 5, 6, 7, 8] : [1 + ((index + tenth) % 8)];
       return seeds.flatMap((seed) => {
         const found = all ? breaks(target, [all], seed) : [];
         const unsafe = safe && safe !== all ? breaks(target, [safe], seed).filter(({ side }) => side === 'safety') : [];

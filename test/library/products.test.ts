@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { problemsOf } from '../support/describe-library.ts';
 import { checkedFile } from '../support/library.ts';
 import { products } from '../support/library-page.ts';
+import { inShard } from '../support/shards.ts';
 import { tries } from '../support/tries.ts';
 
 /*
@@ -32,7 +33,7 @@ for (const name of files) {
     expect(shown.map(({ code, message }) => `${code}: ${message}`)).toEqual([]);
   });
 
-  test.each(systems.map(({ code }) => code))('$name', (code) => {
+  test.each(inShard(systems).map(({ code }) => code))('$name', (code) => {
     expect(problemsOf(code, 'Usual', tries(2, 1))).toEqual([]);
   });
 }

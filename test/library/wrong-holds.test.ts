@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { targetsOf, wrongHold } from '../support/called-safe.ts';
-import { someOf } from '../support/tries.ts';
+import { inShard } from '../support/shards.ts';
+import { isFullSuite, seedsOf, someOf, tenth } from '../support/tries.ts';
 
 /*
  * The checks and the simulator agree: where all requirements for safety hold, no run within the faults breaks a safety
@@ -18,9 +19,9 @@ const files = ['test/library', 'examples'].flatMap((folder) =>
     .map((name) => `${folder}/${name}`),
 );
 
-const runs = process.env.DSYS_TEST_ALL ? 20 : 1;
+const seeds = isFullSuite ? seedsOf(20) : [1 + tenth];
 
-test.each(someOf(files.sort(), 12))('what is called safe in %s is', (file) => {
-  const wrong = targetsOf(file).flatMap((target) => Array.from({ length: runs }, (_, seed) => wrongHold(target, seed + 1)));
+test.each(inShard(someOf(files.sort(), 12)))('what is called safe in %s is', (file) => {
+  const wrong = targetsOf(file).flatMap((target) => seeds.map((seed) => wrongHold(target, seed)));
   expect(wrong.filter((each) => each !== null)).toEqual([]);
 });

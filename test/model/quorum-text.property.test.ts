@@ -8,7 +8,7 @@ import type { QuorumSystem } from '../../src/model/values.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { met } from '../analysis/brute-force.ts';
 import { range } from '../analysis/systems.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const uri = 'file:///quorum.dsys';
 const workspace = new Workspace({
@@ -40,7 +40,7 @@ it('a quorum system as text means the same', () => {
       const read = systemWith(quorumText(quorum, system)).quorums[0]?.system as QuorumSystem;
       for (const set of range(128)) expect(met(read, set)).toBe(met(quorum, set));
     }),
-    { numRuns: tries(200) },
+    casesOf(200),
   );
 });
 

@@ -10,7 +10,7 @@ import type { Value } from '../../src/model/values.ts';
 import { behaviorNames } from '../../src/model/words/behaviors.ts';
 import { type ArgumentWord, completed, faultActionNames, faultActionWords, type PlainAction } from '../../src/model/words/fault-actions.ts';
 import type { Schedule } from '../../src/model/words/schedules.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import '../support/seed.ts';
 
 const frame = (scenario: string): string => `
@@ -243,7 +243,7 @@ describe('a printed scenario', () => {
         expect(errors, source).toEqual([]);
         expect(meaning(again.scenarios[0]!), source).toEqual(meaning(printed));
       }),
-      { numRuns: tries(150) },
+      casesOf(150),
     );
   });
 

@@ -3,11 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { Random } from '../../src/base/random.ts';
 import type { EdgeList } from '../../src/model/edges.ts';
 import { components, grid, hypercube, line, mesh, randomRegular, ring, scaleFree, smallWorld, tree } from '../../src/model/shapes.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
-// A fixed seed that can be changed from outside; fast-check prints it with every counterexample.
-const seed = Number(process.env.TEST_SEED ?? 20260101);
-const options = { seed, numRuns: tries(200) };
+const options = casesOf(200);
 
 function pairs(edges: EdgeList): [number, number][] {
   const list: [number, number][] = [];

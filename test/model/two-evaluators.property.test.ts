@@ -10,8 +10,7 @@ import { twoValues } from '../support/two-evaluators.ts';
  * both: the same value, or an error in both.
  */
 
-// TEST_RUNS=1500 TEST_SEED=77 looks longer and elsewhere.
-const seed = Number(process.env.TEST_SEED ?? 20260102);
+// TEST_RUNS=1500 SEED=77 looks longer and elsewhere.
 const numRuns = Number(process.env.TEST_RUNS ?? 60);
 
 const { int, bool, list, set } = randomExpressions({ ints: ['n', 'n'], isProtocol: true });
@@ -43,7 +42,7 @@ describe('the static evaluator and the compiled code agree', () => {
           const [statically, compiled] = twoValues(type, text).map((value) => value.replace(/^error: .*/, 'error'));
           expect(statically).toBe(compiled);
         }),
-        { seed, numRuns },
+        { numRuns },
       );
     });
   }

@@ -10,7 +10,7 @@ import type { SystemCode } from '../../src/model/system-code.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
 import { applyExpectedFindings } from '../../src/pipeline/expected-findings.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
-import { tries } from '../support/tries.ts';
+import { someOf } from '../support/tries.ts';
 import { deployments } from './deployments.ts';
 import { mutantsOf } from './mutants.ts';
 
@@ -151,8 +151,7 @@ describe.each(paths)('%s', (path) => {
 
   it('each mutant is noticed', () => {
     expect(mutants.length).toBeGreaterThan(5);
-    const step = Math.ceil(mutants.length / tries(mutants.length, 5));
-    const tried = mutants.filter((_, index) => index % step === 0);
+    const tried = someOf(mutants, 5);
     const silent = tried.filter(({ text }) => noticed(text) === null).map(({ name: title }) => title);
     expect(silent).toEqual(Object.keys(unnoticed[name] ?? {}).filter((title) => tried.some((mutant) => mutant.name === title)));
   });

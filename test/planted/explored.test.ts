@@ -1,12 +1,13 @@
 /**
  * The same bugs, found by trying every run of a small system. The same exploration proves that the unchanged twin is free of them;
- * without DSYS_TEST_ALL, it may end before that.
+ * the quick suite cuts large searches short and reports them as skipped.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runExplorations } from '../../src/pipeline/explore.ts';
 import type { ExplorationReport } from '../../src/simulator/result.ts';
 import { type Planted, plantedBugs, systemWith } from '../support/planted.ts';
+import { isFullSuite } from '../support/tries.ts';
 import { large, unexplored, unproved } from './unexplored.ts';
 
 function explored(bug: Planted, protocol: string, statesMost?: number): ExplorationReport {
@@ -18,24 +19,26 @@ function explored(bug: Planted, protocol: string, statesMost?: number): Explorat
 
 const bugs = plantedBugs();
 const small = bugs.filter(({ id }) => !(id in unexplored));
-const tried = small.filter(({ id }) => process.env.DSYS_TEST_ALL || !large.has(id));
 
-describe.each(tried.map((bug) => [`${bug.id}: ${bug.title}`, bug] as const))('%s', (_, bug) => {
+describe.each(small.map((bug) => [`${bug.id}: ${bug.title}`, bug] as const))('%s', (_, bug) => {
   const [, property, criterion] = /explore[^}]*expect (?:violated\((\w+)\)|not (.*?\)))/.exec(bug.text) ?? [];
   const broken = property ?? criterion ?? '';
 
-  it('is found, and the simulator repeats it', () => {
+  const isTried = isFullSuite || !large.has(bug.id);
+
+  it.runIf(isTried)('is found, and the simulator repeats it', () => {
     const { found } = explored(bug, bug.protocol);
     expect(found.map(({ what }) => what)).toContain(broken);
     expect(found.find(({ what }) => what === broken)?.scenario).not.toBeNull();
   });
 
-  it(bug.id in unproved ? 'is not found in the twin' : 'is proved not to be in the twin', () => {
-    const isWhole = process.env.DSYS_TEST_ALL && !(bug.id in unproved);
+  it.runIf(isTried)('is proved not to be in the twin', ({ skip }) => {
+    const isWhole = isFullSuite && !(bug.id in unproved);
     const { found, ending, claims } = explored(bug, bug.twinText, isWhole ? undefined : 5_000);
     expect(found).toEqual([]);
-    if (isWhole) expect(ending).toBe('all');
-    if (ending !== 'all' || bug.id in unproved) return;
+    skip(bug.id in unproved, `No proof is within reach: ${unproved[bug.id]}.`);
+    skip(!isWhole && ending === 'states', 'The quick suite stops after 5,000 states.');
+    expect(ending).toBe('all');
     expect(claims).toHaveLength(1);
     expect(claims[0]).toMatch(/^No run /);
     expect(claims[0]).toContain(broken);

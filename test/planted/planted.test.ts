@@ -12,7 +12,7 @@ import { defaultLimits, type RunReport } from '../../src/pipeline/api.ts';
 import type { RunSize, ShrinkReport } from '../../src/simulator/shrink/report.ts';
 import { type Planted, plantedBugs, systemWith } from '../support/planted.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
-import { tries } from '../support/tries.ts';
+import { tenth, tries } from '../support/tries.ts';
 import { smallestKnown } from './smallest-known.ts';
 
 /** Runs that shrinking one bug may take. */
@@ -109,7 +109,7 @@ function tables(all: readonly Planted[], found: ReadonlyMap<string, string>): st
 
 const bugs = plantedBugs();
 
-describe.each(bugs.map((bug, at) => [`${bug.id}: ${bug.title}`, bug, triesAll || at % 10 === 2] as const))('%s', (_, bug, shrinks) => {
+describe.each(bugs.map((bug, at) => [`${bug.id}: ${bug.title}`, bug, triesAll || at % 10 === tenth] as const))('%s', (_, bug, shrinks) => {
   it('is its twin with one change', () => {
     const path = new URL(bug.file, import.meta.url);
     if (process.env.UPDATE) writeFileSync(path, bug.text);

@@ -5,7 +5,7 @@ import type { Criterion } from '../../src/model/words/criteria.ts';
 import { judge } from '../../src/recorded/judge.ts';
 import { readCalls } from '../../src/recorded/read.ts';
 import { systemOf } from '../support/compile-text.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const store = specification(`
   specification Store {
@@ -70,7 +70,7 @@ describe('calls as JSON', () => {
       });
       const clients = fc.array(fc.array(call, { minLength: 1, maxLength: 3 }), { minLength: 1, maxLength: 3 });
       let open = 0;
-      const runs = tries(1000, 10);
+      const cases = casesOf(1000, 10);
       fc.assert(
         fc.property(clients, (of) => {
           const calls = of
@@ -102,9 +102,9 @@ describe('calls as JSON', () => {
           if (verdict === 'undecided') open += 1;
           else expect(verdict).toBe(explains(calls, null) ? 'holds' : 'broken');
         }),
-        { numRuns: runs },
+        cases,
       );
-      expect(open).toBeLessThan(runs / 10);
+      expect(open).toBeLessThan(cases.numRuns / 10);
     });
   });
 

@@ -5,7 +5,7 @@ import { TraceFileError, TraceReader } from '../../src/report/trace-reader.ts';
 import { sampledRows } from '../../src/report/trace-sample.ts';
 import { EventKind, type Trace } from '../../src/simulator/trace.ts';
 import '../support/seed.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import { failing, trace } from './made-up-report.ts';
 
 const origin = { tool: '0.1.0', file: 'bank.dsys', content: 'fedcba9876543210', constants: ['n=3'] };
@@ -111,7 +111,7 @@ describe('a trace file', () => {
           if (!(error instanceof TraceFileError)) throw error;
         }
       }),
-      { numRuns: tries(40) },
+      casesOf(40),
     );
   });
 
@@ -130,7 +130,7 @@ describe('a trace file', () => {
           if (!(error instanceof TraceFileError)) throw error;
         }
       }),
-      { numRuns: tries(1_000) },
+      casesOf(1_000),
     );
   });
 });

@@ -8,7 +8,7 @@ import type { GivenAction } from '../../src/model/words/fault-actions.ts';
 import { type RunOutcome, runWithSample } from '../../src/simulator/run-once.ts';
 import { EventKind, type Trace } from '../../src/simulator/trace.ts';
 import '../support/seed.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf, tries } from '../support/tries.ts';
 import { at, constant, makeProgram, makeScenario, makeSystem, ms, s, span } from './kit.ts';
 
 const nodes = 7;
@@ -191,7 +191,7 @@ describe('chaos', () => {
           expect([budget.kind, all[budget.kind]! <= Math.max(most, written[budget.kind]!)]).toEqual([budget.kind, true]);
         }
       }),
-      { numRuns: tries(150) },
+      casesOf(150),
     );
     expect(struck).toBeGreaterThan(tries(500, 0));
   });
@@ -304,7 +304,7 @@ describe('the log of applied actions', () => {
         expect(second.result.digest).toBe(first.result.digest);
         expect(second.applied).toEqual(first.applied);
       }),
-      { numRuns: tries(60) },
+      casesOf(60),
     );
     expect(drawn).toBeGreaterThan(tries(300, 0));
   });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../src/base/random.ts';
 import { EventQueue } from '../../src/simulator/event-queue.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 /** The queue as one would describe it: the least time first, of equal times the one inserted first. */
 class Model {
@@ -48,7 +48,7 @@ describe('EventQueue', () => {
           }
         }
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 
@@ -140,7 +140,7 @@ describe('EventQueue', () => {
           expect(time.size).toBe(0);
         },
       ),
-      { numRuns: tries(40) },
+      casesOf(40),
     );
   });
 
@@ -175,7 +175,7 @@ describe('EventQueue', () => {
         }
         expect(queue.size).toBe(size);
       }),
-      { numRuns: tries(12) },
+      casesOf(12),
     );
   });
 

@@ -9,8 +9,8 @@ import { describe as describeJudgement, judge, spansRuns } from '../../src/simul
 import { type Sample, sampleKey } from '../../src/simulator/metrics.ts';
 import { type Naive, NaiveInterpreter, TooMuch } from '../support/naive-interpreter.ts';
 import { randomExpressions } from '../support/random-expressions.ts';
+import { casesOf, tries } from '../support/tries.ts';
 import '../support/seed.ts';
-import { tries } from '../support/tries.ts';
 
 /* Whatever condition the checker accepts behind `expect`, runs answer it, and as a naive reading of it does. */
 
@@ -203,7 +203,7 @@ describe('a condition behind `expect`', () => {
       answers[String(expected) as keyof typeof answers]++;
       expect(held).toBe(expected === true);
     });
-    fc.assert(property, { numRuns: tries(600, 150) });
+    fc.assert(property, casesOf(600, 150));
     for (const count of Object.values(answers)) expect(count).toBeGreaterThan(tries(30, 5));
   });
 });

@@ -5,7 +5,7 @@ import type { Scenario } from '../../src/model/scenario.ts';
 import type { RunResult } from '../../src/simulator/result.ts';
 import { runOnce } from '../../src/simulator/run-once.ts';
 import { systemOf } from '../support/compile-text.ts';
-import { tries } from '../support/tries.ts';
+import { seedsOf } from '../support/tries.ts';
 
 /** Asked about the keys that a step has touched. */
 const pointwise = [
@@ -111,7 +111,7 @@ describe('properties that ask the same of each key', () => {
   it.each(system.scenarios)('break at the same step, with the same counterexample, as when all keys are asked: $name', (scenario) => {
     const plain = changed((property) => ({ ...property, pointwise: undefined }));
     const broken = new Set<string>();
-    for (let seed = 1; seed <= tries(400, 40); seed += 1) {
+    for (const seed of seedsOf(400, 40)) {
       const run = (of: Program): RunResult => runOnce(system, [of], scenario, seed);
       const result = run(program);
       expect(result).toEqual(run(plain));

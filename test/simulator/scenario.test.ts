@@ -8,7 +8,7 @@ import { Cancelled } from '../../src/simulator/limits.ts';
 import { runOnce } from '../../src/simulator/run-once.ts';
 import { EventKind, type Trace } from '../../src/simulator/trace.ts';
 import { runScenario } from '../support/run-scenarios.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 import {
   at,
   constant,
@@ -166,7 +166,7 @@ describe('chaos', () => {
           expect([...kinds.keys()].filter((row) => faults.includes(kinds[row] as number)).every(before)).toBe(true);
         },
       ),
-      { numRuns: tries(30) },
+      casesOf(30),
     );
   });
 });

@@ -4,7 +4,7 @@ import { formatDuration } from '../../src/base/units.ts';
 import { Workspace } from '../../src/language/workspace.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const uri = 'file:///temporal.dsys';
 
@@ -161,7 +161,7 @@ system One {
         expect(verdict?.passed).toBe(late.length === 0);
         if (late[0]) expect(verdict?.detail).toContain(`by ${formatDuration((late[0][0] + 100) * 1e6)}`);
       }),
-      { numRuns: tries(40) },
+      casesOf(40),
     );
   });
 });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { Piece, StringWriter, type Writer } from '../../src/compiler/runtime/writer.ts';
 import { spellAll } from '../../src/simulator/packed-texts.ts';
 import { TraceTexts, textLengthMax } from '../../src/simulator/trace-texts.ts';
-import { tries } from '../support/tries.ts';
+import { casesOf } from '../support/tries.ts';
 
 const [open, close, comma, none] = ['[', ']', ', ', 'none'].map((text) => new Piece(text)) as [Piece, Piece, Piece, Piece];
 
@@ -57,7 +57,7 @@ describe('the texts of a trace', () => {
         expect(spellAll(texts.packed())).toEqual(known);
         expect(texts.size).toBe(known.reduce((sum, { length }) => sum + length, 0));
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 

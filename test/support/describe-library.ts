@@ -9,7 +9,8 @@ import { silentRoles } from './borders.ts';
 import { checkedFile, library, libraryEntries } from './library.ts';
 import { expectedPage, writtenPage } from './library-page.ts';
 import { runScenarios } from './run-scenarios.ts';
-import { tries } from './tries.ts';
+import { inShard } from './shards.ts';
+import { firstTry, isFullSuite, tries } from './tries.ts';
 
 /*
  * Every protocol of the library, both ways. test/library/FOLDER/NAME.dsys holds systems in which all requirements of
@@ -23,8 +24,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 /** Labels that every protocol's documentation has, each at the beginning of a paragraph. */
 const labels = ['Model', 'Guarantees', 'For', 'Not for', 'Messages'];
 
-/** On each commit, a large exploration tries the runs of few steps, `npm run test:all` proves that none is left. */
-const statesMost = process.env.DSYS_TEST_ALL ? undefined : 5_000;
+/** The quick suite stops a large exploration here and reports it as skipped. The full suite completes the proof. */
+const statesMost = isFullSuite ? undefined : 5_000;
 
 /** The tests of all protocols of one folder of the library. */
 export function describeLibrary(folder: string): void {
@@ -40,7 +41,8 @@ export function describeLibrary(folder: string): void {
     expect(paths.filter((path) => !examples.some((text) => text.includes(`"dsys/${path}"`)))).toEqual([]);
   });
 
-  for (const path of paths.filter((each) => existsSync(join(root, `test/library/${each}.dsys`)))) describeProtocol(path);
+  const chosen = inShard(library.list()).filter((path) => paths.includes(path));
+  for (const path of chosen.filter((each) => existsSync(join(root, `test/library/${each}.dsys`)))) describeProtocol(path);
 }
 
 function describeProtocol(path: string): void {
@@ -90,21 +92,22 @@ function describeProtocol(path: string): void {
 
     for (const { code, system } of report.systems) {
       for (const { name } of code.explorations) {
-        test(`${code.name}: ${name}`, () => {
+        test(`${code.name}: ${name}`, ({ skip }) => {
           const { results, findings } = runExplorations({ code, scenarios: [name], constants: {}, statesMost });
           expect([...findings, ...results.flatMap((result) => result.findings)].map(({ message }) => message)).toEqual([]);
-          const isEnough = results.map(({ explored }) => explored?.isProof || (statesMost && explored?.ending === 'states'));
-          expect(isEnough).toEqual([true]);
+          const explored = results[0]?.explored;
+          skip(!isFullSuite && !explored?.isProof && explored?.ending === 'states', 'The quick suite stops after 5,000 states.');
+          expect(results.map((result) => result.explored?.isProof)).toEqual([true]);
         });
       }
       for (const { name, seeds } of system?.scenarios ?? []) {
         test(`${code.name}: ${name}`, () => {
-          // What a few seeds don't show yet, more of them do.
+          // An expected failure may need more seeds to show. Each wider range includes the one before, so no violation is lost.
           let runs = tries(seeds, 1);
-          let problems = problemsOf(code, name, runs);
+          let problems = problemsOf(code, name, runs, 1 + firstTry(seeds, runs));
           while (problems.length > 0 && runs < seeds) {
             runs = Math.min(seeds, 4 * runs);
-            problems = problemsOf(code, name, runs);
+            problems = problemsOf(code, name, runs, 1 + firstTry(seeds, runs));
           }
           expect(problems).toEqual([]);
         });
@@ -113,9 +116,9 @@ function describeProtocol(path: string): void {
   });
 }
 
-/** What isn't as a scenario expects it over its first seeds. */
-export function problemsOf(code: SystemCode, scenario: string, runs: number): readonly string[] {
-  const request = { code, scenarios: [scenario], seed: 1, runs, trace: false, constants: {}, limits: defaultLimits };
+/** The ways in which `runs` consecutive seeds of a scenario miss its expectations. */
+export function problemsOf(code: SystemCode, scenario: string, runs: number, seed = 1): readonly string[] {
+  const request = { code, scenarios: [scenario], seed, runs, trace: false, constants: {}, limits: defaultLimits };
   const { results, findings, stopped } = runScenarios(request);
   const failed = results.flatMap(({ verdicts }) => verdicts.filter(({ passed }) => !passed));
   return [

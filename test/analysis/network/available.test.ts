@@ -5,7 +5,7 @@ import type { QuorumSystem } from '../../../src/model/values.ts';
 import { isAvailable } from '../../../src/theory/quorums/availability.ts';
 import { FaultFamily, goneNodes, unresponsive } from '../../../src/theory/quorums/fault-sets.ts';
 import { Work } from '../../../src/theory/work.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 import { admissible, available, components, maskOf, met } from '../brute-force.ts';
 import { atleast, faults, nowhere, range, sketch, strike, weighted } from '../systems.ts';
 import { randomFaults } from './random-systems.ts';
@@ -52,7 +52,7 @@ describe('a quorum in one piece of the network', () => {
         expect(sides.some((side) => met(quorum, side))).toBe(false);
         expect(sides.reduce((all, side) => all | side, 0)).toBe(maskOf(found.left));
       }),
-      { numRuns: tries(1500) },
+      casesOf(1500),
     );
   });
 

@@ -5,7 +5,7 @@ import { cardSections } from '../../../src/card/index.ts';
 import { Workspace } from '../../../src/language/workspace.ts';
 import { expand } from '../../../src/model/expand/expand.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 
 const uri = 'test:///broken.dsys';
 
@@ -120,7 +120,7 @@ describe('networks in which something is wrong', () => {
           }
         }
       }),
-      { numRuns: tries(150) },
+      casesOf(150),
     );
   });
 });

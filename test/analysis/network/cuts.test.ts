@@ -7,7 +7,7 @@ import { degrees, leastLinks } from '../../../src/theory/graphs/degree.ts';
 import { edgeConnectivity } from '../../../src/theory/graphs/edge-connectivity.ts';
 import { makeGraph } from '../../../src/theory/graphs/graph.ts';
 import { Work } from '../../../src/theory/work.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 import { bits, components, maskOf } from '../brute-force.ts';
 import { range } from '../systems.ts';
 import { graphFor, type Pairs, type RandomGraph, randomGraphs } from './random-systems.ts';
@@ -86,7 +86,7 @@ describe('edge connectivity', () => {
         expect(sides.length).toBeGreaterThan(1);
         expect(sides.flat().sort((a, b) => a - b)).toEqual(members);
       }),
-      { numRuns: tries(400) },
+      casesOf(400),
     );
   });
 
@@ -126,7 +126,7 @@ describe('articulation points and bridges', () => {
           .map(([a, b]) => [Math.min(a, b), Math.max(a, b)].join());
         expect(new Set(bridges.map(([a, b]) => [Math.min(a, b), Math.max(a, b)].join()))).toEqual(new Set(members.length < 2 ? [] : lone));
       }),
-      { numRuns: tries(1000) },
+      casesOf(1000),
     );
   });
 
@@ -157,7 +157,7 @@ describe('what stays as it is', () => {
         expect(kappa).toBeLessThanOrEqual(lambda);
         expect(lambda).toBeLessThanOrEqual(delta);
       }),
-      { numRuns: tries(500) },
+      casesOf(500),
     );
   });
 
@@ -189,7 +189,7 @@ describe('what stays as it is', () => {
           .sort((a, b) => a - b);
         expect(articulation(graphFor(renamed), renamed.members, new Work()).points).toEqual(points);
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 
@@ -202,7 +202,7 @@ describe('what stays as it is', () => {
         expect(after.kappa).toBeGreaterThanOrEqual(before.kappa);
         expect(after.lambda).toBeGreaterThanOrEqual(before.lambda);
       }),
-      { numRuns: tries(500) },
+      casesOf(500),
     );
   });
 

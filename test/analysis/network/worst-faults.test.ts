@@ -7,7 +7,7 @@ import { findSeparation, type Separation } from '../../../src/theory/graphs/sepa
 import { faultsOf, worstDiameter, worstDiameterBound } from '../../../src/theory/graphs/worst-diameter.ts';
 import { FaultFamily, goneNodes, unresponsive } from '../../../src/theory/quorums/fault-sets.ts';
 import { Work } from '../../../src/theory/work.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 import { admissible, bits, components, maskOf } from '../brute-force.ts';
 import { faults, outage, range, sketch, strike } from '../systems.ts';
 import { type Pairs, type RandomFaults, randomFaults } from './random-systems.ts';
@@ -54,7 +54,7 @@ describe('against every admissible fault set', () => {
         const outages = struckMask({ ...found, struck: [] }, system);
         for (const spared of all) expect(apart(drawn, outages | (maskOf(all) & ~(1 << spared)))).toBe(false);
       }),
-      { numRuns: tries(600) },
+      casesOf(600),
     );
   });
 
@@ -72,7 +72,7 @@ describe('against every admissible fault set', () => {
         expect(found !== null).toBe(expected);
         if (found !== null) expect(apart(drawn, struckMask(found, system))).toBe(true);
       }),
-      { numRuns: tries(500) },
+      casesOf(500),
     );
   });
 
@@ -106,7 +106,7 @@ describe('against every admissible fault set', () => {
         const bound = worstDiameterBound(n, value, failures);
         if (bound !== null && members.length > 1) expect(worst).toBeLessThanOrEqual(bound);
       }),
-      { numRuns: tries(500) },
+      casesOf(500),
     );
   });
 });

@@ -15,7 +15,7 @@ import { binomialTail } from '../../../src/theory/probability/tails.ts';
 import type { Chance } from '../../../src/theory/probability/uptimes.ts';
 import { compile } from '../../../src/theory/quorums/formula.ts';
 import { Work } from '../../../src/theory/work.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 import { met } from '../brute-force.ts';
 import { checkText } from '../findings-of.ts';
 import { atleast, range } from '../systems.ts';
@@ -93,7 +93,7 @@ describe('any two quorums share an honest member, against every set of Byzantine
           near(honestChance(byClass(condition), honesty(shares), work), expected);
         },
       ),
-      { numRuns: tries(400) },
+      casesOf(400),
     );
   });
 
@@ -110,7 +110,7 @@ describe('any two quorums share an honest member, against every set of Byzantine
           near(honestChance(byClass(condition), honesty(shares), work), expected);
         },
       ),
-      { numRuns: tries(150) },
+      casesOf(150),
     );
   });
 

@@ -9,7 +9,7 @@ import { tableChance } from '../../../src/theory/probability/table.ts';
 import type { Chance, Uptimes } from '../../../src/theory/probability/uptimes.ts';
 import { compile, dual, type Formula, holds, isReadOnce, leaves } from '../../../src/theory/quorums/formula.ts';
 import { Work } from '../../../src/theory/work.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 import { maskOf, met } from '../brute-force.ts';
 import { atleast, node, range } from '../systems.ts';
 import { rowsOf, vector } from './vectors.ts';
@@ -121,7 +121,7 @@ describe('the probability of a quorum, against every combination of nodes and zo
           expected,
         );
       }),
-      { numRuns: tries(600) },
+      casesOf(600),
     );
   });
 
@@ -134,7 +134,7 @@ describe('the probability of a quorum, against every combination of nodes and zo
         const third = () => new Work(++attempts === 2 ? 20_000_000 : 0);
         near(formulaChance(compile(quorum), times, new Work(0), third), enumerated(quorum, times));
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 });
@@ -149,7 +149,7 @@ describe('what must be true of any availability', () => {
         const better = { ...times, nodes: times.nodes.map((own, i) => (i === at ? chance(1) : own)) };
         expect(availability(quorum, better).up).toBeGreaterThanOrEqual(before - 1e-12);
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 
@@ -178,7 +178,7 @@ describe('what must be true of any availability', () => {
         };
         expect(Math.abs(availability(renamed(quorum, to), moved).up - availability(quorum, times).up)).toBeLessThan(1e-12);
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 
@@ -193,7 +193,7 @@ describe('what must be true of any availability', () => {
           expect(Math.abs(flipped.up - direct.down)).toBeLessThan(1e-12);
         },
       ),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 

@@ -7,7 +7,7 @@ import { importances } from '../../../src/theory/probability/importance.ts';
 import { reliability } from '../../../src/theory/probability/reliability.ts';
 import { uptimesOf } from '../../../src/theory/probability/uptimes.ts';
 import { Work } from '../../../src/theory/work.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 import { components, maskOf, met } from '../brute-force.ts';
 import { atleast, range, type Sketch, sketch } from '../systems.ts';
 
@@ -76,7 +76,7 @@ describe('against every combination of nodes and zones', () => {
           expect(Math.abs(availability(system, quorum) - enumerated(system, quorum, plan))).toBeLessThan(1e-12);
         },
       ),
-      { numRuns: tries(400) },
+      casesOf(400),
     );
   });
 
@@ -89,7 +89,7 @@ describe('against every combination of nodes and zones', () => {
           expect(Math.abs(availability(system, quorum) - enumerated(system, quorum, plan))).toBeLessThan(1e-12);
         },
       ),
-      { numRuns: tries(200) },
+      casesOf(200),
     );
   });
 
@@ -114,7 +114,7 @@ describe('against every combination of nodes and zones', () => {
           }
         },
       ),
-      { numRuns: tries(200) },
+      casesOf(200),
     );
   });
 });
@@ -131,7 +131,7 @@ describe('federated slices by which all need the same', () => {
           expect(Math.abs(availability(system, quorum) - enumerated(system, quorum, plan))).toBeLessThan(1e-12);
         },
       ),
-      { numRuns: tries(200) },
+      casesOf(200),
     );
   });
 });

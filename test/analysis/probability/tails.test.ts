@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { committeeFailure } from '../../../src/theory/probability/committees.ts';
 import { binomialTail, hypergeometricTail, poissonTail } from '../../../src/theory/probability/tails.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 import { vectorsOf } from './vectors.ts';
 
 const fraction = (text: unknown): number => {
@@ -116,7 +116,7 @@ describe('against exact rationals', () => {
         const draws = Math.min(b, population);
         near(hypergeometricTail(population, marked, draws, least), exactHypergeometric(population, marked, draws, least), 1e-11);
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 
@@ -125,7 +125,7 @@ describe('against exact rationals', () => {
       fc.property(fc.nat(300), fc.integer({ min: 1, max: 1023 }), fc.nat(301), (draws, a, least) => {
         near(binomialTail(draws, a / 1024, least), exactBinomial(draws, a, 1024, least), 1e-11);
       }),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 
@@ -177,7 +177,7 @@ describe('committees', () => {
           expect(probability).toBeGreaterThanOrEqual((1 - (1 - one) ** committees) * (1 - 1e-9) - 1e-15);
         },
       ),
-      { numRuns: tries(300) },
+      casesOf(300),
     );
   });
 

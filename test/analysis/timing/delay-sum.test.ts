@@ -6,7 +6,7 @@ import type { Distribution } from '../../../src/model/values.ts';
 import { Sampler } from '../../../src/simulator/sampler.ts';
 import { DelaySum, type Part } from '../../../src/theory/probability/delay-sum.ts';
 import { Work } from '../../../src/theory/work.ts';
-import { tries } from '../../support/tries.ts';
+import { casesOf } from '../../support/tries.ts';
 
 const work = (): Work => new Work(1e9);
 const free = Number.POSITIVE_INFINITY;
@@ -141,7 +141,7 @@ describe('against draws of the simulator', () => {
           expect(chance).toBeGreaterThanOrEqual(above(value * 1.01 + 1) - slack);
         }
       }),
-      { numRuns: tries(60) },
+      casesOf(60),
     );
   });
 });
