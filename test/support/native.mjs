@@ -14,6 +14,9 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const compiled = (url) => join(process.env.DSYS_TEST_COMPILED, relative(root, fileURLToPath(url)).replace(/ts$/, 'js'));
 
 export async function load(url, context, next) {
+  // The bundler imports these files as text.
+  if (url.endsWith('.dsys'))
+    return { format: 'module', shortCircuit: true, source: `export default ${JSON.stringify(readFileSync(new URL(url), 'utf8'))}` };
   if (!url.endsWith('.ts')) return next(url, context);
   return { format: 'module', shortCircuit: true, source: readFileSync(compiled(url)) };
 }
