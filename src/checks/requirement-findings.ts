@@ -2,7 +2,7 @@ import type { Finding, FindingCode, Label, Witness } from '../base/finding.ts';
 import { counted, formatDuration, formatNumber, listed } from '../base/units.ts';
 import { silentNodes } from '../facts/answering.ts';
 import type { Facts } from '../facts/facts.ts';
-import type { GivenName, Requirement } from '../model/code.ts';
+import type { Requirement } from '../model/code.ts';
 import { nodeNames, zoneNames } from '../model/node-names.ts';
 import { isMet } from '../model/quorum-values.ts';
 import { isQuorum } from '../model/value-operations.ts';
@@ -12,6 +12,7 @@ import { loadNotes } from './capacity/notes.ts';
 import { conjuncts, requirementEnvironment } from './evaluate-requirement.ts';
 import { namesNetwork, networkNotes, networkTheory, networkWitness } from './network/network-notes.ts';
 import { asWritten, withNumbers } from './print.ts';
+import { reportedNumbers } from './reported-numbers.ts';
 import { slowestNotes } from './timing/slowest-note.ts';
 import { capitalised, deploymentName, faultNote, faultPhrase, onOneLine, quorumExample } from './words.ts';
 
@@ -38,7 +39,10 @@ export function failureFinding(requirement: Requirement, failure: Failure, facts
     notes,
     labels: labelsOf(requirement, failure, facts),
     witness: witnessOf(failure, faults, facts),
-    numbers: { ...numbersOf(failure.used, facts), ...(failure.cause.kind === 'told' ? failure.cause.told.numbers : {}) },
+    numbers: {
+      ...reportedNumbers([requirement], failure.used, facts),
+      ...(failure.cause.kind === 'told' ? failure.cause.told.numbers : {}),
+    },
   };
 }
 
@@ -295,16 +299,6 @@ function witnessOf({ cause, used }: Failure, faults: FaultSet | null, facts: Fac
     ...(faults.slow.length > 0 ? { slow: names(faults.slow) } : {}),
     ...(cause.kind === 'available' ? { left: names([...cause.loss.left, ...othersLeft(cause, facts)]) } : {}),
   };
-}
-
-/** The values of the names used, durations in nanoseconds. */
-export function numbersOf(used: ReadonlySet<GivenName>, facts: Facts): Record<string, number> {
-  const numbers: Record<string, number> = { n: facts.deployment.members.length };
-  for (const name of used) {
-    const value = facts.given(name);
-    if (typeof value === 'number' && Number.isFinite(value)) numbers[name] = value;
-  }
-  return numbers;
 }
 
 /** The citation in the protocol's documentation, up to its year (the 2006 of arXiv:2006.15918 is none); of predicates, that of the bound. */

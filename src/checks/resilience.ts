@@ -1,16 +1,17 @@
+import { once } from '../base/once.ts';
 import { counted, formatDuration } from '../base/units.ts';
 import { Facts } from '../facts/facts.ts';
 import type { GivenName, Requirement } from '../model/code.ts';
 import type { Deployment, FaultModel, NodeFault, System } from '../model/system.ts';
 import { FaultFamily, unresponsive } from '../theory/quorums/fault-sets.ts';
-import { Cancelled, OutOfWork } from '../theory/work.ts';
+import { Cancelled } from '../theory/work.ts';
 import { breakingPhrase, failurePhrase } from './breaking-faults.ts';
 import { coversByzantine, hasUnknownByzantine } from './byzantine-safety.ts';
 import { evaluateRequirement, type Outcome, requirementEnvironment } from './evaluate-requirement.ts';
 import { quorumsThatCannotForm } from './formless.ts';
 import { hasUnknownLostDisks } from './lost-disks.ts';
 import { withNumbers } from './print.ts';
-import { numbersOf } from './requirement-findings.ts';
+import { reportedNumbers } from './reported-numbers.ts';
 import { toleranceAlone } from './tolerance.ts';
 import { onOneLine } from './words.ts';
 
@@ -64,16 +65,13 @@ export interface Evaluated {
   readonly outcome: Outcome;
 }
 
-const alwaysTold: readonly GivenName[] = ['crashed', 'omitting', 'byzantine', 'faulty', 'timing'];
-
 /** The card of verdicts that were already computed. */
 export function makeCard(facts: Facts, outcomes: readonly Evaluated[]): ResilienceCard {
   const { system, deployment } = facts;
   const used = new Set<GivenName>();
   for (const { outcome } of outcomes) if ('used' in outcome) for (const name of outcome.used) used.add(name);
-  // What may fail at once is told even where no requirement names it: predicates are about it too.
-  for (const name of alwaysTold) if (attempt(() => (facts.quantity(name)?.value ?? 0) > 0) === true) used.add(name);
-  const numbers = numbersOf(used, facts);
+  const requirements = outcomes.map(({ requirement }) => requirement);
+  const numbers = once(() => reportedNumbers(requirements, used, facts));
   const { survives, summary, bearsNoCrash } = conclusionOf(facts, outcomes);
   return {
     deployment: deployment.index,
@@ -81,7 +79,10 @@ export function makeCard(facts: Facts, outcomes: readonly Evaluated[]): Resilien
     faultModel: facts.model?.name ?? null,
     requirements: outcomes.map((evaluated) => verdictOf(evaluated, facts)),
     survives,
-    numbers,
+    // Only JSON reports read these, so the editor doesn't pay for them at each keystroke.
+    get numbers() {
+      return numbers();
+    },
     summary,
     isFragile: bearsNoCrash && mayBeFragile(system, deployment),
   };
@@ -101,16 +102,6 @@ export function verdictOf({ requirement, outcome }: Evaluated, facts: Facts): Re
     holds: typeof outcome.holds === 'boolean' ? outcome.holds : 'undecided',
     detail: detailOf(requirement, outcome, facts),
   };
-}
-
-/** The answer, or null when it takes too much work. */
-function attempt<T>(compute: () => T): T | null {
-  try {
-    return compute();
-  } catch (error) {
-    if (error instanceof OutOfWork) return null;
-    throw error;
-  }
 }
 
 function detailOf(requirement: Requirement, outcome: Outcome, facts: Facts): string {

@@ -72,7 +72,7 @@ describe('five replicas, two crashes and the outage of a zone', () => {
     const [finding] = findings;
     expect(finding?.code).toBe('DS3002');
     expect(finding?.message).toBe('`Count` on `replica` can stop under `Production`: `n >= 2 * crashed + 1` is false (5 >= 2 * 4 + 1).');
-    expect(finding?.numbers).toEqual({ n: 5, crashed: 4 });
+    expect(finding?.numbers).toEqual({ n: 5, crashed: 4, omitting: 0, byzantine: 0, faulty: 4, timing: 0, message_loss: 0 });
     expect(finding?.witness).toEqual({
       kind: 'fault-set',
       crashed: ['replica[2]', 'replica[3]'],
