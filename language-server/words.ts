@@ -51,6 +51,7 @@ const protocolMembers = [
   ),
   word('solves', 'The problem that the protocol solves. Proven limits of that problem are then checked.', 'solves ${0:consensus}'),
   word('scales with', 'How the work grows with the number of members.', 'scales with (serial: ${1:5%}, crosstalk: ${0:0.1%})'),
+  word('formerly', 'The order that the parameters had in an earlier version of the protocol.', 'formerly(${0})'),
   word('quorum', 'A named quorum system.', 'quorum ${1:Majority} = ${0:majority(members)}'),
   word('durable', 'State that survives a crash.', 'durable ${1:name} = ${0:0}'),
   ...state,

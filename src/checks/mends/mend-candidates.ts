@@ -262,9 +262,12 @@ function argumentEdits(
   if (run === undefined) return null;
   const added = changes.flatMap(({ argument: { name, span }, text }) => (span === null ? [`${name}: ${text}`] : [])).join(', ');
   const first = run.arguments[0];
+  if (first === undefined) return [...replaced, { span: { ...run.nameSpan, start: run.nameSpan.end }, text: `(${added})` }];
+  // Named arguments must come after the positional ones.
+  const positional = run.arguments.findLast(({ span, value }) => span.start === value.span.start);
   const edit =
-    first === undefined
-      ? { span: { ...run.nameSpan, start: run.nameSpan.end }, text: `(${added})` }
-      : { span: { ...first.span, end: first.span.start }, text: `${added}, ` };
+    positional === undefined
+      ? { span: { ...first.span, end: first.span.start }, text: `${added}, ` }
+      : { span: { ...positional.span, start: positional.span.end }, text: `, ${added}` };
   return [...replaced, edit];
 }

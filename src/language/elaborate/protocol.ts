@@ -22,6 +22,7 @@ import { Body } from './body.ts';
 import type { Declaration, Elaboration } from './context.ts';
 import { errorExpression } from './context.ts';
 import { elaborateExpression, elaborateValue } from './expressions.ts';
+import { elaborateFormerOrder } from './former-order.ts';
 import { FunctionInfo, functionSymbol } from './functions.ts';
 import { elaborateHandler } from './handlers.ts';
 import {
@@ -107,6 +108,8 @@ class ProtocolElaborator {
     const records = open.map((each) => finishRecord(each, this.scope, context));
     reportEndless(open, environment, context);
     const parameters = node.parameters.filter(isNamed).map((each) => this.parameter(each));
+    const formerOrders = this.of('FormerOrder').map(({ node: each }) => each);
+    environment.formerOrder.push(...elaborateFormerOrder(formerOrders, environment, context));
     const { messages, operations, events, timers } = this.signatures();
     for (const { node: each, role, scope } of this.of('StateVariable')) this.declareState(each, role, scope);
     for (const { node: each, role, scope } of this.of('FunctionDeclaration')) this.declareFunction(each, role, scope);
@@ -183,6 +186,7 @@ class ProtocolElaborator {
         member.$type === 'Requires' ||
         member.$type === 'Solves' ||
         member.$type === 'Scaling' ||
+        member.$type === 'FormerOrder' ||
         member.$type === 'Handler' ||
         isNamed(member)
       ) {

@@ -10,6 +10,7 @@ import type { UseSymbol } from '../types/environment.ts';
 import { elaborateArguments } from './arguments.ts';
 import type { Declaration } from './context.ts';
 import { inferExpression } from './expressions.ts';
+import { parametersInOrderMeant } from './former-order.ts';
 import type { ElaboratedProtocol } from './protocol.ts';
 import { calledAs, type SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
@@ -32,7 +33,7 @@ export function elaborateRun(node: Run, index: number, system: SystemContext): R
   if (isNamesake(protocol, nameSpan, system)) return null;
   const declaration = node.name === undefined ? null : declareName(node as Run & { name: string }, system);
   system.deployments.push({ run: index, declaration, local: node.protocol, protocol });
-  const parameters = [...protocol.environment.parameters.values()];
+  const parameters = parametersInOrderMeant(node, protocol.environment, scope, context);
   const values = elaborateArguments(parameters, node.arguments, `protocol \`${node.protocol}\``, nameSpan, scope, context);
   const items = node.arguments?.items ?? [];
   const given = parameters.flatMap((parameter, at) => {

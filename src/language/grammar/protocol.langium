@@ -3,7 +3,7 @@ import './system'
 
 Protocol: 'protocol' name=ID ('(' (parameters+=Parameter (',' parameters+=Parameter)* ','?)? ')')? '{' members+=ProtocolMember* '}';
 
-ProtocolMember: Quorum | Requires | Solves | Scaling | Uses | Const | Enum | Record | StateVariable | Message | Timer | Operation | Event | Handler | FunctionDeclaration | Invariant | Eventually | Always | Role;
+ProtocolMember: Quorum | Requires | Solves | Scaling | FormerOrder | Uses | Const | Enum | Record | StateVariable | Message | Timer | Operation | Event | Handler | FunctionDeclaration | Invariant | Eventually | Always | Role;
 
 Role: 'role' name=ID '{' members+=ProtocolMember* '}';
 Uses: 'uses' name=ID ':' protocol=ID;
@@ -12,6 +12,9 @@ Requires: 'requires' kind=('safety'|'liveness') condition=Expression ('because' 
 Solves: 'solves' problem=ID;
 // The serial share and the crosstalk of the work, for Amdahl's law and the universal scalability law.
 Scaling: 'scales' 'with' attributes=Attributes;
+// The order that the parameters had in an earlier version, which `run` lines with positional arguments may still follow.
+FormerOrder: 'formerly' '(' parameters+=FormerParameter (',' parameters+=FormerParameter)* ','? ')';
+FormerParameter: name=ID;
 
 Enum: 'enum' name=ID '{' (members+=EnumMember (',' members+=EnumMember)* ','?)? '}';
 EnumMember: name=ID;
