@@ -61,7 +61,7 @@ describe('properties', () => {
           }
         }
       }),
-      casesOf(300),
+      casesOf(300, 100),
     );
     // Each of them was broken at times: the comparison was not idle.
     expect([...broken.keys()].sort()).toEqual(program.invariants.map(({ name }) => name).sort());
