@@ -89,7 +89,11 @@ class Formatter {
         lines.add(commentAt(comment, margin));
       } else if ((next > 0 || (isEnd && index === comments.length - 1)) && !comment.text.includes('\n'))
         lines.comment(comment.text.trimEnd(), comment.column);
-      else lines.add(`${isOpened && index === 0 ? '' : ' '}${commentAt(comment, comment.column)}`);
+      else {
+        // The layout must depend on the space that is written, not on the space that was read, or a second pass would move it again.
+        const column = isOpened && index === 0 ? 0 : 1;
+        lines.add(' '.repeat(column) + commentAt({ ...comment, column }, column));
+      }
     }
     if (isEnd) return true;
     const isBare = comments.length === 0;
