@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { createConnection, ProposedFeatures } from 'vscode-languageserver/node';
-import { decodeText } from '../src/base/decode-text.ts';
 import { isSpecification } from '../src/language/library.ts';
 import { nodeLibrary, packageFolder } from '../src/language/node-library.ts';
 import { nodePages } from '../src/language/node-pages.ts';
 import { filesBelow } from '../src/project/find-files.ts';
+import { canonicalUri, readSourceFile } from '../src/project/read-file.ts';
 import type { Host } from './host.ts';
 
 /** Files in folders that hold no specifications of the user's, even if git knows them. */
@@ -25,10 +25,9 @@ export const host: Host = {
   readText: (uri) => {
     if (!uri.startsWith('file:')) return undefined;
     try {
-      return decodeText(readFileSync(fileURLToPath(uri)));
+      return readSourceFile(fileURLToPath(uri));
     } catch (error) {
-      const { code, message } = error as NodeJS.ErrnoException;
-      return code === 'ENOENT' || code === 'ENOTDIR' ? undefined : { error: message };
+      return { error: (error as Error).message };
     }
   },
 
@@ -45,13 +44,5 @@ export const host: Host = {
   },
 
   // That of Node, with the drive in lower case.
-  fileUri: (spelled) => {
-    if (!spelled.startsWith('file:')) return spelled;
-    try {
-      return pathToFileURL(fileURLToPath(spelled)).href.replace(/^file:\/\/\/[A-Z]:/, (drive) => drive.toLowerCase());
-    } catch {
-      // A file on another host, or none that this system can have.
-      return spelled;
-    }
-  },
+  fileUri: (spelled) => canonicalUri(spelled).replace(/^file:\/\/\/[A-Z]:/, (drive) => drive.toLowerCase()),
 };

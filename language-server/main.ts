@@ -73,7 +73,12 @@ const connection = host.connect({
   connectionStrategy: { cancelUndispatched: () => ({ jsonrpc: '2.0', id: null, error: cancelled.toJson() }) },
 });
 const open = new TextDocuments(TextDocument);
-const workspace = new Workspace({ readText: host.readText, listFiles: () => [...documents.files()], library: host.library });
+const workspace = new Workspace({
+  readText: host.readText,
+  canonicalUri: host.fileUri,
+  listFiles: () => [...documents.files()],
+  library: host.library,
+});
 const configuration = new Configuration(connection);
 const session = new Session(workspace, () => documents.files(), host.pages, configuration.severitiesOf);
 const documents: Documents = new Documents(connection, open, workspace, () => session, uris);

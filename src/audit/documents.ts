@@ -1,7 +1,9 @@
-import { isMap, isScalar, isSeq, LineCounter, type Node, parseAllDocuments, parseDocument, type Range, visit, type YAMLMap } from 'yaml';
-import { jsonMistake } from '../base/json-mistake.ts';
+import { isMap, isNode, isScalar, LineCounter, type Node, parseAllDocuments, parseDocument, type Range, visit, type YAMLMap } from 'yaml';
+import { asClause, jsonMistake } from '../base/json-mistake.ts';
 import { JsonError, jsonObjects, type ObjectPlace } from '../base/json-objects.ts';
+import { once } from '../base/once.ts';
 import type { Span } from '../base/source.ts';
+import { invalidField, textOf } from './schema.ts';
 
 /** A file that can't be read as manifests. `line`: from 1. */
 export class ManifestError extends Error {
@@ -22,33 +24,115 @@ export interface Resource {
   readonly labels: Labels;
   readonly annotations: Labels;
   /** A plain value inside of it; undefined where there is none. */
-  get(...path: readonly (string | number)[]): unknown;
+  get(...path: Path): unknown;
   /** Where a value stands, or the nearest part around it that is there. */
-  at(...path: readonly (string | number)[]): Span;
+  at(...path: Path): Span;
   /** Where further entries of a mapping would go; null if it isn't written one entry a line. */
-  inside(...path: readonly (string | number)[]): { readonly span: Span; readonly indent: string } | null;
+  inside(...path: Path): { readonly span: Span; readonly indent: string } | null;
 }
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** Levels of a list of lists: `kubectl get` gives one. */
-const deepestList = 3;
+type Path = readonly (string | number)[];
+type Plain = Readonly<Record<string, unknown>>;
+
+/** The syntax tree around an object, the offset of that tree in the file, and the object's path in it. */
+interface Place {
+  readonly node: YAMLMap;
+  readonly offset: number;
+  readonly path: Path;
+}
+
+/** An object of a file, before it is validated. Finding its place in JSON takes a second parse, so that is done only on demand. */
+interface Located {
+  readonly value: Plain;
+  readonly isYaml: boolean;
+  place(): Place;
+  /** A faster way to the place of one of its `items`. */
+  placeOfItem?(index: number): Place | undefined;
+}
 
 /** MiB of YAML, which takes fifty times as long to read as JSON. */
 const largestYaml = 8;
 
-/** The objects of a file: YAML documents, JSON, and lists of `kubectl get`. */
+/** Deeper trees would overflow the stack. A mapping counts twice, with its entry. */
+const maxYamlDepth = 500;
+const tooDeep = 'this value is nested too deeply';
+
+/** The objects of a file: YAML documents, JSON, and lists of `kubectl get`. Throws ManifestError at the first invalid one. */
 export function resourcesOf(uri: string, text: string): readonly Resource[] {
-  if (/^\s*\{\s*"/.test(text)) return jsonResources(uri, text);
+  const documents = /^\s*\{\s*"/.test(text) ? jsonDocuments(text) : yamlDocuments(text);
+  return documents.flatMap((document) => validated(uri, text, document));
+}
+
+/** An object, or the items of a list of objects. Mappings without a `kind`, such as a chart's values, are skipped. */
+function validated(uri: string, text: string, located: Located): readonly Resource[] {
+  const { value } = located;
+  if (typeof value.kind !== 'string') return [];
+  const object = resource(uri, text, value, once(located.place));
+  if (!isList(value)) {
+    const invalid = invalidField(object.kind, value);
+    if (invalid) throw fieldError(text, object, invalid.path, invalid.expected);
+    return [object];
+  }
+  if (!Array.isArray(value.items)) throw fieldError(text, object, ['items'], 'a list');
+  return value.items.flatMap((item: unknown, at) => {
+    // A template that renders nothing leaves a bare dash.
+    if (item === null && located.isYaml) return [];
+    if (!isMapping(item)) throw fieldError(text, object, ['items', at], 'a Kubernetes object');
+    const place = (): Place => located.placeOfItem?.(at) ?? within(located.place(), 'items', at);
+    return validated(uri, text, { value: item, isYaml: located.isYaml, place });
+  });
+}
+
+/** Custom resources can have kinds such as `AllowList` too. */
+function isList({ kind, items }: Plain): boolean {
+  return kind === 'List'
+    ? items !== undefined && items !== null
+    : textOf(kind).endsWith('List') && Array.isArray(items) && items.some(isMapping);
+}
+
+function isMapping(value: unknown): value is Plain {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function within(place: Place, ...path: Path): Place {
+  return { ...place, path: [...place.path, ...path] };
+}
+
+function fieldError(text: string, { kind, name, get, at }: Resource, path: Path, expected: string): ManifestError {
+  const field = path.map((key, index) => (typeof key === 'number' ? `[${key}]` : index === 0 ? key : `.${key}`)).join('');
+  const subject = `\`${field}\` of ${kind}${name === '' ? '' : ` \`${name}\``}`;
+  const value = get(...path);
+  const hint = expected === 'a list' ? '; in YAML, each item begins with a dash' : '';
+  const problem = value === undefined ? `is missing; it must be ${expected}` : `must be ${expected}, not ${described(value)}${hint}`;
+  return new ManifestError(`${subject} ${problem}`, lineAt(text, at(...path).start));
+}
+
+function described(value: unknown): string {
+  if (value === null || value === '') return 'empty';
+  if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'a mapping';
+  return `\`${textOf(value).slice(0, 60)}\``;
+}
+
+function lineAt(text: string, offset: number): number {
+  return text.slice(0, offset).split('\n').length;
+}
+
+function yamlDocuments(text: string): readonly Located[] {
   if (text.length > largestYaml * 2 ** 20) {
     throw new ManifestError(`the limit for YAML is ${largestYaml} MiB; \`kubectl get -o json\` gives JSON, which may be larger`, 1);
   }
   const lines = new LineCounter();
   const lineOf = (node: { readonly range?: Range | null }): number => lines.linePos(node.range?.[0] ?? 0).line;
-  const found: Resource[] = [];
+  const found: Located[] = [];
   for (const document of parseAllDocuments(text, { lineCounter: lines, uniqueKeys: false, merge: true, logLevel: 'silent' })) {
     const [error] = document.errors;
-    if (error) throw new ManifestError(reasonOf(error.message, text), lines.linePos(error.pos[0]).line);
+    if (error)
+      throw new ManifestError(
+        error.code === 'RESOURCE_EXHAUSTION' ? tooDeep : reasonOf(error.message, text),
+        lines.linePos(error.pos[0]).line,
+      );
     const { contents } = document;
     if (contents === null || (isScalar(contents) && contents.value === null)) continue;
     if (!isMap(contents)) throw new ManifestError('expected an object of Kubernetes', lineOf(contents));
@@ -57,53 +141,68 @@ export function resourcesOf(uri: string, text: string): readonly Resource[] {
       Pair: (_, { key }) => {
         if (isMap(key)) throw new ManifestError(template, lineOf(key));
       },
+      Collection: (_, node, around) => {
+        if (around.length > maxYamlDepth) throw new ManifestError(tooDeep, lineOf(node));
+      },
+      Alias: (_, alias, around) => {
+        const isInsideAnchor = around.some((node) => isNode(node) && node.anchor === alias.source && node === alias.resolve(document));
+        if (isInsideAnchor) throw new ManifestError(`the alias \`*${alias.source}\` refers to a value that contains it`, lineOf(alias));
+      },
     });
-    let value: unknown;
+    let value: Plain;
     try {
       // Refuses aliases that would unfold to more than a hundred times the text.
       value = document.toJS({ maxAliasCount: 100 });
     } catch (failure) {
       throw new ManifestError((failure as Error).message.toLowerCase(), lineOf(contents));
     }
-    found.push(...unlisted(contents, value, 0).map(([node, plain]) => resource(uri, text, plain, () => ({ node, offset: 0 }))));
+    found.push({ value, isYaml: true, place: () => ({ node: contents, offset: 0, path: [] }) });
   }
   return found;
 }
 
 /** JSON is read by the engine. Only objects that a finding points into are read again, for their places. */
-function jsonResources(uri: string, text: string): readonly Resource[] {
-  try {
-    return jsonList(uri, text, 0, JSON.parse(text));
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    // What several commands print, one after the other.
-    const parts = /after JSON/.test(error.message) ? objectsIn(text) : [{ start: 0, end: text.length }];
-    return parts.flatMap(({ start, end }) => jsonList(uri, text, start, jsonOf(text, start, end)));
-  }
+function jsonDocuments(text: string): readonly Located[] {
+  // Several commands may have printed their objects one after the other.
+  return objectsIn(text).map(({ start, end }) => {
+    const value = jsonOf(text, start, end);
+    const items = once(() => itemPlaces(text, start, value));
+    const placeOfItem = (index: number): Place | undefined => {
+      const item = items()[index];
+      return item && jsonPlace(text, item.start, item.end);
+    };
+    return { value, isYaml: false, place: once(() => jsonPlace(text, start, end)), placeOfItem };
+  });
 }
 
 function objectsIn(text: string): readonly ObjectPlace[] {
+  const found: ObjectPlace[] = [];
   try {
-    return [...jsonObjects(text)];
+    for (const place of jsonObjects(text)) found.push(place);
+    return found;
   } catch (error) {
-    throw error instanceof JsonError ? new ManifestError(error.message, error.line) : error;
+    if (!(error instanceof JsonError)) throw error;
+    // Where the first object is at fault, a parser says more exactly what is wrong with it.
+    if (found.length === 0) jsonOf(text, 0, text.length);
+    throw new ManifestError(error.message, error.line);
   }
 }
 
-function jsonList(uri: string, text: string, start: number, value: Plain): readonly Resource[] {
-  const { items } = value;
-  if (!String(value.kind).endsWith('List') || !Array.isArray(items)) {
-    return typeof value.kind === 'string' ? [resource(uri, text, value, () => ({ node: parse(text.slice(start)), offset: start }))] : [];
+/** The places of a list's items, found without parsing it. Empty if the first `items` in the text isn't that list. */
+function itemPlaces(text: string, start: number, { items }: Plain): readonly ObjectPlace[] {
+  const key = /"items"\s*:\s*(?=\[)/g;
+  key.lastIndex = start;
+  try {
+    const places = key.test(text) ? [...jsonObjects(text, key.lastIndex)] : [];
+    return Array.isArray(items) && places.length === items.length ? places : [];
+  } catch (error) {
+    if (error instanceof JsonError) return [];
+    throw error;
   }
-  const list = /"items"\s*:\s*(?=\[)/g;
-  list.lastIndex = start;
-  list.test(text);
-  const places = [...jsonObjects(text, list.lastIndex)];
-  return items.flatMap((item: Plain, at) => {
-    const place = places[at];
-    if (typeof item?.kind !== 'string' || !place) return [];
-    return [resource(uri, text, item, () => ({ node: parse(text.slice(place.start, place.end)), offset: place.start }))];
-  });
+}
+
+function jsonPlace(text: string, start: number, end: number): Place {
+  return { node: parseDocument(text.slice(start, end)).contents as unknown as YAMLMap, offset: start, path: [] };
 }
 
 function jsonOf(text: string, start: number, end: number): Plain {
@@ -113,47 +212,25 @@ function jsonOf(text: string, start: number, end: number): Plain {
   } catch {
     const { reason, at } = jsonMistake(part);
     const isCut = text.slice(start + at).trim() === '';
-    const line = text.slice(0, start + at).split('\n').length;
-    throw new ManifestError(isCut ? 'the file ends in the middle; is it cut off?' : `this isn't JSON: ${reason}`, line);
+    throw new ManifestError(isCut ? 'the file ends in the middle; is it cut off?' : `this isn't JSON: ${reason}`, lineAt(text, start + at));
   }
 }
-
-/** The objects of a list, also one of lists. */
-function unlisted(node: YAMLMap, value: unknown, depth: number): readonly (readonly [YAMLMap, Plain])[] {
-  const plain = value as Plain;
-  const items = node.get('items');
-  if (depth < deepestList && isSeq(items) && String(plain.kind).endsWith('List')) {
-    return items.items.flatMap((item, at) => (isMap(item) ? unlisted(item, (plain.items as readonly unknown[])[at], depth + 1) : []));
-  }
-  return typeof plain.kind === 'string' ? [[node, plain]] : [];
-}
-
-type Plain = Readonly<Record<string, unknown>>;
 
 const template = 'this is a Helm template, not YAML yet; pass what `helm template` prints';
 
-function parse(text: string): YAMLMap {
-  return parseDocument(text).contents as unknown as YAMLMap;
-}
-
 function reasonOf(message: string, text: string): string {
   if (/\{\{-?\s*(if|else|end|range|with|include|template|define|[.$])/.test(text)) return template;
-  return `this isn't YAML: ${(message.split(/ at line \d|\n/)[0] as string).replace(/^./, (first) => first.toLowerCase())}`;
+  return `this isn't YAML: ${asClause(message.split(/ at line \d|\n/)[0] as string)}`;
 }
 
-function resource(uri: string, text: string, value: Plain, read: () => { readonly node: YAMLMap; readonly offset: number }): Resource {
-  let parsed: ReturnType<typeof read> | undefined;
-  const placed = (): ReturnType<typeof read> => {
-    parsed ??= read();
-    return parsed;
-  };
-  const get = (...path: readonly (string | number)[]): unknown =>
+function resource(uri: string, text: string, value: Plain, placed: () => Place): Resource {
+  const get = (...path: Path): unknown =>
     path.reduce<unknown>(
       (inner, key) => (typeof inner === 'object' && inner !== null ? (inner as Record<string | number, unknown>)[key] : undefined),
       value,
     );
-  const at = (...path: readonly (string | number)[]): Span => {
-    const { node, offset } = placed();
+  const at = (...inner: Path): Span => {
+    const { node, offset, path } = within(placed(), ...inner);
     for (let length = path.length; length >= 0; length -= 1) {
       const part = length === 0 ? node : node.getIn(path.slice(0, length), true);
       const range = (part as Node | undefined)?.range;
@@ -161,8 +238,8 @@ function resource(uri: string, text: string, value: Plain, read: () => { readonl
     }
     return { uri, start: offset, end: offset };
   };
-  const inside = (...path: readonly (string | number)[]): { readonly span: Span; readonly indent: string } | null => {
-    const { node, offset } = placed();
+  const inside = (...inner: Path): { readonly span: Span; readonly indent: string } | null => {
+    const { node, offset, path } = within(placed(), ...inner);
     const part = node.getIn(path, true);
     if (!isMap(part) || part.flow || !part.range) return null;
     const start = offset + part.range[0];
@@ -173,13 +250,13 @@ function resource(uri: string, text: string, value: Plain, read: () => { readonl
   const labels = (...path: readonly string[]): Labels => {
     const entries = get(...path);
     if (typeof entries !== 'object' || entries === null) return {};
-    return Object.fromEntries(Object.entries(entries).map(([key, item]) => [key, String(item)]));
+    return Object.fromEntries(Object.entries(entries).map(([key, item]) => [key, item === null ? 'null' : textOf(item)]));
   };
   return {
     uri,
-    kind: String(value.kind),
-    name: String(get('metadata', 'name') ?? ''),
-    namespace: String(get('metadata', 'namespace') ?? 'default'),
+    kind: textOf(value.kind),
+    name: textOf(get('metadata', 'name')),
+    namespace: textOf(get('metadata', 'namespace') ?? 'default'),
     labels: labels('metadata', 'labels'),
     annotations: labels('metadata', 'annotations'),
     get,

@@ -1,4 +1,5 @@
 import type { Labels } from './documents.ts';
+import { itemsOf } from './schema.ts';
 
 interface LabelSelector {
   readonly matchLabels?: Readonly<Record<string, unknown>> | null;
@@ -10,8 +11,12 @@ export function selects(selector: unknown, labels: Labels): boolean {
   if (typeof selector !== 'object' || selector === null) return false;
   const { matchLabels, matchExpressions } = selector as LabelSelector;
   if (!Object.entries(matchLabels ?? {}).every(([key, value]) => labels[key] === String(value))) return false;
-  return (matchExpressions ?? []).every(({ key, operator, values = [] }) => {
-    const isListed = labels[key] !== undefined && values.map(String).includes(labels[key] as string);
+  return itemsOf(matchExpressions).every(({ key, operator, values }) => {
+    const isListed =
+      labels[key] !== undefined &&
+      itemsOf(values)
+        .map(String)
+        .includes(labels[key] as string);
     switch (operator) {
       case 'In':
         return isListed;

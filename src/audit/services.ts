@@ -159,7 +159,7 @@ export function productRule(name: string, members: number, service: string): Rul
     copies,
     needs: majority(copies),
     areInZones: false,
-    stops: product.stops.replace('{name}', `\`${service}\``),
+    stops: product.stops.replace('{name}', () => `\`${service}\``),
     votes: product.copies === undefined,
     protocol,
   };

@@ -1,4 +1,5 @@
 import type { Resource } from './documents.ts';
+import { itemsOf } from './schema.ts';
 import { selects } from './selector.ts';
 import { type Service, type Workload, wholeOr } from './services.ts';
 
@@ -87,7 +88,7 @@ function boundTo(resource: Resource, kind: PlaceKind): ReadonlySet<string> | nul
   // One of the terms must hold, and in it all expressions.
   const alternatives = (Array.isArray(terms) ? (terms as readonly NodeTerm[]) : []).map((term) =>
     common(
-      (term?.matchExpressions ?? [])
+      itemsOf(term?.matchExpressions)
         .filter(({ key, operator, values }) => keys[kind].test(String(key)) && operator === 'In' && Array.isArray(values))
         .map(({ values }) => new Set((values as readonly unknown[]).map(String))),
     ),

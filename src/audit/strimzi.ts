@@ -1,5 +1,6 @@
 import type { Finding } from '../base/finding.ts';
 import type { Resource } from './documents.ts';
+import { isStrimziKafka } from './schema.ts';
 import { productRule, type Service, wholeOr } from './services.ts';
 
 /** Clusters of Strimzi, the operator for Kafka: their brokers' partitions, and who elects their leaders. */
@@ -84,7 +85,7 @@ export function replicationFindings(resources: readonly Resource[]): readonly Fi
 }
 
 function isKafka({ kind, get }: Resource): boolean {
-  return kind === 'Kafka' && String(get('apiVersion')).startsWith('kafka.strimzi.io/');
+  return isStrimziKafka(kind, get('apiVersion'));
 }
 
 /** Nodes of the cluster's pools by role, or those that the cluster names itself. */

@@ -1,3 +1,4 @@
+import { commentText, stringLiteral } from '../base/source-text.ts';
 import { counted } from '../base/units.ts';
 import { Identifiers } from '../import/identifiers.ts';
 import type { Resource } from './documents.ts';
@@ -16,7 +17,7 @@ export function writeSystems(
   const systems = services.map((service) => systemText(service, cluster, names, evictedAtOnce(service)));
   const imports = new Map(services.flatMap(({ rule: { protocol } }) => (protocol ? [[protocol.name, protocol.from] as const] : [])));
   return [
-    `// Made by \`dsys import kubernetes\` from ${from}: ${counted(services.length, 'replicated service')}.`,
+    `// Made by \`dsys import kubernetes\` from ${commentText(from)}: ${counted(services.length, 'replicated service')}.`,
     '// Manifests say nothing of delays: adapt `timing`, and set latencies with `channel`.',
     ...[...imports].map(([name, path]) => `import ${name} from "${path}"`),
     '',
@@ -38,7 +39,7 @@ function systemText(service: Service, cluster: Cluster, names: Identifiers, evic
   const zones = named('zone', hasZones);
   // A machine with one member needs no zone of its own.
   const machines = named('machine', isPlaced && new Set(placed.map(({ machine }) => machine)).size < members);
-  const called = (place: string, name: string): string => (place === name ? '' : `  // ${comment(place)}`);
+  const called = (place: string, name: string): string => (place === name ? '' : `  // ${commentText(place)}`);
   const zoneLines = [...zones].flatMap(([zone, name]) => {
     const inside = [...machines].filter(([machine]) => placed.some((pod) => pod.machine === machine && pod.zone === zone));
     if (inside.length === 0) return [`  zone ${name}${called(zone, name)}`];
@@ -94,7 +95,7 @@ function protocolLines(name: string, { rule, members }: Service): readonly strin
     `/** ${what}: ${needs} of ${copies} copies must be up. */`,
     `protocol ${name} {`,
     `  quorum Needed = ${quorum}`,
-    `  requires liveness available(Needed) because "fewer stop ${stops.replaceAll('`', '')}"`,
+    `  requires liveness available(Needed) because ${stringLiteral(`fewer stop ${stops.replaceAll('`', '')}`)}`,
     '}',
     '',
   ];
@@ -102,9 +103,4 @@ function protocolLines(name: string, { rule, members }: Service): readonly strin
 
 function capitals(name: string): string {
   return name.replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
-}
-
-/** Any text on one line of a comment. */
-function comment(text: string): string {
-  return text.replace(/\s+/g, ' ');
 }

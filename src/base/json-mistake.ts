@@ -5,9 +5,15 @@ export function jsonMistake(text: string): { readonly reason: string; readonly a
   try {
     parse(text, null, { onDuplicateKey: ({ newValue }) => newValue });
   } catch (error) {
+    if (error instanceof RangeError) return { reason: 'it is nested too deeply', at: 0 };
     const { message } = error as Error;
     const [, reason = message, at = 0] = /^(.*) at position (\d+)$/s.exec(message) ?? [];
-    return { reason: reason.replace(/^./, (first) => first.toLowerCase()), at: Number(at) };
+    return { reason: asClause(reason), at: Number(at) };
   }
   return { reason: 'its grammar is wrong', at: 0 };
+}
+
+/** A library's error message, made to continue a sentence of ours. Acronyms such as JSON keep their capitals. */
+export function asClause(message: string): string {
+  return message.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase());
 }

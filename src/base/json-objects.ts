@@ -16,35 +16,44 @@ export interface ObjectPlace {
   readonly line: number;
 }
 
+/** Deeper values would overflow the stack of the code that reads them. */
+const maxJsonDepth = 500;
+
 /**
- * Finds the objects of a text, one after the other or in one array, without reading what is in them. Ends behind the array, or with the
- * text.
+ * Finds the objects of a text, one after the other or in arrays, without reading what is in them. With `arrayAt`, only the objects of the
+ * array that starts at this offset are found, and lines count from there.
  */
-export function* jsonObjects(text: string, from = 0): Generator<ObjectPlace> {
+export function* jsonObjects(text: string, arrayAt?: number): Generator<ObjectPlace> {
   const token = /["{}[\],\n]|[^\s]/g;
-  token.lastIndex = from;
+  token.lastIndex = arrayAt ?? 0;
   let line = 1;
-  let [start, startLine, depth, isArray, isFirst] = [0, 1, 0, false, true];
+  let [start, startLine, depth, isArray] = [0, 1, 0, false];
   for (let found = token.exec(text); found; found = token.exec(text)) {
     const [mark] = found;
     if (mark === '\n') line += 1;
     else if (mark === '"' && depth > 0) {
-      const string = /"(?:[^"\\\n]|\\.)*"/y;
-      string.lastIndex = found.index;
-      if (!string.test(text)) throw new JsonError('a text is not closed in this line; is it cut off?', line);
-      token.lastIndex = string.lastIndex;
+      token.lastIndex = endOfString(text, found.index, line);
     } else if (mark === '{' || (mark === '[' && depth > 0)) {
       if (depth === 0) [start, startLine] = [found.index, line];
       depth += 1;
+      if (depth > maxJsonDepth) throw new JsonError(`this value is nested too deeply: the limit is ${maxJsonDepth} levels`, line);
     } else if ((mark === '}' || mark === ']') && depth > 0) {
       depth -= 1;
       if (depth === 0) yield { start, end: found.index + 1, line: startLine };
     } else if (depth === 0) {
-      if (isArray && mark === ']') return;
-      if (mark === '[' && isFirst) isArray = true;
+      if (isArray && mark === ']' && arrayAt !== undefined) return;
+      if (mark === (isArray ? ']' : '[')) isArray = !isArray;
       else if (!isArray || mark !== ',') throw new JsonError(`expected a JSON object, \`{…}\`, not \`${mark}\``, line);
     }
-    if (mark !== '\n') isFirst = false;
   }
   if (depth > 0) throw new JsonError('the file ends inside this object; is it cut off?', startLine);
+}
+
+/** The offset behind the string that opens at `start`. A regular expression would overflow its stack on a string of megabytes. */
+function endOfString(text: string, start: number, line: number): number {
+  for (let at = start + 1; at < text.length && text[at] !== '\n'; at += 1) {
+    if (text[at] === '"') return at + 1;
+    if (text[at] === '\\' && text[at + 1] !== '\n') at += 1;
+  }
+  throw new JsonError('a text is not closed in this line; is it cut off?', line);
 }

@@ -7,6 +7,11 @@ export function printable(text: string): string {
   return text.replace(unsafe, characterName).replace(command, (mark) => `${mark[0]}\\${mark[0]}`);
 }
 
+/** As `printable`, for a name that must stay on one line, such as a file name in a list. */
+export function printableLine(text: string): string {
+  return printable(text.replace(/[\t\n]/g, characterName));
+}
+
 /** JSON that says the same to who parses it, and nothing to a terminal or a CI job. What isn't finite becomes null, as documented. */
 export function jsonText(value: unknown, indent = 0): string {
   return JSON.stringify(value, finiteOnly, indent)

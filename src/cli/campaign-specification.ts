@@ -6,6 +6,7 @@ import { RunningCode } from '../model/running-code.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { Value } from '../model/values.ts';
 import type { CampaignHeader, StoredSource } from '../pipeline/campaign-file.ts';
+import { canonicalUri } from '../project/read-file.ts';
 import { Checker, type FileSource } from './checker.ts';
 import { UsageError } from './exit-code.ts';
 import { displayPath, singleFile } from './files.ts';
@@ -120,6 +121,6 @@ function storedFiles(campaign: string, sources: readonly StoredSource[]): FileSo
   const texts = new Map(sources.map(({ path, text }) => [uriFrom(campaign, path), text]));
   return {
     readNamed: (uri) => texts.get(uri) ?? '',
-    host: { readText: (uri) => texts.get(uri), library: { list: () => [], read: (path) => texts.get(libraryUri(path)) } },
+    host: { readText: (uri) => texts.get(uri), canonicalUri, library: { list: () => [], read: (path) => texts.get(libraryUri(path)) } },
   };
 }

@@ -8,6 +8,7 @@ import type { SystemCode } from '../model/system-code.ts';
 import type { Value } from '../model/values.ts';
 import { type CheckedSystem, type CheckReport, thorough } from '../pipeline/api.ts';
 import { checkFile, errorsIn, ownFindings, reportOf, soundSystems } from '../pipeline/check.ts';
+import { canonicalUri } from '../project/read-file.ts';
 import type { FileReport } from '../report/report.ts';
 import type { Sources } from '../report/sources.ts';
 import { severitiesFor } from './configuration.ts';
@@ -23,7 +24,7 @@ export interface FileSource {
   readonly host: WorkspaceHost;
 }
 
-const disk: FileSource = { readNamed, host: { readText: readImported, library: nodeLibrary(installed('package.json')) } };
+const disk: FileSource = { readNamed, host: { readText: readImported, canonicalUri, library: nodeLibrary(installed('package.json')) } };
 
 /** The files of one command, checked under the constants that `--set` gives. */
 export class Checker {

@@ -1,24 +1,17 @@
-import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
 import type { Severities } from '../base/finding.ts';
 import { LineIndex } from '../base/source.ts';
 import { type Config, ConfigError, Configs, configName } from '../project/config.ts';
+import { readSourceFile } from '../project/read-file.ts';
 import { UsageError } from './exit-code.ts';
 import { pages } from './installation.ts';
 
 const configs = new Configs(() => pages.codes(), {
   parent: (folder) => (dirname(folder) === folder ? undefined : dirname(folder)),
   file: (folder) => join(folder, configName),
-  read: (file) => {
-    try {
-      return readFileSync(file, 'utf8');
-    } catch (error) {
-      if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
-      throw error;
-    }
-  },
+  read: readSourceFile,
 });
 
 /** How serious the findings of a file are. */

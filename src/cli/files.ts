@@ -1,9 +1,10 @@
-import { existsSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { decodeText } from '../base/decode-text.ts';
 import { isSpecification } from '../language/library.ts';
 import { filesBelow, filesMatching, repositoryOf } from '../project/find-files.ts';
+import { maxSourceBytes, readAtMost, readSourceFile, standardInput } from '../project/read-file.ts';
 import { UsageError } from './exit-code.ts';
 import { reason } from './reason.ts';
 
@@ -36,32 +37,18 @@ export function singleFile(path: string, stdinFilename?: string): string {
   return pathToFileURL(resolve(path)).href;
 }
 
-/** The text of a file that the user has named. */
+/** The text of a specification that the user has named. It may be a pipe, as in `dsys check <(generate)`. */
 export function readNamed(uri: string): string {
-  try {
-    return decodeText(piped.has(uri) ? readInput() : readFileSync(fileURLToPath(uri)));
-  } catch (error) {
-    throw new UsageError(`can't read ${piped.has(uri) ? 'standard input' : `\`${displayPath(uri)}\``}: ${reason(error)}`);
-  }
+  return reading(uri, (source) => decodeText(readAtMost(source, maxSourceBytes)));
 }
 
-/** All of standard input, however slowly another command writes it. */
-function readInput(): Buffer {
-  const parts: Buffer[] = [];
-  const part = Buffer.alloc(2 ** 16);
-  for (;;) {
-    try {
-      const size = readSync(0, part);
-      if (size === 0) return Buffer.concat(parts);
-      parts.push(Buffer.from(part.subarray(0, size)));
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      // How Windows says that a pipe has ended.
-      if (code === 'EOF') return Buffer.concat(parts);
-      if (code !== 'EAGAIN') throw error;
-      // Nothing is there yet.
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
-    }
+/** Turns any failure to read a file or standard input into a usage error. */
+function reading(uri: string, read: (source: string | typeof standardInput) => string): string {
+  try {
+    return read(piped.has(uri) ? standardInput : fileURLToPath(uri));
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(`can't read ${piped.has(uri) ? 'standard input' : `\`${displayPath(uri)}\``}: ${reason(error)}`);
   }
 }
 
@@ -73,9 +60,16 @@ export function readData(path: string): { readonly uri: string; readonly text: s
   if (path !== '-' && isFolder(path)) throw new UsageError(`\`${path}\` is a folder; name its files`);
   const uri = singleFile(path);
   const shown = piped.has(uri) ? 'standard input' : displayPath(uri);
-  const size = piped.has(uri) ? 0 : (statSync(fileURLToPath(uri), { throwIfNoEntry: false })?.size ?? 0) / 2 ** 20;
-  if (size > largestData) throw new UsageError(`\`${shown}\` is ${Math.ceil(size)} MiB; the limit is ${largestData} MiB`);
-  return { uri, text: readNamed(uri).replace(/\r\n?/g, '\n'), shown };
+  const limit = largestData * 2 ** 20;
+  const text = reading(uri, (source) => {
+    const size = source === standardInput ? 0 : statSync(source).size;
+    if (size > limit) throw new UsageError(`\`${shown}\` is ${Math.ceil(size / 2 ** 20)} MiB; the limit is ${largestData} MiB`);
+    // The size of a pipe or a device is known only by reading it.
+    const bytes = readAtMost(source, limit + 1);
+    if (bytes.length <= limit) return decodeText(bytes);
+    throw new UsageError(`${piped.has(uri) ? shown : `\`${shown}\``} is larger than the limit of ${largestData} MiB`);
+  });
+  return { uri, text: text.replace(/\r\n?/g, '\n'), shown };
 }
 
 /** Files with data: those named, and in folders those whose names match, called `what`. */
@@ -106,9 +100,9 @@ function unreadable(folder: string, error: unknown): never {
 export function readImported(uri: string): string | undefined | { error: string } {
   if (!uri.startsWith('file:')) return undefined;
   try {
-    return decodeText(readFileSync(fileURLToPath(uri)));
+    return readSourceFile(fileURLToPath(uri));
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : { error: reason(error) };
+    return { error: reason(error) };
   }
 }
 

@@ -34,17 +34,20 @@ export function time(text: string): number {
   return value;
 }
 
+/** Hundreds of digits read as infinity. */
+const isPositive = (value: number): boolean => value > 0 && Number.isFinite(value);
+
 /** Operations per second. */
 export function rate(text: string): number {
   const [, number, unit = ''] = /^(\d+(?:\.\d+)?)\/(s|min|h)$/.exec(text) ?? [];
   const value = Number(number) / (unit === 's' ? 1 : unit === 'min' ? 60 : 3600);
-  if (!(value > 0)) throw new InvalidArgumentError('Use a number and a unit, such as 2000/s.');
+  if (!isPositive(value)) throw new InvalidArgumentError('Use a number and a unit, such as 2000/s.');
   return value;
 }
 
 export function positive(text: string): number {
   const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
-  if (!(value > 0)) throw new InvalidArgumentError('Use a number above 0, such as 2.5.');
+  if (!isPositive(value)) throw new InvalidArgumentError('Use a number above 0, such as 2.5.');
   return value;
 }
 
@@ -55,7 +58,7 @@ export function readShares(text: string): DesignWish['workload'] {
     return { reads: Number(share) / (percent === '%' ? 100 : 1), weight: Number(weight) };
   });
   const total = parts.reduce((sum, { weight }) => sum + weight, 0);
-  if (!parts.every(({ reads }) => reads >= 0 && reads <= 1) || !(total > 0)) {
+  if (!parts.every(({ reads }) => reads >= 0 && reads <= 1) || !isPositive(total)) {
     throw new InvalidArgumentError('Use a share from 0% to 100%, such as 90%, or several and how common each is: 90%:3,50%:1.');
   }
   return parts.map(({ reads, weight }) => ({ reads, weight: weight / total }));

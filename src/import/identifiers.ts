@@ -62,6 +62,8 @@ const taken: readonly string[] = [
 /** Names for a text of the language: valid, each once, as near to what they are made of as may be. */
 export class Identifiers {
   private readonly used = new Set<string>(taken);
+  /** The next number to try for each base name, so that thousands of similar names take linear time. */
+  private readonly suffixes = new Map<string, number>();
 
   /** Lower-case ASCII of the text, with a number when it is taken; `otherwise` where nothing of it is left. */
   unique(text: string, otherwise: string): string {
@@ -75,7 +77,9 @@ export class Identifiers {
       .replace(/_+$/, '');
     const base = plain === '' ? otherwise : /^[0-9]/.test(plain) ? `${otherwise}_${plain}` : plain;
     let name = base;
-    for (let next = 2; this.used.has(name); next++) name = `${base}_${next}`;
+    let next = this.suffixes.get(base) ?? 2;
+    while (this.used.has(name)) name = `${base}_${next++}`;
+    this.suffixes.set(base, next);
     this.used.add(name);
     return name;
   }

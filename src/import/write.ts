@@ -1,4 +1,4 @@
-import { printable } from '../base/printable.ts';
+import { commentText } from '../base/source-text.ts';
 import { counted } from '../base/units.ts';
 import { Identifiers } from './identifiers.ts';
 import type { ImportedNeeds, ImportedNetwork, ImportedNode } from './network.ts';
@@ -140,8 +140,8 @@ function wrapped(parts: readonly string[]): string {
   return lines.join('\n      ');
 }
 
-/** A text that stays on the line of its comment. */
+/** Names from other tools can have any length. */
 function comment(text: string): string {
-  const plain = text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ').trim();
-  return printable(plain.length > 80 ? `${plain.slice(0, 79)}…` : plain);
+  const characters = [...commentText(text)];
+  return characters.length > 80 ? `${characters.slice(0, 79).join('')}…` : characters.join('');
 }

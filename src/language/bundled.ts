@@ -6,7 +6,7 @@ import { type Pages, theoryIn } from './pages.ts';
 export function bundledLibrary({ library, pages }: BundledTexts): Library {
   return {
     list: () => Object.keys(library),
-    read: (path) => library[path] ?? pages[/^docs\/checks\/(\w+)\.md$/.exec(path)?.[1] ?? ''],
+    read: (path) => (Object.hasOwn(library, path) ? library[path] : pages[/^docs\/checks\/(\w+)\.md$/.exec(path)?.[1] ?? '']),
   };
 }
 

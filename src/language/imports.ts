@@ -1,5 +1,6 @@
 import type { Finding, Fix } from '../base/finding.ts';
 import type { Span } from '../base/source.ts';
+import { stringLiteral } from '../base/source-text.ts';
 import { listed } from '../base/units.ts';
 import type { CheckedFile, CheckedImport, Exported } from './check-file.ts';
 import type { File, Import } from './generated/ast.ts';
@@ -105,7 +106,7 @@ function targetProblem(span: Span, target: ImportTarget, suggestions: Suggestion
       const near = byName[0] ?? nearest(target.path, files) ?? nearestByName(wanted, files);
       const edit = { uri: span.uri, start: span.start, end: span.end };
       const fixes: Fix[] = near
-        ? [{ title: `Change the path to "${near}"`, edits: [{ span: edit, text: `"${near}"` }], preferred: true }]
+        ? [{ title: `Change the path to "${near}"`, edits: [{ span: edit, text: stringLiteral(near) }], preferred: true }]
         : [];
       const inLibrary = target.path.startsWith('dsys/');
       const otherwise = inLibrary
@@ -211,7 +212,7 @@ function withComma(node: Import, name: Import['names'][number]): Span {
 
 /** Advises to import a name from the file that declares it, and does so. */
 export function importAdvice(file: File, name: string, path: string): Pick<Finding, 'help' | 'fixes'> {
-  const line = `import ${name} from "${path}"`;
+  const line = `import ${name} from ${stringLiteral(path)}`;
   const title = `Add \`${line}\``;
   return { help: `${title}.`, fixes: [{ title, edits: [importEdit(file, line)], preferred: true }] };
 }

@@ -35,7 +35,9 @@ export function resolveImport(from: string, path: string): string | undefined {
   if (path.startsWith(PREFIX)) return libraryUri(path.slice(PREFIX.length).replace(/\.dsys$/, ''));
   if (!path.startsWith('./') && !path.startsWith('../')) return undefined;
   try {
-    return new URL(isSpecification(path) ? path : `${path}.dsys`, from).href;
+    // In a URL, these characters would start an escape, a query or a fragment, or be dropped.
+    const escaped = path.replace(/[%?#\t\n\r]/g, encodeURIComponent);
+    return new URL(isSpecification(path) ? escaped : `${escaped}.dsys`, from).href;
   } catch {
     return undefined;
   }
@@ -50,5 +52,5 @@ export function importPath(from: string, to: string): string {
   while (common < here.length && common < there.length - 1 && here[common] === there[common]) common++;
   const up = here.length - common;
   const path = `${up === 0 ? './' : '../'.repeat(up)}${there.slice(common).join('/')}`;
-  return decodeURI(path.replace(/\.dsys$/, ''));
+  return decodeURIComponent(path.replace(/\.dsys$/, ''));
 }

@@ -79,8 +79,7 @@ export function parseText(uri: string, text: string, before?: ParsedFile): Parse
 function refusal(uri: string, text: string): Finding | undefined {
   const span: Span = { uri, start: 0, end: Math.min(1, text.length) };
   if (text.length > MAX_FILE_LENGTH) {
-    const size = Math.round(text.length / 1024);
-    const message = `this file has ${size} KiB, but dsys reads at most ${MAX_FILE_LENGTH / 1024} KiB`;
+    const message = `this file is larger than ${MAX_FILE_LENGTH / 1024} KiB, the most that dsys reads`;
     return { code: 'DS0003', severity: 'error', span, message, help: 'Split the file, and `import` the parts.' };
   }
   const binary = text.indexOf('\0');

@@ -10,6 +10,8 @@ export interface WorkspaceHost {
   /** Undefined where there is no such file; an error where there is one that cannot be read. */
   readText(uri: string): string | undefined | { readonly error: string };
   readonly library: Library;
+  /** The host's own spelling of a URI, so that an imported file and the same file in an editor are one entry. */
+  canonicalUri?(uri: string): string;
   /** Files that an import could name, for suggestions; may be left out. */
   listFiles?(): readonly string[];
 }
@@ -108,7 +110,7 @@ export class Workspace {
     const found = new Set([uri]);
     for (const each of found) {
       for (const node of this.parse(each).ast.imports) {
-        const next = resolveImport(each, node.path);
+        const next = this.resolve(each, node.path);
         if (next && this.text(next) !== undefined) found.add(next);
       }
     }
@@ -118,6 +120,11 @@ export class Workspace {
   /** Files among those known that import the given one, directly or through others. */
   dependants(uri: string): readonly string[] {
     return this.files.filter((file) => file !== uri && this.pathBetween(file, uri) !== undefined);
+  }
+
+  private resolve(from: string, path: string): string | undefined {
+    const uri = resolveImport(from, path);
+    return uri && (this.host.canonicalUri?.(uri) ?? uri);
   }
 
   private entry(uri: string): Entry {
@@ -140,7 +147,7 @@ export class Workspace {
 
   private targetsOf(parsed: ParsedFile): ImportTarget[] {
     return parsed.ast.imports.map((node) => {
-      const uri = resolveImport(parsed.uri, node.path);
+      const uri = this.resolve(parsed.uri, node.path);
       const base = { path: node.path, uri };
       if (!uri) return { ...base, state: 'unresolved', outcome: 'unresolved' };
       const { text, error } = this.textOf(this.entry(uri));
@@ -163,7 +170,7 @@ export class Workspace {
         return path;
       }
       for (const node of this.parse(uri).ast.imports) {
-        const next = resolveImport(uri, node.path);
+        const next = this.resolve(uri, node.path);
         if (next && !cameFrom.has(next) && this.textOf(this.entry(next)).text !== undefined) cameFrom.set(next, uri);
       }
     }

@@ -1,7 +1,8 @@
-import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
 import picomatch from 'picomatch';
+import { isSpecialFile, readSourceFile } from './read-file.ts';
 
 export interface Search {
   wanted(name: string): boolean;
@@ -19,7 +20,7 @@ interface Rules {
 
 /**
  * The files below a folder, in the order of their names. Left out are `node_modules`, hidden folders, folders behind links (a circle of
- * them does no harm) and what git ignores. An ignored folder that is searched itself counts as wanted.
+ * them does no harm), pipes, devices and what git ignores. An ignored folder that is searched itself counts as wanted.
  */
 export function filesBelow(given: string, search: Search): Generator<string> {
   const folder = resolve(given);
@@ -42,7 +43,7 @@ function* walk(folder: string, outer: readonly Rules[], search: Search): Generat
     const isFolder = lstatSync(path).isDirectory();
     if ((!isFolder && !search.wanted(name)) || isIgnored(rules, path, isFolder)) continue;
     if (isFolder) yield* walk(path, rules, search);
-    else yield path;
+    else if (!isSpecialFile(path)) yield path;
   }
 }
 
@@ -84,7 +85,7 @@ function rulesAround(folder: string): Rules[] {
 
 function rulesIn(folder: string): Rules[] {
   try {
-    return [{ folder, patterns: ignore({ ignorecase: false }).add(readFileSync(join(folder, '.gitignore'), 'utf8')) }];
+    return [{ folder, patterns: ignore({ ignorecase: false }).add(readSourceFile(join(folder, '.gitignore')) ?? '') }];
   } catch {
     return [];
   }

@@ -63,6 +63,8 @@ const named = (keys: readonly string[]): string => (keys.length === 0 ? 'the fil
 const listOf = (words: readonly string[]): string => words.map((word) => `\`${word}\``).join(', ');
 
 function shown(value: unknown): string {
-  const text = JSON.stringify(value);
+  // Only the beginning is shown, and a deeply nested value would overflow the stack.
+  let budget = 40;
+  const text = JSON.stringify(value, (_, inner: unknown) => (budget-- > 0 ? inner : null));
   return `\`${text.length > 40 ? `${text.slice(0, 40)}…` : text}\``;
 }

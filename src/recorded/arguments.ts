@@ -1,7 +1,7 @@
 import type { SpecificationCode } from '../model/code.ts';
 import type { FieldType } from '../model/types.ts';
 import type { RecordedCall } from './calls.ts';
-import { type Datum, datumText, Entries, isSameName, nameOf } from './datum.ts';
+import { type Datum, datumText, Entries, isList, isPair, isSameName, nameOf } from './datum.ts';
 import { Unfit } from './typed.ts';
 
 export type Operation = SpecificationCode['operations'][number];
@@ -55,14 +55,6 @@ function partsOf(given: Datum, open: readonly FieldType[]): readonly (Datum | un
   if (!isList(given)) return [given];
   const last = given.at(-1);
   return given.length < open.length && last !== undefined && isList(last) ? [...given.slice(0, -1), ...last] : given;
-}
-
-function isList(datum: Datum | undefined): datum is readonly Datum[] {
-  return Array.isArray(datum);
-}
-
-function isPair(datum: Datum | undefined): datum is readonly [Datum, Datum] {
-  return isList(datum) && datum.length === 2;
 }
 
 function fieldNames(fields: readonly FieldType[]): string {

@@ -32,7 +32,14 @@ export class RecordingError extends Error {
     message: string,
     /** From 1; null where the whole file is at fault. */
     readonly line: number | null = null,
+    /** Set where several files are read together. */
+    readonly file: string | null = null,
   ) {
     super(message);
+  }
+
+  /** `calls.jsonl:3: …`. `file` is named unless the error knows its own. */
+  describe(file: string): string {
+    return `${this.file ?? file}${this.line === null ? '' : `:${this.line}`}: ${this.message}`;
   }
 }

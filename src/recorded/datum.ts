@@ -36,15 +36,24 @@ export function nameOf(datum: Datum | undefined): string | undefined {
   return datum instanceof Word ? datum.text : typeof datum === 'string' ? datum : undefined;
 }
 
+export function isList(datum: Datum | undefined): datum is readonly Datum[] {
+  return Array.isArray(datum);
+}
+
+export function isPair(datum: Datum | undefined): datum is readonly [Datum, Datum] {
+  return isList(datum) && datum.length === 2;
+}
+
 /** The value on one short line, for messages. */
 export function datumText(datum: Datum): string {
-  const text = written(datum);
+  const text = fullText(datum);
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;
 }
 
-function written(datum: Datum): string {
+/** The whole value, which tells it apart from others. */
+export function fullText(datum: Datum): string {
   if (datum instanceof NumberText || datum instanceof Word) return datum.text;
-  if (datum instanceof Entries) return `{${datum.pairs.map(([key, value]) => `${written(key)}: ${written(value)}`).join(', ')}}`;
-  if (Array.isArray(datum)) return `[${datum.map(written).join(', ')}]`;
+  if (datum instanceof Entries) return `{${datum.pairs.map(([key, value]) => `${fullText(key)}: ${fullText(value)}`).join(', ')}}`;
+  if (Array.isArray(datum)) return `[${datum.map(fullText).join(', ')}]`;
   return JSON.stringify(datum);
 }

@@ -4,7 +4,9 @@ import { type Datum, Entries, NumberText, Word } from './datum.ts';
 /** Nested forms, beyond which a file is no recording. */
 const deepest = 200;
 
-const names: Readonly<Record<string, string>> = { newline: '\n', space: ' ', tab: '\t', return: '\r', formfeed: '\f', backspace: '\b' };
+const names: ReadonlyMap<string, string> = new Map(
+  Object.entries({ newline: '\n', space: ' ', tab: '\t', return: '\r', formfeed: '\f', backspace: '\b' }),
+);
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f', '"': '"', '\\': '\\' };
 
 /** Reads EDN, one form after the other (https://github.com/edn-format/edn). A form that isn't closed is an error. */
@@ -19,6 +21,7 @@ export class EdnReader {
 
   /** The next form and its line; null at the end. */
   next(): { readonly datum: Datum; readonly line: number } | null {
+    this.skipDiscarded(0);
     if (this.isAtEnd()) return null;
     const line = this.here();
     return { datum: this.form(0), line };
@@ -32,17 +35,19 @@ export class EdnReader {
 
   /** For a file that is one vector or list of forms: enters it. */
   enter(): boolean {
-    this.skip();
+    this.skipDiscarded(0);
     if (!'[('.includes(this.text[this.at] ?? ' ')) return false;
     this.at += 1;
     return true;
   }
 
-  /** Whether a vector that was entered ends here. */
+  /** Leaves a vector that was entered, if it ends here. */
   leave(): boolean {
-    this.skip();
+    this.skipDiscarded(0);
     if (this.at >= this.text.length) throw this.error('the file ends before its list is closed; is it cut off?');
-    return '])'.includes(this.text[this.at] as string);
+    if (!'])'.includes(this.text[this.at] as string)) return false;
+    this.at += 1;
+    return true;
   }
 
   private here(): number {
@@ -66,7 +71,7 @@ export class EdnReader {
 
   private form(depth: number): Datum {
     if (depth > deepest) throw this.error(`forms are nested deeper than ${deepest} levels`);
-    this.skip();
+    this.skipDiscarded(depth);
     const char = this.text[this.at];
     if (char === undefined) throw this.error('the file ends in the middle of a value; is it cut off?');
     if (char === '{') return this.map(depth);
@@ -83,11 +88,10 @@ export class EdnReader {
     const opened = this.here();
     const items: Datum[] = [];
     this.at += 1;
-    for (this.skip(); this.text[this.at] !== close; this.skip()) {
+    for (this.skipDiscarded(depth); this.text[this.at] !== close; this.skipDiscarded(depth)) {
       if (this.at >= this.text.length)
         throw this.error(`the file ends before this value is closed with \`${close}\`; is it cut off?`, opened);
-      if (this.text.startsWith('#_', this.at)) this.discard(depth);
-      else items.push(this.form(depth + 1));
+      items.push(this.form(depth + 1));
     }
     this.at += 1;
     return items;
@@ -102,12 +106,15 @@ export class EdnReader {
     return new Entries(pairs);
   }
 
-  private discard(depth: number): void {
-    this.at += 2;
-    this.form(depth + 1);
+  /** Blanks and comments, and the forms that `#_` comments out. */
+  private skipDiscarded(depth: number): void {
+    for (this.skip(); this.text.startsWith('#_', this.at); this.skip()) {
+      this.at += 2;
+      this.form(depth + 1);
+    }
   }
 
-  /** `#{…}` is a set, `#_ …` nothing, `#tag …` the value behind its tag. Clojure also writes `##NaN` and `#"a \d"`. */
+  /** `#{…}` is a set, `#tag …` the value behind its tag. Clojure also writes `##NaN` and `#"a \d"`. */
   private tagged(depth: number): Datum {
     if (this.text.startsWith('##', this.at)) {
       this.at += 2;
@@ -120,10 +127,6 @@ export class EdnReader {
     if (this.text[this.at + 1] === '{') {
       this.at += 1;
       return this.items('}', depth);
-    }
-    if (this.text[this.at + 1] === '_') {
-      this.discard(depth);
-      return this.form(depth + 1);
     }
     this.at += 1;
     this.token();
@@ -164,7 +167,7 @@ export class EdnReader {
     const name = first + this.token();
     if (name.length === 1) return name;
     const code = /^u([0-9a-fA-F]{4})$/.exec(name)?.[1];
-    const value = code ? String.fromCharCode(Number.parseInt(code, 16)) : names[name];
+    const value = code ? String.fromCharCode(Number.parseInt(code, 16)) : names.get(name);
     if (value === undefined) throw this.error(`\`\\${name}\` isn't a character`);
     return value;
   }

@@ -1,6 +1,6 @@
 import type { SpecificationCode } from '../model/code.ts';
 import type { RecordedCall } from './calls.ts';
-import { type Datum, datumText } from './datum.ts';
+import { type Datum, fullText, isPair } from './datum.ts';
 import { operationOf } from './history.ts';
 
 /**
@@ -14,7 +14,7 @@ export function byKey(calls: readonly RecordedCall[], code: SpecificationCode): 
   for (const call of calls) {
     const [key, given] = call.given as Pair;
     const own = { ...call, given, answer: (call.answer as Pair | undefined)?.[1] };
-    const name = datumText(key);
+    const name = fullText(key);
     const known = found.get(name);
     if (known) known.push(own);
     else found.set(name, [own]);
@@ -23,7 +23,3 @@ export function byKey(calls: readonly RecordedCall[], code: SpecificationCode): 
 }
 
 type Pair = readonly [Datum, Datum];
-
-function isPair(datum: Datum | undefined): datum is Pair {
-  return Array.isArray(datum) && datum.length === 2;
-}

@@ -19,12 +19,16 @@ interface Event {
 const kinds: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail', 'info'] satisfies Kind[]);
 const known = new Set(['process', 'type', 'f', 'value', 'time', 'index', 'error', 'link', 'exception', 'final?', 'start', 'end']);
 
-/** A history of Jepsen in EDN: maps, one after the other or in one vector. */
+/** A history of Jepsen in EDN: maps, one after the other or in vectors. */
 export function readJepsenHistory(text: string): readonly RecordedCall[] {
   const reader = new EdnReader(text);
   const events: Event[] = [];
-  const isWrapped = /^[\s,]*[[(]/.test(text) && reader.enter();
-  while (!isWrapped || !reader.leave()) {
+  let isWrapped = false;
+  for (;;) {
+    if (isWrapped ? reader.leave() : reader.enter()) {
+      isWrapped = !isWrapped;
+      continue;
+    }
     const form = reader.next();
     if (!form) break;
     const event = eventOf(form.datum, form.line);

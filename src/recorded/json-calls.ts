@@ -1,5 +1,5 @@
 import { type RecordedCall, RecordingError } from './calls.ts';
-import { type Datum, datumText, type Entries, NumberText, nameOf } from './datum.ts';
+import { type Datum, datumText, type Entries, fullText, NumberText, nameOf } from './datum.ts';
 import { jsonRecords } from './json.ts';
 import { Moments } from './moments.ts';
 
@@ -37,7 +37,7 @@ function callOf(record: Entries, line: number, moments: Moments): () => Recorded
     const last = answered === null ? null : moments.rank(answered);
     if (last !== null && last < first) throw new RecordingError(`the call ends at ${to}, before it starts at ${from}`, line);
     return {
-      client: client instanceof NumberText ? client.text : (nameOf(client) ?? datumText(client)),
+      client: client instanceof NumberText ? client.text : (nameOf(client) ?? fullText(client)),
       operation: name,
       given: record.get('args'),
       form: 'json',

@@ -3,7 +3,8 @@ import { parseQuantity } from '../model/quantities.ts';
 import { typeText } from '../model/type-text.ts';
 import type { FieldType, Type } from '../model/types.ts';
 import type { Value } from '../model/values.ts';
-import { type Datum, datumText, Entries, isSameName, NumberText, nameOf, Word } from './datum.ts';
+import { type Datum, datumText, Entries, isList, isPair, isSameName, NumberText, nameOf, Word } from './datum.ts';
+import { jsonValue } from './json.ts';
 
 /** Why a recorded value isn't one of the expected type. */
 export class Unfit extends Error {}
@@ -64,13 +65,10 @@ export class Typed {
         if (!isList(datum)) break;
         return type.kind === 'List' ? this.list(datum, type.of) : distinct(this.list(datum, type.of).items, type.of);
       case 'Map':
-        // An empty one can look like an empty set.
-        if (isList(datum) && datum.length === 0) return { kind: 'map', entries: [] };
-        if (!(datum instanceof Entries)) break;
-        return {
-          kind: 'map',
-          entries: datum.pairs.map(([key, value]) => [this.value(key, type.key), this.value(value, type.value)] as const),
-        };
+        if (datum instanceof Entries) return this.map(datum.pairs, type.key, type.value);
+        // A list of pairs can have keys of any type. An empty map can also look like an empty set.
+        if (isList(datum) && datum.every(isPair)) return this.map(datum, type.key, type.value);
+        break;
       case 'Enum': {
         const member = this.code.enums.find(({ name }) => name === type.name)?.members.find((name) => name === nameOf(datum));
         if (member !== undefined) return { kind: 'enum', enum: type.name, member };
@@ -98,6 +96,18 @@ export class Typed {
     return { kind: 'list', items: items.map((item) => this.value(item, of)) };
   }
 
+  private map(pairs: Entries['pairs'], keyType: Type, valueType: Type): Value {
+    const seen = new Set<string>();
+    const entries = pairs.map(([written, value]) => {
+      const key = this.value(keyDatum(written, keyType), keyType);
+      const id = JSON.stringify(key);
+      if (seen.has(id)) throw new Unfit(`has the key \`${datumText(written)}\` twice`);
+      seen.add(id);
+      return [key, this.value(value, valueType)] as const;
+    });
+    return { kind: 'map', entries };
+  }
+
   private record(name: string, fields: readonly FieldType[], datum: Entries): Value {
     const other = datum.pairs.find(([key]) => !fields.some((field) => isSameName(nameOf(key), field.name)));
     if (other) throw new Unfit(`has a field \`${datumText(other[0])}\`, which ${typeText({ kind: 'Record', name })} doesn't have`);
@@ -109,12 +119,16 @@ export class Typed {
   }
 }
 
-function isNone(datum: Datum): boolean {
-  return datum === null || (datum instanceof Word && datum.text === 'none');
+/** The keys of a JSON object are always texts. Where the type of the key isn't textual, the text holds the key as JSON: `"1"`, `"true"`. */
+function keyDatum(key: Datum, type: Type): Datum {
+  const { kind } = type.kind === 'Optional' ? type.of : type;
+  if (typeof key !== 'string' || kind === 'String' || kind === 'Data') return key;
+  if (type.kind === 'Optional' && key === 'null') return null;
+  return kind === 'Node' || kind === 'Enum' ? key : (jsonValue(key) ?? key);
 }
 
-function isList(datum: Datum): datum is readonly Datum[] {
-  return Array.isArray(datum);
+function isNone(datum: Datum): boolean {
+  return datum === null || (datum instanceof Word && datum.text === 'none');
 }
 
 /** Ids are often numbers beyond what counts exactly: as texts they stay what they are. */

@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { printableLine } from '../../base/printable.ts';
 import { counted } from '../../base/units.ts';
 import { formatText } from '../../language/format/format.ts';
 import { Places } from '../../report/sources.ts';
@@ -24,7 +25,7 @@ export function fmt(terminal: Terminal, paths: readonly string[], { check, stdin
     } else if (isInput(uri) && !check) terminal.print(formatted.text);
     else if (formatted.text !== text) {
       if (!check) rewrite(fileURLToPath(uri), text, formatted.text);
-      terminal.print(`${displayPath(uri)}\n`);
+      terminal.print(`${printableLine(displayPath(uri))}\n`);
       changed++;
     }
   }

@@ -1,4 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
+import { printableLine } from '../../base/printable.ts';
 import { suggestion } from '../checker.ts';
 import { UsageError } from '../exit-code.ts';
 import type { InitOptions } from '../options.ts';
@@ -14,7 +15,7 @@ export function init(terminal: Terminal, name: string | undefined, { out = `${na
     terminal.print(`Templates:\n${list.join('')}\nTo start with one, run for example: dsys init etcd\n`);
     return;
   }
-  const template = templates[name];
+  const template = Object.hasOwn(templates, name) ? templates[name] : undefined;
   if (!template) throw new UsageError(`unknown template \`${name}\`${suggestion(name, Object.keys(templates))}`);
   try {
     writeFileSync(out, template.text, { flag: 'wx' });
@@ -25,5 +26,6 @@ export function init(terminal: Terminal, name: string | undefined, { out = `${na
     rmSync(out, { force: true });
     throw outFailure(out, '', error);
   }
-  terminal.print(`Wrote ${out}: ${template.summary}.\n\nNext:\n  dsys check ${out}\n  dsys test ${out}\n`);
+  const shown = printableLine(out);
+  terminal.print(`Wrote ${shown}: ${template.summary}.\n\nNext:\n  dsys check ${shown}\n  dsys test ${shown}\n`);
 }

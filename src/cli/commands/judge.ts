@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { jsonText, printable } from '../../base/printable.ts';
+import { jsonText, printableLine } from '../../base/printable.ts';
 import { counted } from '../../base/units.ts';
 import { resolveImport } from '../../language/library.ts';
 import type { SpecificationCode } from '../../model/code.ts';
@@ -10,7 +10,7 @@ import type { Style } from '../../report/style.ts';
 import { Checker, suggestion } from '../checker.ts';
 import { ExitCode, UsageError } from '../exit-code.ts';
 import { readData, singleFile } from '../files.ts';
-import { toolVersion } from '../installation.ts';
+import { jsonHeader } from '../json-header.ts';
 import type { JudgeOptions } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
 
@@ -37,7 +37,7 @@ export function judge(terminal: Terminal, specification: string, paths: readonly
   });
   if (options.format === 'json') {
     const { criterion } = options;
-    terminal.print(`${jsonText({ version: toolVersion(), specification: code.name, criterion, histories: judgements }, 2)}\n`);
+    terminal.print(`${jsonText({ ...jsonHeader('dsys-judge'), specification: code.name, criterion, histories: judgements }, 2)}\n`);
   }
   const has = (verdict: Judgement['verdict']): boolean => judgements.some((judgement) => judgement.verdict === verdict);
   if (unread > 0) process.exitCode = ExitCode.usage;
@@ -48,7 +48,7 @@ function judged(text: string, shown: string, code: SpecificationCode, { criterio
   try {
     return judgeCalls(readCalls(text), code, criterion, effort);
   } catch (error) {
-    if (error instanceof RecordingError) throw new UsageError(`${shown}${error.line === null ? '' : `:${error.line}`}: ${error.message}`);
+    if (error instanceof RecordingError) throw new UsageError(error.describe(shown));
     throw error;
   }
 }
@@ -81,10 +81,12 @@ function judgementText(
   style: Style,
 ): string {
   const name = criterion.replaceAll('_', ' ');
-  if (verdict === 'holds') return printable(`${file}: ${style.green(name)}, ${counted(calls, 'call')} checked\n`);
+  if (verdict === 'holds') return `${printableLine(file)}: ${style.green(name)}, ${counted(calls, 'call')} checked\n`;
   const head = verdict === 'broken' ? style.red(`not ${name}`) : style.yellow('undecided');
   const what = verdict === 'broken' ? `${shown.length} of ${counted(calls, 'call')} can't be explained together` : why;
-  const rows = shown.slice(0, listed).map((call) => [placeOf(call), call.client, call.call, call.result, call.when ?? '']);
+  const rows = shown
+    .slice(0, listed)
+    .map((call) => [placeOf(call), call.client, call.call, call.result, call.when ?? ''].map(printableLine));
   const widths = [0, 1, 2, 3].map((column) => Math.max(0, ...rows.map((row) => row[column]?.length ?? 0)));
   const lines = rows.map(
     (row) =>
@@ -94,6 +96,6 @@ function judgementText(
         .trimEnd()}`,
   );
   if (shown.length > listed) lines.push(`  and ${shown.length - listed} more`);
-  if (verdict === 'broken') lines.push(`  ${why}`);
-  return `${[`${file}: ${head}: ${what}`, ...lines].map(printable).join('\n')}\n`;
+  if (verdict === 'broken') lines.push(`  ${printableLine(why ?? '')}`);
+  return `${[`${printableLine(file)}: ${head}: ${printableLine(what ?? '')}`, ...lines].join('\n')}\n`;
 }

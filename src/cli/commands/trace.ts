@@ -1,4 +1,4 @@
-import { jsonText, printable } from '../../base/printable.ts';
+import { jsonText, printableLine } from '../../base/printable.ts';
 import { counted } from '../../base/units.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import { RecordingError } from '../../recorded/calls.ts';
@@ -8,7 +8,7 @@ import type { Style } from '../../report/style.ts';
 import { Checker, suggestion } from '../checker.ts';
 import { ExitCode, UsageError } from '../exit-code.ts';
 import { readData, singleFile } from '../files.ts';
-import { toolVersion } from '../installation.ts';
+import { jsonHeader } from '../json-header.ts';
 import type { TraceOptions } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
 
@@ -28,8 +28,10 @@ export function trace(terminal: Terminal, specification: string, paths: readonly
   const { verdict, lines, steps, at, why, assumed } = result;
   if (options.format === 'json') {
     const place = at && { file: at.file, line: at.line };
-    terminal.print(`${jsonText({ version: toolVersion(), protocol: protocol.name, verdict, lines, steps, at: place, why, assumed }, 2)}\n`);
-  } else terminal.print(printable(textOf(result, protocol.name, paths, log, terminal.style(options.color))));
+    terminal.print(
+      `${jsonText({ ...jsonHeader('dsys-trace-check'), protocol: protocol.name, verdict, lines, steps, at: place, why, assumed }, 2)}\n`,
+    );
+  } else terminal.print(textOf(result, protocol.name, paths, log, terminal.style(options.color)));
   process.exitCode = { behaviour: ExitCode.good, refused: ExitCode.specification, undecided: ExitCode.stopped }[verdict];
 }
 
@@ -41,10 +43,10 @@ function textOf(
   style: Style,
 ): string {
   if (verdict === 'behaviour') {
-    const head = `${paths.join(', ')}: ${style.green(`matches ${protocol}`)}, ${counted(lines, 'line')}, ${counted(steps, 'step')} replayed`;
-    return `${[head, ...(assumed.length > 0 ? ['  if, unlogged,'] : []), ...assumed.map((each) => `  ${each}`)].join('\n')}\n`;
+    const head = `${printableLine(paths.join(', '))}: ${style.green(`matches ${printableLine(protocol)}`)}, ${counted(lines, 'line')}, ${counted(steps, 'step')} replayed`;
+    return `${[head, ...(assumed.length > 0 ? ['  if, unlogged,'] : []), ...assumed.map((each) => `  ${printableLine(each)}`)].join('\n')}\n`;
   }
-  const head = verdict === 'refused' ? style.red(`doesn't match ${protocol}`) : style.yellow('undecided');
+  const head = verdict === 'refused' ? style.red(`doesn't match ${printableLine(protocol)}`) : style.yellow('undecided');
   const before = log
     .slice(0, log.indexOf(at as LogLine))
     .filter(({ node, event }) => node === at?.node && event !== 'send')
@@ -52,7 +54,8 @@ function textOf(
   const rows = before.map((line) =>
     `  line ${line.line}  ${line.node}  ${line.event} ${line.message || line.timer || line.operation}`.trimEnd(),
   );
-  return `${[`${at?.file}:${at?.line}: ${head}: ${why}`, ...(rows.length > 0 ? [`${at?.node} before:`, ...rows] : [])].join('\n')}\n`;
+  const context = rows.length > 0 ? [`${at?.node} before:`, ...rows].map(printableLine) : [];
+  return `${[`${printableLine(`${at?.file}:${at?.line}`)}: ${head}: ${printableLine(why ?? '')}`, ...context].join('\n')}\n`;
 }
 
 /** What a file says wrong, with its place. */
@@ -60,7 +63,7 @@ function reported<T>(file: string, read: () => T): T {
   try {
     return read();
   } catch (error) {
-    if (error instanceof RecordingError) throw new UsageError(`${file}${error.line === null ? '' : `:${error.line}`}: ${error.message}`);
+    if (error instanceof RecordingError) throw new UsageError(error.describe(file));
     throw error;
   }
 }

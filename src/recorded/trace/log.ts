@@ -39,14 +39,25 @@ function lineOf(file: string, entry: Entries, line: number): LogLine {
   const text = (name: string, isNeeded: boolean): string => {
     const datum = entry.get(name);
     const found = datum instanceof NumberText ? datum.text : nameOf(datum);
-    return found ?? (isNeeded ? fail(`the line has no \`${name}\``) : '');
+    if (found !== undefined || !isNeeded) return found ?? '';
+    return fail(
+      datum === undefined || datum === null
+        ? `the line has no \`${name}\``
+        : `\`${name}\` must be a text or a number, not \`${datumText(datum)}\``,
+    );
   };
   const entries = (name: string): Entries | null => {
     const datum = entry.get(name) ?? null;
     return datum === null || datum instanceof Entries ? datum : fail(`\`${name}\` must be an object, not \`${datumText(datum)}\``);
   };
   const number = (datum: Datum, name: string): number =>
-    datum instanceof NumberText ? Number(datum.text) : fail(`\`${name}\` must be numeric, not \`${datumText(datum)}\``);
+    datum instanceof NumberText && Number.isFinite(Number(datum.text))
+      ? Number(datum.text)
+      : fail(`\`${name}\` must be numeric, not \`${datumText(datum)}\``);
+  const draw = (datum: Datum): number => {
+    const value = number(datum, 'random');
+    return value >= 0 ? value : fail(`\`random\` must have numbers from 0 to 1, not ${value}`);
+  };
   const other = entry.pairs.find(([key]) => !known.includes(nameOf(key) ?? '') && isNear(nameOf(key) ?? ''));
   if (other) fail(`unknown entry \`${datumText(other[0])}\`; a line has ${known.join(', ')}`);
   const written = text('event', true);
@@ -68,7 +79,7 @@ function lineOf(file: string, entry: Entries, line: number): LogLine {
     id: text('id', isCall),
     result: entry.get('result'),
     state: entries('state'),
-    random: random === null ? null : (Array.isArray(random) ? random : [random]).map((each) => number(each, 'random')),
+    random: random === null ? null : (Array.isArray(random) ? random : [random]).map(draw),
     now: now === null ? null : number(now, 'now'),
   };
 }

@@ -5,7 +5,6 @@ import { drawsBesidesDelays, drawsThatMatter } from '../../explorer/timer-delays
 import type { ProtocolCode } from '../../model/code.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import { RecordingError } from '../calls.ts';
-import { nameOf } from '../datum.ts';
 import { Unfit } from '../typed.ts';
 import type { LogLine } from './log.ts';
 import { LogHost, type SentMessage } from './log-host.ts';
@@ -67,7 +66,17 @@ export function replay(
     nodes,
     system.nodes.map(({ name }) => name),
   );
+  for (const line of log) atLine(line, () => terms.validate(line));
   return new Replay(program, protocol, nodes, terms, hidden, log).run();
+}
+
+/** Reports a name or value that the protocol doesn't have as an error in this line of the log. */
+function atLine({ file, line }: LogLine, read: () => void): void {
+  try {
+    read();
+  } catch (error) {
+    throw error instanceof Unfit ? new RecordingError(error.message, line, file) : error;
+  }
 }
 
 class Replay {
@@ -110,13 +119,12 @@ class Replay {
     const result = { lines: this.log.length, at: null, why: null };
     for (const line of this.inCausalOrder()) {
       try {
-        this.follow(line);
+        atLine(line, () => this.follow(line));
       } catch (error) {
         const { steps } = this;
         const failed = { ...result, steps, at: line, why: (error as Error).message, assumed: [] };
         if (error instanceof Contradiction) return { ...failed, verdict: 'refused' };
         if (error instanceof Unsaid) return { ...failed, verdict: 'undecided' };
-        if (error instanceof Unfit) throw new RecordingError(error.message, line.line);
         throw error;
       }
     }
@@ -203,8 +211,9 @@ class Replay {
     const before = this.statesOf(node);
     const operation = this.terms.operationOf(line.id);
     if (!operation) throw new Contradiction(`${line.node} answers call ${line.id}, which the log doesn't show`);
-    const value = operation.result.kind === 'Unit' ? null : this.terms.typed.value(line.result, operation.result);
-    const said = this.terms.replyKey(line.id, this.program.fromValue(value, operation.result));
+    const { result } = operation;
+    const value = result.kind === 'Unit' ? this.program.fromValue(null, result) : this.terms.valueOf(line.result, result, 'result');
+    const said = this.terms.replyKey(line.id, value);
     const after = before.flatMap((candidate) => {
       const at = candidate.replies.indexOf(said);
       const { overtaken } = candidate;
@@ -376,13 +385,8 @@ class Replay {
     const instance = this.instances[node] as Instance;
     instance.restore(result.state);
     return line.state.pairs.flatMap(([key, datum]) => {
-      const index = this.terms.indexOf(
-        this.program.state.map(({ name }) => name),
-        nameOf(key) ?? '',
-        'state',
-      );
+      const { index, value: said } = this.terms.stateOf(key, datum);
       const { name, type, durable } = this.program.state[index] as Program['state'][number];
-      const said = this.program.fromValue(this.terms.typed.value(datum, type), type);
       const is = instance.read(index);
       if (this.program.canonical(said, type) === this.program.canonical(is, type)) return [];
       const since = before.changed.get(index);

@@ -1,7 +1,7 @@
 import type { CallHandle, PayloadInfo, Program } from '../../compiler/program.ts';
 import type { ProtocolCode } from '../../model/code.ts';
-import type { FieldType } from '../../model/types.ts';
-import { type Entries, nameOf } from '../datum.ts';
+import type { Type } from '../../model/types.ts';
+import { type Datum, type Entries, nameOf } from '../datum.ts';
 import { Typed, Unfit } from '../typed.ts';
 import type { LogLine } from './log.ts';
 import type { SentMessage } from './log-host.ts';
@@ -14,7 +14,7 @@ const endOfKey = /\0.*$/s;
 
 /** What a log calls things, in terms of the protocol and back. */
 export class Terms {
-  readonly typed: Typed;
+  private readonly typed: Typed;
   /** By its id in the log, a call's number and operation. */
   private readonly calls = new Map<string, { readonly id: number; readonly operation: number }>();
   private readonly callIds: string[] = [];
@@ -26,7 +26,11 @@ export class Terms {
     private readonly nodes: ReadonlyMap<string, number>,
     private readonly systemNames: readonly string[],
   ) {
-    this.typed = new Typed(protocol, (name) => this.nodeOf(name));
+    this.typed = new Typed(protocol, (name) => {
+      const node = nodes.get(name);
+      if (node === undefined) throw new Unfit(`has \`${name}\`, but the log has no lines of such a node`);
+      return node;
+    });
     for (const [name, node] of nodes) this.names.set(node, name);
   }
 
@@ -43,25 +47,57 @@ export class Terms {
   indexOf(names: readonly string[], name: string, what: string): number {
     const index = names.indexOf(name);
     if (index >= 0) return index;
-    const known = names.map((each) => `\`${each}\``).join(', ') || 'none';
-    throw new Unfit(`${this.protocol.name} has no ${what} \`${name}\`; it has ${known}`);
+    throw new Unfit(`${this.protocol.name} has no ${what} \`${name}\`; it has ${quoted(names)}`);
+  }
+
+  /**
+   * Checks a line's names and values against the protocol's declarations, before anything is replayed. The result of a reply is checked
+   * later, because its type depends on the call. Throws Unfit.
+   */
+  validate(line: LogLine): void {
+    const { event, timer, state } = line;
+    this.nodeOf(line.node);
+    if (event === 'send' || event === 'receive') this.messageOf(line);
+    else if (event === 'call') this.argumentsOf(line);
+    else if (event === 'timeout') this.indexOf(this.program.timers, timer, 'timer');
+    if (event !== 'send' && event !== 'reply') for (const [key, datum] of state?.pairs ?? []) this.stateOf(key, datum);
+  }
+
+  /** One entry of a line's `state`: the index of the variable, and the logged value. */
+  stateOf(key: Datum, datum: Datum): { readonly index: number; readonly value: unknown } {
+    const index = this.indexOf(namesOf(this.program.state), nameOf(key) ?? '', 'state');
+    const { name, type } = this.program.state[index] as Program['state'][number];
+    return { index, value: this.valueOf(datum, type, `state.${name}`) };
+  }
+
+  /** A logged value as the program holds it. An error names the `field` of the line. */
+  valueOf(datum: Datum | undefined, type: Type, field: string): unknown {
+    try {
+      return this.program.fromValue(this.typed.value(datum, type), type);
+    } catch (error) {
+      throw error instanceof Unfit ? new Unfit(`\`${field}\` ${error.message}`) : error;
+    }
   }
 
   messageOf(line: LogLine): Mail {
     const { messages } = this.program;
     const message = this.indexOf(namesOf(messages), line.message, 'message');
-    const payload = this.program.makeMessage(message, this.valuesOf(messages[message]?.fields ?? [], line.fields));
+    const payload = this.program.makeMessage(message, this.valuesOf(messages[message] as PayloadInfo, line.fields, 'fields'));
     const [from, to] = line.event === 'send' ? [line.node, line.peer] : [line.peer, line.node];
     return { from: this.nodeOf(from), to: this.nodeOf(to), message, payload };
   }
 
   callOf(line: LogLine): CallHandle {
-    const { operations } = this.program;
-    const operation = this.indexOf(namesOf(operations), line.operation, 'operation');
+    const { operation, values } = this.argumentsOf(line);
     const id = this.calls.get(line.id)?.id ?? this.callIds.push(line.id) - 1;
     this.calls.set(line.id, { id, operation });
-    const fields = this.program.makeOperation(operation, this.valuesOf(operations[operation]?.fields ?? [], line.fields));
-    return { id, operation, fields, client: -1 };
+    return { id, operation, fields: this.program.makeOperation(operation, values), client: -1 };
+  }
+
+  private argumentsOf(line: LogLine): { readonly operation: number; readonly values: readonly unknown[] } {
+    const { operations } = this.program;
+    const operation = this.indexOf(namesOf(operations), line.operation, 'operation');
+    return { operation, values: this.valuesOf(operations[operation] as PayloadInfo, line.fields, 'args') };
   }
 
   /** The operation that a call of the log is of. */
@@ -108,13 +144,17 @@ export class Terms {
       .replace(/[\w\u00a1-\uffff]+\[\d+\]/g, (name) => this.names.get(this.systemNames.indexOf(name)) ?? name);
   }
 
-  private valuesOf(fields: readonly FieldType[], given: Entries): readonly unknown[] {
+  private valuesOf({ name: owner, fields }: PayloadInfo, given: Entries, entry: 'fields' | 'args'): readonly unknown[] {
     const other = given.pairs.find(([key]) => !fields.some(({ name }) => name === nameOf(key)));
-    if (other) throw new Unfit(`there is no field \`${nameOf(other[0])}\``);
-    return fields.map(({ name, type }) => this.program.fromValue(this.typed.value(given.get(name), type), type));
+    if (other) throw new Unfit(`${owner} has no field \`${nameOf(other[0])}\`; it has ${quoted(namesOf(fields))}`);
+    return fields.map(({ name, type }) => this.valueOf(given.get(name), type, `${entry}.${name}`));
   }
 }
 
 function namesOf(words: readonly { readonly name: string }[]): readonly string[] {
   return words.map(({ name }) => name);
+}
+
+function quoted(names: readonly string[]): string {
+  return names.map((name) => `\`${name}\``).join(', ') || 'none';
 }
