@@ -1,0 +1,96 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { formatText } from '../../src/language/format/format.ts';
+import { nodeLibrary } from '../../src/language/node-library.ts';
+import { tokenize } from '../../src/language/syntax/lexer.ts';
+import { Workspace } from '../../src/language/workspace.ts';
+import { checkFile } from '../../src/pipeline/check.ts';
+import { samples } from '../language/samples.ts';
+import { fuzz, mutatedBytes, place } from '../support/mutations.ts';
+
+const uri = 'file:///a.dsys';
+const texts = Object.values(samples);
+const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
+
+function tokensOf(text: string) {
+  const { count, start, end } = tokenize(uri, text, 1000);
+  return Array.from({ length: count }, (_, at) => ({ start: start[at]!, end: end[at]!, word: text.slice(start[at], end[at]) }));
+}
+
+/** Whether the text could be formatted. If so, only white space has changed, and a second pass changes nothing. */
+function formatsInOnePass(text: string): boolean {
+  const once = formatText(uri, text);
+  if ('findings' in once) return false;
+  expect(once.text.replace(/\s/g, '')).toBe(text.replace(/\s/g, ''));
+  expect(formatText(uri, once.text)).toEqual(once);
+  return true;
+}
+
+function checkAndFormat(text: string): void {
+  workspace.setText(uri, text);
+  const outside = checkFile(workspace, uri).findings.filter(
+    ({ span }) => span.uri === uri && !(span.start >= 0 && span.start <= span.end && span.end <= text.length),
+  );
+  expect(outside).toEqual([]);
+  formatsInOnePass(text);
+}
+
+describe('a mutated specification is checked and formatted without an exception', () => {
+  it('bytes', () => fuzz(mutatedBytes(texts), 300, checkAndFormat));
+
+  // Most of these texts still parse, so they reach the type checker and the checks.
+  it('names, numbers and lines', () => {
+    const numbers = ['0', '-1', '1', '0.5', '1e308', '9007199254740993', '0s', '100%', '9999999d', 'none', '{}', '[]', '""', 'constructor'];
+    const edit = fc.tuple(fc.constantFrom('name', 'number', 'remove line', 'copy line'), place, place);
+    const mutated = fc.tuple(fc.constantFrom(...texts), fc.array(edit, { minLength: 1, maxLength: 3 })).map(([sample, edits]) =>
+      edits.reduce((text, [how, at, other]) => {
+        if (how === 'remove line' || how === 'copy line') {
+          const lines = text.split('\n');
+          return (
+            how === 'copy line'
+              ? lines.toSpliced(at % lines.length, 0, lines[other % lines.length]!)
+              : lines.toSpliced(at % lines.length, 1)
+          ).join('\n');
+        }
+        const tokens = tokensOf(text).filter(({ word }) => (how === 'name' ? /^[a-z]/i : /^\d/).test(word));
+        if (tokens.length === 0) return text;
+        const { start, end } = tokens[at % tokens.length]!;
+        return (
+          text.slice(0, start) + (how === 'name' ? tokens[other % tokens.length]!.word : numbers[other % numbers.length]) + text.slice(end)
+        );
+      }, sample),
+    );
+    fuzz(mutated, 300, checkAndFormat);
+  });
+});
+
+describe('one pass of the formatter is enough', () => {
+  it('with comments at random places', () => {
+    const space = fc.constantFrom('', ' ', '    ', '\t', '\n', '\n\n\n', '\n      ', '\r\n');
+    const comment = fc.constantFrom(
+      ...['// a\n', '//\n', '// 漢字  \n', `// ${'long '.repeat(20)}\n`, '/* a */', '/**/', '/** a */', '/* a // b */'],
+      ...['/* a\n * b\n */', '/**\n* a\n\n*/', '/* a\n     b\n c */', '/* a  \n\tb\n*/', '/*\n*/'],
+    );
+    // Comments interact where they are close to each other, so a group of them shares a stretch of a few tokens.
+    const group = fc.tuple(place, fc.array(fc.tuple(fc.nat(12), space, comment, space), { minLength: 1, maxLength: 5 }));
+    const commented = fc
+      .tuple(fc.constantFrom('', 'const size = 3', ...texts), fc.array(group, { minLength: 1, maxLength: 3 }))
+      .map(([text, groups]) => {
+        const gaps = [0, ...tokensOf(text).map(({ end }) => end)];
+        return groups
+          .flatMap(([first, comments]) =>
+            comments.map(([later, ...parts]) => ({ at: gaps[(first + later) % gaps.length]!, added: parts.join('') })),
+          )
+          .sort((a, b) => b.at - a.at)
+          .reduce((result, { at, added }) => result.slice(0, at) + (result[at - 1] === '/' ? ' ' : '') + added + result.slice(at), text);
+      });
+    // A line break is a syntax error in some places, such as before the arguments of a call.
+    fuzz(commented, 1000, (text) => fc.pre(formatsInOnePass(text)));
+  });
+
+  it('with a comment of several lines right behind code', () => {
+    expect(formatText(uri, 'const size = 3/* three,\n * for a majority\n */')).toEqual({
+      text: 'const size = 3 /* three,\n  * for a majority\n  */\n',
+    });
+  });
+});
