@@ -2,6 +2,7 @@ import type { Finding } from '../base/finding.ts';
 import { CannotExplore } from '../explorer/choices.ts';
 import type { Helpers } from '../explorer/crew.ts';
 import { explore } from '../explorer/explore.ts';
+import { fanOutObstacles } from '../explorer/fan-out.ts';
 import type { Journal } from '../explorer/journal.ts';
 import { obstaclesOf } from '../explorer/obstacles.ts';
 import { resultOf } from '../explorer/result.ts';
@@ -33,6 +34,9 @@ export function runExplorations(
   const obstacles: Finding[] = [];
   for (const exploration of wanted) {
     try {
+      const tooLarge = fanOutObstacles(system, programs, exploration);
+      obstacles.push(...tooLarge);
+      if (tooLarge.length > 0) continue;
       results.push(
         resultOf(
           system,

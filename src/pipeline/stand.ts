@@ -1,4 +1,5 @@
 import { CannotExplore } from '../explorer/choices.ts';
+import { fanOutObstacles } from '../explorer/fan-out.ts';
 import { obstaclesOf } from '../explorer/obstacles.ts';
 import { standAfter } from '../explorer/stand.ts';
 import type { Standing } from '../explorer/standing.ts';
@@ -17,6 +18,7 @@ export function standingIn(code: SystemCode, exploration: string, path: readonly
   const wanted = system?.explorations.find(({ name }) => name === exploration);
   if (!system || !wanted || 'code' in programs || obstaclesOf(system, wanted).length > 0) return null;
   try {
+    if (fanOutObstacles(system, programs, wanted).length > 0) return null;
     return standAfter(system, programs, wanted, path, stopsBefore);
   } catch (error) {
     if (error instanceof CannotExplore) return null;
