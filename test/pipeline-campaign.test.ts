@@ -143,7 +143,7 @@ describe('a campaign file', () => {
     expect(readCampaignFile(path).record.seeds).toBe(40);
   });
 
-  test('is refused when somebody has edited it, but for a last save that the disk may have lost', async () => {
+  test('is refused when somebody has edited it, but not for a last save that the disk has lost', async () => {
     const { path, ends } = await inTwoSteps();
     const whole = readFileSync(path);
     const begin = whole.indexOf('\n') + 1;
@@ -153,10 +153,11 @@ describe('a campaign file', () => {
       writeFileSync(path, bytes);
       return path;
     };
-    for (const at of [whole.indexOf('Flip'), begin + 9, begin + 20, (ends[0] as number) - 1]) {
+    for (const at of [whole.indexOf('Flip'), begin + 9, begin + 20, (ends[0] as number) - 1, whole.length - 9]) {
       expect(() => readCampaignFile(edited(at)), String(at)).toThrow(/was changed after dsys wrote it/);
     }
-    expect(readCampaignFile(edited(whole.length - 1)).record.seeds).toBe(20);
+    writeFileSync(path, Buffer.from(whole).fill(0, whole.length - 9));
+    expect(readCampaignFile(path).record.seeds).toBe(20);
   });
 
   test('is refused when it is none, or of a newer format', () => {

@@ -138,6 +138,8 @@ describe('imports point down the architecture', () => {
       'src/pipeline/threads-node.ts',
       'src/pipeline/early-thread.ts',
       'src/pipeline/optimizing.ts',
+      'src/pipeline/append-only-file.ts',
+      'src/pipeline/campaign-entry.ts',
       'src/pipeline/campaign-store.ts',
       'src/pipeline/search-file.ts',
       'src/language/node-library.ts',

@@ -2,8 +2,16 @@ import { renameSync, rmSync, statSync } from 'node:fs';
 import { scheduleText } from '../model/schedule-text.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { Schedule } from '../model/words/schedules.ts';
-import { type CampaignContent, CampaignFileError, type CampaignHeader, difference, shardText } from '../pipeline/campaign-file.ts';
-import { CampaignRecord, type Shard } from '../pipeline/campaign-record.ts';
+import {
+  BlankCampaignFile,
+  type CampaignContent,
+  CampaignFileError,
+  type CampaignHeader,
+  damagedCampaign,
+  difference,
+  shardText,
+} from '../pipeline/campaign-file.ts';
+import { CampaignRecord, SeedTwice, type Shard } from '../pipeline/campaign-record.ts';
 import { CampaignWriter, type ReadOptions, readCampaignFile, type StoredCampaign } from '../pipeline/campaign-store.ts';
 import { pathFrom, saysTheSame, sourcesOf, specificationOf } from './campaign-specification.ts';
 import type { Checker } from './checker.ts';
@@ -57,7 +65,7 @@ export class CampaignTarget {
     if (isSpecial(path)) throw new UsageError(`can't keep a campaign in \`${path}\`: it isn't a file`);
     this.lock = guarded(path, () => new FileLock(path));
     const header = headerOf(path, options);
-    const found = readCampaign(path);
+    const found = readCampaign(path, { allowsBlank: true });
     if (found) {
       const other =
         difference(found.header, header) ??
@@ -174,13 +182,19 @@ function guarded<Result>(path: string, act: () => Result): Result {
   }
 }
 
-/** What a campaign file holds; null when there is none. Throws SeedTwice if `into` has a seed of it already. */
-export function readCampaign(path: string, into?: ReadOptions): StoredCampaign | null {
+/**
+ * What a campaign file holds; null if there is no such file or, with `allowsBlank`, if it has no complete header. Throws SeedTwice if the
+ * given record has one of its seeds already.
+ */
+export function readCampaign(path: string, options: ReadOptions & { readonly allowsBlank?: boolean } = {}): StoredCampaign | null {
   try {
-    return readCampaignFile(path, into);
+    return readCampaignFile(path, options);
   } catch (error) {
-    if (error instanceof CampaignFileError)
-      throw new UsageError(`\`${path}\` ${error.message}${error.isCampaign ? '' : '; name another file'}`);
+    if (error instanceof BlankCampaignFile && options.allowsBlank) return null;
+    if (error instanceof CampaignFileError) throw new UsageError(`\`${path}\` ${error.message}`);
+    if (error instanceof SeedTwice && !options.record) {
+      throw new UsageError(`\`${path}\` ${damagedCampaign(`is damaged: it holds seed ${error.seed} twice`).message}`);
+    }
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return null;
     if (code === undefined) throw error;

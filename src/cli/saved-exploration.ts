@@ -1,43 +1,46 @@
-import { createHash } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { RunningCode } from '../model/running-code.ts';
-import type { SystemCode } from '../model/system-code.ts';
-import type { Value } from '../model/values.ts';
-import type { SavedSearch } from '../pipeline/saved-search.ts';
+import { CannotResume, type ResumeRefusal, type SavedSearch } from '../pipeline/saved-search.ts';
 import { findSaved, removeSaved } from '../pipeline/search-file.ts';
-import { UsageError } from './exit-code.ts';
+import { Stopped, UsageError } from './exit-code.ts';
+import { checkOrigin, originOf, type WantedExploration } from './exploration-origin.ts';
 import { FileLock } from './file-lock.ts';
-import { buildName } from './queue/batches.ts';
 import { reason } from './reason.ts';
 
 /** An exploration's own part of the folder that `--resume` names. */
 export class SavedExploration {
-  readonly saved: SavedSearch;
-  private readonly lock: FileLock;
+  private constructor(
+    readonly saved: SavedSearch,
+    private readonly lock: FileLock,
+  ) {}
 
-  /** Throws UsageError where there is another exploration, or somebody else is at it. */
-  constructor(parent: string, code: SystemCode, exploration: string, constants: Readonly<Record<string, Value>>) {
-    const folder = join(parent, `${code.name}.${exploration}`);
-    const meaning = JSON.stringify([buildName(), new RunningCode(code).meaning, exploration, constants]);
-    let saved: SavedSearch | null;
+  /** Throws UsageError if the saved files cannot be resumed or another process uses them, and Stopped after Ctrl-C. */
+  static async open(parent: string, wanted: WantedExploration, signal: AbortSignal): Promise<SavedExploration> {
+    const folder = join(parent, `${wanted.code.name}.${wanted.exploration}`);
+    let lock: FileLock | null = null;
     try {
       mkdirSync(folder, { recursive: true });
-      this.lock = new FileLock(folder);
-      saved = findSaved(folder, createHash('sha256').update(meaning).digest('hex'));
+      lock = new FileLock(folder);
+      const saved = await findSaved(folder, originOf(wanted), { check: (stored) => checkOrigin(stored, wanted), signal });
+      return new SavedExploration(saved, lock);
     } catch (error) {
+      lock?.release();
+      if (signal.aborted) throw new Stopped();
+      if (error instanceof CannotResume) throw refused(folder, error.refusal);
       throw error instanceof UsageError ? error : new UsageError(`can't save the exploration in \`${folder}\`: ${reason(error)}`);
     }
-    if (!saved) {
-      this.lock.release();
-      throw new UsageError(`\`${folder}\` has an exploration of another text or by another dsys; remove it, or name another folder`);
-    }
-    this.saved = saved;
   }
 
-  /** `isOver`: nothing is left to go on with. */
-  close(isOver: boolean): void {
-    if (isOver) removeSaved(this.saved);
+  /** Removes the files only if the exploration has an answer. Throws UsageError if the workers could not resume from them. */
+  close(isFinished: boolean, refusal?: ResumeRefusal): void {
+    if (isFinished) removeSaved(this.saved.folder);
     this.lock.release();
+    if (refusal) throw refused(this.saved.folder, refusal);
   }
+}
+
+function refused(folder: string, { reason: why, remedy }: ResumeRefusal): UsageError {
+  const advice =
+    remedy === null ? 'To start again, remove the folder or name another one' : `${remedy}, or remove the folder to start again`;
+  return new UsageError(`can't resume the exploration in \`${folder}\`: ${why}. The saved files are unchanged. ${advice}`);
 }

@@ -41,6 +41,23 @@ export interface Journal {
   write(part: SavedPart): void;
 }
 
+export interface ResumeRefusal {
+  /** Completes the sentence "can't resume the exploration: …". */
+  readonly reason: string;
+  /** How the user can keep the saved work, as a sentence without its full stop; null if it is lost. */
+  readonly remedy: string | null;
+}
+
+/** The saved states are damaged, or are not valid for this exploration. */
+export class CannotResume extends Error {
+  readonly refusal: ResumeRefusal;
+
+  constructor(reason: string, remedy: string | null = null) {
+    super(reason);
+    this.refusal = { reason, remedy };
+  }
+}
+
 /** The same as a share of those that there are. */
 const statesShare = 1 / 16;
 

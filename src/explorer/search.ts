@@ -2,7 +2,7 @@ import { TooManyParts } from './automata.ts';
 import type { Helpers } from './crew.ts';
 import { Endless } from './endless.ts';
 import type { Failure } from './host.ts';
-import { isWorthSaving, type Journal, Lessons, lessonsIn, type Progress } from './journal.ts';
+import { CannotResume, isWorthSaving, type Journal, Lessons, lessonsIn, type Progress } from './journal.ts';
 import type { World } from './next-state.ts';
 import { Look, Offers } from './offers.ts';
 import { hashOf, PackedState } from './packed-state.ts';
@@ -161,7 +161,8 @@ export class Search extends Endless implements Sharing {
   /** Saves what came since the last time, once that is worth it. */
   private save(journal: Journal, lessons: Lessons, state: number, levelEnd: number): void {
     const { limits, saved, share, states, store } = this;
-    if (!isWorthSaving(journal, saved, states)) return;
+    // A search that is over may hold a failure, whose source position would be stale after an edit of comments.
+    if (this.isOver || !isWorthSaving(journal, saved, states)) return;
     const records = new Outbox();
     if (share) share.write(saved, records);
     else if (journal.writes) {
@@ -227,7 +228,9 @@ export class Search extends Endless implements Sharing {
 
   private goOnFrom(last: Progress): void {
     const { automata, questions, world } = this;
-    if (last.numbers !== automata.size + world.log.size) throw new Error('the saved exploration is of another one');
+    if (last.numbers !== automata.size + world.log.size) {
+      throw new CannotResume('replaying the saved steps gives different states with this dsys', 'Finish it with the dsys that saved it');
+    }
     ({ depth: this.depth, flying: this.flying, soundDepth: this.soundDepth, transitions: this.transitions } = last);
     this.staleSince = last.staleSince ?? Number.POSITIVE_INFINITY;
     this.foundBefore(last.found);

@@ -1,6 +1,7 @@
 import type { Finding } from '../base/finding.ts';
 import type { CardSection } from '../card/section.ts';
 import type { ResilienceCard } from '../checks/resilience.ts';
+import type { ResumeRefusal } from '../explorer/journal.ts';
 import type { System } from '../model/system.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { Value } from '../model/values.ts';
@@ -136,4 +137,6 @@ export interface RunReport {
   /** Findings that kept a scenario from running at all (a `vary` value that cannot be expanded). */
   readonly findings: readonly Finding[];
   readonly stopped: 'no' | 'limit' | 'cancelled';
+  /** Why the saved exploration of the request could not be resumed. */
+  readonly resumeRefusal?: ResumeRefusal;
 }

@@ -45,15 +45,20 @@ export const campaignFormat = 'dsys-campaign';
 /** Versions 1 and 2 are JSON lines, see `old-campaign-file.ts`. */
 export const campaignVersion = 3;
 
-/** Why a file is not the campaign file that it should be: what follows the file's name in a sentence. */
-export class CampaignFileError extends Error {
-  constructor(
-    message: string,
-    /** Whether it is a campaign file at all, which nobody misses. */
-    readonly isCampaign = true,
-  ) {
-    super(message);
+/** Why a file cannot be read as a campaign, and what to do about it. The message follows the file's name in a sentence. */
+export class CampaignFileError extends Error {}
+
+/** The file is empty, or a crash interrupted the writing of its header. It holds no seeds, so it is safe to replace. */
+export class BlankCampaignFile extends CampaignFileError {
+  constructor() {
+    super('is not a campaign file yet: it holds no complete save; run its seeds again');
   }
+}
+
+/** `intactBytes`: the length of the complete saves before the damage, if the campaign can continue from them. */
+export function damagedCampaign(what = 'is damaged or was changed after dsys wrote it', intactBytes?: number): CampaignFileError {
+  const keep = intactBytes === undefined ? '' : ` truncate it to ${intactBytes} bytes to keep the seeds before the damage,`;
+  return new CampaignFileError(`${what}; restore it from a backup,${keep} or delete it and run its seeds again`);
 }
 
 /** What, besides the code, keeps two files from being of one campaign: a sentence's end; null when nothing does. Shards may differ. */

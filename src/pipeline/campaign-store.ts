@@ -1,9 +1,18 @@
-import { createHash } from 'node:crypto';
-import { closeSync, fdatasyncSync, fstatSync, ftruncateSync, openSync, readSync, statSync, writeSync } from 'node:fs';
+import { closeSync, fdatasyncSync, fstatSync, ftruncateSync, openSync, statSync, writeSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { CoverageData } from '../simulator/coverage.ts';
 import type { LostSeed } from '../simulator/lost-seeds.ts';
-import { type CampaignContent, CampaignFileError, type CampaignHeader, campaignFormat, campaignVersion } from './campaign-file.ts';
+import { firstLineOf, headerLine, isTornHeader, readAt, verifiedFields, writtenLength } from './append-only-file.ts';
+import { type EntryIndex, entryStart, readEntry } from './campaign-entry.ts';
+import {
+  BlankCampaignFile,
+  type CampaignContent,
+  CampaignFileError,
+  type CampaignHeader,
+  campaignFormat,
+  campaignVersion,
+  damagedCampaign,
+} from './campaign-file.ts';
 import { type BlockPlace, blockSeedsMost, CampaignRecord, type StoredBlock, storedBlock } from './campaign-record.ts';
 import { readOldCampaign } from './old-campaign-file.ts';
 import { BlockError, SeedBlock, SeedBlockBuilder } from './seed-block.ts';
@@ -13,21 +22,6 @@ import { seedsInOrder } from './seeds-in-order.ts';
  * Campaign files: a line with the header, then entries that are only ever appended. Each entry is one save with all that was
  * new, so a file that was cut off anywhere holds all saves before. Documented in docs/formats.md.
  */
-
-/** Two lengths and a checksum. */
-const entryHead = 16;
-const headerMost = 256 * 1024 * 1024;
-
-/** What an entry says of the blocks behind it, and what is new besides. */
-interface EntryIndex {
-  readonly blocks: readonly { readonly variant: string; readonly first: number; readonly last: number; readonly length: number }[];
-  /** By variant: counts to add to those before. */
-  readonly coverage?: Readonly<Record<string, CoverageData>>;
-  /** By variant: all that are lost by now. */
-  readonly lost?: Readonly<Record<string, readonly LostSeed[]>>;
-  /** All seeds before it are in order, and there are no others. */
-  readonly isSorted?: true;
-}
 
 export interface StoredCampaign extends CampaignContent {
   /** Where the next entry goes; null for a file of an older version, to which nothing is appended. */
@@ -46,57 +40,60 @@ export interface ReadOptions {
 export function readCampaignFile(file: string, { record = new CampaignRecord(), check = () => {} }: ReadOptions = {}): StoredCampaign {
   const fd = openSync(file, 'r');
   try {
-    const { size } = fstatSync(fd);
-    const line = firstLine(fd, size);
-    const head = headOf(line);
-    if (head?.format !== campaignFormat) throw new CampaignFileError('is not a campaign file', false);
-    if (head.version === 1 || head.version === 2) {
-      return { header: readOldCampaign(linesOf(fd), head.version, { record, check }), record, end: null, isSorted: false };
+    const written = writtenLength(fd);
+    const line = firstLineOf(fd, written);
+    if (isTornHeader(line, campaignFormat)) throw new BlankCampaignFile();
+    const { fields, end: start } = line;
+    if (fields?.format !== campaignFormat || start === null) {
+      const isOurs = line.text.startsWith(`{"format":"${campaignFormat}"`);
+      throw isOurs ? damagedCampaign() : new CampaignFileError('is not a campaign file; name another file');
     }
-    if (head.version !== campaignVersion) {
-      throw new CampaignFileError(`was written by a newer dsys (format ${String(head.version)}, this one reads up to ${campaignVersion})`);
+    const { version } = fields;
+    if (version === 1 || version === 2) {
+      return { header: readOldCampaign(() => linesOf(fd, written), version, { record, check }), record, end: null, isSorted: false };
     }
-    const { format: _1, version: _2, checksum, ...rest } = head;
-    if (checksum !== checksumOf(JSON.stringify(rest)).toString('hex')) throw changed();
-    const header = rest as unknown as CampaignHeader;
+    if (typeof version === 'number' && version > campaignVersion) {
+      throw new CampaignFileError(`was written by a newer dsys (format ${version}, this one reads up to ${campaignVersion}); upgrade dsys`);
+    }
+    const header = verifiedFields(fields) as CampaignHeader | null;
+    if (version !== campaignVersion || !header) throw damagedCampaign();
     check(header);
-    return { header, record, ...readEntries(fd, file, Buffer.byteLength(line) + 1, record) };
+    return { header, record, ...readEntries({ fd, file, start, written }, header, record) };
   } finally {
     closeSync(fd);
   }
 }
 
-const changed = (): CampaignFileError => new CampaignFileError('was changed after dsys wrote it');
-
-function readEntries(fd: number, file: string, start: number, record: CampaignRecord): Pick<StoredCampaign, 'end' | 'isSorted'> {
-  const { size } = fstatSync(fd);
+function readEntries(
+  { fd, file, start, written }: { readonly fd: number; readonly file: string; readonly start: number; readonly written: number },
+  header: CampaignHeader,
+  record: CampaignRecord,
+): Pick<StoredCampaign, 'end' | 'isSorted'> {
   const lost = new Map<string, readonly LostSeed[]>();
+  const checksums = new Set<string>();
   let isSorted = false;
+  // A sorted file has the coverage of all its seeds in its last entry, so these seeds are useless without that entry.
+  let lacksCoverage = false;
   let end = start;
-  while (size - end >= entryHead) {
-    const head = read(fd, end, entryHead);
-    const [indexLength, length] = [head.readUInt32LE(0), head.readUInt32LE(4)];
-    const next = end + entryHead + indexLength + length;
-    // A save that was cut off.
-    if (next > size) break;
-    const content = read(fd, end + entryHead, indexLength + length);
-    if (!checksumOf(content).equals(head.subarray(8))) {
-      // The disk never got the last save if the power failed.
-      if (next === size) break;
-      throw changed();
+  for (let entry = readEntry(fd, end, written); entry !== 'torn'; entry = readEntry(fd, end, written)) {
+    if (entry === 'corrupt' || checksums.has(entry.checksum)) throw damagedCampaign(undefined, lacksCoverage ? undefined : end);
+    const { index, blocks } = entry;
+    const coverage = Object.entries(index.coverage ?? {});
+    // Only an entry that lists nothing but lost seeds can rightly occur twice.
+    if (index.blocks.length > 0 || coverage.length > 0 || index.isSorted) checksums.add(entry.checksum);
+    let at = 0;
+    for (const { variant, length } of index.blocks) {
+      const block = new SeedBlock(inflateRawSync(blocks.subarray(at, at + length)));
+      record.part(variant).addStored(block, { file, offset: entry.end - blocks.length + at, length });
+      at += length;
     }
-    const index = JSON.parse(inflateRawSync(content.subarray(0, indexLength)).toString()) as EntryIndex;
-    let at = indexLength;
-    for (const { variant, length: blockLength } of index.blocks) {
-      const block = new SeedBlock(inflateRawSync(content.subarray(at, at + blockLength)));
-      record.part(variant).addStored(block, { file, offset: end + entryHead + at, length: blockLength });
-      at += blockLength;
-    }
-    for (const [variant, coverage] of Object.entries(index.coverage ?? {})) record.part(variant).cover(coverage);
+    for (const [variant, counts] of coverage) record.part(variant).cover(counts);
     for (const [variant, all] of Object.entries(index.lost ?? {})) lost.set(variant, all);
     isSorted = index.isSorted ?? false;
-    end = next;
+    lacksCoverage = header.coverage && !isSorted && (lacksCoverage || index.coverage === undefined);
+    end = entry.end;
   }
+  if (lacksCoverage) throw damagedCampaign('is cut short and has lost the coverage of its seeds');
   // Those that were run later on are lost no more.
   for (const [variant, all] of lost) record.part(variant).lost.push(...all.filter(({ seed }) => !record.part(variant).seeds.has(seed)));
   return { end, isSorted };
@@ -115,10 +112,8 @@ export class CampaignWriter {
 
   /** Begins a file, or empties it. `name`: what it will be called later. */
   static create(file: string, header: CampaignHeader, name = file): CampaignWriter {
-    const checksum = checksumOf(JSON.stringify(header)).toString('hex');
-    const line = Buffer.from(`${JSON.stringify({ format: campaignFormat, version: campaignVersion, ...header, checksum })}\n`);
     const writer = new CampaignWriter(name, openSync(file, 'w'), 0);
-    writer.write([line]);
+    writer.write([Buffer.from(headerLine(campaignFormat, campaignVersion, header))]);
     return writer;
   }
 
@@ -203,16 +198,9 @@ export class CampaignWriter {
   ): BlockPlace[] {
     const packed = blocks.map(({ block }) => deflateRawSync(block.content as Uint8Array, { level: 1 }));
     const listed = blocks.map(({ variant, block: { first, last } }, at) => ({ variant, first, last, length: packed[at]?.length ?? 0 }));
-    const index = deflateRawSync(JSON.stringify({ blocks: listed, ...rest } satisfies EntryIndex));
-    const head = Buffer.alloc(entryHead);
-    head.writeUInt32LE(index.length, 0);
-    head.writeUInt32LE(
-      packed.reduce((sum, { length }) => sum + length, 0),
-      4,
-    );
-    checksumOf(index, ...packed).copy(head, 8);
-    let offset = this.end + entryHead + index.length;
-    this.write([head, index, ...packed]);
+    const start = entryStart({ blocks: listed, ...rest }, packed);
+    let offset = this.end + start.length;
+    this.write([start, ...packed]);
     return packed.map(({ length }) => {
       offset += length;
       return { file: this.file, offset: offset - length, length };
@@ -239,19 +227,13 @@ export function openBlock({ content }: StoredBlock): SeedBlock {
   if (content instanceof Uint8Array) return new SeedBlock(content);
   const fd = openSync(content.file, 'r');
   try {
-    return new SeedBlock(inflateRawSync(read(fd, content.offset, content.length)));
+    return new SeedBlock(inflateRawSync(readAt(fd, content.offset, content.length)));
   } catch (error) {
-    if (error instanceof BlockError) throw changed();
+    if (error instanceof BlockError || (error as NodeJS.ErrnoException).code?.startsWith('Z_')) throw damagedCampaign();
     throw error;
   } finally {
     closeSync(fd);
   }
-}
-
-function checksumOf(...parts: readonly (Uint8Array | string)[]): Buffer {
-  const hash = createHash('sha256');
-  for (const part of parts) hash.update(part);
-  return hash.digest().subarray(0, 8);
 }
 
 /** Which run came first leaves no trace. */
@@ -259,47 +241,12 @@ function ordered(coverage: CoverageData): CoverageData {
   return { ...coverage, faults: Object.fromEntries(Object.entries(coverage.faults).toSorted(([a], [b]) => (a < b ? -1 : 1))) };
 }
 
-function read(fd: number, from: number, length: number): Buffer {
-  const bytes = Buffer.alloc(length);
-  for (let done = 0; done < length; ) {
-    const count = readSync(fd, bytes, done, length - done, from + done);
-    if (count === 0) throw changed();
-    done += count;
-  }
-  return bytes;
-}
-
-function headOf(line: string): Record<string, unknown> | null {
-  try {
-    const value: unknown = JSON.parse(line);
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : null;
-  } catch {
-    return null;
-  }
-}
-
-/** The line with the header, which holds the specification's text; not a whole file without a line's end. */
-function firstLine(fd: number, size: number): string {
-  const parts: Buffer[] = [];
-  const step = 64 * 1024;
-  for (let from = 0; from < Math.min(size, headerMost); from += step) {
-    const part = read(fd, from, Math.min(step, size - from));
-    const end = part.indexOf('\n');
-    parts.push(end < 0 ? part : part.subarray(0, end));
-    if (end >= 0) break;
-    // Not a campaign file, so there is no need to read on.
-    if (from === 0 && part[0] !== '{'.charCodeAt(0)) break;
-  }
-  return Buffer.concat(parts).toString();
-}
-
 /** The lines of a text file, each without its end; an end that is missing gives an empty line. */
-function* linesOf(fd: number): Generator<string> {
-  const { size } = fstatSync(fd);
+function* linesOf(fd: number, size: number): Generator<string> {
+  const chunkBytes = 1024 * 1024;
   let rest: Buffer[] = [];
-  for (let from = 0; from < size; ) {
-    const part = read(fd, from, Math.min(1024 * 1024, size - from));
-    from += part.length;
+  for (let from = 0; from < size; from += chunkBytes) {
+    const part = readAt(fd, from, Math.min(chunkBytes, size - from));
     let at = 0;
     for (let end = part.indexOf('\n'); end >= 0; end = part.indexOf('\n', at)) {
       yield Buffer.concat([...rest, part.subarray(at, end)]).toString();

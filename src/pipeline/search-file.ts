@@ -1,59 +1,105 @@
-import { createHash } from 'node:crypto';
-import { closeSync, existsSync, fstatSync, ftruncateSync, openSync, readdirSync, readSync, rmdirSync, rmSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fdatasyncSync,
+  ftruncateSync,
+  openSync,
+  readdirSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from 'node:fs';
 import { join } from 'node:path';
-import type { Journal, Progress, SavedPart } from '../explorer/journal.ts';
-import type { SavedSearch } from './saved-search.ts';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { CannotResume, type Journal, type SavedPart } from '../explorer/journal.ts';
+import { inOrder } from '../explorer/records.ts';
+import { checksumOf, firstLineOf, headerLine, isTornHeader, readAt, verifiedFields, writtenLength } from './append-only-file.ts';
+import { explorationFormat, explorationVersion, type SavedSearch, type SearchOrigin } from './saved-search.ts';
+import { encodePart, readPart } from './search-part.ts';
 
-/*
- * A file for each search of an exploration, named by its number. It begins with what names the exploration; then come parts: their size,
- * a JSON head with the lengths of what follows, that, and a checksum. What a kill has cut off is left out.
- */
+/* Each search of an exploration has a file that is named by its number: a header, then appended parts. Documented in docs/formats.md. */
 
-const identityBytes = 64;
-const sumBytes = 8;
-/** Numbers before a part: bytes of all of it, and of its head. */
-const prefixBytes = 16;
+/** Version 1 begins with a SHA-256 in hexadecimal instead of a header. */
+const digestBytes = 64;
 
-interface Head {
-  readonly progress: Progress;
-  /** Words of the lessons, then of each stream of states. */
-  readonly lengths: readonly number[];
+/** The origin that a file states; of version 1, only its digest. */
+export type StoredOrigin = SearchOrigin | string;
+
+export interface FindOptions {
+  /** Throws if the file belongs to another exploration. */
+  readonly check: (stored: StoredOrigin) => void;
+  /** Verifying gigabytes takes seconds. Once this is aborted, the promise rejects. */
+  readonly signal?: AbortSignal;
 }
 
-/** What there is in a folder; null where it is of another exploration. */
-export function findSaved(folder: string, identity: string): SavedSearch | null {
-  const searches = searchesIn(folder);
-  const none: SavedSearch = { folder, identity, search: -1, bytes: 0 };
-  // The last one may have nothing whole yet.
-  for (const search of searches.sort((a, b) => b - a)) {
+/** Finds and verifies the latest search in a folder, and changes nothing. Throws CannotResume and errors of the file system. */
+export async function findSaved(folder: string, origin: SearchOrigin, { check, signal }: FindOptions): Promise<SavedSearch> {
+  // The latest search may not have a complete part yet.
+  for (const search of searchesIn(folder).sort((a, b) => b - a)) {
+    if (!statSync(pathOf(folder, search)).isFile()) throw new CannotResume(`\`${nameOf(search)}\` is not a file`);
     const file = openSync(pathOf(folder, search), 'r');
     try {
-      const { size } = fstatSync(file);
-      if (size < identityBytes) continue;
-      if (read(file, 0, identityBytes).toString() !== identity) return null;
-      let bytes = identityBytes;
-      while (bytes + prefixBytes <= size) {
-        const end = bytes + read(file, bytes, prefixBytes).readDoubleLE(0);
-        if (!(end <= size)) break;
-        bytes = end;
+      const written = writtenLength(file);
+      const header = readHeader(file, written, search);
+      if (!header) continue;
+      const { stored, start, salt } = header;
+      check(stored);
+      let bytes = start;
+      let states = 0;
+      for (let read = readPart(file, bytes, written, salt); read !== 'torn'; read = readPart(file, bytes, written, salt)) {
+        if (read === 'corrupt') throw corrupt(search, bytes);
+        // States are numbered consecutively, which exposes parts that are duplicated, missing or out of order.
+        for (const { offset } of inOrder(read.part.states)) if (offset !== states++) throw corrupt(search, bytes);
+        bytes = read.end;
+        await nextTurn(undefined, { signal });
       }
-      if (bytes > identityBytes) return { ...none, search, bytes };
+      if (bytes > start) return { folder, origin, search, start, bytes, salt };
     } finally {
       closeSync(file);
     }
   }
-  return none;
+  return { folder, origin, search: -1, start: 0, bytes: 0, salt: '' };
+}
+
+/** Null if a crash interrupted the writing of the header. */
+function readHeader(
+  file: number,
+  written: number,
+  search: number,
+): (Pick<SavedSearch, 'start' | 'salt'> & { stored: StoredOrigin }) | null {
+  const digest = readAt(file, 0, Math.min(written, digestBytes)).toString();
+  if (/^[0-9a-f]*$/.test(digest)) return digest.length < digestBytes ? null : { stored: digest, start: digestBytes, salt: '' };
+  const line = firstLineOf(file, written);
+  if (isTornHeader(line, explorationFormat)) return null;
+  const { fields, end } = line;
+  if (fields?.format !== explorationFormat || end === null) throw corrupt(search, 0);
+  if (typeof fields.version === 'number' && fields.version > explorationVersion) {
+    throw new CannotResume(`a newer dsys saved it (format ${fields.version}; this dsys reads up to format ${explorationVersion})`);
+  }
+  const header = verifiedFields(fields) as (SearchOrigin & { readonly search: number }) | null;
+  if (fields.version !== explorationVersion || header?.search !== search) throw corrupt(search, 0);
+  return { stored: header, start: end, salt: saltOf(`${line.text}\n`) };
+}
+
+function corrupt(search: number, intactBytes: number): CannotResume {
+  const name = nameOf(search);
+  if (intactBytes === 0) return new CannotResume(`the header of \`${name}\` is damaged`, 'Restore the file from a backup');
+  return new CannotResume(
+    `\`${name}\` is damaged after its first ${intactBytes} bytes`,
+    `Truncate the file to ${intactBytes} bytes to continue from there`,
+  );
 }
 
 /** Removes all that was saved, and the folder if nothing else is in it. */
-export function removeSaved({ folder }: SavedSearch): void {
+export function removeSaved(folder: string): void {
   for (const search of searchesIn(folder)) rmSync(pathOf(folder, search), { force: true });
   if (existsSync(folder) && readdirSync(folder).length === 0) rmdirSync(folder);
 }
 
 function searchesIn(folder: string): number[] {
   const names = existsSync(folder) ? readdirSync(folder) : [];
-  return names.flatMap((name) => /^(\d+)\.search$/.exec(name)?.[1] ?? []).map(Number);
+  return names.flatMap((name) => /^(0|[1-9]\d*)\.search$/.exec(name)?.[1] ?? []).map(Number);
 }
 
 /** Saves an exploration. `writes`: whether this worker does. */
@@ -61,6 +107,7 @@ export class SearchFile implements Journal {
   readonly statesLeast: number = 50_000;
   private search = -1;
   private file: number | null = null;
+  private salt = '';
   private isFailing = false;
 
   constructor(
@@ -82,55 +129,45 @@ export class SearchFile implements Journal {
     if (this.search < this.saved.search || this.isFailing) return;
     try {
       this.file ??= this.open();
-      const arrays = [part.lessons, ...part.states];
-      const head = Buffer.from(JSON.stringify({ progress: part.progress, lengths: arrays.map(({ length }) => length) } satisfies Head));
-      const content = [head, ...arrays.map(({ buffer, byteOffset, byteLength }) => Buffer.from(buffer, byteOffset, byteLength))];
-      const prefix = Buffer.alloc(prefixBytes);
-      prefix.writeDoubleLE(
-        content.reduce((sum, { length }) => sum + length, prefixBytes + sumBytes),
-        0,
-      );
-      prefix.writeDoubleLE(head.length, 8);
-      for (const each of [prefix, ...content, sumOf(content)]) writeAll(this.file, each);
+      for (const each of encodePart(part, this.salt)) writeAll(this.file, each);
+      this.sync(this.file);
     } catch (error) {
       this.isFailing = true;
       this.onTrouble(error instanceof Error ? error.message : String(error));
     }
   }
 
+  /** Without this, a power failure could tear earlier parts as well as the last one. */
+  protected sync(file: number): void {
+    fdatasyncSync(file);
+  }
+
   private open(): number {
-    const { folder, identity, search, bytes } = this.saved;
+    const { folder, origin, search, bytes, salt } = this.saved;
     if (this.search === search) {
       const file = openSync(pathOf(folder, search), 'r+');
       ftruncateSync(file, bytes);
       closeSync(file);
+      this.salt = salt;
       return openSync(pathOf(folder, search), 'a');
     }
     const file = openSync(pathOf(folder, this.search), 'w');
-    writeAll(file, Buffer.from(identity));
+    const header = headerLine(explorationFormat, explorationVersion, { ...origin, search: this.search });
+    writeAll(file, Buffer.from(header));
+    this.sync(file);
+    this.salt = saltOf(header);
     return file;
   }
 
   private *parts(): Generator<SavedPart> {
-    const { folder, search, bytes } = this.saved;
+    const { folder, search, start, bytes, salt } = this.saved;
     const file = openSync(pathOf(folder, search), 'r');
     try {
-      for (let at = identityBytes; at < bytes; ) {
-        const prefix = read(file, at, prefixBytes);
-        const size = prefix.readDoubleLE(0);
-        const content = read(file, at + prefixBytes, size - prefixBytes - sumBytes);
-        if (!read(file, at + size - sumBytes, sumBytes).equals(sumOf([content]))) throw new Error(`${pathOf(folder, search)} is damaged`);
-        const headBytes = prefix.readDoubleLE(8);
-        const { progress, lengths } = JSON.parse(content.toString('utf8', 0, headBytes)) as Head;
-        let from = headBytes;
-        const [lessons = new Int32Array(0), ...states] = lengths.map((length) => {
-          // A copy, so that words begin where they may.
-          const words = new Int32Array(Uint8Array.from(content.subarray(from, from + 4 * length)).buffer);
-          from += 4 * length;
-          return words;
-        });
-        yield { progress, lessons, states };
-        at += size;
+      for (let at = start; at < bytes; ) {
+        const read = readPart(file, at, bytes, salt);
+        if (typeof read === 'string') throw corrupt(search, at);
+        yield read.part;
+        at = read.end;
       }
     } finally {
       closeSync(file);
@@ -138,23 +175,9 @@ export class SearchFile implements Journal {
   }
 }
 
-const pathOf = (folder: string, search: number): string => join(folder, `${search}.search`);
-
-function sumOf(content: readonly Buffer[]): Buffer {
-  const hash = createHash('sha256');
-  for (const each of content) hash.update(each);
-  return hash.digest().subarray(0, sumBytes);
-}
-
-function read(file: number, from: number, length: number): Buffer {
-  const buffer = Buffer.alloc(length);
-  for (let at = 0; at < length; ) {
-    const count = readSync(file, buffer, at, length - at, from + at);
-    if (count === 0) throw new Error('the file of a saved exploration ends too early');
-    at += count;
-  }
-  return buffer;
-}
+const nameOf = (search: number): string => `${search}.search`;
+const pathOf = (folder: string, search: number): string => join(folder, nameOf(search));
+const saltOf = (header: string): string => checksumOf(header).toString('hex');
 
 function writeAll(file: number, content: Buffer): void {
   for (let at = 0; at < content.length; ) at += writeSync(file, content, at);

@@ -1,6 +1,7 @@
 import { openBlock } from '#open-block';
 import { SearchFile } from '#search-file';
 import { serveThread } from '#threads';
+import { CannotResume } from '../explorer/journal.ts';
 import { RunningCode } from '../model/running-code.ts';
 import { addCoverage, type CoverageData } from '../simulator/coverage.ts';
 import { reachedLimit } from '../simulator/judged-seed.ts';
@@ -165,8 +166,10 @@ class SimulationWorker {
       const report = runExplorations(asked, shouldStop, this.system(campaign, request.constants));
       this.tell(isHelper ? { kind: 'helped' } : { kind: 'explored', report });
     } catch (error) {
-      if (!(error instanceof Dismissed)) throw error;
-      this.tell({ kind: 'helped' });
+      if (error instanceof CannotResume && !isHelper) {
+        this.tell({ kind: 'explored', report: { results: [], findings: [], stopped: 'cancelled', resumeRefusal: error.refusal } });
+      } else if (error instanceof Dismissed || error instanceof CannotResume) this.tell({ kind: 'helped' });
+      else throw error;
     } finally {
       if (seat && !isHelper) dismiss(seat.memory);
     }

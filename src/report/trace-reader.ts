@@ -36,8 +36,11 @@ export class TraceReader {
 
   /** The next piece of the file. Throws `TraceFileError`. */
   push(text: string): void {
-    const lines = (this.rest + text).split('\n');
+    const lines = (this.rest + text).split(/\r?\n/);
     this.rest = lines.pop() ?? '';
+    // A power failure can leave any number of zeros at the end. One is kept, so that a line with zeros in it stays invalid.
+    const zero = this.rest.indexOf('\0');
+    if (zero >= 0 && !/[^\0]/.test(this.rest.slice(zero))) this.rest = this.rest.slice(0, zero + 1);
     if (this.rest.length > lineMost) throw this.noTrace();
     for (const line of lines) this.line(line);
   }
@@ -46,7 +49,7 @@ export class TraceReader {
   finish(): TraceFile {
     const { header } = this;
     if (!header) throw this.rest === '' ? new TraceFileError('is empty') : this.noTrace();
-    if (this.ended && this.rest !== '') throw new TraceFileError(pastEnd);
+    if (this.ended && this.rest !== '' && this.rest !== '\0') throw new TraceFileError(pastEnd);
     return { header, trace: this.columns(header), whole: this.ended !== null };
   }
 
@@ -84,6 +87,7 @@ export class TraceReader {
         const { name, zone } = (node ?? {}) as { name?: unknown; zone?: unknown };
         return typeof name === 'string' && (zone === null || typeof zone === 'string');
       }) &&
+      Array.isArray(header.operations ?? []) &&
       (header.operations ?? []).every((operation) => typeof operation?.name === 'string') &&
       /^[0-9a-f]{16}$/.test(header.digest ?? '') &&
       JSON.stringify(header.columns) === JSON.stringify(traceColumns);

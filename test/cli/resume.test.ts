@@ -41,7 +41,7 @@ it('continues where it was killed, with another number of workers, and refuses w
   const killed = await dsys.run(explore('--jobs', '1', '--resume', 'saved'), {
     cwd: folder,
     started: async (kill) => {
-      while (bytes() < 1_000) await new Promise((resolve) => setTimeout(resolve, 5));
+      while (bytes() < 10_000) await new Promise((resolve) => setTimeout(resolve, 5));
       kill('SIGKILL');
     },
   });
@@ -49,8 +49,8 @@ it('continues where it was killed, with another number of workers, and refuses w
   writeFileSync(join(folder, 'dice.dsys'), dice(6));
   const other = await dsys.run(explore('--resume', 'saved'), { cwd: folder });
   expect(other).toMatchObject({ code: 2, stdout: '' });
-  expect(other.stderr).toContain('has an exploration of another text or by another dsys; remove it, or name another folder');
-  writeFileSync(join(folder, 'dice.dsys'), dice(7));
+  expect(other.stderr).toContain('the protocol `Dice` has changed since it was saved');
+  writeFileSync(join(folder, 'dice.dsys'), `${dice(7)}// A comment changes nothing.\n`);
   const resumed = await dsys.run(explore('--jobs', '2', '--resume', 'saved'), { cwd: folder });
   const timeless = (text: string) => text.replace(/[\d.]+ (milli)?seconds/, 'some time');
   expect({ ...resumed, stdout: timeless(resumed.stdout) }).toEqual({ ...whole, stdout: timeless(whole.stdout) });
@@ -61,6 +61,6 @@ it('continues where it was killed, with another number of workers, and refuses w
 it('removes nothing but its own files', () => {
   const shared = mkdtempSync(join(folder, 'shared-'));
   for (const name of ['0.search', 'notes.txt']) writeFileSync(join(shared, name), '');
-  removeSaved({ folder: shared, identity: '', search: 0, bytes: 0 });
+  removeSaved(shared);
   expect(readdirSync(shared)).toEqual(['notes.txt']);
 });

@@ -8,10 +8,9 @@ import { Random } from '../../src/base/random.ts';
 import type { ExploreOptions } from '../../src/explorer/explore.ts';
 import { crewMemory, dismiss, Word } from '../../src/pipeline/crew-memory.ts';
 import type { SavedSearch } from '../../src/pipeline/saved-search.ts';
-import { findSaved } from '../../src/pipeline/search-file.ts';
 import { numbersOf } from '../support/tries.ts';
 import type { Share } from './divided-worker.ts';
-import { exploredText, OftenSaved, outcomeOf } from './kit.ts';
+import { exploredText, OftenSaved, outcomeOf, savedIn } from './kit.ts';
 import { randomProtocol, randomTalk } from './random-protocol.ts';
 
 /* Workers that divide a search come to the same result as one alone: verdicts, runs, and every count. */
@@ -84,17 +83,16 @@ system S {
     expect(await divided(text, options, 2 + (seed % 2), seed % 3 === 0)).toEqual(alone);
     // Killed anywhere, it goes on, with one worker or with several.
     const kept = join(folder, `${seed}`);
-    const find = () => findSaved(kept, 'x'.repeat(64)) as SavedSearch;
     const resume = (saved: SavedSearch) => outcomeOf(exploredText(text, { ...options, journal: new OftenSaved(saved, true) }).explored);
     mkdirSync(kept);
-    expect(resume(find())).toEqual(alone);
-    const { search, bytes } = find();
+    expect(resume(await savedIn(kept))).toEqual(alone);
+    const { search, start, bytes } = await savedIn(kept);
     if (search < 0) return;
-    truncateSync(join(kept, `${search}.search`), 64 + random.nextInt(bytes - 63));
-    const cut = find();
+    truncateSync(join(kept, `${search}.search`), start + random.nextInt(bytes - start + 1));
+    const cut = await savedIn(kept);
     expect(await divided(text, options, 2, seed % 3 === 1, cut)).toEqual(alone);
     if (cut.search >= 0) truncateSync(join(kept, `${cut.search}.search`), cut.bytes);
-    expect(resume(find())).toEqual(alone);
+    expect(resume(await savedIn(kept))).toEqual(alone);
   });
 
   test.each([false, true])('strides of many batches, relayed: %s', async (isRelayed) => {

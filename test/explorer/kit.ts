@@ -7,7 +7,8 @@ import type { System } from '../../src/model/system.ts';
 import type { CheckReport, RunReport } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { runExplorations } from '../../src/pipeline/explore.ts';
-import { SearchFile } from '../../src/pipeline/search-file.ts';
+import type { SavedSearch } from '../../src/pipeline/saved-search.ts';
+import { findSaved, SearchFile } from '../../src/pipeline/search-file.ts';
 
 const uri = 'file:///explored.dsys';
 
@@ -74,6 +75,13 @@ export function outcomeOf({
 /** Saves small searches too. */
 export class OftenSaved extends SearchFile {
   override readonly statesLeast = 25;
+  protected override sync(): void {}
+}
+
+/** What a folder holds, whichever exploration it belongs to. */
+export function savedIn(folder: string): Promise<SavedSearch> {
+  const origin = { tool: '0.0.0', semantics: 1, file: '', sources: [], system: 'S', exploration: 'Q', settings: [] };
+  return findSaved(folder, origin, { check: () => {} });
 }
 
 /** A lease that two workers can hold at once, which shows only in short steps. `times`: the exploration's `duration` and `step`. */

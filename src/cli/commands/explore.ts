@@ -43,15 +43,16 @@ async function exploreChosen(
   const chosen = explorationsOf(systems, name, options.system, path);
   output.ran(uri);
   const pool = await openPool();
-  for (const { code, exploration } of chosen) {
+  for (const { code, system, exploration } of chosen) {
     if (terminal.signal.aborted) break;
     terminal.progress.update(`${code.name}.${exploration}: trying every run`);
-    const kept = options.resume === undefined ? null : await saved(options.resume, code, exploration, constants);
+    const wanted = system && { checker, code, system, exploration, settings: options.set, constants };
+    const kept = options.resume === undefined || !wanted ? null : await saved(options.resume, wanted, terminal.signal);
     const report = await exploreAll(terminal, pool, code, exploration, constants, {
       statesMb: options.memory,
       ...(kept ? { saved: kept.saved } : {}),
     });
-    kept?.close(report.stopped === 'no');
+    kept?.close(report.stopped === 'no' && report.results.length > 0, report.resumeRefusal);
     reportScenarios(output, path, report, { runs: 0, found: null }, options);
     output.late(uri, report.findings);
     output.stop(report.stopped);
@@ -60,14 +61,16 @@ async function exploreChosen(
 }
 
 /** Only what `--resume` needs is loaded for it. */
-async function saved(...wanted: ConstructorParameters<typeof SavedExploration>): Promise<SavedExploration> {
+async function saved(...wanted: Parameters<typeof SavedExploration.open>): Promise<SavedExploration> {
   const { SavedExploration } = await import('../saved-exploration.ts');
-  return new SavedExploration(...wanted);
+  return SavedExploration.open(...wanted);
 }
 
 function explorationsOf(systems: readonly CheckedSystem[], name: string | undefined, system: string | undefined, path: string) {
   if (systems.length === 0 && system !== undefined) throw new UsageError(`${path} has no system \`${system}\``);
-  const all = systems.flatMap(({ code }) => code.explorations.map((exploration) => ({ code, exploration: exploration.name })));
+  const all = systems.flatMap(({ code, system }) =>
+    code.explorations.map((exploration) => ({ code, system, exploration: exploration.name })),
+  );
   if (all.length === 0) throw new UsageError(`${path} has no \`explore\``);
   const chosen = all.filter(({ exploration }) => name === undefined || exploration === name);
   if (chosen.length > 0) return chosen;

@@ -1,0 +1,28 @@
+import type { Exploration } from '../model/exploration.ts';
+import type { System } from '../model/system.ts';
+
+export interface StepChange {
+  /** Completes the sentence "Since it was saved, …", for example "dsys also tries a crash between a write and its `sync`". */
+  readonly reason: string;
+  /** Whether the change can alter the states of this exploration. If in doubt, leave it out: then it affects all of them. */
+  readonly affects?: (system: System, exploration: Exploration) => boolean;
+}
+
+/**
+ * The history of the step semantics, oldest first. Version 1 is that of 5fc7739b, and each entry starts the next version.
+ *
+ * APPEND AN ENTRY whenever you change which steps the explorer tries, their order or their effect, what it checks in a state, what a
+ * reduction leaves out, or how states are numbered and packed. This includes changes to the code that the compiler emits for handlers.
+ * `--resume` then refuses older saves with your reason, because continuing them could prove something false. Never remove an entry.
+ */
+export const stepChanges: readonly StepChange[] = [];
+
+/** The version that new saves record. */
+export function stepSemanticsVersion(): number {
+  return stepChanges.length + 1;
+}
+
+/** Why states that were found under an older version are invalid for this exploration; empty if they are still valid. */
+export function stepChangesSince(version: number, system: System, exploration: Exploration): readonly string[] {
+  return stepChanges.slice(version - 1).flatMap(({ reason, affects }) => ((affects?.(system, exploration) ?? true) ? [reason] : []));
+}
