@@ -44,6 +44,8 @@ export function argumentItems(context: CompletionContext, names: NamesAt): Argum
   const { argument, isEmpty, index } = parentheses;
   if (!isEmpty) return { items: [], orExpression: true };
   if (argument !== null) return Object.hasOwn(words, argument) ? valueItems(argument, words[argument] as ArgumentWord, names) : null;
+  const shape = context.statement === 'link' ? optionOf(linkShapeWords, parentheses.callee) : undefined;
+  const isShapeNodes = shape !== undefined && index < shape.nodes.length;
   const bare = bareNames(words);
   const last = words[bare.at(-1) ?? ''];
   const place = words[bare[index] ?? ''] ?? (last?.takes === 'sides' ? last : undefined);
@@ -51,7 +53,7 @@ export function argumentItems(context: CompletionContext, names: NamesAt): Argum
   const left = Object.entries(words).flatMap(([name, word]) =>
     isPlace(word) || parentheses.names.has(name) ? [] : [namedItem(name, word, names)],
   );
-  return { items: [...(values?.items ?? []), ...left], orExpression: values?.orExpression ?? false };
+  return { items: [...(values?.items ?? []), ...left], orExpression: values?.orExpression ?? isShapeNodes };
 }
 
 function actionAt({ block, statement }: CompletionContext, { callee, isOutermost }: Parentheses): Words | undefined {

@@ -174,6 +174,11 @@ function namesBehind(text: string): Set<string> {
   return names;
 }
 
+/** The words and punctuation of a text, without its comments. */
+export function piecesOf(text: string): { readonly text: string; readonly index: number }[] {
+  return [...text.matchAll(token)].flatMap(({ 0: piece, index }) => (/^\/[/*]/.test(piece) ? [] : [{ text: piece, index }]));
+}
+
 /** The word at an offset, outside of comments and texts; null for none. */
 export function wordAt(text: string, offset: number): { readonly word: string; readonly start: number } | null {
   for (const { 0: piece, index } of text.matchAll(token)) {

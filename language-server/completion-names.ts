@@ -30,6 +30,21 @@ export class NamesAt {
     );
   }
 
+  /** The state variables that can be read through a node: in a system, and in the properties of a protocol. */
+  stateOfNodes(): Declaration[] {
+    if (this.systemAround()) return this.ofProtocols('state');
+    const around = this.file.declarations.filter(({ span }) => span.start <= this.offset && this.offset <= span.end);
+    const protocol = around.find(({ kind }) => kind === 'protocol');
+    const isProperty = around.some(({ kind }) => kind === 'invariant' || kind === 'eventuality' || kind === 'persistence');
+    return protocol && isProperty ? this.within(protocol, 'state') : [];
+  }
+
+  /** The members of an enum, by its qualified name: `Cache.Policy`. */
+  membersOfEnum(qualified: string): Declaration[] {
+    const declared = this.declarations.find(({ kind, type }) => kind === 'enum' && type?.kind === 'Enum' && type.name === qualified);
+    return declared ? this.within(declared, 'enum-member') : [];
+  }
+
   /** The protocol that a name before a dot means in the system around: a run's name, or the protocol's own. */
   protocolCalled(name: string): Declaration | undefined {
     const run = this.file.systems.find((system) => system.name === this.systemAround()?.name)?.runs.find(({ called }) => called === name);

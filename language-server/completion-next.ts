@@ -87,12 +87,15 @@ export interface Wanted {
   /** The type that an argument takes: `Distribution<Duration>`. */
   readonly type: string | null;
   readonly isOutage: boolean;
+  readonly isArgument: boolean;
 }
 
 /** Whether a name is what usually stands at a place: it is offered before all others. */
-export function isUsual({ parts, type: wanted, isOutage }: Wanted, { kind, type, detail }: Declaration): boolean {
+export function isUsual({ parts, type: wanted, isOutage, isArgument }: Wanted, { kind, type, detail }: Declaration): boolean {
   const gives = (name: string): boolean => kind === 'given' && new RegExp(`: ${name}(<.*>)?$`).test(detail);
   if (wanted?.startsWith('Distribution')) return gives('Distribution');
+  if (wanted === 'Quorum') return kind === 'quorum' || gives('Quorum');
+  if (parts.has('Requires.condition') && isArgument) return kind === 'quorum' || type?.kind === 'Quorum';
   for (const part of parts) {
     if (usual[part]?.includes(kind)) return true;
     if (nodeParts.has(part) && (isOutage ? kind === 'zone' : isNodes(type))) return true;

@@ -1,5 +1,7 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscode-languageserver';
 import type { Declaration } from '../src/language/elaborate/context.ts';
+import type { Type } from '../src/model/types.ts';
+import { shortName } from '../src/model/value-text.ts';
 import { told } from './completion-arguments.ts';
 import type { CompletionContext } from './completion-context.ts';
 import type { NamesAt } from './completion-names.ts';
@@ -15,6 +17,21 @@ export function parameterItems({ block, statement, parentheses }: CompletionCont
       insertTextFormat: InsertTextFormat.Snippet,
       sortText: `0${String.fromCharCode(97 + index)}`,
     }));
+}
+
+/** The type of the named parameter or field whose value begins at the cursor. */
+export function declaredType({ statement, parentheses }: CompletionContext, names: NamesAt): Type | undefined {
+  if (!parentheses?.isEmpty || parentheses.argument === null) return undefined;
+  const called = names.called(parentheses.callee);
+  const declared = statement === 'run' ? parametersOf(parentheses.callee, names) : called ? names.within(called, 'field') : [];
+  return declared.find(({ name }) => name === parentheses.argument)?.type;
+}
+
+/** The values of an enum type, such as `Policy.Lru`. */
+export function enumItems(type: Type | undefined, names: NamesAt): CompletionItem[] {
+  if (type?.kind !== 'Enum') return [];
+  const members = names.membersOfEnum(type.name);
+  return members.map((member) => told({ ...member, name: `${shortName(type.name)}.${member.name}` }, CompletionItemKind.EnumMember));
 }
 
 /** In the order declared. */

@@ -82,7 +82,7 @@ export interface Expected {
 }
 
 /** What most scenarios expect. */
-const usualFirst = ['success', 'count', 'violated', 'linearizable', 'p50', 'p99', 'max', 'reach'];
+const usualFirst = ['success', 'count', 'violated', 'linearizable', 'not', 'p50', 'p99', 'max', 'reach'];
 
 /** What an `expect` of a scenario may be made of; null elsewhere. */
 export function expectedItems(context: CompletionContext, names: NamesAt): Expected | null {
@@ -108,9 +108,10 @@ export function expectedItems(context: CompletionContext, names: NamesAt): Expec
   // Of many durations only a statistic may be compared.
   const many = new Set(ofMany(words));
   const items = words.filter((each) => !many.has(each)).map((each) => wordItem(each, names));
+  if (previousWord === 'expect') items.push({ label: 'not', kind: CompletionItemKind.Keyword, detail: 'some run must fail the criterion' });
   const rank = (label: string): string =>
     String.fromCharCode(97 + ((usualFirst.indexOf(label) + usualFirst.length + 1) % (usualFirst.length + 1)));
-  return { items: items.map((item) => ({ ...item, sortText: `00${rank(item.label)}${item.label}` })), orExpression: true };
+  return { items: items.map((item) => ({ ...item, sortText: `000${rank(item.label)}${item.label}` })), orExpression: true };
 }
 
 /** Those of which a statistic makes one number. */

@@ -12,9 +12,10 @@ import { problemNames, problems } from '../src/model/problems.ts';
 import type { Type } from '../src/model/types.ts';
 import { argumentItems } from './completion-arguments.ts';
 import { type CompletionContext, completionContext } from './completion-context.ts';
+import { recentNames, variablesInLine, withFinishedLine } from './completion-line.ts';
 import { contains, NamesAt } from './completion-names.ts';
 import { isUsual, Next } from './completion-next.ts';
-import { parameterItems } from './completion-parameters.ts';
+import { declaredType, enumItems, parameterItems } from './completion-parameters.ts';
 import { afterTime, calledItems, expectedItems, fieldItems, runMembers } from './completion-scenario.ts';
 import { answerItems, usedMembers, usedOperations } from './completion-used.ts';
 import { importableItems, importedItems } from './library-names.ts';
@@ -103,9 +104,16 @@ export function completion(session: Session, uri: string, offset: number): Compl
   if (context.importPath !== null) return importPaths(session);
   if (context.dot >= 0) {
     // A dot with nothing behind it is a syntax error, which the checker passes over: it is asked about `x.name` instead.
-    const complete = session.fileAs(uri, `${file.text.slice(0, offset)}${context.prefix ? '' : 'name'}${file.text.slice(offset)}`);
-    const declarations = declarationsFor(session, complete);
-    return runMembers(file.text, context, new NamesAt(complete, declarations, offset)) ?? members(complete, declarations, context.dot);
+    const named = `${file.text.slice(0, offset)}${context.prefix ? '' : 'name'}${file.text.slice(offset)}`;
+    const membersIn = (text: string): CompletionItem[] => {
+      const complete = session.fileAs(uri, text);
+      const declarations = declarationsFor(session, complete);
+      const at = new NamesAt(complete, declarations, offset);
+      return runMembers(file.text, context, at) ?? members(complete, at, declarations, context.dot);
+    };
+    const found = membersIn(named);
+    const finished = found.length === 0 ? withFinishedLine(named, offset) : null;
+    return finished === null ? found : membersIn(finished);
   }
   const declarations = declarationsFor(session, file);
   const at = new NamesAt(file, declarations, offset);
@@ -116,14 +124,15 @@ export function completion(session: Session, uri: string, offset: number): Compl
   const called = calledItems(context, at);
   if (called) return called;
   if (context.atBeginning && context.isNewLine) {
-    const words = beginnings[context.block].map((word, index) => wordItem(word, at, index));
+    const words = likelyBeginnings(context).map((word, index) => wordItem(word, at, index));
     const others = context.block === 'statements' || context.block === 'expression' ? names(file, declarations, context, offset, next) : [];
     // The grammar allows in an exploration what only scenarios do.
     const rest = (context.block === 'exploration' ? [] : next.keywords(usualOrder)).map((word) => ({
       ...word,
       sortText: `3${word.label}`,
     }));
-    return distinct([...words, ...others, ...rest]);
+    // A statement mostly begins with a keyword; an expression has none to begin with.
+    return distinct([...words, ...others.map((each) => ({ ...each, sortText: `1${each.sortText}` })), ...rest]);
   }
   if (!next.takesName) {
     const others = next.mayBeginWithName ? names(file, declarations, context, offset, next) : [];
@@ -148,11 +157,25 @@ export function completion(session: Session, uri: string, offset: number): Compl
   ];
   // Behind a whole time only an action or call may stand, unless the time goes on.
   if (items.length > 0 && context.statement === 'at' && !context.parentheses) return items;
-  items.push(...names(file, declarations, context, offset, next, argument?.takes));
+  const declared = declaredType(context, at);
+  const takes = argument?.takes ?? declared?.kind;
+  // A scenario can compare the state of a node with the enums of its protocol.
+  const isCompared = context.block === 'scenario' && /[=!]=\s*\w*$/.test(file.text.slice(Math.max(0, offset - 100), offset));
+  const enums = isCompared && context.statement !== 'expect' ? at.ofProtocols('enum').map(({ type }) => type) : [declared];
+  items.push(...enums.flatMap((type) => enumItems(type, at)), ...names(file, declarations, context, offset, next, takes));
   if (context.previousWord === 'as' || context.previousWord === 'is') items.push(...typeItems);
   if (next.parts.has('Run.protocol') || next.parts.has('Uses.protocol')) items.push(...importableItems(session, file, 'protocol'));
-  const words = next.keywords(usualOrder, argument?.takes === 'Bool' ? ['true', 'false'] : []);
+  const words = next.keywords(usualOrder, takes === 'Bool' ? ['true', 'false'] : []);
   return distinct([...items, ...(context.previousWord in wantedAfter ? [] : words)]);
+}
+
+/** The members of a system or protocol are mostly written in the usual order, so the list starts at the previous member's keyword. */
+function likelyBeginnings({ block, statement }: CompletionContext): readonly Word[] {
+  const words = beginnings[block];
+  const isOrdered = block === 'system' || block === 'protocol' || block === 'role';
+  const previous = isOrdered ? words.findIndex(({ label }) => label.split(' ')[0] === statement) : 0;
+  const first = Math.max(0, previous - 2);
+  return [...words.slice(first), ...words.slice(0, first).reverse()];
 }
 
 function distinct(items: readonly CompletionItem[]): CompletionItem[] {
@@ -201,16 +224,24 @@ function names(
   next: Next,
   type: string | null = null,
 ): CompletionItem[] {
-  const place = { parts: next.parts, type, isOutage: context.statement === 'outage' };
-  const offered = (declaration: Declaration): CompletionItem =>
-    isUsual(place, declaration) ? { ...item(declaration), sortText: `00${declaration.name}` } : item(declaration);
+  const place = { parts: next.parts, type, isOutage: context.statement === 'outage', isArgument: context.parentheses !== null };
+  const recent = recentNames(file.text, offset - context.prefix.length);
+  const offered = (declaration: Declaration): CompletionItem => {
+    const distance = recent.get(declaration.name);
+    // Zones can stand for their nodes, but groups are more common.
+    const usual = declaration.kind === 'zone' ? '00z' : '00a';
+    const tier = isUsual(place, declaration) ? usual : distance !== undefined || declaration.kind !== 'given' ? '05' : '2';
+    return { ...item(declaration), sortText: `${tier}${String(distance ?? 999).padStart(3, '0')}${declaration.name}` };
+  };
   const wanted = wantedAfter[context.previousWord];
   const owners = file.declarations.filter(({ kind }) => container.has(kind));
-  const visible = file.declarations.filter(({ kind, span }) => {
+  const visible = file.declarations.filter((declaration) => {
+    const { kind, span } = declaration;
     if (never.has(kind) || (wanted && !wanted.includes(kind))) return false;
     if (!local.has(kind)) return true;
     // A member is in force inside the declaration around it.
-    return owners.filter((owner) => contains(owner.span, span)).every((owner) => owner.span.start <= offset && offset <= owner.span.end);
+    const around = owners.filter((owner) => owner !== declaration && contains(owner.span, span));
+    return around.every((owner) => owner.span.start <= offset && offset <= owner.span.end);
   });
   const isAdversary = owners.some(({ kind, span }) => kind === 'adversary' && span.start <= offset && offset <= span.end);
   const imported = file.imports.flatMap((imported) =>
@@ -233,7 +264,9 @@ function names(
     return usable ? offered(declaration) : { ...item(declaration), sortText: `4${declaration.name}` };
   });
   const fromImports = imported.filter(({ kind }) => !wanted || wanted.includes(kind));
-  return [...any, ...[...visible, ...members, ...inSystem, ...fromImports].map(offered), ...others];
+  const bound = wanted ? [] : variablesInLine(file.text, offset);
+  const variables = bound.map((label) => ({ label, kind: CompletionItemKind.Variable, sortText: `000${label}` }));
+  return [...any, ...variables, ...[...visible, ...members, ...inSystem, ...fromImports].map(offered), ...others];
 }
 
 /** An adversary sees all that the protocol has which it is for. */
@@ -265,8 +298,10 @@ function item(declaration: Declaration): CompletionItem {
   };
 }
 
+const commonMethods: readonly string[] = ['size', 'is_empty', 'filter', 'map', 'count', 'get', 'first', 'last', 'keys', 'values'];
+
 /** Fields and methods of what stands before the dot, as far as the checker knew its type; the members of an enum. */
-function members(file: CheckedFile, declarations: readonly Declaration[], dot: number): CompletionItem[] {
+function members(file: CheckedFile, at: NamesAt, declarations: readonly Declaration[], dot: number): CompletionItem[] {
   const ofUsed = usedMembers(file, declarations, dot, item);
   if (ofUsed) return ofUsed;
   const used = file.uses.find(({ span, declaration }) => span.end === dot && declaration.kind === 'enum')?.declaration;
@@ -276,9 +311,15 @@ function members(file: CheckedFile, declarations: readonly Declaration[], dot: n
   const methods = Object.entries(methodsOf(type)).map(([name, entry]) => ({
     ...item(methodDeclaration(name, entry)),
     kind: CompletionItemKind.Method,
-    sortText: `1${name}`,
+    sortText: `1${commonMethods.includes(name) ? 0 : 1}${name}`,
   }));
-  return [...fieldsOf(declarations, type), ...methods];
+  // The state of a node is read through the node: `m.leading`.
+  const recent = recentNames(file.text, dot);
+  const state = (type.kind === 'Node' ? at.stateOfNodes() : []).map((each) => ({
+    ...item(each),
+    sortText: `0${recent.has(each.name) ? 0 : each.type?.kind === 'Bool' || each.type?.kind === 'Enum' ? 1 : 2}${each.name}`,
+  }));
+  return distinct([...fieldsOf(declarations, type), ...state, ...methods]);
 }
 
 function fieldsOf(declarations: readonly Declaration[], type: Type): CompletionItem[] {

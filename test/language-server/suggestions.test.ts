@@ -8,7 +8,7 @@ import { nodeLibrary } from '../../src/language/node-library.ts';
 import type { Pages } from '../../src/language/pages.ts';
 import { keywords } from '../../src/language/syntax/tokens.ts';
 import { Workspace } from '../../src/language/workspace.ts';
-import { tries } from '../support/tries.ts';
+import { isFullSuite } from '../support/tries.ts';
 
 /* What completion offers before a letter is typed. `|` marks the cursor; what stands behind it on its line isn't typed yet. */
 
@@ -53,6 +53,56 @@ describe('only what fits', () => {
   ])('%s', (member, wanted) => {
     const found = labels(system(member));
     expect(found.slice(0, 10)).toEqual(expect.arrayContaining(wanted));
+  });
+});
+
+describe('in a line that is half typed', () => {
+  const file = (inProtocol: string, inSystem: string) => `protocol P(strict: Bool = true, mode: Mode = Mode.Fast) {
+  enum Mode { Fast, Safe }
+  var term = 0
+  var leading = false
+  var current = Mode.Fast
+  var log: List<Int> = []
+  operation Vote(yes: Bool)
+  fun elect() { term += 1 }
+  ${inProtocol}
+}
+system S {
+  zone eu
+  node server[3] in eu
+  node user
+  run P on server
+  ${inSystem}
+}`;
+  const inScenario = (line: string) => file('', `scenario X {\n    ${line}\n    at 9s crash(server[0])\n  }`);
+  const inHandler = (line: string) => file(`on start {\n    ${line}\n  }`, '');
+
+  it.each([
+    [inScenario('at 1s crash(server.filter(m => m.|'), ['current', 'leading', 'log', 'term']],
+    [inScenario('at 1s crash(server.filter(m => m.|))'), ['current', 'leading', 'log', 'term']],
+    [inScenario('at 1s crash(server.filter(m => m.le|  // the leader'), ['current', 'leading']],
+    [inScenario('when exists m in server: m.|'), ['current', 'leading']],
+    [inScenario('at 1s crash(server.filter(m => |'), ['m']],
+    [inScenario('at 1s crash(server.filter(m => m.current == |'), ['Mode.Fast', 'Mode.Safe']],
+    [inScenario('at 1s call Vote(yes: |'), ['false', 'true']],
+    [inScenario('expect |'), ['not']],
+    [file('', 'run P(strict: |'), ['false', 'true']],
+    [file('', 'run P(mode: |'), ['Mode.Fast', 'Mode.Safe']],
+    [file('', 'run P(mode: Mode.|'), ['Fast', 'Safe']],
+    [file('', 'link random(|'), ['server', 'user', 'degree']],
+    [file('', '|'), ['workload', 'scenario', 'expect finding']],
+    [file('invariant One { forall a, b in members: a.|', ''), ['leading', 'term']],
+    [file('invariant One { forall a, b in members: |', ''), ['a', 'b']],
+    [file('quorum Q = majority(members)\n  requires safety intersect(|', ''), ['Q']],
+    [inHandler('if log.|'), ['size', 'is_empty']],
+    [inHandler('let sum = term + |'), ['term', 'elect']],
+    [inHandler('|'), ['let', 'if', 'send', 'reply']],
+  ])('offers what fits among the first ten, case %#', (text, wanted) => {
+    expect(labels(text).slice(0, 10)).toEqual(expect.arrayContaining(wanted));
+  });
+
+  it("doesn't offer the state of another node in a handler, which can't read it", () => {
+    expect(labels(inHandler('let others = members.filter(m => m.|'))).not.toContain('leading');
   });
 });
 
@@ -113,13 +163,13 @@ it('offers the right word among the first ten, for 95 % of the keywords and refe
     for (const { 0: word, index } of text.matchAll(token)) if (keywords.has(word) && !declared.has(index)) words.set(index, word);
     return [...words].map(([start, word]) => ({ text, start, word }));
   });
-  const step = Math.floor(places.length / tries(2_000));
+  // All words take half a minute. The quick suite tries the same sample whatever the commit, so it can't fail by chance.
+  const step = isFullSuite ? 1 : Math.floor(places.length / 800);
   const tried = places.filter((_, index) => index % step === 0);
   const missed = tried.filter(({ text, start, word }) => {
     workspace.setText(uri, text.slice(0, start) + text.slice(text.indexOf('\n', start)));
     const first = sorted(completion(session, uri, start)).slice(0, 10);
     return !first.some(({ label }) => label.split(' ')[0] === word);
   });
-  // Among a tenth of the words, chance may miss a few more.
-  expect(1 - missed.length / tried.length).toBeGreaterThanOrEqual(process.env.DSYS_TEST_ALL ? 0.95 : 0.93);
+  expect(1 - missed.length / tried.length).toBeGreaterThanOrEqual(0.95);
 });
