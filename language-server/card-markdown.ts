@@ -2,7 +2,7 @@ import type { CardRow, CardSection } from '../src/card/section.ts';
 import type { ResilienceCard } from '../src/checks/resilience.ts';
 import type { DeploymentCard } from '../src/pipeline/api.ts';
 import { headlinesOf } from '../src/report/analysis.ts';
-import { markdownText } from '../src/report/markdown.ts';
+import { markdownCode, markdownText } from '../src/report/markdown.ts';
 
 /** A hover that needs scrolling is not read. */
 const linesMax = 32;
@@ -46,15 +46,15 @@ const marks = { true: '✓', false: '✗', undecided: '?', null: '–' } as cons
 
 /** What fails is listed under every model; what holds, and everything else, only once. */
 function verdictBlock({ verdict, card }: CardUnderModel, isWorst: boolean): string {
-  const under = verdict.faultModel === null ? 'With no faults' : `Under \`${verdict.faultModel}\``;
+  const under = verdict.faultModel === null ? 'With no faults' : `Under ${markdownCode(verdict.faultModel)}`;
   const headlines = card === undefined ? [] : headlinesOf(card).slice(0, isWorst ? undefined : 1);
   const text = headlines.length > 0 ? headlines.join(' · ') : verdict.summary;
   const open = verdict.requirements.filter(({ holds }) => holds !== true);
-  const held = verdict.requirements.filter(({ holds }) => holds === true).map(({ text }) => `\`${text}\``);
+  const held = verdict.requirements.filter(({ holds }) => holds === true).map(({ text }) => markdownCode(text));
   const mark = marks[`${verdict.survives}`];
   const rows = open.map(
     ({ holds, kind, text, detail }) =>
-      `- ${holds === false ? '✗' : '?'} ${kind} \`${text}\`${detail === '' ? '' : `: ${markdownText(detail)}`}`,
+      `- ${holds === false ? '✗' : '?'} ${kind} ${markdownCode(text)}${detail === '' ? '' : `: ${markdownText(detail)}`}`,
   );
   if (isWorst && held.length > 0) rows.push(`- ✓ ${held.join(', ')}`);
   return [`${mark} ${under}: **${markdownText(text)}**`, ...rows].join('\n');

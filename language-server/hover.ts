@@ -6,6 +6,7 @@ import { typeToString } from '../src/language/types/type.ts';
 import type { Type } from '../src/model/types.ts';
 import { isQuestion, type QuestionEntry, questions } from '../src/model/words/questions.ts';
 import type { CheckedSystem } from '../src/pipeline/api.ts';
+import { markdownFence } from '../src/report/markdown.ts';
 import { cardMarkdown } from './card-markdown.ts';
 import { completionContext, wordAt } from './completion-context.ts';
 import { toRange } from './convert.ts';
@@ -26,7 +27,7 @@ export async function hover(session: Session, insights: Insights, uri: string, o
   const name = session.nameAt(uri, offset);
   const parts: string[] = [];
   const typed = session.file(uri).hovers.find(({ span }) => within(span, uri, offset));
-  if (name) parts.push(fence(headOf(name.declaration, typed?.type)));
+  if (name) parts.push(markdownFence(headOf(name.declaration, typed?.type)));
   const deployed = session
     .report(uri)
     .systems.flatMap((checked) => deploymentsAt(checked, uri, offset).map((index) => ({ checked, index })));
@@ -41,7 +42,7 @@ export async function hover(session: Session, insights: Insights, uri: string, o
   if (explored) parts.push(explored);
   const theory = name && theoryOf(name.declaration, session.pages);
   if (theory) parts.push(`---\n\n${theory}`);
-  if (!name && typed) parts.push(fence(typeToString(typed.type)));
+  if (!name && typed) parts.push(markdownFence(typeToString(typed.type)));
   const keyword = parts.length === 0 ? keywordAt(session.file(uri).text, offset) : null;
   if (keyword) parts.push(keyword.markdown);
   if (parts.length === 0) return null;
@@ -69,9 +70,9 @@ function keywordAt(text: string, offset: number): { readonly markdown: string; r
   const { block, dot } = completionContext(text, end);
   if (dot >= 0) return null;
   const begins = beginnings[block].filter(({ label }) => label.split(' ')[0] === word);
-  const said = begins.map(({ about, snippet }) => `${about}\n\n${fence(withoutStops(snippet))}`);
+  const said = begins.map(({ about, snippet }) => `${about}\n\n${markdownFence(withoutStops(snippet))}`);
   const joins = Object.hasOwn(joiningWords, word) ? joiningWords[word] : undefined;
-  if (joins) said.push(`${joins.about}\n\n${fence(joins.example)}`);
+  if (joins) said.push(`${joins.about}\n\n${markdownFence(joins.example)}`);
   return said.length > 0 ? { markdown: said.join('\n\n'), range: { start, end } } : null;
 }
 
@@ -89,10 +90,4 @@ function deploymentsAt({ system }: CheckedSystem, uri: string, offset: number): 
 
 function within(span: Span, uri: string, offset: number): boolean {
   return span.uri === uri && span.start <= offset && offset <= span.end;
-}
-
-/** A block of code; its marks are longer than any that the code has. */
-function fence(code: string): string {
-  const marks = '`'.repeat(Math.max(3, ...[...code.matchAll(/`+/g)].map(([inside]) => inside.length + 1)));
-  return `${marks}dsys\n${code}\n${marks}`;
 }

@@ -2,7 +2,7 @@ import { counted } from '../base/units.ts';
 import type { CardSection } from '../card/section.ts';
 import type { DeploymentCard } from '../pipeline/api.ts';
 import { type AnalysisReport, type AnalyzedFile, cardTitle, headlinesOf, Repeats } from './analysis.ts';
-import { markdownCell, markdownText } from './markdown.ts';
+import { markdownCell, markdownCode, markdownText } from './markdown.ts';
 import type { Sources } from './sources.ts';
 
 /** An analysis as Markdown that reads well on GitHub: a heading a card, a table a section. */
@@ -15,7 +15,7 @@ export function renderAnalysisMarkdown(report: AnalysisReport, sources: Sources)
 
 function fileBlocks(file: AnalyzedFile, sources: Sources): string[] {
   const repeats = new Repeats();
-  const blocks = [`# ${markdownText(`\`${sources.pathOf(file.uri).replaceAll('`', "'")}\``)}`];
+  const blocks = [`# ${markdownCode(sources.pathOf(file.uri))}`];
   if (file.errors > 0) blocks.push(`**This file has ${counted(file.errors, 'error')}.**`);
   if (file.cards.length === 0) blocks.push('Nothing to analyze: no system without errors runs a protocol.');
   return [...blocks, ...file.cards.flatMap((card) => cardBlocks(card, repeats))];
@@ -30,7 +30,7 @@ function cardBlocks(card: DeploymentCard, repeats: Repeats): string[] {
 
 function sectionBlocks(section: CardSection, before: string | null): string[] {
   const title = `### ${markdownText(section.title)}`;
-  if (before !== null) return [title, `Same as under \`${before}\`.`];
+  if (before !== null) return [title, `Same as under ${markdownCode(before)}.`];
   const rows = section.rows.map(({ label, value, notes = [] }) => {
     const cell = [markdownCell(value), ...notes.map((note) => `<sub>${markdownCell(note)}</sub>`)].join('<br>');
     return `| ${markdownCell(label)} | ${cell} |`;

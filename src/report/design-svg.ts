@@ -1,7 +1,7 @@
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../base/units.ts';
 import type { DesignPoint } from '../design/wish.ts';
 import type { DesignedSystem } from '../pipeline/design.ts';
-import { escapeXml } from './vary-svg.ts';
+import { escapeXml } from './xml.ts';
 
 const width = 640;
 const height = 360;

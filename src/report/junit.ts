@@ -1,9 +1,9 @@
 import type { Finding } from '../base/finding.ts';
-import { printable } from '../base/printable.ts';
 import { sizesText } from '../simulator/shrink/report.ts';
 import { type FileReport, type Report, type ScenarioReport, scenarioName } from './report.ts';
 import type { Places } from './sources.ts';
 import { describeWitness } from './witness.ts';
+import { escapeXml } from './xml.ts';
 
 interface Case {
   readonly name: string;
@@ -40,7 +40,7 @@ export function renderJunit(report: Report, places: Places): string {
   const all = suites.flatMap((suite) => suite.cases);
   const lines = ['<?xml version="1.0" encoding="UTF-8"?>', `<testsuites name="dsys"${totals(all)}>`];
   for (const suite of suites) {
-    lines.push(`  <testsuite name="${xml(suite.name)}"${totals(suite.cases)}>`);
+    lines.push(`  <testsuite name="${escapeXml(suite.name)}"${totals(suite.cases)}>`);
     for (const testCase of suite.cases) lines.push(...caseLines(testCase, suite));
     lines.push('  </testsuite>');
   }
@@ -66,12 +66,15 @@ function classNameOf(path: string): string {
 
 function caseLines(testCase: Case, { className, file }: Suite): string[] {
   const time = testCase.seconds.toFixed(3);
-  const head = `    <testcase name="${xml(testCase.name)}" classname="${xml(className)}" file="${xml(file)}" time="${time}"`;
+  const head = `    <testcase name="${escapeXml(testCase.name)}" classname="${escapeXml(className)}" file="${escapeXml(file)}" time="${time}"`;
   const body: string[] = [];
   const { failure, error, output } = testCase;
-  if (failure) body.push(`      <failure message="${xml(failure.message)}" type="${xml(failure.type)}">${xml(failure.text)}</failure>`);
-  else if (error !== null) body.push(`      <error message="${xml(error)}" type="stopped"/>`);
-  if (output !== '') body.push(`      <system-out>${xml(output)}</system-out>`);
+  if (failure)
+    body.push(
+      `      <failure message="${escapeXml(failure.message)}" type="${escapeXml(failure.type)}">${escapeXml(failure.text)}</failure>`,
+    );
+  else if (error !== null) body.push(`      <error message="${escapeXml(error)}" type="stopped"/>`);
+  if (output !== '') body.push(`      <system-out>${escapeXml(output)}</system-out>`);
   return body.length === 0 ? [`${head}/>`] : [`${head}>`, ...body, '    </testcase>'];
 }
 
@@ -138,15 +141,4 @@ function oneFinding(finding: Finding, places: Places): string {
   ]
     .filter((line) => line !== undefined && line !== '')
     .join('\n');
-}
-
-/** For attributes and text alike. XML 1.0 has no way to write most control characters, so they are made visible first. */
-function xml(text: string): string {
-  return printable(text)
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;')
-    .replaceAll('\n', '&#10;')
-    .replaceAll('\t', '&#9;');
 }

@@ -1,7 +1,7 @@
 import type { Severity } from '../base/finding.ts';
 import { printable } from '../base/printable.ts';
 import { counted } from '../base/units.ts';
-import { markdownCell, markdownText } from './markdown.ts';
+import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml } from './markdown.ts';
 import { allFindings, countFindings, type Report, type ReportedFinding, type ScenarioReport, scenarioName } from './report.ts';
 import type { Places } from './sources.ts';
 import { describeCounts } from './text.ts';
@@ -45,32 +45,30 @@ function findingCells({ finding, home }: ReportedFinding, places: Places): strin
   return [
     signs[finding.severity] ?? '',
     `**${finding.code}** ${said.map((text) => markdownCell(text as string)).join('<br>')}`,
-    code(`${path}:${line}`),
+    markdownCellCode(`${path}:${line}`),
   ];
 }
 
 function scenarioCells({ result, repeat }: ScenarioReport): string[] {
-  const broken = result.verdicts.filter(({ passed }) => !passed).map(({ text, detail }) => `${code(text)}: ${markdownCell(detail)}`);
-  const outcome = result.passed ? [`passed with ${counted(result.seeds.count, 'seed')}`] : [...broken, `Repeat: ${code(repeat)}`];
+  const broken = result.verdicts
+    .filter(({ passed }) => !passed)
+    .map(({ text, detail }) => `${markdownCellCode(text)}: ${markdownCell(detail)}`);
+  const outcome = result.passed
+    ? [`passed with ${counted(result.seeds.count, 'seed')}`]
+    : [...broken, `Repeat: ${markdownCellCode(repeat)}`];
   return [result.passed ? '✅' : '❌', markdownCell(scenarioName(result)), outcome.join('<br>')];
 }
 
 function smallestRuns({ result, shrunk }: ScenarioReport): string[] {
   return (result.shrunk ?? []).map(({ failure, text }, index) => {
-    const marks = '`'.repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([inside]) => inside.length + 1)));
     const command = shrunk?.[index];
     return [
-      `<details><summary>Smallest failing run of ${markdownText(scenarioName(result))} for ${markdownText(failure)}</summary>`,
-      `${marks}dsys\n${printable(text)}\n${marks}`,
-      ...(command === undefined ? [] : [`Paste it into the system and run ${code(command)}.`]),
+      `<details><summary>Smallest failing run of ${markdownHtml(scenarioName(result))} for ${markdownHtml(failure)}</summary>`,
+      markdownFence(printable(text)),
+      ...(command === undefined ? [] : [`Paste it into the system and run ${markdownCode(command)}.`]),
       '</details>',
     ].join('\n\n');
   });
-}
-
-/** Text in a cell as code, which may hold no backtick of its own. */
-function code(text: string): string {
-  return markdownCell(`\`${text.replaceAll('`', "'")}\``);
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {

@@ -1,5 +1,6 @@
 import { formatQuantity, formatRatio } from '../base/units.ts';
 import type { VarySeries } from './vary.ts';
+import { escapeXml } from './xml.ts';
 
 const width = 560;
 const height = 170;
@@ -77,8 +78,4 @@ function drawChart({ title: scenario, name, rows }: VarySeries, { title, points,
 
 function round(value: number): number {
   return Math.round(value * 10) / 10;
-}
-
-export function escapeXml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 }

@@ -7,6 +7,11 @@ export async function readMermaid(text: string): Promise<{ readonly diagramType:
   return (await load('mermaid')).default.parse(text);
 }
 
+/** GitHub Flavored Markdown as HTML. */
+export async function readMarkdown(text: string): Promise<string> {
+  return (await load('marked')).marked.parse(text, { gfm: true });
+}
+
 /** A value in EDN; maps as objects, keywords as strings. */
 export async function readEdn(text: string): Promise<unknown> {
   return (await load('edn-data')).parseEDNString(text, { mapAs: 'object', keywordAs: 'string' });

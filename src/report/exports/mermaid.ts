@@ -39,7 +39,7 @@ export function* renderMermaid({ header, trace }: TraceFile, limit: number): Gen
     for (const [node, text] of added) participants.set(node, text);
     lines.push(line);
   }
-  yield `%% ${header.system}.${header.scenario}, seed ${header.seed}, digest ${header.digest}\nsequenceDiagram\n`;
+  yield `%% ${escaped(`${header.system}.${header.scenario}, seed ${header.seed}, digest ${header.digest}`)}\nsequenceDiagram\n`;
   if (lines.length === 0) for (const node of trace.nodes.slice(0, idleMost).keys()) participants.set(node, participant(trace, node));
   const shown = [...participants].sort(([a], [b]) => a - b);
   for (const [, text] of shown) yield `  ${text}\n`;
@@ -75,13 +75,21 @@ function lineOf(trace: Trace, row: number, causeOf: Int32Array): string | null {
 }
 
 function label(text: string): string {
-  const line = text.replaceAll(/\s+/g, ' ').trim();
-  return escaped(line.length > textMost ? `${line.slice(0, textMost - 1)}…` : line);
+  const characters = [...text.replaceAll(/\s+/g, ' ').trim()];
+  return escaped(characters.length > textMost ? `${characters.slice(0, textMost - 1).join('')}…` : characters.join(''));
 }
 
-/** Mermaid ends a statement at `;`, begins an entity with `#`, a comment with `%%`, and reads the word `end` as its own. */
+/**
+ * Mermaid ends a statement at `;` or a line break, begins an entity with `#`, a comment with `%%`, and reads `end` and `wrap:` as
+ * keywords. After `style` or `classDef`, it takes `:#…;` for a color and drops the semicolon.
+ */
 function escaped(text: string): string {
   return printable(text)
-    .replaceAll(/[#;<>%&\\$]/g, (character) => `#${character.charCodeAt(0)};`)
-    .replaceAll(/\bend\b/gi, (word) => `#${word.charCodeAt(0)};${word.slice(1)}`);
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(/[#;<>%&\\$]/g, entity)
+    .replaceAll(/\bend\b|wrap:|(?:style|classDef)(?=.*:)/gi, (word) => `${entity(word)}${word.slice(1)}`);
+}
+
+function entity(text: string): string {
+  return `#${text.charCodeAt(0)};`;
 }
