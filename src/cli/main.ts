@@ -5,6 +5,7 @@
 import { CommanderError } from 'commander';
 import type { EarlyThread } from '../pipeline/early-thread.ts';
 import { optimize } from '../pipeline/optimizing.ts';
+import { endWithParent } from './agent/end-with-parent.ts';
 import { commandLine } from './command-line.ts';
 import { ExitCode, Stopped, UsageError } from './exit-code.ts';
 import { toolVersion } from './installation.ts';
@@ -12,6 +13,7 @@ import { Terminal } from './terminal.ts';
 
 /** Runs the command that the process was started with. `early`: its first worker, if it needs one. */
 export async function main(early?: EarlyThread): Promise<void> {
+  endWithParent();
   const terminal = new Terminal();
   try {
     process.exitCode = ExitCode.good;

@@ -35,12 +35,16 @@ interface Reply {
 
 /** Asks `dsys mcp` once, line by line as the Model Context Protocol has it. */
 async function call(command: string, name: string, given: object, cancel: vscode.CancellationToken): Promise<string> {
+  if (cancel.isCancellationRequested) throw new Error('cancelled');
   const child = spawn(process.execPath, [command, 'mcp'], {
     cwd: vscode.workspace.workspaceFolders?.find(({ uri }) => uri.scheme === 'file')?.uri.fsPath,
     // The editor's own program is Node, too.
     env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
     stdio: ['pipe', 'pipe', 'ignore'],
   });
+  // A cancellation can end the process before it has read the request.
+  child.stdin.on('error', () => undefined);
+  // The command that `dsys mcp` has started ends with it.
   const cancelling = cancel.onCancellationRequested(() => child.kill());
   const failed = new Promise<never>((_, fail) => child.on('error', fail));
   const send = (message: object): void => void child.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', ...message })}\n`);

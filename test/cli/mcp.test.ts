@@ -1,8 +1,10 @@
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { shortReport } from '../../src/cli/agent/short-report.ts';
 import { folderWith, Package } from './dsys.ts';
 
 const two = `import Raft from "dsys/consensus/raft"
@@ -40,6 +42,7 @@ it('offers its tools, each with a description', async () => {
   const { tools } = await client.listTools();
   expect(tools.map(({ name }) => name)).toEqual(['check', 'test', 'explain', 'reference', 'example']);
   for (const { description } of tools) expect(description).toMatch(/\.$/);
+  for (const { annotations } of tools) expect(annotations).toEqual({ readOnlyHint: true, openWorldHint: false });
 });
 
 it('VS Code offers the same tools to its agent', async () => {
@@ -92,4 +95,61 @@ it('explains findings, words and protocols, and has whole examples', async () =>
   expect(await answer('example', {})).toMatch(/^etcd: /m);
   const example = await answer('example', { name: 'etcd' });
   expect(await answer('check', { text: example })).not.toContain('error');
+});
+
+it('lists errors and failed scenarios first, and says what it leaves out', () => {
+  const finding = (severity: string) => ({ severity, code: 'DS1', message: 'm', path: 'a', range: { start: { line: 1, column: 1 } } });
+  const scenario = (passed: boolean) => ({ system: 'S', scenario: 'T', variant: null, passed, verdicts: [], repeat: 'dsys run' });
+  const lines = shortReport(
+    JSON.stringify({
+      stopped: 'limit',
+      files: [],
+      findings: [...Array(13).fill(finding('warning')), finding('error')],
+      scenarios: [...Array(14).fill(scenario(true)), scenario(false)],
+    }),
+  ).split('\n');
+  expect(lines).toEqual([
+    ...['Stopped early: incomplete.', 'a:1:1 error DS1: m', 'FAIL S.T', '  again: dsys run'],
+    ...[...Array(12).fill('a:1:1 warning DS1: m'), 'and 1 more warning'],
+    ...[...Array(12).fill('pass S.T'), 'and 2 more passed scenarios'],
+  ]);
+});
+
+/** Processes that haven't ended. An orphan may remain as a zombie in a container. */
+function processes(): { pid: number; parent: number }[] {
+  const rows = execFileSync('ps', ['-A', '-o', 'pid=,ppid=,stat='], { encoding: 'utf8' }).trim().split('\n');
+  return rows
+    .map((row) => row.trim().split(/\s+/))
+    .flatMap(([pid, parent, state]) => (state?.startsWith('Z') ? [] : [{ pid: Number(pid), parent: Number(parent) }]));
+}
+
+const endings = ['cancellation', 'SIGTERM', ...(process.env.DSYS_TEST_ALL ? ['end of input', 'SIGKILL'] : [])];
+const hasPs = spawnSync('ps').error === undefined;
+
+it.runIf(hasPs).each(endings)('ends a running simulation at %s', async (how) => {
+  const text = `protocol P { timer t  on start { set t after 1ms }  on timeout t { set t after 1ms } }
+    system S { node a[3]  run P on a  scenario Long (duration: 10min, seeds: 100000) { expect messages == 0 } }`;
+  const transport = new StdioClientTransport({ command: process.execPath, args: [dsys.bundle, 'mcp'], cwd: folder });
+  const own = new Client({ name: 'test', version: '1.0.0' });
+  await own.connect(transport);
+  const server = transport.pid as number;
+  const cancel = new AbortController();
+  const call = own.callTool({ name: 'test', arguments: { text } }, { signal: cancel.signal }).then(
+    () => 'answered',
+    () => 'no answer',
+  );
+  const patiently = { timeout: 30_000, interval: 100 };
+  const { pid } = await vi.waitUntil(() => processes().find(({ parent }) => parent === server), patiently);
+  const isRunning = (): boolean => processes().some((each) => each.pid === pid);
+  try {
+    if (how === 'cancellation') cancel.abort();
+    else if (how === 'end of input') await own.close();
+    else process.kill(server, how);
+    await vi.waitUntil(() => !isRunning(), patiently);
+    expect(await call).toBe('no answer');
+    if (how === 'cancellation') expect((await own.listTools()).tools).toHaveLength(5);
+  } finally {
+    if (isRunning()) process.kill(pid, 'SIGKILL');
+    await own.close();
+  }
 });

@@ -1,3 +1,5 @@
+import { counted } from '../../base/units.ts';
+
 /** The parts of `dsys … --format json` that an agent needs. */
 interface JsonReport {
   readonly stopped: string;
@@ -30,30 +32,41 @@ interface JsonReport {
   }[];
 }
 
-/** Lines of each kind: an agent reads what it asks for, and pays for each word. */
+/** Entries of each kind: an agent reads what it asks for, and pays for each word. */
 const most = 12;
 
-/** A report in a few lines: what is wrong, where, and the first fix. */
+/** A report in a few lines: what is wrong, where, and the first fix. The worst comes first, because long answers are cut off. */
 export function shortReport(json: string): string {
   const { findings, files, scenarios, stopped } = JSON.parse(json) as JsonReport;
-  const severe = findings.filter(({ severity }) => severity === 'error' || severity === 'warning');
-  const lines = severe.map(({ severity, code, message, path, range: { start }, fixes, help }) => {
-    const fix = fixes?.[0]?.title ?? help;
-    return `${path}:${start.line}:${start.column} ${severity} ${code}: ${message}${fix ? ` Fix: ${fix}` : ''}`;
-  });
+  const findingsOf = (wanted: string): string[] => findings.filter(({ severity }) => severity === wanted).map(findingText);
   const survived = files
     .flatMap(({ deployments }) => deployments)
     .map(({ protocol, faultModel, summary }) => `${protocol}${faultModel === null ? '' : ` under ${faultModel}`}: ${summary}`);
-  const runs = scenarios.flatMap(({ system, scenario, variant, passed, verdicts, repeat, shrunk }) => {
-    const name = `${system}.${scenario}${variant === null ? '' : ` (${variant})`}`;
-    if (passed) return [`pass ${name}`];
-    const failed = verdicts.filter((verdict) => !verdict.passed).map(({ text, detail }) => `  ${text}: ${detail.split('\n', 1)[0]}`);
-    const smallest = shrunk?.find(({ text }) => text !== undefined)?.text;
-    return [`FAIL ${name}`, ...failed, `  again: ${repeat}`, ...(smallest === undefined ? [] : [`  smallest failing run:\n${smallest}`])];
-  });
-  const parts = [lines, survived, runs].map((part) =>
-    part.length > most ? [...part.slice(0, most), `and ${part.length - most} more`] : part,
-  );
-  const text = parts.flat().join('\n');
-  return `${text === '' ? 'No problems.' : text}${stopped === 'no' ? '' : '\nStopped early: incomplete.'}`;
+  const lines = [
+    ...(stopped === 'no' ? [] : ['Stopped early: incomplete.']),
+    ...limited(findingsOf('error'), 'error'),
+    ...limited(scenarios.filter(({ passed }) => !passed).map(scenarioText), 'failed scenario'),
+    ...limited(findingsOf('warning'), 'warning'),
+    ...limited(survived, 'deployment'),
+    ...limited(scenarios.filter(({ passed }) => passed).map(scenarioText), 'passed scenario'),
+  ];
+  return lines.length === 0 ? 'No problems.' : lines.join('\n');
+}
+
+function limited(entries: readonly string[], kind: string): readonly string[] {
+  return entries.length > most ? [...entries.slice(0, most), `and ${counted(entries.length - most, `more ${kind}`)}`] : entries;
+}
+
+function findingText({ severity, code, message, path, range: { start }, fixes, help }: JsonReport['findings'][number]): string {
+  const fix = fixes?.[0]?.title ?? help;
+  return `${path}:${start.line}:${start.column} ${severity} ${code}: ${message}${fix ? ` Fix: ${fix}` : ''}`;
+}
+
+function scenarioText({ system, scenario, variant, passed, verdicts, repeat, shrunk }: JsonReport['scenarios'][number]): string {
+  const name = `${system}.${scenario}${variant === null ? '' : ` (${variant})`}`;
+  if (passed) return `pass ${name}`;
+  const failed = verdicts.filter((verdict) => !verdict.passed).map(({ text, detail }) => `  ${text}: ${detail.split('\n', 1)[0]}`);
+  const smallest = shrunk?.find(({ text }) => text !== undefined)?.text;
+  const shrunkRun = smallest === undefined ? [] : [`  smallest failing run:\n${smallest}`];
+  return [`FAIL ${name}`, ...failed, `  again: ${repeat}`, ...shrunkRun].join('\n');
 }
