@@ -39,6 +39,8 @@ export class DebugSession {
   /** Collections that can be unfolded, by their reference. */
   private readonly opened: string[] = [];
   private readonly firstOpened: number;
+  /** How the client numbers lines and columns and names files, as its `initialize` request says. */
+  private client = { firstLine: 1, firstColumn: 1, usesUris: false };
 
   constructor(
     private readonly run: RunView,
@@ -69,15 +71,7 @@ export class DebugSession {
 
   /** What each request is answered with, and what follows the answer. */
   private readonly actions: Readonly<Record<string, (given: Readonly<Record<string, unknown>>) => readonly [Body, (() => void)?]>> = {
-    initialize: () => [
-      {
-        supportsConfigurationDoneRequest: true,
-        supportsConditionalBreakpoints: true,
-        supportsStepBack: true,
-        supportsEvaluateForHovers: true,
-      },
-      () => this.event('initialized'),
-    ],
+    initialize: (given) => [this.initialize(given), () => this.event('initialized')],
     launch: () => [undefined],
     setBreakpoints: (given) => [{ breakpoints: this.setBreakpoints(given) }],
     setExceptionBreakpoints: () => [{ breakpoints: [] }],
@@ -97,6 +91,20 @@ export class DebugSession {
     disconnect: () => [undefined],
   };
 
+  private initialize({ linesStartAt1, columnsStartAt1, pathFormat }: Readonly<Record<string, unknown>>): Body {
+    this.client = {
+      firstLine: linesStartAt1 === false ? 0 : 1,
+      firstColumn: columnsStartAt1 === false ? 0 : 1,
+      usesUris: pathFormat === 'uri',
+    };
+    return {
+      supportsConfigurationDoneRequest: true,
+      supportsConditionalBreakpoints: true,
+      supportsStepBack: true,
+      supportsEvaluateForHovers: true,
+    };
+  }
+
   private next(): number {
     this.seq += 1;
     return this.seq;
@@ -107,9 +115,12 @@ export class DebugSession {
   }
 
   private setBreakpoints({ source, breakpoints }: Readonly<Record<string, unknown>>): readonly object[] {
-    const uri = this.host.uriOf(String((source as { path?: unknown }).path));
+    const { client, host } = this;
+    const path = String((source as { path?: unknown }).path);
+    // A file has several spellings as a URI. Converting it to a path and back gives the one that the run uses.
+    const uri = host.uriOf(client.usesUris ? host.pathOf(path) : path);
     const wanted = (breakpoints ?? []) as readonly { readonly line: number; readonly condition?: string }[];
-    const set = wanted.map(({ line, condition = '' }): Breakpoint => ({ uri, line: line - 1, condition }));
+    const set = wanted.map(({ line, condition = '' }): Breakpoint => ({ uri, line: line - client.firstLine, condition }));
     return this.replay.setBreakpoints(uri, set).map((verified, at) => ({
       verified,
       line: wanted[at]?.line,
@@ -149,15 +160,18 @@ export class DebugSession {
 
   /** One frame a node: the handler that runs, or the one that ran last. */
   private stack(node: number): object {
-    const { replay, run } = this;
+    const { client, replay, run } = this;
     const step = replay.node() === node ? replay.at : run.steps.node.findLastIndex((other, at) => other === node && at < replay.at);
     const handler = step < 0 ? undefined : replay.handler(step);
     const name = handler ? `on ${handler.isTimer ? 'timeout ' : ''}${handler.name}` : 'nothing yet';
     const moment = formatMoment((run.steps.timeMs[step] ?? 0) * 1e6);
     const place = handler && {
-      source: { name: handler.place.uri.split('/').at(-1), path: this.host.pathOf(handler.place.uri) },
-      line: handler.place.line + 1,
-      column: handler.place.character + 1,
+      source: {
+        name: handler.place.uri.split('/').at(-1),
+        path: client.usesUris ? handler.place.uri : this.host.pathOf(handler.place.uri),
+      },
+      line: handler.place.line + client.firstLine,
+      column: handler.place.character + client.firstColumn,
     };
     const frame = { id: node + 1, name: step < 0 ? name : `${name} at ${moment}`, line: 0, column: 0, ...place };
     return { stackFrames: [frame], totalFrames: 1 };

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { DebugSession, type ProtocolMessage } from '../debugger/debug-session.ts';
+import { matchesLaunch } from '../debugger/launch.ts';
 import type { RunView } from '../protocol/view-model.ts';
 import { fileOf } from './active-file.ts';
 import type { RunChoice } from './run.ts';
@@ -39,8 +40,7 @@ function configurationFor(uri: vscode.Uri): vscode.DebugConfiguration {
 async function runOf(panel: RunPanel, { program, system, scenario, seed }: vscode.DebugConfiguration): Promise<RunView | undefined> {
   const uri = uriOf(String(program));
   const shown = panel.run;
-  const isMeant = (asked: unknown, value: unknown): boolean => asked === undefined || asked === value;
-  if (shown && panel.shownRun?.uri === uri.toString() && isMeant(scenario, shown.scenario) && isMeant(seed, shown.seed)) return shown;
+  if (shown && panel.shownRun?.uri === uri.toString() && matchesLaunch(shown, { system, scenario, seed })) return shown;
   return vscode.commands.executeCommand<RunView | undefined>('dsys.run', uri, { system, scenario, seed, shrinks: false });
 }
 

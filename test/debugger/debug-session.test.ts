@@ -1,5 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { DebugSession } from '../../src/debugger/debug-session.ts';
+import { matchesLaunch } from '../../src/debugger/launch.ts';
+import { Replay } from '../../src/debugger/replay.ts';
 import type { RunView } from '../../src/protocol/view-model.ts';
 import { viewOf } from '../support/run-view.ts';
 
@@ -25,7 +27,7 @@ class Editor {
     send: (message) => this.heard.push(message as Message),
     moved: (...place) => this.followed.push(place),
     uriOf: (path) => `file://${path}`,
-    pathOf: (uri) => uri.slice('file://'.length),
+    pathOf: (uri) => decodeURIComponent(uri.slice('file://'.length)),
   });
 
   ask(command: string, given: object = {}): Message {
@@ -129,4 +131,34 @@ test('a condition that cannot be judged says so, and a breakpoint outside of han
     breakpoints: [{ line: 1 }],
   });
   expect(answer.body).toEqual({ breakpoints: [{ verified: false, line: 1, message: 'No handler of this run is here.' }] });
+});
+
+test.each([
+  [{}, 1, 1, false],
+  [{ linesStartAt1: true, columnsStartAt1: true, pathFormat: 'path' }, 1, 1, false],
+  [{ linesStartAt1: false }, 0, 1, false],
+  [{ columnsStartAt1: false }, 1, 0, false],
+  [{ pathFormat: 'uri' }, 1, 1, true],
+])('numbers lines and columns and names files as the client asks: %j', (conventions, firstLine, firstColumn, usesUris) => {
+  const { place, endLine } = new Replay(run).handler(0) as RunView['handlers'][number];
+  const path = usesUris ? place.uri : place.uri.slice('file://'.length);
+  // The first and the last line of the handler: an offset of one in either direction misses it with one of them.
+  for (const line of [place.line + firstLine, endLine + firstLine]) {
+    const editor = new Editor();
+    editor.ask('initialize', conventions);
+    const source = { path: usesUris ? path.replace('vote', 'v%6Fte') : path };
+    expect(editor.ask('setBreakpoints', { source, breakpoints: [{ line }] }).body).toEqual({ breakpoints: [{ verified: true, line }] });
+    editor.ask('configurationDone');
+    expect(editor.stopped.reason).toBe('breakpoint');
+    expect(editor.frame).toMatchObject({ source: { path }, line: place.line + firstLine, column: place.character + firstColumn });
+  }
+});
+
+test('reuses a run only if it has the system, scenario and seed of the launch configuration', () => {
+  const { scenario, seed } = run;
+  const { system } = run.topology;
+  for (const asked of [{}, { system }, { system, scenario, seed }]) expect(matchesLaunch(run, asked)).toBe(true);
+  for (const asked of [{ system: 'Other', scenario, seed }, { scenario: 'Other' }, { seed: seed + 1 }]) {
+    expect(matchesLaunch(run, asked)).toBe(false);
+  }
 });
