@@ -7,8 +7,8 @@ branding:
 
 inputs:
   paths:
-    description: Files and folders, one per line.
-    default: .
+    description: Files and folders, one per line. By default, the `paths` of dsys.json, or else the whole repository.
+    default: ''
   command:
     description: '`test` checks files and runs their scenarios, `check` only checks them.'
     default: test
@@ -47,6 +47,11 @@ runs:
         annotations="$RUNNER_TEMP/dsys-annotations.txt"
         sarif="$RUNNER_TEMP/dsys.sarif"
         arguments+=(--report "github=$annotations" --report "sarif=$sarif" --report "markdown=$GITHUB_STEP_SUMMARY" --)
+        # Without arguments, `check` and `test` use the `paths` of dsys.json. Dropping zero bytes lets grep read UTF-16.
+        case "$DSYS_COMMAND" in
+          check | test) [ -f dsys.json ] && grep -qa '"paths"' <(LC_ALL=C tr -d '\000' < dsys.json) ;;
+          *) false ;;
+        esac || DSYS_PATHS="${DSYS_PATHS:-.}"
         while IFS= read -r line; do [ -z "$line" ] || arguments+=("$line"); done <<< "$DSYS_PATHS"
         # Those of an earlier use in this job.
         rm -f "$annotations" "$sarif"

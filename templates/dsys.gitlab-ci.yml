@@ -7,9 +7,14 @@ dsys:
     # Without --install-links, npm leaves a link to nothing where it installs from git.
     - npm install --global --install-links --no-audit --no-fund "${DSYS_PACKAGE:?Set it to the git URL or file of dsys.}"
     - |
+      # Without arguments, `check` and `test` use the `paths` of dsys.json. Dropping zero bytes lets grep read UTF-16.
+      case "${DSYS_COMMAND:-test}" in
+        check | test) [ -f dsys.json ] && LC_ALL=C tr -d '\000' < dsys.json | grep -qa '"paths"' ;;
+        *) false ;;
+      esac || DSYS_PATHS="${DSYS_PATHS:-.}"
       set --
       while IFS= read -r path; do [ -z "$path" ] || set -- "$@" "$path"; done <<END
-      ${DSYS_PATHS:-.}
+      ${DSYS_PATHS:-}
       END
       dsys "${DSYS_COMMAND:-test}" --report junit=dsys-junit.xml -- "$@"
   artifacts:

@@ -97,6 +97,21 @@ describe('the GitHub action', () => {
     expect(sarif.runs[0].results[0].locations[0].physicalLocation.artifactLocation.uri).toBe('two%20words/bad.dsys');
   });
 
+  it('uses the paths of dsys.json, and the whole repository if it has none', () => {
+    const config = join(repository, 'dsys.json');
+    const checked = (given = {}): string | undefined => /(\d+) files? checked/.exec(runAction({ command: 'check', ...given }).summary)?.[1];
+    try {
+      expect(checked()).toBe('2');
+      writeFileSync(config, '{ "severity": {} }');
+      expect(checked()).toBe('2');
+      writeFileSync(config, '{ "paths": ["good.dsys"] }');
+      expect(checked()).toBe('1');
+      expect(checked({ paths: '.' })).toBe('2');
+    } finally {
+      rmSync(config, { force: true });
+    }
+  });
+
   it('only checks if it is told to', () => {
     expect(runAction({ command: 'check' })).toMatchObject({ code: 0, summary: expect.stringContaining('## dsys: no problems\n') });
   });
@@ -140,6 +155,21 @@ describe('the GitLab job', () => {
     expect(report).toContain('two words/bad.dsys');
   });
 
+  it('uses the paths of dsys.json, and the whole repository without one', () => {
+    const config = join(repository, 'dsys.json');
+    const report = (): string => {
+      expect(runJob({ DSYS_PACKAGE: 'dsys.tgz', DSYS_COMMAND: 'check' }).code).toBe(0);
+      return readFileSync(join(repository, job.artifacts.reports.junit), 'utf8');
+    };
+    expect(report()).toContain('bad.dsys');
+    writeFileSync(config, '{ "paths": ["good.dsys"] }');
+    try {
+      expect(report()).not.toContain('bad.dsys');
+    } finally {
+      rmSync(config);
+    }
+  });
+
   it('says what is missing', () => {
     expect(runJob({})).toMatchObject({ stderr: expect.stringContaining('DSYS_PACKAGE: Set it to') });
   });
@@ -152,6 +182,10 @@ describe('the pre-commit hooks', () => {
     readonly files: string;
   }
   const hooks = parse(read('.pre-commit-hooks.yaml')) as Hook[];
+
+  it('are all documented', () => {
+    for (const { id } of hooks) expect(read('docs/ci.md')).toContain(`\`${id}\``);
+  });
 
   it.each(hooks)('$id runs on the files of a commit', ({ entry, files }) => {
     const staged = ['good.dsys', 'two words/bad.dsys', 'README.md'].filter((file) => new RegExp(files).test(file));
