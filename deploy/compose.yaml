@@ -9,6 +9,7 @@ services:
         exec docker-entrypoint.sh valkey-server - <<END
         requirepass $$(cat /run/secrets/queue_password)
         appendonly yes
+        maxmemory 512mb
         maxmemory-policy noeviction
         dir /data
         END

@@ -26,11 +26,13 @@ spec:
               exec valkey-server - <<END
               requirepass $(cat /password/password)
               appendonly yes
+              maxmemory 512mb
               maxmemory-policy noeviction
               dir /data
               END
           ports: [{ containerPort: 6379 }]
           readinessProbe: { tcpSocket: { port: 6379 } }
+          # Twice `maxmemory`, because rewriting the append-only file forks the server, which can double its memory use.
           resources: { requests: { cpu: 500m, memory: 1Gi }, limits: { memory: 1Gi } }
           volumeMounts:
             - { name: data, mountPath: /data }
@@ -73,7 +75,7 @@ spec:
   backoffLimit: 10
   podFailurePolicy:
     rules:
-      # 1: seeds fail. 2: the command is wrong. Neither is a reason to run it again.
+      # 1: seeds fail. 2: the command is wrong, or --wait has run out. Neither is a reason to run it again.
       - { action: FailJob, onExitCodes: { containerName: dsys, operator: In, values: [1, 2] } }
   template:
     spec:
@@ -82,7 +84,9 @@ spec:
       containers:
         - name: dsys
           image: dsys
-          args: [run, /systems/bank.dsys, Outage, --runs, "1000000", --campaign, /results/bank.campaign, --queue, "redis://dsys-queue"]
+          # --wait: the queue may still be starting, and a killed pod's lock on the campaign takes a minute to expire.
+          args: [run, /systems/bank.dsys, Outage, --runs, "1000000", --campaign, /results/bank.campaign,
+                 --queue, "redis://dsys-queue", --wait, 1h]
           env: [{ name: DSYS_QUEUE_PASSWORD_FILE, value: /password/password }]
           resources: { requests: { cpu: "1", memory: 2Gi } }
           volumeMounts:

@@ -18,7 +18,7 @@ spec:
           args:
             # Exit code 1 says that seeds fail: a result, not a reason to run the shard again.
             - |
-              dsys run /systems/bank.dsys Outage --runs 1000000 --jobs 4 --no-shrink --quiet \
+              dsys run /systems/bank.dsys Outage --runs 1000000 --jobs 4 --no-shrink --quiet --wait 2min \
                 --shard $((JOB_COMPLETION_INDEX + 1))/100 --campaign /results/$JOB_COMPLETION_INDEX.campaign
               [ $? -le 1 ]
           resources: { requests: { cpu: "4", memory: 8Gi } }

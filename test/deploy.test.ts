@@ -1,10 +1,14 @@
-import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
+import { installCommand } from '../src/cli/queue/server.ts';
 import { folderWith, Package } from './cli/dsys.ts';
+import { freePort } from './support/redis.ts';
 
 /* What `deploy` has for others' machines: its commands do what they say, here with a few seeds. */
 
@@ -77,4 +81,44 @@ describe('shards', () => {
 
 it('no file has a password in a command', () => {
   for (const name of readdirSync(deploy)) expect(read(name), name).not.toMatch(/--requirepass|redis:\/\/[^"\s]*:[^"\s]*@/);
+});
+
+it('the Kubernetes job waits for a lock and for the queue, because it gives up at exit code 2', async () => {
+  const job = parseAllDocuments(read('kubernetes-queue.yaml'))
+    .map((document) => document.toJS())
+    .find(({ kind }) => kind === 'Job');
+  symlinkSync(join(deploy, '../node_modules'), join(dsys.folder, 'node_modules'));
+  const queue = `redis://127.0.0.1:${await freePort()}`;
+  const args = job.spec.template.spec.containers[0].args.map((word: string) =>
+    word.replace('/systems/', 'systems/').replace('/results/', '').replace('redis://dsys-queue', queue),
+  );
+  const lock = join(folder, 'bank.campaign.lock');
+  writeFileSync(lock, JSON.stringify({ process: 1, host: 'killed-pod' }));
+  const child = spawn(process.execPath, [dsys.bundle, ...args], { cwd: folder });
+  const closed = once(child, 'close');
+  const lines: string[] = [];
+  for await (const line of createInterface({ input: child.stderr })) {
+    lines.push(line);
+    // The lock expires.
+    if (line.includes('is in use')) utimesSync(lock, 0, 0);
+    if (line.includes('nothing answers')) child.kill('SIGTERM');
+  }
+  expect(lines).toEqual([
+    'dsys: `bank.campaign` is in use by another dsys (process 1 on killed-pod); trying again',
+    expect.stringMatching(/nothing answers there; trying again$/),
+    'dsys: stopped',
+  ]);
+  expect(await closed).toEqual([3, null]);
+});
+
+it('a server that keeps all keys has a memory limit', () => {
+  for (const name of ['compose.yaml', 'kubernetes-queue.yaml']) expect(read(name)).toMatch(/maxmemory \d+mb\s+maxmemory-policy noeviction/);
+});
+
+it('the packages for a queue have the same major versions everywhere', () => {
+  const { peerDependencies, devDependencies } = JSON.parse(read('../package.json'));
+  const majors = (versions: Record<string, string>) =>
+    ['bullmq', 'ioredis'].map((name) => `${name}@${/\d+/.exec(versions[name] ?? '')}`).join(' ');
+  expect(majors(devDependencies)).toBe(majors(peerDependencies));
+  for (const text of [installCommand, read('Dockerfile'), read('../docs/queue.md')]) expect(text).toContain(majors(peerDependencies));
 });

@@ -130,7 +130,8 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
           .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
           .option('--queue <url>', 'divide long explorations with the machines where `dsys worker` runs')
           .option('--memory <mb>', memoryHelp, integer(1))
-          .option('--resume <folder>', 'save long explorations there, and go on with what is there already'),
+          .option('--resume <folder>', 'save long explorations there, and go on with what is there already')
+          .option('--wait <time>', waitHelp, time),
       ),
     )
       .addHelpText('after', '\nExample: dsys explore bank.dsys TwoProposals')
@@ -349,6 +350,7 @@ function settable(command: Command): Command {
   );
 }
 
+const waitHelp = 'wait this long, such as 10min, if the queue is unreachable or saved results are locked (default: fail at once)';
 const memoryHelp = `megabytes that the states of an exploration may take in each worker (default: ${defaultLimits.statesMb})`;
 
 /** For commands that read specifications. */
@@ -373,7 +375,8 @@ function seeded(command: Command): Command {
       integer(0),
     )
     .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
-    .option('--queue <url>', 'run the seeds on the machines where `dsys worker` runs');
+    .option('--queue <url>', 'run the seeds on the machines where `dsys worker` runs')
+    .option('--wait <time>', waitHelp, time);
 }
 
 /** Options of `run` and `test`: what becomes of failing runs. */

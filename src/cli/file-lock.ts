@@ -1,7 +1,7 @@
 import { closeSync, openSync, readFileSync, realpathSync, renameSync, rmSync, statSync, utimesSync, writeSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { UsageError } from './exit-code.ts';
+import { TransientError } from './waiting.ts';
 
 /** How often the holder of a lock renews it, ms. */
 const refreshMs = 5_000;
@@ -15,7 +15,7 @@ interface Holder {
 
 /**
  * Keeps other processes from writing to a file, also those of other machines that share its folder: a second file beside it
- * that names the holder. What a killed process leaves behind is taken over. Throws UsageError if another one holds it, and
+ * that names the holder. What a killed process leaves behind is taken over. Throws TransientError if another one holds it, and
  * what the file system says.
  */
 export class FileLock {
@@ -28,8 +28,9 @@ export class FileLock {
     while (!this.take()) {
       const holder = holderOf(this.path);
       if (holder && isHeld(this.path, holder)) {
-        throw new UsageError(
-          `\`${file}\` is in use by another dsys (process ${holder.process} on ${holder.host}); wait for it, or name another file`,
+        throw new TransientError(
+          `\`${file}\` is in use by another dsys (process ${holder.process} on ${holder.host})`,
+          'wait for it, or name another file',
         );
       }
       // Only one of several that see this takes the file away; a lock that was new by then is put back.

@@ -49,6 +49,8 @@ export interface RunOptions extends CommonOptions {
   readonly jobs?: number;
   /** Whose workers run the seeds. */
   readonly queue?: string;
+  /** How long to wait for the queue or for a lock, ns. */
+  readonly wait?: number;
   readonly campaign?: string;
   readonly shard?: Shard;
   readonly coverage: boolean;
@@ -69,6 +71,8 @@ export interface ExploreOptions extends CommonOptions {
   readonly jobs?: number;
   /** Whose workers help. */
   readonly queue?: string;
+  /** How long to wait for the queue or for a lock, ns. */
+  readonly wait?: number;
   /** Of the states in each worker, MB. */
   readonly memory?: number;
   /** The folder where it is saved. */
@@ -113,6 +117,8 @@ export interface TestOptions extends CommonOptions {
   readonly jobs?: number;
   /** Whose workers run the seeds. */
   readonly queue?: string;
+  /** How long to wait for the queue or for a lock, ns. */
+  readonly wait?: number;
   readonly schedule?: Schedule;
   readonly search?: number;
   readonly shrink?: boolean;

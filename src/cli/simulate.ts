@@ -50,6 +50,7 @@ export function simulationPool(jobs = defaultWorkers(), remote: RemoteWorkers | 
 interface PoolOptions {
   readonly jobs?: number;
   readonly queue?: string;
+  readonly wait?: number;
   readonly set: readonly string[];
 }
 
@@ -60,7 +61,7 @@ interface PoolOptions {
 export async function withPool(
   terminal: Terminal,
   checker: Checker,
-  { jobs, queue, set }: PoolOptions,
+  { jobs, queue, wait, set }: PoolOptions,
   command: (openPool: () => Promise<SimulationPool>) => Promise<void>,
 ): Promise<void> {
   let pool = queue === undefined ? simulationPool(jobs) : null;
@@ -68,7 +69,7 @@ export async function withPool(
   const openPool = async (): Promise<SimulationPool> => {
     if (pool === null) {
       const [{ queueServer }, { RemoteQueue }] = await Promise.all([import('./queue/server.ts'), import('./queue/remote-queue.ts')]);
-      const server = await queueServer(terminal, queue as string);
+      const server = await queueServer(terminal, queue as string, wait);
       pool = simulationPool(jobs, new RemoteQueue(terminal, server, (code) => queuedSpecification(checker, code, set)));
     }
     return pool;

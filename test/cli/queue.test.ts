@@ -7,7 +7,7 @@ import { Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCampaignFile } from '../../src/pipeline/campaign-store.ts';
-import { hasRedis, RedisServer } from '../support/redis.ts';
+import { freePort, hasRedis, RedisServer } from '../support/redis.ts';
 import { type Outcome, Package, type RunSettings } from './dsys.ts';
 
 /* Campaigns on several machines give the report and the file of one, whatever happens to workers, server and controller. */
@@ -68,10 +68,10 @@ const run = (args: readonly string[], settings: RunSettings = {}): Promise<Outco
   dsys.run(args, { cwd: folder, env: { DSYS_QUEUE_PASSWORD: password }, ...settings });
 
 it('names what to install for a queue', async () => {
-  const { code, stderr } = await run(['worker', 'redis://127.0.0.1:1']);
+  const { code, stderr } = await run(['worker', `redis://127.0.0.1:${await freePort()}`]);
   expect({ code, stderr }).toEqual({
     code: 2,
-    stderr: 'dsys: queues need two more packages; to install them, run: npm install --global bullmq ioredis\n',
+    stderr: 'dsys: queues need two more packages; to install them, run: npm install --global bullmq@6 ioredis@5\n',
   });
 });
 
@@ -261,11 +261,11 @@ system Table {
   it.each([
     ['a wrong password', () => server.url, 'wrong', /it refuses the password/],
     ['no password', () => server.url, '', /it needs a password; put it into DSYS_QUEUE_PASSWORD/],
-    ['no server', () => 'redis://127.0.0.1:1', '', /nothing answers there/],
+    ['no server', async () => `redis://127.0.0.1:${await freePort()}`, '', /nothing answers there/],
     ['a password in the URL', () => server.url.replace('//', '//:abc@'), '', /other users of this machine can see a password/],
     ['another URL', () => 'localhost:6379', '', /needs a URL such as redis:/],
   ])('say clearly what is wrong with %s', async (_, url, given, message) => {
-    const { code, stdout, stderr } = await run(['run', 'systems/ring.dsys', 'Varied', '--queue', url()], {
+    const { code, stdout, stderr } = await run(['run', 'systems/ring.dsys', 'Varied', '--queue', await url()], {
       env: { DSYS_QUEUE_PASSWORD: given },
     });
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });

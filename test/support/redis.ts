@@ -19,12 +19,17 @@ export class RedisServer {
     private child = start(port, password),
   ) {}
 
-  static async start(password: string): Promise<RedisServer> {
-    return new RedisServer(await freePort(), password);
+  static async start(password: string, port?: number): Promise<RedisServer> {
+    return new RedisServer(port ?? (await freePort()), password);
   }
 
   get url(): string {
     return `redis://127.0.0.1:${this.port}`;
+  }
+
+  /** Stops the process, whose port still accepts connections, or lets it continue. */
+  freeze(isFrozen: boolean): void {
+    this.child.kill(isFrozen ? 'SIGSTOP' : 'SIGCONT');
   }
 
   /** Kills it and starts it again without what it knew. */
@@ -46,7 +51,8 @@ function start(port: number, password: string) {
   return child;
 }
 
-function freePort(): Promise<number> {
+/** A loopback port on which nothing listens. */
+export function freePort(): Promise<number> {
   return new Promise((resolve) => {
     const server = createServer().listen(0, '127.0.0.1', () => {
       const { port } = server.address() as { port: number };

@@ -9,6 +9,7 @@ import { reportScenarios } from '../report-scenarios.ts';
 import type { SavedExploration } from '../saved-exploration.ts';
 import { exploreAll, withPool } from '../simulate.ts';
 import type { Terminal } from '../terminal.ts';
+import { retrying } from '../waiting.ts';
 
 /** `dsys explore FILE [NAME]` */
 export function explore(terminal: Terminal, file: string, name: string | undefined, options: ExploreOptions): Promise<void> {
@@ -46,8 +47,9 @@ async function exploreChosen(
   for (const { code, system, exploration } of chosen) {
     if (terminal.signal.aborted) break;
     terminal.progress.update(`${code.name}.${exploration}: trying every run`);
+    const { resume, wait } = options;
     const wanted = system && { checker, code, system, exploration, settings: options.set, constants };
-    const kept = options.resume === undefined || !wanted ? null : await saved(options.resume, wanted, terminal.signal);
+    const kept = resume === undefined || !wanted ? null : await retrying(terminal, wait, () => saved(resume, wanted, terminal.signal));
     const report = await exploreAll(terminal, pool, code, exploration, constants, {
       statesMb: options.memory,
       ...(kept ? { saved: kept.saved } : {}),

@@ -20,6 +20,7 @@ import { reportScenarios } from '../report-scenarios.ts';
 import { RunTraces } from '../run-traces.ts';
 import { requestOf, retracing, type SimulateOptions, searchOrders, simulate, withPool } from '../simulate.ts';
 import type { Terminal } from '../terminal.ts';
+import { retrying } from '../waiting.ts';
 import { merge } from './merge.ts';
 
 /** `dsys run FILE [SCENARIO]` */
@@ -54,7 +55,7 @@ async function runChosen(
   // One scenario at a time, so that each is shown as soon as it is done, and stays when the next one is stopped.
   const wanted = systems.flatMap(({ code }) => code.scenarios.map(({ name }) => ({ code, name })));
   const chosen = wanted.filter((candidate) => scenario === undefined || candidate.name === scenario);
-  const campaign = campaignOf(checker, uri, chosen, options);
+  const campaign = await retrying(terminal, options.wait, () => campaignOf(checker, uri, chosen, options));
   const traces = new RunTraces(terminal, options, new Set(chosen.map(({ code }) => code)).size);
   const plotted: VarySeries[] = [];
   const pool = await openPool();

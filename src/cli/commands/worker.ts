@@ -8,6 +8,7 @@ import { defaultLimits, type RunRequest } from '../../pipeline/api.ts';
 import { type CrewMemory, crewMemory, dismiss } from '../../pipeline/crew-memory.ts';
 import { defaultWorkers, type SimulationPool } from '../../pipeline/pool.ts';
 import { queuedSystem } from '../campaign-specification.ts';
+import { Stopped, UsageError } from '../exit-code.ts';
 import type { WorkerOptions } from '../options.ts';
 import {
   type Batch,
@@ -22,9 +23,10 @@ import {
 } from '../queue/batches.ts';
 import { leave, type Member, show, showMs } from '../queue/presence.ts';
 import { SearchLink } from '../queue/search-link.ts';
-import { isAborted, leaveMs, queueServer, within } from '../queue/server.ts';
+import { leaveMs, queueServer, within } from '../queue/server.ts';
 import { simulationPool } from '../simulate.ts';
 import type { Terminal } from '../terminal.ts';
+import { isAborted } from '../waiting.ts';
 
 /** A worker that doesn't answer for so long, ms, has lost its batch: another one runs it. */
 const lockMs = 10_000;
@@ -53,7 +55,9 @@ export async function worker(
   { jobs = defaultWorkers(), memory = defaultLimits.statesMb }: WorkerOptions,
 ): Promise<void> {
   const { signal } = terminal;
-  const server = await queueServer(terminal, url, true);
+  const server = await queueServer(terminal, url, Number.POSITIVE_INFINITY).catch((error: unknown) => {
+    throw error instanceof Stopped ? new UsageError('stopped before the queue could be reached') : error;
+  });
   const client = server.connect();
   const pool = simulationPool(jobs);
   const member: Member = { id: randomUUID(), role: 'worker', build: buildName(), threads: jobs };
@@ -64,8 +68,8 @@ export async function worker(
     ...{ connection: client, prefix, concurrency: jobs },
     ...{ lockDuration: lockMs, stalledInterval: lockMs / 2, maxStalledCount: stalledMost },
   });
-  // Such as a batch that was given to another worker meanwhile.
-  taking.on('error', () => {});
+  // Other errors are harmless, such as one about a batch that was given to another worker meanwhile.
+  taking.on('error', server.reportRefusal);
   taking.on('failed', (_, { message }) => terminal.complain(`dsys: could not run a batch: ${message.split('\n')[0]}\n`));
   terminal.complain(`dsys: worker ${member.build} waits for seeds at ${server.name}, ${counted(jobs, 'batch', 'batches')} at a time\n`);
   let refused = '';
@@ -82,7 +86,7 @@ export async function worker(
     refused = others;
   };
   // While the server is away, no answer comes.
-  while (!(await isAborted(signal, showMs))) await within(showMs, showing());
+  while (!(await isAborted(signal, showMs))) await within(showMs, showing().catch(server.reportRefusal));
   terminal.complain('dsys: finishing the batches that are running\n');
   shares.leave();
   await within(leaveMs, taking.pause(true));

@@ -9,7 +9,6 @@ import type { BatchResult } from '../../pipeline/batch-task.ts';
 import { type CrewMemory, isOver, Word } from '../../pipeline/crew-memory.ts';
 import type { PlannedPart } from '../../pipeline/plan.ts';
 import type { CrewLink, RemoteWorkers } from '../../pipeline/remote-workers.ts';
-import { reason } from '../reason.ts';
 import type { Terminal } from '../terminal.ts';
 import {
   type Batch,
@@ -61,7 +60,7 @@ export class RemoteQueue implements RemoteWorkers {
   private workers = 0;
   /** What these do at a time. */
   private threads = 0;
-  private told = '';
+  private readonly told = new Set<string>();
   private readonly begun = performance.now();
 
   constructor(
@@ -203,8 +202,8 @@ export class RemoteQueue implements RemoteWorkers {
 
   /** Once for each thing that there is to say. */
   private say(text: string): void {
-    if (this.told === text || this.isClosed) return;
-    this.told = text;
+    if (this.told.has(text) || this.isClosed) return;
+    this.told.add(text);
     this.terminal.complain(`dsys: ${text}\n`);
   }
 
@@ -269,9 +268,7 @@ export class RemoteQueue implements RemoteWorkers {
   /** What fails because the server is away is made good by `look`. */
   private quietly(promise: Promise<unknown>): void {
     promise.catch((error: Error) => {
-      if (!this.isClosed && /^(OOM|MISCONF|READONLY|NOPERM)/.test(error.message)) {
-        this.say(`the queue at ${this.server.name} takes nothing: ${reason(error)}; trying again`);
-      }
+      if (!this.isClosed) this.server.reportRefusal(error);
     });
   }
 }

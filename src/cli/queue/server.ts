@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import type { Redis, RedisOptions } from 'ioredis';
-import { UsageError } from '../exit-code.ts';
-import { reason } from '../reason.ts';
+import { Stopped, UsageError } from '../exit-code.ts';
 import type { Terminal } from '../terminal.ts';
+import { retrying, TransientError } from '../waiting.ts';
+import { connectionOptions, passwordVariable } from './url.ts';
 
 /** A Redis or Valkey server that holds queues, and the packages that speak to it: users install them when they need them. */
 export interface QueueServer {
@@ -11,70 +11,98 @@ export interface QueueServer {
   readonly bullmq: typeof import('bullmq');
   /** A new connection. It comes back by itself when it is lost. */
   connect(): Redis;
+  /** Tells the user, once for each cause, if a command failed because the server refuses writes. Ignores other errors. */
+  reportRefusal(error: Error): void;
   /** Ends all connections, those too that others have made of them. What they wait for never comes. */
   disconnect(): void;
 }
 
-const install = 'npm install --global bullmq ioredis';
-const passwordVariable = 'DSYS_QUEUE_PASSWORD';
+/** The major versions are those of `peerDependencies`. */
+export const installCommand = 'npm install --global bullmq@6 ioredis@5';
 /** How often a lost connection is tried again, at most, ms. */
 const retryMostMs = 5_000;
-const connectMs = 10_000;
+/** A server that is silent for this long is reported as not answering, ms. */
+const answerMs = 10_000;
+const pingMs = 2_000;
+const noAnswer = 'no answer in time';
 /** A server that is away does not keep anybody from leaving, ms. */
 export const leaveMs = 2_000;
 
-/** Throws UsageError where the server can't be used; `patient` waits for one that can't be reached yet. */
-export async function queueServer(terminal: Terminal, url: string, isPatient = false): Promise<QueueServer> {
-  const options = optionsOf(url);
+/** Why a server refuses writes, by the code of its error reply. The rest of the reply differs from command to command. */
+const refusals: Readonly<Record<string, string>> = {
+  OOM: 'it is out of memory (OOM); raise its `maxmemory`',
+  MISCONF: "it can't write to its disk (MISCONF); see its log",
+  READONLY: 'it is a read-only replica (READONLY); use the primary',
+  NOPERM: 'the user lacks a permission (NOPERM); see `ACL LOG` on the server',
+};
+
+/** Throws UsageError if the server can't be used. Waits up to `wait` ns for a server that can't be reached yet. */
+export async function queueServer(terminal: Pick<Terminal, 'complain' | 'signal'>, url: string, wait?: number): Promise<QueueServer> {
+  const say = (text: string): void => terminal.complain(`dsys: ${text}\n`);
+  const options: RedisOptions = { ...connectionOptions(url, say), connectTimeout: answerMs };
   const name = `${options.host}:${options.port}`;
   const [bullmq, { Redis }] = await packages();
-  for (let isFirst = true; ; isFirst = false) {
-    const trouble = await troubleOf(new Redis({ ...options, lazyConnect: true, retryStrategy: () => null, maxRetriesPerRequest: 0 }));
-    if (trouble === null) break;
+  await retrying(terminal, wait, async () => {
+    const trouble = await troubleOf(new Redis({ ...options, ...probing }), terminal.signal);
+    if (trouble === null) return;
     const message = `can't use the queue at ${name}: ${trouble.text}`;
-    if (!isPatient || !trouble.mayPass) throw new UsageError(message);
-    if (isFirst) terminal.complain(`dsys: ${message}; trying again\n`);
-    if (await isAborted(terminal.signal, retryMostMs)) throw new UsageError(message);
-  }
+    throw trouble.mayPass ? new TransientError(message) : new UsageError(message);
+  });
   let isLost = false;
+  const onLost = (why: string): void => {
+    if (!isLost) say(`lost the queue at ${name}: ${why}; trying again`);
+    isLost = true;
+  };
+  const onBack = (): void => {
+    if (isLost) say(`the queue at ${name} is back`);
+    isLost = false;
+  };
   const clients: Redis[] = [];
-  const connect = (): Redis => {
-    const client = new Redis({ ...options, maxRetriesPerRequest: null, retryStrategy: (times) => Math.min(100 * 2 ** times, retryMostMs) });
-    client.on('error', (error: Error) => {
-      if (isLost) return;
-      isLost = true;
-      terminal.complain(`dsys: lost the queue at ${name}: ${troubleIn(error).text}; trying again\n`);
-    });
-    client.on('ready', () => {
-      if (isLost) terminal.complain(`dsys: the queue at ${name} is back\n`);
-      isLost = false;
-    });
+  const heartbeats: NodeJS.Timeout[] = [];
+  const tracked = (client: Redis): Redis => {
     clients.push(client);
+    // Without a listener, ioredis prints a stack trace. The original connection reports an outage for all of its copies.
+    client.on('error', () => {});
     const duplicate = client.duplicate.bind(client);
-    client.duplicate = (...options) => {
-      const other = duplicate(...options);
-      clients.push(other);
-      return other;
-    };
+    client.duplicate = (...overrides) => tracked(duplicate(...overrides));
     return client;
   };
+  const connect = (): Redis => {
+    const client = new Redis({ ...options, maxRetriesPerRequest: null, retryStrategy: (times) => Math.min(100 * 2 ** times, retryMostMs) });
+    client.on('error', (error: Error) => onLost(troubleIn(error).text));
+    client.on('ready', onBack);
+    heartbeats.push(heartbeat(client, () => onLost(noAnswer), onBack));
+    return tracked(client);
+  };
+  const refused = new Set<string>();
+  const reportRefusal = ({ message }: Error): void => {
+    // Before Redis 7, an error in a script has its code in the middle of the reply.
+    const why = Object.entries(refusals).find(([code]) => new RegExp(`(^|[ -])${code} `).test(message))?.[1];
+    if (why === undefined || refused.has(why)) return;
+    refused.add(why);
+    say(`the queue at ${name} refuses writes: ${why}; trying again`);
+  };
   const disconnect = (): void => {
+    for (const timer of heartbeats) clearInterval(timer);
     for (const client of clients) client.disconnect();
   };
-  return { name, bullmq, connect, disconnect };
+  return { name, bullmq, connect, reportRefusal, disconnect };
 }
 
-/** True once a signal is aborted; false after so many ms without. */
-export function isAborted(signal: AbortSignal, milliseconds: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const end = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', end);
-      resolve(signal.aborted);
-    };
-    const timer = setTimeout(end, signal.aborted ? 0 : milliseconds);
-    signal.addEventListener('abort', end);
-  });
+/** Detects a frozen server, whose connections stay open. It counts ticks, so a pause of this process isn't blamed on the server. */
+function heartbeat(client: Redis, onSilence: () => void, onAnswer: () => void): NodeJS.Timeout {
+  let ticks = 0;
+  return setInterval(() => {
+    ticks += 1;
+    if (ticks * pingMs > answerMs) onSilence();
+    if (ticks > 1) return;
+    void client
+      .ping()
+      .then(onAnswer, () => {})
+      .finally(() => {
+        ticks = 0;
+      });
+  }, pingMs).unref();
 }
 
 /** Waits for a promise, however it ends, but no longer than so many ms. */
@@ -92,43 +120,7 @@ async function packages(): Promise<[typeof import('bullmq'), typeof import('iore
     return await Promise.all([import('bullmq'), import('ioredis')]);
   } catch (error) {
     if (!(error as NodeJS.ErrnoException).code?.endsWith('MODULE_NOT_FOUND')) throw error;
-    throw new UsageError(`queues need two more packages; to install them, run: ${install}`);
-  }
-}
-
-/** The password never stands in the URL: every user of a machine can list the command lines of its processes. */
-function optionsOf(text: string): RedisOptions {
-  const url = URL.canParse(text) ? new URL(text) : null;
-  if (!url || !['redis:', 'rediss:'].includes(url.protocol) || url.hostname === '') {
-    // What can't be read may hold a password.
-    throw new UsageError('the queue needs a URL such as redis://queue.example.com:6379, or rediss:// for TLS');
-  }
-  if (url.password !== '') {
-    throw new UsageError(
-      `other users of this machine can see a password in a command; put it into ${passwordVariable}, or into a file that ${passwordVariable}_FILE names`,
-    );
-  }
-  const database = url.pathname.replace(/^\//, '');
-  if (!/^\d*$/.test(database)) throw new UsageError('the path of a queue’s URL is the number of a database, such as redis://localhost/1');
-  return {
-    host: url.hostname.replace(/^\[(.*)\]$/, '$1'),
-    port: Number(url.port || 6379),
-    db: Number(database),
-    connectTimeout: connectMs,
-    ...(url.username === '' ? {} : { username: decodeURIComponent(url.username) }),
-    ...(url.protocol === 'rediss:' ? { tls: {} } : {}),
-    ...passwordOption(),
-  };
-}
-
-function passwordOption(): Pick<RedisOptions, 'password'> {
-  const { [passwordVariable]: password, [`${passwordVariable}_FILE`]: file } = process.env;
-  if (password) return { password };
-  if (!file) return {};
-  try {
-    return { password: readFileSync(file, 'utf8').replace(/\r?\n$/, '') };
-  } catch (error) {
-    throw new UsageError(`can't read the password from \`${file}\`: ${reason(error)}`);
+    throw new UsageError(`queues need two more packages; to install them, run: ${installCommand}`);
   }
 }
 
@@ -138,18 +130,38 @@ interface Trouble {
   readonly mayPass: boolean;
 }
 
-async function troubleOf(client: Redis): Promise<Trouble | null> {
-  let first: Error | null = null;
-  client.on('error', (error: Error) => {
-    first ??= error;
+/** Options of the connection that tests a server: a single attempt, which polls a server that is still loading its data. */
+const probing = {
+  lazyConnect: true,
+  retryStrategy: (): null => null,
+  maxRetriesPerRequest: 0,
+  maxLoadingRetryTime: pingMs,
+  disconnectTimeout: 0,
+} satisfies RedisOptions;
+
+/** Null if the server can be used. Throws Stopped at Ctrl-C. */
+async function troubleOf(client: Redis, signal: AbortSignal): Promise<Trouble | null> {
+  const outcome = new Promise<Trouble | null>((resolve) => {
+    // `connectTimeout` isn't enough, because the kernel accepts connections for a frozen server.
+    const silence = setTimeout(() => resolve({ text: noAnswer, mayPass: true }), answerMs).unref();
+    client.on('connect', () => client.stream.on('data', () => silence.refresh()));
+    // If SELECT fails, ioredis only emits an error and continues with database 0.
+    const fail = (error: Error): void => resolve(troubleIn(error));
+    client.on('error', fail);
+    client
+      .connect()
+      .then(() => client.ping())
+      .then(() => resolve(null), fail);
+  });
+  const done = new AbortController();
+  const interrupted = new Promise<never>((_, reject) => {
+    if (signal.aborted) reject(new Stopped());
+    signal.addEventListener('abort', () => reject(new Stopped()), { signal: done.signal });
   });
   try {
-    await client.connect();
-    await client.ping();
-    return null;
-  } catch (error) {
-    return troubleIn(first ?? (error as Error));
+    return await Promise.race([outcome, interrupted]);
   } finally {
+    done.abort();
     client.disconnect();
   }
 }
@@ -158,12 +170,15 @@ function troubleIn(error: Error): Trouble {
   const { code = '' } = error as NodeJS.ErrnoException;
   if (/^(WRONGPASS|ERR invalid password)/.test(error.message)) return { text: 'it refuses the password', mayPass: false };
   if (error.message.startsWith('NOAUTH')) return { text: `it needs a password; put it into ${passwordVariable}`, mayPass: false };
+  if ((error as { command?: { name: string } }).command?.name === 'select' && /^(ERR|NOPERM) /.test(error.message)) {
+    return { text: `it refuses the database number in the URL (${error.message}); leave it out to use database 0`, mayPass: false };
+  }
   const known: Readonly<Record<string, string>> = {
     ECONNREFUSED: 'nothing answers there',
     ECONNRESET: 'the connection broke off',
     ENOTFOUND: 'there is no such host',
     EAI_AGAIN: 'the name of the host could not be looked up',
-    ETIMEDOUT: 'no answer in time',
+    ETIMEDOUT: noAnswer,
     EHOSTUNREACH: 'there is no way to this host',
   };
   return { text: known[code] ?? error.message, mayPass: true };
