@@ -1,6 +1,8 @@
 import type { Finding } from '../base/finding.ts';
+import type { Caveat } from '../base/statement.ts';
 import type { System } from '../model/system.ts';
 import type { SystemCode } from '../model/system-code.ts';
+import { reportingTo } from './caveats.ts';
 import { systemFindings } from './checks.ts';
 import { type Expand, Trials } from './mends/mends.ts';
 import { rememberedRequirements } from './remembered-requirements.ts';
@@ -8,6 +10,8 @@ import type { ResilienceCards } from './resilience.ts';
 
 export interface SystemAnalysis {
   readonly findings: readonly Finding[];
+  /** What the checks left out or assumed. */
+  readonly caveats: readonly Caveat[];
   /** One for each deployment under each fault model. */
   readonly cards: ResilienceCards;
   /** Whether something was left untried: with more effort there may be more findings, or more fixes. */
@@ -35,9 +39,15 @@ export function analyzeSystem(code: SystemCode, system: System, expand: Expand, 
   const leaveOpen = (): void => {
     isOpen = true;
   };
-  const checked = { code, system, trials: new Trials(system, expand, effort), effort, leaveOpen, shouldStop };
+  const caveats: Caveat[] = [];
+  const checked = { code, system, trials: new Trials(system, expand, effort), effort, leaveOpen, shouldStop, ...reportingTo(caveats) };
   const findings = systemFindings(checked);
   const requirements = rememberedRequirements(checked, circumstances);
   const leftOpen = isOpen || checked.trials.leftOpen || requirements.leftOpen;
-  return { findings: [...findings, ...requirements.findings], cards: requirements.cards, leftOpen };
+  return {
+    findings: [...findings, ...requirements.findings],
+    caveats: [...requirements.caveats, ...caveats],
+    cards: requirements.cards,
+    leftOpen,
+  };
 }

@@ -4,6 +4,7 @@ import type { SystemCode } from '../model/system-code.ts';
 import { Cancelled, OutOfWork } from '../theory/work.ts';
 import { unknownByzantine } from './byzantine-safety.ts';
 import { capacityFindings } from './capacity/index.ts';
+import type { CaveatReporter } from './caveats.ts';
 import { federatedShapeFindings } from './federated/shape.ts';
 import { impossibilityFindings } from './impossible/index.ts';
 import { tooFewMembers } from './impossible/too-few-members.ts';
@@ -18,7 +19,7 @@ import { systemLintChecks } from './system-lint/index.ts';
 import { timingFindings } from './timing/index.ts';
 
 /** A system as the checks beyond `requires` see it. */
-export interface SystemUnderCheck {
+export interface SystemUnderCheck extends CaveatReporter {
   readonly code: SystemCode;
   readonly system: System;
   /** Tries changes before a finding offers them. */

@@ -1,3 +1,4 @@
+import type { Caveat } from '../base/statement.ts';
 import { quorumsAwaited } from '../facts/answering.ts';
 import { hasLoad, systemLoad, wasLoadAsked } from '../facts/load.ts';
 import { asksForCosts, asksForLoad } from '../facts/mentions.ts';
@@ -6,6 +7,7 @@ import type { ProtocolCode } from '../model/code.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { SystemAnalysis } from './analyze.ts';
 import { AnchoredMemo } from './anchored-memo.ts';
+import { reportingTo } from './caveats.ts';
 import { requirementChecks, type SystemUnderCheck, systemFindings } from './checks.ts';
 import { requirementFindings } from './requirements.ts';
 import { usesSignatures } from './signatures.ts';
@@ -29,10 +31,12 @@ export function rememberedRequirements(checked: SystemUnderCheck, circumstances:
   const compute = (): Answers => {
     isNew = true;
     const [own, beside] = [checked.trials.fresh(), checked.trials.fresh()];
-    const others = systemFindings({ ...checked, trials: beside }, requirementChecks);
-    const { findings, cards } = requirementFindings({ ...checked, trials: own });
+    const caveats: Caveat[] = [];
+    const remembered = { ...checked, ...reportingTo(caveats) };
+    const others = systemFindings({ ...remembered, trials: beside }, requirementChecks);
+    const { findings, cards } = requirementFindings({ ...remembered, trials: own });
     const hasTriedLoad = own.hasTried(wasLoadAsked) || beside.hasTried(wasLoadAsked);
-    return { findings: [...others, ...findings], cards, leftOpen: own.leftOpen || beside.leftOpen, hasTriedLoad };
+    return { findings: [...others, ...findings], caveats, cards, leftOpen: own.leftOpen || beside.leftOpen, hasTriedLoad };
   };
   if (circumstances === undefined || code.protocols.some((protocol) => asksForCosts(protocol.requirements, protocol))) return compute();
   const bare = bareSystem(code);

@@ -89,6 +89,7 @@ function reportOf(system: System, explored: Explored, replays: readonly (Replay 
       found.length > 0 ? (claims[0] ?? '') : isWhole ? `no run ${breaks}` : `not proved: ${counted(states, 'state')} tried`,
     ),
     isProof: ending === 'all' && !isBroken && !explored.hasOtherLies && undecided.every((reason) => reason === undefined),
+    notChecked: [],
     ending,
     states,
     transitions,

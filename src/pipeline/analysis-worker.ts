@@ -37,7 +37,7 @@ export interface AnalysisRequest {
   readonly wish?: DesignWish;
 }
 
-export type ThoroughCheck = Pick<CheckedSystem, 'findings' | 'cards' | 'leftOpen'>;
+export type ThoroughCheck = Pick<CheckedSystem, 'findings' | 'caveats' | 'cards' | 'leftOpen'>;
 
 /** What was asked for; null for everything else. */
 export interface Answered {
@@ -65,8 +65,8 @@ serveThread<null, WorkerQuestion, WorkerAnswer>(({ post: answer }) => ({ id, req
   try {
     const { code, constants, effort, protocol } = request;
     if (request.kind === 'check') {
-      const { findings, cards, leftOpen } = checkSystem(code, { constants, effort });
-      answer({ id, kind: 'done', ...nothing, check: { findings, cards, leftOpen } });
+      const { findings, caveats, cards, leftOpen } = checkSystem(code, { constants, effort });
+      answer({ id, kind: 'done', ...nothing, check: { findings, caveats, cards, leftOpen } });
       return;
     }
     if (request.kind === 'stand') {

@@ -1,4 +1,5 @@
 import type { Finding } from '../base/finding.ts';
+import type { Caveat } from '../base/statement.ts';
 import type { CardSection } from '../card/section.ts';
 import type { ResilienceCard } from '../checks/resilience.ts';
 import type { ResumeRefusal } from '../explorer/journal.ts';
@@ -37,6 +38,8 @@ export interface CheckedSystem {
   /** Null where errors keep it from being expanded. */
   readonly system: System | null;
   readonly findings: readonly Finding[];
+  /** What the checks left out or assumed. */
+  readonly caveats: readonly Caveat[];
   /** What each deployment survives under each fault model; for hovers, lenses and reports. */
   readonly cards: readonly ResilienceCard[];
   /** Whether a search ended at its work limit, or was put off: with more effort there may be more to say. */

@@ -64,7 +64,7 @@ function reportOn(file: CheckedFile, options: CheckOptions, computer: Computer):
   const systems = file.systems.map((code) =>
     sound.has(code)
       ? checkSystem(code, options, computer)
-      : { code, system: null, findings: [], cards: [], leftOpen: false, runnable: false },
+      : { code, system: null, findings: [], caveats: [], cards: [], leftOpen: false, runnable: false },
   );
   return reportOf(file.uri, file.text, own, systems, options.severities);
 }
@@ -119,7 +119,7 @@ export function checkSystem(code: SystemCode, options: CheckOptions, computer: C
   const told = (found: readonly Finding[]): readonly Finding[] => applyExpectedFindings(code, moved ? found.map(moved.inText) : found);
   const expansion = expanded(checked);
   const { system } = expansion;
-  if (!system) return { code, system: null, findings: told(expansion.findings), cards: [], leftOpen: false, runnable: false };
+  if (!system) return { code, system: null, findings: told(expansion.findings), caveats: [], cards: [], leftOpen: false, runnable: false };
   const analysis = analysisOf(checked, { ...expansion, system }, overrides, options, computer);
   const unexplored = system.explorations.flatMap((exploration) => obstaclesOf(system, exploration));
   const findings = told([...expansion.findings, ...analysis.findings, ...unexplored]);
@@ -133,6 +133,7 @@ export function checkSystem(code: SystemCode, options: CheckOptions, computer: C
       return inText();
     },
     findings,
+    caveats: analysis.caveats,
     get cards() {
       return analysis.cards.all;
     },

@@ -123,6 +123,11 @@ export interface ExplorationReport {
   /** The first of them in a few words, for the end of a line of code. */
   readonly brief: string;
   readonly isProof: boolean;
+  /**
+   * What the result doesn't cover, as plain sentences without their full stops. Every report lists them after "not checked:", and
+   * `--strict` fails on them.
+   */
+  readonly notChecked: readonly string[];
   /** `all`: there is no other run. `settled`: what was asked had come out before. Or what ended it. */
   readonly ending: 'all' | 'settled' | 'states' | 'memory' | 'stopped';
   readonly states: number;

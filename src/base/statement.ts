@@ -1,0 +1,44 @@
+import type { Span } from './source.ts';
+
+/**
+ * The result of a question that dsys asked, or should have asked. There is no fourth result, and silence is none of them.
+ *
+ * To report that something was not checked, or was assumed, write one plain sentence without a full stop. Reports put it after
+ * the label "not checked:" or "assumed:", and merge equal sentences:
+ *
+ * - in a check: `checked.notChecked('the time that a failover takes', deployment)` or `checked.assumed(…)`, where the
+ *   deployment is optional (`SystemUnderCheck`). Name what is missing and, if there is one, the line that would add it.
+ * - in an exploration: add the sentence to `ExplorationReport.notChecked`.
+ *
+ * It then reaches every format, and `--strict` fails on what was not checked.
+ */
+export type Result = Said<'holds'> | Said<'breaks'> | Said<'not-checked'>;
+
+/** What a result rests on: a problem that the user has accepted, or something that dsys had to assume. */
+export type Premise = Said<'accepted'> | Said<'assumed'>;
+
+/** One line of the summary of a check or a run. */
+export type Statement = Result | Premise;
+
+export type StatementKind = Statement['kind'];
+
+interface Said<Kind extends string> {
+  readonly kind: Kind;
+  /** Plain text with names in backticks, without a full stop. */
+  readonly text: string;
+  /** The system, scenario or workload that it is about; null for the whole file. */
+  readonly subject: string | null;
+  /** A place in the user's own file. */
+  readonly span: Span;
+}
+
+/** Each format declares one of these, so it doesn't compile until it handles every kind of statement. */
+export type ByKind<T> = Readonly<Record<StatementKind, T>>;
+
+/** What a check reports besides its findings. It has no span, so it stays valid when the text moves. */
+export interface Caveat {
+  readonly kind: 'not-checked' | 'assumed';
+  readonly text: string;
+  /** Index in `System.deployments`; null for the whole system. */
+  readonly deployment: number | null;
+}
