@@ -112,6 +112,9 @@ const schemas: ReadonlyMap<string, Schema> = new Map(
   }),
 );
 
+const folded = (kind: string): string => kind.normalize('NFKC').toLowerCase().replace(/[\s.]/g, '');
+const kindsByFoldedName: ReadonlyMap<string, string> = new Map([...schemas.keys()].map((kind) => [folded(kind), kind]));
+
 /** A field of the wrong type. */
 export interface InvalidField {
   readonly path: readonly (string | number)[];
@@ -126,6 +129,9 @@ export function isStrimziKafka(kind: string, apiVersion: unknown): boolean {
 
 /** The first invalid field of an object; null if there is none, or if the audit doesn't read objects of this kind. */
 export function invalidField(kind: string, value: Readonly<Record<string, unknown>>): InvalidField | null {
+  // A misspelled kind would be skipped, and the audit would find no problems.
+  const meant = value.apiVersion === undefined ? undefined : kindsByFoldedName.get(folded(kind));
+  if (meant !== undefined && meant !== kind) return { path: ['kind'], expected: `spelled \`${meant}\`` };
   if (kind === 'Kafka' && !isStrimziKafka(kind, value.apiVersion)) return null;
   const [issue] = schemas.get(kind)?.safeParse(value).error?.issues ?? [];
   return issue ? { path: issue.path as (string | number)[], expected: issue.message } : null;

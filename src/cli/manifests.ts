@@ -20,14 +20,15 @@ export class Manifests {
       const { uri, text, shown } = readData(path);
       if (path === '-' && text.trim() === '') throw new UsageError('standard input is empty');
       try {
-        resources.push(...resourcesOf(uri, text));
+        for (const resource of resourcesOf(uri, text)) resources.push(resource);
         this.texts.set(uri, text);
       } catch (error) {
         if (!(error instanceof ManifestError)) throw error;
         refused.push(`${shown}:${error.line}: ${error.message}`);
       }
     }
-    if (this.texts.size === 0 && refused.length === 0) throw new UsageError('no manifests found');
+    const isBlank = [...this.texts.values()].every((text) => text.trim() === '');
+    if (isBlank && refused.length === 0) throw new UsageError(`no manifests found: \`${paths.join(', ')}\` is empty`);
     const { kept, conflicts } = distinct(resources);
     this.resources = kept;
     const mistakes = kept.flatMap((resource) =>

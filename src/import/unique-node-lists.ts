@@ -54,7 +54,8 @@ function oneList(list: Json, document: Json | null): ImportedNetwork {
 function listOf(given: readonly string[], list: Json, document: Json | null): ImportedNetwork {
   const names = checked(given, list);
   const threshold = document === null ? shareOf(usualShare, names.length) : quorumOf(document, names.length);
-  return { nodes: names.map((name) => ({ key: name, name, organisation: null, needs: { threshold, validators: names, inner: [] } })) };
+  const needs = { threshold, validators: names, inner: [] };
+  return { nodes: names.map((name) => ({ key: name, name, organisation: null, needs })) };
 }
 
 function namesOf(list: Json): readonly string[] {

@@ -95,12 +95,17 @@ function nodeLines({ name, zone, nodes }: Group, written: ReadonlyMap<string, st
 /** One entry for all nodes with the same needs. */
 function slicesLines(network: ImportedNetwork, groups: readonly Group[], written: ReadonlyMap<string, string>): string[] {
   const byNeeds = new Map<string, { readonly needs: ImportedNeeds; readonly keys: Set<string> }>();
-  for (const { key, needs } of network.nodes) {
-    if (needs === null) continue;
+  // Thousands of nodes can share one long list, which is compared only once.
+  const byIdentity = new Map<ImportedNeeds, Set<string>>();
+  const keysWith = (needs: ImportedNeeds): Set<string> => {
     const text = JSON.stringify(needs);
-    const known = byNeeds.get(text);
-    if (known === undefined) byNeeds.set(text, { needs, keys: new Set([key]) });
-    else known.keys.add(key);
+    const entry = byNeeds.get(text) ?? { needs, keys: new Set<string>() };
+    byNeeds.set(text, entry);
+    byIdentity.set(needs, entry.keys);
+    return entry.keys;
+  };
+  for (const { key, needs } of network.nodes) {
+    if (needs !== null) (byIdentity.get(needs) ?? keysWith(needs)).add(key);
   }
   return [...byNeeds.values()].map(({ needs, keys }) => `    ${setOf(keys, groups, written)}: ${needsText(needs, groups, written)}`);
 }

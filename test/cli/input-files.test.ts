@@ -105,6 +105,12 @@ describe.skipIf(isWindows)('an import is a path to a .dsys file', () => {
   });
 });
 
+it('an empty manifest, as a failed export leaves it, is not a clean audit', async () => {
+  const cwd = folder({ 'empty.yaml': '\n', 'node.yaml': 'kind: Node' });
+  expect(await run(cwd, 'audit', 'empty.yaml')).toEqual({ code: 2, output: 'dsys: no manifests found: `empty.yaml` is empty\n' });
+  expect((await run(cwd, 'audit', '.')).code).toBe(0);
+});
+
 it.each(['utf16le', 'utf8'] as const)('dsys.json can be %s with a byte order mark', async (encoding) => {
   const cwd = folder({ 'main.dsys': '' });
   writeFileSync(join(cwd, 'dsys.json'), '\ufeff{\r\n"format": "json"\r\n}', encoding);

@@ -7,6 +7,7 @@ import { Workspace } from '../../src/language/workspace.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { samples } from '../language/samples.ts';
 import { fuzz, mutatedBytes, place } from '../support/mutations.ts';
+import { tries } from '../support/tries.ts';
 
 const uri = 'file:///a.dsys';
 const texts = Object.values(samples);
@@ -62,6 +63,10 @@ describe('a mutated specification is checked and formatted without an exception'
     );
     fuzz(mutated, 300, checkAndFormat);
   });
+});
+
+it('a list with as many items as fit into a file is formatted', () => {
+  expect(formatText(uri, `const a = [${'1,'.repeat(tries(200_000))}1]`)).toHaveProperty('text');
 });
 
 describe('one pass of the formatter is enough', () => {

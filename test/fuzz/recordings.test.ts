@@ -10,6 +10,7 @@ import { readLog } from '../../src/recorded/trace/log.ts';
 import { replay } from '../../src/recorded/trace/replay.ts';
 import { systemOf } from '../support/compile-text.ts';
 import { fuzz, mutatedFiles, resultOrError } from '../support/mutations.ts';
+import { tries } from '../support/tries.ts';
 
 const jsonLines = (lines: unknown) => (lines as unknown[]).map((line) => `${JSON.stringify(line)}\n`).join('');
 
@@ -101,6 +102,10 @@ describe('histories', () => {
     for (const text of [`; first\n[${body}] ; last`, `#_ old [${body} #_{:process 9}]`, `;; [\n${body} #_ #_ 1 2`]) {
       expect(judged(text)).toMatchObject({ verdict: 'holds', calls: 3 });
     }
+  });
+
+  it('millions of comment lines do not overflow the stack', () => {
+    expect(judged(';\n'.repeat(tries(10_000_000)) + edn(events)).verdict).toBe('holds');
   });
 
   it('calls behind the first list count too', () => {

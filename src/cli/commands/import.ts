@@ -19,6 +19,8 @@ import type { Terminal } from '../terminal.ts';
 type NetworkFormat = 'stellar' | 'unl';
 export type ImportFormat = NetworkFormat | 'kubernetes';
 
+/** Each node gets at least a comment line, so a network with too many nodes is refused before it is written. */
+const leastBytesPerNode = 8;
 const tooLarge = `the .dsys file would be over ${MAX_FILE_LENGTH / 1024} KiB`;
 
 const readers: Readonly<Record<NetworkFormat, (text: string) => ImportedNetwork>> = { stellar: readStellar, unl: readUniqueNodeLists };
@@ -61,8 +63,10 @@ function converted(format: NetworkFormat, json: string, shown: string, onlyTrust
     const network = readers[format](json);
     const kept = onlyTrusted ? trustedOnly(network) : network;
     if (kept.nodes.length === 0) throw new ImportError('no node trusts another one');
-    const text = writeNetwork(kept, { from: shown, kind: format === 'unl' ? 'lists' : 'slices' });
-    if (Buffer.byteLength(text) <= MAX_FILE_LENGTH) return text;
+    if (kept.nodes.length * leastBytesPerNode <= MAX_FILE_LENGTH) {
+      const text = writeNetwork(kept, { from: shown, kind: format === 'unl' ? 'lists' : 'slices' });
+      if (Buffer.byteLength(text) <= MAX_FILE_LENGTH) return text;
+    }
     const help = onlyTrusted ? '' : '; leave out nodes that nobody trusts with --trusted';
     throw new ImportError(`the network is too large: ${tooLarge}${help}`);
   } catch (error) {

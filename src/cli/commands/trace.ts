@@ -20,7 +20,7 @@ export function trace(terminal: Terminal, specification: string, paths: readonly
     return reported(shown, () => readLog(shown, text));
   });
   const [first] = log;
-  if (!first) throw new UsageError(`\`${paths.join(', ')}\` has no lines`);
+  if (!first) throw new UsageError(`${paths.join() === '-' ? 'standard input' : `\`${paths.join(', ')}\``} has no lines`);
   const protocol = system.protocols[deployment.protocol] as System['protocols'][number];
   if (protocol.uses.length > 0) throw new UsageError(`\`${protocol.name}\` uses other protocols; logs can't be compared with it yet`);
   const nodes = nodesOf(log, system, deployment, protocol.name);

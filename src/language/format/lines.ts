@@ -49,9 +49,9 @@ export class Lines {
 
 function align(group: readonly Line[]): void {
   const widths = group.map(({ code }) => stringWidth(code.slice(code.lastIndexOf('\n') + 1)));
-  const room = Math.max(...widths) + 1;
+  const room = widths.reduce((most, width) => Math.max(most, width), 0) + 1;
   const columns = group.map(({ space }, index) => (widths[index] as number) + space).filter((column) => column >= room);
-  const column = Math.min(...columns);
+  const column = columns.reduce((least, each) => Math.min(least, each), Number.POSITIVE_INFINITY);
   if (group.some(({ comment }) => column + stringWidth(comment) > longest)) return;
   for (const [index, line] of group.entries()) line.space = column - (widths[index] as number);
 }

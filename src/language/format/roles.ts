@@ -46,7 +46,7 @@ export function rolesIn(file: AstNode): Roles {
     if (children.some((child) => kindOf(child) === 'liveness')) {
       for (const child of children) if (kindOf(child) === 'safety') padded.add(spanOfProperty(child, 'condition').start);
     }
-    waiting.push(...children);
+    for (const child of children) waiting.push(child);
   }
   return { items, actions, ends, apart, literals, operators, padded };
 }
