@@ -1,4 +1,5 @@
 import type { FindingCode } from './generated/finding-codes.ts';
+import type { OutcomeName, Outcomes } from './outcomes.ts';
 import type { Span } from './source.ts';
 
 export type { FindingCode };
@@ -83,6 +84,16 @@ export interface Finding {
   readonly labels?: readonly Label[];
   readonly witness?: Witness;
   readonly fixes?: readonly Fix[];
+  /** The deployment that it is about: its `as` name, or else the name of its protocol. */
+  readonly deployment?: string;
+  /** What happens to the deployment: the first of `outcomes`. Set both with `consequence` in src/checks/words.ts. */
+  readonly outcome?: OutcomeName;
+  /** Everything that happens to it. The finding is only accepted if all of these are. */
+  readonly outcomes?: Outcomes;
+  /** The fault model under which it happens; absent if it happens without faults. */
+  readonly faultModel?: string;
+  /** The kind of the violated requirement, if the finding is about one. */
+  readonly requirementKind?: 'safety' | 'liveness';
   /** The file says that it is known, and perhaps why that is fine. */
   readonly expected?: { readonly because?: string };
   /** The computed numbers by the names that the message uses. */

@@ -1,5 +1,6 @@
 import { Facts } from '../facts/facts.ts';
 import type { Expression, GivenName, Requirement } from '../model/code.ts';
+import { conjuncts, disjuncts } from '../model/conjuncts.ts';
 import { deploymentEnvironment } from '../model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../model/evaluate/evaluate.ts';
 import type { Deployment, System } from '../model/system.ts';
@@ -29,6 +30,8 @@ export type Outcome =
       readonly cause: Cause;
       /** The part of the clause that is false: of `a and b` the first of the two that is. */
       readonly part: Expression;
+      /** Whether the part was evaluated to false. Otherwise it fails because one of its values doesn't exist. */
+      readonly isFalse: boolean;
       readonly used: ReadonlySet<GivenName>;
       /** What the answers that gave numbers have to say besides. */
       readonly remarks: readonly string[];
@@ -63,7 +66,7 @@ export function evaluateRequirement(requirement: Requirement, facts: Facts): Out
         observed.cause = null;
         for (const rule of rules) evaluate(rule, observed.environment);
       }
-      return failed(observed.cause ?? { kind: 'numbers' }, part, observed);
+      return failed(observed.cause ?? { kind: 'numbers' }, part, observed, true);
     } catch (error) {
       if (error instanceof OutOfWork) return { holds: 'undecided', reason: error.reason };
       if (error instanceof Without) return failed(error.why, part, observed);
@@ -76,8 +79,8 @@ export function evaluateRequirement(requirement: Requirement, facts: Facts): Out
   return { holds: true, used };
 }
 
-function failed(cause: Cause, part: Expression, { used, remarks }: Observed): Outcome {
-  return { holds: false, cause, part, used: new Set(used), remarks };
+function failed(cause: Cause, part: Expression, { used, remarks }: Observed, isFalse = false): Outcome {
+  return { holds: false, cause, part, isFalse, used: new Set(used), remarks };
 }
 
 const none: readonly never[] = [];
@@ -170,18 +173,4 @@ function answered(name: QuestionName, asked: Asked, expression: Expression & { r
     if (error instanceof BadArgument) throw new EvaluationError(error.message, expression.arguments[error.index]?.span ?? expression.span);
     throw error;
   }
-}
-
-/** `a and b and c` as its parts. */
-export function conjuncts(expression: Expression): Expression[] {
-  return partsOf(expression, 'and');
-}
-
-function disjuncts(expression: Expression): Expression[] {
-  return partsOf(expression, 'or');
-}
-
-function partsOf(expression: Expression, operator: 'and' | 'or'): Expression[] {
-  if (expression.kind !== 'binary' || expression.operator !== operator) return [expression];
-  return [...partsOf(expression.left, operator), ...partsOf(expression.right, operator)];
 }

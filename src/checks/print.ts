@@ -53,10 +53,16 @@ function print(expression: Expression, outer: number, leaf: (expression: Express
 }
 
 function valueText(expression: Expression, environment: Environment): string {
+  const value = valueIfAny(expression, environment);
+  return value === undefined ? nameText(expression) : formatValue(value, expression.type, environment);
+}
+
+/** Undefined if the expression has no value for this deployment, or takes too long to compute. */
+export function valueIfAny(expression: Expression, environment: Environment): Value | undefined {
   try {
-    return formatValue(evaluate(expression, environment), expression.type, environment);
+    return evaluate(expression, environment);
   } catch (error) {
-    if (error instanceof EvaluationError || error instanceof NoValue || error instanceof OutOfWork) return nameText(expression);
+    if (error instanceof EvaluationError || error instanceof NoValue || error instanceof OutOfWork) return undefined;
     throw error;
   }
 }

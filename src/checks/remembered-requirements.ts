@@ -38,17 +38,19 @@ export function rememberedRequirements(checked: SystemUnderCheck, circumstances:
     const hasTriedLoad = own.hasTried(wasLoadAsked) || beside.hasTried(wasLoadAsked);
     return { findings: [...others, ...findings], caveats, cards, leftOpen: own.leftOpen || beside.leftOpen, hasTriedLoad };
   };
-  if (circumstances === undefined || code.protocols.some((protocol) => asksForCosts(protocol.requirements, protocol))) return compute();
+  if (circumstances === undefined || code.protocols.some((protocol) => asksForCosts(evaluated(protocol), protocol))) return compute();
   const bare = bareSystem(code);
   // Whether code waits for a quorum tells which nodes must answer.
   const awaited = code.protocols.map((protocol) => `${protocol.handlers.length > 0} ${[...quorumsAwaited(protocol)].sort()}`);
-  const load = code.protocols.some((protocol) => asksForLoad(protocol.requirements, protocol, system)) ? loadContent(checked) : '';
+  const load = code.protocols.some((protocol) => asksForLoad(evaluated(protocol), protocol, system)) ? loadContent(checked) : '';
   // Only under this timing do signatures allow for fewer members.
   const signing = system.timing.model === 'synchronous' ? code.protocols.map(usesSignatures) : '';
   const besides = `${circumstances}|${awaited.join('|')}|${signing}|${load}`;
   const known = answers.get(`${code.uri} ${code.name}`, bare, besides, compute);
   return known.hasTriedLoad && !isNew ? compute() : known;
 }
+
+const evaluated = ({ requirements }: ProtocolCode): unknown => [requirements, requirements.map(({ sentences }) => sentences)];
 
 /** All of a system's load that clauses and their findings tell, as text. */
 function loadContent({ system, effort, shouldStop }: SystemUnderCheck): string {

@@ -1,20 +1,23 @@
 import type { Finding, FindingCode, Label, Witness } from '../base/finding.ts';
-import { counted, formatDuration, formatNumber, listed } from '../base/units.ts';
+import { outcomes, predicateOf } from '../base/outcomes.ts';
+import { formatDuration, listed } from '../base/units.ts';
 import { silentNodes } from '../facts/answering.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Requirement } from '../model/code.ts';
+import { conjuncts } from '../model/conjuncts.ts';
 import { nodeNames, zoneNames } from '../model/node-names.ts';
 import { isMet } from '../model/quorum-values.ts';
 import { isQuorum } from '../model/value-operations.ts';
 import { type FaultSet, goneNodes, unresponsive } from '../theory/quorums/fault-sets.ts';
-import { breakingFaults, breakingPhrase, breakWords, type Failure, separateSets, spentBudgets } from './breaking-faults.ts';
+import { breakingFaults, type Failure, separateSets, spentBudgets } from './breaking-faults.ts';
 import { loadNotes } from './capacity/notes.ts';
-import { conjuncts, requirementEnvironment } from './evaluate-requirement.ts';
+import { requirementEnvironment } from './evaluate-requirement.ts';
 import { namesNetwork, networkNotes, networkTheory, networkWitness } from './network/network-notes.ts';
 import { asWritten, withNumbers } from './print.ts';
 import { reportedNumbers } from './reported-numbers.ts';
+import { haveWeights, headlineOf } from './requirement-headline.ts';
 import { slowestNotes } from './timing/slowest-note.ts';
-import { capitalised, deploymentName, faultNote, faultPhrase, onOneLine, quorumExample } from './words.ts';
+import { capitalised, consequence, deploymentName, faultNote, faultPhrase, onOneLine, quorumExample } from './words.ts';
 
 /** The finding of a requirement that does not hold, without its mends. */
 export function failureFinding(requirement: Requirement, failure: Failure, facts: Facts): Finding {
@@ -23,7 +26,12 @@ export function failureFinding(requirement: Requirement, failure: Failure, facts
   const faults = breakingFaults(failure, facts);
   // Arithmetic names no nodes. Where the message names them, what each zone takes down is left to say.
   const isSaid = faults === null || (failure.cause.kind !== 'numbers' && faults.outages.length === 0);
+  const headline = headlineOf(requirement, failure, facts);
+  const reason = headline.quotesReason ? null : requirement.because;
+  const meaning = requirement.outcomes.map((outcome) => outcomes[outcome].summary).join(' ');
   const notes = [
+    ...(headline.displaced === null ? [] : [sentence(headline.displaced)]),
+    ...formulaNotes(requirement, failure, facts),
     ...(isSaid ? [] : [faultNote(system, faults, deployment.members)].filter((note) => note !== null)),
     ...extraNotes(failure, facts),
     ...failure.remarks,
@@ -32,8 +40,10 @@ export function failureFinding(requirement: Requirement, failure: Failure, facts
     code,
     severity: 'error',
     span: deployment.nameSpan,
-    message: `${messageOf(requirement, failure, facts)}.`,
-    why: requirement.because === null ? (theory(code, failure, facts).why ?? consequence[requirement.kind]) : sentence(requirement.because),
+    message: /[!?]$/.test(headline.text) ? headline.text : `${headline.text}.`,
+    ...consequence(deployment, requirement.outcomes, facts.model),
+    requirementKind: requirement.kind,
+    why: reason === null ? (theory(code, failure, facts).why ?? meaning) : sentence(reason),
     help: helpOf(requirement, failure, facts),
     source: sourceOf(code, failure, facts),
     notes,
@@ -45,11 +55,6 @@ export function failureFinding(requirement: Requirement, failure: Failure, facts
     },
   };
 }
-
-const consequence = {
-  safety: 'The protocol can do the wrong thing, not just stop.',
-  liveness: 'The protocol can get stuck, but does nothing wrong.',
-};
 
 /** Characters of a requirement that a sentence can carry twice. */
 const longestClause = 80;
@@ -136,50 +141,13 @@ function clauseText({ condition, text }: Requirement, part: Failure['part']): st
   return onOneLine(part === condition ? text : asWritten(part));
 }
 
-/** "`Log` on `replica` stops if zone `a` fails: …", without a full stop. */
-function messageOf(requirement: Requirement, failure: Failure, facts: Facts): string {
-  const { system, deployment } = facts;
-  const { model } = facts;
-  const name = deploymentName(system, deployment);
-  const phrase = failure.cause.kind === 'available' ? breakingPhrase(failure, facts) : null;
-  if (failure.cause.kind === 'available' && phrase !== null && model !== null) {
-    const breaks = breakWords(requirement, failure);
-    return `${name} ${breaks === 'unsafe' ? 'is unsafe' : breaks} if ${phrase}: ${lossText(failure.cause, facts)} (\`${model.name}\`)`;
-  }
-  const breaks = requirement.kind === 'safety' ? 'is unsafe' : 'can stop';
-  const where = model ? `under \`${model.name}\`` : 'even with no faults';
-  return `${name} ${breaks} ${where}: ${detailOf(requirement, failure, facts)}`;
-}
-
-function detailOf(requirement: Requirement, { cause, part }: Failure, facts: Facts): string {
-  const { system } = facts;
+/** The violated part of the condition, with its values: the formula that the headline leaves out. */
+function formulaNotes(requirement: Requirement, { cause, part, isFalse }: Failure, facts: Facts): string[] {
   const text = clauseText(requirement, part);
-  switch (cause.kind) {
-    case 'intersect': {
-      const { split } = cause;
-      const whose = cause.quorums.length < 2 ? `two quorums of \`${cause.quorums[0]}\`` : `quorums of ${listed(cause.quorums)}`;
-      if (split.first.length === 0 || split.second.length === 0) {
-        return `an empty set counts as a quorum, so ${whose} can have no member in common`;
-      }
-      if (split.shared.length === 0) return `${whose} can have no member in common`;
-      const names = listed(nodeNames(system, split.shared));
-      return `${whose} can overlap only in ${names}, which can ${split.shared.length === 1 ? '' : 'all '}be Byzantine`;
-    }
-    case 'available':
-      return lossText(cause, facts);
-    case 'no-quorum':
-      return `\`${cause.quorum}\` can never form a quorum`;
-    case 'told':
-      return cause.told.detail;
-    case 'no-delay':
-      return `\`${text}\` needs a limit on message delay, and ${system.timing.span === null ? 'the system has no `timing`' : '`asynchronous` timing has none'}`;
-    case 'cut-off':
-      return `\`${text}\` needs every member to reach every other, and some can't`;
-    case 'numbers': {
-      const values = withNumbers(part, requirementEnvironment(facts));
-      return `\`${text}\` is false${values === 'false' ? '' : ` (${values})`}`;
-    }
-  }
+  if (!isFalse) return [`\`${text}\` has no value.`];
+  if (cause.kind !== 'numbers') return [];
+  const values = withNumbers(part, requirementEnvironment(facts));
+  return [`\`${text}\` is false${values === 'false' ? '' : ` (${values})`}.`];
 }
 
 /** Where no node of a quorum system is left: members that work, but do not count. */
@@ -187,34 +155,6 @@ function othersLeft({ loss }: Failure['cause'] & { readonly kind: 'available' },
   if (loss.how !== 'too-few' || loss.left.length > 0) return [];
   const gone = new Set(goneNodes(system, loss.faults));
   return deployment.members.filter((node) => !gone.has(node));
-}
-
-/** What a fault set leaves of a quorum system: "1 of 3 members is left, not enough for `Majority`". */
-function lossText({ loss, quorum, nodes, isPart, isWeighted }: Failure['cause'] & { readonly kind: 'available' }, facts: Facts): string {
-  if (loss.how === 'apart') return `the members that can still reach each other are too few for \`${quorum}\``;
-  if (loss.how === 'partition') return `neither side has a quorum of \`${quorum}\``;
-  const { members } = facts.deployment;
-  // Quorums may be of other nodes too: those that members move to.
-  const noun = nodes.every((node) => members.includes(node)) ? 'member' : 'node';
-  const left = loss.left.filter((node) => nodes.includes(node));
-  if (isPart) {
-    const names = listed(nodeNames(facts.system, nodes), 5);
-    return `${left.length === 0 ? 'none' : `only ${left.length}`} of ${names} ${left.length > 1 ? 'are' : 'is'} left, not enough for \`${quorum}\``;
-  }
-  if (left.length === 0) return `no ${noun} of \`${quorum}\` is left`;
-  const sum = (of: readonly number[]): string => formatNumber(of.reduce((total, node) => total + weightOf(node, facts), 0));
-  const weights = isWeighted && haveWeights(nodes, facts) ? ` (weight ${sum(left)} of ${sum(nodes)})` : '';
-  const verb = left.length === 1 ? 'is' : 'are';
-  return `${left.length} of ${counted(nodes.length, noun)}${weights} ${verb} left, not enough for \`${quorum}\``;
-}
-
-function weightOf(node: number, { system }: Facts): number {
-  return system.nodes[node]?.weight ?? 1;
-}
-
-/** Equal weights tell nothing apart. */
-function haveWeights(nodes: readonly number[], facts: Facts): boolean {
-  return nodes.some((node) => weightOf(node, facts) !== weightOf(nodes[0] as number, facts));
 }
 
 function extraNotes(failure: Failure, facts: Facts): string[] {
@@ -358,7 +298,9 @@ export function undecidedFinding(requirement: Requirement, reason: string, facts
     code: 'DS3090',
     severity: 'warning',
     span: facts.deployment.nameSpan,
-    message: `Can't tell whether ${deploymentName(facts.system, facts.deployment)} ${requirement.kind === 'safety' ? 'is unsafe' : 'can stop'}${under}: for \`${clauseText(requirement, requirement.condition)}\`, ${reason}.`,
+    message: `Can't tell whether ${deploymentName(facts.system, facts.deployment)} ${predicateOf(requirement.outcomes)}${under}: ${reason}.`,
+    deployment: facts.deployment.called,
+    notes: [`\`${clauseText(requirement, requirement.condition)}\` is undecided.`],
     why: 'The requirement may hold or not. Nothing was found that breaks it, but not everything was tried.',
     help: model
       ? 'Use equal weights and whole groups in the fault budgets, or fewer nodes while you design.'
@@ -375,7 +317,9 @@ export function notEvaluatedFinding(requirement: Requirement, error: { message: 
     code: 'DS3091',
     severity: 'error',
     span: requirement.span,
-    message: `\`${clauseText(requirement, requirement.condition)}\` can't be computed for ${deploymentName(facts.system, facts.deployment)}${under}: ${error.message}.`,
+    message: `Can't tell whether ${deploymentName(facts.system, facts.deployment)} ${predicateOf(requirement.outcomes)}${under}: ${error.message}.`,
+    deployment: facts.deployment.called,
+    notes: [`\`${clauseText(requirement, requirement.condition)}\` can't be computed.`],
     why: "Without a value, dsys can't tell whether the requirement holds.",
     help: 'Rewrite the requirement so that it has a value for every deployment, for example with `if … then … else …`.',
     labels: [{ span: facts.deployment.nameSpan, message: 'in this deployment' }],
@@ -401,7 +345,7 @@ export function noQuorumFinding(name: string, facts: Facts): Finding {
   const span = declared?.span ?? argument?.span;
   const quorum = declared?.system ?? (argument !== undefined && isQuorum(argument.value) ? argument.value : null);
   const silent = quorum !== null && isMet(quorum, () => true) ? silentNodes(facts, quorum) : [];
-  const finding = { code: 'DS3007', severity: 'error', span: deployment.nameSpan } as const;
+  const finding = { code: 'DS3007', severity: 'error', span: deployment.nameSpan, ...consequence(deployment, ['stops'], null) } as const;
   if (silent.length > 0) {
     const protocol = system.protocols[deployment.protocol]?.name ?? '';
     return {

@@ -1,19 +1,29 @@
+import type { Finding } from '../base/finding.ts';
+import type { Outcomes } from '../base/outcomes.ts';
 import { counted, listed } from '../base/units.ts';
 import type { DiskLoss, Forgetting } from '../facts/lost-disks.ts';
 import { nodeNames, zoneNames } from '../model/node-names.ts';
-import type { Deployment, System } from '../model/system.ts';
+import type { Deployment, FaultModel, System } from '../model/system.ts';
 import type { FaultSet } from '../theory/quorums/fault-sets.ts';
 
-/** "`Log` on `replica`": whole groups by their name, other sets by their size. */
-export function deploymentName(system: System, deployment: Deployment): string {
-  const protocol = system.protocols[deployment.protocol]?.name ?? 'protocol';
+/** The fields of a finding that say what happens to which deployment. `accept` lines are matched against them. */
+export function consequence(
+  { called }: Deployment,
+  outcomes: Outcomes,
+  model: FaultModel | null,
+): Pick<Finding, 'deployment' | 'outcome' | 'outcomes' | 'faultModel'> {
+  return { deployment: called, outcome: outcomes[0], outcomes, ...(model && { faultModel: model.name }) };
+}
+
+/** "`Log` on `replica`", or with its `as` name "`orders` on `replica`". Whole groups are named, other sets are counted. */
+export function deploymentName(system: System, deployment: Deployment, name: string = deployment.called): string {
   const members = new Set(deployment.members);
   const groups = system.groups.filter((group) => members.has(group.first));
   const whole =
     groups.reduce((sum, group) => sum + group.size, 0) === members.size &&
     groups.every((group) => Array.from({ length: group.size }, (_, i) => group.first + i).every((node) => members.has(node)));
   const where = whole && groups.length > 0 ? listed(groups.map((group) => group.name)) : counted(members.size, 'node');
-  return `\`${protocol}\` on ${where}`;
+  return `\`${name}\` on ${where}`;
 }
 
 export function hasFaults(faults: FaultSet): boolean {

@@ -32,7 +32,8 @@ function collect(code: object, found: Map<string, Set<string>>): Mentions {
   if ('function' in code && typeof code.function === 'string') add(found, 'function', code.function);
   for (const key in code) {
     const part = (code as Record<string, unknown>)[key];
-    if (typeof part === 'object' && part !== null) collect(part, found);
+    // A name in a requirement's sentence is only shown. It must not count as something that the requirement checks.
+    if (typeof part === 'object' && part !== null && key !== 'sentences') collect(part, found);
   }
   return found;
 }

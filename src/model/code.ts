@@ -1,3 +1,4 @@
+import type { Outcomes } from '../base/outcomes.ts';
 import type { Span } from '../base/source.ts';
 import type { ProblemName } from './problems.ts';
 import type { FieldType, Type } from './types.ts';
@@ -95,8 +96,20 @@ export interface Requirement {
   readonly condition: Expression;
   /** The condition's source text. */
   readonly text: string;
+  /** As stated after `else`, or the default for its kind. */
+  readonly outcomes: Outcomes;
+  /** What a finding says if the condition is false: none, one for the whole condition, or one for each part that `and` joins. */
+  readonly sentences: readonly Sentence[];
   readonly because: string | null;
   readonly span: Span;
+}
+
+export type Sentence = readonly (string | Placeholder)[];
+
+/** `{value}` or `{value:%}` in a sentence. */
+export interface Placeholder {
+  readonly value: Expression;
+  readonly isPercentage: boolean;
 }
 
 /** How the work of a protocol divides among its members: shares in 0..1, null where not written (then 0). */

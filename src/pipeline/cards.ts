@@ -33,7 +33,7 @@ export function* deploymentCards(code: SystemCode, options: CardOptions = {}): G
         system: code.name,
         deployment: deployment.index,
         protocol,
-        name: deploymentName(system, deployment),
+        name: deploymentName(system, deployment, protocol),
         members: deployment.members.length,
         faultModel: model?.name ?? null,
       };

@@ -195,6 +195,9 @@ function propertiesOf(finding: Finding, scenario: ScenarioResult | null, report:
   const reduced = reducedRunOf(report, finding);
   return {
     severity: finding.severity,
+    ...(finding.deployment ? { deployment: finding.deployment } : {}),
+    ...(finding.outcome ? { outcome: finding.outcome, outcomes: finding.outcomes } : {}),
+    ...(finding.faultModel ? { faultModel: finding.faultModel } : {}),
     ...(finding.witness ? { witness: finding.witness } : {}),
     ...(finding.numbers ? { numbers: finding.numbers } : {}),
     ...(scenario ? { scenario: scenarioName(scenario) } : {}),

@@ -1,3 +1,4 @@
+import { defaultOutcome } from '../../src/base/outcomes.ts';
 import type { Span } from '../../src/base/source.ts';
 import type { BinaryOperator, Expression, GivenName, IntrinsicName, ProtocolCode, Requirement } from '../../src/model/code.ts';
 import type { BudgetCode, GroupCode, RunCode, SystemCode } from '../../src/model/system-code.ts';
@@ -44,7 +45,7 @@ export const binary = (left: Expression, operator: BinaryOperator, right: Expres
 });
 
 export function requires(kind: 'safety' | 'liveness', text: string, condition: Expression, because: string | null = null): Requirement {
-  return { kind, condition, text, because, span: place() };
+  return { kind, condition, text, outcomes: [defaultOutcome[kind]], sentences: [], because, span: place() };
 }
 
 export function protocol(name: string, parts: Partial<ProtocolCode>): ProtocolCode {

@@ -123,7 +123,10 @@ function gather(protocol: ProtocolCode): Uses {
     expression(property.condition);
     expression(property.after);
   }
-  for (const requirement of protocol.requirements) expression(requirement.condition);
+  for (const { condition, sentences } of protocol.requirements) {
+    expression(condition);
+    for (const piece of sentences.flat()) if (typeof piece !== 'string') expression(piece.value);
+  }
   expression(protocol.scaling?.serial ?? null);
   expression(protocol.scaling?.crosstalk ?? null);
   for (const quorum of protocol.quorums) expression(quorum.value);

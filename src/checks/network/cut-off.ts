@@ -12,12 +12,10 @@ import { faultPhrase, hasFaults } from '../words.ts';
 export function throwWhereCutOff(facts: Facts): void {
   const separation = separationOf(facts);
   if (separation === null) return;
-  const { detail, ...rest } = told(separation, facts);
   throw new NoAnswer({
     kind: 'told',
     told: {
-      ...rest,
-      detail: `${detail}, so \`worst_diameter\` has no value`,
+      ...told(separation, facts),
       why: 'Members have a largest distance only if no allowed faults cut them off from each other. That takes more node-disjoint paths than nodes that can fail.',
     },
   });

@@ -9,7 +9,7 @@ export function throwWhereUnhealed(facts: Facts): void {
 
 const unhealed = {
   code: 'DS3005',
-  detail: 'a partition can last forever, so `longest_partition` has no value',
+  detail: 'a partition can last forever',
   short: 'a partition can last forever',
   why: 'Both sides can diverge without limit until the partition heals.',
   help: 'Say when the partition heals: `partition with (heals: 30s)`.',

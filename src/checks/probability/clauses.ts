@@ -1,5 +1,6 @@
 import type { Facts } from '../../facts/facts.ts';
 import type { Expression, GivenName, IntrinsicName } from '../../model/code.ts';
+import { conjuncts } from '../../model/conjuncts.ts';
 import { deploymentEnvironment } from '../../model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../../model/evaluate/evaluate.ts';
 import { toQuorum } from '../../model/quorum-values.ts';
@@ -7,7 +8,7 @@ import type { QuorumSystem, Value } from '../../model/values.ts';
 import { scaleWeights } from '../../theory/exact.ts';
 import type { Formula } from '../../theory/quorums/formula.ts';
 import { NoValue, OutOfWork } from '../../theory/work.ts';
-import { conjuncts, requirementEnvironment } from '../evaluate-requirement.ts';
+import { requirementEnvironment } from '../evaluate-requirement.ts';
 import { asWritten } from '../print.ts';
 
 /** One clause (of `a and b` each) as a condition on which members are without fault. */

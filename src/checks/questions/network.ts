@@ -40,7 +40,7 @@ function eccentricityAsked(asked: Asked): Answer {
       kind: 'told',
       told: {
         ...cutOff,
-        detail: `\`${name}\` has no path to ${unreached}, so \`eccentricity(${asked.texts[0] ?? name})\` has no value`,
+        detail: `\`${name}\` has no path to ${unreached}`,
         short: "some members can't be reached",
         witness: { kind: 'cut', nodes: [], sides: [[name], nodeNames(system, found.unreached)] },
       },
@@ -123,7 +123,7 @@ function floodMessagesAsked({ facts }: Asked): Answer {
       kind: 'told',
       told: {
         ...cutOff,
-        detail: 'some links between members go only one way, so `flood_messages()` has no single value',
+        detail: 'some links between members go only one way, so a flood has no fixed number of messages',
         short: 'links go one way',
         why: 'A member does not send a flood back to where it came from. With one-way links, it depends on the fastest message whether that saves one.',
         help: 'Make the links go both ways (`--`), or count messages in a scenario (`messages_per`).',
@@ -135,7 +135,7 @@ function floodMessagesAsked({ facts }: Asked): Answer {
     kind: 'told',
     told: {
       ...cutOff,
-      detail: `no link leads from ${reached} to another member, so \`flood_messages()\` has no value`,
+      detail: `no link leads from ${reached} to another member`,
       short: "the links between members don't connect them all",
       why: 'Only members pass on a flood. Other nodes just relay messages to their receiver.',
       help: 'Link the members to each other, or run the protocol on the nodes between them too.',

@@ -1,22 +1,11 @@
 import type { Expression, Handler as HandlerCode, Parameter as ParameterCode, ProtocolCode } from '../../model/code.ts';
 import type { Type } from '../../model/types.ts';
 import { scalingAttributes } from '../../model/words/attributes.ts';
-import type {
-  Const,
-  FunctionDeclaration,
-  Handler,
-  Parameter,
-  Protocol,
-  ProtocolMember,
-  Quorum,
-  Requires,
-  Timer,
-  Uses,
-} from '../generated/ast.ts';
+import type { Const, FunctionDeclaration, Handler, Parameter, Protocol, ProtocolMember, Quorum, Timer, Uses } from '../generated/ast.ts';
 import { documentationOf, nameSpanOf, spanOf } from '../syntax.ts';
 import { Environment, type UseSymbol } from '../types/environment.ts';
 import { resolveType } from '../types/resolve.ts';
-import { BOOL, containsKind, ERROR, NODES, QUORUM, typeToString } from '../types/type.ts';
+import { containsKind, ERROR, NODES, QUORUM, typeToString } from '../types/type.ts';
 import { elaborateAttributes } from './attributes.ts';
 import { Body } from './body.ts';
 import type { Declaration, Elaboration } from './context.ts';
@@ -41,6 +30,7 @@ import {
 } from './members.ts';
 import { elaborateProblems } from './problems.ts';
 import { elaborateProperties } from './properties.ts';
+import { elaborateRequirement } from './requirement.ts';
 import type { Scope, Setting } from './scope.ts';
 import { elaborateDelay } from './sending.ts';
 import { elaborateSlices } from './slices.ts';
@@ -115,7 +105,9 @@ class ProtocolElaborator {
     for (const { node: each, role, scope } of this.of('FunctionDeclaration')) this.declareFunction(each, role, scope);
     const constants = this.of('Const').map(({ node: each }) => this.constant(each));
     const quorums = this.of('Quorum').map(({ node: each }) => this.quorum(each));
-    const requirements = this.of('Requires').flatMap(({ node: each, scope }) => this.requirement(each, scope));
+    const requirements = this.of('Requires').map(({ node: each, scope }) =>
+      elaborateRequirement(each, this.pure('requirement', scope), context),
+    );
     const solves = elaborateProblems(
       this.of('Solves').map(({ node: each }) => each),
       context,
@@ -322,13 +314,6 @@ class ProtocolElaborator {
       this.scope.declare(valueSymbol(declaration, (span) => ({ kind: 'quorum', name: node.name, type: QUORUM, span })));
     }
     return { name: node.name, value, span: spanOf(node), nameSpan: declaration.nameSpan };
-  }
-
-  private requirement(node: Requires, scope: Scope): ProtocolCode['requirements'][number][] {
-    if (!node.condition) return [];
-    const condition = elaborateExpression(node.condition, BOOL, this.pure('requirement', scope), this.context);
-    const text = this.context.textOf(spanOf(node.condition));
-    return [{ kind: node.kind, condition, text, because: node.reason ?? null, span: spanOf(node) }];
   }
 
   /** A protocol says once how it scales; its values may use the parameters and `n`. */

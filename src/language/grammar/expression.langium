@@ -61,3 +61,4 @@ AnyWord returns string: ID | 'let' | 'if' | 'else' | 'for' | 'match' | 'return' 
 Type: (qualifier=ID '.')? name=ID ('<' arguments+=Type (',' arguments+=Type)* '>')? optional?='?'?;
 Field: name=ID ':' type=Type ('=' value=Expression)?;
 Parameter: name=ID ':' type=Type ('=' value=Expression)?;
+OutcomeUse: name=ID;

@@ -7,7 +7,11 @@ ProtocolMember: Quorum | Requires | Solves | Scaling | FormerOrder | Uses | Cons
 
 Role: 'role' name=ID '{' members+=ProtocolMember* '}';
 Uses: 'uses' name=ID ':' protocol=ID;
-Requires: 'requires' kind=('safety'|'liveness') condition=Expression ('because' reason=STRING)?;
+Requires: 'requires' kind=('safety'|'liveness') condition=Expression
+  ('else' outcomes+=OutcomeUse (',' outcomes+=OutcomeUse)* (sentences+=Sentence (',' sentences+=Sentence)*)?)?
+  ('because' reason=STRING)?;
+// The elaboration reads the `{…}` placeholders in it.
+Sentence: text=STRING;
 // The problem of the field that it is for: tells which impossibility results and bounds speak of it.
 Solves: 'solves' problem=ID;
 // The serial share and the crosstalk of the work, for Amdahl's law and the universal scalability law.

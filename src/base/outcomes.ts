@@ -1,0 +1,45 @@
+/** What happens to a deployment when one of its requirements isn't met. Every stage and every report reads this table. */
+export const outcomes = {
+  stops: {
+    predicate: 'can stop',
+    summary: 'Operations fail or wait, but no answer is wrong.',
+  },
+  lost_writes: {
+    predicate: 'can lose writes',
+    summary: 'Data that was acknowledged can be lost.',
+  },
+  split_brain: {
+    predicate: 'risks split brain',
+    summary: 'Two members can lead at the same time, or make conflicting decisions.',
+  },
+  stale_reads: {
+    predicate: 'can return stale reads',
+    summary: 'A read can miss a write that has already been acknowledged.',
+  },
+  unsafe: {
+    predicate: 'is unsafe',
+    summary: 'The protocol can do the wrong thing, not just stop.',
+  },
+} as const satisfies Readonly<
+  Record<string, { /** Follows the name of a deployment. */ readonly predicate: string; readonly summary: string }>
+>;
+
+export type OutcomeName = keyof typeof outcomes;
+
+/** One outcome or several, the most important first. */
+export type Outcomes = readonly [OutcomeName, ...OutcomeName[]];
+
+export const outcomeNames = Object.keys(outcomes) as readonly OutcomeName[];
+
+export function isOutcome(name: string): name is OutcomeName {
+  return Object.hasOwn(outcomes, name);
+}
+
+/** The outcome of a requirement that doesn't state one. */
+export const defaultOutcome = { safety: 'unsafe', liveness: 'stops' } as const satisfies Readonly<Record<string, OutcomeName>>;
+
+/** "risks split brain and can lose writes" */
+export function predicateOf(names: readonly OutcomeName[]): string {
+  const predicates = names.map((name) => outcomes[name].predicate);
+  return [predicates.slice(0, -1).join(', '), ...predicates.slice(-1)].filter((part) => part !== '').join(' and ');
+}
