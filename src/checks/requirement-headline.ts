@@ -131,7 +131,7 @@ const faultWords: Partial<Record<GivenName, (value: number) => string>> = {
   drift: (share) => `clocks can drift by ${formatRatio(share)}`,
 };
 
-/** "2 members can be Byzantine, and the protocol tolerates at most 1" */
+/** "2 members can be Byzantine, and the deployment tolerates at most 1" */
 function faultText(part: Expression, facts: Facts): string | null {
   for (const { subject, operator, bound } of readingsOf(part)) {
     const words = subject.kind === 'given' ? faultWords[subject.name] : undefined;
@@ -144,7 +144,7 @@ function faultText(part: Expression, facts: Facts): string | null {
     const amount = isCount
       ? `at most ${most}`
       : `${operator === '<' ? 'less than' : 'at most'} ${shown(bound, facts, subject.type.kind === 'Real')}`;
-    return `${words(actual)}, and the protocol tolerates ${most <= 0 ? 'none' : amount}`;
+    return `${words(actual)}, and the deployment tolerates ${most <= 0 ? 'none' : amount}`;
   }
   return null;
 }
@@ -164,23 +164,28 @@ function namedValueText(part: Expression, facts: Facts): string | null {
   const isNegated = part.kind === 'unary' && part.operator === 'not';
   const flag = nameOf(isNegated ? part.operand : part);
   if (flag !== null) return `${flag} is ${isNegated}`;
-  for (const { subject, operator, bound } of readingsOf(part)) {
-    const [name, actual, limit] = [nameOf(subject), shown(subject, facts), shown(bound, facts)];
-    if (name === null || actual === null || limit === null) continue;
-    return `${name} is ${actual}, but must ${operators[operator].must} ${limit}`;
+  for (const reading of readingsOf(part)) {
+    const name = nameOf(reading.subject);
+    const predicate = name === null ? null : shortfall(reading, facts);
+    if (predicate !== null) return `${name} ${predicate}`;
   }
   return null;
+}
+
+/** "is 2, but must be at least 3" */
+function shortfall({ subject, operator, bound }: Comparison, facts: Facts): string | null {
+  const [actual, limit] = [shown(subject, facts), shown(bound, facts)];
+  return actual === null || limit === null ? null : `is ${actual}, but must ${operators[operator].must} ${limit}`;
 }
 
 /** For a requirement without a sentence: its `because`, followed by the values that can be named. */
 function fallbackText({ kind }: Requirement, reason: string, part: Expression, facts: Facts): string {
   const values = namedValueText(part, facts);
-  if (reason !== '') return values === null ? reason : `${reason} (${values})`;
-  if (values !== null) return values;
   const [reading] = readingsOf(part);
-  const [actual, limit] = reading === undefined ? [] : [shown(reading.subject, facts), shown(reading.bound, facts)];
-  if (reading === undefined || !actual || !limit) return `a ${kind} requirement isn't met`;
-  return `a value in a ${kind} requirement is ${actual}, but must ${operators[reading.operator].must} ${limit}`;
+  const unnamed = reading === undefined ? null : shortfall(reading, facts);
+  if (reason === '')
+    return values ?? (unnamed === null ? `a ${kind} requirement isn't met` : `a value in a ${kind} requirement ${unnamed}`);
+  return values === null && unnamed === null ? reason : `${reason} (${values ?? `the value ${unnamed}`})`;
 }
 
 // ---- causes that dsys explains itself -----------------------------------------------------------------------------------

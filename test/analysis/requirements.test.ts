@@ -71,7 +71,7 @@ describe('five replicas, two crashes and the outage of a zone', () => {
     expect(findings).toHaveLength(1);
     const [finding] = findings;
     expect(finding?.code).toBe('DS3002');
-    expect(finding?.message).toBe('`Count` on `replica` can stop under `Production`: `n >= 2 * crashed + 1` is false (5 >= 2 * 4 + 1).');
+    expect(finding?.message).toBe('`Count` on `replica` can stop under `Production`: the number of members is 5, but must be at least 9.');
     expect(finding?.numbers).toEqual({ n: 5, crashed: 4, omitting: 0, byzantine: 0, faulty: 4, timing: 0, message_loss: 0 });
     expect(finding?.witness).toEqual({
       kind: 'fault-set',
@@ -81,6 +81,7 @@ describe('five replicas, two crashes and the outage of a zone', () => {
       outages: ['eu1'],
     });
     expect(finding?.notes).toEqual([
+      '`n >= 2 * crashed + 1` is false (5 >= 2 * 4 + 1).',
       'Zone `eu1` fails and takes down `replica[0]` and `replica[1]`; `replica[2]` and `replica[3]` crash: 4 of 5 members.',
     ]);
     expect(finding?.fixes?.map((fix) => [fix.title, fix.preferred ?? false])).toEqual([
@@ -217,7 +218,7 @@ describe('other ways to fail', () => {
     expect(finding?.fixes?.[0]?.edits[0]?.text).toBe('timing partially_synchronous(delay: 50ms, gst: 1s)\n  ');
     const slow = analyze({ ...code, timing: partiallySynchronous(200) }).findings[0];
     expect(slow?.code).toBe('DS3006');
-    expect(slow?.message).toContain('is false (2 * 200ms < 150ms)');
+    expect(slow?.notes?.[0]).toContain('is false (2 * 200ms < 150ms)');
     expect(slow?.fixes?.[0]).toMatchObject({ title: 'Set `patience` to 450ms', preferred: true });
     expect(slow?.fixes?.[0]?.edits[0]?.text).toBe('(patience: 450ms)');
   });
@@ -242,7 +243,7 @@ describe('other ways to fail', () => {
       }),
     );
     expect(findings[0]?.code).toBe('DS3005');
-    expect(findings[0]?.message).toContain('`connectivity > faulty` is false (2 > 2)');
+    expect(findings[0]?.notes?.[0]).toContain('`connectivity > faulty` is false (2 > 2)');
     expect(findings[0]?.witness).toMatchObject({ kind: 'cut' });
   });
 
