@@ -30,7 +30,9 @@ export function latestUp(asked: Asked): Answer {
   const ever = copies.quantity('ever_faulty');
   if (down === undefined || ever === undefined || down.value < least) return { value: true };
   const isSlow = copies.family.budgetsThatReach(['timing'], copies.deployment.members).length > 0;
-  if (ever.value === down.value && longestPartition(copies) === 0 && !isSlow) return { value: true };
+  // A copy that never fails has everything. If all copies can be down at once, `available` reports it.
+  const isOneCurrent = ever.value < copies.deployment.members.length || ever.value === down.value;
+  if (isOneCurrent && longestPartition(copies) === 0 && !isSlow) return { value: true };
   return behind(`${namesOf(asked.facts.system, down.faults)} can fail`, [ever.faults, down.faults], {
     why: 'Only a node that has everything can continue.',
     help: 'Use more copies that fail independently, or wait for more of them.',
