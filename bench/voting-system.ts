@@ -126,6 +126,7 @@ function population(mask: number): number {
 /** `slots` slots are decided, then nothing more is proposed. */
 export function votingProgram(slots: number): Program {
   const agreement: CompiledProperty = {
+    failure: () => null,
     name: 'Agreement',
     span,
     reads: 8,

@@ -224,5 +224,14 @@ function compiledProperty(
         throw error;
       }
     },
+    failure(...observed) {
+      try {
+        made.check(...observed);
+        return null;
+      } catch (error) {
+        if (error instanceof RuntimeFailure) return error;
+        throw error;
+      }
+    },
   };
 }

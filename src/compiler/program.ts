@@ -213,6 +213,8 @@ export interface CompiledProperty {
     correct: readonly number[],
     changed: number,
   ): string | null;
+  /** `check` counts an error, such as an index out of range, as a counterexample. This returns that error, or null if there is none. */
+  failure(...observed: Parameters<CompiledProperty['check']>): RuntimeFailure | null;
   /** Only of invariants. It tells whether `check` would find something, not what; and it throws what fails. */
   readonly pointwise?: Pointwise<CompiledProperty['check']>;
 }

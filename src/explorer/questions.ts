@@ -9,6 +9,7 @@ import { spanKey } from '../model/span-key.ts';
 import type { System } from '../model/system.ts';
 import type { Automata } from './automata.ts';
 import type { CallLog } from './call-log.ts';
+import { CannotExplore } from './choices.ts';
 import type { Clock } from './clock.ts';
 import { Down } from './node-states.ts';
 import { PairNumbers } from './pair-numbers.ts';
@@ -207,7 +208,7 @@ export class Questions {
       const property = kind === 'invariant' ? this.properties[question] : null;
       if (!property) continue;
       const { instances, members, correct } = this.observe(automata, states, deployment);
-      const detail = members.includes(node) ? property.check(instances, members, correct, node) : null;
+      const detail = members.includes(node) ? this.check(question, property, instances, members, correct, node) : null;
       if (detail !== null) broken.push({ question, detail });
     }
     return broken;
@@ -221,12 +222,21 @@ export class Questions {
     for (const [question, property] of this.properties.entries()) {
       if (!property || this.later.findIndex((each) => each.question === question) >= due) continue;
       const { instances, members, correct } = observed[(this.all[question] as Question).deployment] as Observed;
-      const detail = property.check(instances, members, correct, -1);
+      const detail = this.check(question, property, instances, members, correct, -1);
       if (this.all[question]?.kind === 'reachable') {
         if (detail === null) broken.push({ question, detail: '' });
       } else if (detail !== null) broken.push({ question, detail });
     }
     return broken;
+  }
+
+  /** Evaluates a property. An error in it must not pass for the violation that the exploration expects. */
+  private check(question: number, property: CompiledProperty, ...observed: Parameters<CompiledProperty['check']>): string | null {
+    const detail = property.check(...observed);
+    const { kind, shouldBreak } = this.all[question] as Question;
+    const failure = detail !== null && shouldBreak && kind !== 'reachable' && property.failure(...observed);
+    if (failure) throw new CannotExplore(`\`${property.name}\` ends in an error, which doesn't count as a violation: ${failure.message}`);
+    return detail;
   }
 
   /** What properties of a deployment see of these states. */

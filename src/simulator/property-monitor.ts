@@ -7,6 +7,7 @@ import type { Kernel } from './kernel.ts';
 import { Flag } from './node-status.ts';
 import { PersistenceMonitor, ResponseMonitor, type TemporalOutcome } from './temporal-monitors.ts';
 import { TouchedKeys } from './touched-keys.ts';
+import { isExpected } from './verdicts.ts';
 
 /** An invariant in a run. */
 interface Invariant {
@@ -64,7 +65,7 @@ export class PropertyMonitor {
     this.temporal = [
       ...host.program.responses.map((property) => new ResponseMonitor(property, kernel)),
       ...host.program.persistences.map(
-        (property) => new PersistenceMonitor(property, kernel, counterexample(property, code?.persistences)),
+        (property) => new PersistenceMonitor(property, kernel, counterexample(property, code?.persistences), this.isExpected(property)),
       ),
     ];
     this.updateReads();
@@ -144,6 +145,10 @@ export class PropertyMonitor {
     return this.base;
   }
 
+  private isExpected({ name }: CompiledProperty): boolean {
+    return isExpected(this.kernel.scenario, name, this.host.deployment.index);
+  }
+
   private explain(property: CompiledProperty): string {
     return property.check(this.host.instances, this.members, this.correct, -1) ?? '';
   }
@@ -169,6 +174,9 @@ export class PropertyMonitor {
       if (changed >= 0 && ((property.reads & dirty) === 0 || (touched !== null && this.stillHolds(touched, changed, dirty)))) continue;
       const witness = property.check(this.host.instances, this.members, this.correct, changed);
       if (witness === null) continue;
+      // An error in the invariant must not pass for the violation that the scenario expects.
+      const failure = this.isExpected(property) && property.failure(this.host.instances, this.members, this.correct, changed);
+      if (failure) throw failure;
       broken = true;
       this.kernel.violations.invariant(this.host, property, witness);
     }

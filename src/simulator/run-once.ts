@@ -17,6 +17,7 @@ import { Kernel } from './kernel.ts';
 import { defaultSimulatorLimits, type SimulatorLimits } from './limits.ts';
 import { measure, runMetrics, type Sample } from './metrics.ts';
 import type { RunResult } from './result.ts';
+import { errorOf } from './run-error.ts';
 import type { TraceSink } from './trace.ts';
 import { delaysOf } from './typical-delays.ts';
 import { isExpected } from './verdicts.ts';
@@ -159,6 +160,10 @@ function judgeTemporal(kernel: Kernel): Pick<RunOutcome, 'open' | 'unexercised'>
   const unexercised: { deployment: number; property: string }[] = [];
   for (const host of kernel.hosts) {
     for (const judged of host.monitor.outcomes()) {
+      if (judged.failure) {
+        kernel.error ??= errorOf(judged.failure, kernel.scenario, '', host.deployment, judged.time);
+        continue;
+      }
       const named = { deployment: host.index, property: judged.property.name };
       const mayStillCome = judged.kind !== 'always' && isOpenEnded(kernel.scenario);
       if (mayStillCome && !isExpected(kernel.scenario, named.property, host.index)) open.push(named);

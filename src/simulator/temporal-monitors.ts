@@ -23,6 +23,8 @@ export interface TemporalOutcome {
   readonly event: number;
   /** Whether anything came up that it speaks of: a `leads_to` whose left side never holds is kept by doing nothing. */
   readonly exercised: boolean;
+  /** Set if an expected violation is really an error in the property. */
+  readonly failure?: RuntimeFailure | null;
 }
 
 interface Break {
@@ -138,12 +140,15 @@ export class PersistenceMonitor {
   private start = -1;
   /** Why it does not hold in the present state, null when it does. */
   private witness: string | null = null;
+  /** The error behind `witness`, if there is one and the scenario expects a violation. */
+  private failure: RuntimeFailure | null = null;
   private broken: Break | null = null;
 
   constructor(
     readonly property: CompiledProperty & { readonly after: number },
     private readonly kernel: Kernel,
     private readonly counterexample: Counterexample,
+    private readonly isExpected: boolean,
   ) {}
 
   get reads(): number {
@@ -173,7 +178,9 @@ export class PersistenceMonitor {
     }
     if (changed < 0 || before === null || !this.counterexample.stands(changed, instances, correct)) {
       // Only what held before the step may be asked of the acting node alone.
-      this.witness = this.property.check(instances, members, correct, before === null ? changed : -1);
+      const only = before === null ? changed : -1;
+      this.witness = this.property.check(instances, members, correct, only);
+      this.failure = this.isExpected && this.witness !== null ? this.property.failure(instances, members, correct, only) : null;
       if (this.witness === null) this.counterexample.forget();
       else this.counterexample.remember(this.witness);
     }
@@ -183,11 +190,11 @@ export class PersistenceMonitor {
   }
 
   outcome(end: number): TemporalOutcome {
-    const { property, start, witness } = this;
+    const { property, start, witness, failure } = this;
     const made = { property, kind: 'always' as const, exercised: true };
     if (start < 0 || start > end) return { ...made, outcome: 'open', time: end, detail: '', event: -1 };
-    if (this.broken) return { ...made, outcome: 'missed', ...this.broken };
-    if (witness !== null) return { ...made, outcome: 'missed', time: start, detail: witness, event: -1 };
+    if (this.broken) return { ...made, outcome: 'missed', ...this.broken, failure };
+    if (witness !== null) return { ...made, outcome: 'missed', time: start, detail: witness, event: -1, failure };
     return { ...made, outcome: 'held', time: end, detail: '', event: -1 };
   }
 }

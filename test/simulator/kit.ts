@@ -331,6 +331,7 @@ export function property(
     name,
     span,
     reads,
+    failure: () => null,
     check: (instances, members, correct) => {
       const of = (nodes: readonly number[]): TestNode[] => nodes.map((node) => instances[node] as TestNode);
       return holds(of(members), of(correct)) ? null : 'somewhere';
