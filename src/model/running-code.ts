@@ -2,7 +2,16 @@ import type { Span } from '../base/source.ts';
 import type { SystemCode } from './system-code.ts';
 
 /** What a run does not depend on: where code stands, how it is explained and laid out, and what is required of deployments. */
-const idle: ReadonlySet<string> = new Set(['uri', 'documentation', 'text', 'requirements', 'because', 'solves', 'expectedFindings']);
+const idle: ReadonlySet<string> = new Set([
+  'uri',
+  'documentation',
+  'text',
+  'requirements',
+  'because',
+  'solves',
+  'expectedFindings',
+  'attributesFrom',
+]);
 
 /**
  * A system's code as far as it decides how runs go. Texts that say the same have equal `meaning`, whatever their comments,

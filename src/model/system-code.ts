@@ -25,6 +25,8 @@ export interface SystemCode {
     readonly name: string;
     readonly parent: string | null;
     readonly attributes: readonly AttributeCode[];
+    /** In `zone a, b (…)`, the last zone of the list, whose attributes apply to this one too. */
+    readonly attributesFrom?: string;
     readonly span: Span;
     readonly nameSpan: Span;
   }[];

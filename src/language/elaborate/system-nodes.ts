@@ -13,16 +13,22 @@ import type { SystemContext } from './system-context.ts';
 
 /** Zones of a system, parents before children, as names that stand for the nodes in them. */
 export function elaborateZones(nodes: readonly Zone[], parent: string | null, system: SystemContext): SystemCode['zones'][number][] {
-  // `zone a, b` is `zone a  zone b`.
-  const each = nodes.flatMap((node) => [node, ...node.others]);
-  return each.flatMap((node) => {
+  return nodes.flatMap(zonesInList).flatMap(({ node, ...shared }) => {
     const declaration = system.declare('zone', 'zone', node, system.zones, `zone ${node.name}${parent ? ` in ${parent}` : ''}`, NODES);
     const attributes = elaborateAttributes(node.attributes, zoneAttributes, 'a zone', nameSpanOf(node), system.scope, system.context);
     const below = elaborateZones(node.zones, declaration ? node.name : parent, system);
     if (!declaration) return below;
     declareValue(node, 'zone', system, () => valueSymbol(declaration, (span) => ({ kind: 'zone', name: node.name, type: NODES, span })));
-    return [{ name: node.name, parent, attributes, span: spanOf(node), nameSpan: nameSpanOf(node) }, ...below];
+    return [{ name: node.name, parent, attributes, ...shared, span: spanOf(node), nameSpan: nameSpanOf(node) }, ...below];
   });
+}
+
+/** The zones of `zone a, b, c`. Attributes after the last one apply to all of them, unless another one has its own. */
+function zonesInList(first: Zone): { readonly node: Zone; readonly attributesFrom?: string }[] {
+  const list = [first, ...first.others];
+  const last = list.at(-1) as Zone;
+  const isShared = list.every((node) => (node.attributes !== undefined) === (node === last));
+  return list.map((node) => (isShared && node !== last ? { node, attributesFrom: last.name } : { node }));
 }
 
 /** Makes the names of node groups known; what they are made of is elaborated once all names are. */

@@ -66,8 +66,10 @@ export function expandNodes(context: ExpandContext): void {
     context.groups.push(group);
   }
 
+  const written = context.code.zones.map((code) => new Attributes(context, zoneAttributes, code.attributes).values());
   context.code.zones.forEach((code, index) => {
-    const { availability, ...unread } = new Attributes(context, zoneAttributes, code.attributes).values();
+    const source = zoneIndex.get(code.attributesFrom ?? code.name) ?? index;
+    const { availability, ...unread } = written[source] as (typeof written)[number];
     allRead(unread);
     const zone: Zone = {
       index,
