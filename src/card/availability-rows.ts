@@ -2,7 +2,7 @@ import { formatRatio, listed } from '../base/units.ts';
 import type { Needed } from '../facts/structure.ts';
 import { nodeNames, zoneNames } from '../model/node-names.ts';
 import type { System } from '../model/system.ts';
-import { availabilityText, downtimeNs, shareText } from '../theory/probability/downtime.ts';
+import { availabilityText, downtimeNs, failoversNotCounted, shareText } from '../theory/probability/downtime.ts';
 import { type Importance, importances } from '../theory/probability/importance.ts';
 import { reliability } from '../theory/probability/reliability.ts';
 import { allUp, type Chance, certain, saysUptime, type Uptimes, uptimesOf } from '../theory/probability/uptimes.ts';
@@ -22,8 +22,8 @@ export function availabilityRows(system: System, needed: Needed, work: () => Wor
     {
       label: 'available',
       value: availabilityText(chance),
-      notes: [...zoneNotes(system, needed), ...wholeNotes(needed, chance, uptimes)],
-      data: chanceData(chance),
+      notes: [...zoneNotes(system, needed), ...wholeNotes(needed, chance, uptimes), failoversNotCounted],
+      data: { ...chanceData(chance), counts_failovers: false },
     },
     ...clauses,
     ...attempt(() => zoneRows(needed, chance, uptimes, work)),
@@ -45,9 +45,9 @@ export function chanceData(chance: Chance): { readonly [name: string]: CardData 
   return { availability: chance.up, unavailability: chance.down, downtime_ns_per_year: downtimeNs(chance), year_days: 365 };
 }
 
-/** "99.96% available", and for whose outages that leaves out. */
+/** "99.96% available", and which downtime that leaves out. */
 export function availableWords(system: System, needed: Needed, chance: Chance): string {
-  return `${shareText(chance)} available${leavesOutZones(system, needed) ? ' while no zone fails' : ''}`;
+  return `${shareText(chance)} available${leavesOutZones(system, needed) ? ' while no zone fails' : ''} (failovers not counted)`;
 }
 
 /** Whether some of the nodes are in zones that say nothing of their outages, and so count as always up. */

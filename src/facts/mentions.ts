@@ -64,18 +64,21 @@ const isSlow = (budget: Budget): boolean => budget.kind === 'timing' && budget.s
 
 /** The protocol's parameters on which a requirement depends, through its quorums, constants and functions too. */
 export function parametersOf(protocol: ProtocolCode, requirement: number): Set<string> {
-  const parameters = new Set<string>();
+  return mentioned(partsBehind(protocol, protocol.requirements[requirement]?.condition), 'parameter');
+}
+
+/** Some code of a protocol, with the definitions of all quorums, constants and functions on which it depends. */
+export function partsBehind(protocol: ProtocolCode, start: unknown): unknown[] {
   const seen = new Set<unknown>();
   const visit = (code: unknown): void => {
     if (code === undefined || seen.has(code)) return;
     seen.add(code);
-    mentioned(code, 'parameter', parameters);
     for (const name of mentioned(code, 'quorum')) visit(protocol.quorums.find((quorum) => quorum.name === name)?.value);
     for (const name of mentioned(code, 'constant')) visit(protocol.constants.find((constant) => constant.name === name)?.value);
     for (const name of mentioned(code, 'function')) visit(protocol.functions.find((known) => known.name === name)?.body);
   };
-  visit(protocol.requirements[requirement]?.condition);
-  return parameters;
+  visit(start);
+  return [...seen];
 }
 
 /** The constants on which the sizes of groups, a run's arguments or a fault model's budgets depend; of constants too. */

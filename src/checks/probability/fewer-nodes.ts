@@ -2,7 +2,7 @@ import type { Finding } from '../../base/finding.ts';
 import { counted } from '../../base/units.ts';
 import { Facts } from '../../facts/facts.ts';
 import type { Deployment, NodeGroup, System } from '../../model/system.ts';
-import { downtimeText, shareText } from '../../theory/probability/downtime.ts';
+import { downtimeText, failoversNotCounted, shareText } from '../../theory/probability/downtime.ts';
 import { type Chance, saysUptime } from '../../theory/probability/uptimes.ts';
 import type { SystemUnderCheck } from '../checks.ts';
 import { evaluateRequirement } from '../evaluate-requirement.ts';
@@ -65,6 +65,7 @@ export function fewerNodes({ system, trials, effort, shouldStop }: SystemUnderCh
           why: `With either number it survives ${crashes}, but there is one node more to wait for. A majority of 2m nodes is always less available than one of 2m − 1. Another copy of the data can still be worth it.`,
           source: 'Barbara & Garcia-Molina 1987; Howard 2015, adding machines can decrease availability',
           help: `${fixes.map(({ title }, i) => (i === 0 ? title : title.charAt(0).toLowerCase() + title.slice(1))).join(', or ')}.`,
+          notes: [failoversNotCounted],
           labels: [{ span: deployment.nameSpan, message: 'runs on these nodes' }],
           fixes,
           numbers: { availability: now.chance.up, with_one_fewer: better.up, crashes: borne },

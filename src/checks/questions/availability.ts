@@ -1,7 +1,7 @@
 import { answeringPart } from '../../facts/answering.ts';
 import { structureOf } from '../../facts/structure.ts';
 import { nodesOfQuorum } from '../../model/quorum-values.ts';
-import { downtimeText } from '../../theory/probability/downtime.ts';
+import { downtimeText, failoversNotCounted } from '../../theory/probability/downtime.ts';
 import { reliability } from '../../theory/probability/reliability.ts';
 import { saysUptime, uptimesOf } from '../../theory/probability/uptimes.ts';
 import { workOf } from '../probability/deployment.ts';
@@ -22,6 +22,7 @@ export function availabilityAsked(asked: Asked): Answer {
     value: chance.up,
     remarks: [
       `\`${name}\` has no quorum for ${downtimeText(chance)} a year (365 days), if nodes and zones fail independently.`,
+      failoversNotCounted,
       ...(needed.links === 'perfect' ? ['Every node is assumed to reach every other, and links never to fail.'] : []),
     ],
   };

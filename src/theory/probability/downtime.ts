@@ -40,3 +40,7 @@ export function downtimeText(chance: Chance): string {
   const count = (whole - rest) / (size / part);
   return rest === 0 ? `${count} ${unit}` : `${count} ${unit} ${rest} ${smaller}`;
 }
+
+/** Accompanies every availability figure, because in a well-replicated system failovers cause most of the downtime. */
+export const failoversNotCounted =
+  "Failovers aren't counted: the time to detect a failure and switch to another node adds to the downtime.";

@@ -4,6 +4,7 @@ import type { CardSection } from '../../../src/card/section.ts';
 import { nodeLibrary } from '../../../src/language/node-library.ts';
 import { Workspace } from '../../../src/language/workspace.ts';
 import { deploymentCards } from '../../../src/pipeline/cards.ts';
+import { failoversNotCounted } from '../../../src/theory/probability/downtime.ts';
 import { linesOf } from './card-of.ts';
 
 const library = nodeLibrary(fileURLToPath(new URL('../../../package.json', import.meta.url)));
@@ -34,17 +35,18 @@ describe('the availability section', () => {
 
   it('says that it leaves out the outages of zones that say nothing of theirs', () => {
     const found = section(store('  zone a  zone b  zone c\n  node replica[3] in [a, b, c] (availability: 99%)'));
-    expect(found?.headline).toBe('99.9702% available while no zone fails');
-    expect(found?.rows[0]?.notes).toEqual(['Without zone outages: give the zones an `availability` to count them.']);
+    expect(found?.headline).toBe('99.9702% available while no zone fails (failovers not counted)');
+    expect(found?.rows[0]?.notes).toEqual(['Without zone outages: give the zones an `availability` to count them.', failoversNotCounted]);
     const zoned = section(store('  zone eu (availability: 99.9%) { zone a  zone b }\n  node replica[3] in [a, b] (availability: 99%)'));
-    expect(zoned?.headline).toBe('99.87% available');
+    expect(zoned?.headline).toBe('99.87% available (failovers not counted)');
   });
 
   it('says that one node fewer is available more', () => {
     const found = section(store('  node replica[4] (availability: 90%)'));
-    expect(found?.headline).toBe('94.77% available');
-    expect(linesOf(found)).toBe(`[94.77% available]
+    expect(found?.headline).toBe('94.77% available (failovers not counted)');
+    expect(linesOf(found)).toBe(`[94.77% available (failovers not counted)]
 available: 94.77%, down 19 d 2 h a year
+  ${failoversNotCounted}
 if one of \`replica[0]\`, \`replica[1]\`, \`replica[2]\` and 1 more never failed: 97.2%, down 10 d 5 h a year
   Birnbaum importance 24.3%.
 with 3 nodes in \`replica\`: 97.2%, down 10 d 5 h a year
@@ -152,7 +154,7 @@ describe('quorum systems that a system names', () => {
 }`);
     const { up } = { up: 0.999 * (1 - 0.01 ** 2) * 0.9995 };
     expect(card?.sections[0]?.rows[0]?.data).toMatchObject({ availability: expect.closeTo(up, 14) });
-    expect(card?.sections[0]?.headline).toBe('`Site` 99.84% available');
+    expect(card?.sections[0]?.headline).toBe('`Site` 99.84% available (failovers not counted)');
     expect(card?.sections[0]?.rows[1]?.label).toBe('if `dns` never failed');
   });
 
