@@ -56,10 +56,11 @@ function nodeFaultPhrases(system: System, { crashed, omitting, byzantine, slow }
 
 /** "`replica[0]` and `replica[1]` lose their disks", or "their last writes" */
 export function lossPhrase(loss: DiskLoss | Forgetting, system: System, { crashed, outages }: FaultSet, verb?: 'can lose'): string {
-  const names = [...nodeNames(system, crashed), ...zoneNames(system, outages)];
-  const isOne = names.length === 1;
+  const zones = outages.length === 0 ? [] : [`all nodes in ${listed(zoneNames(system, outages))}`];
+  const who = joined([...(crashed.length === 0 ? [] : [listed(nodeNames(system, crashed))]), ...zones]);
+  const isOne = crashed.length === 1 && outages.length === 0;
   const what = loss === 'unsynced' ? 'last writes' : isOne ? 'disk' : 'disks';
-  return `${listed(names)} ${verb ?? (isOne ? 'loses' : 'lose')} ${isOne ? 'its' : 'their'} ${what}`;
+  return `${who} ${verb ?? (isOne ? 'loses' : 'lose')} ${isOne ? 'its' : 'their'} ${what}`;
 }
 
 /** The same as sentences, with the members that each zone takes down: "Zone `us` fails and takes down `replica[3]`: 1 of 5 members." */

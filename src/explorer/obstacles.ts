@@ -90,6 +90,12 @@ function isAsked(protocol: ProtocolCode, name: string, { duration, liveness }: E
 }
 
 function refusedBudget(budget: Budget, hasClock: boolean): Refusal[] {
+  if (budget.kind === 'outage' && budget.count > 0 && budget.loses !== undefined) {
+    const message = "an `outage` that loses data can't be explored yet";
+    const why = 'In an exploration, the nodes of a failed zone keep their disks, so a proof would leave out the data loss.';
+    const help = `Explore with \`crash … with (loses: ${budget.loses})\` for the nodes of the zone, or use \`chaos\` in a \`scenario\`.`;
+    return [{ span: budget.span, message, why, help }];
+  }
   if (!hasClock || budget.kind !== 'timing' || budget.count === 0 || budget.skew === undefined) return [];
   const message = "clocks that jump (`skew`) can't be explored together with a `duration`";
   const why = 'An exploration takes clocks to be right.';

@@ -19,8 +19,8 @@ export type Forgetting = 'erased' | 'unsynced';
 function allows(budget: Budget, loss: DiskLoss | Forgetting): boolean {
   if (budget.kind !== 'crash' && budget.kind !== 'outage') return false;
   if (!budget.recovers && loss === 'lost') return true;
-  if (loss === 'unsynced') return budget.kind === 'crash' && budget.loses === 'unsynced' && budget.recovers;
-  return budget.kind === 'crash' && budget.loses === 'all' && (budget.recovers || loss === 'erased');
+  if (loss === 'unsynced') return budget.loses === 'unsynced' && budget.recovers;
+  return budget.loses === 'all' && (budget.recovers || loss === 'erased');
 }
 
 /** Indices of the budgets that allow it. */

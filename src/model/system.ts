@@ -202,6 +202,8 @@ export type Budget =
       readonly kind: 'outage';
       readonly count: number;
       readonly zones: readonly number[];
+      /** What all nodes of a zone may lose besides `var`, as in a power cut. */
+      readonly loses?: Loss;
       readonly recovers: boolean;
       readonly span: Span;
       readonly countSpan: Span;

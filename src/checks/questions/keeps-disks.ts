@@ -34,7 +34,10 @@ function answer(asked: Asked, loss: Forgetting, words: { readonly why: string; r
       told: {
         ...words,
         code: 'DS3004',
-        detail: kept.faults.crashed.length === 1 ? lost : `${lost}, and no quorum of \`${name}\` keeps its own`,
+        detail:
+          kept.faults.crashed.length === 1 && kept.faults.outages.length === 0
+            ? lost
+            : `${lost}, and no quorum of \`${name}\` keeps its own`,
         short: lossPhrase(loss, facts.system, kept.faults),
         forgotten: { loss, faults: kept.faults },
       },

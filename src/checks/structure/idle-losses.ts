@@ -3,12 +3,13 @@ import { listed } from '../../base/units.ts';
 import { saysSync } from '../../model/expand/idle-crashes.ts';
 import type { System } from '../../model/system.ts';
 
-/** DS2014: crashes that may lose unsynced data where the protocols write everything to disk at once. */
-export function idleLosses({ faultModels, deployments, protocols }: System): Finding[] {
+/** DS2014: crashes and outages that may lose unsynced data where the protocols write everything to disk at once. */
+export function idleLosses({ faultModels, deployments, protocols, zones }: System): Finding[] {
   return faultModels.flatMap(({ budgets }) =>
     budgets.flatMap((budget): Finding[] => {
-      if (budget.kind !== 'crash' || budget.loses !== 'unsynced') return [];
-      const struck = deployments.filter(({ members }) => members.some((member) => budget.nodes.includes(member)));
+      if (!('loses' in budget) || budget.loses !== 'unsynced') return [];
+      const nodes = budget.kind === 'outage' ? budget.zones.flatMap((zone) => zones[zone]?.nodes ?? []) : budget.nodes;
+      const struck = deployments.filter(({ members }) => members.some((member) => nodes.includes(member)));
       const running = [...new Set(struck.flatMap(({ protocol }) => protocols[protocol] ?? []))];
       if (running.length === 0 || running.some(saysSync)) return [];
       const names = listed(running.map(({ name }) => name));

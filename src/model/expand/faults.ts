@@ -56,7 +56,8 @@ function expandBudget(context: ExpandContext, code: BudgetCode): Budget | null {
   const targetsSpan = code.targets.span;
   if (code.kind === 'outage') {
     const zones = [...new Set(code.zones)].map((name) => context.zone(name)?.index).filter((index) => index !== undefined);
-    return { kind: 'outage', zones: zones.sort((a, b) => a - b), count, recovers, span, countSpan, countIsLiteral, targetsSpan };
+    zones.sort((a, b) => a - b);
+    return { kind: 'outage', zones, count, recovers, span, countSpan, countIsLiteral, targetsSpan, ...(loses && { loses }) };
   }
   const nodes = context.nodeSet(code.targets);
   if (!nodes) return null;

@@ -5,7 +5,7 @@ import { walkStatements } from '../walk.ts';
 import type { PlainAction } from '../words/fault-actions.ts';
 import type { ExpandContext } from './context.ts';
 
-/** DS2014: what a `crash` or `byzantine` says that can have no effect on its nodes, whatever the run. */
+/** DS2014: what a `crash`, `outage` or `byzantine` says that can have no effect on its nodes, whatever the run. */
 export function reportIdleOptions(context: ExpandContext, code: ActionCode, action: PlainAction, deployments: readonly Deployment[]): void {
   const idle = (option: string, message: string, help: string): void => {
     const span = code.options.find(({ name }) => name === option)?.span ?? code.span;
@@ -15,7 +15,10 @@ export function reportIdleOptions(context: ExpandContext, code: ActionCode, acti
     if (code.options.some(({ name }) => name === 'within') && !action.after_sends) {
       idle('within', '`within` has no effect without `after_sends`: the nodes crash at once.', 'Add `after_sends`, or remove `within`.');
     }
-    const running = protocolsOn(context, action.nodes, deployments);
+  }
+  if (action.kind === 'crash' || action.kind === 'outage') {
+    const nodes = action.kind === 'crash' ? action.nodes : (context.zones[action.zone]?.nodes ?? []);
+    const running = protocolsOn(context, nodes, deployments);
     if (action.loses === 'all' && !running.some(({ state }) => state.some(({ durable }) => durable))) {
       idle(
         'loses',

@@ -146,7 +146,7 @@ export const side = {
   example: 'send',
 } as const;
 
-/** Of crash budgets and the action `crash`. */
+/** Of the budgets and actions `crash` and `outage`. */
 export const loses = {
   takes: {
     unsynced: 'The node loses what it wrote to `durable` variables since the last `sync`.',
@@ -201,7 +201,7 @@ export const budgetAttributes = {
     },
     recovers,
   },
-  outage: { recovers },
+  outage: { recovers, loses },
   partition: {
     heals: {
       takes: 'Duration',

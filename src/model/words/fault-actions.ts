@@ -125,7 +125,7 @@ export const faultActions = {
   outage: {
     summary: 'All nodes of a zone go down, also those in zones inside it.',
     example: 'outage(eu, for: 5s)',
-    arguments: { zone: { takes: 'zone', required: true, summary: 'The zone that fails.' }, for: lasts },
+    arguments: { zone: { takes: 'zone', required: true, summary: 'The zone that fails.' }, for: lasts, loses },
     budget: 'outage',
     band: 'outage',
   },

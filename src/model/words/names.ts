@@ -84,7 +84,7 @@ export const deploymentNames = {
   wiped: {
     signature: 'wiped: Int',
     summary:
-      'How many members can lose their disk at once and come back without it: crashes with `recovers` and `loses: all`. Members without `durable` state have nothing to lose.',
+      'How many members can lose their disk at once and come back without it: crashes and outages with `recovers` and `loses: all`. Members without `durable` state have nothing to lose.',
     example: 'requires safety wiped == 0',
     where: 'requires',
   },

@@ -29,14 +29,14 @@ export const quorumQuestions = {
   keeps_disks: {
     signature: 'keeps_disks(quorum: Quorum): Bool',
     summary:
-      'Whether a quorum is left of nodes that keep their disks, whichever others lose theirs: crashes with `loses: all`. Of a set of nodes, all must keep theirs.',
+      'Whether a quorum is left of nodes that keep their disks, whichever others lose theirs: crashes and outages with `loses: all`. Of a set of nodes, all must keep theirs.',
     example: 'requires safety keeps_disks(members)',
     page: 'DS3008',
   },
   keeps_writes: {
     signature: 'keeps_writes(quorum: Quorum): Bool',
     summary:
-      'Whether a quorum is left of nodes that keep all that they wrote, whichever others come back without what they wrote since their last `sync`: crashes with `recovers` and `loses: unsynced`. Of a set of nodes, all must keep it.',
+      'Whether a quorum is left of nodes that keep all that they wrote, whichever others come back without what they wrote since their last `sync`: crashes and outages with `recovers` and `loses: unsynced`. Of a set of nodes, all must keep it.',
     example: 'requires safety keeps_writes(members)',
   },
   keeps_last: {

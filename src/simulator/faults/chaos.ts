@@ -185,7 +185,9 @@ export class Chaos {
 
   private outage(budget: OutageBudget, index: number, zone: number): void {
     const length = budget.recovers ? this.length(this.roomUntil(budget, index, zone)) : null;
-    this.strike({ kind: 'outage', zone, for: length }, index);
+    const loses = budget.loses !== undefined && this.random.chance(0.5) ? budget.loses : null;
+    const loss = loses === null || (loses === 'all' && !this.faults.ledger.mayWipeZone(budget, zone)) ? {} : { loses };
+    this.strike({ kind: 'outage', zone, for: length, ...loss }, index);
   }
 
   private partition(budget: PartitionBudget, index: number, room: number): void {

@@ -34,6 +34,8 @@ export class FaultLedger {
   private entries: Entry[] = [];
   /** Nodes that lose their disk at some time in the run. */
   private readonly wiped = new Set<number>();
+  /** Zones in which an outage takes all disks at some time in the run. */
+  private readonly wipedZones = new Set<number>();
 
   constructor(private readonly zones: readonly Zone[]) {}
 
@@ -51,6 +53,7 @@ export class FaultLedger {
     const { budget: kind, ends } = faultActionWords[action.kind];
     if (ends) this.end(ends, at, targetsOf(action, ends));
     if (action.kind === 'crash' && action.loses === 'all') for (const node of action.nodes) this.wiped.add(node);
+    if (action.kind === 'outage' && action.loses === 'all') this.wipedZones.add(action.zone);
     if (!kind || kind === 'loss' || kind === 'duplicate') return;
     // Links that chaos slows are those of a node that may be slow; those that a scenario slows are no budget's.
     if (budget < 0 && kind === 'timing' && struckLinks(action)) return;
@@ -91,6 +94,13 @@ export class FaultLedger {
    */
   mayWipe({ nodes, count }: { readonly nodes: readonly number[]; readonly count: number }, node: number): boolean {
     return this.wiped.has(node) || nodes.filter((other) => this.wiped.has(other)).length < count;
+  }
+
+  /** The same for an outage and all disks in its zone. */
+  mayWipeZone({ zones, count }: { readonly zones: readonly number[]; readonly count: number }, zone: number): boolean {
+    const isWiped = (each: number): boolean =>
+      [...this.wipedZones].some((wiped) => this.isWithin(each, wiped) || this.isWithin(wiped, each));
+    return isWiped(zone) || zones.filter(isWiped).length < count;
   }
 
   /** Whether a node or zone fails in that way now, for whatever reason. */

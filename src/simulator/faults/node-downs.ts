@@ -58,15 +58,16 @@ export class NodeDowns {
     faultsChanged(this.kernel);
   }
 
-  outage(zone: Zone, length: number | null): void {
+  outage(zone: Zone, length: number | null, loses: Loss | null): void {
     const { status, recorder } = this.kernel;
     this.nextOutage += 1;
     const id = this.nextOutage;
     recorder?.note(EventKind.outage, -1, zone.name, '', id);
     for (const node of zone.nodes) {
-      this.goDown(node, () => {
+      const note = (): void => {
         status.outages[node] = (status.outages[node] as number) + 1;
-      });
+      };
+      this.goDown(node, note, loses);
     }
     faultsChanged(this.kernel);
     undoAfter(this.kernel, length, () => {
@@ -131,7 +132,8 @@ export class NodeDowns {
     const { kernel } = this;
     const { status } = kernel;
     note();
-    if (status.isDown(node)) return;
+    // A node that is already down can still lose its disk.
+    if (status.isDown(node) && loses === null) return;
     status.setFlag(node, Flag.down, true);
     kernel.digest.add(kernel.now, 2, node);
     kernel.recorder?.note(EventKind.crash, node, '', lossText(loses));

@@ -29,7 +29,7 @@ export function strikesIn(kernel: Kernel, downs: NodeDowns, network: NetworkFaul
   return {
     crash: (action) => downs.crash(action),
     recover: ({ nodes }) => downs.recover(nodes),
-    outage: ({ zone, for: length }) => downs.outage(kernel.system.zones[zone] as Zone, length),
+    outage: ({ zone, for: length, loses }) => downs.outage(kernel.system.zones[zone] as Zone, length, loses),
     partition: ({ sides, for: length }) => network.partition(sides, length),
     isolate: ({ nodes, for: length }) =>
       network.partition(
