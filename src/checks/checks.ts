@@ -5,6 +5,7 @@ import { Cancelled, OutOfWork } from '../theory/work.ts';
 import { unknownByzantine } from './byzantine-safety.ts';
 import { capacityFindings } from './capacity/index.ts';
 import type { CaveatReporter } from './caveats.ts';
+import { chosenNodes } from './chosen-nodes.ts';
 import { federatedShapeFindings } from './federated/shape.ts';
 import { impossibilityFindings } from './impossible/index.ts';
 import { tooFewMembers } from './impossible/too-few-members.ts';
@@ -12,10 +13,13 @@ import { hasLeftOutCalls } from './left-out-calls.ts';
 import { unknownLostDisks } from './lost-disks.ts';
 import type { Trials } from './mends/mends.ts';
 import { networkChecks } from './network/index.ts';
+import { partitionStops } from './partition-stops.ts';
 import { probabilityFindings } from './probability/index.ts';
 import { quorumShapeFindings } from './quorum-shape.ts';
 import { structuralFindings } from './structure/index.ts';
+import { nodesOfZones } from './structure/nodes-of-zones.ts';
 import { systemLintChecks } from './system-lint/index.ts';
+import { systemQuorums } from './system-quorums.ts';
 import { timingFindings } from './timing/index.ts';
 
 /** A system as the checks beyond `requires` see it. */
@@ -38,11 +42,19 @@ export interface SystemUnderCheck extends CaveatReporter {
 export type SystemCheck = (checked: SystemUnderCheck) => readonly Finding[];
 
 /** Those that are remembered with the requirements: they know of handlers only what requirements do, and whether they sign. */
-export const requirementChecks: readonly SystemCheck[] = [probabilityFindings, unknownByzantine, tooFewMembers];
+export const requirementChecks: readonly SystemCheck[] = [
+  probabilityFindings,
+  unknownByzantine,
+  tooFewMembers,
+  partitionStops,
+  systemQuorums,
+  chosenNodes,
+];
 
 const otherChecks: readonly SystemCheck[] = [
   ({ code, system }) => structuralFindings(system, !hasLeftOutCalls(code, system)),
   // One line a family, so that registrations do not meet.
+  nodesOfZones,
   capacityFindings,
   quorumShapeFindings,
   federatedShapeFindings,

@@ -1,9 +1,9 @@
-import type { Facts } from './facts.ts';
+import type { FaultModel } from '../model/system.ts';
 
 /** How long a partition of the fault model may last at most, in ns: 0 where there is none, null where one never heals. */
-export function longestPartition({ family }: Facts): number | null {
+export function longestPartition({ model }: { readonly model: FaultModel | null }): number | null {
   let longest = 0;
-  for (const budget of family.model?.budgets ?? []) {
+  for (const budget of model?.budgets ?? []) {
     if (budget.kind !== 'partition') continue;
     if (budget.heals === null) return null;
     longest = Math.max(longest, budget.heals);

@@ -1,6 +1,7 @@
 import type { Finding } from '../../src/base/finding.ts';
 import { lintFindings } from '../../src/checks/lint/index.ts';
 import { structuralFindings } from '../../src/checks/structure/index.ts';
+import { nodesOfZones } from '../../src/checks/structure/nodes-of-zones.ts';
 import type { CheckedFile } from '../../src/language/check-file.ts';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
@@ -20,7 +21,7 @@ export function findingsOf(text: string): Finding[] {
   const file = checkText(text);
   const systems = file.systems.flatMap((code) => {
     const { system, findings } = expand(code);
-    return [...findings, ...(system ? structuralFindings(system) : [])];
+    return [...findings, ...(system ? [...structuralFindings(system), ...nodesOfZones({ code, system })] : [])];
   });
   return [...file.findings, ...systems, ...file.protocols.flatMap((protocol) => lintFindings(protocol))];
 }

@@ -23,7 +23,7 @@ export function unusedZones(system: System): Finding[] {
 }
 
 /**
- * DS2110: nodes that run no protocol, stand in no quorum of a run, send no workload and lie between no two others. Systems that run nothing yet are still
+ * DS2110: nodes that run no protocol, stand in no quorum, send no workload and lie between no two others. Systems that run nothing yet are still
  * being written.
  */
 export function idleNodes(system: System): Finding[] {
@@ -38,6 +38,7 @@ export function idleNodes(system: System): Finding[] {
     // Those that a run's quorums count are members to come.
     for (const { value } of given) if (isQuorum(value)) for (const node of nodesOfQuorum(value)) busy[node] = 1;
   }
+  for (const quorum of system.quorums) for (const node of nodesOfQuorum(quorum.system)) busy[node] = 1;
   for (const workload of system.workloads) for (const node of workload.clients) busy[node] = 1;
   for (const { calls } of [...system.scenarios, ...system.explorations])
     for (const { clients } of calls) for (const node of clients) busy[node] = 1;

@@ -1,0 +1,115 @@
+import { listed } from '../base/units.ts';
+import { mentioned, partsBehind } from '../facts/mentions.ts';
+import type { Expression } from '../model/code.ts';
+import { deploymentEnvironment } from '../model/environment.ts';
+import { type Environment, EvaluationError, evaluate } from '../model/evaluate/evaluate.ts';
+import { nodeNames } from '../model/node-names.ts';
+import { spreadNodes, zonesAround } from '../model/placement.ts';
+import type { System } from '../model/system.ts';
+import type { Value } from '../model/values.ts';
+import { walkExpression } from '../model/walk.ts';
+import type { SystemCheck } from './checks.ts';
+
+/**
+ * Says where requirements were checked for one choice of nodes only. A constant or quorum such as `spread(broker, 3)` or
+ * `master.first` depends on the order of the nodes in the file, while the real system may make any of these choices.
+ */
+export const chosenNodes: SystemCheck = ({ system, notChecked }) => {
+  for (const deployment of system.deployments) {
+    const protocol = system.protocols[deployment.protocol];
+    if (protocol === undefined) continue;
+    const needed = new Set(partsBehind(protocol, protocol.requirements));
+    const environment = deploymentEnvironment(system, deployment);
+    for (const { name, value } of [...protocol.constants, ...protocol.quorums]) {
+      if (value === null || !needed.has(value) || !mayChoose(value)) continue;
+      walkExpression(takenBranch(value, environment), (part) => {
+        const gap = gapOf(system, name, part, environment);
+        if (gap !== null) notChecked(gap, deployment);
+      });
+    }
+  }
+  return [];
+};
+
+function mayChoose(value: Expression): boolean {
+  return mentioned(value, 'intrinsic').has('spread') || mentioned(value, 'role').size > 0 || mentioned(value, 'given').has('members');
+}
+
+function takenBranch(value: Expression, environment: Environment): Expression {
+  if (value.kind !== 'conditional') return value;
+  const condition = tryEvaluate(value.condition, environment);
+  return typeof condition === 'boolean' ? takenBranch(condition ? value.then : value.otherwise, environment) : value;
+}
+
+/** What an expression leaves unchecked; null if it chooses no nodes, or if no fault model can tell its choices apart. */
+function gapOf(system: System, name: string, part: Expression, environment: Environment): string | null {
+  const nodesOf = (expression: Expression | undefined): readonly number[] => {
+    const type = expression?.type;
+    if (expression === undefined || (type?.kind !== 'Set' && type?.kind !== 'List') || type.of.kind !== 'Node') return [];
+    return (tryEvaluate(expression, environment) as { readonly items: readonly number[] } | undefined)?.items ?? [];
+  };
+  if (part.kind === 'method' && (part.method === 'first' || part.method === 'last')) {
+    const nodes = nodesOf(part.receiver);
+    if (areAlike(system, nodes)) return null;
+    const [chosen] = nodeNames(system, part.method === 'first' ? nodes.slice(0, 1) : nodes.slice(-1));
+    return `other choices of \`${name}\`, which singles out \`${chosen}\` only because it is declared ${part.method}`;
+  }
+  if (part.kind !== 'intrinsic' || part.name !== 'spread') return null;
+  const [among, size, from] = part.arguments;
+  const nodes = nodesOf(among);
+  const count = size && tryEvaluate(size, environment);
+  if (typeof count !== 'number' || count >= nodes.length || isEvenlySpread(system, nodes, count)) return null;
+  const around = zonesAround(system.nodes, system.zones);
+  if (from !== undefined) return `other ring orders: the copies in \`${name}\` follow the order in which the nodes are declared`;
+  const chosen = spreadNodes(nodes, count, 0, around).sort((a, b) => a - b);
+  return `other partitions or shards: only one placement of \`${name}\` was checked, on ${listed(nodeNames(system, chosen), 5)}`;
+}
+
+/** Undefined where the expression depends on a bound variable, or fails; a failure is reported with the requirement. */
+function tryEvaluate(expression: Expression, environment: Environment): Value | undefined {
+  try {
+    return evaluate(expression, environment);
+  } catch (error) {
+    if (error instanceof EvaluationError) return undefined;
+    throw error;
+  }
+}
+
+/** Whether the nodes are interchangeable for every fault model: the same zone, weight and budgets, and no links of their own. */
+function areAlike(system: System, nodes: readonly number[]): boolean {
+  const [first, ...others] = nodes.map((node) => system.nodes[node]);
+  if (others.some((node) => node?.zone !== first?.zone || node?.weight !== first?.weight)) return false;
+  return others.length === 0 || (system.network.complete && haveSameBudgets(system, nodes));
+}
+
+function haveSameBudgets({ faultModels }: System, nodes: readonly number[]): boolean {
+  const inside = new Set(nodes);
+  return faultModels.every(({ budgets }) =>
+    budgets.every((budget) => {
+      const struck = 'nodes' in budget ? (budget.nodes?.filter((node) => inside.has(node)).length ?? 0) : 0;
+      return struck === 0 || struck === inside.size;
+    }),
+  );
+}
+
+/** Whether every placement of `count` copies has the same number of interchangeable nodes in each zone. */
+function isEvenlySpread(system: System, nodes: readonly number[], count: number): boolean {
+  const byZone = new Map<number, number[]>();
+  for (const node of nodes) {
+    const zone = system.nodes[node]?.zone ?? -1;
+    const group = byZone.get(zone) ?? [];
+    group.push(node);
+    byZone.set(zone, group);
+  }
+  const groups = [...byZone.values()];
+  if (!groups.every((group) => areAlike(system, group))) return false;
+  const around = zonesAround(system.nodes, system.zones);
+  // Ties between zones go to the zone that is listed first, so each zone gets a turn at the front.
+  const zonesWith = (front: readonly number[]): string =>
+    spreadNodes([...front, ...groups.filter((group) => group !== front).flat()], count, 0, around)
+      .map((node) => system.nodes[node]?.zone)
+      .sort()
+      .join();
+  const expected = zonesWith(groups[0] ?? []);
+  return groups.every((group) => zonesWith(group) === expected);
+}
