@@ -15,6 +15,9 @@ inputs:
   options:
     description: More options of the command, one per line, such as `--runs=100`.
     default: ''
+  strict:
+    description: Whether the job fails if anything was not checked. By default, `strict` of dsys.json decides.
+    default: ''
   upload-sarif:
     description: Whether findings go to code scanning. The job needs the permission `security-events` to write.
     default: 'true'
@@ -41,8 +44,15 @@ runs:
         DSYS_COMMAND: ${{ inputs.command }}
         DSYS_OPTIONS: ${{ inputs.options }}
         DSYS_PATHS: ${{ inputs.paths }}
+        DSYS_STRICT: ${{ inputs.strict }}
       run: |
         arguments=("$DSYS_COMMAND")
+        case "${DSYS_STRICT:-}" in
+          true | True | TRUE) arguments+=(--strict) ;;
+          false | False | FALSE) arguments+=(--no-strict) ;;
+          '') ;;
+          *) echo 'dsys: the input `strict` must be true or false' >&2; exit 2 ;;
+        esac
         while IFS= read -r line; do [ -z "$line" ] || arguments+=("$line"); done <<< "$DSYS_OPTIONS"
         annotations="$RUNNER_TEMP/dsys-annotations.txt"
         sarif="$RUNNER_TEMP/dsys.sarif"

@@ -5,6 +5,7 @@ import { toRange } from './convert.ts';
 import { failingRuns } from './explorations.ts';
 import type { Insights } from './insights.ts';
 import type { Session } from './session.ts';
+import { notCheckedSuffix, summarySuffix } from './summaries.ts';
 
 const stepThrough = '$(debug-step-over) Step through';
 
@@ -19,7 +20,7 @@ export function codeLenses(session: Session, insights: Insights, uri: string): C
       {
         range: at,
         command: {
-          title: systemVerdict(checked, failingRuns(session, insights, uri, code)),
+          title: `${systemVerdict(checked, failingRuns(session, insights, uri, code))}${summarySuffix(session, uri, checked)}`,
           command: lensCommands.showProblems,
           arguments: [uri, code.name],
         },
@@ -44,7 +45,7 @@ export function codeLenses(session: Session, insights: Insights, uri: string): C
       lenses.push(runLens(scenario.name, range, '$(play) Simulate'));
       const last = session.runOf(uri, code.name, scenario.name);
       if (last) {
-        const title = lastVerdict(last.passed, last.seeds);
+        const title = `${lastVerdict(last.passed, last.seeds)}${notCheckedSuffix(last.notChecked)}`;
         lenses.push({ range, command: { title, command: lensCommands.showProblems, arguments: [uri, code.name] } });
       }
     }

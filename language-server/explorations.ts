@@ -46,16 +46,17 @@ export function explorationHints(session: Session, insights: Insights, uri: stri
 
 const labelMost = 80;
 
-function labelOf({ passed, brief }: ExplorationOutcome): string {
+function labelOf({ passed, brief, notChecked }: ExplorationOutcome): string {
   const text = `${marks[`${passed}`]}${brief.split('\n', 1)[0]}`;
-  return text.length > labelMost ? `${text.slice(0, labelMost - 1)}…` : text;
+  const shown = text.length > labelMost ? `${text.slice(0, labelMost - 1)}…` : text;
+  return notChecked.length === 0 ? shown : `${shown} · ${notChecked.length} not checked`;
 }
 
 const marks = { true: '✓ ', false: '✗ ', null: '' } as const;
 
 /** What the command line says of it, as Markdown. */
-export function claimsText({ claims }: ExplorationOutcome): string {
-  return claims.map((claim) => `${markdownText(claim)}.`).join('\n\n');
+export function claimsText({ claims, notChecked }: ExplorationOutcome): string {
+  return [...claims, ...notChecked.map((text) => `Not checked: ${text}`)].map((claim) => `${markdownText(claim)}.`).join('\n\n');
 }
 
 /** At an exploration's name what is known of it; null elsewhere. */

@@ -15,6 +15,7 @@ import { modelsOf } from './inlay-hints.ts';
 import type { Insights } from './insights.ts';
 import type { Session } from './session.ts';
 import { withoutStops } from './snippets.ts';
+import { summaryAt } from './summaries.ts';
 import { beginnings, joiningWords } from './words.ts';
 
 /** A hover waits so long for the card; then it shows the quick verdicts. */
@@ -38,6 +39,7 @@ export async function hover(session: Session, insights: Insights, uri: string, o
   }
   if (name?.declaration.documentation)
     parts.push(deployed.length > 0 ? shortened(name.declaration.documentation) : name.declaration.documentation);
+  parts.push(...summaryAt(session, uri, offset));
   const explored = explorationAt(session, insights, uri, offset);
   if (explored) parts.push(explored);
   const theory = name && theoryOf(name.declaration, session.pages);

@@ -13,6 +13,7 @@ import { toViewModel } from '../src/protocol/to-view-model.ts';
 import type { SourcePlace } from '../src/protocol/view-model.ts';
 import { traceHeader } from '../src/report/trace-file.ts';
 import type { TraceFile } from '../src/report/trace-reader.ts';
+import { notCheckedIn } from '../src/simulator/not-checked.ts';
 import type { ScenarioResult } from '../src/simulator/result.ts';
 import type { Exports } from './exports.ts';
 import type { Session } from './session.ts';
@@ -92,6 +93,7 @@ export async function run(
     session.rememberRun(file, checked.code.name, scenario, {
       passed: report.results.every(({ passed }) => passed),
       seeds: result.seeds.count,
+      notChecked: [...new Set(report.results.flatMap((each) => notCheckedIn(each)))],
       findings: [...report.findings, ...report.results.flatMap(({ findings }) => findings)],
       explored: outcomeOf(result),
     });

@@ -13,6 +13,7 @@ import type { LinesOf } from './convert.ts';
 export interface LastRun {
   readonly passed: boolean;
   readonly seeds: number;
+  readonly notChecked: readonly string[];
   readonly findings: readonly Finding[];
   /** Only of an exploration. */
   readonly explored?: ExplorationOutcome | undefined;

@@ -16,6 +16,8 @@ export interface Audit {
   readonly unplaced: readonly Service[];
   /** StatefulSets of several pods whose rule isn't known. */
   readonly unknown: readonly Resource[];
+  /** Other workloads, and custom resources, of which it isn't known whether they survive a failure. */
+  readonly ignored: readonly Resource[];
 }
 
 /** What Kubernetes manifests, and a listing of the cluster if there is one, allow to go wrong. */
@@ -26,6 +28,17 @@ export function audit(resources: readonly Resource[]): Audit {
   const judged = new Set(own.flatMap((service) => service.workloads));
   const cluster = clusterOf(resources);
   const listings = new Map(services.map((service) => [service, listingOf(service, cluster)]));
+  const unknown = workloads
+    .filter((workload) => workload.resource.kind === 'StatefulSet' && workload.replicas > 1 && !judged.has(workload))
+    .filter((workload) => roleOf(workload, workloads) !== 'voteless')
+    .map(({ resource }) => resource);
+  const replicated = new Set(
+    own.filter(({ members }) => members > 1).flatMap((service) => service.workloads.map(({ resource }) => resource)),
+  );
+  const pools = resources.filter(({ kind }) => kind === 'KafkaNodePool');
+  const isOperated = (resource: Resource): boolean =>
+    resource.kind === 'KafkaNodePool' ||
+    (/^(Kafka|K8ssandraCluster)$/.test(resource.kind) && operatedServices([resource, ...pools]).length > 0);
   return {
     findings: [
       ...budgetFindings(resources, workloads, services),
@@ -48,11 +61,22 @@ export function audit(resources: readonly Resource[]): Audit {
         boundPlaces(service, 'zone') === null &&
         survivedPlaces(service, null, 'zone') === null,
     ),
-    unknown: workloads
-      .filter((workload) => workload.resource.kind === 'StatefulSet' && workload.replicas > 1 && !judged.has(workload))
-      .filter((workload) => roleOf(workload, workloads) !== 'voteless')
-      .map(({ resource }) => resource),
+    unknown,
+    ignored: resources.filter(
+      (resource) => mayRunPods(resource) && !replicated.has(resource) && !unknown.includes(resource) && !isOperated(resource),
+    ),
   };
+}
+
+/** API groups of Kubernetes itself, and of common add-ons whose objects run nothing. */
+const passiveGroups = /^([^./]+|[^/]+\.k8s\.io|monitoring\.coreos\.com|cert-manager\.io|[^/]+\.istio\.io)(\/|$)/;
+
+/** Whether it is a long-running workload, or a custom resource for which an operator may run one. */
+function mayRunPods(resource: Resource): boolean {
+  if (resource.kind === 'ReplicaSet' && resource.get('metadata', 'ownerReferences') !== undefined) return false;
+  if (/^(StatefulSet|Deployment|ReplicaSet|DaemonSet|ReplicationController)$/.test(resource.kind)) return true;
+  const version = resource.get('apiVersion');
+  return typeof version === 'string' && !passiveGroups.test(version);
 }
 
 /** Services whose pods an operator runs. */

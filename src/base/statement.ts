@@ -42,3 +42,12 @@ export interface Caveat {
   /** Index in `System.deployments`; null for the whole system. */
   readonly deployment: number | null;
 }
+
+/** Each statement once, although several deployments or fault models may have given rise to it. */
+export function distinct(statements: readonly Statement[]): Statement[] {
+  const seen = new Set<string>();
+  return statements.filter(({ kind, text, subject, span }) => {
+    const key = JSON.stringify([kind, text, subject, span.uri]);
+    return !seen.has(key) && seen.add(key);
+  });
+}

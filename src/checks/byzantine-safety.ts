@@ -36,7 +36,7 @@ export function hasUnknownByzantine({ system, deployment, family }: Facts): bool
 }
 
 /** DS3009 */
-export const unknownByzantine: SystemCheck = ({ system, effort }) =>
+export const unknownByzantine: SystemCheck = ({ system, effort, notChecked }) =>
   system.deployments.flatMap((deployment) => {
     const { name = '', requirements = [] } = system.protocols[deployment.protocol] ?? {};
     // Where nothing is required, nothing is said to hold.
@@ -44,6 +44,7 @@ export const unknownByzantine: SystemCheck = ({ system, effort }) =>
     return system.faultModels.flatMap((model): Finding[] => {
       const facts = new Facts(system, deployment, model, { effort });
       if (!hasUnknownByzantine(facts)) return [];
+      notChecked(`whether \`${name}\` stays safe with Byzantine members, which no safety requirement covers`, deployment);
       return [
         {
           code: 'DS3009',

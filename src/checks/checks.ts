@@ -65,7 +65,7 @@ const otherChecks: readonly SystemCheck[] = [
   timingFindings,
 ];
 
-/** What these families have to say. A check that runs out of work says nothing where it has no better words of its own. */
+/** What these families have to say. A check that runs out of work is reported as not checked. */
 export function systemFindings(checked: SystemUnderCheck, checks = otherChecks): Finding[] {
   const findings: Finding[] = [];
   for (const check of checks) {
@@ -74,6 +74,7 @@ export function systemFindings(checked: SystemUnderCheck, checks = otherChecks):
     } catch (error) {
       if (error instanceof Cancelled) break;
       if (!(error instanceof OutOfWork)) throw error;
+      checked.notChecked(`a part of the analysis, which gave up: ${error.reason}`);
     }
   }
   return findings;

@@ -19,13 +19,14 @@ export function hasUnknownLostDisks(facts: Facts): boolean {
 }
 
 /** DS3008 */
-export const unknownLostDisks: SystemCheck = ({ system, effort }) =>
+export const unknownLostDisks: SystemCheck = ({ system, effort, notChecked }) =>
   system.deployments.flatMap((deployment) =>
     system.faultModels
       .filter((model) => hasUnknownLostDisks(new Facts(system, deployment, model, { effort })))
       .map((model): Finding => {
         const { name = '', state = [] } = system.protocols[deployment.protocol] ?? {};
         const onDisk = state.filter(({ durable }) => durable).map((variable) => variable.name);
+        notChecked(`whether \`${name}\` stays safe when disks are lost, which no requirement covers`, deployment);
         return {
           code: 'DS3008',
           severity: 'warning',

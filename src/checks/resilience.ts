@@ -72,24 +72,28 @@ export function makeCard(facts: Facts, outcomes: readonly Evaluated[]): Resilien
   for (const { outcome } of outcomes) if ('used' in outcome) for (const name of outcome.used) used.add(name);
   const requirements = outcomes.map(({ requirement }) => requirement);
   const numbers = once(() => reportedNumbers(requirements, used, facts));
-  const { survives, summary, bearsNoCrash } = conclusionOf(facts, outcomes);
+  const conclusion = conclusionOf(facts, outcomes);
   return {
     deployment: deployment.index,
     protocol: system.protocols[deployment.protocol]?.name ?? '',
     faultModel: facts.model?.name ?? null,
     requirements: outcomes.map((evaluated) => verdictOf(evaluated, facts)),
-    survives,
+    survives: conclusion.survives,
     // Only JSON reports read these, so the editor doesn't pay for them at each keystroke.
     get numbers() {
       return numbers();
     },
-    summary,
-    isFragile: bearsNoCrash && mayBeFragile(system, deployment),
+    get summary() {
+      return conclusion.summary;
+    },
+    get isFragile() {
+      return mayBeFragile(system, deployment) && conclusion.bearsNoCrash;
+    },
   };
 }
 
 /** Whether it has several members, and no fault model says that they fail. */
-export function mayBeFragile(system: System, { members }: Deployment): boolean {
+function mayBeFragile(system: System, { members }: Deployment): boolean {
   const failsSome = (model: FaultModel): boolean => new FaultFamily(system, model).budgetsThatReach(unresponsive, members).length > 0;
   return members.length > 1 && !system.faultModels.some(failsSome);
 }
@@ -169,8 +173,17 @@ function conclusionOf(facts: Facts, outcomes: readonly Evaluated[]): Conclusion 
   if (hasUnknownByzantine(facts)) return conclude('undecided', 'unknown: no safety requirement covers Byzantine members');
   const { model } = facts;
   const survives = model === null ? 'all requirements hold with no faults' : 'survives all allowed faults';
-  const margin = marginOf(facts);
-  return { survives: true, summary: margin === null ? survives : `${survives}; ${margin}`, bearsNoCrash: margin === oneCrash };
+  // The margin takes a search, which the summary of a check doesn't need.
+  const margin = once(() => marginOf(facts));
+  return {
+    survives: true,
+    get summary() {
+      return margin() === null ? survives : `${survives}; ${margin()}`;
+    },
+    get bearsNoCrash() {
+      return margin() === oneCrash;
+    },
+  };
 }
 
 /** Beyond it the search for the margin would be felt. */

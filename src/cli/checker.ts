@@ -1,4 +1,3 @@
-import { mayBeFragile } from '../checks/resilience.ts';
 import { nodeLibrary } from '../language/node-library.ts';
 import { nearest } from '../language/suggestions.ts';
 import { Workspace, type WorkspaceHost } from '../language/workspace.ts';
@@ -8,6 +7,7 @@ import type { SystemCode } from '../model/system-code.ts';
 import type { Value } from '../model/values.ts';
 import { type CheckedSystem, type CheckReport, thorough } from '../pipeline/api.ts';
 import { checkFile, errorsIn, ownFindings, reportOf, soundSystems } from '../pipeline/check.ts';
+import { summaryOf } from '../pipeline/summary.ts';
 import { canonicalUri } from '../project/read-file.ts';
 import type { FileReport } from '../report/report.ts';
 import type { Sources } from '../report/sources.ts';
@@ -76,6 +76,19 @@ export class Checker {
     return checkFile(this.workspace, uri, { constants: this.constants, effort, severities: severitiesFor(uri) });
   }
 
+  /** The check of a file, as an output shows it. @param begun when it began, as `process.uptime()` says it */
+  fileReport(report: CheckReport, { showsCards, scenarioScope: scenarios }: Output, begun = process.uptime()): FileReport {
+    const { uri, findings, systems } = report;
+    const cards = showsCards ? systems.flatMap((system) => system.cards.map((card) => ({ system: system.code.name, card }))) : [];
+    const statements = summaryOf(report, { scenarios, isImported: () => this.isImported(uri) });
+    return { uri, findings, statements, cards, seconds: process.uptime() - begun };
+  }
+
+  /** Whether another of the command's files imports this one. */
+  isImported(uri: string): boolean {
+    return this.uris.some((other) => other !== uri && this.workspace.withImports(other).includes(uri));
+  }
+
   /** The systems of a file that can be analyzed. */
   soundSystemsOf(uri: string): readonly SystemCode[] {
     return soundSystems(this.workspace.check(uri));
@@ -137,13 +150,6 @@ function remembered<Result>(find: (uri: string) => Result): (uri: string) => Res
     known.set(uri, result);
     return result;
   };
-}
-
-/** The check of a file, as an output shows it. @param begun when it began, as `process.uptime()` says it */
-export function toFileReport(report: CheckReport, { showsCards }: Output, begun = process.uptime()): FileReport {
-  const told = report.systems.filter(({ system }) => showsCards || system?.deployments.some((each) => mayBeFragile(system, each)));
-  const cards = told.flatMap((system) => system.cards.map((card) => ({ system: system.code.name, card })));
-  return { uri: report.uri, findings: report.findings, cards, seconds: process.uptime() - begun };
 }
 
 /** `; did you mean \`x\`?`, or the names to choose from. */

@@ -329,6 +329,8 @@ function reported(command: Command): Command {
     command
       .addOption(new Option('--format <format>', 'output format').choices(['text', ...documentFormats]).default('text'))
       .option('--report <format=file>', 'also write a report to a file, such as sarif=dsys.sarif (repeatable)', reportChoice, [])
+      .option('--strict', 'fail if anything was not checked')
+      .option('--no-strict', "don't, even if dsys.json says so")
       .option('--verbose', 'also show hints, and what each deployment survives', false)
       .option('--quiet', 'show only errors and failures', false),
   );

@@ -22,7 +22,7 @@ export function severitiesFor(uri: string): Severities | undefined {
 /** Gives a command what `dsys.json` says of its options and paths, where the command line says nothing. */
 export function configure(command: Command): void {
   const config = configIn(process.cwd());
-  for (const [name, value] of Object.entries({ format: config?.format, ...config?.limits })) {
+  for (const [name, value] of Object.entries({ format: config?.format, strict: config?.strict, ...config?.limits })) {
     const option = command.options.find((candidate) => candidate.attributeName() === name);
     const isOpen = option && command.getOptionValueSource(name) !== 'cli' && option.argChoices?.includes(String(value)) !== false;
     if (isOpen && value !== undefined) command.setOptionValueWithSource(name, value, 'config');

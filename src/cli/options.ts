@@ -20,6 +20,8 @@ export interface CommonOptions {
   readonly stdinFilename?: string;
   readonly verbose: boolean;
   readonly quiet: boolean;
+  /** Whether anything that was not checked is a failure. */
+  readonly strict?: boolean;
   readonly color: ColorChoice;
 }
 

@@ -1,4 +1,5 @@
 import type { Finding } from '../base/finding.ts';
+import type { SummaryOptions } from '../pipeline/summary.ts';
 import { renderGithub } from '../report/github.ts';
 import { renderJson } from '../report/json.ts';
 import { renderJunit } from '../report/junit.ts';
@@ -6,7 +7,8 @@ import { allFindings, type FileReport, type Report, type ScenarioReport } from '
 import { renderMarkdown } from '../report/report-markdown.ts';
 import { renderScenario, renderScenarioBriefly } from '../report/scenario-text.ts';
 import { Places, type Sources } from '../report/sources.ts';
-import { isShown, renderCards, renderFinding, renderSummary, type TextOptions } from '../report/text.ts';
+import { countNotChecked, statementsOf } from '../report/statements.ts';
+import { isShown, renderCards, renderFinding, renderStatements, renderSummary, type TextOptions } from '../report/text.ts';
 import { renderVary, type VarySeries } from '../report/vary.ts';
 import { ExitCode } from './exit-code.ts';
 import { pages, toolVersion } from './installation.ts';
@@ -33,13 +35,14 @@ export class Output {
     private readonly terminal: Terminal,
     private readonly command: Report['command'],
     sources: Sources,
-    private readonly options: Omit<CommonOptions, 'set'>,
+    private readonly options: Omit<CommonOptions, 'set'> & Pick<TextOptions, 'isOneSystem'>,
   ) {
     this.places = new Places(sources);
     // Opened before anything runs: a path that can't be written is better known now.
     this.reports = options.report.map(({ format, path }) => ({ format, out: new OutFile(path, 'the report to ') }));
-    const { verbose, quiet } = options;
-    this.text = options.format === 'text' ? { style: terminal.style(options.color), verbose, brief: command === 'test', quiet } : null;
+    const { verbose, quiet, isOneSystem } = options;
+    this.text =
+      options.format === 'text' ? { style: terminal.style(options.color), verbose, brief: command === 'test', quiet, isOneSystem } : null;
   }
 
   /** How many runs a result has to list: all for JSON, else some to look at. */
@@ -47,9 +50,14 @@ export class Output {
     return this.hasJson ? undefined : runsToLookAt;
   }
 
-  /** Whether it tells what each deployment survives. Otherwise it names only those that are fragile. */
+  /** Whether it tells what each deployment survives. */
   get showsCards(): boolean {
     return this.hasJson || this.text?.verbose === true;
+  }
+
+  /** Whether the command runs scenarios or explorations. */
+  get scenarioScope(): SummaryOptions['scenarios'] {
+    return this.command === 'check' ? 'skipped' : 'run';
   }
 
   private get hasJson(): boolean {
@@ -65,7 +73,7 @@ export class Output {
 
   /** Documents list the file of a run even if it has no findings. */
   ran(uri: string): void {
-    this.ranFile = { uri, findings: [], cards: [] };
+    this.ranFile = { uri, findings: [], statements: [], cards: [] };
   }
 
   /** What a run says of a file that was reported before. */
@@ -74,7 +82,7 @@ export class Output {
     const index = this.files.findIndex((file) => file.uri === uri);
     const before = this.files[index];
     if (before) this.files[index] = { ...before, findings: [...before.findings, ...findings] };
-    else this.files.push({ uri, findings, cards: [] });
+    else this.files.push({ uri, findings, statements: [], cards: [] });
     this.printFindings({ findings });
   }
 
@@ -102,7 +110,7 @@ export class Output {
   /** Prints what is left, and gives the exit code. */
   async finish(): Promise<number> {
     const { command, files, scenarios, stopped, ranFile } = this;
-    const report: Report = { command, version: toolVersion(), files, scenarios, stopped };
+    const report: Report = { command, version: toolVersion(), files, scenarios, stopped, strict: this.options.strict ?? false };
     const isListed = !ranFile || files.some(({ uri }) => uri === ranFile.uri);
     const listing = isListed ? report : { ...report, files: [ranFile, ...files] };
     this.terminal.print(await this.document(this.text ? report : listing, this.options.format));
@@ -113,13 +121,15 @@ export class Output {
     if (stopped !== 'no') return ExitCode.stopped;
     const failed =
       allFindings(report).some(({ finding }) => finding.severity === 'error') || scenarios.some(({ result }) => !result.passed);
-    return failed ? ExitCode.specification : ExitCode.good;
+    const isIncomplete = report.strict && countNotChecked(statementsOf(report)) > 0;
+    return failed || isIncomplete ? ExitCode.specification : ExitCode.good;
   }
 
   private async document(report: Report, format: Format): Promise<string> {
     switch (format) {
       case 'text':
-        return this.text && !this.text.quiet ? renderSummary(report, this.text) : '';
+        if (!this.text) return '';
+        return `${renderStatements(report, this.places, this.text)}${this.text.quiet ? '' : renderSummary(report, this.text)}`;
       case 'json':
         return renderJson(report, this.places);
       case 'sarif':

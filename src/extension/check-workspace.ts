@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { printableLine } from '../base/printable.ts';
 import { counted } from '../base/units.ts';
 import { type CheckWorkspaceResult, requests } from '../protocol/messages.ts';
 import type { Server } from './server.ts';
@@ -15,9 +16,14 @@ export function registerCheckWorkspace(server: Server): vscode.Disposable {
     const warnings = sum((file) => file.warnings);
     const infos = sum((file) => file.infos);
     if (errors + warnings + infos > 0) await vscode.commands.executeCommand('workbench.actions.view.problems');
-    void vscode.window.showInformationMessage(
-      `Checked ${counted(result.files.length, 'file')}: ${counted(errors, 'error')}, ${counted(warnings, 'warning')}.`,
-    );
+    const notChecked = result.summary.filter(({ kind }) => kind === 'not-checked').length;
+    const counts = [counted(errors, 'error'), counted(warnings, 'warning'), ...(notChecked > 0 ? [`${notChecked} not checked`] : [])];
+    const message = `Checked ${counted(result.files.length, 'file')}: ${counts.join(', ')}.`;
+    void vscode.window.showInformationMessage(message, ...(result.summary.length > 0 ? ['Show Summary'] : [])).then(async (choice) => {
+      if (choice === undefined) return;
+      const content = result.summary.map(({ text }) => `${printableLine(text)}\n`).join('');
+      await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ content }));
+    });
     return result;
   });
 }

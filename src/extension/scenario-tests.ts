@@ -120,9 +120,11 @@ async function runOne(
   const params: RunParams = { uri: uri.toString(), system, scenario };
   try {
     const result = await server.request<RunResult>(requests.run, params, cancel);
-    const { explored, passed, seeds } = result;
+    const { explored, passed, seeds, notChecked = [] } = result;
     const outcome = explored ? explored.claims.join('; ') : `${passed ? 'passed' : 'failed'} (${counted(seeds, 'seed')})`;
     run.appendOutput(`${scenario}: ${printable(outcome)}\r\n`, undefined, item);
+    for (const text of notChecked) run.appendOutput(`${scenario}: not checked: ${printable(text)}\r\n`, undefined, item);
+    item.description = notChecked.length === 0 ? system : `${system} · ${notChecked.length} not checked`;
     if (passed) run.passed(item, Date.now() - started);
     else if (explored?.isOpen) run.errored(item, new vscode.TestMessage(printable(outcome)), Date.now() - started);
     else run.failed(item, failures(result), Date.now() - started);

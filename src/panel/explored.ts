@@ -23,6 +23,7 @@ export function showExplored(
       ...stepButton(run, walk),
     ),
     h('div', { class: 'cause' }, ...claims.map((claim, i) => h(i === 0 ? 'h1' : 'p', {}, `${claim}.`))),
+    ...(run.notChecked ?? []).map((text) => h('p', { class: 'growth' }, `Not checked: ${text}.`)),
     ...(growth.length > 0 ? [h('ul', { class: 'growth' }, ...growth.map((line) => h('li', {}, line)))] : []),
     verdictsView(run, { reveal, rerun, walk, exportRun: () => undefined, goTo: () => undefined }),
   );

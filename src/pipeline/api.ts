@@ -1,4 +1,4 @@
-import type { Finding } from '../base/finding.ts';
+import type { Finding, Severities } from '../base/finding.ts';
 import type { Caveat } from '../base/statement.ts';
 import type { CardSection } from '../card/section.ts';
 import type { ResilienceCard } from '../checks/resilience.ts';
@@ -30,6 +30,8 @@ export interface CheckReport {
   readonly findings: readonly Finding[];
   /** Those of them that no system's check has said: language and lint. */
   readonly ownFindings: readonly Finding[];
+  /** Findings that `dsys.json` turns off or makes less severe, as they were before, and what it makes of them. */
+  readonly lowered: readonly { readonly finding: Finding; readonly severity: Severities[string] }[];
   readonly systems: readonly CheckedSystem[];
 }
 

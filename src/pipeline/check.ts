@@ -20,7 +20,7 @@ import type { System } from '../model/system.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { Value } from '../model/values.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
-import { applyExpectedFindings, applyExpectedInComments, withSeverities } from './expected-findings.ts';
+import { applyExpectedFindings, applyExpectedInComments, loweredBy, withSeverities } from './expected-findings.ts';
 import { parked } from './parked.ts';
 
 export interface CheckOptions {
@@ -106,8 +106,9 @@ export function reportOf(
   // What a system's check says of a place in a protocol stands for what is said of the protocol alone.
   const said = new Set(ofSystems.flatMap(({ code, labels = [] }) => labels.map(({ span }) => `${code} ${spanKey(span)}`)));
   const found = [...ownFindings.filter(({ code, span }) => !said.has(`${code} ${spanKey(span)}`)), ...ofSystems];
-  const findings = sortByPlace(withSeverities(applyExpectedInComments(uri, text, found), severities));
-  return { uri, text, findings, ownFindings, systems };
+  const unconfigured = applyExpectedInComments(uri, text, found);
+  const findings = sortByPlace(withSeverities(unconfigured, severities));
+  return { uri, text, findings, ownFindings, lowered: loweredBy(unconfigured, severities), systems };
 }
 
 /** A system without errors of the language, from its code to its bounds. */

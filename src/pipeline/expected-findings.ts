@@ -74,3 +74,12 @@ export function withSeverities(findings: readonly Finding[], severities: Severit
     return severity === 'off' ? [] : [{ ...finding, severity }];
   });
 }
+
+/** The findings that `dsys.json` turns off or makes less severe. */
+export function loweredBy(findings: readonly Finding[], severities: Severities): { finding: Finding; severity: Severities[string] }[] {
+  const ranks: readonly Severities[string][] = ['off', 'hint', 'information', 'warning', 'error'];
+  return findings.flatMap((finding) => {
+    const severity = withSeverities([finding], severities)[0]?.severity ?? 'off';
+    return ranks.indexOf(severity) < ranks.indexOf(finding.severity) ? [{ finding, severity }] : [];
+  });
+}

@@ -16,6 +16,7 @@ export type ExplorationOutcome = {
   readonly passed: boolean | null;
   readonly claims: readonly string[];
   readonly brief: string;
+  readonly notChecked: readonly string[];
   /** Indices of the deployments whose properties it asked about. */
   readonly deployments: readonly number[];
 };
@@ -28,6 +29,7 @@ export function outcomeOf({ scenario, explored, passed, stopped, verdicts }: Sce
     passed: stopped === 'no' ? passed : null,
     claims: explored.claims,
     brief: explored.brief,
+    notChecked: explored.notChecked,
     deployments: [...new Set(verdicts.flatMap(({ deployment }) => deployment ?? []))],
   };
 }
@@ -60,7 +62,7 @@ function rowOf(result: ScenarioResult): CardRow[] {
   const data = isTooLarge
     ? { ...outcome, claims: [`More than ${formatCount(smallStates)} states: explore it to try every run`], brief }
     : outcome;
-  return [{ label: outcome.name, value: data.claims.join('; '), data }];
+  return [{ label: outcome.name, value: data.claims.join('; '), notes: data.notChecked.map((text) => `Not checked: ${text}.`), data }];
 }
 
 /** What the cards of `exploredCard` say. */

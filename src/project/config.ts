@@ -13,6 +13,7 @@ export interface Config {
   readonly paths?: readonly string[];
   readonly severity?: Severities;
   readonly format?: string;
+  readonly strict?: boolean;
   readonly limits?: Readonly<Record<string, number>>;
 }
 

@@ -27,6 +27,8 @@ export function mistakeIn(value: unknown, schema: Schema, keys: readonly string[
   switch (schema.type) {
     case 'string':
       return typeof value === 'string' ? null : refuse('a text');
+    case 'boolean':
+      return typeof value === 'boolean' ? null : refuse('`true` or `false`');
     case 'integer': {
       const { minimum = 0 } = schema;
       return Number.isSafeInteger(value) && (value as number) >= minimum ? null : refuse(`a whole number, ${minimum} or more`);

@@ -1,6 +1,7 @@
 // What the editor's client asks the language server beyond the standard protocol: names of the requests and the plain
 // data of their parameters and results. Both sides import this file, so they cannot disagree.
 
+import type { StatementKind } from '../base/statement.ts';
 import type { RunView, StepsView, TopologyView } from './view-model.ts';
 
 /** Names of the custom requests. */
@@ -112,6 +113,8 @@ export type LibraryTextResult = string;
 /** `dsys/checkWorkspace`: every `.dsys` file of the workspace, checked to the end. */
 export interface CheckWorkspaceResult {
   readonly files: readonly FileCounts[];
+  /** What holds, and what was accepted, assumed and not checked, in the sentences of the command line. */
+  readonly summary: readonly { readonly kind: StatementKind; readonly text: string }[];
 }
 
 export interface FileCounts {

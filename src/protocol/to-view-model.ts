@@ -5,6 +5,7 @@ import type { Span } from '../base/source.ts';
 import { counted } from '../base/units.ts';
 import type { System } from '../model/system.ts';
 import type { Cause } from '../simulator/cause/cause.ts';
+import { notCheckedIn } from '../simulator/not-checked.ts';
 import { isOpen, type ScenarioResult, type Verdict } from '../simulator/result.ts';
 import { EventKind, type Trace } from '../simulator/trace.ts';
 import { handlersOf } from './handlers.ts';
@@ -44,6 +45,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     faultModel: result.faultModel,
     variant: result.variant,
     passed: result.passed,
+    notChecked: notCheckedIn(result),
     problem,
     problemPlace: shown?.error ? placeOf(shown.error.span) : null,
     seed: shown?.seed ?? 0,

@@ -54,7 +54,7 @@ export interface VerdictView {
   readonly text: string;
   readonly kind: 'expectation' | 'invariant' | 'eventually' | 'leads_to' | 'always' | 'when' | 'run';
   readonly passed: boolean;
-  /** Whether no run was long enough to judge it. */
+  /** Whether no run put it to the test. */
   readonly isOpen: boolean;
   /** The measured value with its unit, and of which seed it is. */
   readonly detail: string;
@@ -208,6 +208,8 @@ export interface RunView {
   /** `vary` value in words: `n = 4`; null without `vary`. */
   readonly variant: string | null;
   readonly passed: boolean;
+  /** What the runs left out, as sentences without their full stops. */
+  readonly notChecked?: readonly string[];
   /** What a reader must know before anything else: a run-time error, or that a limit ended the run; null for none. */
   readonly problem: string | null;
   readonly problemPlace: SourcePlace | null;

@@ -14,6 +14,8 @@ export interface Judgement {
   readonly verdict: 'holds' | 'broken' | 'undecided';
   /** That were compared with the specification. */
   readonly calls: number;
+  /** Those of them that have a result. A history without results satisfies every criterion. */
+  readonly answered: number;
   /** By time: the smallest part found that nothing explains, or the call that the search came to. */
   readonly shown: readonly ShownCall[];
   /** Why it is broken or undecided. */
@@ -52,18 +54,18 @@ export function judge(calls: readonly RecordedCall[], code: SpecificationCode, c
   const count = found.reduce((sum, each) => sum + each.calls, 0);
   if (count === 0) throw new RecordingError('the recording has no calls that could have done anything');
   const worst = ['broken', 'undecided', 'holds'].map((verdict) => found.find((each) => each.verdict === verdict)).find(Boolean);
-  return { ...(worst as Judgement), calls: count };
+  return { ...(worst as Judgement), calls: count, answered: found.reduce((sum, each) => sum + each.answered, 0) };
 }
 
 function judgeObject(calls: readonly RecordedCall[], code: SpecificationCode, criterion: Criterion, effort: number): Judgement {
   const history = historyOf(calls, code);
   if (bySession.has(criterion)) refuseOverlaps(history);
   const result = resultOf(history, criterion, effort * DEFAULT_MAX_STATES);
-  const count = history.operations.length;
+  const counts = { calls: history.operations.length, answered: history.operations.filter(({ response }) => response !== null).length };
   const shown = (ids: readonly { readonly id: number }[]): readonly ShownCall[] => ids.map(({ id }) => shownCall(history, id, code));
-  if (result.verdict === 'yes') return { verdict: 'holds', calls: count, shown: [], why: null };
+  if (result.verdict === 'yes') return { verdict: 'holds', ...counts, shown: [], why: null };
   if (result.verdict === 'unknown') {
-    return { verdict: 'undecided', calls: count, shown: shown(result.stuck ? [result.stuck] : []), why: result.reason };
+    return { verdict: 'undecided', ...counts, shown: shown(result.stuck ? [result.stuck] : []), why: result.reason };
   }
   const text = ({ id }: { readonly id: number }): string => {
     const { call, result: answer } = shownCall(history, id, code);
@@ -71,7 +73,7 @@ function judgeObject(calls: readonly RecordedCall[], code: SpecificationCode, cr
   };
   const reason = reasonOf(criterion, result.offending, history.model, text);
   const why = reason === null ? criteria[criterion].why : `${criteria[criterion].why}: ${reason}`;
-  return { verdict: 'broken', calls: count, shown: shown(result.offending), why };
+  return { verdict: 'broken', ...counts, shown: shown(result.offending), why };
 }
 
 /** Undecided if the specification itself fails. */

@@ -1,18 +1,21 @@
 import { jsonText } from '../base/printable.ts';
 import type { AnalysisReport } from './analysis.ts';
-import type { Sources } from './sources.ts';
+import { statementJson } from './json.ts';
+import { Places, type Sources } from './sources.ts';
 
 /** An analysis as JSON. The shape is documented in docs/formats.md: fields are added, never changed, while `version` stays. */
 export function renderAnalysisJson(report: AnalysisReport, sources: Sources): string {
+  const places = new Places(sources);
   const document = {
     format: 'dsys-analysis',
     version: 1,
     tool: { name: 'dsys', version: report.version },
     effort: report.effort,
     stopped: report.stopped,
-    files: report.files.map(({ uri, errors, cards }) => ({
+    files: report.files.map(({ uri, errors, cards, statements }) => ({
       path: sources.pathOf(uri),
       errors,
+      statements: statements.map((statement) => statementJson(statement, places)),
       cards: cards.map(({ system, deployment, protocol, name, members, faultModel, sections }) => ({
         system,
         deployment,

@@ -3,7 +3,9 @@ import type { CardSection } from '../card/section.ts';
 import type { DeploymentCard } from '../pipeline/api.ts';
 import { type AnalysisReport, type AnalyzedFile, cardTitle, headlinesOf, Repeats } from './analysis.ts';
 import { markdownCell, markdownCode, markdownText } from './markdown.ts';
+import { statementList } from './report-markdown.ts';
 import type { Sources } from './sources.ts';
+import { statementLines } from './statement-lines.ts';
 
 /** An analysis as Markdown that reads well on GitHub: a heading a card, a table a section. */
 export function renderAnalysisMarkdown(report: AnalysisReport, sources: Sources): string {
@@ -18,7 +20,11 @@ function fileBlocks(file: AnalyzedFile, sources: Sources): string[] {
   const blocks = [`# ${markdownCode(sources.pathOf(file.uri))}`];
   if (file.errors > 0) blocks.push(`**This file has ${counted(file.errors, 'error')}.**`);
   if (file.cards.length === 0) blocks.push('Nothing to analyze: no system without errors runs a protocol.');
-  return [...blocks, ...file.cards.flatMap((card) => cardBlocks(card, repeats))];
+  return [
+    ...blocks,
+    ...statementList(statementLines(file.statements, null), false),
+    ...file.cards.flatMap((card) => cardBlocks(card, repeats)),
+  ];
 }
 
 function cardBlocks(card: DeploymentCard, repeats: Repeats): string[] {

@@ -1,3 +1,4 @@
+import type { Statement } from '../base/statement.ts';
 import type { CardSection } from '../card/section.ts';
 import type { DeploymentCard } from '../pipeline/api.ts';
 
@@ -18,6 +19,8 @@ export interface AnalyzedFile {
   /** Errors that `dsys check` reports in it. */
   readonly errors: number;
   readonly cards: readonly DeploymentCard[];
+  /** What was accepted or not checked. The cards say what holds and what they assume. */
+  readonly statements: readonly Statement[];
 }
 
 /** "Etcd: `Log` on `replica` under `ZoneLoss`". */

@@ -1,10 +1,13 @@
 import type { Finding, Label, TextEdit } from '../base/finding.ts';
 import { jsonText } from '../base/printable.ts';
 import type { Span } from '../base/source.ts';
+import type { Statement } from '../base/statement.ts';
 import { sentenceText } from '../simulator/cause/cause.ts';
+import { resultOfVerdict } from '../simulator/not-checked.ts';
 import type { ScenarioResult } from '../simulator/result.ts';
 import { allFindings, countFindings, type Report } from './report.ts';
 import type { Places } from './sources.ts';
+import { countNotChecked, statementsOf } from './statements.ts';
 
 /**
  * A report as JSON. The shape is documented in docs/formats.md: fields are added, never changed or removed, while
@@ -12,17 +15,21 @@ import type { Places } from './sources.ts';
  */
 export function renderJson(report: Report, places: Places): string {
   const findings = allFindings(report);
+  const statements = statementsOf(report);
   const document = {
     format: 'dsys-report',
     version: 1,
     tool: { name: 'dsys', version: report.version },
     command: report.command,
     stopped: report.stopped,
+    strict: report.strict,
     summary: {
       ...countFindings(findings.map(({ finding }) => finding)),
       scenariosPassed: report.scenarios.filter(({ result }) => result.passed).length,
       scenariosFailed: report.scenarios.filter(({ result }) => !result.passed).length,
+      notChecked: countNotChecked(statements),
     },
+    statements: statements.map((statement) => statementJson(statement, places)),
     files: report.files.map((file) => ({ path: places.sources.pathOf(file.uri), deployments: file.cards.map(cardOf) })),
     findings: findings.map(({ finding, scenario }) => findingOf(finding, scenario, places)),
     scenarios: report.scenarios.map(({ result, repeat, shrunk, searched }) => ({
@@ -33,6 +40,10 @@ export function renderJson(report: Report, places: Places): string {
     })),
   };
   return `${jsonText(document, 2)}\n`;
+}
+
+export function statementJson({ kind, text, subject, span }: Statement, places: Places): object {
+  return { kind, text, subject, ...locationOf(span, places) };
 }
 
 function cardOf({ system, card }: Report['files'][number]['cards'][number]): object {
@@ -91,6 +102,7 @@ function resultOf(result: ScenarioResult, places: Places): object {
       text: verdict.text,
       kind: verdict.kind,
       passed: verdict.passed,
+      result: resultOfVerdict(verdict, result),
       detail: verdict.detail,
       seed: verdict.seed,
       rate: verdict.rate ?? null,

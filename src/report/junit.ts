@@ -1,7 +1,12 @@
 import type { Finding } from '../base/finding.ts';
+import { groupBy } from '../base/group-by.ts';
+import type { ByKind, Statement } from '../base/statement.ts';
+import { isOpen } from '../simulator/result.ts';
 import { sizesText } from '../simulator/shrink/report.ts';
 import { type FileReport, type Report, type ScenarioReport, scenarioName } from './report.ts';
 import type { Places } from './sources.ts';
+import { statementSentence } from './statement-lines.ts';
+import { statementsOf } from './statements.ts';
 import { describeWitness } from './witness.ts';
 import { escapeXml } from './xml.ts';
 
@@ -11,6 +16,8 @@ interface Case {
   readonly failure: { readonly message: string; readonly type: string; readonly text: string } | null;
   /** Not the specification's fault: stopped by a limit or the user. */
   readonly error: string | null;
+  /** Why it was not checked. */
+  readonly skipped?: string;
   readonly output: string;
   readonly seconds: number;
 }
@@ -23,17 +30,27 @@ interface Suite {
   readonly cases: readonly Case[];
 }
 
-/** A report as JUnit XML: a suite a file, a case for its checks and one a scenario. */
+/** Whether a statement is a test case of its own, or a line in the output of the file's check. */
+const isCase: ByKind<boolean> = { holds: false, breaks: false, accepted: false, assumed: false, 'not-checked': true };
+
+/** A report as JUnit XML: a suite for each file, with a case for its checks, each scenario, and each item that was not checked. */
 export function renderJunit(report: Report, places: Places): string {
+  const byFile = groupBy(statementsOf(report), ({ span }) => span.uri);
   const suites = report.files.map((file): Suite => {
     const name = places.sources.pathOf(file.uri);
+    const statements = byFile.get(file.uri) ?? [];
     return {
       name,
       className: classNameOf(name),
       file: places.sources.repositoryPathOf(file.uri) ?? name,
       cases: [
-        checkCase(file, places),
+        checkCase(
+          file,
+          statements.filter(({ kind }) => !isCase[kind]),
+          places,
+        ),
         ...report.scenarios.filter(({ result }) => result.uri === file.uri).map((scenario) => scenarioCase(scenario, places)),
+        ...statements.filter(({ kind }) => isCase[kind]).map((statement) => notCheckedCase(statement, report.strict)),
       ],
     };
   });
@@ -51,8 +68,9 @@ export function renderJunit(report: Report, places: Places): string {
 function totals(cases: readonly Case[]): string {
   const failures = cases.filter((testCase) => testCase.failure !== null).length;
   const errors = cases.filter((testCase) => testCase.failure === null && testCase.error !== null).length;
+  const skipped = cases.filter((testCase) => testCase.skipped !== undefined).length;
   const seconds = cases.reduce((sum, testCase) => sum + testCase.seconds, 0);
-  return ` tests="${cases.length}" failures="${failures}" errors="${errors}" skipped="0" time="${seconds.toFixed(3)}"`;
+  return ` tests="${cases.length}" failures="${failures}" errors="${errors}" skipped="${skipped}" time="${seconds.toFixed(3)}"`;
 }
 
 /** `systems/v1.2/bank.dsys` → `systems.v1_2.bank` */
@@ -68,24 +86,31 @@ function caseLines(testCase: Case, { className, file }: Suite): string[] {
   const time = testCase.seconds.toFixed(3);
   const head = `    <testcase name="${escapeXml(testCase.name)}" classname="${escapeXml(className)}" file="${escapeXml(file)}" time="${time}"`;
   const body: string[] = [];
-  const { failure, error, output } = testCase;
+  const { failure, error, skipped, output } = testCase;
   if (failure)
     body.push(
       `      <failure message="${escapeXml(failure.message)}" type="${escapeXml(failure.type)}">${escapeXml(failure.text)}</failure>`,
     );
   else if (error !== null) body.push(`      <error message="${escapeXml(error)}" type="stopped"/>`);
+  else if (skipped !== undefined) body.push(`      <skipped message="${escapeXml(skipped)}"/>`);
   if (output !== '') body.push(`      <system-out>${escapeXml(output)}</system-out>`);
   return body.length === 0 ? [`${head}/>`] : [`${head}>`, ...body, '    </testcase>'];
 }
 
-function checkCase(file: FileReport, places: Places): Case {
+function notCheckedCase(statement: Statement, strict: boolean): Case {
+  const message = statementSentence(statement);
+  const outcome = strict ? { failure: { message, type: 'not-checked', text: '' } } : { failure: null, skipped: message };
+  return { name: message, ...outcome, error: null, output: '', seconds: 0 };
+}
+
+function checkCase(file: FileReport, statements: readonly Statement[], places: Places): Case {
   const errors = file.findings.filter((finding) => finding.severity === 'error');
   const others = file.findings.filter((finding) => finding.severity === 'warning');
   return {
     name: 'check',
     failure: failureOf(errors, places),
     error: null,
-    output: others.map((finding) => oneFinding(finding, places)).join('\n'),
+    output: [...others.map((finding) => oneFinding(finding, places)), ...statements.map(statementSentence)].join('\n'),
     seconds: file.seconds ?? 0,
   };
 }
@@ -93,7 +118,9 @@ function checkCase(file: FileReport, places: Places): Case {
 function scenarioCase({ result, repeat, shrunk = [], seconds = 0 }: ScenarioReport, places: Places): Case {
   const errors = result.findings.filter((finding) => finding.severity === 'error');
   const failed = result.verdicts.filter((verdict) => !verdict.passed);
-  const verdicts = result.verdicts.map((verdict) => `${verdict.passed ? 'pass' : 'FAIL'} ${verdict.text}: ${verdict.detail}`);
+  const verdicts = result.verdicts.map(
+    (verdict) => `${isOpen(verdict) ? 'open' : verdict.passed ? 'pass' : 'FAIL'} ${verdict.text}: ${verdict.detail}`,
+  );
   const output = [
     ...verdicts,
     `seeds: ${result.seeds.count}`,

@@ -1,33 +1,52 @@
 import type { Severity } from '../base/finding.ts';
+import { groupBy } from '../base/group-by.ts';
 import { printable } from '../base/printable.ts';
+import type { ByKind } from '../base/statement.ts';
 import { counted } from '../base/units.ts';
-import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml } from './markdown.ts';
+import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml, markdownText } from './markdown.ts';
 import { allFindings, countFindings, type Report, type ReportedFinding, type ScenarioReport, scenarioName } from './report.ts';
 import type { Places } from './sources.ts';
+import { type StatementLine, statementLines } from './statement-lines.ts';
+import { countNotChecked, statementsOf } from './statements.ts';
 import { describeCounts } from './text.ts';
 
 /** Rows of a table: CI services cut a summary that is too long. */
 const rowsMost = 50;
 const signs: Partial<Record<Severity, string>> = { error: '❌', warning: '⚠️' };
 
-/** A report as Markdown, for a job's summary or a comment: what is wrong, worst first, then every scenario. */
+/** A report as Markdown, for a job's summary or a comment: what is wrong, worst first, then the summary and every scenario. */
 export function renderMarkdown(report: Report, places: Places): string {
   const findings = allFindings(report);
   const problems = (['error', 'warning'] as const).flatMap((severity) => findings.filter(({ finding }) => finding.severity === severity));
   const failed = report.scenarios.filter(({ result }) => !result.passed);
   const passed = report.scenarios.filter(({ result }) => result.passed);
+  const statements = statementsOf(report);
+  const notChecked = countNotChecked(statements);
   const blocks = [
-    `## dsys: ${titleOf(report)}`,
+    `## dsys: ${titleOf(report)}${notChecked === 0 ? '' : `, ${notChecked} not checked`}`,
     ...table(
       ['', 'finding', 'place'],
       problems.map((reported) => findingCells(reported, places)),
     ),
+    ...statementList(statementLines(statements, report.files.length > 1 ? places.sources.pathOf : null), report.strict),
     ...table(['', 'scenario', 'result'], [...failed, ...passed].map(scenarioCells)),
     ...failed.flatMap(smallestRuns),
     ...(report.stopped === 'no' ? [] : [`**Stopped${report.stopped === 'limit' ? ' by a limit' : ''}: this report is incomplete.**`]),
     `<sub>dsys ${report.version}, ${counted(report.files.length, 'file')} checked</sub>`,
   ];
   return `${blocks.join('\n\n')}\n`;
+}
+
+/** A summary as a list. Each kind has its own limit, so that a long list of what holds can't crowd out what was not checked. */
+export function statementList(lines: readonly StatementLine[], strict: boolean): string[] {
+  const marks: ByKind<string> = { holds: '✅', breaks: '❌', accepted: '☑️', assumed: 'ℹ️', 'not-checked': strict ? '❌' : '❔' };
+  const items = [...groupBy(lines, ({ kind }) => kind)].flatMap(([kind, same]) =>
+    [
+      ...same.slice(0, rowsMost).map(({ text }) => markdownText(text)),
+      ...(same.length > rowsMost ? [`${same.length - rowsMost} more aren't shown.`] : []),
+    ].map((text) => `- ${marks[kind]} ${text}`),
+  );
+  return items.length === 0 ? [] : [items.join('\n')];
 }
 
 function titleOf(report: Report): string {

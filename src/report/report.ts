@@ -1,5 +1,6 @@
 import type { Finding } from '../base/finding.ts';
 import type { Span } from '../base/source.ts';
+import type { Statement } from '../base/statement.ts';
 import type { ResilienceCard } from '../checks/resilience.ts';
 import type { ScenarioResult } from '../simulator/result.ts';
 
@@ -13,13 +14,17 @@ export interface Report {
   readonly scenarios: readonly ScenarioReport[];
   /** Whether a limit or the user ended it before everything was looked at. */
   readonly stopped: 'no' | 'limit' | 'cancelled';
+  /** Whether anything that was not checked is a failure. */
+  readonly strict: boolean;
 }
 
 export interface FileReport {
   readonly uri: string;
   /** What the checks say; what runs say stands in `Report.scenarios`. */
   readonly findings: readonly Finding[];
-  /** Only JSON and verbose text get all; other formats at least those that are fragile. */
+  /** What the checks cover. Formats read them through `statementsOf`, which adds what the runs cover. */
+  readonly statements: readonly Statement[];
+  /** Only for JSON and verbose text. */
   readonly cards: readonly { readonly system: string; readonly card: ResilienceCard }[];
   /** How long the check took; left out where nobody measured. */
   readonly seconds?: number;

@@ -2,10 +2,13 @@ import { createHash } from 'node:crypto';
 import type { Finding, Fix, Label, Severity } from '../base/finding.ts';
 import { jsonText } from '../base/printable.ts';
 import type { Span } from '../base/source.ts';
+import type { ByKind, Statement } from '../base/statement.ts';
 import type { ScenarioResult } from '../simulator/result.ts';
 import { lineHashes } from './line-hashes.ts';
 import { allFindings, type Report, type ReportedFinding, reducedRunOf, scenarioName } from './report.ts';
 import type { Places } from './sources.ts';
+import { statementSentence } from './statement-lines.ts';
+import { statementsOf } from './statements.ts';
 import { eventsBefore } from './trace-text.ts';
 import { describeWitness } from './witness.ts';
 
@@ -18,6 +21,24 @@ const levels: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = {
   information: 'note',
   hint: 'note',
 };
+
+/** Statements are notifications (§3.58): as results, code scanning would open an alert for each. */
+const notificationLevels: ByKind<'warning' | 'note'> = {
+  holds: 'note',
+  breaks: 'note',
+  accepted: 'note',
+  assumed: 'note',
+  'not-checked': 'warning',
+};
+
+/** With `--strict`, what was not checked fails the command, so it is also a result of this rule. */
+const notCheckedRule = {
+  id: 'not-checked',
+  shortDescription: { text: 'something that was not checked' },
+  fullDescription: { text: 'dsys could not check this part of the system, and --strict makes that a failure.' },
+  help: { text: 'Add what the message says is missing, or run without --strict.' },
+  defaultConfiguration: { level: 'error' },
+} as const;
 
 /** Steps of a counterexample to show: what a reader follows, not the whole run. */
 const MAX_FLOW_STEPS = 50;
@@ -32,6 +53,8 @@ export function renderSarif(report: Report, places: Places, documentation: Docum
   const findings = allFindings(report);
   const codes = [...new Set(findings.map(({ finding }) => finding.code))].sort();
   const fingerprints = new Fingerprints(places);
+  const statements = statementsOf(report);
+  const failing = report.strict ? statements.filter(({ kind }) => kind === 'not-checked') : [];
   const log = {
     $schema: 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json',
     version: '2.1.0',
@@ -42,13 +65,30 @@ export function renderSarif(report: Report, places: Places, documentation: Docum
             name: 'dsys',
             version: report.version,
             semanticVersion: report.version,
-            rules: codes.map((code) => ruleOf(code, documentation(code), findings)),
+            rules: [...codes.map((code) => ruleOf(code, documentation(code), findings)), ...(failing.length > 0 ? [notCheckedRule] : [])],
           },
         },
         columnKind: 'utf16CodeUnits',
         originalUriBaseIds: { '%SRCROOT%': { description: { text: 'The root of the repository.' } } },
-        invocations: [{ executionSuccessful: report.stopped === 'no' }],
-        results: findings.map((reported) => resultOf(reported, report, places, { codes, fingerprints })),
+        invocations: [
+          {
+            executionSuccessful: report.stopped === 'no',
+            toolExecutionNotifications: statements.map((statement) => ({
+              descriptor: { id: statement.kind },
+              level: notificationLevels[statement.kind],
+              ...placedMessage(statement, places),
+            })),
+          },
+        ],
+        results: [
+          ...findings.map((reported) => resultOf(reported, report, places, { codes, fingerprints })),
+          ...failing.map((each) => ({
+            ruleId: notCheckedRule.id,
+            ruleIndex: codes.length,
+            level: 'error',
+            ...placedMessage(each, places),
+          })),
+        ],
       },
     ],
   };
@@ -96,6 +136,13 @@ function resultOf(
   };
 }
 
+function placedMessage(statement: Statement, places: Places): object {
+  return {
+    message: { text: withoutLinks(statementSentence(statement)) },
+    locations: [{ physicalLocation: physical(statement.span, places) }],
+  };
+}
+
 function isOfUser({ uri }: Span): boolean {
   return uri.startsWith('file:');
 }
@@ -136,7 +183,11 @@ function messageOf(finding: Finding, inLibrary: readonly Label[], places: Places
   ]
     .filter((text) => text !== undefined && text !== '')
     .join(' ');
-  // `[text](target)` would be a link (§3.11.6).
+  return withoutLinks(text);
+}
+
+/** `[text](target)` would be a link (§3.11.6). */
+function withoutLinks(text: string): string {
   return text.replaceAll('](', '] (');
 }
 

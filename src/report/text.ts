@@ -1,9 +1,12 @@
 import type { Finding, Severity } from '../base/finding.ts';
-import { printable } from '../base/printable.ts';
-import { counted, listed } from '../base/units.ts';
+import { printable, printableLine } from '../base/printable.ts';
+import type { ByKind } from '../base/statement.ts';
+import { counted } from '../base/units.ts';
 import { codeFrame } from './code-frame.ts';
 import { allFindings, type Counts, countFindings, type FileReport, type Report } from './report.ts';
 import type { Places } from './sources.ts';
+import { compactLines, type StatementLine, statementLines } from './statement-lines.ts';
+import { countNotChecked, statementsOf } from './statements.ts';
 import type { Style } from './style.ts';
 import { describeWitness } from './witness.ts';
 
@@ -15,6 +18,8 @@ export interface TextOptions {
   readonly brief: boolean;
   /** Errors only. */
   readonly quiet: boolean;
+  /** Whether all files describe one system. Its summary names no files, and is never made compact. */
+  readonly isOneSystem?: boolean;
 }
 
 const words: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', information: 'info', hint: 'hint' };
@@ -66,31 +71,39 @@ export function renderSummary(report: Report, options: TextOptions): string {
   }
   if ((report.command !== 'run' && report.command !== 'explore') || report.files.length > 0) {
     const problems = describeCounts(counts);
-    if (!options.quiet) lines.push(...unaskedLines(report));
     const text = `${counted(report.files.length, 'file')} checked: ${problems === '' ? 'no problems' : problems}`;
     lines.push(counts.error > 0 ? style.red(text) : counts.warning > 0 ? style.yellow(text) : style.green(text));
   }
+  const notChecked = report.strict ? countNotChecked(statementsOf(report)) : 0;
+  if (notChecked > 0) lines.push(style.red(`Failed because of --strict: ${counted(notChecked, 'item was', 'items were')} not checked.`));
   if (report.stopped === 'limit') lines.push(style.yellow('Stopped by a limit: the output is incomplete.'));
   if (report.stopped === 'cancelled') lines.push(style.yellow('Stopped: the output is incomplete.'));
   return `${lines.join('\n')}\n`;
 }
 
-/** Systems that don't say whether members can fail: what one crash would do. */
-function unaskedLines({ files }: Report): string[] {
-  const fragile = files.flatMap(({ cards }) => cards.filter(({ card }) => card.isFragile));
-  const silent = fragile.filter(({ card }) => card.faultModel === null);
-  const spared = fragile.filter(({ card }) => card.faultModel !== null);
-  const systemsOf = (cards: typeof fragile): string[] => [...new Set(cards.map(({ system }) => system))];
-  const protocolsOf = (cards: typeof fragile): string => listed([...new Set(cards.map(({ card }) => card.protocol))]);
-  const have = systemsOf(silent).length === 1 ? 'has' : 'have';
-  return [
-    ...(silent.length === 0
-      ? []
-      : [`${listed(systemsOf(silent))} ${have} no \`faults\`, so none were checked: one crash can break ${protocolsOf(silent)}.`]),
-    ...(spared.length === 0
-      ? []
-      : [`The \`faults\` of ${listed(systemsOf(spared))} let no member of ${protocolsOf(spared)} fail: one crash can break it.`]),
-  ];
+/** The summary of several files is made compact if it has more lines than this. */
+const summaryLinesMost = 15;
+
+/** What holds, and what was accepted, assumed and not checked. With `--quiet`, only what makes the command fail. */
+export function renderStatements(report: Report, places: Places, { style, quiet, verbose, isOneSystem }: TextOptions): string {
+  const statements = statementsOf(report).filter(({ kind }) => !quiet || (report.strict && kind === 'not-checked'));
+  const { pathOf } = places.sources;
+  const hasSeveral = report.files.length > 1 && !isOneSystem;
+  const all = statementLines(statements, hasSeveral ? pathOf : null);
+  const isLong = hasSeveral && !verbose && !quiet && all.length > summaryLinesMost;
+  const text = paintedLines(isLong ? compactLines(statements, pathOf, report.strict) : all, style, report.strict);
+  return isLong ? `${text}${style.dim('For the summary of each system, add --verbose.')}\n` : text;
+}
+
+export function paintedLines(lines: readonly StatementLine[], style: Style, strict: boolean): string {
+  const paints: ByKind<(text: string) => string> = {
+    holds: style.green,
+    breaks: style.red,
+    accepted: String,
+    assumed: style.dim,
+    'not-checked': strict ? style.red : style.yellow,
+  };
+  return lines.map(({ kind, text }) => `${paints[kind](printableLine(text))}\n`).join('');
 }
 
 export function describeCounts(counts: Counts): string {

@@ -160,6 +160,8 @@ export interface Verdict {
   /** Whose property it is about; left out where it is about none. */
   readonly deployment?: number;
   readonly passed: boolean;
+  /** Why the runs neither confirm nor refute it, whatever `passed` says; left out if they do. */
+  readonly notChecked?: string | undefined;
   /** In words with units: `p99 = 312 ms (worst of 100 seeds, seed 17)`. */
   readonly detail: string;
   /** The seed to look at: the worst or the first that fails; null when every seed is alike. */
@@ -170,8 +172,8 @@ export interface Verdict {
   readonly measured?: readonly Quantity[];
 }
 
-/** Whether no run was long enough to judge it: then it neither holds nor breaks. */
-export const isOpen = ({ passed, rate }: Verdict): boolean => passed && rate?.runs === 0;
+/** Whether it passed only because no run put it to the test: then it neither holds nor breaks. */
+export const isOpen = ({ passed, notChecked }: Verdict): boolean => passed && notChecked !== undefined;
 
 /** How often something was seen in runs, and what that says of all the runs there could be. */
 export interface Frequency {

@@ -100,7 +100,11 @@ function expectationVerdict(
   const outcomes = all.filter((outcome) => !outcome.result.error || (isSeenAtOnce(expect) && of(outcome).held));
   if (outcomes.length === 0) {
     const detail = all.length === 0 ? 'no run' : 'not judged: every run ended in an error';
-    return { verdict: { ...base, passed: false, detail, seed: null }, undecided: false, unjudged: true };
+    return {
+      verdict: { ...base, passed: false, notChecked: 'no run came to its end', detail, seed: null },
+      undecided: false,
+      unjudged: true,
+    };
   }
   const seeds = seedsOf(outcomes);
   if (isSeenAtOnce(expect)) {
@@ -138,7 +142,11 @@ function expectationVerdict(
     const seed = failing || undecided ? told.result.seed : null;
     const decided = outcomes.filter((outcome) => !outcome.undecided[index]);
     const rate = frequency('failures', seedsOf(decided.filter((outcome) => !of(outcome).held)), seedsOf(decided));
-    return { verdict: { ...base, passed: !failing && !undecided, detail, seed, rate }, undecided: !failing && undecided !== undefined };
+    const notChecked = failing ? undefined : undecided ? 'a history was too hard to decide' : unanswered(outcomes);
+    return {
+      verdict: { ...base, passed: !failing && !undecided, notChecked, detail, seed, rate },
+      undecided: !failing && undecided !== undefined,
+    };
   }
   if (spansRuns(expect.condition)) {
     const judgement = judgeValues(expect.condition, spreads, system);
@@ -155,6 +163,7 @@ function expectationVerdict(
   const verdict = {
     ...base,
     passed: failing.length === 0,
+    notChecked: failing.length === 0 ? unmeasured(expect.condition, outcomes) : undefined,
     detail: `${of(worst).detail} (${place})`,
     seed: worst.result.seed,
     rate: frequency('failures', seedsOf(failing), seeds),
@@ -170,6 +179,21 @@ function expectationVerdict(
     };
     return among.reduce((worst, outcome) => (badness(outcome) > badness(worst) ? outcome : worst));
   }
+}
+
+/** A history without answers satisfies every criterion. Undefined if the runs have answered calls. */
+function unanswered(outcomes: readonly TalliedOutcome[]): string | undefined {
+  const isSilent = outcomes.every(({ result }) => result.metrics.operations.every(({ succeeded }) => succeeded === 0));
+  return isSilent ? `no call was answered in seed ${outcomes[0]?.result.seed}` : undefined;
+}
+
+/** Why a condition about calls that held says nothing about them. Undefined if the runs have made such calls. */
+function unmeasured(condition: MetricCondition, outcomes: readonly TalliedOutcome[]): string | undefined {
+  const called = outcomes.flatMap(({ result }) => result.metrics.operations.map(({ operation }) => operation.split(' ', 1)[0]));
+  const [idle] = metricsOf(condition).flatMap((metric) =>
+    'operation' in metric && !called.includes(metric.operation) ? [metric.operation] : [],
+  );
+  return idle === undefined ? undefined : `\`${idle}\` was never called in seed ${outcomes[0]?.result.seed}`;
 }
 
 /** The first metric of a condition with its value in one run. */
@@ -237,6 +261,7 @@ function propertyVerdicts(system: System, scenario: Scenario, outcomes: readonly
           kind,
           deployment: deployment.index,
           passed: violated.length === 0,
+          notChecked: violated.length === 0 ? unexercised(open, idle, seeds, scenario) : undefined,
           detail: violation ? brokenDetail(violation, violated, outcomes) : heldDetail(open, idle, seeds, scenario),
           seed: first?.result.seed ?? null,
           rate: frequency('failures', seedsOf(violated), seeds - open),
@@ -263,13 +288,25 @@ function brokenDetail(violation: Violation, violated: readonly TalliedOutcome[],
 
 function heldDetail(open: number, idle: boolean, seeds: number, scenario: Scenario): string {
   // What is kept because it never came up tells nothing (vacuity: Beer et al. 1997).
-  if (idle && open < seeds) return 'never exercised: its left side was never true after GST and the last fault';
+  if (idle && open < seeds) return `never exercised: ${neverTriggered}`;
   if (open === 0) return `held in ${seeds === 1 ? 'the only seed' : `all ${seeds} seeds`}`;
-  const why = isOpenEnded(scenario)
+  return `${open === seeds ? 'not judged' : `not judged in ${open} of ${seeds} seeds`}: ${whyOpen(scenario)}`;
+}
+
+function whyOpen(scenario: Scenario): string {
+  return isOpenEnded(scenario)
     ? 'the scenario names only some of what arrives (`schedule: written` says that this is all)'
     : 'the run ends too soon after GST or the last fault';
-  return `${open === seeds ? 'not judged' : `not judged in ${open} of ${seeds} seeds`}: ${why}`;
 }
+
+/** Why no run has put a property to the test; undefined if one has. */
+function unexercised(open: number, idle: boolean, seeds: number, scenario: Scenario): string | undefined {
+  if (seeds === 0) return 'no run finished';
+  if (open === seeds) return whyOpen(scenario);
+  return idle ? neverTriggered : undefined;
+}
+
+const neverTriggered = 'its left side was never true after GST and the last fault';
 
 /** Of each `when` that came true in no run: what waits for it has not been tried. No failure, as little as a property that was never exercised. */
 function unmetVerdicts({ actions, calls }: Scenario, outcomes: readonly TalliedOutcome[]): Verdict[] {
@@ -279,7 +316,17 @@ function unmetVerdicts({ actions, calls }: Scenario, outcomes: readonly TalliedO
     const place = when && spanKey(when.condition.span);
     if (!place || !whole.every(({ unmet }) => unmet.includes(place))) return [];
     const text = `when ${when.text.replace(/\s+/g, ' ')}`;
-    return [{ text, span, kind: 'when', passed: true, detail: `never came true in ${counted(seedsOf(whole), 'run')}`, seed: null }];
+    return [
+      {
+        text,
+        span,
+        kind: 'when',
+        passed: true,
+        notChecked: 'it never came true, so its action never ran',
+        detail: `never came true in ${counted(seedsOf(whole), 'run')}`,
+        seed: null,
+      },
+    ];
   });
 }
 

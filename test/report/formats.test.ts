@@ -17,7 +17,7 @@ import { bankText, bankUri, failing, libraryUri, places, report, requirement, sp
 
 const page = '# DS3004: a quorum may be lost\n\nSome *text*.\n';
 const documentation = (code: string): string | undefined => (code === 'DS3004' ? page : undefined);
-const empty: Report = { command: 'check', version: '0.1.0', files: [], scenarios: [], stopped: 'no' };
+const empty: Report = { command: 'check', version: '0.1.0', files: [], scenarios: [], stopped: 'no', strict: false };
 
 describe('JSON', () => {
   it('is stable', async () => {
@@ -26,7 +26,7 @@ describe('JSON', () => {
 
   it('writes what is not a number as null', () => {
     const odd = { ...requirement, numbers: { ratio: Number.POSITIVE_INFINITY } };
-    const text = renderJson({ ...report, files: [{ uri: bankUri, findings: [odd], cards: [] }] }, places);
+    const text = renderJson({ ...report, files: [{ uri: bankUri, findings: [odd], statements: [], cards: [] }] }, places);
     expect(JSON.parse(text).findings[0].numbers).toEqual({ ratio: null });
   });
 });
@@ -53,11 +53,17 @@ describe('SARIF', () => {
   const resultsOf = (given: Report) => JSON.parse(renderSarif(given, places, documentation)).runs[0].results;
 
   it('fingerprints do not depend on lines above, and tell equal findings apart', () => {
-    const twice: Report = { ...report, files: [{ uri: bankUri, findings: [requirement, requirement], cards: [] }], scenarios: [] };
+    const twice: Report = {
+      ...report,
+      files: [{ uri: bankUri, findings: [requirement, requirement], statements: [], cards: [] }],
+      scenarios: [],
+    };
     const prints = resultsOf(twice).map((result: { partialFingerprints: Record<string, string> }) => result.partialFingerprints);
     expect(new Set(prints.map((print: Record<string, string>) => print['dsysFinding/v1'])).size).toBe(2);
     const changed = { ...requirement, message: 'other numbers', numbers: { n: 9 } };
-    expect(resultsOf({ ...twice, files: [{ uri: bankUri, findings: [changed], cards: [] }] })[0].partialFingerprints).toEqual(prints[0]);
+    expect(
+      resultsOf({ ...twice, files: [{ uri: bankUri, findings: [changed], statements: [], cards: [] }] })[0].partialFingerprints,
+    ).toEqual(prints[0]);
   });
 
   it('names lines by the hashes that GitHub computes', () => {
@@ -84,7 +90,7 @@ describe('SARIF', () => {
   it('has all that GitHub requires, and no place outside of the repository', () => {
     const inLibrary = { ...requirement, span: spanOf('OneLeader', libraryUri), fixes: [] };
     const text = renderSarif(
-      { ...report, files: [{ uri: bankUri, findings: [inLibrary, requirement], cards: [] }] },
+      { ...report, files: [{ uri: bankUri, findings: [inLibrary, requirement], statements: [], cards: [] }] },
       places,
       () => undefined,
     );
@@ -100,7 +106,7 @@ describe('SARIF', () => {
 
   it('takes no text for a link', () => {
     const nasty = { ...requirement, message: 'a [door](https://example.org)' };
-    expect(resultsOf({ ...report, files: [{ uri: bankUri, findings: [nasty], cards: [] }] })[0].message.text).toMatch(
+    expect(resultsOf({ ...report, files: [{ uri: bankUri, findings: [nasty], statements: [], cards: [] }] })[0].message.text).toMatch(
       /^a \[door\] \(https/,
     );
   });
@@ -113,7 +119,7 @@ describe('JUnit', () => {
 
   it('holds no character that XML forbids', () => {
     const nasty = { ...requirement, message: 'a\u0000b\u001b[1m <&>"\ud800 ]]> \u{1f600}\ufffe' };
-    const text = renderJunit({ ...report, files: [{ uri: bankUri, findings: [nasty], cards: [] }] }, places);
+    const text = renderJunit({ ...report, files: [{ uri: bankUri, findings: [nasty], statements: [], cards: [] }] }, places);
     // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what it looks for
     expect(text).not.toMatch(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]|\p{Surrogate}/u);
     expect(text).toContain('a␀b␛[1m &lt;&amp;&gt;&quot;\\u{d800} ]]&gt; \u{1f600}\\u{fffe}');
@@ -145,7 +151,7 @@ describe('text of a specification', () => {
   const commands = 'two\n::error::x\r\n  ::set-output name=a::b ##vso[task.complete] ##[error]c ##teamcity[d] \u001b[31me\u009b0m\u202e';
   const nasty: Report = {
     ...report,
-    files: [{ uri: bankUri, findings: [{ ...requirement, message: commands, why: commands }], cards: [] }],
+    files: [{ uri: bankUri, findings: [{ ...requirement, message: commands, why: commands }], statements: [], cards: [] }],
   };
 
   it.each([
@@ -174,7 +180,7 @@ describe('GitHub annotations', () => {
 
   it('stay on one line each, whatever the message', () => {
     const nasty = { ...requirement, message: '100%, a:b\r\n::error::injected' };
-    const text = renderGithub({ ...empty, files: [{ uri: bankUri, findings: [nasty], cards: [] }] }, places);
+    const text = renderGithub({ ...empty, files: [{ uri: bankUri, findings: [nasty], statements: [], cards: [] }] }, places);
     expect(text.trimEnd().split('\n')).toHaveLength(1);
     expect(text).toContain('::100%25, a:b␍%0A:\\:error::injected%0A');
   });

@@ -227,6 +227,7 @@ export const report: Report = {
     {
       uri: bankUri,
       findings: [requirement, wide, broad, hint],
+      statements: [],
       cards: [
         {
           system: 'Bank',
@@ -253,4 +254,5 @@ export const report: Report = {
     { result: passing, repeat: 'dsys run systems/bank.dsys Calm --system Bank --seed 1 --runs 1' },
   ],
   stopped: 'no',
+  strict: false,
 };

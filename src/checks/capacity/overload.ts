@@ -29,7 +29,7 @@ export function overloads(checked: SystemUnderCheck): Finding[] {
   const load = systemLoad(system, options);
   if (load.calls.length === 0) return [];
   const findings = [
-    ...unknownLoads(system, load),
+    ...unknownLoads(checked, load),
     ...overloadedNodes(checked, load),
     ...saturatedLines(system, load),
     ...amplified(system, load),

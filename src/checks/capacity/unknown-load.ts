@@ -1,11 +1,11 @@
 import type { Finding } from '../../base/finding.ts';
 import { isLeftOpen, type SystemLoad } from '../../facts/load.ts';
-import type { System } from '../../model/system.ts';
+import type { SystemUnderCheck } from '../checks.ts';
 import { deploymentName } from '../words.ts';
 import { callName } from './words.ts';
 
 /** DS3606: calls that no run without faults answers, so that nobody knows how busy they keep the nodes. */
-export function unknownLoads(system: System, { calls }: SystemLoad): Finding[] {
+export function unknownLoads({ system, notChecked }: SystemUnderCheck, { calls }: SystemLoad): Finding[] {
   const told = new Set<string>();
   return calls.flatMap((load) => {
     const { call } = load;
@@ -13,6 +13,7 @@ export function unknownLoads(system: System, { calls }: SystemLoad): Finding[] {
     const key = `${call.deployment} ${call.operation}`;
     if (run === undefined || !isLeftOpen(load) || told.has(key)) return [];
     told.add(key);
+    notChecked(`the load of \`${call.operation}\`, which isn't answered in a run without faults`, run);
     return {
       code: 'DS3606',
       severity: 'information',

@@ -38,6 +38,7 @@ export function lyingRelays(checked: SystemUnderCheck): Finding[] {
       if (!(error instanceof OutOfWork)) throw error;
       told.add(deployment.index);
       findings.push(undecided(routed, error));
+      checked.notChecked(`whether Byzantine relays can deceive ${deploymentName(system, deployment)}: ${error.reason}`, deployment);
     }
   }
   return findings;

@@ -16,9 +16,9 @@ export function timingFindings(checked: SystemUnderCheck): Finding[] {
     try {
       return check(checked);
     } catch (error) {
-      // Where the times of a large network take too long to work out nothing is said.
-      if (error instanceof OutOfWork && !(error instanceof Cancelled)) return [];
-      throw error;
+      if (!(error instanceof OutOfWork) || error instanceof Cancelled) throw error;
+      checked.notChecked(`whether all timers and timeouts suit the message delays: ${error.reason}`);
+      return [];
     }
   });
 }

@@ -1,4 +1,6 @@
+import type { ByKind, Statement, StatementKind } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
+import { statementLines } from '../../report/statement-lines.ts';
 
 /** The parts of `dsys … --format json` that an agent needs. */
 interface JsonReport {
@@ -9,6 +11,7 @@ interface JsonReport {
     readonly scenariosPassed: number;
     readonly scenariosFailed: number;
   };
+  readonly statements: readonly (Omit<Statement, 'span'> & { readonly path: string })[];
   readonly findings: readonly {
     readonly code: string;
     readonly severity: string;
@@ -37,16 +40,28 @@ const most = 12;
 
 /** A report in a few lines: what is wrong, where, and the first fix. The worst comes first, because long answers are cut off. */
 export function shortReport(json: string): string {
-  const { findings, files, scenarios, stopped } = JSON.parse(json) as JsonReport;
+  const { findings, files, scenarios, statements, stopped } = JSON.parse(json) as JsonReport;
   const findingsOf = (wanted: string): string[] => findings.filter(({ severity }) => severity === wanted).map(findingText);
   const survived = files
     .flatMap(({ deployments }) => deployments)
     .map(({ protocol, faultModel, summary }) => `${protocol}${faultModel === null ? '' : ` under ${faultModel}`}: ${summary}`);
+  const placed = statements.map(({ path, ...statement }) => ({ ...statement, span: { uri: path, start: 0, end: 0 } }));
+  const summary = statementLines(placed, files.length > 1 ? (path) => path : null);
+  const said = (wanted: StatementKind): string[] => summary.filter(({ kind }) => kind === wanted).map(({ text }) => text);
+  const sections: ByKind<readonly string[]> = {
+    'not-checked': limited(said('not-checked'), 'unchecked item'),
+    // The errors and the failed scenarios say more.
+    breaks: [],
+    holds: limited(said('holds'), 'result'),
+    accepted: limited(said('accepted'), 'accepted finding'),
+    assumed: limited(said('assumed'), 'assumption'),
+  };
   const lines = [
     ...(stopped === 'no' ? [] : ['Stopped early: incomplete.']),
     ...limited(findingsOf('error'), 'error'),
     ...limited(scenarios.filter(({ passed }) => !passed).map(scenarioText), 'failed scenario'),
     ...limited(findingsOf('warning'), 'warning'),
+    ...Object.values(sections).flat(),
     ...limited(survived, 'deployment'),
     ...limited(scenarios.filter(({ passed }) => passed).map(scenarioText), 'passed scenario'),
   ];

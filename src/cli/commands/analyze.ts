@@ -1,15 +1,19 @@
+import type { ByKind } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { expand } from '../../model/expand/expand.ts';
 import type { SystemCode } from '../../model/system-code.ts';
 import type { Value } from '../../model/values.ts';
 import type { AnalysisRequest, ThoroughCheck } from '../../pipeline/analysis-worker.ts';
 import { Analyst, type OnCard } from '../../pipeline/analyst.ts';
-import type { CheckedSystem, DeploymentCard, GrowingCard } from '../../pipeline/api.ts';
+import type { CheckedSystem, CheckReport, DeploymentCard, GrowingCard } from '../../pipeline/api.ts';
 import { errorsIn } from '../../pipeline/check.ts';
+import { summaryOf } from '../../pipeline/summary.ts';
 import type { AnalysisReport, AnalyzedFile } from '../../report/analysis.ts';
 import { renderAnalysisJson } from '../../report/analysis-json.ts';
 import { renderAnalysisMarkdown } from '../../report/analysis-markdown.ts';
 import { type AnalysisTextOptions, CardPrinter, renderAnalysisSummary } from '../../report/analysis-text.ts';
+import { statementLines } from '../../report/statement-lines.ts';
+import { paintedLines } from '../../report/text.ts';
 import { Checker, suggestion } from '../checker.ts';
 import { ExitCode, UsageError } from '../exit-code.ts';
 import { collectFiles } from '../files.ts';
@@ -21,6 +25,8 @@ import type { Terminal } from '../terminal.ts';
 const INTERVAL_MS = 200;
 /** Columns where stdout is no terminal. */
 const WIDTH = 100;
+/** The cards say in detail what holds, what breaks and what they assume. */
+const isBesideCards: ByKind<boolean> = { holds: false, breaks: false, assumed: false, accepted: true, 'not-checked': true };
 
 /** `dsys analyze FILE…`: the card of each deployment under each fault model, as it comes, until Ctrl-C. */
 export async function analyze(terminal: Terminal, paths: readonly string[], options: AnalyzeOptions): Promise<void> {
@@ -71,8 +77,13 @@ class Analysis {
       if (this.stopped === 'no' && options.deployment === undefined) await this.ask('explored', code, take);
     }
     if (printer !== null) terminal.print(printer.end());
-    const errors = await this.errorsOf(uri);
-    this.files.push({ uri, errors, cards });
+    const checked = await this.check(uri);
+    const errors = checked ? errorsIn(checked.findings) : checker.languageErrorsOf(uri);
+    const names = new Set<string | null>([null, ...[...wanted].map(({ name }) => name)]);
+    const summary = checked ? summaryOf(checked, { scenarios: 'apart', isImported: () => checker.isImported(uri) }) : [];
+    const statements = summary.filter(({ kind, subject }) => isBesideCards[kind] && names.has(subject));
+    if (printer !== null) terminal.print(paintedLines(statementLines(statements, null), terminal.style(options.color), false));
+    this.files.push({ uri, errors, cards, statements });
     const path = checker.sources.pathOf(uri);
     if (errors > 0) terminal.complain(`dsys: ${path} has ${counted(errors, 'error')}; for details, run \`dsys check ${path}\`\n`);
   }
@@ -81,16 +92,16 @@ class Analysis {
     this.analyst.close();
   }
 
-  /** The errors of a file, as `dsys check` counts them; after a stop, those of the language. */
-  private async errorsOf(uri: string): Promise<number> {
+  /** What `dsys check` finds in a file; null after a stop. */
+  private async check(uri: string): Promise<CheckReport | null> {
     const { checker } = this;
     const systems: CheckedSystem[] = [];
     for (const code of checker.soundSystemsOf(uri)) {
       const check = this.stopped === 'no' ? await this.ask('check', code) : null;
-      if (check === null) return checker.languageErrorsOf(uri);
-      systems.push({ code, system: null, runnable: false, ...check });
+      if (check === null) return null;
+      systems.push({ code, system: expand(code, { constants: this.constants }).system, runnable: false, ...check });
     }
-    return errorsIn(checker.reportWith(uri, systems).findings);
+    return checker.reportWith(uri, systems);
   }
 
   private async ask(kind: AnalysisRequest['kind'], code: SystemCode, take?: OnCard): Promise<ThoroughCheck | null> {

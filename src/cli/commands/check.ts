@@ -1,4 +1,4 @@
-import { Checker, toFileReport } from '../checker.ts';
+import { Checker } from '../checker.ts';
 import { collectFiles } from '../files.ts';
 import type { CommonOptions } from '../options.ts';
 import { Output } from '../output.ts';
@@ -12,7 +12,7 @@ export async function check(terminal: Terminal, paths: readonly string[], option
   for (const [index, uri] of checker.uris.entries()) {
     terminal.progress.update(`checking ${checker.sources.pathOf(uri)} (${index + 1} of ${checker.uris.length})`);
     const begun = process.uptime();
-    output.file(toFileReport(checker.check(uri), output, begun));
+    output.file(checker.fileReport(checker.check(uri), output, begun));
     if (await terminal.isInterrupted()) {
       output.stop('cancelled');
       break;

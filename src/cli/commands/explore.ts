@@ -1,6 +1,6 @@
 import type { CheckedSystem } from '../../pipeline/api.ts';
 import type { SimulationPool } from '../../pipeline/pool.ts';
-import { Checker, suggestion, toFileReport } from '../checker.ts';
+import { Checker, suggestion } from '../checker.ts';
 import { UsageError } from '../exit-code.ts';
 import { singleFile } from '../files.ts';
 import type { ExploreOptions } from '../options.ts';
@@ -34,7 +34,7 @@ async function exploreChosen(
     systems.some(({ runnable }) => !runnable) ||
     (systems.length === 0 && checked.findings.some(({ severity }) => severity === 'error'))
   ) {
-    output.file(toFileReport(checked, output));
+    output.file(checker.fileReport(checked, output));
     process.exitCode = await output.finish();
     return;
   }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { jsonText, printableLine } from '../../base/printable.ts';
+import type { Result } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { resolveImport } from '../../language/library.ts';
 import type { SpecificationCode } from '../../model/code.ts';
@@ -17,6 +18,8 @@ import type { Terminal } from '../terminal.ts';
 /** Calls to list; a part that is refused is rarely larger. */
 const listed = 20;
 
+const results: Readonly<Record<Judgement['verdict'], Result['kind']>> = { holds: 'holds', broken: 'breaks', undecided: 'not-checked' };
+
 /** `dsys judge SPEC HISTORY…`: does a specification explain what clients saw? */
 export function judge(terminal: Terminal, specification: string, paths: readonly string[], options: JudgeOptions): void {
   const code = specificationOf(specification, options.specification);
@@ -27,7 +30,7 @@ export function judge(terminal: Terminal, specification: string, paths: readonly
       const { text, shown } = readData(path);
       const judgement = { file: shown, ...judged(text, shown, code, options) };
       if (options.format === 'text') terminal.print(judgementText(judgement, options, style));
-      return [judgement];
+      return [{ ...judgement, result: judgement.answered === 0 ? 'not-checked' : results[judgement.verdict] }];
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       terminal.complain(`dsys: ${error.message}\n`);
@@ -76,11 +79,14 @@ function placeOf({ line, answerLine }: ShownCall): string {
 }
 
 function judgementText(
-  { file, verdict, calls, shown, why }: Judgement & { readonly file: string },
+  { file, verdict, calls, answered, shown, why }: Judgement & { readonly file: string },
   { criterion }: JudgeOptions,
   style: Style,
 ): string {
   const name = criterion.replaceAll('_', ' ');
+  if (verdict === 'holds' && answered === 0) {
+    return `${printableLine(file)}: ${style.yellow('not checked')}: no call has a result, so the history is trivially ${name}\n`;
+  }
   if (verdict === 'holds') return `${printableLine(file)}: ${style.green(name)}, ${counted(calls, 'call')} checked\n`;
   const head = verdict === 'broken' ? style.red(`not ${name}`) : style.yellow('undecided');
   const what = verdict === 'broken' ? `${shown.length} of ${counted(calls, 'call')} can't be explained together` : why;

@@ -9,7 +9,7 @@ import type { SimulationPool } from '../../pipeline/pool.ts';
 import { type VarySeries, varySeries } from '../../report/vary.ts';
 import { varySvg } from '../../report/vary-svg.ts';
 import { CampaignTarget } from '../campaign-target.ts';
-import { Checker, suggestion, toFileReport } from '../checker.ts';
+import { Checker, suggestion } from '../checker.ts';
 import { UsageError } from '../exit-code.ts';
 import { singleFile } from '../files.ts';
 import { toolVersion } from '../installation.ts';
@@ -43,7 +43,7 @@ async function runChosen(
   const systems = chosenSystems(checked, scenario, options.system, checker.sources.pathOf(uri));
   const output = new Output(terminal, 'run', checker.sources, options);
   if (systems === null) {
-    output.file(toFileReport(checked, output));
+    output.file(checker.fileReport(checked, output));
     process.exitCode = await output.finish();
     return;
   }

@@ -1,6 +1,6 @@
 import type { SystemCode } from '../../model/system-code.ts';
 import type { SimulationPool } from '../../pipeline/pool.ts';
-import { Checker, toFileReport } from '../checker.ts';
+import { Checker } from '../checker.ts';
 import { collectFiles } from '../files.ts';
 import type { TestOptions } from '../options.ts';
 import { Output } from '../output.ts';
@@ -29,7 +29,7 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
     terminal.progress.update(`checking ${checker.sources.pathOf(uri)}`);
     const begun = process.uptime();
     const report = checker.check(uri);
-    output.file(toFileReport(report, output, begun));
+    output.file(checker.fileReport(report, output, begun));
     const runnable = report.systems.filter((system) => system.runnable);
     for (const { code, findings } of runnable) {
       jobs.push(...code.scenarios.map(({ name }) => ({ uri, code, scenario: name, explores: false })));

@@ -1,4 +1,5 @@
 import { jsonText, printableLine } from '../../base/printable.ts';
+import type { Result } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import { RecordingError } from '../../recorded/calls.ts';
@@ -11,6 +12,8 @@ import { readData, singleFile } from '../files.ts';
 import { jsonHeader } from '../json-header.ts';
 import type { TraceOptions } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
+
+const results: Readonly<Record<Replayed['verdict'], Result['kind']>> = { behaviour: 'holds', refused: 'breaks', undecided: 'not-checked' };
 
 /** `dsys trace SPEC LOG…`: does what an implementation logged match its protocol? */
 export function trace(terminal: Terminal, specification: string, paths: readonly string[], options: TraceOptions): void {
@@ -29,7 +32,7 @@ export function trace(terminal: Terminal, specification: string, paths: readonly
   if (options.format === 'json') {
     const place = at && { file: at.file, line: at.line };
     terminal.print(
-      `${jsonText({ ...jsonHeader('dsys-trace-check'), protocol: protocol.name, verdict, lines, steps, at: place, why, assumed }, 2)}\n`,
+      `${jsonText({ ...jsonHeader('dsys-trace-check'), protocol: protocol.name, verdict, result: results[verdict], lines, steps, at: place, why, assumed }, 2)}\n`,
     );
   } else terminal.print(textOf(result, protocol.name, paths, log, terminal.style(options.color)));
   process.exitCode = { behaviour: ExitCode.good, refused: ExitCode.specification, undecided: ExitCode.stopped }[verdict];
@@ -55,6 +58,7 @@ function textOf(
     `  line ${line.line}  ${line.node}  ${line.event} ${line.message || line.timer || line.operation}`.trimEnd(),
   );
   const context = rows.length > 0 ? [`${at?.node} before:`, ...rows].map(printableLine) : [];
+  if (verdict === 'undecided') context.push('Not checked: this line and all that follow it.');
   return `${[`${printableLine(`${at?.file}:${at?.line}`)}: ${head}: ${printableLine(why ?? '')}`, ...context].join('\n')}\n`;
 }
 

@@ -1,0 +1,41 @@
+import { formatDuration, listed } from '../../base/units.ts';
+import { defaultLink } from '../../model/expand/network.ts';
+import type { System } from '../../model/system.ts';
+import { reaches } from './fault-coverage.ts';
+
+/** What the results of a system rest on, as far as it applies to this system. */
+export function assumptionsOf(system: System): string[] {
+  if (system.deployments.length === 0) return [];
+  const { timing, network, nodes, faultModels } = system;
+  const budgets = faultModels.flatMap((model) => model.budgets);
+  const assumed: string[] = [];
+  if (timing.delay !== null) {
+    assumed.push(
+      `messages arrive within ${formatDuration(timing.delay)}${timing.gst ? ` after the first ${formatDuration(timing.gst)}` : ''}`,
+    );
+  }
+  const { latency } = defaultLink;
+  if (nodes.length > 1 && latency.kind === 'constant' && network.classes.some(({ span }) => span === null)) {
+    const isOnlyLatency = network.classes.every(({ span }) => span === null);
+    assumed.push(`${isOnlyLatency ? 'every link has' : 'some links have'} the default latency of ${formatDuration(latency.value)}`);
+  }
+  if (reliesOnDisks(system)) assumed.push('disks survive crashes');
+  if (budgets.some((budget) => budget.kind === 'partition' && budget.heals !== null))
+    assumed.push('it is acceptable to stop until a partition heals');
+  if (faultModels.length > 1) assumed.push(`${listed(faultModels.map(({ name }) => name))} never happen at the same time`);
+  return assumed;
+}
+
+/** Whether members come back with their `durable` state, and no fault model lets them lose it. */
+function reliesOnDisks(system: System): boolean {
+  const budgets = system.faultModels.flatMap((model) => model.budgets);
+  const members = new Set(
+    system.deployments.flatMap(({ protocol, members }) =>
+      system.protocols[protocol]?.state.some(({ durable }) => durable) ? members : [],
+    ),
+  );
+  const crashes = budgets.flatMap((budget) =>
+    (budget.kind === 'crash' || budget.kind === 'outage') && reaches(system, budget, members) ? [budget] : [],
+  );
+  return crashes.some(({ recovers }) => recovers) && !crashes.some((budget) => 'loses' in budget && budget.loses !== undefined);
+}

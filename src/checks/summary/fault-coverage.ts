@@ -1,0 +1,79 @@
+import { mentioned } from '../../facts/mentions.ts';
+import type { GivenName, ProtocolCode } from '../../model/code.ts';
+import { budgetOf } from '../../model/struck.ts';
+import type { Budget, BudgetKind, Deployment, System } from '../../model/system.ts';
+import type { QuestionName } from '../../model/words/questions.ts';
+
+type Word = GivenName | QuestionName;
+
+const aboutUnresponsive: readonly Word[] = ['available', 'faulty', 'ever_faulty', 'stays_connected', 'worst_diameter'];
+const aboutCrashes: readonly Word[] = [...aboutUnresponsive, 'crashed', 'crashed_weight', 'lost', 'keeps_last', 'latest_up'];
+
+/** For each kind of fault, its name in a sentence, and the words through which it can make a requirement fail. */
+const kinds: Readonly<Record<BudgetKind, { readonly noun: string; readonly words: readonly Word[] }>> = {
+  crash: { noun: 'crashes', words: aboutCrashes },
+  outage: { noun: 'zone outages', words: aboutCrashes },
+  omission: { noun: 'nodes that drop messages', words: [...aboutUnresponsive, 'omitting'] },
+  byzantine: { noun: 'Byzantine nodes', words: [...aboutUnresponsive, 'byzantine', 'byzantine_weight', 'intersect', 'masking', 'overlap'] },
+  timing: {
+    noun: 'slow nodes',
+    words: ['timing', 'slow_delay', 'slow_cpu', 'slow_utilisation', 'quorum_delay', 'longest_pause', 'largest_skew'],
+  },
+  partition: { noun: 'partitions', words: ['available', 'longest_partition', 'stays_connected', 'worst_diameter', 'keeps_last'] },
+  loss: { noun: 'message loss', words: ['message_loss', 'loss_in_a_row', 'gossip_reach'] },
+  duplicate: { noun: 'duplicated messages', words: [] },
+};
+
+export function faultNoun(kind: BudgetKind): string {
+  return kinds[kind].noun;
+}
+
+/** The nodes that a budget can affect; null for a fault of the whole network. */
+export function targetsOf({ zones }: System, budget: Budget): readonly number[] | null {
+  if (budget.kind === 'partition') return null;
+  if ('count' in budget ? budget.count === 0 : budget.probability === 0) return [];
+  return budget.kind === 'outage' ? budget.zones.flatMap((zone) => zones[zone]?.nodes ?? []) : budget.nodes;
+}
+
+export function reaches(system: System, budget: Budget, members: ReadonlySet<number>): boolean {
+  return targetsOf(system, budget)?.some((node) => members.has(node)) ?? true;
+}
+
+/** A deployment's protocol, and those that it uses, directly or not. Their requirements count for it too. */
+export function protocolsBehind(system: System, deployment: Deployment): readonly ProtocolCode[] {
+  return [...new Set(deploymentsBehind(system, deployment).flatMap(({ protocol }) => system.protocols[protocol] ?? []))];
+}
+
+/** A deployment, and those that it uses, directly or not. */
+export function deploymentsBehind(system: System, deployment: Deployment): readonly Deployment[] {
+  const found = new Set([deployment]);
+  for (const { uses } of found) {
+    for (const used of uses.flatMap(({ bound }) => [...new Set(bound)].flatMap((index) => system.deployments[index] ?? [])))
+      found.add(used);
+  }
+  return [...found];
+}
+
+/** Whether a fault of this kind can make any requirement fail. Otherwise the requirements hold without saying anything about it. */
+export function requirementsCover(protocols: readonly ProtocolCode[], kind: BudgetKind): boolean {
+  const code = protocols.map(({ requirements, constants, functions }) => [requirements, constants, functions]);
+  const used = mentioned(code, 'intrinsic', mentioned(code, 'given'));
+  return kinds[kind].words.some((word) => used.has(word));
+}
+
+/** Whether a scenario or an exploration injects faults of this kind. */
+export function runsCover({ scenarios, explorations, faultModels }: System, kind: BudgetKind): boolean {
+  const allows = (model: number | null): boolean => faultModels[model ?? -1]?.budgets.some((budget) => budget.kind === kind) === true;
+  return (
+    explorations.some(({ faults, duplicates, partitions, duration }) => {
+      const isLeftOut =
+        (kind === 'duplicate' && duplicates === 0) ||
+        (kind === 'partition' && partitions === 0) ||
+        (kind === 'timing' && duration === null);
+      return allows(faults) && !isLeftOut;
+    }) ||
+    scenarios.some(({ faults, actions }) =>
+      actions.some(({ action }) => (action.kind === 'chaos' ? allows(faults) : budgetOf(action) === kind)),
+    )
+  );
+}

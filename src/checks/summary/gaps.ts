@@ -1,0 +1,84 @@
+import { groupBy } from '../../base/group-by.ts';
+import type { Span } from '../../base/source.ts';
+import { listed } from '../../base/units.ts';
+import type { Deployment, System } from '../../model/system.ts';
+import type { ResilienceCard } from '../resilience.ts';
+import { joined, onOneLine } from '../words.ts';
+import { faultNoun, protocolsBehind, reaches, requirementsCover, runsCover, targetsOf } from './fault-coverage.ts';
+import { groupsAndNodes, shortName } from './names.ts';
+
+/** A question that the requirements and the fault models leave open. */
+export interface Gap {
+  readonly text: string;
+  readonly span: Span;
+}
+
+/** @param runs whether the system's scenarios and explorations are run too. */
+export function gapsOf(system: System, cards: readonly ResilienceCard[], runs: boolean): Gap[] {
+  if (system.deployments.length === 0) return [{ text: 'what the nodes do, because no protocol runs on them', span: system.nameSpan }];
+  return [
+    ...missingFaults(system, cards),
+    ...system.deployments.flatMap((deployment) =>
+      [...missingRequirements(system, deployment, runs), ...undecidedRequirements(system, deployment, cards)].map((text) => ({
+        text,
+        span: deployment.nameSpan,
+      })),
+    ),
+  ];
+}
+
+/** Members that no fault model lets fail. A single coordinator that never crashes is the classic false "no problems". */
+function missingFaults(system: System, cards: readonly ResilienceCard[]): Gap[] {
+  const { faultModels, deployments, nameSpan: span } = system;
+  const fragile = deployments.filter(({ index }) => cards.some((card) => card.deployment === index && card.isFragile));
+  const risk = fragile.length === 0 ? '' : `; one crash can break ${joined([...new Set(fragile.map((each) => shortName(system, each)))])}`;
+  if (faultModels.length === 0) return [{ text: `any faults, because there is no \`faults\` block${risk}`, span }];
+  const budgets = faultModels.flatMap((model) => model.budgets).filter((budget) => 'count' in budget && budget.kind !== 'timing');
+  const failing = new Set(budgets.flatMap((budget) => targetsOf(system, budget) ?? []));
+  const callers = new Set(
+    [...system.workloads, ...[...system.scenarios, ...system.explorations].flatMap(({ calls }) => calls)].flatMap(({ clients }) => clients),
+  );
+  const spared = deployments.flatMap(({ members }) => {
+    // Clients that take part in a protocol aren't what has to stay up, unless there is nobody else.
+    const servers = members.filter((member) => !callers.has(member));
+    return (servers.length > 0 ? servers : members).filter((member) => !failing.has(member));
+  });
+  if (spared.length === 0) return [];
+  return [{ text: `the failure of ${groupsAndNodes(system, spared)}, which no fault model includes${risk}`, span }];
+}
+
+function missingRequirements(system: System, deployment: Deployment, runs: boolean): string[] {
+  const protocols = protocolsBehind(system, deployment);
+  const name = `\`${system.protocols[deployment.protocol]?.name}\``;
+  const has = (wanted: 'safety' | 'liveness'): boolean =>
+    protocols.some(({ requirements }) => requirements.some(({ kind }) => kind === wanted));
+  if (!has('safety') && !has('liveness')) return [`which faults ${name} survives, because it has no \`requires\` line`];
+  if (!has('liveness')) return [`whether ${name} stays available, because it has no \`requires liveness\` line`];
+  const members = new Set(deployment.members);
+  const budgets = system.faultModels.flatMap((model) => model.budgets).filter((budget) => reaches(system, budget, members));
+  const uncovered = [...new Set(budgets.map(({ kind }) => kind))].filter(
+    (kind) => !requirementsCover(protocols, kind) && !(runs && runsCover(system, kind)),
+  );
+  return [
+    ...(!has('safety') && protocols.some(({ invariants }) => invariants.length > 0)
+      ? [`whether ${name} stays safe, because it has no \`requires safety\` line`]
+      : []),
+    ...(uncovered.length === 0
+      ? []
+      : [`how ${name} copes with ${joined(uncovered.map(faultNoun))}, which no requirement${runs ? ' or scenario' : ''} covers`]),
+  ];
+}
+
+/** Those that hit a work limit or have no value, each once for all fault models. */
+function undecidedRequirements(system: System, deployment: Deployment, cards: readonly ResilienceCard[]): string[] {
+  const open = cards
+    .filter((card) => card.deployment === deployment.index)
+    .flatMap(({ faultModel, requirements }) =>
+      requirements.filter(({ holds }) => holds === 'undecided').map((each) => ({ ...each, faultModel })),
+    );
+  return [...groupBy(open, ({ text }) => text)].map(([text, same]) => {
+    const models = same.flatMap(({ faultModel }) => faultModel ?? []);
+    const under = models.length === 0 ? '' : ` under ${listed(models)}`;
+    return `the requirement \`${onOneLine(text)}\` of ${shortName(system, deployment)}${under}: ${same[0]?.detail}`;
+  });
+}

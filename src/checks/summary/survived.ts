@@ -1,0 +1,98 @@
+import { groupBy } from '../../base/group-by.ts';
+import { counted, formatDuration, formatRatio, listed } from '../../base/units.ts';
+import { zoneNames } from '../../model/node-names.ts';
+import type { Budget, Deployment, FaultModel, System } from '../../model/system.ts';
+import type { ResilienceCard } from '../resilience.ts';
+import { joined } from '../words.ts';
+import { deploymentsBehind, protocolsBehind, reaches, requirementsCover, targetsOf } from './fault-coverage.ts';
+import { groupsAndNodes, shortName } from './names.ts';
+
+type Verb = 'survive' | 'stay available';
+
+const verbs: Readonly<Record<Verb, readonly [singular: string, plural: string]>> = {
+  survive: ['survives', 'survive'],
+  'stay available': ['stays available through', 'stay available through'],
+};
+
+/**
+ * What the requirements have established, as sentences: "`Bank` survives the outage of any 1 of 3 zones, and 1 crash". A fault is
+ * named only if it reaches the deployments, and only if their requirements say something about its kind.
+ */
+export function survivedSentences(system: System, cards: readonly ResilienceCard[]): string[] {
+  const claims = system.faultModels.flatMap((model) => {
+    const byVerb = groupBy(system.deployments, (deployment) => verbOf(system, cards, deployment, model));
+    return [...byVerb].flatMap(([verb, deployments]) => {
+      const faults = verb === null ? '' : faultsPhrase(system, model, deployments);
+      return verb === null || faults === '' ? [] : [{ opening: openingOf(system, deployments, verbs[verb]), faults }];
+    });
+  });
+  if (claims.length > 0) {
+    return [...groupBy(claims, ({ opening }) => opening)].map(([opening, same]) => {
+      const [last, ...others] = [...new Set(same.map(({ faults }) => faults))].reverse();
+      return `${opening} ${others.length === 0 ? last : `${others.reverse().join(', ')}, and ${last}`}`;
+    });
+  }
+  const met = system.deployments.filter(({ index }) => {
+    const own = cards.filter(({ deployment }) => deployment === index);
+    return own.length > 0 && own.every(({ survives }) => survives === true);
+  });
+  return met.length === 0 ? [] : [`${openingOf(system, met, ['meets its', 'meet their'])} requirements when nothing fails`];
+}
+
+/** The strongest claim that holds for a deployment together with those that it uses; null if there is none. */
+function verbOf(system: System, cards: readonly ResilienceCard[], deployment: Deployment, model: FaultModel): Verb | null {
+  const behind = deploymentsBehind(system, deployment).map(({ index }) => index);
+  const own = cards.filter((card) => card.faultModel === model.name && behind.includes(card.deployment));
+  const liveness = own.flatMap(({ requirements }) => requirements.filter(({ kind }) => kind === 'liveness'));
+  if (own.length < behind.length || liveness.length === 0 || liveness.some(({ holds }) => holds !== true)) return null;
+  return own.every(({ survives }) => survives === true || survives === null) ? 'survive' : 'stay available';
+}
+
+function openingOf(system: System, deployments: readonly Deployment[], [singular, plural]: readonly [string, string]): string {
+  if (deployments.length === system.deployments.length) return `\`${system.name}\` ${singular}`;
+  const names = joined(deployments.map((deployment) => shortName(system, deployment)));
+  return `In \`${system.name}\`, ${names} ${deployments.length === 1 ? singular : plural}`;
+}
+
+/** The budgets of one fault model, which can all be spent at once. */
+function faultsPhrase(system: System, { budgets }: FaultModel, deployments: readonly Deployment[]): string {
+  const members = deployments.flatMap((deployment) => deployment.members);
+  const sets = deployments.map((deployment) => ({ protocols: protocolsBehind(system, deployment), members: new Set(deployment.members) }));
+  const covered = budgets.filter((budget) => {
+    const reached = sets.filter((each) => reaches(system, budget, each.members));
+    return reached.length > 0 && reached.every(({ protocols }) => requirementsCover(protocols, budget.kind));
+  });
+  return covered.map((budget) => budgetPhrase(system, budget, members)).join(' plus ');
+}
+
+function budgetPhrase(system: System, budget: Budget, members: readonly number[]): string {
+  if (budget.kind === 'partition') {
+    return budget.heals === null ? 'a partition that never heals' : `a partition that heals within ${formatDuration(budget.heals)}`;
+  }
+  const targets = targetsOf(system, budget);
+  const inside = new Set(targets ?? members);
+  const reachesAll = members.every((member) => inside.has(member));
+  const where = (word: string): string => (reachesAll ? '' : ` ${word} ${groupsAndNodes(system, targets ?? [])}`);
+  switch (budget.kind) {
+    case 'outage': {
+      const { count, zones } = budget;
+      const names = listed(zoneNames(system, zones));
+      if (count >= zones.length) return `the outage of ${zones.length === 1 ? 'zone' : 'zones'} ${names}`;
+      return `the outage of any ${count} of ${reachesAll ? counted(zones.length, 'zone') : `the zones ${names}`}`;
+    }
+    case 'crash': {
+      const lost = budget.loses === undefined ? '' : ` with the loss of ${budget.loses === 'all' ? 'the disk' : 'unsynced writes'}`;
+      return `${counted(budget.count, 'crash', 'crashes')}${where('in')}${lost}`;
+    }
+    case 'byzantine':
+      return `${counted(budget.count, 'Byzantine node')}${where('in')}`;
+    case 'omission':
+      return `${counted(budget.count, 'node')}${where('in')} dropping messages`;
+    case 'timing':
+      return `${counted(budget.count, 'slow node')}${where('in')}`;
+    case 'loss':
+      return `${formatRatio(budget.probability)} message loss${where('at')}`;
+    case 'duplicate':
+      return `${formatRatio(budget.probability)} duplicated messages${where('at')}`;
+  }
+}

@@ -1,0 +1,127 @@
+import type { Finding } from '../base/finding.ts';
+import type { Span } from '../base/source.ts';
+import { distinct, type Statement, type StatementKind } from '../base/statement.ts';
+import { counted, listed } from '../base/units.ts';
+import { assumptionsOf } from '../checks/summary/assumptions.ts';
+import { gapsOf } from '../checks/summary/gaps.ts';
+import { survivedSentences } from '../checks/summary/survived.ts';
+import { joined, onOneLine } from '../checks/words.ts';
+import { spanKey } from '../model/span-key.ts';
+import type { CheckedSystem, CheckReport } from './api.ts';
+
+export interface SummaryOptions {
+  /** Whether scenarios and explorations are run too, or skipped, or reported apart from this summary, as in the editor. */
+  readonly scenarios: 'run' | 'skipped' | 'apart';
+  /** Whether another checked file imports this one. It is asked only of files without a system. */
+  readonly isImported?: () => boolean;
+}
+
+/**
+ * What a check covers: what holds or breaks, and what was accepted, assumed and not checked. It is put together on demand from
+ * what the checks have already found, so typing doesn't pay for it.
+ */
+export function summaryOf(report: CheckReport, options: SummaryOptions): Statement[] {
+  const span = { uri: report.uri, start: 0, end: 0 };
+  const inSystems = new Set(report.systems.flatMap(({ findings }) => findings.map(keyOf)));
+  const accepted = acceptedIn(report, (finding) => !inSystems.has(keyOf(finding)), null, span);
+  const isUnused = report.systems.length === 0 && !report.findings.some(isError) && !options.isImported?.();
+  const text = 'any deployment, because the file has no `system` and no checked file imports it';
+  return [
+    ...report.systems.flatMap((system) => systemSummary(report, system, options)),
+    ...distinct(accepted),
+    ...(isUnused ? [{ kind: 'not-checked', text, subject: null, span } as const] : []),
+  ];
+}
+
+/** The part of the summary that is about one system. */
+export function systemSummary(report: CheckReport, checked: CheckedSystem, { scenarios }: SummaryOptions): Statement[] {
+  const { code, system, caveats } = checked;
+  const say = (kind: StatementKind, text: string, span = code.nameSpan): Statement => ({
+    kind,
+    text,
+    subject: code.name,
+    span: span.uri === report.uri ? span : code.nameSpan,
+  });
+  const keys = new Set(checked.findings.map(keyOf));
+  const isOwn = (finding: Finding): boolean => keys.has(keyOf(finding));
+  const accepted = acceptedIn(report, isOwn, code.name, code.nameSpan);
+  if (!system) return [...accepted, say('not-checked', 'the whole system, until its errors are fixed')];
+  const { cards } = checked;
+  // A finding in the code of a protocol concerns each system that runs it.
+  const findings = report.findings.filter((finding) => isOwn(finding) || code.protocols.some(({ span }) => contains(span, finding.span)));
+  const errors = findings.filter(isError).length;
+  const idle = checked.findings.filter(({ code, expected }) => code === 'DS2110' && !expected).map(({ span }) => spanKey(span));
+  const idleGroups = system.groups.filter(({ nameSpan }) => idle.includes(spanKey(nameSpan)));
+  return distinct([
+    ...(errors > 0
+      ? [say('breaks', `\`${code.name}\` has ${counted(errors, 'error')}`)]
+      : survivedSentences(system, cards).map((text) => say('holds', `${text}${reservations(report, findings, isOwn)}`))),
+    ...accepted,
+    // Assumptions qualify what holds. Beside errors they would only distract.
+    ...(errors > 0 ? [] : assumptionsOf(system)).map((text) => say('assumed', text)),
+    ...gapsOf(system, cards, scenarios !== 'skipped').map(({ text, span }) => say('not-checked', text, span)),
+    ...caveats.map(({ kind, text, deployment }) => say(kind, text, system.deployments[deployment ?? -1]?.nameSpan)),
+    ...(idleGroups.length === 0
+      ? []
+      : [say('not-checked', `the nodes of ${listed(idleGroups.map(({ name }) => name))} that run no protocol`, idleGroups[0]?.nameSpan)]),
+    ...(scenarios === 'apart' ? [] : notRun(checked, scenarios === 'run')).map((text) => say('not-checked', text)),
+  ]);
+}
+
+/** Findings beyond the requirements can contradict "survives", so the sentence points to them. */
+function reservations(report: CheckReport, findings: readonly Finding[], isOwn: (finding: Finding) => boolean): string {
+  const warnings = findings.filter(({ severity }) => severity === 'warning').length;
+  const lowered = report.lowered.map(({ finding }) => finding).filter((finding) => isOwn(finding) && finding.severity !== 'hint');
+  const accepted = lowered.length + findings.filter(({ expected, severity }) => expected && severity !== 'hint').length;
+  const parts = [...(warnings > 0 ? [counted(warnings, 'warning')] : []), ...(accepted > 0 ? [counted(accepted, 'accepted problem')] : [])];
+  return parts.length === 0 ? '' : `, but has ${joined(parts)}`;
+}
+
+function notRun({ code, runnable, findings }: CheckedSystem, runs: boolean): string[] {
+  const [scenarios, explorations] = [code.scenarios.length > 0, code.explorations.length > 0];
+  const all = joined([...(scenarios ? ['scenarios'] : []), ...(explorations ? ['explorations'] : [])]);
+  if (all === '') return [];
+  if (!runs) return [`the ${all}, which \`dsys test\` runs`];
+  if (!runnable) return [`the ${all}, until the errors are fixed`];
+  return findings.some((finding) => finding.code === 'DS1090') ? ["the explorations, because one of them can't be explored"] : [];
+}
+
+/** Findings that the file expects, with their reasons, and those that `dsys.json` makes less severe. */
+function acceptedIn(report: CheckReport, isWanted: (finding: Finding) => boolean, subject: string | null, home: Span): Statement[] {
+  const say = (text: string, { span }: Finding): Statement => ({
+    kind: 'accepted',
+    text,
+    subject,
+    span: span.uri === report.uri ? span : home,
+  });
+  const expected = report.findings.filter((finding) => finding.expected && isWanted(finding));
+  const lowered = report.lowered.filter(({ finding }) => isWanted(finding));
+  return [
+    ...expected.map((finding) => {
+      const because = finding.expected?.because;
+      return say(`${headline(finding)}${because === undefined ? '' : `, because "${onOneLine(because).replace(/\.$/, '')}"`}`, finding);
+    }),
+    ...lowered.map(({ finding, severity }) => {
+      // A project that turns off a lint doesn't want to read each of its findings again.
+      const what = isError(finding) ? headline(finding) : finding.code;
+      return say(`${what}, which dsys.json ${severity === 'off' ? 'turns off' : `lowers to ${severity}`}`, finding);
+    }),
+  ];
+}
+
+function headline({ code, message }: Finding): string {
+  return `${onOneLine(message).replace(/\.$/, '')} [${code}]`;
+}
+
+/** The same for a finding before and after comments and `dsys.json` have changed its severity. */
+function keyOf({ code, span, message }: Finding): string {
+  return `${code} ${spanKey(span)} ${message}`;
+}
+
+function isError({ severity }: Finding): boolean {
+  return severity === 'error';
+}
+
+function contains(outer: Span, inner: Span): boolean {
+  return outer.uri === inner.uri && outer.start <= inner.start && inner.end <= outer.end;
+}

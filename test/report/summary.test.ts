@@ -1,0 +1,238 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import addFormats from 'ajv-formats';
+import { describe, expect, it } from 'vitest';
+import { checkWorkspace } from '../../language-server/check-workspace.ts';
+import { Session } from '../../language-server/session.ts';
+import { summaryAt, summarySuffix } from '../../language-server/summaries.ts';
+import { audit } from '../../src/audit/audit.ts';
+import { resourcesOf } from '../../src/audit/documents.ts';
+import { auditSummary } from '../../src/audit/summary.ts';
+import type { Severities } from '../../src/base/finding.ts';
+import { shortReport } from '../../src/cli/agent/short-report.ts';
+import { nodeLibrary } from '../../src/language/node-library.ts';
+import type { Pages } from '../../src/language/pages.ts';
+import { Workspace } from '../../src/language/workspace.ts';
+import { defaultLimits } from '../../src/pipeline/api.ts';
+import { checkFile } from '../../src/pipeline/check.ts';
+import { runExplorations } from '../../src/pipeline/explore.ts';
+import { summaryOf } from '../../src/pipeline/summary.ts';
+import { toViewModel } from '../../src/protocol/to-view-model.ts';
+import { renderGithub } from '../../src/report/github.ts';
+import { renderJson } from '../../src/report/json.ts';
+import { renderJunit } from '../../src/report/junit.ts';
+import type { Report } from '../../src/report/report.ts';
+import { renderMarkdown } from '../../src/report/report-markdown.ts';
+import { renderSarif } from '../../src/report/sarif.ts';
+import { Places } from '../../src/report/sources.ts';
+import { plain } from '../../src/report/style.ts';
+import { renderStatements } from '../../src/report/text.ts';
+import { runScenarios } from '../support/run-scenarios.ts';
+
+const uri = 'file:///work/a.dsys';
+const workspace = new Workspace({
+  readText: () => undefined,
+  library: nodeLibrary(fileURLToPath(new URL('../../package.json', import.meta.url))),
+});
+const pathOf = (each: string) => each.replace('file:///work/', '');
+const places = new Places({ textOf: (each) => workspace.text(each), pathOf, repositoryPathOf: pathOf });
+const options = { style: plain, verbose: false, brief: false, quiet: false };
+
+/** What `dsys check` reports of a text, or `dsys test` if `runs` is set. */
+function reportOf(text: string, { runs = false, severities = {} as Severities, at = uri } = {}): Report {
+  workspace.setText(at, text);
+  const checked = checkFile(workspace, at, { severities });
+  const results = (runs ? checked.systems : []).flatMap(({ code }) => {
+    const request = { code, scenarios: [], seed: null, runs: 1, trace: false, constants: {}, limits: defaultLimits };
+    return [...runScenarios(request).results, ...runExplorations(request).results];
+  });
+  const statements = summaryOf(checked, { scenarios: runs ? 'run' : 'skipped' });
+  return {
+    command: runs ? 'test' : 'check',
+    version: '1.0.0',
+    files: [{ uri: at, findings: checked.findings, statements, cards: [] }],
+    scenarios: results.map((result) => ({ result, repeat: '' })),
+    stopped: 'no',
+    strict: false,
+  };
+}
+
+const summary = (...given: Parameters<typeof reportOf>) => renderStatements(reportOf(...given), places, options);
+
+const vote = `protocol Vote {
+  quorum Majority = majority(members)
+  requires safety intersect(Majority)
+  requires liveness available(Majority)
+}`;
+const bank = (body: string, protocols = vote) => `${protocols}
+system Bank {
+  zone a, b, c
+  node db[3] in [a, b, c]
+  link db -- db with (latency: 2ms)
+  ${body}
+}`;
+const withArbiter = 'node arbiter in [c]  link db -- arbiter with (latency: 2ms)';
+
+describe('one item that was not checked reaches every format', () => {
+  const text = bank(`${withArbiter}  faults F { crash 1 of db }  run Vote on db + arbiter`);
+  const item = /the failure of `?arbiter`?, which no fault model includes/;
+  const formats: Record<string, (report: Report) => string> = {
+    text: (report) => renderStatements(report, places, options),
+    json: (report) => renderJson(report, places),
+    sarif: (report) => renderSarif(report, places, () => undefined),
+    junit: (report) => renderJunit(report, places),
+    github: (report) => renderGithub(report, places),
+    markdown: (report) => renderMarkdown(report, places),
+    mcp: (report) => shortReport(renderJson(report, places)),
+  };
+  const both = (format: string) => [false, true].map((strict) => formats[format]?.({ ...reportOf(text), strict }) ?? '');
+
+  it.each(Object.entries(formats))('%s, from a check and from an exploration', (_, render) => {
+    const checked = render(reportOf(text));
+    expect(checked).toMatch(item);
+    expect(checked).toMatch(/`Bank` survives 1 crash in `db`/);
+    const report = reportOf(bank('run Vote on db  explore All { }'), { runs: true });
+    const scenarios = report.scenarios.map(({ result, repeat }) => ({
+      repeat,
+      result: { ...result, explored: result.explored && { ...result.explored, notChecked: ['the second timeout'] } },
+    }));
+    expect(render({ ...report, scenarios })).toContain('the second timeout');
+  });
+
+  it('the editor', () => {
+    workspace.setText(uri, text);
+    const session = new Session(workspace, () => [uri], {} as Pages);
+    expect(checkWorkspace(session).summary).toContainEqual({ kind: 'not-checked', text: expect.stringMatching(item) });
+    expect(session.report(uri).systems.map((system) => summarySuffix(session, uri, system))).toEqual([expect.stringMatching(item)]);
+    expect(summaryAt(session, uri, text.indexOf('Bank')).join()).toMatch(item);
+  });
+
+  it('is skipped or a notice, and with --strict a failure', () => {
+    const [junit, strictJunit] = both('junit');
+    expect(junit).toMatch(/failures="0" errors="0" skipped="1".*<skipped message="Not checked/s);
+    expect(strictJunit).toMatch(/failures="1" errors="0" skipped="0"/);
+    expect(both('github').map((each) => /^::(\w+) .*title=Not checked/m.exec(each)?.[1])).toEqual(['notice', 'error']);
+    const ajv = new Ajv2020({ strict: false });
+    addFormats.default(ajv);
+    const validate = ajv.compile(JSON.parse(readFileSync(new URL('sarif-schema-2.1.0.json', import.meta.url), 'utf8')));
+    const logs = both('sarif').map((each) => JSON.parse(each));
+    expect(logs.map((log) => log.runs[0].results.filter(({ level }: { level: string }) => level === 'error').length)).toEqual([0, 1]);
+    for (const log of logs) expect(validate(log) || validate.errors).toBe(true);
+  });
+});
+
+describe('what a check says that it covers', () => {
+  it('names the faults of each model, and that the models are checked apart', () => {
+    expect(summary(bank('faults Z { outage 1 of [a, b, c] }  faults N { crash 1 of db }  run Vote on db'))).toBe(
+      '`Bank` survives the outage of any 1 of 3 zones, and 1 crash.\nAssumed: `Z` and `N` never happen at the same time.\n',
+    );
+  });
+
+  it.each([
+    ['no fault model', bank('run Vote on db'), 'Not checked: any faults, because there is no `faults` block.'],
+    ['a zone that never fails', bank('faults F { outage 1 of [a, b] }  run Vote on db'), 'the failure of `db[2]`, which no fault model'],
+    ['a budget of zero', bank('faults F { crash 0 of db }  run Vote on db'), 'the failure of `db`, which no fault model'],
+    ['no deployment', bank('faults F { crash 1 of db }'), 'no protocol runs'],
+    ['idle nodes', `${vote} system S { node db[3]  node queue  run Vote on db }`, 'the nodes of `queue` that run no protocol'],
+    ['no requirements', bank('faults F { crash 3 of db }  run P on db', 'protocol P { }'), 'which faults `P` survives'],
+    ['only safety', bank('faults F { crash 3 of db }  run P on db', 'protocol P { requires safety n > 1 }'), 'whether `P` stays available'],
+    ['a kind of fault', bank('faults F { crash 1 of db  loss 90% }  run Vote on db'), 'how `Vote` copes with message loss'],
+    ['scenarios', bank('run Vote on db  scenario S (duration: 1s) { }'), 'the scenarios, which `dsys test` runs'],
+    ['no system', vote, 'the file has no `system`'],
+    ['a syntax error', bank('run on'), 'the whole system, until its errors are fixed'],
+    [
+      'a requirement without a value',
+      bank('run P on db  expect finding DS3091', 'protocol P { requires liveness 1 / (n - 3) > 0 }'),
+      'the requirement `1 / (n - 3) > 0` of `P`',
+    ],
+  ])('says what is missing: %s', (_, text, sentence) => {
+    expect(summary(text)).toContain(sentence);
+  });
+
+  it('never says that a fault is survived if no requirement looks at it, or if it reaches no member', () => {
+    expect(summary(bank('faults F { crash 3 of db }  run P on db', 'protocol P { requires liveness n > 1 }'))).not.toMatch(/` survives/);
+    expect(summary(bank(`${withArbiter}  faults F { crash 1 of arbiter }  run Vote on db`))).not.toMatch(/` survives/);
+    expect(summary(bank('faults F { crash 1 of db  loss 90% }  run Vote on db'))).toMatch(/^`Bank` survives 1 crash\.\n/);
+  });
+
+  it('lists accepted findings, and claims only the deployments that survive', () => {
+    const text = bank('faults F { crash 1 of db }  run Vote as big on db  run Vote as small on db[0]');
+    const expected = summary(text.replace(/}$/, 'expect finding DS3004 because "It is a cache."\n}'));
+    expect(expected).toMatch(/^In `Bank`, `big` survives 1 crash, but has .*1 accepted problem\.\n/);
+    expect(expected).toMatch(/^Accepted: .* \[DS3004\], because "It is a cache"\.$/m);
+    expect(summary(text, { severities: { DS3004: 'off' } })).toMatch(/^Accepted: .* \[DS3004\], which dsys.json turns off\.$/m);
+    expect(summary(text, { severities: { DS3004: 'warning' } })).toMatch(/^Accepted: .* which dsys.json lowers to warning\.$/m);
+    expect(summary(text)).toMatch(/^`Bank` has 1 error\.\n/);
+  });
+
+  it('merges equal sentences, and is compact for many files unless it is verbose', () => {
+    const files = Array.from({ length: 20 }, (_, n) => {
+      return reportOf(bank('run Vote on db').replace('Bank', `B${n}`), { at: `file:///work/${n}.dsys` }).files;
+    }).flat();
+    const report = { ...reportOf(vote), files };
+    expect(renderStatements(report, places, options).split('\n')).toEqual([
+      '20 systems meet their requirements, within the limits below.',
+      'Not checked in `B0`, `B1`, `B2` and 17 more: any faults, because there is no `faults` block.',
+      'For the summary of each system, add --verbose.',
+      '',
+    ]);
+    expect(renderStatements(report, places, { ...options, verbose: true })).toMatch(/^19\.dsys: `B19` meets.*\n.* and `B19`: any faults/m);
+  });
+});
+
+describe('what runs say that they cover', () => {
+  const store = `specification Cell { var v = 0  operation Get(): Int { reply v } }
+protocol P {
+  quorum One = atleast(1, members)
+  requires liveness available(One)
+  var x = 0
+  operation Get(): Int
+  on op: Get { x = 0 }
+  invariant Zero { forall m in members: m.x == 0 }
+}`;
+  const tested = (body: string, faults = '') =>
+    reportOf(`${store} system S { node db[2]  node c  faults F { crash 1 of db ${faults} }  run P on db\n${body} }`, {
+      runs: true,
+    });
+  const said = (...given: Parameters<typeof tested>) => renderStatements(tested(...given), places, options);
+
+  it('expectations about calls that were never made or answered', () => {
+    expect(said('scenario A (duration: 1s) { expect throughput(Get) <= 5/s }')).toContain('`Get` was never called');
+    const report = tested(
+      'workload w on c { call Get() to db[0] with (rate: 5/s) }  scenario A (duration: 1s) { expect linearizable(Cell) }',
+    );
+    expect(renderStatements(report, places, options)).toContain('Not checked in `S.A`: `linearizable(Cell)`: no call was answered');
+    expect(JSON.parse(renderJson(report, places)).scenarios[0].verdicts[0]).toMatchObject({ passed: true, result: 'not-checked' });
+    const [{ system } = { system: null }] = checkFile(workspace, uri).systems;
+    const views = report.scenarios.map(({ result }) => system && toViewModel(system, result, () => null).notChecked);
+    expect(views).toEqual([[expect.stringContaining('no call was answered')]]);
+  });
+
+  it('a scenario that injects a kind of fault covers it', () => {
+    expect(said('scenario A under F (duration: 1s) { }', 'loss 5%')).toContain('message loss, which no requirement or scenario covers');
+    expect(said('scenario A under F (duration: 1s) { at 0s chaos(rate: 1/s) }', 'loss 5%')).not.toContain('message loss');
+  });
+
+  it('a failing scenario takes back what the requirements promised', () => {
+    expect(said('scenario A (duration: 1s) { expect messages >= 5 }')).toMatch(/^`S` fails in `A`\.\n(?!.*survives)/s);
+  });
+});
+
+it('an audit names the workloads and custom resources that it did not judge', () => {
+  const object = (apiVersion: string, kind: string, name: string) =>
+    JSON.stringify({ apiVersion, kind, metadata: { name }, spec: { replicas: 3 } });
+  const text = [
+    object('apps/v1', 'StatefulSet', 'db'),
+    object('apps/v1', 'Deployment', 'web'),
+    object('postgresql.cnpg.io/v1', 'Cluster', 'pg'),
+    object('v1', 'ConfigMap', 'settings'),
+    object('networking.k8s.io/v1', 'Ingress', 'door'),
+  ].join('\n');
+  const statements = auditSummary(audit(resourcesOf(uri, text)), { uri, start: 0, end: 0 });
+  expect(statements.map(({ kind, text }) => `${kind} ${/`(\w+)`/.exec(text)?.[1]}`)).toEqual([
+    'not-checked db',
+    'not-checked web',
+    'not-checked pg',
+  ]);
+});
