@@ -16,11 +16,12 @@ export function codeLenses(session: Session, insights: Insights, uri: string): C
   return session.report(uri).systems.flatMap((checked) => {
     const { code } = checked;
     const at = toRange(code.nameSpan, lines);
+    const verdict = systemVerdict(checked, failingRuns(session, insights, uri, code));
     const lenses: CodeLens[] = [
       {
         range: at,
         command: {
-          title: `${systemVerdict(checked, failingRuns(session, insights, uri, code))}${summarySuffix(session, uri, checked)}`,
+          title: verdict.startsWith('$(error)') ? verdict : `${verdict}${summarySuffix(session, uri, checked)}`,
           command: lensCommands.showProblems,
           arguments: [uri, code.name],
         },

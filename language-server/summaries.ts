@@ -23,7 +23,6 @@ export function notCheckedSuffix(texts: readonly string[]): string {
 
 /** The end of a system's code lens: what was accepted and not checked. The hover of the system's name has all of it. */
 export function summarySuffix(session: Session, uri: string, checked: CheckedSystem): string {
-  if (!checked.system) return '';
   const statements = summaryOf(session, uri, checked);
   const accepted = statements.filter(({ kind }) => kind === 'accepted').length;
   const notChecked = statements.filter(({ kind }) => kind === 'not-checked').map(({ text }) => text);

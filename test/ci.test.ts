@@ -116,6 +116,12 @@ describe('the GitHub action', () => {
     expect(runAction({ command: 'check' })).toMatchObject({ code: 0, summary: expect.stringContaining('## dsys: no problems\n') });
   });
 
+  it('fails on what was not checked if it is strict', () => {
+    const { code, stdout } = runAction({ command: 'check', strict: 'true' });
+    expect(code).toBe(1);
+    expect(stdout).toMatch(/^::error file=good\.dsys,.*title=Not checked::/m);
+  });
+
   it('says what is wrong with an input, and uploads nothing', () => {
     const { code, stderr, output } = runAction({ paths: 'missing' });
     expect({ code, output }).toEqual({ code: 2, output: '' });
@@ -124,7 +130,7 @@ describe('the GitHub action', () => {
 
   it('takes no input for a command', () => {
     const evil = '$(touch evil)`touch evil`; touch evil\n"; touch evil; "';
-    for (const name of ['paths', 'options', 'command']) expect(runAction({ [name]: evil }).code).toBe(2);
+    for (const name of ['paths', 'options', 'command', 'strict']) expect(runAction({ [name]: evil }).code).toBe(2);
     expect(() => readFileSync(join(repository, 'evil'))).toThrow();
     for (const { run = '' } of action.runs.steps) expect(run).not.toContain('${{');
   });

@@ -7,7 +7,7 @@ import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHt
 import { allFindings, countFindings, type Report, type ReportedFinding, type ScenarioReport, scenarioName } from './report.ts';
 import type { Places } from './sources.ts';
 import { type StatementLine, statementLines } from './statement-lines.ts';
-import { countNotChecked, statementsOf } from './statements.ts';
+import { statementsOf } from './statements.ts';
 import { describeCounts } from './text.ts';
 
 /** Rows of a table: CI services cut a summary that is too long. */
@@ -21,9 +21,8 @@ export function renderMarkdown(report: Report, places: Places): string {
   const failed = report.scenarios.filter(({ result }) => !result.passed);
   const passed = report.scenarios.filter(({ result }) => result.passed);
   const statements = statementsOf(report);
-  const notChecked = countNotChecked(statements);
   const blocks = [
-    `## dsys: ${titleOf(report)}${notChecked === 0 ? '' : `, ${notChecked} not checked`}`,
+    `## dsys: ${titleOf(report)}`,
     ...table(
       ['', 'finding', 'place'],
       problems.map((reported) => findingCells(reported, places)),

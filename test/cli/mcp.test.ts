@@ -71,7 +71,9 @@ it('checks a file or a text, in one line for each finding', async () => {
   const found = /^two\.dsys:7:7 error DS3004: `Raft` on `replica` stops if zone `a` fails: .* Fix: Add zone/;
   expect(await answer('check', { path: 'two.dsys' })).toMatch(found);
   expect(await answer('check', { text: two })).toMatch(/^stdin\.dsys:7:7 error DS3004/);
-  expect(await answer('check', { text: 'system S { node a[3] }' })).toBe('No problems.');
+  expect(await answer('check', { text: 'system S { node a[3] }' })).toBe(
+    'No problems.\nNot checked in `S`: what the nodes do, because no protocol runs on them.',
+  );
   expect(await answer('check', {})).toBe('error: Give either `path` or `text`.');
   expect(await answer('check', { path: 'missing.dsys' })).toMatch(/^error: dsys: can't read `missing\.dsys`/);
   expect(await answer('check', { path: '--version' })).toMatch(/^error: dsys: can't read `--version`/);
@@ -103,6 +105,7 @@ it('lists errors and failed scenarios first, and says what it leaves out', () =>
   const lines = shortReport(
     JSON.stringify({
       stopped: 'limit',
+      statements: [],
       files: [],
       findings: [...Array(13).fill(finding('warning')), finding('error')],
       scenarios: [...Array(14).fill(scenario(true)), scenario(false)],

@@ -69,7 +69,8 @@ describe('a small exploration runs while one types', () => {
       (await client.request<CodeLens[]>('textDocument/codeLens', { textDocument: { uri } }))[0]?.command?.title;
     const uri = await open(counting(2, 4));
     await resultBehindLine(uri);
-    expect(await verdictOf(uri)).toBe('$(info) no requirements to check');
+    const notChecked = ' · not checked: any faults, because there is no faults block (and 1 more)';
+    expect(await verdictOf(uri)).toBe(`$(info) no requirements to check${notChecked}`);
     await client.change(uri, counting(2, 3));
     await resultBehindLine(uri);
     expect(await verdictOf(uri)).toBe('$(error) breaks in Raised');

@@ -54,6 +54,15 @@ export function deploymentsBehind(system: System, deployment: Deployment): reado
   return [...found];
 }
 
+export function hasRequirement(protocols: readonly ProtocolCode[], wanted: 'safety' | 'liveness'): boolean {
+  return protocols.some(({ requirements }) => requirements.some(({ kind }) => kind === wanted));
+}
+
+/** Whether there are invariants, but no requirement that says under which faults they hold. */
+export function lacksSafetyRequirement(protocols: readonly ProtocolCode[]): boolean {
+  return !hasRequirement(protocols, 'safety') && protocols.some(({ invariants }) => invariants.length > 0);
+}
+
 /** Whether a fault of this kind can make any requirement fail. Otherwise the requirements hold without saying anything about it. */
 export function requirementsCover(protocols: readonly ProtocolCode[], kind: BudgetKind): boolean {
   const code = protocols.map(({ requirements, constants, functions }) => [requirements, constants, functions]);

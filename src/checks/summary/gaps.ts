@@ -4,7 +4,16 @@ import { listed } from '../../base/units.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import type { ResilienceCard } from '../resilience.ts';
 import { joined, onOneLine } from '../words.ts';
-import { faultNoun, protocolsBehind, reaches, requirementsCover, runsCover, targetsOf } from './fault-coverage.ts';
+import {
+  faultNoun,
+  hasRequirement,
+  lacksSafetyRequirement,
+  protocolsBehind,
+  reaches,
+  requirementsCover,
+  runsCover,
+  targetsOf,
+} from './fault-coverage.ts';
 import { groupsAndNodes, shortName } from './names.ts';
 
 /** A question that the requirements and the fault models leave open. */
@@ -50,19 +59,16 @@ function missingFaults(system: System, cards: readonly ResilienceCard[]): Gap[] 
 function missingRequirements(system: System, deployment: Deployment, runs: boolean): string[] {
   const protocols = protocolsBehind(system, deployment);
   const name = `\`${system.protocols[deployment.protocol]?.name}\``;
-  const has = (wanted: 'safety' | 'liveness'): boolean =>
-    protocols.some(({ requirements }) => requirements.some(({ kind }) => kind === wanted));
-  if (!has('safety') && !has('liveness')) return [`which faults ${name} survives, because it has no \`requires\` line`];
-  if (!has('liveness')) return [`whether ${name} stays available, because it has no \`requires liveness\` line`];
+  if (!hasRequirement(protocols, 'safety') && !hasRequirement(protocols, 'liveness'))
+    return [`which faults ${name} survives, because it has no \`requires\` line`];
+  if (!hasRequirement(protocols, 'liveness')) return [`whether ${name} stays available, because it has no \`requires liveness\` line`];
   const members = new Set(deployment.members);
   const budgets = system.faultModels.flatMap((model) => model.budgets).filter((budget) => reaches(system, budget, members));
   const uncovered = [...new Set(budgets.map(({ kind }) => kind))].filter(
     (kind) => !requirementsCover(protocols, kind) && !(runs && runsCover(system, kind)),
   );
   return [
-    ...(!has('safety') && protocols.some(({ invariants }) => invariants.length > 0)
-      ? [`whether ${name} stays safe, because it has no \`requires safety\` line`]
-      : []),
+    ...(lacksSafetyRequirement(protocols) ? [`whether ${name} stays safe, because it has no \`requires safety\` line`] : []),
     ...(uncovered.length === 0
       ? []
       : [`how ${name} copes with ${joined(uncovered.map(faultNoun))}, which no requirement${runs ? ' or scenario' : ''} covers`]),

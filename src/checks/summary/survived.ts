@@ -4,7 +4,7 @@ import { zoneNames } from '../../model/node-names.ts';
 import type { Budget, Deployment, FaultModel, System } from '../../model/system.ts';
 import type { ResilienceCard } from '../resilience.ts';
 import { joined } from '../words.ts';
-import { deploymentsBehind, protocolsBehind, reaches, requirementsCover, targetsOf } from './fault-coverage.ts';
+import { deploymentsBehind, lacksSafetyRequirement, protocolsBehind, reaches, requirementsCover, targetsOf } from './fault-coverage.ts';
 import { groupsAndNodes, shortName } from './names.ts';
 
 type Verb = 'survive' | 'stay available';
@@ -45,7 +45,8 @@ function verbOf(system: System, cards: readonly ResilienceCard[], deployment: De
   const own = cards.filter((card) => card.faultModel === model.name && behind.includes(card.deployment));
   const liveness = own.flatMap(({ requirements }) => requirements.filter(({ kind }) => kind === 'liveness'));
   if (own.length < behind.length || liveness.length === 0 || liveness.some(({ holds }) => holds !== true)) return null;
-  return own.every(({ survives }) => survives === true || survives === null) ? 'survive' : 'stay available';
+  const isSafe = own.every(({ survives }) => survives === true || survives === null);
+  return isSafe && !lacksSafetyRequirement(protocolsBehind(system, deployment)) ? 'survive' : 'stay available';
 }
 
 function openingOf(system: System, deployments: readonly Deployment[], [singular, plural]: readonly [string, string]): string {

@@ -56,16 +56,18 @@ export function shortReport(json: string): string {
     accepted: limited(said('accepted'), 'accepted finding'),
     assumed: limited(said('assumed'), 'assumption'),
   };
-  const lines = [
+  const problems = [
     ...(stopped === 'no' ? [] : ['Stopped early: incomplete.']),
     ...limited(findingsOf('error'), 'error'),
     ...limited(scenarios.filter(({ passed }) => !passed).map(scenarioText), 'failed scenario'),
     ...limited(findingsOf('warning'), 'warning'),
+  ];
+  return [
+    ...(problems.length === 0 ? ['No problems.'] : problems),
     ...Object.values(sections).flat(),
     ...limited(survived, 'deployment'),
     ...limited(scenarios.filter(({ passed }) => passed).map(scenarioText), 'passed scenario'),
-  ];
-  return lines.length === 0 ? 'No problems.' : lines.join('\n');
+  ].join('\n');
 }
 
 function limited(entries: readonly string[], kind: string): readonly string[] {
