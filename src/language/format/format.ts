@@ -131,6 +131,7 @@ class Formatter {
     const belongsToItem = this.isBlockBrace(at) || (this.word(at) === 'else' && this.word(at - 1) === '}' && !this.isLiteral(at - 1));
     if (belongsToItem) return frame.item;
     const start = this.tokens.start[at] as number;
+    if (this.roles.sentences.has(start)) return frame.item + 2 * step;
     return (frame.heads.findLast(({ end }) => end > start)?.indentation ?? frame.item) + step;
   }
 

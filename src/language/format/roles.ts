@@ -19,6 +19,8 @@ export interface Roles {
   readonly operators: ReadonlySet<number>;
   /** Conditions behind `requires safety` that line up with those behind `requires liveness`. */
   readonly padded: ReadonlySet<number>;
+  /** Sentences of requirements, which are indented below their `else`. */
+  readonly sentences: ReadonlySet<number>;
 }
 
 const lists = itemLists(compiledGrammar);
@@ -31,11 +33,13 @@ export function rolesIn(file: AstNode): Roles {
   const literals = new Set<number>();
   const operators = new Set<number>();
   const padded = new Set<number>();
+  const sentences = new Set<number>();
   const waiting: AstNode[] = [file];
   for (let node = waiting.pop(); node; node = waiting.pop()) {
     const { offset, end } = placeOf(node);
     const { $type: type, $container: parent, $containerProperty: property } = node;
     if (parent && lists.has(`${parent.$type}.${property}`)) items.add(offset);
+    if (type === 'Sentence') sentences.add(offset);
     if (type === 'EnumMember') items.add(offset);
     if (property === 'call' || property === 'action') if (followsCondition(parent)) actions.add(offset);
     ends.set(offset, Math.max(end, ends.get(offset) ?? 0));
@@ -48,7 +52,7 @@ export function rolesIn(file: AstNode): Roles {
     }
     for (const child of children) waiting.push(child);
   }
-  return { items, actions, ends, apart, literals, operators, padded };
+  return { items, actions, ends, apart, literals, operators, padded, sentences };
 }
 
 const followsCondition = (parent: (AstNode & { condition?: unknown; wait?: unknown }) | undefined): boolean =>
