@@ -1,7 +1,10 @@
 import { type CodeAction, CodeActionKind, type Range, type WorkspaceEdit } from 'vscode-languageserver';
 import type { Finding, Fix } from '../src/base/finding.ts';
+import { predicateOf } from '../src/base/outcomes.ts';
 import type { LineIndex } from '../src/base/source.ts';
+import { acceptLines } from '../src/checks/accept-lines.ts';
 import { isLibraryUri } from '../src/language/library.ts';
+import type { SystemCode } from '../src/model/system-code.ts';
 import { toDiagnostic, toTextEdit } from './convert.ts';
 import type { Session } from './session.ts';
 
@@ -9,8 +12,9 @@ import type { Session } from './session.ts';
 export function codeActions(session: Session, uri: string, range: Range): CodeAction[] {
   const lines = session.linesOf(uri);
   if (!lines) return [];
+  const { systems } = session.workspace.check(uri);
   const actions = findingsAt(session, uri, range)
-    .flatMap((finding) => [...(finding.fixes ?? []), ...acceptance(finding, lines)].map((fix) => toAction(session, finding, fix)))
+    .flatMap((finding) => [...(finding.fixes ?? []), ...acceptance(finding, systems, lines)].map((fix) => toAction(session, finding, fix)))
     .filter((action) => action !== undefined);
   // One change may mend several findings.
   const distinct = new Map<string, CodeAction>();
@@ -44,11 +48,21 @@ export function offsetsOf(session: Session, uri: string, { start, end }: Range):
   return lines ? { start: offset(start), end: offset(end) } : null;
 }
 
-/** A comment that says that the finding is known. What keeps a system from being built can't be accepted. */
-function acceptance({ code, span, expected }: Finding, lines: LineIndex): Fix[] {
+/** `accept` lines for a finding with an outcome, a comment for any other. What keeps a system from being built can't be accepted. */
+function acceptance(finding: Finding, systems: readonly SystemCode[], lines: LineIndex): Fix[] {
+  const { code, span, expected } = finding;
   if (!/^DS(21|3|4)/.test(code) || code === 'DS3090' || expected) return [];
   const { line } = lines.position(span.start);
   const indentation = /^\s*/.exec(lines.line(line))?.[0] ?? '';
+  for (const system of systems) {
+    const run = system.runs.find((each) => each.span.start <= span.start && span.end <= each.span.end);
+    const accepts = run && acceptLines(system, [finding]);
+    if (!run || !accepts) continue;
+    const { start } = run.span;
+    const text = accepts.map((accept) => `${accept}\n${indentation}`).join('');
+    const title = `Accept that \`${run.called}\` ${predicateOf(finding.outcomes ?? [])}`;
+    return [{ title, edits: [{ span: { ...span, start, end: start }, text }] }];
+  }
   const start = lines.offset({ line, column: indentation.length });
   const edits = [{ span: { ...span, start, end: start }, text: `// expect finding ${code}\n${indentation}` }];
   return [{ title: `Accept ${code} here, with a comment`, edits }];

@@ -69,6 +69,7 @@ const usual: Readonly<Record<string, readonly DeclarationKind[]>> = {
   'Adversary.protocol': ['protocol'],
   'Scenario.faults': ['fault-model'],
   'Exploration.faults': ['fault-model'],
+  'Accept.faults': ['fault-model'],
   'ZoneUse.name': ['zone'],
   'SetTimer.timer': ['timer'],
   'CancelTimer.timer': ['timer'],

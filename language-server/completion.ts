@@ -1,4 +1,5 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscode-languageserver';
+import { outcomeNames, outcomes } from '../src/base/outcomes.ts';
 import type { CheckedFile } from '../src/language/check-file.ts';
 import type { Declaration, DeclarationKind } from '../src/language/elaborate/context.ts';
 import { methodDeclaration, methodsOf } from '../src/language/elaborate/methods.ts';
@@ -120,6 +121,8 @@ export function completion(session: Session, uri: string, offset: number): Compl
   const usualOrder = beginnings[context.block].map(({ label }) => label.split(' ')[0] as string);
   const next = new Next(nextWords(file.text.slice(0, offset - context.prefix.length)));
   if (context.previousWord === 'solves') return problemItems;
+  if (next.parts.has('OutcomeUse.name')) return outcomeItems;
+  if (next.parts.has('Accept.deployment')) return deploymentItems(file, offset);
   if (next.parts.has('ImportedName.name')) return importedItems(session, file, offset);
   const called = calledItems(context, at);
   if (called) return called;
@@ -201,6 +204,18 @@ const problemItems: CompletionItem[] = problemNames.map((label) => ({
   detail: problems[label].title,
   documentation: problems[label].documentation,
 }));
+
+const outcomeItems: CompletionItem[] = outcomeNames.map((label) => ({
+  label,
+  kind: CompletionItemKind.EnumMember,
+  detail: outcomes[label].summary,
+}));
+
+/** The deployments of the system around the cursor, by the names that `accept` uses. */
+function deploymentItems({ systems }: CheckedFile, offset: number): CompletionItem[] {
+  const runs = systems.findLast(({ span }) => span.start <= offset)?.runs ?? [];
+  return distinct(runs.map(({ called, protocol }) => ({ label: called, kind: CompletionItemKind.Reference, detail: `run ${protocol}` })));
+}
 
 /** The types that are not declared: what a Data may carry, `d is Int`. */
 const typeItems: CompletionItem[] = [...simpleTypeNames, ...genericTypeNames]

@@ -1,3 +1,4 @@
+import { outcomeNames } from '../src/base/outcomes.ts';
 import { budgetEntries } from '../src/model/words/attributes.ts';
 import { faultActionWords } from '../src/model/words/fault-actions.ts';
 import type { BlockKind } from './completion-context.ts';
@@ -112,6 +113,11 @@ export const beginnings: Record<BlockKind, readonly Word[]> = {
       'Tries every run of a few calls: it ends with a proof or with the shortest run that breaks something.',
       'explore ${1:Name} under ${2:Faults} {\n\tcall ${0}\n}',
     ),
+    word(
+      'accept',
+      'Accepts one outcome of one deployment, such as lost writes. All other findings are still reported.',
+      `accept \${1|${outcomeNames.join()}|} of \${2:deployment} because "\${0}"`,
+    ),
     word('expect finding', 'A finding that the check must report.', 'expect finding ${0:DS3004}'),
     word('seed', 'The seed for random link shapes.', 'seed ${0:1}'),
   ],
@@ -202,7 +208,10 @@ export const joiningWords: Readonly<Record<string, { readonly about: string; rea
     about: 'How much later an `always` must hold, a timer fires, or a fault strikes after its `when`.',
     example: 'always Stable after 5s { exists m in members: m.leading }\nset heartbeat after 50ms\nwhen n > 2 after 10ms heal()',
   },
-  under: { about: 'The fault model of the scenario.', example: 'scenario Chaos under Production (duration: 30s) { }' },
+  under: {
+    about: 'The fault model of a scenario, an exploration or an `accept` line.',
+    example: 'scenario Chaos under Production (duration: 30s) { }',
+  },
   every: {
     about:
       "The timer fires again and again. It starts when the node starts or comes back, and `on timeout` needn't set it. `set` begins a new period, and `cancel` stops it.",

@@ -6,6 +6,7 @@ const file = new URL('../syntaxes/dsys.tmLanguage.json', import.meta.url);
 /** Puts the words that src/model declares into the editor's grammar: a rule with `words` lists those of that table. */
 export async function highlightWords() {
   const tables = await importSource(`
+    export { outcomes } from './src/base/outcomes.ts';
     export { criteria } from './src/model/words/criteria.ts';
     export { faultActions } from './src/model/words/fault-actions.ts';
     export { timingModels } from './src/model/words/attributes.ts';

@@ -9,6 +9,7 @@ import { isQuestion } from '../src/model/words/questions.ts';
 import { checkFile } from '../src/pipeline/check.ts';
 import { folderWith, Package } from './cli/dsys.ts';
 import { products } from './support/library-page.ts';
+import { headlineProblems, wronglyHidden } from './support/outcomes.ts';
 import { someOf } from './support/tries.ts';
 import { replayTutorial } from './support/tutorial.ts';
 
@@ -47,9 +48,11 @@ describe('README', () => {
 test.each(someOf(filesIn('examples'), 12))('examples/%s has no errors that it does not expect', (name) => {
   const readText = (uri: string) => readFileSync(fileURLToPath(uri), 'utf8');
   const workspace = new Workspace({ readText, library: nodeLibrary(import.meta.url) });
-  const { findings } = checkFile(workspace, new URL(`../examples/${name}`, import.meta.url).href);
-  const errors = findings.filter(({ severity }) => severity === 'error');
+  const { findings, systems } = checkFile(workspace, new URL(`../examples/${name}`, import.meta.url).href);
+  // An `accept` that is no longer needed is only a warning, but here it means that the example has stopped showing its point.
+  const errors = findings.filter(({ severity, code }) => severity === 'error' || code === 'DS2091' || code === 'DS2092');
   expect(errors.map(({ message }) => message)).toEqual([]);
+  expect([...findings.flatMap(headlineProblems), ...systems.flatMap(wronglyHidden)]).toEqual([]);
 });
 
 test('docs/tutorial.md shows what dsys says of its file at each step', async () => {

@@ -64,3 +64,7 @@ export class LineIndex {
     return this.text.slice(start, (this.starts[number + 1] ?? this.text.length + 1) - 1).replace(/\r$/, '');
   }
 }
+
+export function contains(outer: Span, inner: Span): boolean {
+  return outer.uri === inner.uri && outer.start <= inner.start && inner.end <= outer.end;
+}

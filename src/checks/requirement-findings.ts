@@ -9,6 +9,7 @@ import { nodeNames, zoneNames } from '../model/node-names.ts';
 import { isMet } from '../model/quorum-values.ts';
 import { isQuorum } from '../model/value-operations.ts';
 import { type FaultSet, goneNodes, unresponsive } from '../theory/quorums/fault-sets.ts';
+import { acceptHead } from './accept-lines.ts';
 import { breakingFaults, type Failure, separateSets, spentBudgets } from './breaking-faults.ts';
 import { loadNotes } from './capacity/notes.ts';
 import { requirementEnvironment } from './evaluate-requirement.ts';
@@ -17,7 +18,7 @@ import { asWritten, withNumbers } from './print.ts';
 import { reportedNumbers } from './reported-numbers.ts';
 import { haveWeights, headlineOf } from './requirement-headline.ts';
 import { slowestNotes } from './timing/slowest-note.ts';
-import { capitalised, consequence, deploymentName, faultNote, faultPhrase, onOneLine, quorumExample } from './words.ts';
+import { capitalised, consequence, deploymentName, faultNote, faultPhrase, joined, onOneLine, quorumExample } from './words.ts';
 
 /** The finding of a requirement that does not hold, without its mends. */
 export function failureFinding(requirement: Requirement, failure: Failure, facts: Facts): Finding {
@@ -95,10 +96,10 @@ function helpOf(requirement: Requirement, { cause, part, used }: Failure, facts:
       if (cause.loss.how === 'partition') return 'Say when the partition heals: `partition with (heals: 30s)`.';
       if (cause.loss.how === 'apart') return "Add links, so that a few faults can't cut the members off from each other.";
       if (needsAll(cause.quorum, facts)) {
-        return `\`${cause.quorum}\` needs all its nodes, however many there are. Use another protocol, or accept it: \`expect finding DS3004 because "…"\`.`;
+        return `\`${cause.quorum}\` needs all its nodes, however many there are. Use another protocol, or accept it: ${acceptHelp(requirement, facts)}.`;
       }
       if (sizeClause(cause.nodes, facts) !== null) {
-        return `Adding nodes doesn't help: \`${sizeClause(cause.nodes, facts)}\` is required too. Use another protocol, or accept it: \`expect finding DS3004 because "…"\`.`;
+        return `Adding nodes doesn't help: \`${sizeClause(cause.nodes, facts)}\` is required too. Use another protocol, or accept it: ${acceptHelp(requirement, facts)}.`;
       }
       if (cause.isWeighted && haveWeights(cause.nodes, facts)) {
         return 'Share the weight among more members, or more evenly, so that less of it can fail at once.';
@@ -123,6 +124,10 @@ function helpOf(requirement: Requirement, { cause, part, used }: Failure, facts:
       return `Change the deployment so that ${text.length <= longestClause ? `\`${text}\`` : 'this requirement'} is true.`;
     }
   }
+}
+
+function acceptHelp(requirement: Requirement, { deployment }: Facts): string {
+  return joined(requirement.outcomes.map((outcome) => `\`${acceptHead(outcome, deployment.called)} because "…"\``));
 }
 
 function codeOf(requirement: Requirement, { cause, used }: Failure): FindingCode {

@@ -9,6 +9,7 @@ const idle: ReadonlySet<string> = new Set([
   'requirements',
   'because',
   'solves',
+  'acceptances',
   'expectedFindings',
   'attributesFrom',
 ]);

@@ -1,4 +1,5 @@
 import type { TextEdit } from '../base/finding.ts';
+import type { OutcomeName } from '../base/outcomes.ts';
 import type { Span } from '../base/source.ts';
 import type { AdversaryCode, Expression, ProtocolCode, SpecificationCode } from './code.ts';
 import type { Type } from './types.ts';
@@ -62,11 +63,23 @@ export interface SystemCode {
   }[];
   readonly scenarios: readonly ScenarioCode[];
   readonly explorations: readonly ExplorationCode[];
+  readonly acceptances: readonly Acceptance[];
   readonly expectedFindings: readonly { readonly code: string; readonly because?: string; readonly span: Span }[];
   /** Every protocol that a `run` names, every adversary and specification in scope. */
   readonly protocols: readonly ProtocolCode[];
   readonly adversaries: readonly AdversaryCode[];
   readonly specifications: readonly SpecificationCode[];
+}
+
+/** An `accept` line. */
+export interface Acceptance {
+  readonly outcome: OutcomeName;
+  /** The `called` of exactly one run. */
+  readonly deployment: string;
+  /** Null: under every fault model, and without faults. */
+  readonly faultModel: string | null;
+  readonly because: string;
+  readonly span: Span;
 }
 
 export interface ConstantCode {

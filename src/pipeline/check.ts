@@ -1,6 +1,6 @@
 import { type Finding, movedFinding, type Severities } from '../base/finding.ts';
 import { once } from '../base/once.ts';
-import type { Span } from '../base/source.ts';
+import { contains, type Span } from '../base/source.ts';
 import { analyzeSystem, type SystemAnalysis } from '../checks/analyze.ts';
 import { AnchoredMemo } from '../checks/anchored-memo.ts';
 import { specifiedTwice } from '../checks/lint/answered-twice.ts';
@@ -19,6 +19,7 @@ import { spanKey } from '../model/span-key.ts';
 import type { System } from '../model/system.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { Value } from '../model/values.ts';
+import { applyAcceptances } from './acceptances.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { applyExpectedFindings, applyExpectedInComments, loweredBy, withSeverities } from './expected-findings.ts';
 import { parked } from './parked.ts';
@@ -117,13 +118,25 @@ export function checkSystem(code: SystemCode, options: CheckOptions, computer: C
   const expanded = (of: SystemCode): Expansion => (options.constants ? expand(of, overrides) : expansionOf(of));
   const moved = parked(code);
   const checked = moved?.code ?? code;
-  const told = (found: readonly Finding[]): readonly Finding[] => applyExpectedFindings(code, moved ? found.map(moved.inText) : found);
+  const placed = (found: readonly Finding[]): readonly Finding[] => (moved ? found.map(moved.inText) : found);
   const expansion = expanded(checked);
   const { system } = expansion;
-  if (!system) return { code, system: null, findings: told(expansion.findings), caveats: [], cards: [], leftOpen: false, runnable: false };
+  if (!system)
+    return {
+      code,
+      system: null,
+      findings: applyExpectedFindings(code, placed(expansion.findings)),
+      caveats: [],
+      cards: [],
+      leftOpen: false,
+      runnable: false,
+    };
   const analysis = analysisOf(checked, { ...expansion, system }, overrides, options, computer);
   const unexplored = system.explorations.flatMap((exploration) => obstaclesOf(system, exploration));
-  const findings = told([...expansion.findings, ...analysis.findings, ...unexplored]);
+  const findings = applyExpectedFindings(
+    code,
+    applyAcceptances(code, placed([...expansion.findings, ...analysis.findings, ...unexplored])),
+  );
   // A requirement that does not hold is no reason not to look at a run; what the model could not be built from is.
   const runnable = !expansion.findings.some((finding) => finding.severity === 'error');
   const leftOpen = analysis.leftOpen || findings.some(isUndecided);
@@ -189,10 +202,6 @@ function hasErrorsThatConcern(file: CheckedFile, code: SystemCode): boolean {
 /** Whether nothing is wrong inside a span: what is half-typed would be linted as unused. */
 function isSound(file: CheckedFile, span: Span): boolean {
   return !file.findings.some((finding) => finding.severity === 'error' && contains(span, finding.span));
-}
-
-function contains(outer: Span, inner: Span): boolean {
-  return outer.uri === inner.uri && outer.start <= inner.start && inner.end <= outer.end;
 }
 
 /**

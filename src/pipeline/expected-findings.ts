@@ -1,10 +1,11 @@
 import type { Finding, Severities } from '../base/finding.ts';
-import type { Span } from '../base/source.ts';
+import { predicateOf } from '../base/outcomes.ts';
+import { contains, type Span } from '../base/source.ts';
+import { counted } from '../base/units.ts';
+import { acceptLines } from '../checks/accept-lines.ts';
+import { joined } from '../checks/words.ts';
 import { expectedInComments } from '../language/expected-in-comments.ts';
 import type { SystemCode } from '../model/system-code.ts';
-
-/** Findings that say more exactly what a general one says: who expects the general one is content with them. */
-const special: Partial<Record<string, readonly string[]>> = { DS3001: ['DS3004'], DS3002: ['DS3004', 'DS3007'] };
 
 interface Expectation {
   readonly code: string;
@@ -16,8 +17,61 @@ interface Expectation {
  * `expect finding CODE` in a system says that a check must report it: the finding then is information, and its absence
  * an error (DS2090).
  */
-export function applyExpectedFindings({ name, expectedFindings }: SystemCode, findings: readonly Finding[]): Finding[] {
-  return applied(expectedFindings, findings, meets, [`\`${name}\``, 'line', 'system']);
+export function applyExpectedFindings(system: SystemCode, findings: readonly Finding[]): Finding[] {
+  const { name, expectedFindings } = system;
+  const broad = [...new Set(expectedFindings.map(({ code }) => code))].flatMap((code) =>
+    broadLine(
+      system,
+      expectedFindings.filter((line) => line.code === code),
+      findings,
+    ),
+  );
+  return [...applied(expectedFindings, findings, meets, [`\`${name}\``, 'line', 'system']), ...broad];
+}
+
+/** The warning for equal `expect finding` lines that cover several deployments, or both an outage and a safety violation. */
+function broadLine(system: SystemCode, lines: readonly Expectation[], findings: readonly Finding[]): Finding[] {
+  const [line, ...repeated] = lines as readonly [Expectation, ...Expectation[]];
+  const covered = findings.filter((finding) => meets(finding, line) && !finding.expected);
+  const runs = system.runs.filter(({ span }) => covered.some((finding) => contains(span, finding.span)));
+  if (runs.length < 2 && !mixesKinds(covered)) return [];
+  const names = [...new Set(runs.map(({ called }) => called))].map((name) => {
+    const { length } = runs.filter(({ called }) => called === name);
+    return length === 1 ? `\`${name}\`` : `${length} of \`${name}\``;
+  });
+  const accepts = acceptLines(system, covered, line.because);
+  const edits = [{ span: line.span, text: accepts?.join('\n  ') ?? '' }, ...repeated.map(({ span }) => ({ span, text: '' }))];
+  const warning = mixedWarning(line, covered);
+  const several = `\`expect finding ${line.code}\` hides findings of ${runs.length} deployments: ${joined(names)}.`;
+  const help = covered.every(({ outcome }) => outcome !== undefined)
+    ? 'Give each deployment a name with `as`, and accept each outcome on its own: `accept stops of NAME because "…"`.'
+    : `Write the comment \`// expect finding ${line.code}\` above each \`run\` that it is meant for.`;
+  return [
+    {
+      ...warning,
+      message: runs.length < 2 ? warning.message : several,
+      ...(accepts === null ? { help } : { fixes: [{ title: `Replace it with ${counted(accepts.length, '`accept` line')}`, edits }] }),
+    },
+  ];
+}
+
+/** Whether one finding is an outage, and another one is a safety violation with a worse outcome. */
+const mixesKinds = (findings: readonly Finding[]): boolean =>
+  findings.some(({ requirementKind }) => requirementKind === 'liveness') &&
+  findings.some(({ requirementKind, outcome }) => requirementKind === 'safety' && outcome !== 'stops');
+
+/** The same warning for a single deployment. */
+function mixedWarning({ code, span }: Expectation, covered: readonly Finding[]): Finding {
+  const happening = [...new Set(covered.flatMap(({ outcomes = [] }) => outcomes))];
+  return {
+    code: 'DS2092',
+    severity: 'warning',
+    span,
+    message: `\`expect finding ${code}\` hides both a safety violation and an outage: \`${covered[0]?.deployment}\` ${predicateOf(happening)}.`,
+    why: 'It matches every finding with this code, so a reason that justifies one of them silences the others too.',
+    help: 'Write one `accept` line for each outcome that you really accept, and fix the others.',
+    notes: [...new Set(covered.map(({ message }) => message))],
+  };
 }
 
 /** The same for comments, each of which speaks of one line. An error that keeps dsys from understanding the line stays one. */
@@ -26,7 +80,12 @@ export function applyExpectedInComments(uri: string, text: string, findings: rea
     const { of } = expectation;
     return meets(finding, expectation) && finding.span.uri === uri && of.start <= finding.span.start && finding.span.start < of.end;
   };
-  return applied(expectedInComments(uri, text), findings, onItsLine, ['this comment', 'comment', 'file']);
+  const comments = expectedInComments(uri, text);
+  const broad = comments.flatMap((comment) => {
+    const covered = findings.filter((finding) => onItsLine(finding, comment) && !finding.expected);
+    return mixesKinds(covered) ? [mixedWarning(comment, covered)] : [];
+  });
+  return [...applied(comments, findings, onItsLine, ['this comment', 'comment', 'file']), ...broad];
 }
 
 function applied<Kind extends Expectation>(
@@ -55,12 +114,17 @@ function applied<Kind extends Expectation>(
   return result;
 }
 
-const meets = (finding: Finding, { code }: Expectation): boolean => finding.code === code || special[code]?.includes(finding.code) === true;
+/** DS3004 and DS3007 say more exactly what DS3001 (safety) or DS3002 (liveness) would, so those codes cover them, each for its kind. */
+function meets({ code, requirementKind }: Finding, expected: Expectation): boolean {
+  if (code === expected.code) return true;
+  if (code === 'DS3004') return expected.code === (requirementKind === 'safety' ? 'DS3001' : 'DS3002');
+  return code === 'DS3007' && expected.code === 'DS3002';
+}
 
 const isOfLanguage = ({ code, severity }: Finding): boolean => severity === 'error' && /^DS[01]/.test(code);
 
 function asExpected(finding: Finding, { because }: Expectation): Finding {
-  if (isOfLanguage(finding)) return finding;
+  if (isOfLanguage(finding) || finding.expected) return finding;
   const severity = finding.severity === 'hint' ? 'hint' : 'information';
   const note = because === undefined ? `expected by \`expect finding ${finding.code}\`` : `expected: ${because}`;
   return { ...finding, severity, notes: [...(finding.notes ?? []), note], expected: { because } };

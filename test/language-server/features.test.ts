@@ -232,6 +232,17 @@ system S {
     await expect(client.request('textDocument/rename', { ...place, newName: '1x' })).rejects.toThrow("isn't a valid name");
   });
 
+  test.each(['limit', 'carts', 'Cut'])('renaming `%s` reaches into sentences and `accept` lines', async (name) => {
+    const file = `protocol P(limit: Int = 3) { requires safety crashed > limit else stops "only {limit + 1}" }
+system S { node a[2]  faults Cut { crash 1 of a }  run P as carts on a  accept stops of carts under Cut because "x" }`;
+    const { place, uri, text } = await at(file.replace(name, `|${name}`));
+    const edit = await client.request<WorkspaceEdit>('textDocument/rename', { ...place, newName: 'other' });
+    const renamed = edit.changes?.[uri]?.map(({ range }) =>
+      text.split('\n')[range.start.line]?.slice(range.start.character, range.end.character),
+    );
+    expect(renamed).toEqual(text.match(new RegExp(name, 'g')));
+  });
+
   test('what the language or its library declares cannot be renamed', async () => {
     const { place } = await at(protocol.replace('in members', 'in mem|bers'));
     await expect(client.request('textDocument/prepareRename', place)).rejects.toThrow('is part of the language');
@@ -459,6 +470,18 @@ system Two {
     const edit = actions.find(({ title }) => title.startsWith('Accept DS2110'))?.edit?.changes?.[uri]?.[0];
     const [accepted] = await client.replace(uri, edit?.range as Range, edit?.newText ?? '');
     expect(accepted?.message).toContain('expected by `expect finding DS2110`');
+  });
+
+  test('a finding with an outcome can be accepted with an `accept` line', async () => {
+    const { uri, diagnostics } = await at(
+      'protocol P { requires safety n > 1 else lost_writes }\nsystem S {\n  node a\n  run P as db on a\n}|',
+    );
+    const params = { textDocument: { uri }, range: diagnostics[0]?.range, context: { diagnostics } };
+    const actions = await client.request<CodeAction[]>('textDocument/codeAction', params);
+    const edit = actions.find(({ title }) => title === 'Accept that `db` can lose writes')?.edit?.changes?.[uri]?.[0];
+    expect(edit?.newText).toMatch(/^accept lost_writes of db because ".+"\n {2}$/);
+    const [accepted] = await client.replace(uri, edit?.range as Range, edit?.newText ?? '');
+    expect(accepted?.message).toContain('accepted: ');
   });
 
   test('lenses: the verdict of the system, and Simulate above each scenario', async () => {

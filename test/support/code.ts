@@ -159,6 +159,7 @@ export function systemCode(more: Partial<SystemCode> = {}): SystemCode {
     workloads: [],
     scenarios: [],
     explorations: [],
+    acceptances: [],
     expectedFindings: [],
     protocols: [],
     adversaries: [],

@@ -8,6 +8,7 @@ import { runExplorations } from '../../src/pipeline/explore.ts';
 import { silentRoles } from './borders.ts';
 import { checkedFile, library, libraryEntries } from './library.ts';
 import { expectedPage, writtenPage } from './library-page.ts';
+import { headlineProblems, wronglyHidden } from './outcomes.ts';
 import { runScenarios } from './run-scenarios.ts';
 import { inShard } from './shards.ts';
 import { firstTry, isFullSuite, tries } from './tries.ts';
@@ -53,6 +54,14 @@ function describeProtocol(path: string): void {
       const own = checkedFile(`library/${path}.dsys`).findings;
       const shown = [...own, ...report.findings].filter(({ severity }) => severity === 'error' || severity === 'warning');
       expect(shown.map(({ code, message }) => `${code}: ${message}`)).toEqual([]);
+    });
+
+    test('every headline is a plain sentence', () => {
+      expect(report.findings.flatMap(headlineProblems)).toEqual([]);
+    });
+
+    test('accepting one outcome hides nothing else', () => {
+      expect(report.systems.flatMap(wronglyHidden)).toEqual([]);
     });
 
     test('its page matches it', () => {

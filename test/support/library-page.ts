@@ -5,7 +5,7 @@ import type { Span } from '../../src/base/source.ts';
 import { compileDeployment } from '../../src/compiler/compile.ts';
 import { explore } from '../../src/explorer/explore.ts';
 import { claimOf } from '../../src/explorer/result.ts';
-import type { Property, ProtocolCode, Requirement } from '../../src/model/code.ts';
+import type { Property, ProtocolCode } from '../../src/model/code.ts';
 import type { ScenarioCode } from '../../src/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from '../../src/pipeline/api.ts';
 import { markdownCell, markdownText } from '../../src/report/markdown.ts';
@@ -247,19 +247,16 @@ function propertiesOf(protocol: ProtocolCode): string[] {
   return listed.length === 0 ? [] : ['## Properties', 'Every run checks these.', listed.join('\n')];
 }
 
-/** What a system is when a requirement fails. */
-const broken: Readonly<Record<Requirement['kind'], string>> = { safety: 'unsafe', liveness: 'can stop' };
-
 function boundsOf({ protocol, outside }: LibraryEntry, path: string): string[] {
   if (protocol.requirements.length === 0) return [];
-  const rows = protocol.requirements.map(({ kind, text, because }, clause) => {
+  const rows = protocol.requirements.map(({ outcomes, text, because }, clause) => {
     const [system] = outside[clause] ?? [];
-    return `| ${codeCell(text)} | ${broken[kind]} | ${markdownCell(capital(because ?? ''))} | ${system ? breakOf(system, path) : ''} |`;
+    return `| ${codeCell(text)} | ${outcomes.map(codeCell).join(', ')} | ${markdownCell(capital(because ?? ''))} | ${system ? breakOf(system, path) : ''} |`;
   });
   return [
     '## Requirements',
     'dsys checks that your system meets these. Each example breaks one, and its run shows what happens.',
-    table(['requirement', 'otherwise', 'why', 'example'], rows),
+    table(['requirement', 'outcome', 'why', 'example'], rows),
   ];
 }
 

@@ -2,7 +2,7 @@ import './expression'
 
 System: 'system' name=ID '{' members+=SystemMember* '}';
 
-SystemMember: Const | Zone | NodeGroup | Link | Channel | Timing | FaultModel | Quorum | Run | Workload | Scenario | Exploration | ExpectFinding | Seed;
+SystemMember: Const | Zone | NodeGroup | Link | Channel | Timing | FaultModel | Quorum | Run | Workload | Scenario | Exploration | Accept | ExpectFinding | Seed;
 
 Const: 'const' name=ID (':' type=Type)? '=' value=Expression;
 Seed: 'seed' value=Expression;
@@ -45,4 +45,5 @@ TimedAction: ('at' time=Expression)? ('when' condition=Expression ('after' wait=
 FaultAction: action=ID arguments=Arguments;
 ScenarioCall: 'call' (run=ID '.')? operation=ID arguments=Arguments 'from' clients=Expression ('to' target=Expression)? ('with' attributes=Attributes)?;
 
+Accept: 'accept' outcome=OutcomeUse 'of' deployment=ID ('under' faults=ID)? 'because' reason=STRING;
 ExpectFinding: 'expect' 'finding' code=ID ('because' reason=STRING)?;

@@ -1,0 +1,72 @@
+import type { Finding } from '../base/finding.ts';
+import { type OutcomeName, outcomes } from '../base/outcomes.ts';
+import { listed } from '../base/units.ts';
+import { acceptHead } from '../checks/accept-lines.ts';
+import type { Acceptance, SystemCode } from '../model/system-code.ts';
+
+/**
+ * Applies a system's `accept` lines. A finding becomes information once all of its outcomes are accepted, and a line that
+ * matches no finding gets a warning.
+ */
+export function applyAcceptances({ acceptances }: SystemCode, findings: readonly Finding[]): readonly Finding[] {
+  if (acceptances.length === 0) return findings;
+  const unneeded = acceptances.filter((line) => !findings.some((finding) => covers(line, finding) || mayCover(line, finding)));
+  return [...findings.map((finding) => withAcceptances(finding, acceptances)), ...unneeded.map((line) => unneededFinding(line, findings))];
+}
+
+const concerns = (line: Acceptance, { deployment, outcomes: happening }: Finding): boolean =>
+  deployment === line.deployment && happening?.includes(line.outcome) === true;
+
+/** A line with `under` doesn't cover what happens even without faults. */
+const covers = (line: Acceptance, finding: Finding): boolean =>
+  concerns(line, finding) && (line.faultModel === null || line.faultModel === finding.faultModel);
+
+/** While a requirement of the deployment is undecided or has no value, nobody knows whether the line is needed. */
+const mayCover = (line: Acceptance, { code, deployment }: Finding): boolean =>
+  (code === 'DS3090' || code === 'DS3091') && deployment === line.deployment;
+
+function withAcceptances(finding: Finding, acceptances: readonly Acceptance[]): Finding {
+  const lines = acceptances.filter((line) => covers(line, finding));
+  if (lines.length === 0) return finding;
+  const { notes = [], outcomes: happening = [] } = finding;
+  const isAccepted = (outcome: OutcomeName): boolean => lines.some((line) => line.outcome === outcome);
+  const open = happening.filter((outcome) => !isAccepted(outcome));
+  if (open.length > 0) {
+    const accepted = happening.filter(isAccepted);
+    return {
+      ...finding,
+      notes: [
+        ...notes,
+        `${listed(accepted)} ${accepted.length === 1 ? 'is' : 'are'} accepted, but ${listed(open)} ${open.length === 1 ? "isn't" : "aren't"}.`,
+      ],
+    };
+  }
+  const because = [...new Set(lines.map((line) => line.because))].join('; ');
+  const severity = finding.severity === 'hint' ? 'hint' : 'information';
+  return { ...finding, severity, notes: [...notes, `accepted: ${because}`], expected: { because } };
+}
+
+function unneededFinding(line: Acceptance, findings: readonly Finding[]): Finding {
+  const { outcome, deployment, faultModel, span } = line;
+  const { predicate } = outcomes[outcome];
+  const finding = { code: 'DS2091', severity: 'warning', span, deployment } as const;
+  if (faultModel !== null && findings.some((other) => concerns(line, other) && other.faultModel === undefined)) {
+    return {
+      ...finding,
+      message: `This \`accept\` has no effect: \`${deployment}\` ${predicate} even with no faults, not only under \`${faultModel}\`.`,
+      why: 'A line with `under` accepts only what the faults of that model cause.',
+      help: `Fix the deployment, or accept the outcome in general: \`${acceptHead(outcome, deployment)} because "…"\`.`,
+    };
+  }
+  const others = findings
+    .flatMap((other) => (other.deployment === deployment ? (other.outcomes ?? []) : []))
+    .filter((other) => other !== outcome);
+  return {
+    ...finding,
+    message: `This \`accept\` isn't needed: no check finds that \`${deployment}\` ${predicate}${faultModel === null ? '' : ` under \`${faultModel}\``}.`,
+    why: 'If it stays, it will hide this outcome when a later change causes it.',
+    notes: others.length === 0 ? [] : [`The findings of \`${deployment}\` are about ${listed([...new Set(others)])}.`],
+    fixes: [{ title: 'Remove this `accept`', edits: [{ span, text: '' }] }],
+    tags: ['unnecessary'],
+  };
+}

@@ -1,0 +1,40 @@
+import type { Finding } from '../../src/base/finding.ts';
+import { outcomeNames, outcomes } from '../../src/base/outcomes.ts';
+import { contains } from '../../src/base/source.ts';
+import { applyAcceptances } from '../../src/pipeline/acceptances.ts';
+import type { CheckedSystem } from '../../src/pipeline/api.ts';
+
+/** Operators, calls, placeholders, and the phrases that dsys falls back on when it can't name a value. */
+const formula = /[<>=≤≥^{}]| [*+/] |\w\(|the value is|a value in a|requirement isn't met/;
+
+/** What is wrong with the headline of a violated requirement. */
+export function headlineProblems({ requirementKind, deployment, message, outcomes: happening }: Finding): string[] {
+  if (requirementKind === undefined) return [];
+  const states = happening?.every((outcome) => message.includes(outcomes[outcome].predicate) || / stops if | misses its /.test(message));
+  return [
+    ...(message.startsWith(`\`${deployment}\` on `) ? [] : [`doesn't lead with its deployment: ${message}`]),
+    ...(states ? [] : [`doesn't state its outcomes: ${message}`]),
+    ...(formula.test(message) ? [`shows a formula: ${message}`] : []),
+  ];
+}
+
+/**
+ * Tries every possible `accept` line on a system, one at a time. Returns each finding that a line hides although it is about
+ * another deployment, outcome or fault model, and each that it should hide but doesn't.
+ */
+export function wronglyHidden({ code, findings }: CheckedSystem): string[] {
+  const raw = findings.map(({ expected: _, ...finding }): Finding => ({ ...finding, severity: 'error' }));
+  const runs = code.runs.filter((run) => code.runs.every((other) => other === run || other.called !== run.called));
+  const models = [null, ...code.faultModels.map(({ name }) => name)];
+  const lines = runs.flatMap((run) => outcomeNames.flatMap((outcome) => models.map((faultModel) => ({ run, outcome, faultModel }))));
+  return lines.flatMap(({ run, outcome, faultModel }) => {
+    const acceptances = [{ outcome, deployment: run.called, faultModel, because: 'a test', span: run.span }];
+    const after = applyAcceptances({ ...code, acceptances }, raw);
+    return raw.flatMap(({ span, message, outcomes: happening }, index) => {
+      const isUnder = faultModel === null || message.includes(`(\`${faultModel}\`)`) || message.includes(`under \`${faultModel}\``);
+      const isMeant = contains(run.span, span) && happening?.join() === outcome && isUnder;
+      const isHidden = after[index]?.severity !== 'error';
+      return isHidden === isMeant ? [] : [`${outcome} of ${run.called} under ${faultModel} ${isHidden ? 'hides' : 'misses'}: ${message}`];
+    });
+  });
+}
