@@ -77,7 +77,7 @@ system S {
 
   test("a name in a sentence doesn't count as something that the requirement covers", () => {
     const text = `protocol P { requires safety n > 1 else unsafe "{wiped}"  durable x = 0  on start { x += 1 } }
-system S { node db[3]  faults F { crash 1 of db with (loses: all) }  run P on db }`;
+system S { node db[3]  faults F { crash 1 of db with (recovers: true, loses: all) }  run P on db }`;
     expect(check(text).map(({ message }) => message)).toContainEqual(expect.stringContaining('no requirement of `P` covers that'));
   });
 
@@ -101,12 +101,15 @@ describe('accepting', () => {
   requires safety available(atleast(n, members)) else lost_writes
   requires liveness available(majority(members))
   requires safety wiped == 0 else lost_writes, split_brain
+  durable starts = 0
+  on start { starts += 1 }
+  invariant Started { forall m in members: m.starts >= 0 }
 }
 system S {
   node a[3]
   node b[3]
   faults Two { crash 2 of a  crash 2 of b }
-  faults Disk { crash 1 of a with (loses: all) }
+  faults Disk { crash 1 of a with (recovers: true, loses: all) }
   run Store as carts on a
   run Store as orders on b
   ${lines.join('\n  ')}
