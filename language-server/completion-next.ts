@@ -42,7 +42,7 @@ const ofExpressions = /\.operator$|^(?:Primary|Carried|Lambda|Binding)\b/;
 
 /** Properties that name something new. */
 const declaring =
-  /^(?!Run\.|Workload\.|ScenarioCall\.|WorkloadCall\.|Primary\.|ZoneUse\.|Type\.|Argument\.|Attribute\.|Vary\.|SendWord\.|ImportedName\.)[A-Za-z]+\.(name|alias)$|^Run\.name$|^Workload\.name$/;
+  /^(?!Run\.|Workload\.|ScenarioCall\.|WorkloadCall\.|Primary\.|ZoneUse\.|OutcomeUse\.|Type\.|Argument\.|Attribute\.|Vary\.|SendWord\.|ImportedName\.)[A-Za-z]+\.(name|alias)$|^Run\.name$|^Workload\.name$/;
 
 const nodeParts = new Set([
   'Link.from',
