@@ -94,6 +94,8 @@ export interface Finding {
   readonly faultModel?: string;
   /** The kind of the violated requirement, if the finding is about one. */
   readonly requirementKind?: 'safety' | 'liveness';
+  /** Findings with the same text here stem from one mistake, and a report shows them as one. */
+  readonly sharedCause?: string;
   /** The file says that it is known, and perhaps why that is fine. */
   readonly expected?: { readonly because?: string };
   /** The computed numbers by the names that the message uses. */

@@ -40,7 +40,15 @@ export function analyzeSystem(code: SystemCode, system: System, expand: Expand, 
     isOpen = true;
   };
   const caveats: Caveat[] = [];
-  const checked = { code, system, trials: new Trials(system, expand, effort), effort, leaveOpen, shouldStop, ...reportingTo(caveats) };
+  const checked = {
+    code,
+    system,
+    trials: new Trials(system, expand, effort, shouldStop),
+    effort,
+    leaveOpen,
+    shouldStop,
+    ...reportingTo(caveats),
+  };
   const findings = systemFindings(checked);
   const requirements = rememberedRequirements(checked, circumstances);
   const leftOpen = isOpen || checked.trials.leftOpen || requirements.leftOpen;

@@ -52,7 +52,7 @@ export const requirementChecks: readonly SystemCheck[] = [
 ];
 
 const otherChecks: readonly SystemCheck[] = [
-  ({ code, system }) => structuralFindings(system, !hasLeftOutCalls(code, system)),
+  ({ code, system, trials }) => structuralFindings(system, !hasLeftOutCalls(code, system), (tried) => trials.harm.isHarmless(tried)),
   // One line a family, so that registrations do not meet.
   nodesOfZones,
   capacityFindings,

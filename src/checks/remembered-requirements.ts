@@ -9,6 +9,7 @@ import type { SystemAnalysis } from './analyze.ts';
 import { AnchoredMemo } from './anchored-memo.ts';
 import { reportingTo } from './caveats.ts';
 import { requirementChecks, type SystemUnderCheck, systemFindings } from './checks.ts';
+import { goalsOf } from './mends/goals.ts';
 import { requirementFindings } from './requirements.ts';
 import { usesSignatures } from './signatures.ts';
 
@@ -45,7 +46,9 @@ export function rememberedRequirements(checked: SystemUnderCheck, circumstances:
   const load = code.protocols.some((protocol) => asksForLoad(evaluated(protocol), protocol, system)) ? loadContent(checked) : '';
   // Only under this timing do signatures allow for fewer members.
   const signing = system.timing.model === 'synchronous' ? code.protocols.map(usesSignatures) : '';
-  const besides = `${circumstances}|${awaited.join('|')}|${signing}|${load}`;
+  // Fixes leave goals alone, and what is a goal depends on what the handlers read.
+  const goals = code.protocols.map((protocol) => [...goalsOf(protocol)]).join('|');
+  const besides = `${circumstances}|${goals}|${awaited.join('|')}|${signing}|${load}`;
   const known = answers.get(`${code.uri} ${code.name}`, bare, besides, compute);
   return known.hasTriedLoad && !isNew ? compute() : known;
 }

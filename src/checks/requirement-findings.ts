@@ -3,6 +3,7 @@ import { outcomes, predicateOf } from '../base/outcomes.ts';
 import { formatDuration, listed } from '../base/units.ts';
 import { silentNodes } from '../facts/answering.ts';
 import type { Facts } from '../facts/facts.ts';
+import { mentioned } from '../facts/mentions.ts';
 import type { Requirement } from '../model/code.ts';
 import { conjuncts } from '../model/conjuncts.ts';
 import { nodeNames, zoneNames } from '../model/node-names.ts';
@@ -18,7 +19,17 @@ import { asWritten, withNumbers } from './print.ts';
 import { reportedNumbers } from './reported-numbers.ts';
 import { haveWeights, headlineOf } from './requirement-headline.ts';
 import { slowestNotes } from './timing/slowest-note.ts';
-import { capitalised, consequence, deploymentName, faultNote, faultPhrase, joined, onOneLine, quorumExample } from './words.ts';
+import {
+  capitalised,
+  consequence,
+  deploymentName,
+  faultNote,
+  faultPhrase,
+  joined,
+  noDelayLimit,
+  onOneLine,
+  quorumExample,
+} from './words.ts';
 
 /** The finding of a requirement that does not hold, without its mends. */
 export function failureFinding(requirement: Requirement, failure: Failure, facts: Facts): Finding {
@@ -47,6 +58,7 @@ export function failureFinding(requirement: Requirement, failure: Failure, facts
     why: reason === null ? (theory(code, failure, facts).why ?? meaning) : sentence(reason),
     help: helpOf(requirement, failure, facts),
     source: sourceOf(code, failure, facts),
+    ...(failure.cause.kind === 'no-delay' ? { sharedCause: noDelayLimit(system) } : {}),
     notes,
     labels: labelsOf(requirement, failure, facts),
     witness: witnessOf(failure, faults, facts),
@@ -93,8 +105,9 @@ function helpOf(requirement: Requirement, { cause, part, used }: Failure, facts:
     case 'intersect':
       return 'Use larger quorums: any two must share more members than can be Byzantine.';
     case 'available':
-      if (cause.loss.how === 'partition') return 'Say when the partition heals: `partition with (heals: 30s)`.';
-      if (cause.loss.how === 'apart') return "Add links, so that a few faults can't cut the members off from each other.";
+      if (cause.loss.how === 'partition')
+        return 'Choose quorums so that one side of every split keeps one, such as majorities of an odd number of members.';
+      if (cause.loss.how === 'apart') return "Add links or relays, so that a few faults can't cut the members off from each other.";
       if (needsAll(cause.quorum, facts)) {
         return `\`${cause.quorum}\` needs all its nodes, however many there are. Use another protocol, or accept it: ${acceptHelp(requirement, facts)}.`;
       }
@@ -104,18 +117,22 @@ function helpOf(requirement: Requirement, { cause, part, used }: Failure, facts:
       if (cause.isWeighted && haveWeights(cause.nodes, facts)) {
         return 'Share the weight among more members, or more evenly, so that less of it can fail at once.';
       }
-      return 'Add members that fail independently, or use smaller quorums that still overlap.';
+      return 'Add members that fail independently, or spread them over more failure domains.';
     case 'no-quorum':
       return formlessHelp;
     case 'told':
       return cause.told.help;
     case 'no-delay':
-      return 'State a limit: `timing partially_synchronous(delay: …, gst: …)`.';
+      return facts.system.timing.span === null
+        ? 'State the limit that your network keeps: `timing partially_synchronous(delay: …, gst: …)`.'
+        : "No timeout is long enough for an asynchronous network. Use a protocol that doesn't rely on timeouts.";
     case 'cut-off':
       return 'Add links until every member can reach every other.';
     case 'numbers': {
       if (namesNetwork(used)) return 'Add links between the members.';
-      if (used.has('slow_utilisation')) return 'Lower the load: fewer calls, or less `cpu` for each message. Then a slow member keeps up.';
+      if (used.has('slow_utilisation')) return 'Use faster nodes (less `cpu` for each message), so that a slow member keeps up.';
+      if (mentioned(part, 'intrinsic').has('availability'))
+        return 'Add members in zones that fail independently, or repair nodes faster (`mttr`).';
       const text = clauseText(requirement, part);
       if (text === 'byzantine == 0') return trustHelp;
       if (text === 'drift == 0') {
@@ -334,7 +351,8 @@ export function notEvaluatedFinding(requirement: Requirement, error: { message: 
 /** What to say of a quorum system that has no quorum. */
 export const formlessWhy =
   'Without a quorum, nothing can ever be decided. Requirements about overlapping quorums are then true, but mean nothing.';
-export const formlessHelp = 'Lower a threshold, or add nodes to the quorum system.';
+export const formlessHelp =
+  'Add nodes to the quorum system, or correct its threshold. A lower threshold takes fewer nodes to make a decision.';
 
 /** "`b[0]` and `b[1]` don't run `P`" */
 function silentWords(silent: readonly number[], { system, deployment }: Facts): string {

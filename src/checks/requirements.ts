@@ -1,16 +1,17 @@
 import type { Finding } from '../base/finding.ts';
-import { Facts, type FactsOptions } from '../facts/facts.ts';
-import { asksForFlow, mentioned } from '../facts/mentions.ts';
+import { Facts } from '../facts/facts.ts';
+import { asksForFlow, mentioned, parametersOf } from '../facts/mentions.ts';
 import type { Requirement } from '../model/code.ts';
-import { isMet } from '../model/quorum-values.ts';
-import type { Deployment, FaultModel, System } from '../model/system.ts';
+import type { FaultModel, System } from '../model/system.ts';
+import { equalValues } from '../model/value-operations.ts';
 import { Cancelled } from '../theory/work.ts';
 import type { SystemAnalysis } from './analyze.ts';
 import { type Failure, spentBudgets } from './breaking-faults.ts';
 import type { SystemUnderCheck } from './checks.ts';
 import { evaluateRequirement } from './evaluate-requirement.ts';
-import { quorumsOf, quorumsThatCannotForm } from './formless.ts';
-import { type Broken, requirementDirections } from './mends/mends.ts';
+import { quorumsThatCannotForm } from './formless.ts';
+import { type Broken, requirementDirections } from './mends/directions.ts';
+import { type HarmCheck, modelsOf } from './mends/harm.ts';
 import { sidesApart } from './network/network-notes.ts';
 import { failureFinding, noQuorumFinding, notEvaluatedFinding, trustHelp, undecidedFinding } from './requirement-findings.ts';
 import { makeCard, ResilienceCards } from './resilience.ts';
@@ -20,19 +21,13 @@ import { makeCard, ResilienceCards } from './resilience.ts';
  * says what breaks each that does not hold, with the smallest changes that mend it.
  */
 export function requirementFindings(checked: SystemUnderCheck): Pick<SystemAnalysis, 'findings' | 'cards'> {
-  const { code, system, trials, shouldStop } = checked;
+  const { code, system, trials } = checked;
   const findings: Finding[] = [];
   const cards = new ResilienceCards();
-  const valueless = new Set<string>();
   try {
-    const failures = evaluateAll(checked, findings, cards, valueless);
-    const known: Known = { failed: new Set(failures.flatMap((failure) => failure.keys)), valueless, met: quorumsMetByNobody(system) };
-    const looked = new Map<System, Tried>();
-    const mends = (tried: System, failure: Failed): boolean => {
-      const look = looked.get(tried) ?? new Tried(tried, known, { limit: trialLimit, shouldStop });
-      looked.set(tried, look);
-      return look.mends(failure);
-    };
+    const failures = evaluateAll(checked, findings, cards);
+    const mends = (tried: System, failure: Failed): boolean =>
+      failure.formless === null ? holds(tried, failure, trials.harm) : forms(tried, failure, trials.harm);
     const isPutOff = trials.putsOff(failures.length);
     const costly = new Set(failures.filter(({ broken }) => !isPutOff && isCostly(system, broken)));
     // Those come last, so that they take no work from the others.
@@ -51,9 +46,13 @@ export function requirementFindings(checked: SystemUnderCheck): Pick<SystemAnaly
         continue;
       }
       if (isPutOff) continue;
+      // A fix for liveness leaves the settings of a violated safety requirement alone, unless it restores that safety too.
+      const unsafe = failures.filter((other) => isSafety(system, other));
       const fixes = trials.find(
         requirementDirections(code, system, broken),
-        (tried) => mends(tried, failure),
+        (tried) =>
+          mends(tried, failure) &&
+          (isSafety(system, failure) || unsafe.every((other) => mends(tried, other) || !isRetuned(system, tried, other))),
         work,
         (tried) => beside.filter((other) => mends(tried, other)).length,
         beside.length,
@@ -74,15 +73,6 @@ function isCostly(system: System, { deployment, requirement }: Broken): boolean 
   return protocol !== undefined && requirement !== null && asksForFlow(protocol.requirements[requirement], protocol, system);
 }
 
-/** What is wrong with the system before any change, by keys. */
-interface Known {
-  readonly failed: ReadonlySet<string>;
-  /** Requirements without a value. */
-  readonly valueless: ReadonlySet<string>;
-  /** Quorum systems of which the empty set is a quorum. */
-  readonly met: ReadonlySet<string>;
-}
-
 interface Failed {
   /** What fails because of it: see `keyOf` and `noQuorumKey`. */
   readonly keys: string[];
@@ -92,8 +82,7 @@ interface Failed {
   readonly formless: string | null;
 }
 
-/** @param valueless filled with the keys of the requirements that have no value. */
-function evaluateAll(checked: SystemUnderCheck, findings: Finding[], cards: ResilienceCards, valueless: Set<string>): Failed[] {
+function evaluateAll(checked: SystemUnderCheck, findings: Finding[], cards: ResilienceCards): Failed[] {
   const { system, effort, shouldStop } = checked;
   const failures: Failed[] = [];
   const reported = new Set<string>();
@@ -134,7 +123,6 @@ function evaluateAll(checked: SystemUnderCheck, findings: Finding[], cards: Resi
         const key = keyOf(deployment.index, model, index);
         if (outcome.holds === 'undecided') findings.push(undecidedFinding(requirement, outcome.reason, facts));
         else if (outcome.holds === 'unknown') {
-          valueless.add(key);
           if (outcome.error !== null)
             report(notEvaluatedFinding(requirement, outcome.error, facts), `no value ${deployment.index} ${index}`);
         } else if (outcome.cause.kind === 'no-quorum') {
@@ -160,27 +148,12 @@ function evaluateAll(checked: SystemUnderCheck, findings: Finding[], cards: Resi
   return failures;
 }
 
-function modelsOf(system: System): readonly (FaultModel | null)[] {
-  return system.faultModels.length > 0 ? system.faultModels : [null];
-}
-
 function keyOf(deployment: number, model: FaultModel | null, requirement: number): string {
   return `${deployment}/${model?.name ?? ''}/${requirement}`;
 }
 
 function noQuorumKey(deployment: number, name: string): string {
   return `no quorum ${deployment} ${name}`;
-}
-
-/** Those of which the empty set is one. */
-function quorumsMetByNobody(system: System): ReadonlySet<string> {
-  return new Set(
-    system.deployments.flatMap((deployment) =>
-      quorumsOf(deployment)
-        .filter((quorum) => isMet(quorum.system, () => false))
-        .map(({ name }) => `${deployment.index} ${name}`),
-    ),
-  );
 }
 
 function brokenOf(facts: Facts, outcome: Failure, requirement: number): Broken {
@@ -204,81 +177,46 @@ function dependsOnZones({ system, deployment }: Facts, requirement: number): boo
   return mentioned(condition, 'intrinsic').has('availability') && system.zones.some((zone) => zone.availability !== null);
 }
 
-/** Steps for one question about a tried system: a mend that is hard to check is not offered. */
-const trialLimit = 500_000;
+/** Whether the requirement holds in a tried system, under every fault model that it failed under. */
+function holds(tried: System, { broken, keys }: Failed, harm: HarmCheck): boolean {
+  const { requirement } = broken;
+  const deployment = tried.deployments[broken.deployment.index];
+  if (deployment === undefined || requirement === null) return false;
+  const wanted = requirementOf(tried, deployment.index, requirement);
+  const models = modelsOf(tried).filter((model) => keys.includes(keyOf(deployment.index, model, requirement)));
+  return (
+    wanted !== undefined &&
+    models.length > 0 &&
+    models.every((model) => evaluateRequirement(wanted, harm.factsOf(tried, deployment, model)).holds === true)
+  );
+}
 
-/** A tried system, looked at once for all the failures that it might mend. */
-class Tried {
-  private readonly facts = new Map<string, Facts>();
-  private harmless: boolean | undefined;
-
-  constructor(
-    private readonly system: System,
-    private readonly known: Known,
-    private readonly options: FactsOptions,
-  ) {}
-
-  /** Whether the requirement holds here, or the quorum forms, and nothing fails that did not fail before. */
-  mends(failure: Failed): boolean {
-    if (!(failure.formless === null ? this.holds(failure) : this.forms(failure))) return false;
-    this.harmless ??= this.breaksNothing();
-    return this.harmless;
-  }
-
-  private holds({ broken, keys }: Failed): boolean {
-    const { requirement } = broken;
-    const deployment = this.system.deployments[broken.deployment.index];
-    if (deployment === undefined || requirement === null) return false;
-    const wanted = requirementOf(this.system, deployment.index, requirement);
-    const models = modelsOf(this.system).filter((model) => keys.includes(keyOf(deployment.index, model, requirement)));
-    return (
-      wanted !== undefined &&
-      models.length > 0 &&
-      models.every((model) => evaluateRequirement(wanted, this.factsOf(deployment, model)).holds === true)
+/** Whether the quorum system has quorums in a tried system, and what failed because it had none holds. */
+function forms(tried: System, { broken, formless, keys }: Failed, harm: HarmCheck): boolean {
+  const deployment = tried.deployments[broken.deployment.index];
+  if (deployment === undefined) return false;
+  const requirements = tried.protocols[deployment.protocol]?.requirements ?? [];
+  return modelsOf(tried).every((model) => {
+    const facts = harm.factsOf(tried, deployment, model);
+    if (quorumsThatCannotForm(facts).some((name) => name === formless)) return false;
+    return requirements.every(
+      (requirement, index) =>
+        !keys.includes(keyOf(deployment.index, model, index)) || evaluateRequirement(requirement, facts).holds === true,
     );
-  }
+  });
+}
 
-  /** Whether the quorum system has quorums here, and what failed because it had none holds. */
-  private forms({ broken, formless, keys }: Failed): boolean {
-    const deployment = this.system.deployments[broken.deployment.index];
-    if (deployment === undefined) return false;
-    const requirements = this.system.protocols[deployment.protocol]?.requirements ?? [];
-    return modelsOf(this.system).every((model) => {
-      const facts = this.factsOf(deployment, model);
-      if (quorumsThatCannotForm(facts).some((name) => name === formless)) return false;
-      return requirements.every(
-        (requirement, index) =>
-          !keys.includes(keyOf(deployment.index, model, index)) || evaluateRequirement(requirement, facts).holds === true,
-      );
-    });
-  }
+function isSafety(system: System, { broken }: Failed): boolean {
+  return requirementOf(system, broken.deployment.index, broken.requirement ?? -1)?.kind === 'safety';
+}
 
-  private breaksNothing(): boolean {
-    const { system, known } = this;
-    // Whoever waits for nobody decides alone: no quorum is the better for it.
-    if ([...quorumsMetByNobody(system)].some((key) => !known.met.has(key))) return false;
-    return system.deployments.every((deployment) =>
-      modelsOf(system).every((model) => {
-        const facts = this.factsOf(deployment, model);
-        // That quorums which cannot form intersect is no mend.
-        if (quorumsThatCannotForm(facts).some((name) => !known.failed.has(noQuorumKey(deployment.index, name)))) return false;
-        const requirements = system.protocols[deployment.protocol]?.requirements ?? [];
-        return requirements.every((requirement, index) => {
-          const key = keyOf(deployment.index, model, index);
-          if (known.failed.has(key)) return true;
-          const { holds } = evaluateRequirement(requirement, facts);
-          return holds === true || (holds === 'unknown' && known.valueless.has(key));
-        });
-      }),
-    );
-  }
-
-  private factsOf(deployment: Deployment, model: FaultModel | null): Facts {
-    const key = `${deployment.index}/${model?.name ?? ''}`;
-    const facts = this.facts.get(key) ?? new Facts(this.system, deployment, model, this.options);
-    this.facts.set(key, facts);
-    return facts;
-  }
+/** Whether a tried system has the same nodes, but another value for a parameter on which the failed requirement depends. */
+function isRetuned(system: System, tried: System, { broken: { deployment, requirement } }: Failed): boolean {
+  const protocol = system.protocols[deployment.protocol];
+  if (protocol === undefined || requirement === null || tried.nodes.length !== system.nodes.length) return false;
+  const parameters = parametersOf(protocol, requirement);
+  const changed = tried.deployments[deployment.index]?.arguments ?? [];
+  return deployment.arguments.some(({ name, value }, index) => parameters.has(name) && !equalValues(value, changed[index]?.value ?? value));
 }
 
 function requirementOf(system: System, deployment: number, index: number): Requirement | undefined {

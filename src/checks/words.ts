@@ -106,3 +106,8 @@ export function joined(parts: readonly string[]): string {
 export function finiteOnes(numbers: Readonly<Record<string, number>>): Record<string, number> {
   return Object.fromEntries(Object.entries(numbers).filter(([, value]) => Number.isFinite(value)));
 }
+
+/** The `sharedCause` of all findings that follow from a system having no limit on message delay. */
+export function noDelayLimit({ name }: System): string {
+  return `no delay limit in ${name}`;
+}

@@ -23,6 +23,7 @@ import { applyAcceptances } from './acceptances.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { applyExpectedFindings, applyExpectedInComments, loweredBy, withSeverities } from './expected-findings.ts';
 import { parked } from './parked.ts';
+import { withSharedCausesOnce } from './shared-causes.ts';
 
 export interface CheckOptions {
   /** Constants replaced by name (`--set`). */
@@ -108,7 +109,7 @@ export function reportOf(
   const said = new Set(ofSystems.flatMap(({ code, labels = [] }) => labels.map(({ span }) => `${code} ${spanKey(span)}`)));
   const found = [...ownFindings.filter(({ code, span }) => !said.has(`${code} ${spanKey(span)}`)), ...ofSystems];
   const unconfigured = applyExpectedInComments(uri, text, found);
-  const findings = sortByPlace(withSeverities(unconfigured, severities));
+  const findings = withSharedCausesOnce(sortByPlace(withSeverities(unconfigured, severities)));
   return { uri, text, findings, ownFindings, lowered: loweredBy(unconfigured, severities), systems };
 }
 

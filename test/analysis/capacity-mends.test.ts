@@ -27,9 +27,9 @@ const serve = 'protocol Serve { operation Ask on op: Ask { reply } }';
 describe('mends of an overload', () => {
   const cases: readonly { readonly name: string; readonly code: string; readonly text: string; readonly titles: readonly string[] }[] = [
     {
-      name: 'a lower rate or more servers',
+      name: 'more servers, and never a lower rate',
       code: 'DS3601',
-      titles: ['Raise `server` from 2 to 3 nodes', 'Lower the rate of `Ask` from 100/s to 66/s per client'],
+      titles: ['Raise `server` from 2 to 3 nodes'],
       text: `${serve} system S {
         node server[2] (cpu: 8ms)
         node client[3]
@@ -38,9 +38,9 @@ describe('mends of an overload', () => {
       }`,
     },
     {
-      name: 'a lower rate where a leader does the work',
+      name: 'nothing where a leader does the work',
       code: 'DS3601',
-      titles: ['Lower the rate of `Submit` from 60/s to 41/s per client'],
+      titles: [],
       text: `import Raft from "dsys/consensus/raft"
       system S {
         node replica[5] (cpu: 1ms)
@@ -53,7 +53,7 @@ describe('mends of an overload', () => {
     {
       name: 'no more nodes in the zone that fails, though then more calls are lost',
       code: 'DS3602',
-      titles: ['Raise `server` from 4 to 6 nodes', 'Lower the rate of `Ask` from 250/s to 180/s per client'],
+      titles: ['Raise `server` from 4 to 6 nodes'],
       text: `${serve} system S {
         zone a zone b
         node server[4] in [a, b] (cpu: 10ms)
@@ -66,7 +66,7 @@ describe('mends of an overload', () => {
     {
       name: 'enough after the loss of a zone',
       code: 'DS3602',
-      titles: ['Raise `server` from 3 to 4 nodes', 'Lower the rate of `Ask` from 240/s to 160/s per client'],
+      titles: ['Raise `server` from 3 to 4 nodes'],
       text: `${serve} system S {
         zone a zone b zone c
         node server[3] in [a, b, c] (cpu: 10ms)
@@ -88,7 +88,7 @@ describe('mends of an overload', () => {
     });
   }
 
-  it('are not offered where the rate is a constant of the file and nothing else helps', () => {
+  it('are not offered for a single server', () => {
     const text = `${serve} const load = 400/s
       system S {
         node server (cpu: 8ms)
@@ -100,7 +100,7 @@ describe('mends of an overload', () => {
     expect(finding?.code).toBe('DS3601');
     expect(finding?.fixes).toEqual([]);
     expect(finding?.help).toBe(
-      'Lower the rate, or spread the calls over more nodes. Or serve messages faster: a mean `cpu` of 2ms would lower the load to 80%.',
+      'Spread the calls over more nodes. Or serve messages faster: a mean `cpu` of 2ms would lower the load to 80%.',
     );
   });
 
@@ -116,7 +116,7 @@ describe('mends of an overload', () => {
         run Replicate on replica
       }`;
     const titles = (crashes: number) => findingsOf(text.replace('CRASHES', `${crashes}`))[0]?.fixes?.map(({ title }) => title);
-    expect(titles(2)).toEqual(['Lower `replica` from 15 to 10 nodes']);
+    expect(titles(2)).toEqual(['Lower `replica` from 15 to 10 nodes, at the cost of less redundancy']);
     // Eleven are needed to bear five crashes, and ten do most.
     expect(titles(5)).toEqual([]);
   });

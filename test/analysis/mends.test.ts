@@ -61,7 +61,7 @@ system S {
   timing partially_synchronous(delay: 125ms)
   run Elect on voter
 }`,
-    offers: ['Set `patience` to 1s..2s'],
+    offers: ['Set `patience` to 1s..2s, at the cost of a slower reaction to failures'],
   },
   'members whose weights are listed one by one': {
     text: `protocol Chain {
@@ -95,7 +95,7 @@ system S {
   faults F { byzantine 1 of voter }
   run Given(decision: Three) on voter
 }`,
-    offers: ['Raise the threshold of `Three` from 3 to 4'],
+    offers: ['Raise the threshold of `Three` from 3 to 4, at the cost of waiting for 4 nodes instead of 3'],
   },
   'a threshold in an argument of the run': {
     text: `${given}
@@ -104,7 +104,9 @@ system S {
   faults F { crash 1 of voter }
   run Given(decision: atleast(4, voter)) on voter
 }`,
-    offers: ['Lower the threshold of `decision` from 4 to 3'],
+    offers: [
+      'Lower the threshold of `decision` from 4 to 3, at the cost of a higher risk of losing data (a quorum is 3 nodes instead of 4)',
+    ],
   },
   'a switch of the protocol': {
     text: `protocol Copy(waits: Bool = false) {
@@ -201,7 +203,7 @@ system S {
   faults F { crash 2 of replica }
   run Store on replica
 }`,
-    offers: ['Change `size` from 3 to 5'],
+    offers: ['Change `size` from 3 to 5, at the cost of 2 more nodes'],
   },
   'too few nodes, by a number': {
     text: `${store}
@@ -222,7 +224,7 @@ system S {
   faults F { byzantine 1 of replica }
   run Store(votes: 3) on replica
 }`,
-    offers: ['Set `votes` to 4'],
+    offers: ['Set `votes` to 4, at the cost of waiting for 4 nodes instead of 3'],
   },
   'a share: what is left of a lease after a long pause': {
     text: `protocol Lease(lease: Duration = 15s, margin: Real = 0.3, renewal: Duration = 2s, risk: Real = 0.1%) {
@@ -235,15 +237,18 @@ system S {
   faults F { timing 1 of member with (pause: 10s) }
   run Lease on member
 }`,
-    offers: ['Set `margin` to 0.7', 'Set `lease` to 45s'],
+    offers: ['Set `margin` to 0.7', 'Set `lease` to 45s, at the cost of a slower reaction to failures'],
   },
   'a lease that is shorter than the pause': {
     text: shortLease('Lease'),
-    offers: ['Set `lease` to 1min and `margin` to 0.5', 'Set `lease` to 5min'],
+    offers: [
+      'Set `lease` to 1min and `margin` to 0.5, at the cost of a slower reaction to failures',
+      'Set `lease` to 5min, at the cost of a slower reaction to failures',
+    ],
   },
   'the same, one of its arguments written': {
     text: shortLease('Lease(margin: 0.2)'),
-    offers: ['Set `lease` to 1min and `margin` to 0.5'],
+    offers: ['Set `lease` to 1min and `margin` to 0.5, at the cost of a slower reaction to failures'],
   },
   'a time-out that is too short, its argument not written': {
     text: `${store}
@@ -252,7 +257,7 @@ system S {
   timing partially_synchronous(delay: 200ms, gst: 1s)
   run Store on replica
 }`,
-    offers: ['Set `patience` to 500ms'],
+    offers: ['Set `patience` to 500ms, at the cost of a slower reaction to failures'],
   },
   'a time-out that is too short, beside another argument': {
     text: `${store}
@@ -261,16 +266,7 @@ system S {
   timing partially_synchronous(delay: 60ms, gst: 1s)
   run Store(votes: 2) on replica
 }`,
-    offers: ['Set `patience` to 200ms'],
-  },
-  'no bound on delay': {
-    text: `${store}
-system S {
-  node replica[3]
-  timing asynchronous
-  run Store on replica
-}`,
-    offers: ['Assume that after 1s messages take at most 20ms: `timing partially_synchronous(delay: 20ms, gst: 1s)`'],
+    offers: ['Set `patience` to 200ms, at the cost of a slower reaction to failures'],
   },
   'no timing at all': {
     text: `${store}
@@ -289,7 +285,7 @@ system S {
   run Store(votes: 2, patience: 150ms) on replica
 }`,
     offers: [
-      'Set `patience` to 450ms, and assume that after 1s messages take at most 150ms: `timing partially_synchronous(delay: 150ms, gst: 1s)`',
+      'Set `patience` to 450ms, and assume that after 1s messages take at most 150ms: `timing partially_synchronous(delay: 150ms, gst: 1s)`, at the cost of a slower reaction to failures',
     ],
   },
   'voting power that is shared out unevenly, and two zones': {
@@ -328,7 +324,7 @@ system S {
   faults F { partition }
   run Store on replica
 }`,
-    offers: ['Raise `replica` from 4 to 5 nodes', 'Let the partition heal after 30s'],
+    offers: ['Raise `replica` from 4 to 5 nodes'],
   },
 };
 
@@ -369,7 +365,9 @@ system S {
   faults F { crash 1 of voter }
   run Given(decision: atleast(3, voter)) on voter
 }`);
-    expect(offered).toContain('Lower the threshold of `decision` from 3 to 2');
+    expect(offered).toContain(
+      'Lower the threshold of `decision` from 3 to 2, at the cost of a higher risk of losing data (a quorum is 2 nodes instead of 3)',
+    );
     expect(offered.filter((title) => title.startsWith('Raise `voter`'))).toEqual([]);
   });
 
@@ -444,10 +442,10 @@ system S {
   faults F { timing 1 of member with (pause: 2s) }
   run Lease on member
 }`);
-    expect(offered).toEqual(['Set `margin` to 0.15', 'Set `lease` to 30s']);
+    expect(offered).toEqual(['Set `margin` to 0.15', 'Set `lease` to 30s, at the cost of a slower reaction to failures']);
   });
 
-  it('a share stays one: no argument below 1 is offered beyond it', () => {
+  it('an accepted risk is not raised', () => {
     const text = (risk: string): string => `protocol Draw(risk: Real = 50%) {
   requires safety 0.99 <= risk
 }
@@ -457,7 +455,7 @@ system S {
   run Draw(risk: ${risk}) on voter
 }`;
     expect(titles(text('30%')).filter((title) => title.includes('risk'))).toEqual([]);
-    expect(titles(text('0')).filter((title) => title.includes('risk'))).toEqual(['Set `risk` to 1']);
+    expect(titles(text('0')).filter((title) => title.includes('risk'))).toEqual([]);
   });
 });
 
@@ -478,8 +476,8 @@ system S {
   const titles = check(text).map(({ fixes }) => fixes?.map(({ title }) => title));
   const zone = 'Add zone `c`, raise `db` to 3 nodes and spread them evenly over `a`, `b` and `c`';
   expect(titles).toEqual([
-    [zone, 'Set `copies` to 1'],
-    [zone, 'Set `votes` to 1'],
+    [zone, 'Set `copies` to 1, at the cost of a higher risk of losing data (a quorum is 1 node instead of 2)'],
+    [zone, 'Set `votes` to 1, at the cost of a higher risk of losing data (a quorum is 1 node instead of 2)'],
   ]);
 });
 

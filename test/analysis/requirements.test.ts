@@ -193,7 +193,7 @@ describe('other ways to fail', () => {
       shared: [],
       byzantine: [],
     });
-    expect(findings[0]?.fixes?.map((fix) => fix.title)).toEqual(['Set `votes` to 4']);
+    expect(findings[0]?.fixes?.map((fix) => fix.title)).toEqual(['Set `votes` to 4, at the cost of waiting for 4 nodes instead of 3']);
   });
 
   it('needs a limit on message delay for a timeout', () => {
@@ -219,7 +219,10 @@ describe('other ways to fail', () => {
     const slow = analyze({ ...code, timing: partiallySynchronous(200) }).findings[0];
     expect(slow?.code).toBe('DS3006');
     expect(slow?.notes?.[0]).toContain('is false (2 * 200ms < 150ms)');
-    expect(slow?.fixes?.[0]).toMatchObject({ title: 'Set `patience` to 450ms', preferred: true });
+    expect(slow?.fixes?.[0]).toMatchObject({
+      title: 'Set `patience` to 450ms, at the cost of a slower reaction to failures',
+      preferred: true,
+    });
     expect(slow?.fixes?.[0]?.edits[0]?.text).toBe('(patience: 450ms)');
   });
 

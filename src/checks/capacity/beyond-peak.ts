@@ -53,7 +53,7 @@ function* smaller(group: NodeGroup): Generator<Candidate> {
       title: `Lower \`${group.name}\` from ${group.size} to ${counted(size, 'node')}`,
       edits: [{ span: sizeSpan, text: String(size) }],
       cost: group.size - size,
-      weakens: true,
+      isTradeOff: true,
       key: `size ${group.name} ${size}`,
       overrides: { groupSizes: { [group.name]: size } },
     };

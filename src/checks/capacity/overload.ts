@@ -7,8 +7,8 @@ import { nodeNames } from '../../model/node-names.ts';
 import type { FaultModel, System } from '../../model/system.ts';
 import { timeBetweenBursts } from '../../theory/probability/queueing.ts';
 import type { SystemUnderCheck } from '../checks.ts';
+import { sizeMends } from '../mends/mend-candidates.ts';
 import { faultNote, faultPhrase, finiteOnes } from '../words.ts';
-import { loadDirections } from './lower-rates.ts';
 import { mayOverload } from './may-overload.ts';
 import { unknownLoads } from './unknown-load.ts';
 import { arithmetic, callName, heaviest, nodeName, percent } from './words.ts';
@@ -73,7 +73,7 @@ function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[]
     if (worst === undefined || place === null) return [];
     const certain = worst.certain() >= 1;
     const share = certain ? worst.certain() : worst.utilisation;
-    const fixes = mendsOf(checked, load.calls[cause], worst.utilisation, (tried) => isStable(tried, checked));
+    const fixes = mendsOf(checked, load.calls[cause], (tried) => isStable(tried, checked));
     return {
       code: 'DS3601',
       severity: certain ? 'error' : 'warning',
@@ -110,7 +110,7 @@ function overloadedAfter(
     if (worst === undefined || place === null) return [];
     if (known.some(({ code, span }) => code === 'DS3602' && span.start === place.span.start)) return [];
     const now = before.nodes.find(({ node }) => node === worst.node)?.utilisation ?? 0;
-    const fixes = mendsOf(checked, left.calls[cause], worst.utilisation, (tried) => isStable(tried, checked, model.name));
+    const fixes = mendsOf(checked, left.calls[cause], (tried) => isStable(tried, checked, model.name));
     const { crashed, byzantine, omitting, outages } = outage.faults;
     return {
       code: 'DS3602',
@@ -166,7 +166,7 @@ function saturatedLines(
       message: `The link ${link} is overloaded${when}: it gets about ${percent(line.utilisation)} of what it can carry${then}.`,
       why: `${lineArithmetic(line, load)}. The link carries ${formatBandwidth(line.bandwidth)}, one message at a time.`,
       source: queueSource,
-      help: `Give the link more than ${formatBandwidth(Math.ceil(line.utilisation * line.bandwidth))}, send less, or lower the rate.`,
+      help: `Give the link more than ${formatBandwidth(Math.ceil(line.utilisation * line.bandwidth))}, or send less for each call.`,
       notes: [...(others > 0 ? [`${others} more ${others === 1 ? 'link is' : 'links are'} overloaded too.`] : []), assumptions],
       labels: after ? [...place.labels, { span: after.model.nameSpan, message: 'allows these faults' }] : place.labels,
       witness: { kind: 'nodes', nodes: nodeNames(system, [line.from, line.to]) },
@@ -289,9 +289,13 @@ function optional(note: string | null): string[] {
   return note === null ? [] : [note];
 }
 
-function mendsOf(checked: SystemUnderCheck, call: CallLoad | undefined, excess: number, mends: (tried: System) => boolean): readonly Fix[] {
+/** More nodes to share the calls. A lower rate is no fix: the load is what the system is meant to carry. */
+function mendsOf(checked: SystemUnderCheck, call: CallLoad | undefined, mends: (tried: System) => boolean): readonly Fix[] {
   if (call === undefined) return [];
-  return checked.trials.find(loadDirections(checked.code, checked.system, call.call, excess), mends);
+  const directions = checked.system.groups
+    .filter(({ first, size }) => call.call.targets.some((target) => target >= first && target < first + size))
+    .map((group) => ({ candidates: [...sizeMends(group)].filter(({ cost }) => [1, 2, 4, 8, 16].includes(cost)), monotone: true }));
+  return checked.trials.find(directions, mends);
 }
 
 /** Whether no node has more work than it can do, without faults or, with a model's name, after its worst. */
@@ -312,5 +316,5 @@ function helpOf(fixes: readonly Fix[], worst: NodeLoad, call: CallLoad | null): 
     : 'Or give `cpu` a finite mean.';
   const [first] = fixes;
   if (first !== undefined) return `${first.title}. ${faster}`;
-  return `${call === null ? 'Send less' : 'Lower the rate, or spread the calls over more nodes'}. ${faster}`;
+  return `${call === null ? 'Send less' : 'Spread the calls over more nodes'}. ${faster}`;
 }

@@ -8,7 +8,7 @@ import { draws, expressionsOf, walkExpression, walkStatements } from '../../mode
 import { type FaultSet, unresponsive } from '../../theory/quorums/fault-sets.ts';
 import type { SystemUnderCheck } from '../checks.ts';
 import { timingMends } from '../mends/timing-mends.ts';
-import { deploymentName, faultPhrase } from '../words.ts';
+import { deploymentName, faultPhrase, noDelayLimit } from '../words.ts';
 import { type Asking, ifDecided, lastingFacts, requirementsHold } from './lasting-faults.ts';
 
 /**
@@ -40,7 +40,7 @@ export function endlessRuns(checked: SystemUnderCheck): Finding[] {
         'Safety is not affected: it can hold in every run.',
       help:
         (system.timing.span === null ? 'Without a `timing`, the system is asynchronous. ' : '') +
-        'State a limit on message delay (`timing partially_synchronous`), or use randomness, so that the protocol finishes with probability 1.',
+        'Use randomness, so that the protocol finishes with probability 1. If your network does limit message delay, state the limit: `timing partially_synchronous`.',
       source,
       notes: [`One failure is enough, for example if ${faultPhrase(system, faults)}.`],
       labels: solvesLabel(system, deployment),
@@ -52,6 +52,7 @@ export function endlessRuns(checked: SystemUnderCheck): Finding[] {
         outages: zoneNames(system, faults.outages),
       },
       fixes,
+      sharedCause: noDelayLimit(system),
       numbers: { members: deployment.members.length },
     });
   }

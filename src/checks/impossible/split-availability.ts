@@ -195,7 +195,7 @@ function describe(
     why:
       'During a partition, a linearizable object cannot answer on both sides: a read on one side would miss the writes on the other. The side ' +
       'with a majority can stay available, and the other one has to wait.',
-    help: 'Expect fewer answers from clients on the smaller side, make the partition shorter, or expect something weaker than linearizability.',
+    help: 'No protocol meets both expectations during this partition. Place the clients on the side that keeps a quorum, or decide which guarantee the system gives up.',
     source: 'Gilbert & Lynch 2002, Theorems 1 and 2',
     notes: [
       `Example: \`${first}\` calls \`${writer.operation}\` on one side, and \`${second}\` calls \`${reader.operation}\` on another.`,

@@ -15,10 +15,9 @@ export function* longerTimeouts({ code }: SystemUnderCheck, call: WorkloadCall):
   for (const factor of [2, 3, 5, 10, 20, 50, 100, 200, 500, 1_000]) {
     const text = durationLiteral(timeout * factor);
     yield {
-      title: `Raise the timeout of \`${call.operation}\` to ${text}`,
+      title: `Raise the timeout of \`${call.operation}\` to ${text}, at the cost of later retries`,
       edits: [{ span: attribute.value.span, text }],
       cost: factor,
-      weakens: false,
       key: `timeout ${call.span.start} ${text}`,
       overrides: null,
       change: (system) => ({

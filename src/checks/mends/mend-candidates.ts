@@ -1,10 +1,11 @@
 import type { TextEdit } from '../../base/finding.ts';
 import { counted, durationLiteral } from '../../base/units.ts';
-import { argumentKey, type Overrides, spanKey } from '../../model/expand/expand.ts';
-import type { Budget, Deployment, NodeGroup, System } from '../../model/system.ts';
+import { argumentKey, type Overrides } from '../../model/expand/expand.ts';
+import type { Deployment, NodeGroup, System } from '../../model/system.ts';
 import type { ConstantCode, SystemCode } from '../../model/system-code.ts';
 import type { Type } from '../../model/types.ts';
 import type { Value } from '../../model/values.ts';
+import { goalsOf } from './goals.ts';
 
 /** One change of the text that may mend a requirement, and how to try it. */
 export interface Candidate {
@@ -12,8 +13,10 @@ export interface Candidate {
   readonly edits: readonly TextEdit[];
   /** How much it asks for: a node more counts 1. The smallest is offered first. */
   readonly cost: number;
-  /** Whether it assumes more, or asks for less, instead of making the system stronger. */
-  readonly weakens: boolean;
+  /** Whether it adds an assumption or gives something up, instead of making the system stronger. It is never preferred. */
+  readonly isTradeOff?: true;
+  /** Whether all that it does is to move one node: such a fix comes before all others. */
+  readonly movesOneNode?: boolean;
   /** Only offered where nothing that asks for less mends. */
   readonly isLastResort?: true;
   /** The same for the same change, so that it is expanded once. */
@@ -47,7 +50,6 @@ export function* sizeMends(group: NodeGroup): Generator<Candidate> {
       title: `Raise \`${group.name}\` from ${group.size} to ${counted(size, 'node')}${lastWeight ? `, the new ones with weight ${lastWeight.value}` : ''}`,
       edits: sizeEdits(group, size),
       cost: added,
-      weakens: false,
       key: `size ${group.name} ${size}`,
       overrides: { groupSizes: { [group.name]: size } },
     };
@@ -59,6 +61,8 @@ export function* constantMends(system: System, code: ConstantCode): Generator<Ca
   const constant = system.constants.find((known) => known.name === code.name);
   if (code.value.kind !== 'literal' || code.value.type.kind !== 'Int' || typeof constant?.value !== 'number') return;
   const { value } = constant;
+  // With `--set`, the value in the text isn't the one that was checked, and editing it would change nothing.
+  if (value !== code.value.value) return;
   for (let step = 1; step <= mostAdded; step++) {
     for (const changed of [value + step, value - step]) {
       if (changed < 0) continue;
@@ -66,7 +70,6 @@ export function* constantMends(system: System, code: ConstantCode): Generator<Ca
         title: `Change \`${code.name}\` from ${value} to ${changed}`,
         edits: [{ span: code.value.span, text: String(changed) }],
         cost: step,
-        weakens: false,
         key: `constant ${code.name} ${changed}`,
         overrides: { constants: { [code.name]: changed } },
       };
@@ -74,27 +77,11 @@ export function* constantMends(system: System, code: ConstantCode): Generator<Ca
   }
 }
 
-/** A partition that heals. */
-export function* partitionMends(budget: Budget): Generator<Candidate> {
-  if (budget.kind !== 'partition' || budget.heals !== null) return;
-  const { span } = budget;
-  yield {
-    title: 'Let the partition heal after 30s',
-    edits: [{ span, text: 'partition with (heals: 30s)' }],
-    cost: 0.5,
-    weakens: true,
-    key: `heals ${spanKey(span)}`,
-    overrides: null,
-    change: (system) => ({
-      ...system,
-      faultModels: system.faultModels.map((model) => ({
-        ...model,
-        budgets: model.budgets.map((known) =>
-          known.kind === 'partition' && spanKey(known.span) === spanKey(span) ? { ...known, heals: 30e9 } : known,
-        ),
-      })),
-    }),
-  };
+/** The type of a parameter that a fix may change; undefined for goals and assumptions. */
+function settingType(system: System, deployment: Deployment, name: string): Type | undefined {
+  const protocol = system.protocols[deployment.protocol];
+  if (protocol === undefined || goalsOf(protocol).has(name)) return undefined;
+  return protocol.parameters.find((parameter) => parameter.name === name)?.type;
 }
 
 const factors = [2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 50, 100];
@@ -107,7 +94,7 @@ export function* argumentMends(
   argument: Deployment['arguments'][number],
 ): Generator<Candidate> {
   const { name, value } = argument;
-  const type = system.protocols[deployment.protocol]?.parameters.find((parameter) => parameter.name === name)?.type;
+  const type = settingType(system, deployment, name);
   if (type === undefined || (argument.span !== null && !argument.isLiteral && !isWrittenRange(code, deployment, name))) return;
   for (const { value: changed, text, cost } of otherValues(value, type)) {
     const edits = argumentEdits(code, deployment, [{ argument, text }]);
@@ -116,7 +103,6 @@ export function* argumentMends(
       title: `Set \`${name}\` to ${text}`,
       edits,
       cost,
-      weakens: false,
       key: `argument ${deployment.index} ${name} ${text}`,
       overrides: { arguments: { [argumentKey(deployment.index, name)]: changed } },
     };
@@ -157,7 +143,7 @@ function* otherValues(value: Value, type: Type): Generator<{ readonly value: Val
   }
   if (type.kind === 'Duration' && typeof value === 'number' && value > 0) {
     for (const factor of factors) {
-      for (const changed of [value * factor, Math.floor(value / factor)]) {
+      for (const changed of [value * factor, Math.floor(Number((value / factor).toPrecision(3)))]) {
         if (changed > 0) yield { value: changed, text: durationLiteral(changed), cost: factor / 2 };
       }
     }
@@ -185,8 +171,7 @@ export function* shareMends(
   deployment: Deployment,
   parameters: ReadonlySet<string>,
 ): Generator<Candidate> {
-  const typeOf = (name: string): string | undefined =>
-    system.protocols[deployment.protocol]?.parameters.find((parameter) => parameter.name === name)?.type.kind;
+  const typeOf = (name: string): string | undefined => settingType(system, deployment, name)?.kind;
   const free = deployment.arguments.filter(({ name, span, isLiteral }) => parameters.has(name) && (span === null || isLiteral));
   const half = 0.5;
   for (const share of free) {
@@ -205,7 +190,6 @@ export function* shareMends(
           title: `Set \`${time.name}\` to ${text} and \`${share.name}\` to ${half}`,
           edits,
           cost: 3 + factor / 2,
-          weakens: false,
           isLastResort: true,
           key: `arguments ${deployment.index} ${time.name} ${text} ${share.name}`,
           overrides: {
@@ -230,7 +214,7 @@ export function* sizeAndNumberMends(
   argument: Deployment['arguments'][number],
 ): Generator<Candidate> {
   const { name, value, span, isLiteral } = argument;
-  const type = system.protocols[deployment.protocol]?.parameters.find((parameter) => parameter.name === name)?.type;
+  const type = settingType(system, deployment, name);
   if (type?.kind !== 'Int' || typeof value !== 'number' || span === null || !isLiteral) return;
   const sizes = [...sizeMends(group)].slice(0, mostAddedWithNumber);
   for (const size of sizes) {
@@ -242,7 +226,6 @@ export function* sizeAndNumberMends(
         title: `${size.title}, and set \`${name}\` to ${changed}`,
         edits: [...size.edits, ...edits],
         cost: size.cost + step,
-        weakens: false,
         key: `${size.key} ${deployment.index} ${name} ${changed}`,
         overrides: { ...size.overrides, arguments: { [argumentKey(deployment.index, name)]: changed } },
       };

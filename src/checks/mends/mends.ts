@@ -1,40 +1,12 @@
 import type { Fix, TextEdit } from '../../base/finding.ts';
-import { constantsOf, parametersOf } from '../../facts/mentions.ts';
 import type { Overrides } from '../../model/expand/expand.ts';
-import type { Deployment, FaultModel, System } from '../../model/system.ts';
-import type { SystemCode } from '../../model/system-code.ts';
+import type { System } from '../../model/system.ts';
 import { OutOfWork } from '../../theory/work.ts';
-import { linkDirections } from './link-mends.ts';
-import {
-  argumentMends,
-  type Candidate,
-  constantMends,
-  partitionMends,
-  shareMends,
-  sizeAndNumberMends,
-  sizeMends,
-} from './mend-candidates.ts';
-import { placementMends, zoneMends } from './placement-mends.ts';
-import { thresholdMends } from './threshold-mends.ts';
-import { timingMends } from './timing-mends.ts';
+import { HarmCheck } from './harm.ts';
+import type { Candidate } from './mend-candidates.ts';
+import { priceOf } from './prices.ts';
 
 export type Expand = (overrides: Overrides) => System | null;
-
-/** A requirement that fails and for which changes are sought. */
-export interface Broken {
-  readonly deployment: Deployment;
-  readonly model: FaultModel | null;
-  /** Index of the requirement in its protocol; null where a quorum cannot form, whatever is required of it. */
-  readonly requirement: number | null;
-  /** Whether outages take part in it: then placing nodes otherwise may mend it. */
-  readonly byOutage: boolean;
-  /** Whether it claims how often something is available, and zones say how often they are: then too. */
-  readonly byZones: boolean;
-  /** Whether the timing model lacks the bound that it needs. */
-  readonly needsDelay: boolean;
-  /** Of a clause about the network: members that it leaves apart; empty for others. */
-  readonly sides: readonly (readonly number[])[];
-}
 
 /** Changes of one kind, the smallest first. */
 export interface Direction {
@@ -61,8 +33,8 @@ const tooMany = new OutOfWork('too many changes were tried');
 const mostTriedInTurn = 24;
 
 /**
- * Tries changes of a system by expanding it with each: what is offered has been found to mend. One object for all findings
- * that are computed together, so that a change is expanded once and the time is bounded for all of them.
+ * Tries changes of a system by expanding it with each: what is offered has been found to mend, and to do no harm. One
+ * object for all findings that are computed together, so that a change is expanded once and the time is bounded for all of them.
  */
 export class Trials {
   private readonly tried = new Map<string, System | null>();
@@ -74,11 +46,13 @@ export class Trials {
     private readonly system: System,
     private readonly expand: Expand,
     private readonly effort = 1,
+    shouldStop?: () => boolean,
+    readonly harm = new HarmCheck(system, { effort, shouldStop }),
   ) {}
 
   /** The same with nothing tried yet, for findings that must not depend on what else was tried. */
   fresh(): Trials {
-    return new Trials(this.system, this.expand, this.effort);
+    return new Trials(this.system, this.expand, this.effort, undefined, this.harm);
   }
 
   /** Whether one of the changed systems so far meets a condition. */
@@ -100,8 +74,8 @@ export class Trials {
   }
 
   /**
-   * The smallest change of each direction that `mends` a system, as fixes: the smallest first; those that
-   * weaken what is asked come last and are never preferred.
+   * The smallest harmless change of each direction that `mends` a system, as fixes that state their price. Moving one node
+   * comes first, then the smallest change. Trade-offs come last and are never preferred.
    *
    * @param work what asking `mends` costs, where expanding the system costs 1.
    * @param mendsBeside how much else a change that mends does mend: the more, the better it is.
@@ -118,19 +92,27 @@ export class Trials {
     const beside = new Map<Candidate, number>();
     const asked = (tried: System): boolean => {
       if (work > 0) this.spend(work);
-      return mends(tried);
+      return mends(tried) && this.harm.isHarmless(tried);
     };
     for (const direction of directions) {
       if (direction.isLast && found.some((candidate) => beside.get(candidate) === others)) continue;
       const mend = this.first(direction, direction.isLast ? (tried) => asked(tried) && mendsBeside(tried) === others : asked);
       if (mend === null || found.some((other) => sameEdits(other.edits, mend.edits))) continue;
-      found.push(mend);
-      beside.set(mend, mendsBeside(this.tried.get(mend.key) ?? this.system));
+      const tried = this.tried.get(mend.key) ?? this.system;
+      const priced = withPrice(mend, this.system, tried);
+      found.push(priced);
+      beside.set(priced, mendsBeside(tried));
     }
-    found.sort((a, b) => Number(a.weakens) - Number(b.weakens) || (beside.get(b) ?? 0) - (beside.get(a) ?? 0) || a.cost - b.cost);
-    const best = found.find((candidate) => !candidate.weakens);
+    found.sort(
+      (a, b) =>
+        Number(a.isTradeOff ?? false) - Number(b.isTradeOff ?? false) ||
+        Number(b.movesOneNode ?? false) - Number(a.movesOneNode ?? false) ||
+        (beside.get(b) ?? 0) - (beside.get(a) ?? 0) ||
+        a.cost - b.cost,
+    );
+    const best = found.find((candidate) => !candidate.isTradeOff);
     return found
-      .filter(({ isLastResort, cost }) => !isLastResort || !found.some((other) => !other.weakens && other.cost < cost))
+      .filter(({ isLastResort, cost }) => !isLastResort || !found.some((other) => !other.isTradeOff && other.cost < cost))
       .slice(0, 5)
       .map((candidate) => ({ title: candidate.title, edits: candidate.edits, ...(candidate === best ? { preferred: true } : {}) }));
   }
@@ -182,6 +164,13 @@ export class Trials {
   }
 }
 
+function withPrice(candidate: Candidate, original: System, tried: System): Candidate {
+  const { title, edits, overrides } = candidate;
+  const price = priceOf(original, tried, overrides?.groupSizes !== undefined);
+  if (price === null) return candidate;
+  return { ...candidate, edits, title: `${title}, at the cost of ${price.text}`, ...(price.isRisk ? { isTradeOff: true } : {}) };
+}
+
 /** Of many candidates, the first that mends when all after it do; the last ones do. */
 function halve(all: readonly Candidate[], works: (candidate: Candidate) => boolean): Candidate | null {
   let low = -1;
@@ -192,54 +181,6 @@ function halve(all: readonly Candidate[], works: (candidate: Candidate) => boole
     else low = middle;
   }
   return all[high] ?? null;
-}
-
-/** The changes worth trying for a requirement that fails. */
-export function requirementDirections(code: SystemCode, system: System, broken: Broken): Direction[] {
-  const { deployment, model } = broken;
-  const protocol = system.protocols[deployment.protocol];
-  const parameters =
-    protocol === undefined || broken.requirement === null
-      ? new Set(deployment.arguments.map(({ name }) => name))
-      : parametersOf(protocol, broken.requirement);
-  if (broken.needsDelay) return [{ candidates: timingMends(code, system, deployment, parameters), monotone: false }];
-  const members = new Set(deployment.members);
-  const links = broken.sides.length > 1 ? linkDirections(code, system, deployment.members, broken.sides) : [];
-  const groups = system.groups.filter((group) => range(group.first, group.size).some((node) => members.has(node)));
-  const directions: Direction[] = [...links];
-  for (const group of groups) {
-    if (broken.byOutage || broken.byZones) directions.push({ candidates: placementMends(code, system, group, model), monotone: true });
-    // Not for a claim of availability: a new zone says none, and would count as never failing.
-    if (broken.byOutage) directions.push({ candidates: zoneMends(code, system, group, model), monotone: true });
-    // With many more nodes a fixed threshold forms, and its quorums no longer meet.
-    directions.push({ candidates: sizeMends(group), monotone: broken.requirement !== null });
-  }
-  const constants = constantsOf(
-    code,
-    groups.map((group) => group.name),
-    deployment.index,
-    model?.name ?? null,
-  );
-  for (const constant of code.constants) {
-    if (constants.has(constant.name)) directions.push({ candidates: constantMends(system, constant), monotone: false });
-  }
-  for (const argument of deployment.arguments) {
-    if (parameters.has(argument.name)) directions.push({ candidates: argumentMends(code, system, deployment, argument), monotone: false });
-  }
-  directions.push({ candidates: shareMends(code, system, deployment, parameters), monotone: false });
-  for (const candidates of thresholdMends(code, system, deployment, parameters)) directions.push({ candidates, monotone: false });
-  for (const budget of model?.budgets ?? []) directions.push({ candidates: partitionMends(budget), monotone: true });
-  for (const argument of deployment.arguments) {
-    if (!parameters.has(argument.name)) continue;
-    for (const group of groups) {
-      directions.push({ candidates: sizeAndNumberMends(code, system, deployment, group, argument), monotone: false, isLast: true });
-    }
-  }
-  return directions;
-}
-
-function range(first: number, size: number): number[] {
-  return Array.from({ length: size }, (_, i) => first + i);
 }
 
 function sameEdits(a: readonly TextEdit[], b: readonly TextEdit[]): boolean {

@@ -7,28 +7,29 @@ import { type Candidate, mostAdded, sizeEdits } from './mend-candidates.ts';
 import { withPlacement, withZone, zonesAreNodeSets } from './placement.ts';
 import { channelEdits } from './zone-channels.ts';
 
-type Trial = Required<Pick<Candidate, 'cost' | 'key' | 'overrides' | 'change'>>;
+type Trial = Pick<Candidate, 'cost' | 'key' | 'overrides' | 'change'> & { readonly movesOneNode: boolean };
 
 /**
  * A candidate that is put into words only if it is offered. A class, since V8 keeps the getters of an object literal, and all that
  * they point to, until it collects the whole heap.
  */
 class Spreading implements Candidate {
-  readonly weakens = false;
   readonly cost: Trial['cost'];
   readonly key: Trial['key'];
   readonly overrides: Trial['overrides'];
   readonly change: Trial['change'];
+  readonly movesOneNode: boolean;
 
   constructor(
     private readonly titleOf: () => string,
     private readonly editsOf: () => readonly TextEdit[],
-    { cost, key, overrides, change }: Trial,
+    { cost, key, overrides, change, movesOneNode }: Trial,
   ) {
     this.cost = cost;
     this.key = key;
     this.overrides = overrides;
     this.change = change;
+    this.movesOneNode = movesOneNode;
   }
 
   get title(): string {
@@ -58,15 +59,15 @@ export function* placementMends(code: SystemCode, system: System, group: NodeGro
     };
     yield new Spreading(title, () => spreadEdits(system, group, zones, added), {
       cost: 0.9 + added,
+      movesOneNode: added === 0 && movesOneNode(system, group, zones),
       key: `placement ${group.name} ${group.size + added} ${zones}`,
-      overrides: added === 0 ? null : { groupSizes: { [group.name]: group.size + added } },
-      change: (expanded) => withPlacement(expanded, group.name, zones),
+      overrides: { placements: { [group.name]: zones }, ...(added === 0 ? {} : { groupSizes: { [group.name]: group.size + added } }) },
     });
   }
 }
 
 /** Zones that the fault model may take out; where it takes none, those that say how often they fail by themselves. */
-function zonesThatFail(system: System, model: FaultModel | null): readonly number[] {
+export function zonesThatFail(system: System, model: FaultModel | null): readonly number[] {
   const budgeted = model?.budgets.flatMap((budget) => (budget.kind === 'outage' ? budget.zones : [])) ?? [];
   if (budgeted.length > 0) return budgeted;
   return system.zones.flatMap((zone) => (zone.availability === null ? [] : [zone.index]));
@@ -118,6 +119,7 @@ export function* zoneMends(code: SystemCode, system: System, group: NodeGroup, m
       };
       yield new Spreading(title, edits, {
         cost: 1.9 * newZones + added,
+        movesOneNode: added === 0 && movesOneNode(system, group, zones),
         key: `zones ${names} ${spanKey(budget.targetsSpan)} ${group.name} ${group.size + added}`,
         overrides: added === 0 ? null : { groupSizes: { [group.name]: group.size + added } },
         change: (expanded) => {
@@ -192,17 +194,25 @@ function dealing(system: System, outages: readonly number[], { attributes: { wei
       taken[place] = (taken[place] as number) + 1;
       return leaves[((taken[place] as number) - 1) % leaves.length] as number;
     });
-    for (let period = 1; period < size; period++) {
-      if (dealt.every((zone, i) => zone === dealt[i % period])) return dealt.slice(0, period);
-    }
-    return dealt;
+    return shortestPeriod(dealt);
   };
+}
+
+/** The shortest list of zones whose repetition places each node as this one does. */
+export function shortestPeriod(zones: readonly number[]): number[] {
+  let period = 1;
+  while (period < zones.length && !zones.every((zone, i) => zone === zones[i % period])) period++;
+  return zones.slice(0, period);
+}
+
+function movesOneNode(system: System, { first, size }: NodeGroup, zones: readonly number[]): boolean {
+  return system.nodes.slice(first, first + size).filter(({ zone }, position) => zone !== zones[position % zones.length]).length === 1;
 }
 
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 
 /** The next number or letter; of zones with names of their own, which of them it is. */
-function freshName(system: System, like: string, count: number): string {
+export function freshName(system: System, like: string, count: number): string {
   const taken = new Set([...system.zones.map((zone) => zone.name), ...system.groups.map((group) => group.name)]);
   const numbered = /^(.*?)(\d+)$/.exec(like);
   const letter = /^[a-y]$/i.test(like) ? String.fromCharCode(like.charCodeAt(0) + 1) : undefined;

@@ -1,4 +1,4 @@
-import type { Span } from '../../base/source.ts';
+import { type Span, sameSpan } from '../../base/source.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import type { System } from '../../model/system.ts';
 import type { SystemCode } from '../../model/system-code.ts';
@@ -25,14 +25,18 @@ export function withPlacement(system: System, group: string, zones: readonly num
 /** The system with one zone more, empty, which can go out like those of the budget whose targets stand at `listedAt`. */
 export function withZone(system: System, name: string, parent: number, listedAt: Span): System {
   const index = system.zones.length;
-  const isBudget = (span: Span): boolean => span.start === listedAt.start && span.end === listedAt.end && span.uri === listedAt.uri;
+  const zones = [...system.zones, { index, name, parent, nodes: [], availability: null, span: listedAt }];
+  return withOutageOf({ ...system, zones }, index, listedAt);
+}
+
+/** The system with one zone more in the outage budget whose targets stand at `listedAt`. */
+export function withOutageOf(system: System, zone: number, listedAt: Span): System {
   return {
     ...system,
-    zones: [...system.zones, { index, name, parent, nodes: [], availability: null, span: listedAt }],
     faultModels: system.faultModels.map((model) => ({
       ...model,
       budgets: model.budgets.map((budget) =>
-        budget.kind === 'outage' && isBudget(budget.targetsSpan) ? { ...budget, zones: [...budget.zones, index] } : budget,
+        budget.kind === 'outage' && sameSpan(budget.targetsSpan, listedAt) ? { ...budget, zones: [...budget.zones, zone] } : budget,
       ),
     })),
   };

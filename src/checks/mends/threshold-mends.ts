@@ -82,7 +82,6 @@ function* candidates({ literal, value, most, of }: Threshold): Generator<Candida
         title: `${changed > value ? 'Raise' : 'Lower'} the threshold of ${of} from ${value} to ${changed}`,
         edits: [{ span: literal.span, text: String(changed) }],
         cost: step,
-        weakens: false,
         key: `threshold ${spanKey(literal.span)} ${changed}`,
         overrides: { literals: { [spanKey(literal.span)]: changed } },
       };

@@ -12,7 +12,7 @@ const usual = [200e6, 100e6, 50e6, 20e6, 10e6, 5e6, 1e6];
 const tail = 0.001;
 
 /**
- * A limit on message delay that the links between members keep. Where the protocol's timeouts are too short for them: the shortest
+ * A limit on message delay that the links of all deployments keep. Where the protocol's timeouts are too short for them: the shortest
  * such limit, and one of the arguments several times as long.
  */
 export function* timingMends(
@@ -21,7 +21,9 @@ export function* timingMends(
   deployment: Deployment,
   parameters: ReadonlySet<string>,
 ): Generator<Candidate> {
-  const least = roundedUp(timeOfMessages(system, deployment));
+  // To replace `timing asynchronous` would take back what the author has said about the network.
+  if (system.timing.span !== null) return;
+  const least = roundedUp(Math.max(...system.deployments.map((each) => timeOfMessages(system, each))));
   for (const delay of usual) if (delay >= least) yield timingMend(system, deployment, delay);
   if (least === 0) return;
   const limit = timingMend(system, deployment, least);
@@ -34,6 +36,7 @@ export function* timingMends(
         ...longer,
         title: `${longer.title}, and ${title.charAt(0).toLowerCase()}${title.slice(1)}`,
         edits: [...limit.edits, ...longer.edits],
+        isTradeOff: true,
         key: `${longer.key}, ${limit.key}`,
         ...(limit.change === undefined ? {} : { change: limit.change }),
       };
@@ -42,14 +45,13 @@ export function* timingMends(
 }
 
 function timingMend(system: System, deployment: Deployment, delay: number): Candidate {
-  const { span } = system.timing;
   const text = `timing partially_synchronous(delay: ${formatDuration(delay)}, gst: 1s)`;
   const timing: Timing = { ...system.timing, model: 'partially_synchronous', delay, gst: 1e9 };
   return {
     title: `Assume that after 1s messages take at most ${formatDuration(delay)}: \`${text}\``,
-    edits: [span === null ? { span: { ...deployment.span, end: deployment.span.start }, text: `${text}\n  ` } : { span, text }],
+    edits: [{ span: { ...deployment.span, end: deployment.span.start }, text: `${text}\n  ` }],
     cost: 1,
-    weakens: true,
+    isTradeOff: true,
     key: `timing ${delay}`,
     overrides: null,
     change: (expanded) => ({ ...expanded, timing }),

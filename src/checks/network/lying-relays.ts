@@ -32,7 +32,9 @@ export function lyingRelays(checked: SystemUnderCheck): Finding[] {
       const cut = cutByLiars(routed);
       if (cut === null || bearsNoLiars(routed)) continue;
       told.add(deployment.index);
-      const fixes = trials.find(linkDirections(code, system, deployment.members, cut.sides), (tried) => isMended(tried, checked, routed));
+      const fixes = trials.find(linkDirections(code, system, deployment.members, cut.sides, routed.model), (tried) =>
+        isMended(tried, checked, routed),
+      );
       findings.push(findingOf(routed, cut, fixes));
     } catch (error) {
       if (!(error instanceof OutOfWork)) throw error;

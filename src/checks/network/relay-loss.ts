@@ -38,7 +38,7 @@ export function relayLosses(checked: SystemUnderCheck): Finding[] {
     const [worst] = losses;
     if (worst === undefined) continue;
     told.add(deployment.index);
-    const fixes = trials.find(linkDirections(code, system, deployment.members, worst.sides), (tried) =>
+    const fixes = trials.find(linkDirections(code, system, deployment.members, worst.sides, routed.model), (tried) =>
       isMended(tried, checked, deployment.index),
     );
     findings.push(findingOf(routed, worst, losses, fixes));
@@ -116,7 +116,7 @@ function findingOf(
       '`crashed` and `faulty` count only members.',
     help:
       fixes[0] === undefined
-        ? 'Add another path, or state in the protocol what must hold: `requires liveness available(…)` or `stays_connected`.'
+        ? 'Add another path, such as a second relay that fails independently, or state in the protocol what must hold: `requires liveness available(…)` or `stays_connected`.'
         : `${fixes[0].title}, or state in the protocol what must hold: \`requires liveness available(…)\` or \`stays_connected\`.`,
     source: 'Menger 1927',
     notes: [

@@ -12,5 +12,5 @@ const unhealed = {
   detail: 'a partition can last forever',
   short: 'a partition can last forever',
   why: 'Both sides can diverge without limit until the partition heals.',
-  help: 'Say when the partition heals: `partition with (heals: 30s)`.',
+  help: 'No setting outlasts a partition that never ends. Use a protocol that tolerates one, or accept the risk.',
 } as const;

@@ -5,7 +5,6 @@ import type { Deployment, NodeGroup, System } from '../../model/system.ts';
 import { downtimeText, failoversNotCounted, shareText } from '../../theory/probability/downtime.ts';
 import { type Chance, saysUptime } from '../../theory/probability/uptimes.ts';
 import type { SystemUnderCheck } from '../checks.ts';
-import { evaluateRequirement } from '../evaluate-requirement.ts';
 import type { Candidate } from '../mends/mend-candidates.ts';
 import { memberBudget, mostTolerated, withBudget } from '../tolerance.ts';
 import { deploymentName } from '../words.ts';
@@ -41,7 +40,7 @@ export function fewerNodes({ system, trials, effort, shouldStop }: SystemUnderCh
         if (there === undefined) return false;
         const chance = chanceOf(tried, there);
         if (chance === null || !(chance.down < now.chance.down * worthTelling)) return false;
-        if ((crashesBorne(tried, there) ?? -1) < borne || !keepsAll(system, tried)) return false;
+        if ((crashesBorne(tried, there) ?? -1) < borne) return false;
         if (there.members.length < deployment.members.length) with1Fewer = chance;
         return true;
       };
@@ -81,7 +80,6 @@ function* resized(group: NodeGroup, size: number): Generator<Candidate> {
     title: `${size < group.size ? 'Lower' : 'Raise'} \`${group.name}\` from ${group.size} to ${counted(size, 'node')}`,
     edits: [{ span: group.sizeSpan, text: String(size) }],
     cost: 1,
-    weakens: false,
     key: `size ${group.name} ${size}`,
     overrides: { groupSizes: { [group.name]: size } },
   };
@@ -104,22 +102,4 @@ function crashesBorne(system: System, deployment: Deployment): number | null {
     options: { limit: trialLimit },
   });
   return tolerance?.exact === true ? tolerance.tolerated : null;
-}
-
-/** Whether every requirement that holds in a system holds in a changed one. */
-function keepsAll(before: System, after: System): boolean {
-  const models = before.faultModels.length > 0 ? before.faultModels.map((_, i) => i) : [-1];
-  return after.deployments.every((deployment, index) => {
-    const was = before.deployments[index];
-    const requirements = after.protocols[deployment.protocol]?.requirements ?? [];
-    return models.every((model) => {
-      const factsAfter = new Facts(after, deployment, after.faultModels[model] ?? null, { limit: trialLimit });
-      const factsBefore = was && new Facts(before, was, before.faultModels[model] ?? null, { limit: trialLimit });
-      return requirements.every(
-        (requirement) =>
-          evaluateRequirement(requirement, factsAfter).holds === true ||
-          (factsBefore !== undefined && evaluateRequirement(requirement, factsBefore).holds !== true),
-      );
-    });
-  });
 }

@@ -6,7 +6,7 @@ import { type Answer, type Asked, quorumAt } from './answer.ts';
 export function keepsDisks(asked: Asked): Answer {
   return answer(asked, 'erased', {
     why: 'A node that loses its disk has forgotten what it promised and stored.',
-    help: 'Use more copies, or keep these disks: a crash without `loses: all` loses none.',
+    help: 'Keep more copies, on nodes that lose their disks independently.',
   });
 }
 
@@ -14,7 +14,7 @@ export function keepsDisks(asked: Asked): Answer {
 export function keepsWrites(asked: Asked): Answer {
   return answer(asked, 'unsynced', {
     why: 'A node that loses its last writes has forgotten what it has just promised and stored.',
-    help: 'Use more copies, or keep these writes: a crash without `loses: unsynced` loses none.',
+    help: 'Keep more copies, on nodes that fail independently, or sync each write before it is answered, at the cost of slower writes.',
   });
 }
 

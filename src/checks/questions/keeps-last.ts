@@ -18,7 +18,7 @@ export function keepsLast(asked: Asked): Answer {
   const last: FaultSet = { ...gone.faults, crashed: gone.faults.crashed.slice(0, 1), outages: zone === undefined ? [] : [zone] };
   return behind(`${namesOf(asked.facts.system, last)} can be gone for good`, [ever.faults, gone.faults], {
     why: 'Only the last node that has everything can continue.',
-    help: 'If this node comes back with its disk, say so: `crash … with (recovers: true)`.',
+    help: 'Keep more than one copy up to date at all times, at the cost of refusing writes while too few are.',
   });
 }
 

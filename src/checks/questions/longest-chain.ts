@@ -74,8 +74,8 @@ export function chainSecureAsked(asked: Asked): Answer {
         source: 'Dembo et al. 2020; Gaži, Kiayias & Russell 2020 (tight)',
         help:
           share < 0.5
-            ? 'Make blocks rarer or smaller, so that fewer come within one delay, or allow the adversary a smaller share.'
-            : 'Allow the adversary less than half. No longest chain withstands more, even without delay.',
+            ? 'Make blocks rarer or smaller, so that fewer come within one delay. This slows confirmations or lowers throughput.'
+            : 'Add honest mining power until the adversary has less than half. No longest chain withstands more, even without delay.',
         numbers: { share, blocks_per_delay: delay, tolerance },
       },
     },

@@ -3,20 +3,21 @@ import { counted, formatDuration } from '../../base/units.ts';
 import { type Due, type Excess, excessOf, pays } from '../../model/fault-budget.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { FaultModel, System } from '../../model/system.ts';
+import type { IsHarmless } from '../mends/harm.ts';
 import { listedNodes, nodeNames } from './names.ts';
 
 /**
  * DS2111: a fault action of a scenario `under F` that goes beyond what F admits, counted with the faults that last at
  * that time. A run that fails there says nothing about F. Information where the scenario expects a violation.
  */
-export function beyondBudget(system: System): Finding[] {
+export function beyondBudget(system: System, isHarmless: IsHarmless): Finding[] {
   return system.scenarios.flatMap((scenario) => {
     const model = scenario.faults === null ? undefined : system.faultModels[scenario.faults];
-    return model ? scenarioBeyond(system, scenario, model) : [];
+    return model ? scenarioBeyond(system, scenario, model, isHarmless) : [];
   });
 }
 
-function scenarioBeyond(system: System, scenario: Scenario, model: FaultModel): Finding[] {
+function scenarioBeyond(system: System, scenario: Scenario, model: FaultModel, isHarmless: IsHarmless): Finding[] {
   const severity = scenario.expectations.some(({ expect }) => expect.kind === 'violated' || expect.kind === 'reachable')
     ? 'information'
     : 'warning';
@@ -50,19 +51,21 @@ function scenarioBeyond(system: System, scenario: Scenario, model: FaultModel): 
       message: `At ${formatDuration(action.at)} ${kind}, more than \`${model.name}\` allows.`,
       help: `${change}, or run the scenario under another fault model.`,
       witness: { kind: 'nodes', nodes },
-      fixes: severity === 'warning' ? raisedBudget(system, model, faults) : [],
+      fixes: severity === 'warning' ? raisedBudget(system, model, faults, isHarmless) : [],
       numbers: { beyond: faults.length, struck },
     };
   });
 }
 
 /** Raises the first budget that names all the nodes left over, by their number, where it is written as a number. */
-function raisedBudget(system: System, model: FaultModel, unpaid: readonly Due[]): Fix[] {
+function raisedBudget(system: System, model: FaultModel, unpaid: readonly Due[], isHarmless: IsHarmless): Fix[] {
   const kind = (unpaid[0] as Due).kind;
   for (const budget of model.budgets) {
     if (budget.kind !== kind || !('nodes' in budget) || !budget.countIsLiteral) continue;
     if (!unpaid.every((fault) => fault.kind === kind && pays(budget, fault, system))) continue;
     const count = budget.count + unpaid.length;
+    const raised = { ...model, budgets: model.budgets.map((each) => (each === budget ? { ...budget, count } : each)) };
+    if (!isHarmless({ ...system, faultModels: system.faultModels.map((each) => (each === model ? raised : each)) })) continue;
     return [{ title: `Raise \`${kind}\` of \`${model.name}\` to ${count}`, edits: [{ span: budget.countSpan, text: String(count) }] }];
   }
   return [];

@@ -1,5 +1,6 @@
 import type { Finding } from '../../base/finding.ts';
 import type { System } from '../../model/system.ts';
+import type { IsHarmless } from '../mends/harm.ts';
 import { beyondBudget } from './beyond-budget.ts';
 import { emptyDeployments } from './empty-deployment.ts';
 import { idleLosses } from './idle-losses.ts';
@@ -15,7 +16,7 @@ import { unheardCallers } from './unheard-callers.ts';
 import { unreachableServices } from './unreachable-service.ts';
 import { idleNodes, unusedZones } from './unused.ts';
 
-const checks: readonly ((system: System) => Finding[])[] = [
+const checks: readonly ((system: System, isHarmless: IsHarmless) => Finding[])[] = [
   isolatedNodes,
   splitDeployments,
   unreachableServices,
@@ -36,7 +37,8 @@ const checks: readonly ((system: System) => Finding[])[] = [
  * DS21xx: what is wrong with how an expanded system is put together, before anything fails.
  *
  * @param allCalls whether the system has all calls of the file: without them a client looks idle.
+ * @param isHarmless decides which fixes are offered.
  */
-export function structuralFindings(system: System, allCalls = true): Finding[] {
-  return [...checks.flatMap((check) => check(system)), ...(allCalls ? idleNodes(system) : [])];
+export function structuralFindings(system: System, allCalls = true, isHarmless: IsHarmless = () => true): Finding[] {
+  return [...checks.flatMap((check) => check(system, isHarmless)), ...(allCalls ? idleNodes(system) : [])];
 }

@@ -2,6 +2,7 @@ import type { Finding, Fix } from '../../base/finding.ts';
 import { durationLiteral, formatDuration, formatRatio } from '../../base/units.ts';
 import { exceeds, formatDelay, median, supremum } from '../../model/distributions.ts';
 import type { System } from '../../model/system.ts';
+import type { IsHarmless } from '../mends/harm.ts';
 import { finiteOnes } from '../words.ts';
 import { nodeNames } from './names.ts';
 
@@ -13,7 +14,7 @@ const negligible = 1e-9;
  * DS2105: a link whose median latency exceeds Δ under `partially_synchronous`, so that Δ is no bound even after GST.
  * Links with the same text share one finding.
  */
-export function latencyBeyondDelay(system: System): Finding[] {
+export function latencyBeyondDelay(system: System, isHarmless: IsHarmless): Finding[] {
   const { timing, network } = system;
   if (timing.delay === null || timing.span === null) return [];
   const delay = timing.delay;
@@ -48,7 +49,7 @@ export function latencyBeyondDelay(system: System): Finding[] {
           : 'Limit the latency (`uniform(a, b)`), or use `partially_synchronous`, where Δ holds only from GST on.',
         labels,
         witness,
-        fixes: Number.isFinite(most) ? raiseDelay(system, most) : [],
+        fixes: Number.isFinite(most) ? raiseDelay(system, most, isHarmless) : [],
         numbers: finiteOnes({ delay, latency_max: most, exceeds: share }),
       });
     } else if (timing.model === 'partially_synchronous' && median(attributes.latency) > delay) {
@@ -63,7 +64,7 @@ export function latencyBeyondDelay(system: System): Finding[] {
         help: `Raise \`delay\` above ${formatDuration(middle)}, to a value that almost all messages keep.`,
         labels,
         witness,
-        fixes: Number.isFinite(most) ? raiseDelay(system, most) : [],
+        fixes: Number.isFinite(most) ? raiseDelay(system, most, isHarmless) : [],
         numbers: { delay, latency_median: middle },
       });
     }
@@ -71,9 +72,9 @@ export function latencyBeyondDelay(system: System): Finding[] {
   return findings;
 }
 
-function raiseDelay(system: System, to: number): Fix[] {
+function raiseDelay(system: System, to: number, isHarmless: IsHarmless): Fix[] {
   const { delaySpan, delayIsLiteral } = system.timing;
-  if (!delaySpan || !delayIsLiteral) return [];
+  if (!delaySpan || !delayIsLiteral || !isHarmless({ ...system, timing: { ...system.timing, delay: to } })) return [];
   const text = durationLiteral(to);
   return [{ title: `Raise \`delay\` to ${text}`, edits: [{ span: delaySpan, text }] }];
 }

@@ -60,6 +60,6 @@ function strikesNothing(span: Span, sentence: string): Finding {
     span,
     message: `${sentence}.`,
     why: 'The fault model allows less than it seems to.',
-    help: 'Name nodes or zones that are in use, or remove the budget.',
+    help: 'Name nodes or zones that are in use.',
   };
 }

@@ -30,7 +30,7 @@ export function silencedClients(system: System): Finding[] {
           span,
           message: `Nobody calls \`${silent.operation}\` while this lasts: ${clients.length === 1 ? 'its only client' : 'all its clients'}, ${listedNodes(system, clients)}, ${clients.length === 1 ? 'is' : 'are'} down too.`,
           why: `\`${silent.kind}\` then says nothing of this time: the scenario can pass though the system has stopped.`,
-          help: 'Put a client where the fault spares it.',
+          help: 'Add a client that the fault spares.',
           witness: { kind: 'nodes', nodes: nodeNames(system, clients) },
         },
       ];

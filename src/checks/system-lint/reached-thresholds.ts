@@ -114,7 +114,7 @@ function unreached(threshold: Threshold, size: number, left: number, when: strin
     span: deployment.nameSpan,
     message: `${deploymentName(system, deployment)} can wait forever${when}: \`${asWritten(threshold.comparison)}\` needs ${counted(size, 'node')}, and ${left} ${left === 1 ? 'is' : 'are'} left${model === null ? '' : ` (\`${model.name}\`)`}.`,
     why: 'A faulty node may never answer. A wait for all members ends only while none is faulty.',
-    help: 'Lower the threshold, add members, or give up after a timeout.',
+    help: 'Add members, or give up after a timeout. A lower threshold is only safe if any two groups that reach it still overlap.',
     labels: labelsOf(threshold),
     numbers: { size, left },
   };

@@ -107,6 +107,8 @@ export class Elaboration {
   depth = 0;
   /** The one `leads_to` that stands where it may. */
   response: AstNode | null = null;
+  /** While a system is elaborated: reports a name that is declared, but can't be used at this place, and says whether it did. */
+  reportUnusable: ((name: string, span: Span) => boolean) | null = null;
   private deepReported = false;
   /** How often something was wrong, reported or not. */
   private complaints = 0;

@@ -13,7 +13,7 @@ import { enumMember } from './declared-types.ts';
 import { elaborateExpression, inferExpression } from './expressions.ts';
 import { changeAdvice, fieldAdvice, functionAdvice, nameAdvice, ourMethod, ourName } from './foreign-words.ts';
 import { elaborateMethod, methodsOf } from './methods.ts';
-import { narrowed } from './narrowing.ts';
+import { narrowed, pathOf } from './narrowing.ts';
 import type { Scope } from './scope.ts';
 import { noteEffect } from './symbols.ts';
 import { elaborateUsedMember, remoteUsedState, usedFields, useOfNode } from './used.ts';
@@ -75,6 +75,7 @@ function unknownName(node: NameUse, span: Span, scope: Scope, context: Elaborati
     });
     return errorExpression(spanOf(node));
   }
+  if (context.reportUnusable?.(name, span)) return errorExpression(spanOf(node));
   const field = environment && !node.arguments ? fieldAdvice(node, environment) : null;
   if (field) {
     context.unknown('DS1001', span, `\`${name}\` isn't declared here`, field);
@@ -152,7 +153,7 @@ function memberOf(node: Member, object: Expression, expected: Type | null, scope
     context.hover(memberSpan, expression.type);
     return expression;
   }
-  reportUnknownMember(node, object.type, memberSpan, scope, context);
+  if (!reportNarrowed(node, object, memberSpan, scope, context)) reportUnknownMember(node, object.type, memberSpan, scope, context);
   return errorExpression(spanOf(node));
 }
 
@@ -229,6 +230,21 @@ function remoteState(node: Member, object: Expression, memberSpan: Span, scope: 
     fixes: own ? [{ title: `Write \`${state.name}\``, edits: [{ span, text: state.name }], preferred: true }] : [],
   });
   return errorExpression(span);
+}
+
+/** A method of optional values, used where an earlier check has already ruled out `none`. False for any other mistake. */
+function reportNarrowed(node: Member, object: Expression, span: Span, scope: Scope, context: Elaboration): boolean {
+  const path = pathOf(object);
+  const optional: Type = { kind: 'Optional', of: object.type };
+  if (path === null || !scope.body?.facts.has(path) || !Object.hasOwn(methodsOf(optional), node.member)) return false;
+  const text = textOf(node.receiver);
+  const isDefault = node.member === 'or';
+  context.error('DS1006', span, `\`${text}\` is known to have a value here, so it needs no \`${node.member}\``, {
+    why: `Its type is ${typeToString(optional)}, but an earlier check or assignment has ruled out \`none\`.`,
+    help: isDefault ? `Write \`${text}\`.` : 'Remove this check.',
+    fixes: isDefault ? [{ title: `Write \`${text}\``, edits: [{ span: spanOf(node), text }], preferred: true }] : [],
+  });
+  return true;
 }
 
 function reportUnknownMember(node: Member, type: Type, span: Span, scope: Scope, context: Elaboration): void {

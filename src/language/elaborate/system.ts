@@ -15,6 +15,7 @@ import { valueSymbol } from './symbols.ts';
 import { type FileNames, SystemContext } from './system-context.ts';
 import { elaborateChannel, elaborateFaultModel, elaborateLink, elaborateTiming } from './system-network.ts';
 import { declareGroups, declareValue, elaborateGroup, elaborateZones } from './system-nodes.ts';
+import { reportUnusableName } from './unusable-names.ts';
 import { withUsed } from './used.ts';
 import { elaborateWorkload } from './workload.ts';
 
@@ -37,6 +38,7 @@ export function elaborateSystem(
 ): SystemCode {
   const system = new SystemContext(node.name, outer.child('system'), file, context);
   outer.declare(allNodes);
+  context.reportUnusable = (name, span) => reportUnusableName(name, span, node, file, context);
   for (const constant of constants) constant.declare(system);
   const own = membersOf(node, 'Const').map((member) => declareConstant(member, system));
   const zones = elaborateZones(membersOf(node, 'Zone') as readonly Zone[], null, system);
@@ -81,6 +83,7 @@ export function elaborateSystem(
     adversaries: [...new Set([...file.adversaries.values()].map((adversary) => adversary.code))],
     specifications: [...new Set([...file.specifications.values()].map((specification) => specification.code))],
   };
+  context.reportUnusable = null;
   return code;
 }
 

@@ -17,9 +17,11 @@ export interface Overrides {
   readonly constants?: Readonly<Record<string, Value>>;
   /** By name of a node group. */
   readonly groupSizes?: Readonly<Record<string, number>>;
+  /** Zone indices, repeated in turn, by name of a node group. */
+  readonly placements?: Readonly<Record<string, readonly number[]>>;
   /** By `argumentKey` of a run and a parameter of its protocol. */
   readonly arguments?: Readonly<Record<string, Value>>;
-  /** By `spanKey` of a number within a system's quorum or an argument of a run. */
+  /** By `spanKey` of a number within a system's quorum, an argument of a run or an attribute of a node group. */
   readonly literals?: Readonly<Record<string, number>>;
 }
 

@@ -8,6 +8,7 @@ import type { GroupCode } from '../system-code.ts';
 import type { Value } from '../values.ts';
 import { nodeAttributes, zoneAttributes } from '../words/attributes.ts';
 import type { ExpandContext } from './context.ts';
+import { replaceLiterals } from './replace-literals.ts';
 
 /** The seed when a system names none: any fixed number serves, as long as it stays. */
 const defaultSeed = 1;
@@ -112,7 +113,7 @@ function expandGroup(
     sizeSpan: code.size?.span ?? null,
     sizeIsLiteral: code.size?.kind === 'literal',
     lastWeight: lastWeight(code),
-    placement: placement(context, code, size, zoneIndex, parents),
+    placement: context.overrides.placements?.[code.name] ?? placement(context, code, size, zoneIndex, parents),
     placementSpan: code.placement?.span ?? null,
     attributes: expandAttributes(context, code, size),
   };
@@ -200,7 +201,8 @@ function placement(
 }
 
 function expandAttributes(context: ExpandContext, code: GroupCode, size: number): NodeAttributes {
-  const attributes = new Attributes(context, nodeAttributes, code.attributes);
+  const written = code.attributes.map((each) => ({ ...each, value: replaceLiterals(each.value, context.overrides.literals) }));
+  const attributes = new Attributes(context, nodeAttributes, written);
   const { weight, stake, refuses, read_capacity: readCapacity, write_capacity: writeCapacity, ...others } = attributes.values();
   const { availability, mtbf, mttr, cpu, drift, compromise, ...unread } = others;
   allRead(unread);

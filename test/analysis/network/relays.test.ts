@@ -39,13 +39,6 @@ const systems: Readonly<Record<string, string>> = {
     faults F { crash 1 of nodes }
     run Echo on left + right
   }`,
-  'a star of five': `system S {
-    node hub
-    node peer[5]
-    link star(hub, peer)
-    faults F { crash 1 of nodes }
-    run Echo on peer
-  }`,
   'a ring with a liar': `system S {
     node peer[7]
     link ring(peer)
@@ -81,6 +74,19 @@ describe('fixes of relays', () => {
       });
     }
   }
+});
+
+it('members that are only linked to a hub get no direct links', () => {
+  const text = `${protocol}system S {
+    node hub
+    node peer[5]
+    link star(hub, peer)
+    faults F { crash 1 of nodes }
+    run Echo on peer
+  }`;
+  expect(findingsOf(text).filter(({ code }) => code === 'DS3301')).toMatchObject([
+    { fixes: [], help: expect.stringContaining('a second relay') },
+  ]);
 });
 
 it('says that it does not know where the search is too long, and nothing else', () => {

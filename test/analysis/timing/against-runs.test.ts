@@ -83,7 +83,7 @@ system S {
   it('the mend that is offered was tried', () => {
     const finding = findingsOf(election('20ms..35ms')).find(({ code }) => code === 'DS3401');
     const [fix] = finding?.fixes ?? [];
-    expect(fix?.title).toBe('Set `patience` to 60ms..105ms');
+    expect(fix?.title).toBe('Set `patience` to 60ms..105ms, at the cost of a slower reaction to failures');
     expect(fix?.preferred).toBe(true);
   });
 

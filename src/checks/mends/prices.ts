@@ -1,0 +1,116 @@
+import { counted } from '../../base/units.ts';
+import { mentioned } from '../../facts/mentions.ts';
+import type { ProtocolCode } from '../../model/code.ts';
+import type { Deployment, System } from '../../model/system.ts';
+import type { QuorumSystem, Value } from '../../model/values.ts';
+import { walkExpression } from '../../model/walk.ts';
+import { quorumsOf } from '../formless.ts';
+
+export interface Price {
+  /** Completes "at the cost of …". */
+  readonly text: string;
+  /** Whether data is at stake: such a fix comes last, and is never applied without asking. */
+  readonly isRisk: boolean;
+}
+
+/**
+ * What a change costs, found by comparing the two systems; null if dsys knows of no price.
+ *
+ * @param namesNodes whether the title of the fix already says how many nodes there will be.
+ */
+export function priceOf(original: System, tried: System, namesNodes: boolean): Price | null {
+  const added = tried.nodes.length - original.nodes.length;
+  const prices = original.deployments.flatMap((before) => {
+    const after = tried.deployments[before.index];
+    if (after === undefined) return [];
+    // Quorums grow and shrink with the number of members, which is no price of its own.
+    return [...(added === 0 ? quorumPrices(original, before, after) : []), ...argumentPrices(original, before, after, added !== 0)];
+  });
+  if (added > 0 && !namesNodes) prices.unshift({ text: counted(added, 'more node'), isRisk: false });
+  if (added < 0) prices.unshift({ text: 'less redundancy', isRisk: false });
+  return prices.find(({ isRisk }) => isRisk) ?? prices[0] ?? null;
+}
+
+function quorumPrices(original: System, before: Deployment, after: Deployment): Price[] {
+  const changed = quorumsOf(after);
+  const survivors = survivorQuorums(original.protocols[before.protocol]);
+  return quorumsOf(before).flatMap(({ name, system }): Price[] => {
+    const other = changed.find((quorum) => quorum.name === name)?.system;
+    if (other === undefined || survivors.has(name) || weightsOf(system) !== weightsOf(other)) return [];
+    const [then, now] = [smallestSize(system), smallestSize(other)];
+    if (then === now || !Number.isFinite(then + now)) return [];
+    const size = isFlat(system) && isFlat(other) ? `${counted(now, 'node')} instead of ${then}` : null;
+    if (now > then) return [{ text: `waiting for ${size ?? 'more nodes'}`, isRisk: false }];
+    return [{ text: `a higher risk of losing data (${size === null ? 'quorums are smaller' : `a quorum is ${size}`})`, isRisk: true }];
+  });
+}
+
+/** Quorums that say how many disks must survive. Nobody waits for them, and a smaller one means more copies. */
+function survivorQuorums(protocol: ProtocolCode | undefined): Set<string> {
+  const names = new Set<string>();
+  for (const { condition } of protocol?.requirements ?? []) {
+    walkExpression(condition, (part) => {
+      if (part.kind === 'intrinsic' && (part.name === 'keeps_disks' || part.name === 'keeps_writes')) mentioned(part, 'quorum', names);
+    });
+  }
+  return names;
+}
+
+function weightsOf(system: QuorumSystem): string {
+  return system.kind === 'weighted' ? system.weights.join() : '';
+}
+
+/** Whether no node can be counted twice, so that `smallestSize` is a number of nodes. */
+function isFlat(system: QuorumSystem): boolean {
+  return system.kind === 'atleast' ? system.of.every(({ kind }) => kind === 'node') : system.kind !== 'slices';
+}
+
+/** The size of the smallest quorum, counting a node once for each part that needs it; infinite if there is none. */
+function smallestSize(system: QuorumSystem): number {
+  switch (system.kind) {
+    case 'node':
+      return 1;
+    case 'slices':
+      return system.slices.reduce((sum, { needs }) => sum + smallestSize(needs), 0);
+    case 'atleast': {
+      if (system.count > system.of.length) return Number.POSITIVE_INFINITY;
+      const sizes = system.of.map(smallestSize).sort((a, b) => a - b);
+      return sizes.slice(0, Math.max(0, system.count)).reduce((sum, size) => sum + size, 0);
+    }
+    case 'weighted': {
+      let missing = system.threshold;
+      const taken = [...system.weights]
+        .sort((a, b) => b - a)
+        .findIndex((weight) => {
+          missing -= weight;
+          return missing <= 0;
+        });
+      return taken < 0 ? Number.POSITIVE_INFINITY : taken + 1;
+    }
+  }
+}
+
+/** How an author states what a larger number or `true` costs: a last sentence `Price: slower writes.` in the documentation. */
+const statedPrice = /\bPrice:\s*(.*?)\.?\s*$/s;
+/** And what a smaller number or `false` puts at stake: `Lowering it risks losing data.` */
+const statedRisk = /\bLowering\s+it\s+risks\s+([^.]*)/;
+
+/** @param isResized whether defaults may have changed merely because they follow the number of members. */
+function argumentPrices(original: System, before: Deployment, after: Deployment, isResized: boolean): Price[] {
+  const parameters = original.protocols[before.protocol]?.parameters ?? [];
+  return before.arguments.flatMap(({ value, span }, index): Price[] => {
+    const parameter = parameters[index];
+    const growth = magnitude(after.arguments[index]?.value ?? value) - magnitude(value);
+    if (parameter === undefined || growth === 0 || (isResized && span === null)) return [];
+    const stated = (growth > 0 ? statedPrice : statedRisk).exec(parameter.documentation)?.[1]?.replace(/\s+/g, ' ');
+    if (stated !== undefined) return [{ text: growth > 0 ? stated : `a higher risk of ${stated}`, isRisk: growth < 0 }];
+    const { type } = parameter;
+    if ((type.kind === 'Range' ? type.of : type).kind !== 'Duration') return [];
+    return [{ text: growth > 0 ? 'a slower reaction to failures' : 'more messages or earlier timeouts', isRisk: false }];
+  });
+}
+
+function magnitude(value: Value): number {
+  if (typeof value === 'number' || typeof value === 'boolean') return Number(value);
+  return typeof value === 'object' && value?.kind === 'range' ? value.max : 0;
+}
