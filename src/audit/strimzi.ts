@@ -75,7 +75,12 @@ export function replicationFindings(resources: readonly Resource[]): readonly Fi
         help: canRaise ? undefined : 'Keep 3 copies (`default.replication.factor: 3`) of which 2 must be in sync.',
         fixes:
           isSet && canRaise
-            ? [{ title: `Set \`min.insync.replicas\` to ${copies - 1}`, edits: [{ span: at, text: String(copies - 1) }], preferred: true }]
+            ? [
+                {
+                  title: `Set \`min.insync.replicas\` to ${copies - 1}, at the cost of a higher risk of losing data`,
+                  edits: [{ span: at, text: String(copies - 1) }],
+                },
+              ]
             : [],
         source: "Apache Kafka's documentation, broker configuration: min.insync.replicas",
         numbers: { copies, inSync, brokers },

@@ -1,13 +1,13 @@
 import type { Fix } from '../../src/base/finding.ts';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
-import type { CheckOptions, CheckReport } from '../../src/pipeline/api.ts';
+import type { CheckReport } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 
 const uri = 'file:///fixing.dsys';
 const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
 
-export function checked(text: string, options?: CheckOptions): CheckReport {
+export function checked(text: string, options?: Parameters<typeof checkFile>[2]): CheckReport {
   workspace.setText(uri, text);
   return checkFile(workspace, uri, options);
 }

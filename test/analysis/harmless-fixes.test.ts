@@ -4,6 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { evaluateRequirement } from '../../src/checks/evaluate-requirement.ts';
 import { Facts } from '../../src/facts/facts.ts';
+import type { Requirement } from '../../src/model/code.ts';
+import type { Budget, Deployment, System } from '../../src/model/system.ts';
+import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { readFixtures } from '../support/fixture.ts';
 import { isFullSuite, someOf } from '../support/tries.ts';
 import { applied, checked } from './fixing.ts';
@@ -28,26 +31,31 @@ const files = [...filesIn('test/library', '.dsys'), ...filesIn('examples', '.dsy
   /^\s*(expect finding|accept) /m.test(text),
 );
 
+type Counted = Extract<Budget, { count: number }>;
+
+const targetsOf = (budget: Counted) => (budget.kind === 'outage' ? budget.zones : budget.nodes).length;
+
 /** Errors, accepted or not. A fix may leave an `expect finding` without its finding. */
-function errorsOf({ findings }) {
+function errorsOf({ findings }: CheckedSystem) {
   return findings
     .filter(
       ({ severity, expected, code, requirementKind }) => (severity === 'error' || (expected && requirementKind)) && !/^DS209/.test(code),
     )
     .map(({ code, deployment, labels, requirementKind }) =>
-      requirementKind ? `${deployment} ${requirementKind} ${labels[0].span.uri} ${labels[0].span.end - labels[0].span.start}` : code,
+      requirementKind ? `${deployment} ${requirementKind} ${labels![0]!.span.uri} ${labels![0]!.span.end - labels![0]!.span.start}` : code,
     );
 }
 
 /** Numbers that grow with what the fault models and the timing allow. */
-function faultsOf({ faultModels, timing }) {
+function faultsOf({ faultModels, timing }: System) {
   const budgets = faultModels.flatMap((model) => model.budgets);
   return [
     ...budgets.flatMap((budget) => {
       if (budget.kind === 'partition') return [budget.heals ?? Infinity];
       if ('probability' in budget) return [budget.probability];
-      const targets = (budget.zones ?? budget.nodes).length;
-      return [Math.min(budget.count, targets), budget.zones?.length, budget.slowdown, budget.pause, budget.skew, budget.recovers ? 0 : 1];
+      const count = Math.min(budget.count, targetsOf(budget));
+      const lasts = budget.recovers ? 0 : 1;
+      return budget.kind === 'outage' ? [count, lasts, budget.zones.length] : [count, lasts, budget.slowdown, budget.pause, budget.skew];
     }),
     ...(timing.span === null ? [] : [timing.delay ?? Infinity, timing.gst ?? Infinity]),
   ].map((number) => number ?? 0);
@@ -56,11 +64,11 @@ function faultsOf({ faultModels, timing }) {
 /** Listed here, so that the test doesn't depend on how dsys recognizes goals. In the library, a `target` is a setting. */
 const goalNames = /^(risk|slo|lossy|eventual|imbalance|peak|out_of_order|sync_error|start_up|service|refusal|unbonding)$/;
 
-function goalsOf({ deployments, workloads, protocols }) {
+function goalsOf({ deployments, workloads, protocols }: System) {
   return {
     arguments: deployments.flatMap((deployment) =>
       deployment.arguments
-        .filter(({ name }) => goalNames.test(name) || (name === 'target' && protocols[deployment.protocol].handlers.length === 0))
+        .filter(({ name }) => goalNames.test(name) || (name === 'target' && protocols[deployment.protocol]!.handlers.length === 0))
         .map(({ name, value }) => [name, value]),
     ),
     rates: workloads.flatMap(({ calls }) => calls.map(({ rate }) => rate)),
@@ -69,29 +77,29 @@ function goalsOf({ deployments, workloads, protocols }) {
 }
 
 /** How many faults of one budget it takes to break the given requirements, counting up; infinite if a dozen don't. */
-function faultsToBreak(system, deployment, requirements, budget) {
-  for (let count = 1; count <= Math.min(12, (budget.zones ?? budget.nodes).length); count++) {
-    const facts = new Facts(system, deployment, { ...system.faultModels[0], budgets: [{ ...budget, count }] });
+function faultsToBreak(system: System, deployment: Deployment, requirements: Requirement[], budget: Counted) {
+  for (let count = 1; count <= Math.min(12, targetsOf(budget)); count++) {
+    const facts = new Facts(system, deployment, { ...system.faultModels[0]!, budgets: [{ ...budget, count }] });
     if (requirements.some((requirement) => evaluateRequirement(requirement, facts).holds === false)) return count;
   }
   return Infinity;
 }
 
-function expectSafetyKept(before, after, title) {
+function expectSafetyKept(before: System, after: System, title: string) {
   const [then, now] = [before, after].map(({ faultModels }) =>
     faultModels.flatMap(({ budgets }) => budgets.filter((budget) => 'count' in budget)),
   );
   for (const deployment of before.deployments) {
-    const changed = after.deployments[deployment.index];
-    const safetyOf = (system) => system.protocols[deployment.protocol].requirements.filter(({ kind }) => kind === 'safety');
+    const changed = after.deployments[deployment.index]!;
+    const safetyOf = (system: System) => system.protocols[deployment.protocol]!.requirements.filter(({ kind }) => kind === 'safety');
     const holds = safetyOf(before).map(
       (requirement) => evaluateRequirement(requirement, new Facts(before, deployment, null)).holds === true,
     );
     const [old, fresh] = [before, after].map((system) => safetyOf(system).filter((_, index) => holds[index]));
-    for (const [index, budget] of then.entries()) {
+    for (const [index, budget] of then!.entries()) {
       // If no number of faults broke safety before, it must take more than there were targets.
-      const needed = Math.min(faultsToBreak(before, deployment, old, budget), (budget.zones ?? budget.nodes).length + 1);
-      expect(faultsToBreak(after, changed, fresh, now[index]), title).toBeGreaterThanOrEqual(needed);
+      const needed = Math.min(faultsToBreak(before, deployment, old!, budget), targetsOf(budget) + 1);
+      expect(faultsToBreak(after, changed, fresh!, now![index]!), title).toBeGreaterThanOrEqual(needed);
     }
   }
 }
@@ -112,13 +120,13 @@ function expectNoHarm(text: string) {
         errorsOf(after).filter((error) => !known.includes(error)),
         title,
       ).toEqual([]);
-      const allowed = faultsOf(after.system);
+      const allowed = faultsOf(after.system!);
       expect(
-        faultsOf(before.system).filter((number, at) => !(allowed[at] >= number)),
+        faultsOf(before.system).filter((number, at) => !(allowed[at]! >= number)),
         title,
       ).toEqual([]);
-      expect(goalsOf(after.system), title).toEqual(goalsOf(before.system));
-      expectSafetyKept(before.system, after.system, title);
+      expect(goalsOf(after.system!), title).toEqual(goalsOf(before.system));
+      expectSafetyKept(before.system, after.system!, title);
     }
   }
 }

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { applied, checked } from './fixing.ts';
 
-const errors = (text: string, options?) => checked(text, options).findings.filter(({ severity }) => severity === 'error');
-const titles = (text: string, options?) => errors(text, options).map(({ fixes = [] }) => fixes.map(({ title }) => title));
+const errors = (text: string, options?: Parameters<typeof checked>[1]) =>
+  checked(text, options).findings.filter(({ severity }) => severity === 'error');
+const titles = (text: string, options?: Parameters<typeof checked>[1]) =>
+  errors(text, options).map(({ fixes = [] }) => fixes.map(({ title }) => title));
 
 /** The title of the first fix of the first error, which must leave no error. */
 function firstFix(text: string): string {
