@@ -1,0 +1,39 @@
+// Keeps the examples and library tests of a release for test/upgrade, because clones in CI may have no history.
+// Usage: node scripts/archive-release.mjs COMMIT CLI, where CLI is the built command line of that commit.
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { brotliCompressSync } from 'node:zlib';
+
+const [commit, cli] = process.argv.slice(2);
+if (!commit || !cli) {
+  console.error('usage: node scripts/archive-release.mjs COMMIT CLI');
+  process.exit(2);
+}
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const folders = ['examples', 'test/library'];
+const output = (command, args, cwd) => execFileSync(command, args, { cwd, encoding: 'utf8', maxBuffer: 2 ** 28 });
+
+const paths = output('git', ['ls-tree', '-r', '--name-only', commit, ...folders], root).split('\n');
+const texts = paths.filter((path) => path.endsWith('.dsys')).map((path) => [path, output('git', ['show', `${commit}:${path}`], root)]);
+
+const scratch = mkdtempSync(join(tmpdir(), 'dsys-release-'));
+try {
+  for (const [path, text] of texts) {
+    mkdirSync(dirname(join(scratch, path)), { recursive: true });
+    writeFileSync(join(scratch, path), text);
+  }
+  // This throws if the release reports an error in its own files. The test relies on there being none.
+  const report = JSON.parse(output(process.execPath, [resolve(cli), 'check', ...folders, '--format', 'json'], scratch));
+  const numbersIn = (path) =>
+    report.files
+      .find((file) => file.path === path)
+      .deployments.map(({ system, protocol, faultModel, numbers }) => ({ system, protocol, faultModel, keys: Object.keys(numbers) }));
+  const files = texts.map(([path, text]) => ({ path, text, numbers: numbersIn(path) }));
+  writeFileSync(join(root, 'test/released', `${commit}-specifications.json.br`), brotliCompressSync(JSON.stringify(files)));
+} finally {
+  rmSync(scratch, { recursive: true });
+}

@@ -1,0 +1,80 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
+import type { AstNode } from 'langium';
+import { MAX_SYNTAX_ERRORS } from '../../src/language/limits.ts';
+import { parseText } from '../../src/language/parser.ts';
+import { tokenize } from '../../src/language/syntax/lexer.ts';
+import { textOf } from '../../src/language/syntax.ts';
+
+export const releases = ['c14a328', '5fc7739b'] as const;
+export type Release = (typeof releases)[number];
+
+/** An example or a library test, as `scripts/archive-release.mjs` keeps it. Its release reported no error and passed its scenarios. */
+export interface ReleasedFile {
+  readonly release: Release;
+  readonly path: string;
+  readonly text: string;
+  /** The keys of `deployments[].numbers` in the release's JSON report. */
+  readonly numbers: readonly { system: string; protocol: string; faultModel: string | null; keys: readonly string[] }[];
+}
+
+export const releasedFiles: readonly ReleasedFile[] = releases.flatMap((release) => {
+  const archive = readFileSync(new URL(`../released/${release}-specifications.json.br`, import.meta.url));
+  const files = JSON.parse(brotliDecompressSync(archive).toString()) as Omit<ReleasedFile, 'release'>[];
+  return files.map((file) => ({ ...file, release }));
+});
+
+export function releasedText(release: string, path: string): string | undefined {
+  return releasedFiles.find((file) => file.release === release && file.path === path)?.text;
+}
+
+export function currentText(path: string): string | undefined {
+  const url = new URL(`../../${path}`, import.meta.url);
+  return existsSync(url) ? readFileSync(url, 'utf8') : undefined;
+}
+
+/**
+ * The scenarios and explorations of a file, as `System.Name`, that the full suite already runs: today's file at the same path has
+ * them, and everything that they can depend on, with the same tokens. So a reworded comment doesn't make a scenario run twice.
+ */
+export function alreadyCovered({ release, path }: ReleasedFile): Set<string> {
+  const then = partsOf(path, (each) => releasedText(release, each));
+  const now = partsOf(path, currentText);
+  if (!then.shared.every((part) => now.shared.includes(part))) return new Set();
+  return new Set([...then.scenarios].flatMap(([name, tokens]) => (now.scenarios.get(name) === tokens ? [name] : [])));
+}
+
+interface Parts {
+  /** Imported names, and declarations other than systems. */
+  readonly shared: string[];
+  /** Each scenario and exploration, together with the system around it. */
+  readonly scenarios: Map<string, string>;
+}
+
+function partsOf(path: string, read: (path: string) => string | undefined): Parts {
+  const { ast } = parseText(path, read(path) ?? '');
+  const tokensOfNode = (node: AstNode): string => tokensOf(textOf(node));
+  const shared = ast.imports.flatMap(({ names, path: from }) => {
+    const imported = from.startsWith('.') ? tokensOf(read(posix.join(posix.dirname(path), from)) ?? '') : from;
+    return names.map((name) => `${tokensOfNode(name)} from ${imported}`);
+  });
+  const scenarios = new Map<string, string>();
+  for (const declaration of ast.declarations) {
+    if (declaration.$type !== 'System') {
+      shared.push(tokensOfNode(declaration));
+      continue;
+    }
+    const setting = declaration.members.filter(({ $type }) => !['Scenario', 'Exploration', 'ExpectFinding'].includes($type));
+    for (const member of declaration.members) {
+      if (member.$type !== 'Scenario' && member.$type !== 'Exploration') continue;
+      scenarios.set(`${declaration.name}.${member.name}`, [...setting, member].map(tokensOfNode).join('\n'));
+    }
+  }
+  return { shared, scenarios };
+}
+
+function tokensOf(text: string): string {
+  const { count, start, end } = tokenize('', text, MAX_SYNTAX_ERRORS);
+  return Array.from({ length: count }, (_, at) => text.slice(start[at], end[at])).join(' ');
+}

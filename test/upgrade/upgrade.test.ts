@@ -1,0 +1,162 @@
+/*
+ * The examples and library tests of each release, against today's code. Their release reported no error in them and passed all
+ * their scenarios, so every error and every failing scenario is a difference, which differences.ts must list with its reason.
+ */
+import { describe, expect, test } from 'vitest';
+import { Workspace } from '../../src/language/workspace.ts';
+import { searchSchedules } from '../../src/model/search-schedules.ts';
+import type { ScenarioCode, SystemCode } from '../../src/model/system-code.ts';
+import { type CheckReport, defaultLimits } from '../../src/pipeline/api.ts';
+import { checkFile } from '../../src/pipeline/check.ts';
+import { runExplorations } from '../../src/pipeline/explore.ts';
+import { foundBreak, isSearchable } from '../../src/pipeline/search.ts';
+import { problemsOf } from '../support/describe-library.ts';
+import { library } from '../support/library.ts';
+import { runScenarios } from '../support/run-scenarios.ts';
+import { isFullSuite, someOf, tries } from '../support/tries.ts';
+import { type Difference, differences } from './differences.ts';
+import { formerDefaults, withFormerDefaults } from './former-defaults.ts';
+import { alreadyCovered, currentText, type ReleasedFile, releasedFiles, releasedText } from './releases.ts';
+
+const workspace = new Workspace({
+  readText(uri) {
+    const [, release = '', path = ''] = /^file:\/\/\/(\w+)\/(.*)$/.exec(uri) ?? [];
+    return releasedText(release, path);
+  },
+  library,
+});
+
+function check({ release, path }: ReleasedFile, text: string): CheckReport {
+  const uri = `file:///${release}/${path}`;
+  workspace.setText(uri, text);
+  return checkFile(workspace, uri);
+}
+
+/** What went wrong, by the name that differences.ts has for it: `System DS3006` for an error, `System.Scenario` for a scenario. */
+type Problems = Map<string, string>;
+
+function errorsOf({ findings, systems }: CheckReport): Problems {
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  return new Map(
+    errors.map(({ code, span, message }) => {
+      const system = systems.find((each) => each.code.span.start <= span.start && span.end <= each.code.span.end);
+      return [system ? `${system.code.name} ${code}` : code, message];
+    }),
+  );
+}
+
+/** @param listed scenarios that are expected to differ, and so get all their seeds in the quick suite too. */
+function failuresOf(file: ReleasedFile, report: CheckReport, isWanted: (name: string) => boolean, listed: readonly string[]): Problems {
+  // 5fc7739b searched message orders in its examples only, so its answer to a search of its library tests isn't known.
+  const hasKnownSearch = file.release === 'c14a328' || file.path.startsWith('examples/');
+  const failures: Problems = new Map();
+  for (const { code, system } of report.systems) {
+    const note = (name: string, problems: (isThorough: boolean) => readonly string[]): void => {
+      const key = `${code.name}.${name}`;
+      const found = isWanted(key) ? problems(isFullSuite || listed.includes(key)) : [];
+      if (found.length > 0) failures.set(key, found.join('; '));
+    };
+    for (const scenario of code.scenarios) {
+      const seeds = system?.scenarios.find(({ name }) => name === scenario.name)?.seeds ?? 1;
+      note(scenario.name, (isThorough) => {
+        // Some expectations only show in a later seed.
+        if (!isThorough && problemsOf(code, scenario.name, tries(seeds, 1)).length === 0) return [];
+        const problems = problemsOf(code, scenario.name, seeds);
+        return problems.length === 0 && isThorough && hasKnownSearch ? searchProblems(code, scenario) : problems;
+      });
+    }
+    for (const { name } of code.explorations) note(name, (isThorough) => (isThorough ? explorationProblems(code, name) : []));
+  }
+  return failures;
+}
+
+/** The search of message orders that `dsys test` adds, with one run of each schedule: five would take most of this file's time. */
+function searchProblems(code: SystemCode, scenario: ScenarioCode): string[] {
+  if (!isSearchable(code, scenario)) return [];
+  const request = { code, scenarios: [scenario.name], seed: null, runs: 1, trace: false, constants: {} };
+  return searchSchedules
+    .flatMap((schedule) => runScenarios({ ...request, schedule, safetyOnly: true, limits: defaultLimits }).results)
+    .filter(foundBreak)
+    .flatMap(({ findings }) => findings.map(({ message }) => `in a search: ${message}`));
+}
+
+function explorationProblems(code: SystemCode, name: string): string[] {
+  const { results, findings } = runExplorations({ code, scenarios: [name], constants: {} });
+  const messages = [...findings, ...results.flatMap((result) => result.findings)].map(({ message }) => message);
+  return results.length > 0 && results.every(({ passed }) => passed) ? [] : ['not passed', ...messages];
+}
+
+function vanishedNumbers({ numbers }: ReleasedFile, { systems }: CheckReport): string[] {
+  const cards = systems.flatMap(({ code, cards }) => cards.map((card) => ({ system: code.name, card })));
+  return numbers.flatMap(({ system, protocol, faultModel, keys }) => {
+    const at = cards.findIndex((each) => each.system === system && each.card.protocol === protocol && each.card.faultModel === faultModel);
+    const now = at < 0 ? {} : cards.splice(at, 1)[0]!.card.numbers;
+    return keys.filter((key) => !(key in now)).map((key) => `${system} ${protocol} ${faultModel}: ${key}`);
+  });
+}
+
+function differencesOf({ release, path }: ReleasedFile): Difference[] {
+  return differences.filter((difference) => difference.release === release && path in difference.files);
+}
+
+function listedFor(file: ReleasedFile, cause?: Difference['cause']): string[] {
+  return differencesOf(file).flatMap((difference) => (cause && difference.cause !== cause ? [] : (difference.files[file.path] ?? [])));
+}
+
+/** The file after following the changelog's advice on defaults. */
+function withAdvice(file: ReleasedFile): string {
+  return withFormerDefaults(differencesOf(file).reduce((text, { edit }) => (edit ? text.replace(edit.from, edit.to) : text), file.text));
+}
+
+describe('the specifications of earlier releases give the same answers, or a listed difference', () => {
+  for (const file of someOf(releasedFiles, 2)) {
+    test(`${file.release} ${file.path}`, () => {
+      const listed = listedFor(file);
+      const report = check(file, file.text);
+      const covered = alreadyCovered(file);
+      const found = new Map([...errorsOf(report), ...failuresOf(file, report, (name) => !covered.has(name), listed)]);
+      expect(
+        [...found].filter(([name]) => !listed.includes(name)),
+        'differences that are not listed',
+      ).toEqual([]);
+      expect(
+        listed.filter((name) => !found.has(name)),
+        'listed differences that no longer occur',
+      ).toEqual([]);
+      expect(vanishedNumbers(file, report), 'keys of `deployments[].numbers` that are gone').toEqual([]);
+
+      if (file.text === currentText(file.path)) {
+        const all = report.systems.flatMap(({ code }) =>
+          [...code.scenarios, ...code.explorations].map(({ name }) => `${code.name}.${name}`),
+        );
+        const importsFiles = /from "\./.test(file.text);
+        if (!importsFiles) expect([...covered].sort(), 'an unchanged file is not run again').toEqual(all.sort());
+      }
+
+      const ofDefaults = listedFor(file, 'changed default');
+      if (ofDefaults.length === 0) return;
+      const restored = check(file, withAdvice(file));
+      const left = new Map([...errorsOf(restored), ...failuresOf(file, restored, (name) => ofDefaults.includes(name), listed)]);
+      const corrected = listedFor(file, 'corrected result');
+      expect(
+        [...left].filter(([name]) => !corrected.includes(name)),
+        'differences with the former defaults',
+      ).toEqual([]);
+    });
+  }
+});
+
+test('each listed difference is in a released file', () => {
+  const paths = differences.flatMap(({ release, files }) => Object.keys(files).map((path) => ({ release, path })));
+  expect(paths.filter(({ release, path }) => releasedText(release, path) === undefined)).toEqual([]);
+});
+
+test("the changelog's former defaults are valid arguments", () => {
+  expect(formerDefaults.size).toBeGreaterThan(0);
+  for (const protocol of formerDefaults.keys()) {
+    const file = releasedFiles.find(({ release, text }) => release === 'c14a328' && new RegExp(`^ *run ${protocol}\\b`, 'm').test(text))!;
+    const uri = `file:///${file.release}/${file.path}`;
+    workspace.setText(uri, withFormerDefaults(file.text));
+    expect(workspace.check(uri).findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+  }
+});
