@@ -13,7 +13,7 @@ import { foundBreak, isSearchable } from '../../src/pipeline/search.ts';
 import { problemsOf } from '../support/describe-library.ts';
 import { library } from '../support/library.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
-import { isFullSuite, someOf, tries } from '../support/tries.ts';
+import { isFullSuite, someOf } from '../support/tries.ts';
 import { type Difference, differences } from './differences.ts';
 import { formerDefaults, withFormerDefaults } from './former-defaults.ts';
 import { alreadyCovered, currentText, type ReleasedFile, releasedFiles, releasedText } from './releases.ts';
@@ -45,27 +45,24 @@ function errorsOf({ findings, systems }: CheckReport): Problems {
   );
 }
 
-/** @param listed scenarios that are expected to differ, and so get all their seeds in the quick suite too. */
-function failuresOf(file: ReleasedFile, report: CheckReport, isWanted: (name: string) => boolean, listed: readonly string[]): Problems {
+function failuresOf(file: ReleasedFile, report: CheckReport, isWanted: (name: string) => boolean): Problems {
   // 5fc7739b searched message orders in its examples only, so its answer to a search of its library tests isn't known.
   const hasKnownSearch = file.release === 'c14a328' || file.path.startsWith('examples/');
   const failures: Problems = new Map();
   for (const { code, system } of report.systems) {
-    const note = (name: string, problems: (isThorough: boolean) => readonly string[]): void => {
+    const note = (name: string, problems: () => readonly string[]): void => {
       const key = `${code.name}.${name}`;
-      const found = isWanted(key) ? problems(isFullSuite || listed.includes(key)) : [];
+      const found = isWanted(key) ? problems() : [];
       if (found.length > 0) failures.set(key, found.join('; '));
     };
     for (const scenario of code.scenarios) {
       const seeds = system?.scenarios.find(({ name }) => name === scenario.name)?.seeds ?? 1;
-      note(scenario.name, (isThorough) => {
-        // Some expectations only show in a later seed.
-        if (!isThorough && problemsOf(code, scenario.name, tries(seeds, 1)).length === 0) return [];
+      note(scenario.name, () => {
         const problems = problemsOf(code, scenario.name, seeds);
-        return problems.length === 0 && isThorough && hasKnownSearch ? searchProblems(code, scenario) : problems;
+        return problems.length === 0 && hasKnownSearch ? searchProblems(code, scenario) : problems;
       });
     }
-    for (const { name } of code.explorations) note(name, (isThorough) => (isThorough ? explorationProblems(code, name) : []));
+    for (const { name } of code.explorations) note(name, () => explorationProblems(code, name));
   }
   return failures;
 }
@@ -114,7 +111,9 @@ describe('the specifications of earlier releases give the same answers, or a lis
       const listed = listedFor(file);
       const report = check(file, file.text);
       const covered = alreadyCovered(file);
-      const found = new Map([...errorsOf(report), ...failuresOf(file, report, (name) => !covered.has(name), listed)]);
+      // The quick suite checks its files, but of their scenarios it only runs the listed ones.
+      const isWanted = (name: string): boolean => !covered.has(name) && (isFullSuite || listed.includes(name));
+      const found = new Map([...errorsOf(report), ...failuresOf(file, report, isWanted)]);
       expect(
         [...found].filter(([name]) => !listed.includes(name)),
         'differences that are not listed',
@@ -136,7 +135,7 @@ describe('the specifications of earlier releases give the same answers, or a lis
       const ofDefaults = listedFor(file, 'changed default');
       if (ofDefaults.length === 0) return;
       const restored = check(file, withAdvice(file));
-      const left = new Map([...errorsOf(restored), ...failuresOf(file, restored, (name) => ofDefaults.includes(name), listed)]);
+      const left = new Map([...errorsOf(restored), ...failuresOf(file, restored, (name) => ofDefaults.includes(name))]);
       const corrected = listedFor(file, 'corrected result');
       expect(
         [...left].filter(([name]) => !corrected.includes(name)),
