@@ -5,7 +5,7 @@
 
 const divided = [
   /\/test\/library\/(?!pages|long-logs)[\w-]+\.test\.ts$/,
-  /\/test\/released\/scenarios\.test\.ts$/,
+  /\/test\/upgrade\/upgrade\.test\.ts$/,
   /\/test\/simulator\/determinism\/determinism\.test\.ts$/,
 ];
 

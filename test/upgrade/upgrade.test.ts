@@ -13,6 +13,7 @@ import { foundBreak, isSearchable } from '../../src/pipeline/search.ts';
 import { problemsOf } from '../support/describe-library.ts';
 import { library } from '../support/library.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
+import { inShard } from '../support/shards.ts';
 import { isFullSuite, someOf } from '../support/tries.ts';
 import { type Difference, differences } from './differences.ts';
 import { formerDefaults, withFormerDefaults } from './former-defaults.ts';
@@ -106,7 +107,7 @@ function withAdvice(file: ReleasedFile): string {
 }
 
 describe('the specifications of earlier releases give the same answers, or a listed difference', () => {
-  for (const file of someOf(releasedFiles, 2)) {
+  for (const file of inShard(someOf(releasedFiles, 2))) {
     test(`${file.release} ${file.path}`, () => {
       const listed = listedFor(file);
       const report = check(file, file.text);
