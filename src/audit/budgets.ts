@@ -86,7 +86,7 @@ function blockedDrain(budget: Budget, services: readonly Service[]): readonly Fi
       code: 'DS6005',
       severity: 'error',
       span: at,
-      message: `No drain of a machine that runs ${names} ever ends: \`${setting}: ${value}\` ${rounded ? `of ${pods} is ${Number(exact.toFixed(2))}, which Kubernetes rounds up to ${pods}` : `lets none of its ${counted(pods, 'pod')} go`}.`,
+      message: `No drain of a machine that runs ${names} ever ends: \`${setting}: ${value}\` ${rounded ? `of ${pods} is ${Number(exact.toFixed(2))}, which Kubernetes rounds up to ${pods}` : `allows no eviction of its ${counted(pods, 'pod')}`}.`,
       why: 'Upgrades of the cluster drain one machine after the other. They wait for pods that may never be evicted.',
       ...(most > 0
         ? { fixes: [mend(budget, most)] }

@@ -115,6 +115,12 @@ const schemas: ReadonlyMap<string, Schema> = new Map(
 const folded = (kind: string): string => kind.normalize('NFKC').toLowerCase().replace(/[\s.]/g, '');
 const kindsByFoldedName: ReadonlyMap<string, string> = new Map([...schemas.keys()].map((kind) => [folded(kind), kind]));
 
+/** All kinds of the API groups that hold workloads and disruption budgets. Custom resources can't be added to these groups. */
+const builtInKinds: ReadonlyMap<string, readonly string[]> = new Map([
+  ['apps', ['ControllerRevision', 'DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet']],
+  ['policy', ['Eviction', 'PodDisruptionBudget', 'PodSecurityPolicy']],
+]);
+
 /** A field of the wrong type. */
 export interface InvalidField {
   readonly path: readonly (string | number)[];
@@ -132,6 +138,10 @@ export function invalidField(kind: string, value: Readonly<Record<string, unknow
   // A misspelled kind would be skipped, and the audit would find no problems.
   const meant = value.apiVersion === undefined ? undefined : kindsByFoldedName.get(folded(kind));
   if (meant !== undefined && meant !== kind) return { path: ['kind'], expected: `spelled \`${meant}\`` };
+  const builtIn = builtInKinds.get(textOf(value.apiVersion).replace(/\/v\d.*/, ''));
+  if (builtIn && !builtIn.includes(kind.replace(/List$/, '')) && kind !== 'List' && !schemas.has(kind)) {
+    return { path: ['kind'], expected: `a kind of \`${textOf(value.apiVersion)}\` (${builtIn.join(', ')})` };
+  }
   if (kind === 'Kafka' && !isStrimziKafka(kind, value.apiVersion)) return null;
   const [issue] = schemas.get(kind)?.safeParse(value).error?.issues ?? [];
   return issue ? { path: issue.path as (string | number)[], expected: issue.message } : null;

@@ -64,6 +64,9 @@ export function commandLine(terminal: Terminal, named: string | undefined): Comm
     .exitOverride();
   const isNamed = named !== undefined && Object.hasOwn(commands, named);
   for (const name of isNamed ? [named] : Object.keys(commands)) commands[name]?.(program.command(name), terminal);
+  program.hook('preAction', async (_, command) =>
+    (await import('./protected-files.ts')).refuseOverwriting(command.name(), command.args, command.opts()),
+  );
   program.addHelpText('after', afterHelp);
   program.showHelpAfterError('(for help: dsys --help)');
   program.commands.forEach(showHelpAfterError);

@@ -31,6 +31,12 @@ export function readAt(fd: number, from: number, length: number): Buffer {
   return bytes;
 }
 
+/** Whether a file begins with JSON, or is small enough to be a header that never reached the disk. */
+export function mayStartWithHeader(fd: number): boolean {
+  const [first = 0] = readAt(fd, 0, 1);
+  return first === '{'.charCodeAt(0) || (first === 0 && fstatSync(fd).size <= maxFirstLineBytes);
+}
+
 /** The length of a file without its trailing zeros. */
 export function writtenLength(fd: number): number {
   for (let end = fstatSync(fd).size; end > 0; end -= chunkBytes) {

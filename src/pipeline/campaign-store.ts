@@ -2,7 +2,7 @@ import { closeSync, fdatasyncSync, fstatSync, ftruncateSync, openSync, statSync,
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { CoverageData } from '../simulator/coverage.ts';
 import type { LostSeed } from '../simulator/lost-seeds.ts';
-import { firstLineOf, headerLine, isTornHeader, readAt, verifiedFields, writtenLength } from './append-only-file.ts';
+import { firstLineOf, headerLine, isTornHeader, mayStartWithHeader, readAt, verifiedFields, writtenLength } from './append-only-file.ts';
 import { type EntryIndex, entryStart, readEntry } from './campaign-entry.ts';
 import {
   BlankCampaignFile,
@@ -40,13 +40,15 @@ export interface ReadOptions {
 export function readCampaignFile(file: string, { record = new CampaignRecord(), check = () => {} }: ReadOptions = {}): StoredCampaign {
   const fd = openSync(file, 'r');
   try {
+    // Finding the end of the data reads all trailing zeros, so a large file of another kind must be refused first.
+    if (!mayStartWithHeader(fd)) throw notACampaign();
     const written = writtenLength(fd);
     const line = firstLineOf(fd, written);
     if (isTornHeader(line, campaignFormat)) throw new BlankCampaignFile();
     const { fields, end: start } = line;
     if (fields?.format !== campaignFormat || start === null) {
       const isOurs = line.text.startsWith(`{"format":"${campaignFormat}"`);
-      throw isOurs ? damagedCampaign() : new CampaignFileError('is not a campaign file; name another file');
+      throw isOurs ? damagedCampaign() : notACampaign();
     }
     const { version } = fields;
     if (version === 1 || version === 2) {
@@ -63,6 +65,8 @@ export function readCampaignFile(file: string, { record = new CampaignRecord(), 
     closeSync(fd);
   }
 }
+
+const notACampaign = (): CampaignFileError => new CampaignFileError('is not a campaign file; name another file');
 
 function readEntries(
   { fd, file, start, written }: { readonly fd: number; readonly file: string; readonly start: number; readonly written: number },

@@ -1,11 +1,13 @@
 import { type RecordedCall, RecordingError } from './calls.ts';
-import { type Datum, datumText, Entries, NumberText, nameOf, Word } from './datum.ts';
+import { type Datum, datumText, Entries, fullText, NumberText, nameOf, Word } from './datum.ts';
 import { EdnReader } from './edn.ts';
 
 type Kind = 'invoke' | 'ok' | 'fail' | 'info';
 
 interface Event {
   readonly process: string;
+  /** Jepsen numbers its clients. A process with a name may be a client too, or may only log `:info` about faults. */
+  readonly hasName: boolean;
   readonly kind: Kind;
   readonly operation: string;
   readonly value: Datum | undefined;
@@ -41,9 +43,11 @@ export function readJepsenHistory(text: string): readonly RecordedCall[] {
 export function readJepsenLog(text: string): readonly RecordedCall[] {
   const events: Event[] = [];
   const rows = text.split('\n');
+  if (text.endsWith('\0'))
+    throw new RecordingError('the log ends in zeros, so calls may be missing; remove this line to judge the rest', rows.length);
   for (const [at, row] of rows.entries()) {
-    const [, process, kind, rest] = /(?:^|[\s:-])(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+(:.*)$/.exec(row) ?? [];
-    if (process === undefined || kind === undefined || rest === undefined || process === ':nemesis') continue;
+    const [, process, kind, rest] = /(?:^|[\s:-])(\d+|:[\w-]+|"[^"]*")\s+:(invoke|ok|fail|info)\s+(:.*)$/.exec(row) ?? [];
+    if (process === undefined || kind === undefined || rest === undefined || isNemesis(process)) continue;
     // Half a value can look like a whole one.
     if (at === rows.length - 1) throw new RecordingError('the last line has no end; if the log is not cut off, add a newline', at + 1);
     const reader = new EdnReader(rest, at + 1);
@@ -51,7 +55,8 @@ export function readJepsenLog(text: string): readonly RecordedCall[] {
     const value = reader.next()?.datum;
     // Jepsen writes the error as any text, which need not be EDN.
     const hasError = !reader.isAtEnd();
-    events.push({ process, kind: kind as Kind, operation, value, named: new Map(), hasError, line: at + 1 });
+    const hasName = !/^\d/.test(process);
+    events.push({ process, hasName, kind: kind as Kind, operation, value, named: new Map(), hasError, line: at + 1 });
   }
   if (events.length > 0) return callsOf(events);
   throw new RecordingError(
@@ -63,10 +68,11 @@ function eventOf(datum: Datum, line: number): Event | null {
   if (!(datum instanceof Entries))
     throw new RecordingError(`expected a map such as {:process 0, :type :invoke, …}, not \`${datumText(datum)}\``, line);
   const process = datum.get('process');
-  if (process instanceof Word || typeof process === 'string') return null;
+  const hasName = process instanceof Word || typeof process === 'string';
+  if (!hasName && !(process instanceof NumberText)) throw new RecordingError('the operation has no `:process`', line);
+  if (isNemesis(fullText(process))) return null;
   const kind = nameOf(datum.get('type'));
   const operation = nameOf(datum.get('f'));
-  if (!(process instanceof NumberText)) throw new RecordingError('the operation has no `:process`', line);
   if (kind === undefined || !kinds.has(kind)) throw new RecordingError('`:type` must be :invoke, :ok, :fail or :info', line);
   if (operation === undefined) throw new RecordingError('the operation has no name, `:f`', line);
   const named = new Map<string, Datum>();
@@ -75,8 +81,10 @@ function eventOf(datum: Datum, line: number): Event | null {
     if (!known.has(name)) named.set(name, value);
   }
   const hasError = (datum.get('error') ?? null) !== null;
-  return { process: process.text, kind: kind as Kind, operation, value: datum.get('value'), named, hasError, line };
+  return { process: fullText(process), hasName, kind: kind as Kind, operation, value: datum.get('value'), named, hasError, line };
 }
+
+const isNemesis = (process: string): boolean => process.includes('nemesis');
 
 /** Puts each answer to its call. The order of events is the order of time. */
 function callsOf(events: readonly Event[]): readonly RecordedCall[] {
@@ -92,6 +100,7 @@ function callsOf(events: readonly Event[]): readonly RecordedCall[] {
       calls.push(started(event, at));
       continue;
     }
+    if (!call && kind === 'info' && event.hasName) continue;
     if (!call || index === undefined) throw new RecordingError(`process ${process} gets an answer without a call`, line);
     if (call.operation !== event.operation) {
       throw new RecordingError(

@@ -40,6 +40,7 @@ export class TraceReader {
     this.rest = lines.pop() ?? '';
     // A power failure can leave any number of zeros at the end. One is kept, so that a line with zeros in it stays invalid.
     const zero = this.rest.indexOf('\0');
+    if (zero >= 0 && !this.header && lines.length === 0) throw this.noTrace();
     if (zero >= 0 && !/[^\0]/.test(this.rest.slice(zero))) this.rest = this.rest.slice(0, zero + 1);
     if (this.rest.length > lineMost) throw this.noTrace();
     for (const line of lines) this.line(line);

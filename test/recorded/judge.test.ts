@@ -205,6 +205,20 @@ INFO  jepsen.util - 1\t:fail\t:cas\t[3 4]
     expect(() => verdictOf(log.trimEnd(), register)).toThrow('the last line has no end');
   });
 
+  it.each(['"c1"', ':reader'])('judges the calls of a process named %s, and passes over its notes', (name) => {
+    const events = [
+      ['0', ':invoke', ':write', '1'],
+      ['0', ':ok', ':write', '1'],
+      [name, ':info', ':restart', 'nil'],
+      [name, ':invoke', ':read', 'nil'],
+      [name, ':ok', ':read', '2'],
+    ];
+    const edn = events.map(([process, type, f, value]) => `{:process ${process} :type ${type} :f ${f} :value ${value}}\n`).join('');
+    const log = events.map((event) => `INFO  jepsen.util - ${event.join('\t')}\n`).join('');
+    expect([edn, log].map((text) => verdictOf(text, register)[0])).toEqual(['broken', 'broken']);
+    expect(() => verdictOf(`${log}INFO  jep\0\0\0`, register)).toThrow('the log ends in zeros');
+  });
+
   it.each([
     ['one map after the other', (maps: string) => maps],
     ['one vector', (maps: string) => `[${maps}]`],

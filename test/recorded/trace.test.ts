@@ -77,14 +77,14 @@ describe('an election', () => {
   it('says what was forgotten in a restart, and where it was written', () => {
     const result = judged([...voted, ['s1', 'crash'], ['s1', 'recover', { state: { votedFor: null } }]]);
     expect(result).toMatchObject({ verdict: 'refused', at: { line: 13 } });
-    expect(result.why).toBe('s1 recovers with `votedFor` none; by this log it is s0 (durable, since line 10)');
+    expect(result.why).toBe('s1 recovers with `votedFor` none, but by the protocol it is s0 (durable, since line 10)');
   });
 
   it('needs no `crash` before a restart, which can also be logged as a start', () => {
     const restarted = (event: string, votedFor: string | null) => judged([...voted, ['s1', event, { state: { votedFor, leads: false } }]]);
     for (const event of ['recover', 'start']) {
       expect(restarted(event, 's0')).toMatchObject({ verdict: 'behaviour', lines: 12 });
-      expect(restarted(event, null).why).toBe('s1 recovers with `votedFor` none; by this log it is s0 (durable, since line 10)');
+      expect(restarted(event, null).why).toBe('s1 recovers with `votedFor` none, but by the protocol it is s0 (durable, since line 10)');
     }
     // The process was killed before it could send its vote.
     expect(judged([...voted.slice(0, -1), ['s1', 'recover']]).verdict).toBe('behaviour');
@@ -312,7 +312,7 @@ it.each([
     expect(await new Promise((done) => child.on('close', done))).toBe(0);
     const result = judged(readFileSync(join(folder, 'run.jsonl'), 'utf8'));
     expect(result.verdict).toBe(verdict);
-    if (verdict === 'refused') expect(result.why).toMatch(/^s1 recovers with `votedFor` none; by this log it is s0/);
+    if (verdict === 'refused') expect(result.why).toMatch(/^s1 recovers with `votedFor` none, but by the protocol it is s0/);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

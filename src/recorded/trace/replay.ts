@@ -392,7 +392,7 @@ class Replay {
       const since = before.changed.get(index);
       const last = since === undefined ? '' : `, since line ${since}`;
       const [logged, actual] = [said, is].map((value) => this.terms.shown(this.program.format(value, type)));
-      return [`\`${name}\` ${logged}; by this log it is ${actual}${durable ? ` (durable${last})` : ''}`];
+      return [`\`${name}\` ${logged}, but by the protocol it is ${actual}${durable ? ` (durable${last})` : ''}`];
     });
   }
 
