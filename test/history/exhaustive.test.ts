@@ -142,6 +142,8 @@ function compare(
 /** One in so many histories is gone through. */
 const share = isFullSuite ? 1 : 10;
 
+const shareOf = (count: number): number => Math.ceil((count - tenth) / share);
+
 function* some(histories: Iterable<HistoryOperation[]>): Generator<HistoryOperation[]> {
   let at = 0;
   for (const history of histories) if (at++ % share === tenth % share) yield history;
@@ -150,7 +152,7 @@ function* some(histories: Iterable<HistoryOperation[]>): Generator<HistoryOperat
 /** How many histories there are, and how many of them each criterion accepts; of a share, how many were gone through. */
 function expectCounts({ count, accepted }: ReturnType<typeof compare>, all: readonly number[]): void {
   if (share === 1) expect([count, ...accepted]).toEqual(all);
-  else expect(count).toBe(Math.ceil(((all[0] as number) - tenth) / share));
+  else expect(count).toBe(shareOf(all[0] as number));
 }
 
 const inSessions = ['sequential', 'causal', 'read_your_writes', 'monotonic_reads', 'monotonic_writes', 'writes_follow_reads'] as const;
@@ -175,7 +177,7 @@ describe('all histories of a register with three values, against the definitions
     const one = compare(taken(sessionHistories(size, any)), inSessions, [register, opaque]);
     const two = compare(taken(timedHistories(size, any)), criteria.slice(6), [register, opaque]);
     const three = compare(taken(timedHistories(size, any, () => 0)), ['convergent'], [register, opaque]);
-    expect([one.count, two.count, three.count]).toEqual(counts.map((count) => Math.ceil(count / (size < 3 ? 1 : share))));
+    expect([one.count, two.count, three.count]).toEqual(counts.map((count) => (size < 3 ? count : shareOf(count))));
     expect(
       [...one.accepted, ...two.accepted, ...three.accepted].every((accepted) => accepted > 0 && accepted <= one.count + two.count),
     ).toBe(true);
