@@ -1,5 +1,7 @@
-import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs';
+import { closeSync, openSync, type Stats, statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { isSpecification } from '../language/library.ts';
+import { firstLineOf } from '../pipeline/append-only-file.ts';
 import { campaignFormat } from '../pipeline/campaign-file.ts';
 import { UsageError } from './exit-code.ts';
 
@@ -10,18 +12,23 @@ export interface OutputOptions {
   readonly trace?: string;
   readonly plot?: string;
   readonly out?: string;
+  readonly campaign?: string;
 }
 
 /**
- * Throws UsageError if an output option would destroy one of the command's inputs, a specification or a campaign.
+ * Throws UsageError if an output option would destroy one of the command's inputs, a specification, the settings, a campaign or another output.
  * A forgotten file name is enough for that, as in `dsys run --trace bank.dsys other.dsys`.
  */
 export function refuseOverwriting(command: string, inputs: readonly string[], options: OutputOptions): void {
+  const taken = new Map<string, string>(options.campaign === undefined ? [] : [[resolve(options.campaign), '--campaign']]);
   for (const [option, path] of outputsOf(command, options)) {
+    const other = taken.get(resolve(path));
+    if (other && !isDevice(path)) throw new UsageError(`${other} and ${option} both name \`${path}\`; name another file`);
+    taken.set(resolve(path), option);
     const file = existingFile(path);
     if (!file) continue;
     const isInput = inputs.map(existingFile).some((input) => input?.ino === file.ino && input.dev === file.dev);
-    // `merge` reads all campaigns before it replaces its output, which may be one of them.
+    // `merge` reads all campaigns before it replaces its output, which may be one of them or an earlier result.
     const loss = isSpecification(path) ? 'specification' : command === 'merge' && option === '--out' ? null : lossOf(path, isInput);
     if (loss) throw new UsageError(`${option} would overwrite the ${loss} \`${path}\`; name another file`);
   }
@@ -41,8 +48,11 @@ function outputsOf(command: string, { report = [], export: exports = [], trace, 
 
 function lossOf(path: string, isInput: boolean): string | null {
   if (isInput) return 'input';
-  return startsWith(path, `{"format":"${campaignFormat}"`) ? 'campaign' : null;
+  if (basename(path) === 'dsys.json') return 'settings in';
+  return campaignHeaderOf(path) ? 'campaign' : null;
 }
+
+const isDevice = (path: string): boolean => path.startsWith('/dev/');
 
 /** Null for folders, devices and pipes, and if there is no access. The command reports those when it opens the file. */
 function existingFile(path: string): Stats | null {
@@ -54,14 +64,16 @@ function existingFile(path: string): Stats | null {
   }
 }
 
-function startsWith(path: string, opening: string): boolean {
-  const bytes = Buffer.alloc(opening.length);
+/** The unverified fields of a campaign's header; null if the file is missing or of another kind. */
+export function campaignHeaderOf(path: string): Readonly<Record<string, unknown>> | null {
+  const file = existingFile(path);
+  if (!file) return null;
   try {
     const fd = openSync(path, 'r');
-    readSync(fd, bytes);
+    const { fields } = firstLineOf(fd, file.size);
     closeSync(fd);
+    return fields?.format === campaignFormat ? fields : null;
   } catch {
-    return false;
+    return null;
   }
-  return bytes.toString() === opening;
 }

@@ -54,7 +54,7 @@ describe('a campaign of version 1', () => {
   it('is reported and gets no new seeds, since nobody knows what code it ran', async () => {
     const before = read('c14a328.campaign');
     const { code, stdout, stderr } = await run('run', 'cache.dsys', 'Crash', '--campaign', 'c14a328.campaign');
-    expect(code).toBe(0);
+    expect(code).toBe(3);
     expect(stdout).toContain('6 seeds (1 to 6)');
     expect(stderr).toContain('did not record the code that its seeds ran, so no seed is added');
     expect(read('c14a328.campaign')).toBe(before);

@@ -8,12 +8,18 @@ import { readCampaign, writeCampaign } from '../campaign-target.ts';
 import { UsageError } from '../exit-code.ts';
 import type { MergeOptions } from '../options.ts';
 import { Output } from '../output.ts';
+import { campaignHeaderOf } from '../protected-files.ts';
 import { repeatCommand, simulate, simulationPool } from '../simulate.ts';
 import type { Terminal } from '../terminal.ts';
 
-/** `dsys merge CAMPAIGN…`: puts the shards of a campaign together and reports what one run of all seeds would. */
-export async function merge(terminal: Terminal, paths: readonly string[], options: MergeOptions): Promise<void> {
+/**
+ * `dsys merge CAMPAIGN…`: puts the shards of a campaign together and reports what one run of all seeds would.
+ *
+ * @param isStale whether the user asked about today's code, which these seeds may not have run. A pass is then incomplete.
+ */
+export async function merge(terminal: Terminal, paths: readonly string[], options: MergeOptions, isStale = false): Promise<void> {
   const { header, record } = mergedOf(paths);
+  if (options.out !== undefined) refuseOtherScenario(options.out, header);
   const campaign = paths[0] as string;
   const { checker, uri, path, code, constants, isCurrent } = specificationOf(campaign, header, options.spec);
   if (isCurrent === false) {
@@ -46,12 +52,20 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   if (varied) output.vary(varied);
   output.late(uri, report.findings);
   output.stop(report.stopped);
+  if (isStale && report.stopped === 'no' && report.results.every(({ passed }) => passed)) output.stop('limit');
   process.exitCode = await output.finish();
   if (report.stopped === 'cancelled') {
     terminal.complain(
       `dsys: the campaign is not complete: these files hold ${counted(record.seeds, 'seed')} of it; run the other shards\n`,
     );
   }
+}
+
+/** The result of an earlier merge of the same scenario may be replaced, but not the seeds of another scenario. */
+function refuseOtherScenario(path: string, { system, scenario }: CampaignHeader): void {
+  const { system: otherSystem, scenario: otherScenario } = campaignHeaderOf(path) ?? {};
+  if (otherScenario === undefined || (otherSystem === system && otherScenario === scenario)) return;
+  throw new UsageError(`--out would overwrite \`${path}\`, the campaign of \`${otherSystem}.${otherScenario}\`; name another file`);
 }
 
 /** All files' outcomes together. Files of different campaigns, and a seed that two of them hold, are refused. */

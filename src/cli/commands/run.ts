@@ -56,7 +56,6 @@ async function runChosen(
   const wanted = systems.flatMap(({ code }) => code.scenarios.map(({ name }) => ({ code, name })));
   const chosen = wanted.filter((candidate) => scenario === undefined || candidate.name === scenario);
   const campaign = await retrying(terminal, options.wait, () => campaignOf(checker, uri, chosen, options));
-  const traces = new RunTraces(terminal, options, new Set(chosen.map(({ code }) => code)).size);
   const plotted: VarySeries[] = [];
   const pool = await openPool();
   const [first] = chosen;
@@ -70,11 +69,13 @@ async function runChosen(
         requestOf(first.code, first.name, { ...options, campaign: undefined, constants, trace: false, shrink: false }),
       )));
   if (closed) {
-    terminal.complain(`dsys: ${closed}, so no seed is added to them; to run more, name another file\n`);
-    await merge(terminal, [options.campaign as string], { ...options, spec: file });
+    terminal.complain(`dsys: ${closed}, so no seed is added to them; to test today's code, name another file\n`);
+    if (options.trace !== undefined || options.export.length > 0) terminal.complain('dsys: nothing ran, so no trace is written\n');
+    await merge(terminal, [options.campaign as string], { ...options, spec: file }, true);
     return;
   }
   try {
+    const traces = new RunTraces(terminal, options, new Set(chosen.map(({ code }) => code)).size);
     for (const { code, name } of chosen) {
       const asked: SimulateOptions = {
         ...options,
