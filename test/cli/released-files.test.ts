@@ -51,7 +51,7 @@ describe('a campaign of 5fc7739b', () => {
 
   it('starts again when it is only zeros, which `merge` refuses', async () => {
     writeFileSync(path(shard), Buffer.alloc(4096));
-    expect(await run('merge', shard)).toMatchObject({ code: 2, stderr: expect.stringContaining('holds no complete save') });
+    expect(await run('merge', shard)).toMatchObject({ code: 2, stderr: expect.stringContaining('was cut off before its first save') });
     expect((await resume()).code).toBe(0);
     expect(outcomesIn(path(shard)).map(({ seed }) => seed)).toEqual([1, 3]);
   });
