@@ -51,7 +51,7 @@ export class CampaignFileError extends Error {}
 /** The file is empty, or a crash interrupted the writing of its header. It holds no seeds, so it is safe to replace. */
 export class BlankCampaignFile extends CampaignFileError {
   constructor() {
-    super('is empty or was cut off before its first save; run its seeds again');
+    super('is not a campaign file, or was cut off before its first save; run its seeds again');
   }
 }
 
