@@ -1,0 +1,79 @@
+import { closeSync, openSync, type Stats, statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { isSpecification } from '../language/library.ts';
+import { firstLineOf } from '../pipeline/append-only-file.ts';
+import { campaignFormat } from '../pipeline/campaign-file.ts';
+import { UsageError } from './exit-code.ts';
+
+/** The options of any command that name a file to overwrite. */
+export interface OutputOptions {
+  readonly report?: readonly { readonly path: string }[];
+  readonly export?: readonly { readonly path: string }[];
+  readonly trace?: string;
+  readonly plot?: string;
+  readonly out?: string;
+  readonly campaign?: string;
+}
+
+/**
+ * Throws UsageError if an output option would destroy one of the command's inputs, a specification, the settings, a campaign or another output.
+ * A forgotten file name is enough for that, as in `dsys run --trace bank.dsys other.dsys`.
+ */
+export function refuseOverwriting(command: string, inputs: readonly string[], options: OutputOptions): void {
+  const taken = new Map<string, string>(options.campaign === undefined ? [] : [[resolve(options.campaign), '--campaign']]);
+  for (const [option, path] of outputsOf(command, options)) {
+    const other = taken.get(resolve(path));
+    if (other && !isDevice(path)) throw new UsageError(`${other} and ${option} both name \`${path}\`; name another file`);
+    taken.set(resolve(path), option);
+    const file = existingFile(path);
+    if (!file) continue;
+    const isInput = inputs.map(existingFile).some((input) => input?.ino === file.ino && input.dev === file.dev);
+    // `merge` reads all campaigns before it replaces its output, which may be one of them or an earlier result.
+    const loss = isSpecification(path) ? 'specification' : command === 'merge' && option === '--out' ? null : lossOf(path, isInput);
+    if (loss) throw new UsageError(`${option} would overwrite the ${loss} \`${path}\`; name another file`);
+  }
+}
+
+function outputsOf(command: string, { report = [], export: exports = [], trace, plot, out }: OutputOptions): (readonly [string, string])[] {
+  const outputs: (readonly [string, string | undefined])[] = [
+    ...report.map(({ path }) => ['--report', path] as const),
+    ...exports.map(({ path }) => ['--export', path] as const),
+    ['--trace', trace],
+    ['--plot', plot],
+    // `init` and `import` write specifications, and have their own protection.
+    ['--out', command === 'init' || command === 'import' ? undefined : out],
+  ];
+  return outputs.filter((output): output is readonly [string, string] => output[1] !== undefined);
+}
+
+function lossOf(path: string, isInput: boolean): string | null {
+  if (isInput) return 'input';
+  if (basename(path) === 'dsys.json') return 'settings in';
+  return campaignHeaderOf(path) ? 'campaign' : null;
+}
+
+const isDevice = (path: string): boolean => path.startsWith('/dev/');
+
+/** Null for folders, devices and pipes, and if there is no access. The command reports those when it opens the file. */
+function existingFile(path: string): Stats | null {
+  try {
+    const stats = statSync(path);
+    return stats.isFile() && stats.size > 0 ? stats : null;
+  } catch {
+    return null;
+  }
+}
+
+/** The unverified fields of a campaign's header; null if the file is missing or of another kind. */
+export function campaignHeaderOf(path: string): Readonly<Record<string, unknown>> | null {
+  const file = existingFile(path);
+  if (!file) return null;
+  try {
+    const fd = openSync(path, 'r');
+    const { fields } = firstLineOf(fd, file.size);
+    closeSync(fd);
+    return fields?.format === campaignFormat ? fields : null;
+  } catch {
+    return null;
+  }
+}
