@@ -115,7 +115,7 @@ export function scenarioOf(
       // One way is enough, and lets through what still arrives from there.
       strike({ kind: 'disconnect', from: [node], to: hidden, one_way: true, for: 1 });
     }
-    if (action >= automata.crash && action < automata.recover) crashed.add(node);
+    if (death || (action >= automata.crash && action < automata.recover)) crashed.add(node);
     else if (action === automata.recover) crashed.delete(node);
     if (death) strike({ kind: 'crash', nodes: [node], after_sends: death.sends, loses: lossOf(death.down) });
     if (drawn !== null && !Number.isSafeInteger(drawn)) return null;

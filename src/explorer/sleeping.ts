@@ -1,4 +1,5 @@
 import { passingBits } from './columns.ts';
+import { Down } from './node-states.ts';
 import type { Symmetry } from './symmetry.ts';
 import { Waiting } from './waiting.ts';
 
@@ -30,8 +31,10 @@ export abstract class Sleeping extends Waiting {
 
   /** Remembers a step: where it was, and which message arrived (a position, or -1). Calls and answers say who came first. */
   protected took(place: number, arrived: number, isHeard: boolean): void {
+    // A recovery frees the crash budget, so a node can now crash in the middle of an arrival where it could not before.
+    const allowsCrash = this.world.deaths.length > 0 && this.automata.down[this.vector[place] as number] !== Down.up;
     this.place = place;
-    this.before = isHeard || !this.maySleep ? -1 : arrived < 0 ? last : (this.vector[arrived] as number);
+    this.before = isHeard || allowsCrash || !this.maySleep ? -1 : arrived < 0 ? last : (this.vector[arrived] as number);
   }
 
   /** The messages that sleep in the state that the last step has made. `symmetry` has settled it. */

@@ -1,5 +1,6 @@
 import type { Exploration } from '../model/exploration.ts';
 import type { System } from '../model/system.ts';
+import { budgetsOf, codeOf, statementsOf } from './explored-code.ts';
 
 export interface StepChange {
   /** Completes the sentence "Since it was saved, …", for example "dsys also tries a crash between a write and its `sync`". */
@@ -15,7 +16,12 @@ export interface StepChange {
  * reduction leaves out, or how states are numbered and packed. This includes changes to the code that the compiler emits for handlers.
  * `--resume` then refuses older saves with your reason, because continuing them could prove something false. Never remove an entry.
  */
-export const stepChanges: readonly StepChange[] = [];
+export const stepChanges: readonly StepChange[] = [
+  {
+    reason: 'dsys also tries a crash in the middle of a step during or after a recovery',
+    affects: (system, exploration) => recovers(system, exploration) && crashesWithinSteps(system, exploration),
+  },
+];
 
 /** The version that new saves record. */
 export function stepSemanticsVersion(): number {
@@ -25,4 +31,13 @@ export function stepSemanticsVersion(): number {
 /** Why states that were found under an older version are invalid for this exploration; empty if they are still valid. */
 export function stepChangesSince(version: number, system: System, exploration: Exploration): readonly string[] {
   return stepChanges.slice(version - 1).flatMap(({ reason, affects }) => ((affects?.(system, exploration) ?? true) ? [reason] : []));
+}
+
+function recovers(system: System, exploration: Exploration): boolean {
+  return budgetsOf(system, exploration).some((budget) => (budget.kind === 'crash' || budget.kind === 'outage') && budget.recovers);
+}
+
+function crashesWithinSteps(system: System, exploration: Exploration): boolean {
+  const syncs = codeOf(system, exploration).some((code) => statementsOf(code, 'sync').length > 0);
+  return syncs || system.deployments.some(({ uses }) => uses.length > 0);
 }

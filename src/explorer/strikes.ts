@@ -34,9 +34,13 @@ export class Strikes {
     return byPattern[pattern] as readonly Strike[];
   }
 
-  /** Whether a node can crash in a way, a value of `Down`. */
+  /** Whether a node can crash in the middle of its next step, which may be its recovery. `down`: a value of `Down`. */
   allow(states: Int32Array, place: number, down: number): boolean {
-    return this.in(states).some((strike) => strike.place === place && strike.action === this.automata.crash + down);
+    const { automata } = this;
+    const isUp = automata.down[states[place] as number] === Down.up;
+    return this.in(isUp ? states : states.with(place, automata.unborn(place))).some(
+      (strike) => strike.place === place && strike.action === this.automata.crash + down,
+    );
   }
 
   private downOf(state: number): number {

@@ -1,0 +1,74 @@
+/** Small systems that the simulator breaks, one for each kind of run that an exploration can overlook. */
+import { describe, expect, test } from 'vitest';
+import { reportOf } from './kit.ts';
+
+const resultOf = (text: string) => reportOf(text).results[0]!;
+
+/** The exploration fails with a run that breaks this, and the simulator repeats that run. */
+function expectBroken(text: string, what: string) {
+  const { passed, explored } = resultOf(text);
+  const found = explored?.found.find((each) => each.what.includes(what));
+  expect(found, explored?.claims.join('\n')).toBeDefined();
+  expect(found?.scenario, found?.steps.join('\n')).not.toBeNull();
+  expect(passed).toBe(false);
+  return found!;
+}
+
+function expectProved(text: string) {
+  const { passed, explored } = resultOf(text);
+  expect({ passed, isProof: explored?.isProof }, explored?.claims.join('\n')).toEqual({ passed: true, isProof: true });
+}
+
+describe('a crash between a send and a sync', () => {
+  const chain = (crashes: number) => `protocol Chain {
+  message Pass
+  message Ack
+  role head {
+    durable stored = false
+    operation Put()
+    on op: Put { stored = true  send Pass to tail  sync  reply }
+  }
+  role tail {
+    durable copied = false
+    on m: Pass { copied = true  send Ack to front  sync }
+  }
+  role front {
+    var acked = false
+    on m: Ack { acked = true }
+  }
+  invariant Durable { forall f in front: f.acked implies head.any(h => h.stored) or tail.any(t => t.copied) }
+}
+system S {
+  node a
+  node b
+  node gate
+  node client
+  faults F { crash 1 of a + b with (recovers: true, loses: unsynced) }
+  run Chain on head: a, tail: b, front: gate
+  explore Q under F (crashes: ${crashes}) { call Put() from client to a }
+}`;
+
+  test('is tried after another node has recovered', () => {
+    expectProved(chain(1));
+    expect(expectBroken(chain(2), 'Durable').steps).toHaveLength(4);
+  });
+
+  test('is tried in `on recover`', () => {
+    const text = (recover: string) => `protocol Epochs {
+  message Epoch(number: Int)
+  durable epoch = 0
+  var known = 0
+  on recover { epoch += 1  ${recover} }
+  on m: Epoch { known = m.number }
+  invariant NotAhead { forall m in members: m.known <= members.first.epoch }
+}
+system S {
+  node r[2]
+  faults F { crash 1 of r[0] with (recovers: true, loses: unsynced) }
+  run Epochs on r
+  explore Q under F (crashes: 2) { }
+}`;
+    expectProved(text('sync  broadcast Epoch(epoch)'));
+    expectBroken(text('broadcast Epoch(epoch)  sync'), 'NotAhead');
+  });
+});
