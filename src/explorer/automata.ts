@@ -386,7 +386,7 @@ export class Automata extends Outcomes {
     } finally {
       this.acting = 0;
     }
-    const isCut = effects.sends === effects.sendsMost && effects.failure === null;
+    const isCut = effects.sends === effects.sendsMost;
     if (!isCut || !((effects.missesSync && down === Down.unsynced) || effects.handed.queue.length > 0)) return 0;
     const { answers, sends } = effects;
     const emitted = this.inLine(effects.sent);

@@ -25,7 +25,7 @@ export abstract class Endless extends Witness {
     if (rests === false) return;
     for (const { question, text } of due) {
       if (rests === null) this.questions.undecided[question] ??= 'some runs need more `timeouts`';
-      else if (!this.found.some((other) => other.question === question)) this.report(this.stateOf(this.current), question, text, null);
+      else if (!this.found.some((other) => other.question === question)) this.report(this.stateOf(this.current), question, text);
     }
   }
 

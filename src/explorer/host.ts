@@ -15,6 +15,23 @@ export interface Failure {
   readonly message: string;
   readonly span: Span;
   readonly deployment: number;
+  /** The next `assert` that failed in the same step. */
+  readonly next?: Failure;
+}
+
+/** Everything that failed in one step, in order. */
+export function failuresIn(first: Failure | null | undefined): readonly Failure[] {
+  return first ? [first, ...failuresIn(first.next)] : [];
+}
+
+/** Equal for failures of the same code in the same deployment. */
+export function failureKey({ kind, deployment, span }: Failure): string {
+  return `${kind} ${deployment} ${span.uri} ${span.start}`;
+}
+
+function withFailure(first: Failure | null | undefined, last: Failure): Failure {
+  if (!first) return last;
+  return failureKey(first) === failureKey(last) ? first : { ...first, next: withFailure(first.next, last) };
 }
 
 /** What a handler has thrown, as a failure; what is none is thrown on. */
@@ -160,7 +177,7 @@ export class StepHost extends HonestHost implements Host {
     return 0;
   }
   assertionFailed(_node: number, message: string, span: Span): void {
-    this.effects.failure ??= { kind: 'assert', message, span, deployment: this.program.deployment };
+    this.effects.failure = withFailure(this.effects.failure, { kind: 'assert', message, span, deployment: this.program.deployment });
   }
   neighbors(node: number): readonly number[] {
     return this.links.neighbors(node);

@@ -7,17 +7,19 @@ import type { Exploration } from '../model/exploration.ts';
 import type { Expectation } from '../model/scenario.ts';
 import { spanKey } from '../model/span-key.ts';
 import type { System } from '../model/system.ts';
+import { codeAround } from '../simulator/places.ts';
 import type { Automata } from './automata.ts';
 import type { CallLog } from './call-log.ts';
 import { CannotExplore } from './choices.ts';
 import type { Clock } from './clock.ts';
+import type { Failure } from './host.ts';
 import { Down } from './node-states.ts';
 import { PairNumbers } from './pair-numbers.ts';
 import type { Symmetry } from './symmetry.ts';
 
 /** Something that no run may break, or that some run should. */
 export interface Question {
-  readonly kind: 'invariant' | 'always' | 'history' | 'eventually' | 'leads_to' | 'reachable';
+  readonly kind: 'invariant' | 'always' | 'history' | 'eventually' | 'leads_to' | 'reachable' | 'assert';
   /** As it is called in a sentence: `Agreement`, `linearizable(Register)`; the condition that some run should come to. */
   readonly text: string;
   readonly span: Span;
@@ -97,6 +99,15 @@ export class Questions {
         properties.push(programs[deployment]?.conditions.get(spanKey(expect.condition.span)) ?? null);
         histories.push(null);
       }
+      if (expect.kind === 'violated' && !all.some((other) => other.deployment === expect.deployment && other.text === expect.property)) {
+        // It names no property, so it names a function with an `assert`.
+        const { deployment, property } = expect;
+        const protocol = system.protocols[system.deployments[deployment]?.protocol ?? -1];
+        if (!protocol?.functions.some(({ name }) => name === property)) continue;
+        all.push({ kind: 'assert', text: property, span, deployment, expectation, shouldBreak: true });
+        properties.push(null);
+        histories.push(null);
+      }
       if (expect.kind !== 'history') continue;
       const criterion = expect.negated ? text.replace(/^not /, '') : text;
       all.push({ kind: 'history', text: criterion, span, deployment: -1, expectation, shouldBreak: expect.negated });
@@ -122,6 +133,14 @@ export class Questions {
     // Whoever looks at another protocol on the node may look at all of it.
     const looksFurther = asked.flat().some(({ readsUsed }) => readsUsed?.some((mask) => mask !== 0));
     return asked.map((properties) => (looksFurther ? -1 : properties.reduce((mask, { reads }) => mask | reads, 0)));
+  }
+
+  /** The question that expects this failure; -1 if nobody expects it. */
+  expecting({ kind, deployment, span }: Pick<Failure, 'kind' | 'deployment' | 'span'>): number {
+    const run = this.system.deployments[deployment];
+    if (kind !== 'assert' || !run) return -1;
+    const name = codeAround(this.system, run, span);
+    return this.all.findIndex((question) => question.kind === 'assert' && question.deployment === deployment && question.text === name);
   }
 
   /** How many of `later` must hold at a moment, by the moment of the last fault. */

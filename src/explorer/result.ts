@@ -172,7 +172,7 @@ function verdictOf({ kind, text, span, deployment, shouldBreak }: Question, at: 
   return {
     text: isReached ? `reachable(${text})` : kind === 'history' ? `${shouldBreak ? 'not ' : ''}${text}` : `${kind} ${text}`,
     span,
-    kind: kind === 'history' || kind === 'reachable' ? 'expectation' : kind,
+    kind: kind === 'history' || kind === 'reachable' || kind === 'assert' ? 'expectation' : kind,
     ...(deployment >= 0 ? { deployment } : {}),
     passed: shouldBreak ? broken !== undefined : isProved,
     detail,
@@ -199,7 +199,7 @@ function foundFinding(system: System, exploration: Exploration, explored: Explor
     const placed = place(system, exploration, failure.span, failure.deployment);
     return [{ code, severity: 'error', ...placed, message: `${message} (\`${exploration.name}\`, ${after})`, ...more }];
   }
-  if (!question || question.kind === 'reachable') return [];
+  if (!question || question.kind === 'reachable' || question.kind === 'assert') return [];
   const detail = found.detail ? `: ${found.detail}` : '';
   return [
     {

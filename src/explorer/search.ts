@@ -396,7 +396,7 @@ export class Search extends Endless implements Sharing {
     if (place < this.firsts) {
       for (const x of this.beginnings(starts)) {
         const failure = automata.failures[x] as Failure | null;
-        if (failure) this.found.push({ question: -1, failure, detail: '', path: [...starts, x].map(startStep), time: 0 });
+        if (failure) this.reportFailures(x, () => ({ path: [...starts, x].map(startStep), time: 0 }));
         if (failure?.kind === 'error' || failure?.kind === 'limit') continue;
         if (place < this.places - 1) this.askStart([...starts, x]);
         this.begin(place + 1, [...starts, x]);

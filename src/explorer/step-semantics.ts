@@ -21,6 +21,10 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'dsys also tries a crash in the middle of a step during or after a recovery',
     affects: (system, exploration) => recovers(system, exploration) && crashesWithinSteps(system, exploration),
   },
+  {
+    reason: 'dsys also tries a crash in the middle of a step in which an `assert` fails, and judges `expect violated` of an `assert`',
+    affects: expectsFailedAssert,
+  },
 ];
 
 /** The version that new saves record. */
@@ -40,4 +44,11 @@ function recovers(system: System, exploration: Exploration): boolean {
 function crashesWithinSteps(system: System, exploration: Exploration): boolean {
   const syncs = codeOf(system, exploration).some((code) => statementsOf(code, 'sync').length > 0);
   return syncs || system.deployments.some(({ uses }) => uses.length > 0);
+}
+
+function expectsFailedAssert({ deployments, protocols }: System, { expectations }: Exploration): boolean {
+  return expectations.some(({ expect }) => {
+    if (expect.kind !== 'violated') return false;
+    return protocols[deployments[expect.deployment]?.protocol ?? -1]?.functions.some(({ name }) => name === expect.property);
+  });
 }

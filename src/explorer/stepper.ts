@@ -65,7 +65,7 @@ export class Stepper extends Successors {
       return;
     }
     for (const x of this.beginnings(starts)) {
-      if (automata.failures[x] === null) this.startFrom([...starts, x]);
+      if ((automata.failures[x]?.kind ?? 'assert') === 'assert') this.startFrom([...starts, x]);
     }
   }
 }

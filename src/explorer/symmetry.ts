@@ -2,6 +2,7 @@ import type { Program } from '../compiler/program.ts';
 import type { System } from '../model/system.ts';
 import type { Automata, LearntStep } from './automata.ts';
 import { CannotExplore } from './choices.ts';
+import { failureKey, failuresIn } from './host.ts';
 import type { World } from './next-state.ts';
 import type { Answered } from './questions.ts';
 
@@ -226,7 +227,7 @@ export class Symmetry {
       const answers = (automata.answers[x] ?? []).map(({ call, value }) => `${call}${this.isTold ? this.answerText(call, value) : ''}`);
       const renamed = arrangement ? sent.map((message) => arrangement.message(message)).sort() : sent;
       const after = arrangement ? arrangement.state(next) : next;
-      const fate = failure ? `${failure.kind} ${failure.span.start}` : '';
+      const fate = failuresIn(failure).map(failureKey).join();
       // What an error leaves behind is never looked at.
       outcomes.add(failure && failure.kind !== 'assert' ? fate : `${fate} ${after}|${renamed}|${answers}`);
     }

@@ -1,4 +1,4 @@
-import type { Failure } from './host.ts';
+import { type Failure, failureKey, failuresIn } from './host.ts';
 import type { World } from './next-state.ts';
 import { Successors } from './successors.ts';
 import type { Symmetry } from './symmetry.ts';
@@ -17,7 +17,7 @@ export class Trail extends Successors {
   private next: Int32Array = new Int32Array(0);
   private steps: readonly Step[] = [];
   private failed: readonly Step[] | null = null;
-  private wanted: Failure | null = null;
+  private wanted: string | null = null;
 
   constructor(
     world: World,
@@ -38,7 +38,7 @@ export class Trail extends Successors {
       this.stepFromAll();
     }
     if (!failure) return this.reached.find(({ vector }) => accepts(vector))?.steps ?? null;
-    this.wanted = failure;
+    this.wanted = failureKey(failure);
     this.stepFromAll();
     return this.failed;
   }
@@ -79,7 +79,7 @@ export class Trail extends Successors {
   }
 
   protected fail(failure: Failure, cause: number): void {
-    if (failure.span.start === this.wanted?.span.start) this.failed ??= [...this.steps, stepOf(cause)];
+    if (failuresIn(failure).some((each) => failureKey(each) === this.wanted)) this.failed ??= [...this.steps, stepOf(cause)];
   }
 }
 

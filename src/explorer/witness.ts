@@ -1,4 +1,4 @@
-import type { Failure } from './host.ts';
+import { type Failure, failureKey, failuresIn } from './host.ts';
 import type { World } from './next-state.ts';
 import { Look } from './offers.ts';
 import type { Answered, Questions } from './questions.ts';
@@ -9,7 +9,7 @@ import { Trail } from './trail.ts';
 
 /** Something that a run came to, with the steps that led there. */
 export interface Found {
-  /** Index into `Questions.all`; -1 for a failure. */
+  /** Index into `Questions.all`; -1 for a failure that nobody expects. */
   readonly question: number;
   readonly failure: Failure | null;
   readonly detail: string;
@@ -18,6 +18,8 @@ export interface Found {
   /** With a clock: when it shows, ns; else 0. */
   readonly time: number;
 }
+
+type Run = Pick<Found, 'path' | 'time'>;
 
 export interface Step {
   /** A number of `Automata`. */
@@ -41,8 +43,8 @@ export abstract class Witness extends Successors {
   readonly found: Found[] = [];
   /** What nobody has judged yet. */
   protected notes: readonly Note[] = [];
-  /** What was noted before, as a number. */
-  private readonly noted = new Set<number>();
+  /** The questions and failures that were noted before. */
+  private readonly noted = new Set<number | string>();
 
   constructor(
     world: World,
@@ -65,7 +67,9 @@ export abstract class Witness extends Successors {
 
   /** Notes that a step failed. */
   addFailed(parent: number, order: number, outcome: number): void {
-    this.note(-1 - (this.automata.failures[outcome] as Failure).span.start, { parent, order, outcome, vector: this.made }, 0);
+    for (const failure of failuresIn(this.automata.failures[outcome])) {
+      this.note(failureKey(failure), { parent, order, outcome, vector: this.made }, 0);
+    }
   }
 
   private statesBreak(vector: Int32Array): readonly Answered[] {
@@ -75,7 +79,7 @@ export abstract class Witness extends Successors {
   }
 
   /** `key`: what is noted only once. */
-  private note(key: number, note: Note, length: number): void {
+  private note(key: number | string, note: Note, length: number): void {
     if (this.noted.has(key)) return;
     this.noted.add(key);
     this.notes = [...this.notes, { ...note, vector: note.vector.slice(0, length) }];
@@ -94,23 +98,41 @@ export abstract class Witness extends Successors {
     for (const note of notes) {
       const { outcome, vector } = note;
       if (vector.length === 0) {
-        const failure = this.automata.failures[outcome] as Failure;
-        if (!this.found.some((other) => other.failure?.span.start === failure.span.start)) this.report(note, -1, '', failure);
+        this.reportFailures(outcome, (failure) => this.runTo(note, -1, failure));
         continue;
       }
       const calls = questions.asksAboutCalls ? questions.askCalls(world.log, vector[places + 1] as number) : [];
       for (const { question, detail } of [...this.statesBreak(vector), ...calls]) {
-        if (!this.found.some((other) => other.question === question)) this.report(note, question, detail, null);
+        if (!this.found.some((other) => other.question === question)) this.report(note, question, detail);
       }
     }
   }
 
-  protected report(note: KnownState, question: number, detail: string, failure: Failure | null): void {
+  /** Reports what fails in a step for the first time. An expected `assert` answers its question instead. */
+  protected reportFailures(outcome: number, runTo: (failure: Failure) => Run | null): void {
+    for (const failure of failuresIn(this.automata.failures[outcome])) {
+      const question = this.questions.expecting(failure);
+      const isSame = (other: Found): boolean =>
+        other.failure ? failureKey(other.failure) === failureKey(failure) : other.question === question;
+      const run = this.found.some(isSame) ? null : runTo(failure);
+      if (!run) continue;
+      this.found.push(
+        question < 0 ? { question, failure, detail: '', ...run } : { question, failure: null, detail: failure.message, ...run },
+      );
+    }
+  }
+
+  protected report(note: KnownState, question: number, detail: string): void {
+    const run = this.runTo(note, question, null);
+    if (run) this.found.push({ question, failure: null, detail, ...run });
+  }
+
+  private runTo(note: KnownState, question: number, failure: Failure | null): Run | null {
     const chain = this.chainTo(note);
     const path = this.pathOf(chain, question, failure);
     // A step fails at the moment of the state that it was made in.
     const time = this.clock?.timeOf((chain.at(-1) as Int32Array)[this.places + 2] as number) ?? 0;
-    if (path) this.found.push({ question, failure, detail, path, time });
+    return path && { path, time };
   }
 
   /** The states from the first one on. */

@@ -72,3 +72,34 @@ system S {
     expectBroken(text('broadcast Epoch(epoch)  sync'), 'NotAhead');
   });
 });
+
+const stock = (calls: number, expectation: string, after = '') => `protocol Stock {
+  var left = 1
+  operation Take()
+  on op: Take { take()  ${after}  reply }
+  fun take() { left -= 1  assert left >= 0 }
+}
+system S {
+  node server
+  node client
+  run Stock on server
+  explore Q { ${'call Take() from client  '.repeat(calls)} expect ${expectation} }
+}`;
+const codesOf = (text: string) => resultOf(text).findings.map(({ code }) => code);
+
+describe('`expect violated` of a function with an assert', () => {
+  test('passes if the assert can fail, and shows the run', () => {
+    const { passed, verdicts, explored } = resultOf(stock(2, 'violated(take)'));
+    expect(passed).toBe(true);
+    expect(verdicts).toMatchObject([{ text: 'assert take', passed: true }]);
+    expect(explored?.found[0]?.scenario?.text).toContain('expect violated(take)');
+  });
+
+  test('fails if the assert always holds', () => {
+    expect(codesOf(stock(1, 'violated(take)'))).toEqual(['DS5007']);
+  });
+
+  test('does not hide another assert that fails in the same step', () => {
+    expect(codesOf(stock(2, 'violated(take)', 'assert left > -1'))).toEqual(['DS5004']);
+  });
+});
