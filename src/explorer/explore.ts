@@ -1,3 +1,4 @@
+import { counted } from '../base/units.ts';
 import type { Program } from '../compiler/program.ts';
 import type { Exploration } from '../model/exploration.ts';
 import type { System } from '../model/system.ts';
@@ -54,6 +55,8 @@ export interface Explored {
   };
   /** Whether Byzantine nodes could say more than was tried. */
   readonly hasOtherLies: boolean;
+  /** The runs that the exploration allows but the search left out, as in `ExplorationReport.notChecked`. With any of them, nothing is a proof. */
+  readonly gaps: readonly string[];
   readonly calls: readonly ExploredCall[];
   readonly automata: Automata;
   readonly clock: Clock | null;
@@ -117,8 +120,16 @@ function exploreInSteps(
     journal: options.journal ?? null,
     ...(options.aloneMost === undefined ? {} : { aloneMost: options.aloneMost }),
   });
+  const isAnswered = questions.isAnsweredBy(searched.found) && searched.ending !== 'stopped';
+  const isCutShort = isAnswered && searched.ending !== 'all';
   return {
     ...searched,
+    ending: isAnswered ? 'settled' : searched.ending,
+    gaps: isCutShort
+      ? [
+          `handler errors in runs of more than ${counted(searched.depth, 'step')}, because the search ended after it found every expected run`,
+        ]
+      : [],
     questions: questions.all,
     undecided: questions.undecided.map((reason, at) => (searched.found.some(({ question }) => question === at) ? undefined : reason)),
     handlers: automata.runs,

@@ -12,6 +12,7 @@ import type { Automata } from './automata.ts';
 import type { CallLog } from './call-log.ts';
 import { CannotExplore } from './choices.ts';
 import type { Clock } from './clock.ts';
+import { protocolsOf, statementsOf } from './explored-code.ts';
 import type { Failure } from './host.ts';
 import { Down } from './node-states.ts';
 import { PairNumbers } from './pair-numbers.ts';
@@ -55,6 +56,8 @@ export class Questions {
   readonly undecided: (string | undefined)[] = [];
   /** By question: what clients had called and heard where that showed first. */
   readonly undecidedAt: (number | undefined)[] = [];
+  /** Whether the code has an `assert` that no expectation names. */
+  private readonly hasOpenAsserts: boolean;
   /** How many times properties were evaluated. */
   evaluations = 0;
 
@@ -119,6 +122,19 @@ export class Questions {
     this.properties = properties;
     this.histories = histories;
     this.shown = programs.map(() => new Array<Instance | undefined>(system.nodes.length).fill(undefined));
+    this.hasOpenAsserts = protocolsOf(system).some((protocol, deployment) =>
+      statementsOf(protocol, 'assert').some(({ span }) => this.expecting({ kind: 'assert', deployment, span }) < 0),
+    );
+  }
+
+  /** Whether one of these runs breaks something that should hold. */
+  isBrokenBy(found: readonly Answered[]): boolean {
+    return found.some(({ question }) => !this.all[question]?.shouldBreak);
+  }
+
+  /** Whether these runs are all that is expected, and no property or `assert` is left to prove. */
+  isAnsweredBy(found: readonly Answered[]): boolean {
+    return found.length > 0 && found.length === this.all.length && !this.hasOpenAsserts && !this.isBrokenBy(found);
   }
 
   /** By deployment: the state variables that some question reads. */

@@ -88,8 +88,13 @@ function reportOf(system: System, explored: Explored, replays: readonly (Replay 
     brief: uncapitalized(
       found.length > 0 ? (claims[0] ?? '') : isWhole ? `no run ${breaks}` : `not proved: ${counted(states, 'state')} tried`,
     ),
-    isProof: ending === 'all' && !isBroken && !explored.hasOtherLies && undecided.every((reason) => reason === undefined),
-    notChecked: [],
+    isProof:
+      ending === 'all' &&
+      !isBroken &&
+      !explored.hasOtherLies &&
+      explored.gaps.length === 0 &&
+      undecided.every((reason) => reason === undefined),
+    notChecked: isBroken ? [] : explored.gaps,
     ending,
     states,
     transitions,
@@ -165,7 +170,7 @@ function verdictOf({ kind, text, span, deployment, shouldBreak }: Question, at: 
       : isProved
         ? isReached
           ? 'no run reaches it'
-          : `holds in every run${explored.hasOtherLies ? ' that was tried' : ''}`
+          : `holds in every run${explored.hasOtherLies || explored.gaps.length > 0 ? ' that was tried' : ''}`
         : isReached
           ? 'not reached so far'
           : 'not proved';

@@ -32,6 +32,11 @@ export interface SearchLimits {
 
 export type Ending = 'all' | 'settled' | 'states' | 'memory' | 'stopped';
 
+/**
+ * Once every expected run is found and no property or `assert` is left to prove, only errors in handlers remain. The search looks for
+ * them up to this many states, because such explorations often have no end.
+ */
+const errorStatesMost = 10_000;
 const aloneDefault = 100_000;
 /** Of a large search, the share of its states that are followed before anybody looks at what came of them, and the most that are. */
 const strideShare = 1 / 32;
@@ -134,7 +139,7 @@ export class Search extends Endless implements Sharing {
         this.depth += 1;
         if (!this.isStale) this.soundDepth = this.depth;
       }
-      if (this.isOver) return 'settled';
+      if (this.isBroken || (this.isAnswered && this.states > errorStatesMost)) return 'settled';
       if (this.states > limits.states || this.states > this.staleSince + limits.patience) return 'states';
       if (signs & Sign.full) return 'memory';
       if (signs & Sign.stop) return 'stopped';
@@ -155,14 +160,14 @@ export class Search extends Endless implements Sharing {
       if (this.world.debts && !this.isStale) this.rest(this.world.debts);
     }
     if (this.world.debts && !this.isStale) this.findLoops(this.world.debts);
-    return this.isOver ? 'settled' : 'all';
+    return this.isBroken ? 'settled' : 'all';
   }
 
   /** Saves what came since the last time, once that is worth it. */
   private save(journal: Journal, lessons: Lessons, state: number, levelEnd: number): void {
     const { limits, saved, share, states, store } = this;
-    // A search that is over may hold a failure, whose source position would be stale after an edit of comments.
-    if (this.isOver || !isWorthSaving(journal, saved, states)) return;
+    // A search that is broken may hold a failure, whose source position would be stale after an edit of comments.
+    if (this.isBroken || !isWorthSaving(journal, saved, states)) return;
     const records = new Outbox();
     if (share) share.write(saved, records);
     else if (journal.writes) {
@@ -369,11 +374,12 @@ export class Search extends Endless implements Sharing {
     return this.bytes > this.limits.bytes || this.automata.size > this.limits.parts;
   }
 
-  /** Whether nothing is left to look for: something broke that should not, or all that should has. */
-  private get isOver(): boolean {
-    const { all } = this.questions;
-    if (this.found.length === 0) return false;
-    return this.found.some(({ question }) => question < 0 || !all[question]?.shouldBreak) || this.found.length === all.length;
+  private get isBroken(): boolean {
+    return this.questions.isBrokenBy(this.found);
+  }
+
+  private get isAnswered(): boolean {
+    return this.questions.isAnsweredBy(this.found);
   }
 
   /** Asks what breaks while not all nodes have started. */

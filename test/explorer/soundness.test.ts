@@ -103,3 +103,35 @@ describe('`expect violated` of a function with an assert', () => {
     expect(codesOf(stock(2, 'violated(take)', 'assert left > -1'))).toEqual(['DS5004']);
   });
 });
+
+describe('an expected run that is found early', () => {
+  test('does not hide an assert', () => {
+    expect(codesOf(stock(2, 'reachable(exists m in server: m.left == 0)'))).toEqual(['DS5004']);
+  });
+
+  const counter = (step: string) => `protocol Count {
+  message Step
+  var count = 0
+  on start { send Step to self }
+  on m: Step { ${step} }
+}
+system S {
+  node r
+  run Count on r
+  explore Q (states: 200) { expect reachable(members.first.count == 1) }
+}`;
+
+  test('does not hide an error in a handler', () => {
+    expect(codesOf(counter('count += [1, 1, 1][count]  send Step to self'))).toEqual(['DS5001']);
+  });
+
+  test('passes in an endless system, and says how far errors were looked for', () => {
+    const { passed, explored } = resultOf(counter('count += 1  send Step to self'));
+    expect(passed).toBe(true);
+    expect(explored?.notChecked.join()).toMatch(/handler errors in runs of more than \d+ steps/);
+  });
+
+  test('proves no assert of an endless system', () => {
+    expect(resultOf(counter('count += 1  assert count < 1000  send Step to self'))).toMatchObject({ passed: false, stopped: 'limit' });
+  });
+});
