@@ -83,21 +83,49 @@ const defaultBytes = 2_000_000_000;
 const partsMost = 1_000_000;
 const partsLeast = 50_000;
 
-/** Where no `step` is given: states that may be visited once more in shorter steps, for each that was visited and in any case. */
-const finerStates = { each: 10, least: 100_000 };
+/** States that a second, more thorough search may visit: for each state of the first one, and in any case. */
+const followUpStates = { each: 10, least: 100_000 };
 
 /**
- * Tries every run of an exploration that has no obstacles. With a clock, long steps come first, since most mistakes show soon. If nothing
- * breaks, steps follow in which messages also arrive neither at once nor at the last moment, unless that takes much longer. They include
- * the long ones, so whatever was found is found again.
+ * Tries every run of an exploration that has no obstacles. With a clock, time cannot pass a timer that is due, so a run that has used up
+ * `timeouts` ends before its `duration`. Such a search finds bugs quickly but proves nothing, so a search without the limit follows.
  */
 export function explore(system: System, programs: readonly Program[], exploration: Exploration, options: ExploreOptions = {}): Explored {
+  const limited = exploreWithRefinement(system, programs, exploration, options);
+  const unlimited = withAllTimeouts(exploration);
+  if (unlimited === exploration || limited.ending !== 'all') return limited;
+  const whole = exploreWithRefinement(system, programs, unlimited, followUpOf(limited, options));
+  if (isBetter(whole, limited) || whole.ending === 'stopped') return whole;
+  const reason = 'some runs use up `timeouts` and end before the `duration`; remove `timeouts` to explore them';
+  const undecided = limited.questions.map((_, at) => (limited.found.some(({ question }) => question === at) ? undefined : reason));
+  return undecided.includes(reason) ? { ...limited, undecided } : { ...limited, gaps: [...limited.gaps, reason] };
+}
+
+/** The same exploration, in which every timer fires that is due. */
+export function withAllTimeouts(exploration: Exploration): Exploration {
+  return exploration.duration === null || exploration.timeouts === null ? exploration : { ...exploration, timeouts: null };
+}
+
+/** A search that follows another one runs in one worker, and may take only a multiple of its states. */
+function followUpOf({ states }: Explored, options: ExploreOptions): ExploreOptions {
+  const statesMost = Math.min(options.statesMost ?? Number.POSITIVE_INFINITY, followUpStates.least + followUpStates.each * states);
+  return { ...options, statesMost, helpers: null, journal: null };
+}
+
+function isBetter(second: Explored, first: Explored): boolean {
+  return second.ending === 'all' || second.ending === 'settled' || second.found.length > first.found.length;
+}
+
+/**
+ * With a clock, long steps come first, since most mistakes show soon. If nothing breaks, steps follow in which messages also arrive
+ * neither at once nor at the last moment, unless that takes much longer. They include the long ones, so whatever was found is found again.
+ */
+function exploreWithRefinement(system: System, programs: readonly Program[], exploration: Exploration, options: ExploreOptions): Explored {
   const first = exploreInSteps(system, programs, exploration, null, options);
   const step = exploration.step === null && first.ending === 'all' ? (first.clock?.finerStep ?? null) : null;
   if (step === null) return first;
-  const statesMost = Math.min(options.statesMost ?? Number.POSITIVE_INFINITY, finerStates.least + finerStates.each * first.states);
-  const second = exploreInSteps(system, programs, exploration, step, { ...options, statesMost, helpers: null, journal: null });
-  return second.ending === 'all' || second.ending === 'settled' || second.found.length > first.found.length ? second : first;
+  const second = exploreInSteps(system, programs, exploration, step, followUpOf(first, options));
+  return isBetter(second, first) ? second : first;
 }
 
 function exploreInSteps(

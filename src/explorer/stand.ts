@@ -5,6 +5,7 @@ import { scenarioText } from '../model/scenario-text.ts';
 import type { System } from '../model/system.ts';
 import { nameFor } from '../simulator/shrink/shrink.ts';
 import { scenarioOf } from './counterexample.ts';
+import { withAllTimeouts } from './explore.ts';
 import { Down } from './node-states.ts';
 import type { Standing, TakenStep } from './standing.ts';
 import { type Onward, Stepper } from './stepper.ts';
@@ -62,7 +63,7 @@ class Walk {
     /** Whether the last step of the path is yet to be taken. */
     private readonly stopsBefore: boolean,
   ) {
-    this.world = worldOf(system, programs, exploration, finerStep);
+    this.world = worldOf(system, programs, withAllTimeouts(exploration), finerStep);
     this.stepper = new Stepper(this.world);
     const { calls, automata } = this.world;
     const clients = [...new Set(calls.map(({ handle }) => handle.client))].filter((client) => !automata.nodes.includes(client));

@@ -1,6 +1,6 @@
 /** Small systems that the simulator breaks, one for each kind of run that an exploration can overlook. */
 import { describe, expect, test } from 'vitest';
-import { reportOf } from './kit.ts';
+import { checked, exploredText, reportOf } from './kit.ts';
 
 const resultOf = (text: string) => reportOf(text).results[0]!;
 
@@ -133,5 +133,35 @@ system S {
 
   test('proves no assert of an endless system', () => {
     expect(resultOf(counter('count += 1  assert count < 1000  send Step to self'))).toMatchObject({ passed: false, stopped: 'limit' });
+  });
+});
+
+describe('`timeouts` together with a `duration`', () => {
+  const beating = (property: string) => `protocol Late {
+  var late = false
+  timer beat every 100ms
+  operation Ask()
+  on timeout beat { }
+  on op: Ask { late = now > 500ms  reply }
+  ${property}
+}
+system S {
+  node server
+  node client
+  timing synchronous(delay: 10ms)
+  run Late on server
+  explore Q (duration: 2s, step: 100ms, timeouts: 2) { call Ask() from client }
+}`;
+  const early = 'invariant Early { forall m in members: not m.late }';
+
+  test('do not stop the clock', () => {
+    expectBroken(beating(early), 'Early');
+    expectBroken(beating('always Never after 1s { false }'), 'Never');
+    expectProved(beating('invariant Fine { members.size == 1 }'));
+  });
+
+  test('decide nothing if the runs with more timeouts are too many', () => {
+    const { explored } = exploredText(beating('always Never after 2s { false }'), { statesMost: 40 });
+    expect(explored).toMatchObject({ ending: 'all', undecided: [expect.stringContaining('end before the `duration`')] });
   });
 });

@@ -324,7 +324,8 @@ export const explorationAttributes = {
   timeouts: {
     takes: 'Int',
     allowed: bounds.fewSteps,
-    summary: 'How many timers fire in a run, all nodes together. Without a `duration`, a timer can fire at any moment once it is set.',
+    summary:
+      'How many timers fire in a run, all nodes together. Without a `duration`, a timer can fire at any moment once it is set. With one, it limits only a first, quick search.',
     otherwise: 'none; with a `duration`, all that are due',
     example: '1',
   },
