@@ -19,6 +19,8 @@ function expectProved(text: string) {
   expect({ passed, isProof: explored?.isProof }, explored?.claims.join('\n')).toEqual({ passed: true, isProof: true });
 }
 
+const refusalsOf = (text: string) => checked(text).findings.flatMap(({ code, message }) => (code === 'DS1090' ? [message] : []));
+
 describe('a crash between a send and a sync', () => {
   const chain = (crashes: number) => `protocol Chain {
   message Pass
@@ -163,5 +165,48 @@ system S {
   test('decide nothing if the runs with more timeouts are too many', () => {
     const { explored } = exploredText(beating('always Never after 2s { false }'), { statesMost: 40 });
     expect(explored).toMatchObject({ ending: 'all', undecided: [expect.stringContaining('end before the `duration`')] });
+  });
+});
+
+describe('a random time in the delay of a timer', () => {
+  const drawing = (statement: string, limits = 'timeouts: 2') => `protocol Jitter {
+  timer beat
+  var last = 0ms
+  fun noted(time: Duration): Duration { last = time  return time }
+  fun relayed(time: Duration): Duration { return noted(time) }
+  fun doubled(time: Duration): Duration { return 2 * time }
+  ${statement.includes('drawn') ? 'fun drawn(): Duration { return noted(random(0ms..10ms)) }' : ''}
+  on start { set beat after 1ms }
+  on timeout beat { ${statement} }
+  invariant NeverInTheMiddle { forall m in members: m.last < 4ms or m.last > 6ms }
+}
+system S {
+  node r
+  run Jitter on r
+  explore Q (${limits}) { }
+}`;
+
+  test.each([
+    'set beat after noted(random(0ms..10ms))',
+    'set beat after 1ms + relayed(random(0ms..10ms))',
+    'let time = random(0ms..10ms)  set beat after noted(time)',
+    'let time = noted(random(0ms..10ms))  set beat after time',
+    'set beat after drawn()',
+    'set beat after if abs(random(0ms..10ms) - 5ms) < 1ms then noted(5ms) else 1ms',
+  ])('is refused if it also has another effect: %s', (statement) => {
+    expect(refusalsOf(drawing(statement))).toEqual(['`Jitter` uses a random real number or time']);
+  });
+
+  test.each(['set beat after doubled(random(0ms..10ms))', 'set beat after noted(1ms) + random(0ms..10ms)'])(
+    'is explored: %s',
+    (statement) => {
+      expectProved(drawing(statement));
+    },
+  );
+
+  test('is refused with a `duration` if it is computed from a real number', () => {
+    const statement = 'set beat after 10ms * random(0.1..1.0)';
+    expect(refusalsOf(drawing(statement))).toEqual([]);
+    expect(refusalsOf(drawing(statement, 'duration: 20ms'))).toHaveLength(1);
   });
 });
