@@ -409,6 +409,7 @@ export class Automata extends Outcomes {
   /** Lets it happen; gives whether the node is up then. */
   private act(instances: readonly (Instance | undefined)[], action: number, down: number): number {
     const { effects } = this;
+    effects.liar = this.acting === 0 ? -1 : (instances.find((instance) => instance !== undefined)?.node ?? -1);
     if (action < this.crash) {
       effects.cancelTimer(action);
       const { deployment, timer } = this.timer(action);

@@ -16,7 +16,7 @@ export abstract class HonestHost {
   liars(): readonly number[] {
     return [];
   }
-  liar(): Instance | undefined {
+  liar(_node: number): Instance | undefined {
     return undefined;
   }
 }

@@ -55,6 +55,8 @@ export class Effects {
   missesSync = false;
   /** Nodes that have crashed. */
   crashed: readonly number[] = [];
+  /** The acting node if it follows an adversary; otherwise -1. */
+  liar = -1;
   /** What the node's protocols have given each other. */
   handed: Handed = nothingHanded;
 
@@ -177,7 +179,16 @@ export class StepHost extends HonestHost implements Host {
     return 0;
   }
   assertionFailed(_node: number, message: string, span: Span): void {
+    // As in a simulation, the asserts of a Byzantine node do not count.
+    if (this.effects.liar >= 0) return;
     this.effects.failure = withFailure(this.effects.failure, { kind: 'assert', message, span, deployment: this.program.deployment });
+  }
+  /** `obstacles.ts` lets adversaries ask this only where there is a single Byzantine node. */
+  override liars(): readonly number[] {
+    return this.members.filter((node) => node === this.effects.liar);
+  }
+  override liar(node: number): Instance | undefined {
+    return node === this.effects.liar ? this.running(node)[this.program.deployment] : undefined;
   }
   neighbors(node: number): readonly number[] {
     return this.links.neighbors(node);

@@ -2,12 +2,13 @@ import type { Finding } from '../base/finding.ts';
 import type { Span } from '../base/source.ts';
 import { formatCount } from '../base/units.ts';
 import { hasPart } from '../compiler/layout.ts';
-import type { Expression, ProtocolCode } from '../model/code.ts';
+import type { AdversaryCode, Expression, ProtocolCode } from '../model/code.ts';
 import type { Exploration } from '../model/exploration.ts';
 import type { Budget, Deployment, System } from '../model/system.ts';
 import type { Type } from '../model/types.ts';
 import { walkExpression, walkStatements } from '../model/walk.ts';
 import { isFixed } from './explored-calls.ts';
+import { adversariesOf, type NodeCode } from './explored-code.ts';
 import { membersOf } from './node-states.ts';
 import { drawsThatMatter, drawsThatMatterInTime } from './timer-delays.ts';
 import { pausesIn } from './troubles.ts';
@@ -25,7 +26,8 @@ export function obstaclesOf(system: System, exploration: Exploration): Finding[]
   return [
     ...refusedSize(system, exploration),
     ...budgets.flatMap((budget) => refusedBudget(budget, hasClock)),
-    ...system.deployments.flatMap((deployment) => refusedCode(system, deployment, exploration, budgets)),
+    ...system.deployments.flatMap((deployment) => refusedProtocol(system, deployment, exploration, budgets)),
+    ...adversariesOf(system, exploration).flatMap((adversary) => refusedAdversary(system, adversary, exploration, budgets)),
     ...refusedLiars(system, exploration, budgets),
     ...(hasClock ? refusedTimes(system, exploration) : []),
     ...calls.flatMap((call) => {
@@ -125,7 +127,8 @@ function refusedLiars(
       const help = 'Write one (`adversary Name for Protocol { … }`), or explore with `adversary: any`.';
       return [{ span: nameSpan, message: 'no adversary is written for a protocol that this system runs', help }];
     }
-    const together = 'count' in lying && lying.count > 1 && written.find((each) => readsOf(each).has('byzantine'));
+    const liars = budgets.reduce((sum, budget) => sum + (budget.kind === 'byzantine' ? budget.count : 0), 0);
+    const together = liars > 1 && written.find((each) => readsOf(each).has('byzantine'));
     if (!together) return [];
     const help = 'Explore with one Byzantine node.';
     return [{ span: together.nameSpan, message: "adversaries that work together can't be explored yet", help }];
@@ -166,12 +169,34 @@ function refusedTimes(system: System, { nameSpan }: Exploration): Refusal[] {
   ];
 }
 
-function refusedCode(system: System, deployment: Deployment, { duration, liveness }: Exploration, budgets: readonly Budget[]): Refusal[] {
-  const hasClock = duration !== null;
+function refusedProtocol(system: System, deployment: Deployment, exploration: Exploration, budgets: readonly Budget[]): Refusal[] {
   const protocol = system.protocols[deployment.protocol];
-  if (!protocol) return [];
-  const at = (span: Span): Pick<Refusal, 'span' | 'labels'> =>
-    span.uri === system.uri ? { span } : { span: deployment.nameSpan, labels: [{ span, message: 'here' }] };
+  return protocol ? refusedCode(protocol, placeIn(system, deployment.nameSpan), exploration, budgets) : [];
+}
+
+/** An adversary can call the functions of its protocol, and use their draws in other ways than the protocol does. */
+function refusedAdversary(system: System, adversary: AdversaryCode, exploration: Exploration, budgets: readonly Budget[]): Refusal[] {
+  const protocol = system.protocols.find(({ name }) => name === adversary.protocol);
+  const at = placeIn(system, exploration.nameSpan);
+  if (!protocol || refusedCode(protocol, at, exploration, budgets).length > 0) return [];
+  const handlers = [...adversary.handlers, ...protocol.handlers];
+  return refusedCode({ ...adversary, handlers, functions: [...adversary.functions, ...protocol.functions] }, at, exploration, budgets);
+}
+
+type Placing = (span: Span) => Pick<Refusal, 'span' | 'labels'>;
+
+/** Code of another file is reported at the line that brings it in. */
+function placeIn({ uri }: System, importing: Span): Placing {
+  return (span) => (span.uri === uri ? { span } : { span: importing, labels: [{ span, message: 'here' }] });
+}
+
+function refusedCode(
+  protocol: NodeCode & { readonly name: string },
+  at: Placing,
+  { duration, liveness }: Exploration,
+  budgets: readonly Budget[],
+): Refusal[] {
+  const hasClock = duration !== null;
   const found: Refusal[] = [];
   const [far] = callsElsewhere(protocol);
   if (far) {
@@ -198,14 +223,14 @@ function refusedCode(system: System, deployment: Deployment, { duration, livenes
   const [drawn] = hasClock ? drawsThatMatterInTime(protocol) : drawsThatMatter(protocol);
   if (drawn) {
     const why = 'It has too many values to try them all. Only as the delay of a timer, or directly in a comparison, do few of them matter.';
-    const help = 'Draw a whole number: `random(1..6)`.';
+    const help = hasClock ? 'Draw a whole number or a time: `random(1..6)`, `random(5ms..10ms)`.' : 'Draw a whole number: `random(1..6)`.';
     found.push({ ...at(drawn.span), message: `\`${protocol.name}\` uses a random real number or time`, why, help });
   }
   return found;
 }
 
 /** Where operations of used protocols are called on nodes that are named. */
-function callsElsewhere({ handlers, functions }: ProtocolCode): readonly Span[] {
+function callsElsewhere({ handlers, functions }: NodeCode): readonly Span[] {
   const found: Span[] = [];
   for (const { body } of [...handlers, ...functions]) {
     walkStatements(body, (statement) => {

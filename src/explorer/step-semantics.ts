@@ -1,6 +1,6 @@
 import type { Exploration } from '../model/exploration.ts';
 import type { System } from '../model/system.ts';
-import { budgetsOf, codeOf, statementsOf } from './explored-code.ts';
+import { adversariesOf, budgetsOf, codeOf, statementsOf } from './explored-code.ts';
 
 export interface StepChange {
   /** Completes the sentence "Since it was saved, …", for example "dsys also tries a crash between a write and its `sync`". */
@@ -24,6 +24,10 @@ export const stepChanges: readonly StepChange[] = [
   {
     reason: 'dsys also tries a crash in the middle of a step in which an `assert` fails, and judges `expect violated` of an `assert`',
     affects: expectsFailedAssert,
+  },
+  {
+    reason: 'dsys runs written adversaries as the simulator does, with `now`, `refusing` and `byzantine`',
+    affects: hasAdversaries,
   },
 ];
 
@@ -51,4 +55,8 @@ function expectsFailedAssert({ deployments, protocols }: System, { expectations 
     if (expect.kind !== 'violated') return false;
     return protocols[deployments[expect.deployment]?.protocol ?? -1]?.functions.some(({ name }) => name === expect.property);
   });
+}
+
+function hasAdversaries(system: System, exploration: Exploration): boolean {
+  return adversariesOf(system, exploration).length > 0;
 }

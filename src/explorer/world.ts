@@ -10,6 +10,7 @@ import { CallLog } from './call-log.ts';
 import { Clock } from './clock.ts';
 import { Debts } from './debts.ts';
 import { type ExploredCall, exploredCalls } from './explored-calls.ts';
+import { codeOf } from './explored-code.ts';
 import { Lies } from './lies.ts';
 import type { World } from './next-state.ts';
 import { Down, membersOf } from './node-states.ts';
@@ -34,7 +35,8 @@ export function worldOf(
 ): ExploredWorld {
   const numbering = new Numbering();
   const calls = exploredCalls(exploration, programs);
-  const isRead = system.deployments.some(({ protocol }) => readsClock(system.protocols[protocol]));
+  const code = codeOf(system, exploration);
+  const isRead = code.some(readsClock);
   const clock = Clock.of(exploration, system.timing, numbering, isRead, finerStep);
   const questions = new Questions(system, exploration, programs, specificationsFor(system, exploration), clock);
   const faults = new AllowedFaults(system, exploration, membersOf(system), new Links(system));
@@ -47,7 +49,7 @@ export function worldOf(
     numbering,
     clock,
     faults,
-    faults.takesDown && system.deployments.some(({ protocol }) => readsOf(system.protocols[protocol]).has('refusing')),
+    faults.takesDown && code.some((each) => readsOf(each).has('refusing')),
   );
   const isAny = exploration.adversary === 'any';
   const world = {

@@ -210,3 +210,41 @@ system S {
     expect(refusalsOf(drawing(statement, 'duration: 20ms'))).toHaveLength(1);
   });
 });
+
+const betrayed = (adversary: string, limits = '') => `protocol Vote {
+  message Say(value: Real)
+  var heard: Set<Real> = {}
+  timer again
+  on start { if self == members.first { broadcast Say(0.0) } }
+  on timeout again { }
+  on m: Say { heard += m.value }
+  invariant OneValue { forall m in members: m.heard.size <= 1 }
+}
+adversary Traitor for Vote { ${adversary} }
+system S {
+  node r[2]
+  timing synchronous(delay: 1ms)
+  faults F { byzantine 1 of r[0] }
+  run Vote on r
+  explore Q under F (adversary: written${limits}) { }
+}`;
+
+describe('a written adversary', () => {
+  test('is refused if it draws a real number', () => {
+    expect(refusalsOf(betrayed('on start { broadcast Say(random(0.0..1.0)) }'))).toEqual(['`Traitor` uses a random real number or time']);
+  });
+
+  test('needs a `duration` to read the clock', () => {
+    const late = 'on start { broadcast Say(0.0)  set again after 2ms }  on timeout again { if now > 1ms { broadcast Say(1.0) } }';
+    expect(refusalsOf(betrayed(late))).toEqual(['`Traitor` reads `now`, so the exploration needs a `duration`']);
+    expectBroken(betrayed(late, ', duration: 3ms, step: 1ms'), 'OneValue');
+  });
+
+  test('finds itself in `byzantine`', () => {
+    expectBroken(betrayed('on start { if self in byzantine { broadcast Say(1.0)  broadcast Say(2.0) } }'), 'OneValue');
+  });
+
+  test('may fail its own asserts', () => {
+    expectProved(betrayed('on start { assert self != members.first }'));
+  });
+});
