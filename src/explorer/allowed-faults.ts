@@ -79,7 +79,9 @@ export class AllowedFaults {
 
   /** Some zones have failed as a whole; the other nodes that are down have each crashed. */
   private isPaidFor(downs: readonly number[], struck: number, budgets: readonly NodeBudget[], zonal: readonly ZoneBudget[]): boolean {
-    const due = downs.flatMap((down, place) => (down === Down.up ? [] : [{ node: this.nodes[place] as number, down, place }]));
+    const due = downs.flatMap((down, place) =>
+      down === Down.up || down === Down.lies ? [] : [{ node: this.nodes[place] as number, down, place }],
+    );
     const isCrashed = (failed: readonly number[]): boolean =>
       isPaid(
         budgets,

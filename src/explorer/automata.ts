@@ -43,7 +43,7 @@ export class Automata extends Outcomes {
   /** A protocol takes what another one on the node has given it. */
   readonly take: number;
   readonly start: number;
-  /** Instead of `start`: it turns out to lie as it likes, or from the next number on, as an adversary of the system does. */
+  /** Instead of `start`, the node lies as it likes. From the next number on, it follows an adversary of the system, also later in a run. */
   readonly betray: number;
   readonly firstCall: number;
   readonly firstMessage: number;
@@ -302,12 +302,14 @@ export class Automata extends Outcomes {
     const moment = this.meet(occasion);
     const place = this.place[state] as number;
     const role = action > this.betray && action < this.firstCall ? action - this.betray : (this.role[state] as number);
+    const isTakeover = role !== this.role[state] && state !== this.unborn(place);
     const instances = role === this.role[state] ? this.restore(state) : this.instancesOf(place, role);
     this.prepare(state);
     let down = this.down[state] as number;
     this.acting = role;
     try {
-      down = this.act(instances, action, down);
+      if (isTakeover) this.takeOver(state, role);
+      else down = this.act(instances, action, down);
     } catch (failure) {
       effects.failure = failureOf(failure, this.deploymentOfAction(action));
     } finally {
@@ -328,7 +330,26 @@ export class Automata extends Outcomes {
     const outcome = this.add({ next, emitted, answers, failure, sends }, this.choices.draws, action, moment);
     if (effects.crashed.length > 0) this.refusing.set(outcome, effects.crashed);
     if (action === this.take) this.taken.set(outcome, this.justTaken);
+    if (isTakeover) this.takeovers.add(outcome);
     return outcome;
+  }
+
+  /** An adversary replaces its protocol on a node that was honest so far. The node's other protocols keep their state. */
+  private takeOver(state: number, role: number): void {
+    const { effects, programs } = this;
+    const place = this.place[state] as number;
+    const honest = this.restore(state);
+    const instances = this.instancesOf(place, role);
+    const isReplaced = (deployment: number): boolean => programs[deployment]?.protocol === this.system.adversaries[role - 1]?.protocol;
+    effects.liar = this.nodes[place] as number;
+    effects.timers = effects.timers.filter((set) => !isReplaced(this.timer(this.timerIn(set)).deployment));
+    effects.handed = forgotten(effects.handed, isReplaced);
+    for (const [deployment, instance] of instances.entries()) {
+      if (isReplaced(deployment)) instance?.crash('all');
+      else instance?.restore(honest[deployment]?.save() ?? []);
+    }
+    if (this.down[state] !== Down.up) return;
+    for (const [deployment, instance] of instances.entries()) if (isReplaced(deployment)) instance?.start();
   }
 
   /** Messages of one step: on a link that keeps their order, each is behind those before it. */

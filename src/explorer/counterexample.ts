@@ -8,7 +8,7 @@ import { namesArrivals } from '../simulator/written-order.ts';
 import type { Explored } from './explore.ts';
 import type { Liar } from './made-up.ts';
 import { Down } from './node-states.ts';
-import { nodeOf } from './steps-text.ts';
+import { isBeginning, nodeOf } from './steps-text.ts';
 import type { Found } from './witness.ts';
 
 /** What is needed of an exploration to write one of its runs down. */
@@ -82,12 +82,13 @@ export function scenarioOf(
       for (const message of automata.emitted[outcome] as Int32Array) flying.push(describe(explored, message));
       continue;
     }
+    const isStart = isBeginning(automata, outcome);
     if (explored.clock) {
       const time = explored.clock.timeOf(automata.moment[outcome] as number);
       if (time > now) late = shifts ? at - now : 0;
       now = time;
       at = Math.max(at, time + late);
-    } else if (action < automata.start || action >= automata.firstCall) at += pace;
+    } else if (!isStart) at += pace;
     if (happening) {
       const { kind } = happening;
       if (kind === 'outage' || kind === 'pause') at = Math.max(at, 1);
@@ -107,7 +108,6 @@ export function scenarioOf(
     const drawn = drawnIn(automata, found.path, step);
     // What a scenario does at 0s comes before the nodes start, but for what arrives and fires.
     const isArrival = action < automata.crash || action >= automata.firstCall;
-    const isStart = action >= automata.start && action < automata.firstCall;
     if (at === 0 && !isStart && (!isArrival || death || drawn !== null)) at = 1;
     // Someone has crashed, and a partition hides it from this node.
     const hidden = [...crashed].filter((other) => other !== node && !automata.refusing.get(outcome)?.includes(other));

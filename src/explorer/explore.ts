@@ -6,6 +6,7 @@ import type { Automata } from './automata.ts';
 import type { Clock } from './clock.ts';
 import type { Helpers } from './crew.ts';
 import type { ExploredCall } from './explored-calls.ts';
+import { gapsOf } from './gaps.ts';
 import type { Journal } from './journal.ts';
 import { listBytesMost } from './packed-list.ts';
 import type { Question } from './questions.ts';
@@ -153,11 +154,14 @@ function exploreInSteps(
   return {
     ...searched,
     ending: isAnswered ? 'settled' : searched.ending,
-    gaps: isCutShort
-      ? [
-          `handler errors in runs of more than ${counted(searched.depth, 'step')}, because the search ended after it found every expected run`,
-        ]
-      : [],
+    gaps: [
+      ...(isCutShort
+        ? [
+            `handler errors in runs of more than ${counted(searched.depth, 'step')}, because the search ended after it found every expected run`,
+          ]
+        : []),
+      ...(isAnswered ? [] : gapsOf(system, exploration)),
+    ],
     questions: questions.all,
     undecided: questions.undecided.map((reason, at) => (searched.found.some(({ question }) => question === at) ? undefined : reason)),
     handlers: automata.runs,

@@ -41,8 +41,8 @@ export function handedText({ queue, calls }: Handed): string {
 }
 
 /** After a crash, nobody knows what was asked. The numbers of calls stay taken: some may stand in what the node has kept. */
-export function forgotten({ calls }: Handed): Handed {
-  return { queue: [], calls: calls.map((call) => ({ ...call, isOpen: false })) };
+export function forgotten({ calls }: Handed, forgets: (deployment: number) => boolean = () => true): Handed {
+  return { queue: [], calls: calls.map((call) => (forgets(call.caller) ? { ...call, isOpen: false } : call)) };
 }
 
 /** Protocols that run on the same node and use each other. */

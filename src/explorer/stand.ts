@@ -236,7 +236,8 @@ class Walk {
       const { deployment, timer } = automata.timer(action);
       return { ...common, kind: 'timer', label: this.programs[deployment]?.timers[timer] ?? '', from: null };
     }
-    return { ...common, kind: 'fault', label: action === automata.recover ? 'restart' : 'crash', from: null };
+    const label = automata.takeovers.has(outcome) ? 'byzantine' : action === automata.recover ? 'restart' : 'crash';
+    return { ...common, kind: 'fault', label, from: null };
   }
 
   private follow({ cause }: Onward): void {

@@ -29,6 +29,10 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'dsys runs written adversaries as the simulator does, with `now`, `refusing` and `byzantine`',
     affects: hasAdversaries,
   },
+  {
+    reason: 'a written adversary can also take over in the middle of a run, and its node can crash',
+    affects: hasAdversaries,
+  },
 ];
 
 /** The version that new saves record. */

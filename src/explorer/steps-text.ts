@@ -19,9 +19,14 @@ export function timedTexts(explored: Pick<Explored, 'automata' | 'calls' | 'cloc
 }
 
 /** Whether it is said of the whole run: who starts, who lies, who omits messages. */
-function isFirst({ action, start, firstCall, happenings }: Automata, outcome: number): boolean {
+function isFirst(automata: Automata, outcome: number): boolean {
+  return isBeginning(automata, outcome) || automata.happenings.get(outcome)?.kind === 'omission';
+}
+
+/** Whether an outcome is the first thing that happens to its node. */
+export function isBeginning({ action, start, firstCall, takeovers }: Automata, outcome: number): boolean {
   const happens = action[outcome] as number;
-  return (happens >= start && happens < firstCall) || happenings.get(outcome)?.kind === 'omission';
+  return happens >= start && happens < firstCall && !takeovers.has(outcome);
 }
 
 /** The same without times. */
@@ -48,7 +53,7 @@ function textsOf({ automata, calls }: Pick<Explored, 'automata' | 'calls'>, path
     if (action < automata.recover) return `${node} crashes${lossTexts[action - automata.crash]}`;
     if (action < automata.firstCall) {
       const adversary = automata.system.adversaries[action - automata.betray - 1];
-      return `${node} is Byzantine${adversary ? ` and follows \`${adversary.name}\`` : ''}`;
+      return `${node} ${automata.takeovers.has(outcome) ? 'turns' : 'is'} Byzantine${adversary ? ` and follows \`${adversary.name}\`` : ''}`;
     }
     if (action < automata.firstMessage) {
       const handle = calls[action - automata.firstCall]?.handle;

@@ -44,13 +44,13 @@ export class Strikes {
   }
 
   private downOf(state: number): number {
-    return this.automata.isLiar(state) ? Down.lies : (this.automata.down[state] as number);
+    return this.automata.down[state] as number;
   }
 
   private find(states: Int32Array): readonly Strike[] {
     const { automata, faults } = this;
     const downs = Array.from(states, (state) => this.downOf(state));
-    // A Byzantine node may as well be up.
+    // A node that lies as it likes may as well be up.
     const crashed = downs.map((down) => (down === Down.lies ? Down.up : down));
     return downs.flatMap((now, place) => {
       if (now === Down.lies) return [];

@@ -26,6 +26,8 @@ export abstract class Successors extends Sleeping {
   /** While a message arrives that sleeps: its steps are only counted. */
   private isOnlyCounted = false;
   private readonly takesDown = this.world.faults.takesDown;
+  /** A node that lies as it likes can also tell the truth, so only written adversaries need to take over in the middle of a run. */
+  private readonly hasAdversaries = this.world.faults.liars > 0 && !this.world.betrayals.includes(this.automata.betray);
   /** Whether a step is more than what its handler does: nodes crash in the middle of it, or ask who is down. */
   private readonly isInvolved = this.world.deaths.length > 0 || this.automata.asksWhoIsDown;
   private readonly strikes = new Strikes(this.automata, this.world.faults);
@@ -104,6 +106,7 @@ export abstract class Successors extends Sleeping {
     if (this.tallies.timeouts(tally) > 0) this.fire(tally, calls);
     for (let call = 0; call < automata.calls.length; call++) this.call(call, tally, calls);
     if (this.takesDown) this.strike(tally, calls);
+    if (this.hasAdversaries) this.takeOver(tally, calls);
     if (this.world.troubles) this.disturb(this.world.troubles);
     if (this.clock) this.passTime(this.clock);
     // Last, so that of two runs that are equally short one without a pause is found.
@@ -240,17 +243,27 @@ export abstract class Successors extends Sleeping {
     }
   }
 
+  /** Honest nodes turn Byzantine. */
+  private takeOver(tally: number, calls: number): void {
+    const { automata, vector, world } = this;
+    const liars = automata.nodes.filter((_, place) => automata.isLiar(vector[place] as number));
+    for (const [place, node] of automata.nodes.entries()) {
+      if (liars.includes(node) || this.standsStill(place) || !world.faults.mayLie([...liars, node])) continue;
+      for (const action of world.betrayals) this.act(place, action, -1, -1, tally, calls);
+    }
+  }
+
   /** Whether nodes of a zone are still to go down in the state that is made. */
   private get isFalling(): boolean {
     return this.world.troubles !== null && this.world.troubles.fallingIn(this.trouble) >= 0;
   }
 
-  /** How nodes are down, by place. A Byzantine node may as well be up. */
+  /** How nodes are down, by place. A node that lies as it likes may as well be up. */
   private downs(vector: Int32Array): readonly number[] {
     const { automata, places } = this;
     return Array.from({ length: places }, (_, place) => {
-      const state = vector[place] as number;
-      return automata.isLiar(state) ? Down.up : (automata.down[state] as number);
+      const down = automata.down[vector[place] as number] as number;
+      return down === Down.lies ? Down.up : down;
     });
   }
 
@@ -258,8 +271,8 @@ export abstract class Successors extends Sleeping {
   private fall(zone: number, tally: number, calls: number): void {
     const { automata, vector, world } = this;
     const nodes = automata.system.zones[zone]?.nodes ?? [];
-    const up = this.downs(vector).flatMap((down, place) =>
-      down === Down.up && !automata.isLiar(vector[place] as number) && nodes.includes(automata.nodes[place] as number) ? [place] : [],
+    const up = automata.nodes.flatMap((node, place) =>
+      automata.down[vector[place] as number] === Down.up && nodes.includes(node) ? [place] : [],
     );
     if (up.length <= 1) this.trouble = world.troubles?.fallen(this.trouble) ?? 0;
     this.act(up[0] as number, automata.crash + Down.plain, -1, -1, tally, calls);
@@ -268,7 +281,8 @@ export abstract class Successors extends Sleeping {
   /** Partitions begin and end, and zones fail. */
   private disturb(troubles: Troubles): void {
     const { trouble } = this;
-    const downs = troubles.outages > 0 ? this.downs(this.vector) : [];
+    const downs =
+      troubles.outages > 0 ? this.automata.nodes.map((_, place) => this.automata.down[this.vector[place] as number] as number) : [];
     for (const onward of troubles.next(trouble, this.now, downs)) this.befall(onward);
     this.trouble = trouble;
   }
@@ -317,9 +331,8 @@ export abstract class Successors extends Sleeping {
       for (const each of this.occasionsAt(place))
         this.comesOf(automata.step(before, action, each), place, action, removed, added, tally, calls);
     }
-    if (this.world.deaths.length > 0 && this.tallies.mayCrash(tally) && (action < automata.crash || action >= automata.recover)) {
-      this.dieIn(place, action, removed, added, tally, calls);
-    }
+    const isFault = (action >= automata.crash && action < automata.recover) || (action >= automata.betray && action < automata.firstCall);
+    if (this.world.deaths.length > 0 && this.tallies.mayCrash(tally) && !isFault) this.dieIn(place, action, removed, added, tally, calls);
   }
 
   private comesOf(first: number, place: number, action: number, removed: number, added: number, tally: number, calls: number): void {
@@ -346,13 +359,11 @@ export abstract class Successors extends Sleeping {
     return seen.map((set) => automata.occasionOf(moment, set));
   }
 
-  /** The nodes that are down, without those that lie. */
+  /** The nodes that are down. */
   private crashed(vector: Int32Array): readonly number[] {
     const { automata } = this;
-    return automata.nodes.filter((_, place) => {
-      const state = vector[place] as number;
-      return automata.down[state] !== Down.up && !automata.isLiar(state);
-    });
+    const downs = this.downs(vector);
+    return automata.nodes.filter((_, place) => downs[place] !== Down.up);
   }
 
   /** The node crashes in the middle of the step. */
@@ -434,7 +445,7 @@ export abstract class Successors extends Sleeping {
     let length = this.withoutWaited(isCrash ? place : -1, arrived, merged);
     if (this.hasLines) length = this.closeUp(arrived, length);
     made[places + 1] = this.heard(calls, automata.answers[x] as readonly Answer[], place, isCrash);
-    const isFault = action >= automata.crash && action <= automata.recover;
+    const isFault = (action >= automata.crash && action <= automata.recover) || automata.takeovers.has(x);
     // What must happen in the end counts from the last fault on.
     if (this.world.debts) {
       const { debts } = this.world;

@@ -1,7 +1,6 @@
 import type { Program } from '../compiler/program.ts';
 import type { Exploration } from '../model/exploration.ts';
 import type { System } from '../model/system.ts';
-import { walkStatements } from '../model/walk.ts';
 import { Links } from '../simulator/links.ts';
 import { specificationsFor } from '../simulator/specifications.ts';
 import { AllowedFaults } from './allowed-faults.ts';
@@ -10,7 +9,7 @@ import { CallLog } from './call-log.ts';
 import { Clock } from './clock.ts';
 import { Debts } from './debts.ts';
 import { type ExploredCall, exploredCalls } from './explored-calls.ts';
-import { codeOf } from './explored-code.ts';
+import { codeOf, type NodeCode, statementsOf } from './explored-code.ts';
 import { Lies } from './lies.ts';
 import type { World } from './next-state.ts';
 import { Down, membersOf } from './node-states.ts';
@@ -64,7 +63,7 @@ export function worldOf(
     betrayals: isAny ? [automata.betray] : betrayalsOf(automata),
     countsFromFaults: questions.countsFromFaults,
     lies: null,
-    deaths: deathsThatMatter(system, automata, faults),
+    deaths: deathsThatMatter(code, automata, faults),
     debts: exploration.liveness ? new Debts(automata, questions) : null,
     dead: null,
     calls,
@@ -93,15 +92,8 @@ function retriesIn(
  * Mostly a crash in the middle of a step is one behind it, whose last messages are late. But what isn't synced by then is lost, and what
  * protocols on the node would give each other.
  */
-function deathsThatMatter({ protocols, deployments }: System, { composed }: Automata, faults: AllowedFaults): readonly number[] {
-  let syncs = false;
-  for (const { protocol } of deployments) {
-    for (const { body } of [...(protocols[protocol]?.handlers ?? []), ...(protocols[protocol]?.functions ?? [])]) {
-      walkStatements(body, ({ kind }) => {
-        syncs ||= kind === 'sync';
-      });
-    }
-  }
+function deathsThatMatter(code: readonly NodeCode[], { composed }: Automata, faults: AllowedFaults): readonly number[] {
+  const syncs = code.some((each) => statementsOf(each, 'sync').length > 0);
   return [
     ...(composed.areAny && faults.crashes > 0 ? [Down.plain] : []),
     ...((syncs || composed.areAny) && faults.losesWrites ? [Down.unsynced] : []),

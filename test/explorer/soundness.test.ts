@@ -248,3 +248,24 @@ describe('a written adversary', () => {
     expectProved(betrayed('on start { assert self != members.first }'));
   });
 });
+
+describe('a node that follows a written adversary', () => {
+  const turncoat = 'on start { set again after 5ms }  on timeout again { broadcast Say(1.0) }';
+
+  test('may have been honest before', () => {
+    const { steps, scenario } = expectBroken(betrayed(turncoat, ', timeouts: 1'), 'OneValue');
+    expect(steps).toContain('r[0] turns Byzantine and follows `Traitor`');
+    expect(scenario?.text).toMatch(/at \dms byzantine\(r\[0\], Traitor\)/);
+  });
+
+  test('may crash and recover', () => {
+    const text = betrayed('on start { }  on recover { broadcast Say(1.0) }');
+    expectProved(text);
+    expectBroken(text.replace('faults F {', 'faults F { crash 1 of r[0] with (recovers: true)'), 'OneValue');
+  });
+
+  test('stays Byzantine, so a fault model with `recovers` gets no proof', () => {
+    const { explored } = resultOf(betrayed('on start { }').replace('of r[0]', 'of r[0] with (recovers: true)'));
+    expect(explored).toMatchObject({ isProof: false, notChecked: [expect.stringContaining('becomes honest again')] });
+  });
+});
