@@ -54,6 +54,8 @@ export class Automata extends Outcomes {
   readonly composed: Composed;
   /** The role in which a node acts just now: `instancesOf`. */
   private acting = 0;
+  /** By call, what a node that lies as it likes may answer. `Lies` sets it. */
+  falseAnswers: readonly (readonly unknown[])[] = [];
   /** How many handlers were run. */
   runs = 0;
   /** The most that may be remembered, as `size` counts it: a single state of a thousand nodes has a million steps. */
@@ -327,7 +329,7 @@ export class Automata extends Outcomes {
         if (isSame && equal(this.sentOf(known), sent)) return 0;
       }
     }
-    const outcome = this.add({ next, emitted, answers, failure, sends }, this.choices.draws, action, moment);
+    const outcome = this.add({ next, emitted, answers, failure, sends }, down === Down.lies ? null : this.choices.draws, action, moment);
     if (effects.crashed.length > 0) this.refusing.set(outcome, effects.crashed);
     if (action === this.take) this.taken.set(outcome, this.justTaken);
     if (isTakeover) this.takeovers.add(outcome);
@@ -457,13 +459,19 @@ export class Automata extends Outcomes {
       for (const at of this.composed.order) instances[at]?.start();
     } else if (action < this.firstMessage) {
       const call = this.calls[action - this.firstCall] as CallHandle;
-      instances[call.deployment ?? 0]?.operation(call.operation, call);
+      if (down === Down.lies) this.answerFalsely(call);
+      else instances[call.deployment ?? 0]?.operation(call.operation, call);
     } else {
       const message = action - this.firstMessage;
       const instance = instances[this.deploymentOf[message] as number];
       instance?.message(this.kind[message] as number, this.payload[message] as Payload, this.from[message] as number);
     }
     return down;
+  }
+
+  private answerFalsely(call: CallHandle): void {
+    const values = this.falseAnswers[call.id] ?? [];
+    this.effects.answers.push({ call, value: values[this.choices.pick(values.length)] });
   }
 
   private deploymentOfAction(action: number): number {

@@ -1,4 +1,4 @@
-import type { Payload, Program } from '../compiler/program.ts';
+import type { CallHandle, Payload, Program } from '../compiler/program.ts';
 import type { Type } from '../model/types.ts';
 import type { Automata } from './automata.ts';
 import { CannotExplore } from './choices.ts';
@@ -7,15 +7,21 @@ import { CannotExplore } from './choices.ts';
 const liesMost = 1_000;
 
 /**
- * What a Byzantine node may say: every message of the protocol whose fields have values that messages have without its doing, and for
- * numbers one more, for texts another. That is no proof against all that it might say; the result says so.
+ * What a Byzantine node may say: every message of the protocol, and every answer to a call, whose fields have values that occur without its
+ * doing, and for numbers one more, for texts another. That is no proof against all that it might say; the result says so.
  */
 export class Lies {
   private readonly values = new Map<string, Map<string, unknown>>();
   private readonly known = new Map<number, readonly number[]>();
 
-  /** Knows the messages that there are by now. */
-  constructor(private readonly automata: Automata) {
+  /** The result types of the calls that a Byzantine node may answer. */
+  private readonly results: readonly Type[];
+
+  /** Knows the messages and answers that there are by now. `judged`: the calls whose results are checked and can come from a liar. */
+  constructor(
+    private readonly automata: Automata,
+    judged: readonly CallHandle[],
+  ) {
     for (const [message, payload] of automata.payload.entries()) {
       const program = automata.programs[automata.deploymentOf[message] as number] as Program;
       const kind = automata.kind[message] as number;
@@ -25,10 +31,21 @@ export class Lies {
         this.add(program, type, value);
       }
     }
+    const resultOf = ({ deployment, operation }: CallHandle): readonly [Program, Type] => {
+      const program = automata.programs[deployment ?? 0] as Program;
+      return [program, (program.operations[operation] as Program['operations'][number]).result];
+    };
+    for (const { call, value } of automata.answers.flat()) {
+      const handle = judged.find(({ id }) => id === call);
+      if (handle) this.add(...resultOf(handle), value);
+    }
+    this.results = judged.map((call) => resultOf(call)[1]);
+    automata.falseAnswers = automata.calls.map((call) => (judged.includes(call) ? this.domainOf(...resultOf(call)) : []));
   }
 
   /** Whether there is nothing else that a Byzantine node could say. */
   get areAll(): boolean {
+    if (!this.results.every(isSmall)) return false;
     return this.automata.programs.every(({ messages }) => messages.every(({ fields }) => fields.every(({ type }) => isSmall(type))));
   }
 
@@ -72,6 +89,8 @@ export class Lies {
   private domainOf(program: Program, type: Type): readonly unknown[] {
     const { system, nodes } = this.automata;
     switch (type.kind) {
+      case 'Unit':
+        return [null];
       case 'Bool':
         return [false, true];
       case 'Node':
@@ -95,7 +114,7 @@ export class Lies {
 
 /** Whether all values of a type are tried. */
 function isSmall(type: Type): boolean {
-  return type.kind === 'Optional' ? isSmall(type.of) : type.kind === 'Bool' || type.kind === 'Node' || type.kind === 'Enum';
+  return type.kind === 'Optional' ? isSmall(type.of) : ['Unit', 'Bool', 'Node', 'Enum'].includes(type.kind);
 }
 
 /** Every way to choose one value for each field. */

@@ -1,4 +1,4 @@
-import type { Host, Instance, Payload, Program } from '../compiler/program.ts';
+import type { CallHandle, Host, Instance, Payload, Program } from '../compiler/program.ts';
 import type { AdversaryCode } from '../model/code.ts';
 import type { System } from '../model/system.ts';
 import type { Type } from '../model/types.ts';
@@ -15,6 +15,8 @@ export interface Liar {
   readonly program: Program;
   /** Numbers of messages, in the order in which they arrive. */
   readonly messages: readonly number[];
+  /** What it answers to the calls that it gets, in order. */
+  readonly answers: readonly { readonly operation: number; readonly value: unknown }[];
 }
 
 /** The nodes that made something up, each with an adversary of its own; null where one does so in several protocols at once. */
@@ -26,19 +28,24 @@ export function liarsIn(automata: Automata, path: Found['path'], name: string): 
       const message = (automata.action[outcome] as number) - automata.firstMessage;
       return message >= 0 && automata.from[message] === node ? [message] : [];
     });
-    const [first] = messages;
-    const deployment = automata.deploymentOf[first ?? -1];
+    const answers = path
+      .flatMap(({ outcome }) => (nodeOf(automata, outcome) === node ? (automata.answers[outcome] ?? []) : []))
+      .map(({ call, value }) => ({ ...(automata.calls[call] as CallHandle), value }));
+    const [deployment, ...others] = [
+      ...messages.map((message) => automata.deploymentOf[message]),
+      ...answers.map((call) => call.deployment),
+    ];
     const program = automata.programs[deployment ?? -1];
     if (!program) continue;
     const isShared = automata.programs.filter(({ protocol }) => protocol === program.protocol).length > 1;
-    if (isShared || messages.some((message) => automata.deploymentOf[message] !== deployment)) return null;
-    liars.push({ node, name: liars.length === 0 ? name : `${name}_${liars.length + 1}`, program, messages });
+    if (isShared || others.some((other) => other !== deployment)) return null;
+    liars.push({ node, name: liars.length === 0 ? name : `${name}_${liars.length + 1}`, program, messages, answers });
   }
   return liars;
 }
 
 /** The adversary as source text: it sends all that it has to say as it starts. The scenario says when that arrives. */
-export function adversaryText({ name, program, messages }: Liar, automata: Automata): string {
+export function adversaryText({ name, program, messages, answers }: Liar, automata: Automata): string {
   const sends = messages.map((message) => {
     const kind = automata.kind[message] as number;
     const { name: type, fields } = program.messages[kind] as Program['messages'][number];
@@ -47,7 +54,17 @@ export function adversaryText({ name, program, messages }: Liar, automata: Autom
     const to = automata.nodes[automata.to[message] as number] as number;
     return `    send ${type}(${given.join(', ')}) to ${new Source(automata.system, program).of(to, { kind: 'Node' })}`;
   });
-  return [`adversary ${name} for ${program.protocol} {`, '  on start {', ...sends, '  }', '}'].join('\n');
+  const replies = program.operations.flatMap(({ name: called, result }, operation) => {
+    const lines = answers.flatMap((answer, at) => {
+      if (answer.operation !== operation) return [];
+      const value = result.kind === 'Unit' ? '' : ` ${new Source(automata.system, program).of(answer.value, result)}`;
+      return [`    if lies_told == ${at + 1} { reply${value} }`];
+    });
+    return lines.length === 0 ? [] : [`  on op: ${called} {`, '    lies_told += 1', ...lines, '  }'];
+  });
+  const counter = answers.length === 0 ? [] : ['  var lies_told = 0'];
+  const start = sends.length === 0 ? [] : ['  on start {', ...sends, '  }'];
+  return [`adversary ${name} for ${program.protocol} {`, ...counter, ...start, ...replies, '}'].join('\n');
 }
 
 /** The same system and programs, with these adversaries behind those that are written. */
@@ -69,6 +86,11 @@ export function withLiars(automata: Automata, liars: readonly Liar[]): { readonl
           const to = automata.nodes[automata.to[message] as number] as number;
           host.send(node, to, automata.kind[message] as number, automata.payload[message] as Payload);
         }
+      };
+      const answers = [...liar.answers];
+      instance.operation = (_, call) => {
+        const answer = answers.shift();
+        if (answer) host.replyCall(node, call, answer.value);
       };
       return instance;
     };

@@ -33,6 +33,10 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'a written adversary can also take over in the middle of a run, and its node can crash',
     affects: hasAdversaries,
   },
+  {
+    reason: 'Byzantine nodes also answer calls',
+    affects: (system, exploration) => judgesResults(exploration) && budgetsOf(system, exploration).some(({ kind }) => kind === 'byzantine'),
+  },
 ];
 
 /** The version that new saves record. */
@@ -63,4 +67,8 @@ function expectsFailedAssert({ deployments, protocols }: System, { expectations 
 
 function hasAdversaries(system: System, exploration: Exploration): boolean {
   return adversariesOf(system, exploration).length > 0;
+}
+
+function judgesResults({ expectations }: Exploration): boolean {
+  return expectations.some(({ expect }) => expect.kind === 'history');
 }

@@ -146,7 +146,8 @@ export abstract class Successors extends Sleeping {
     const ways = world.log.called(calls, call, this.moment, this.now);
     for (let way = 0; way < ways.length; way++) {
       for (const place of world.callTargets[call] as readonly number[]) {
-        if (this.isListening(place)) this.act(place, automata.firstCall + call, -1, -1, tally, ways[way] as number);
+        const isDeceived = automata.down[this.vector[place] as number] === Down.lies && (automata.falseAnswers[call]?.length ?? 0) > 0;
+        if (this.isListening(place) || isDeceived) this.act(place, automata.firstCall + call, -1, -1, tally, ways[way] as number);
         if (world.debts) this.loseCall(call, place, ways[way] as number);
       }
     }

@@ -121,5 +121,10 @@ function liesOf(silent: ExploredWorld, { states }: Exploration): Lies {
     shouldStop: () => false,
   };
   new Search(silent, silent.questions, null, limits).run();
-  return new Lies(silent.automata);
+  const { calls, faults, questions } = silent;
+  const judged = calls.filter(({ call }) => questions.asksAboutCalls && call.targets.some((node) => faults.mayLie([node])));
+  return new Lies(
+    silent.automata,
+    judged.map(({ handle }) => handle),
+  );
 }

@@ -1,5 +1,8 @@
 /** Small systems that the simulator breaks, one for each kind of run that an exploration can overlook. */
 import { describe, expect, test } from 'vitest';
+import { compileDeployment } from '../../src/compiler/compile.ts';
+import { runOnce } from '../../src/simulator/run-once.ts';
+import { specificationsFor } from '../../src/simulator/specifications.ts';
 import { checked, exploredText, reportOf } from './kit.ts';
 
 const resultOf = (text: string) => reportOf(text).results[0]!;
@@ -267,5 +270,39 @@ describe('a node that follows a written adversary', () => {
   test('stays Byzantine, so a fault model with `recovers` gets no proof', () => {
     const { explored } = resultOf(betrayed('on start { }').replace('of r[0]', 'of r[0] with (recovers: true)'));
     expect(explored).toMatchObject({ isProof: false, notChecked: [expect.stringContaining('becomes honest again')] });
+  });
+});
+
+describe('a Byzantine node that is called', () => {
+  const trusting = (type: string, value: string, target = 'any(r)') => `specification Cell { operation Get(): ${type} { reply ${value} } }
+protocol Trusting {
+  operation Get(): ${type}
+  on op: Get { reply ${value} }
+}
+system S {
+  node r[3]
+  node client
+  faults F { byzantine 1 of r[1] }
+  run Trusting on r
+  explore Q under F { call Get() from client to ${target}  expect linearizable(Cell) }
+}`;
+
+  test.each([
+    ['Bool', 'false'],
+    ['Int', '7'],
+    ['String?', '"true"'],
+  ])('may answer a false %s, as does the adversary that is printed', (type, value) => {
+    const text = trusting(type, value);
+    const { scenario } = expectBroken(text, 'linearizable(Cell)');
+    const pasted = `${scenario?.adversaries}\n${text.replace('  explore', `${scenario?.text}\n  explore`)}`;
+    const system = checked(pasted).systems[0]!.system!;
+    const programs = system.deployments.map(({ index }) => compileDeployment(system, index));
+    const specifications = specificationsFor(system, system.scenarios[0]!);
+    const { expectations } = runOnce(system, programs, system.scenarios[0]!, 1, { trace: false, specifications });
+    expect(expectations).toMatchObject([{ held: false, detail: expect.stringContaining('impossible result') }]);
+  });
+
+  test('does no harm to a client that calls an honest node', () => {
+    expectProved(trusting('Int', '7', 'r[0]'));
   });
 });
