@@ -27,7 +27,8 @@ interface CallState {
  * left to make.
  *
  * A call arrives as it is made, and its answer as it is given. No other run says more: criteria ask what must come before what, and a
- * call that is made earlier or answered later only comes before less.
+ * call that is made earlier or answered later only comes before less. But a call can get different answers, and its client takes the one
+ * that arrives first. So all different answers are kept, and each choice among them is a history.
  */
 export class CallLog {
   private readonly states: CallState[] = [];
@@ -43,6 +44,8 @@ export class CallLog {
     private readonly numbering: Numbering,
     /** Null without a clock, and where no client calls again. */
     readonly retries: Retries | null,
+    /** By call: whether all of its answers arrive in the order in which they are given. */
+    private readonly keepsOrder: readonly boolean[],
   ) {
     this.numberOf({ attempts: calls.map(() => 0), answered: calls.map(() => false), events: [], trying: calls.map(() => null) });
   }
@@ -95,7 +98,7 @@ export class CallLog {
     return sent > this.retriesOf(call) || (sent > 0 && answered[call] === true);
   }
 
-  /** The number after answers have come. Only the first one of a call counts. */
+  /** The number after answers were given. */
   answered(state: number, answers: readonly Answer[]): number {
     const after = this.afterAnswers[state] as Map<readonly Answer[], number>;
     const known = after.get(answers);
@@ -103,9 +106,10 @@ export class CallLog {
     let number = state;
     for (const { call, value } of answers) {
       const { attempts, answered, events, trying } = this.states[number] as CallState;
-      if (answered[call]) continue;
+      if (answered[call] && (!this.isTold || this.keepsOrder[call])) continue;
       const { program, operation } = this.infoOf(call);
       const text = program.canonical(value, operation.result);
+      if (events.some((event) => event.call === call && event.answer?.text === text)) continue;
       number = this.numberOf({
         attempts,
         answered: answered.with(call, true),
@@ -139,9 +143,25 @@ export class CallLog {
     });
   }
 
-  /** The calls that a specification is about, of one deployment. A call that was refused did nothing. */
-  history(state: number, deployment: number, { operations }: SpecificationCode): readonly HistoryOperation[] {
+  /** The histories of one deployment that clients may have seen: one for each choice of the answers that arrive first. */
+  histories(state: number, deployment: number, code: SpecificationCode): readonly (readonly HistoryOperation[])[] {
     const { attempts, events } = this.states[state] as CallState;
+    let choices = [events];
+    for (const call of this.calls.keys()) {
+      const answers = events.filter((event) => event.call === call && event.answer !== null);
+      if (answers.length < 2) continue;
+      choices = choices.flatMap((all) => answers.map((first) => all.filter((event) => event === first || !answers.includes(event))));
+    }
+    return choices.map((heard) => this.historyOf(attempts, heard, deployment, code));
+  }
+
+  /** The calls that a specification is about. A call that was refused did nothing. */
+  private historyOf(
+    attempts: CallState['attempts'],
+    events: CallState['events'],
+    deployment: number,
+    { operations }: SpecificationCode,
+  ): readonly HistoryOperation[] {
     const history: HistoryOperation[] = [];
     for (const [order, { call, answer }] of events.entries()) {
       const explored = this.calls[call] as ExploredCall;

@@ -6,6 +6,7 @@ import { completed, type GivenAction } from '../model/words/fault-actions.ts';
 import { givenArguments } from '../simulator/call-log.ts';
 import { namesArrivals } from '../simulator/written-order.ts';
 import type { Explored } from './explore.ts';
+import type { ExploredCall } from './explored-calls.ts';
 import type { Liar } from './made-up.ts';
 import { Down } from './node-states.ts';
 import { isBeginning, nodeOf } from './steps-text.ts';
@@ -42,6 +43,8 @@ export interface Telling {
   readonly retries: 'unheard' | 'late' | null;
   /** With a clock: whether a step that comes a nanosecond late, to keep the order, puts off all that follow. */
   readonly shifts: boolean;
+  /** By call, how many of its answers are so late that the next one arrives first. */
+  readonly overtaken?: readonly number[];
 }
 
 /** The run as a scenario that repeats it step by step; null where no scenario can. `liars`: adversaries behind those of the system. */
@@ -51,7 +54,7 @@ export function scenarioOf(
   found: Found,
   name: string,
   liars: readonly Liar[] = [],
-  { splits, waits, retries, shifts }: Telling,
+  { splits, waits, retries, shifts, overtaken = [] }: Telling,
 ): Scenario | null {
   const { automata, calls } = explored;
   const { nameSpan: span } = exploration;
@@ -69,6 +72,7 @@ export function scenarioOf(
     if (made.at(-1)?.at === at) at += 1;
     actions.push({ at, span, action: completed(typeof given === 'function' ? given(at) : given) });
   };
+  const lateAnswers = [...overtaken];
   const fallen = new Set<number>();
   const crashed = new Set<number>();
   for (const [step, { outcome, leavesCopy }] of found.path.entries()) {
@@ -117,6 +121,12 @@ export function scenarioOf(
     }
     if (death || (action >= automata.crash && action < automata.recover)) crashed.add(node);
     else if (action === automata.recover) crashed.delete(node);
+    for (const { call } of [...stepsWith(automata, found.path, step)].flatMap((each) => automata.answers[each] ?? [])) {
+      if (!lateAnswers[call]) continue;
+      lateAnswers[call] -= 1;
+      const by = found.time + (found.path.length + 1) * pace;
+      strike({ kind: 'delay', from: [node], to: [(calls[call] as ExploredCall).handle.client], by, for: 1 });
+    }
     if (death) strike({ kind: 'crash', nodes: [node], after_sends: death.sends, loses: lossOf(death.down) });
     if (drawn !== null && !Number.isSafeInteger(drawn)) return null;
     if (drawn !== null) strike({ kind: 'decide', nodes: [node], outcome: drawn });

@@ -1,3 +1,4 @@
+import { hasPart } from '../compiler/layout.ts';
 import type { CallHandle, Program } from '../compiler/program.ts';
 import type { Exploration } from '../model/exploration.ts';
 import type { ScenarioCall } from '../model/scenario.ts';
@@ -48,4 +49,10 @@ function argumentOf(generator: Generator, type: Type, id: number, program: Progr
     default:
       throw new Error(`the argument of an explored call is drawn (${generator.kind})`);
   }
+}
+
+/** Whether a message may carry a call to another node, which can then answer it. Records are not looked into, so they count too. */
+export function passesCalls(programs: readonly Program[]): boolean {
+  const mayCarry = (type: Type): boolean => hasPart(type, ({ kind }) => kind === 'Call' || kind === 'Record');
+  return programs.some(({ messages }) => messages.some(({ fields }) => fields.some(({ type }) => mayCarry(type))));
 }

@@ -219,8 +219,7 @@ export class Questions {
       const code = this.system.specifications[expect.specification];
       const model = this.specifications[expect.specification];
       if (!code || !model) continue;
-      for (const { index } of this.system.deployments) {
-        const history = log.history(calls, index, code);
+      for (const history of this.system.deployments.flatMap(({ index }) => log.histories(calls, index, code))) {
         if (history.length === 0) continue;
         const result = judge(expect, history, model);
         if (result.verdict === 'unknown' && calls < (this.undecidedAt[question] ?? Number.POSITIVE_INFINITY)) {

@@ -42,7 +42,8 @@ export function replayOf(system: System, exploration: Exploration, explored: Exp
   const liars = liarsIn(automata, found.path, `${name}_Liar`);
   if (!liars) return null;
   const { system: told, programs } = liars.length > 0 ? withLiars(automata, liars) : { system, programs: automata.programs };
-  for (const telling of tellings) {
+  const choices = question?.kind === 'history' ? answerChoicesOf(explored, found) : [[]];
+  for (const telling of choices.flatMap((overtaken) => tellings.map((each) => ({ ...each, overtaken })))) {
     const scenario = scenarioOf(exploration, explored, found, name, liars, telling);
     if (!scenario) continue;
     const specifications = specificationsFor(system, scenario);
@@ -52,6 +53,20 @@ export function replayOf(system: System, exploration: Exploration, explored: Exp
     return { name, text: scenarioText(scenario, told), adversaries, run: outcome.result };
   }
   return null;
+}
+
+/** Choices of answers that are simulated to find the one that breaks a criterion. */
+const answerChoicesMost = 32;
+
+/** The values of `Telling.overtaken` that a run allows, beginning with the one in which each first answer arrives. */
+function answerChoicesOf({ automata, calls }: Explored, { path }: Found): readonly (readonly number[])[] {
+  const answers = path.flatMap(({ outcome }) => automata.answers[outcome] ?? []);
+  let choices: readonly (readonly number[])[] = [[]];
+  for (const call of calls.keys()) {
+    const count = Math.max(1, answers.filter((answer) => answer.call === call).length);
+    choices = choices.flatMap((before) => Array.from({ length: count }, (_, late) => [...before, late])).slice(0, answerChoicesMost);
+  }
+  return choices;
 }
 
 function isSame({ questions }: Explored, { question, failure }: Found, { expectations }: Scenario, { result }: RunOutcome): boolean {

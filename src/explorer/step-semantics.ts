@@ -37,6 +37,10 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'Byzantine nodes also answer calls',
     affects: (system, exploration) => judgesResults(exploration) && budgetsOf(system, exploration).some(({ kind }) => kind === 'byzantine'),
   },
+  {
+    reason: 'a later answer to a call can also arrive before the first one',
+    affects: (_, exploration) => judgesResults(exploration),
+  },
 ];
 
 /** The version that new saves record. */

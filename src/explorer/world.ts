@@ -8,7 +8,7 @@ import { Automata } from './automata.ts';
 import { CallLog } from './call-log.ts';
 import { Clock } from './clock.ts';
 import { Debts } from './debts.ts';
-import { type ExploredCall, exploredCalls } from './explored-calls.ts';
+import { type ExploredCall, exploredCalls, passesCalls } from './explored-calls.ts';
 import { codeOf, type NodeCode, statementsOf } from './explored-code.ts';
 import { Lies } from './lies.ts';
 import type { World } from './next-state.ts';
@@ -55,7 +55,14 @@ export function worldOf(
     numbering,
     automata,
     faults,
-    log: new CallLog(calls, programs, questions.asksAboutCalls, numbering, retriesIn(system, automata, faults, exploration, calls)),
+    log: new CallLog(
+      calls,
+      programs,
+      questions.asksAboutCalls,
+      numbering,
+      retriesIn(system, automata, faults, exploration, calls),
+      calls.map((call) => answersInOrder(call, programs, faults)),
+    ),
     callTargets: calls.map(({ call }) => call.targets.map((node) => automata.nodes.indexOf(node)).filter((place) => place >= 0)),
     clock,
     troubles: Troubles.of(system, exploration, faults, automata.nodes, numbering),
@@ -70,6 +77,13 @@ export function worldOf(
     questions,
   };
   return isAny && faults.liars > 0 ? { ...world, lies: liesOf(world, exploration) } : world;
+}
+
+/** Whether only one node can answer a call, over a link that neither reorders nor loses its answers. */
+function answersInOrder({ call, handle }: ExploredCall, programs: readonly Program[], faults: AllowedFaults): boolean {
+  const [node, ...others] = call.targets;
+  if (node === undefined || others.length > 0 || faults.takesDown || passesCalls(programs)) return false;
+  return faults.keepsOrder(node, handle.client) && !faults.mayBeLost(node, handle.client);
 }
 
 /** What is to be known of clients that call again at a certain time. */

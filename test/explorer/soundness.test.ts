@@ -306,3 +306,37 @@ system S {
     expectProved(trusting('Int', '7', 'r[0]'));
   });
 });
+
+describe('a call that gets two answers', () => {
+  const hedged = (hedge: string, link = '') => `specification Cell {
+  var value = 0
+  operation Put(x: Int) { value = x  reply }
+  operation Get(): Int { reply value }
+}
+protocol Hedged {
+  message Read(asked: Call)
+  var value = 0
+  operation Put(x: Int)
+  operation Get(): Int
+  on op: Put { value = op.x  reply }
+  on op: Get { reply value  ${hedge} }
+  on m: Read { reply value to m.asked }
+}
+system S {
+  node r[2]
+  node client
+  ${link}
+  run Hedged on r
+  explore Q { call Put(x: 1) from client to r[0]  call Get() from client to r[0]  expect linearizable(Cell) }
+}`;
+
+  test('may hear the stale second one first', () => {
+    expectBroken(hedged('send Read(op) to peers'), 'linearizable(Cell)');
+  });
+
+  test('hears the first one if one node gives both over a FIFO link', () => {
+    const twice = (link: string) => hedged('reply 0', link).replace(/^.*Read.*\n/gm, '');
+    expectProved(twice('link nodes -- nodes with (fifo: true)'));
+    expect(resultOf(twice('')).passed).toBe(false);
+  });
+});
