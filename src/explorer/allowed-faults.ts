@@ -2,6 +2,7 @@ import type { Exploration } from '../model/exploration.ts';
 import type { Budget, System } from '../model/system.ts';
 import type { Links } from '../simulator/links.ts';
 import { Down } from './node-states.ts';
+import { hasRelays, Relays } from './relays.ts';
 import { pausesIn } from './troubles.ts';
 
 type ZoneBudget = Extract<Budget, { readonly zones: readonly number[] }>;
@@ -27,6 +28,9 @@ export class AllowedFaults {
   readonly cuts: boolean;
   private readonly pauses: boolean;
   private readonly slow: readonly NodeBudget[];
+  readonly relays: Relays;
+  /** Whether a Byzantine node can drop messages that it should pass on. */
+  readonly hasLyingRelays: boolean;
 
   constructor(
     private readonly system: System,
@@ -49,6 +53,26 @@ export class AllowedFaults {
     this.silenced = duration !== null || liveness ? [] : budgets.flatMap(silencedBy);
     this.duplicated = budgets.flatMap((budget) => (budget.kind === 'duplicate' && budget.probability > 0 ? [budget.nodes] : []));
     this.duplicates = this.duplicated.length > 0 || links.duplicate.some((share) => share > 0) ? duplicates : 0;
+    this.relays = new Relays(links, (node) => this.cuts || this.mayGoDown(node));
+    this.hasLyingRelays = this.liars > 0 && hasRelays(links);
+  }
+
+  /** Whether a node can crash, alone or with its zone. */
+  mayGoDown(node: number): boolean {
+    if (this.crashes > 0 && this.budgets.some(({ count, nodes }) => count > 0 && nodes.includes(node))) return true;
+    return this.zonal.some(({ zones }) => zones.some((zone) => this.system.zones[zone]?.nodes.includes(node)));
+  }
+
+  /** Whether a fault that no state records can stop a node: it runs no protocol, and crashes or turns Byzantine. */
+  mayFailUnseen(node: number): boolean {
+    return !this.nodes.includes(node) && (this.mayGoDown(node) || this.mayLie([node]));
+  }
+
+  /** Whether a budget for these nodes (null: all) strikes one of the links that a message crosses. */
+  private isCrossed(nodes: readonly number[] | null, from: number, to: number): boolean {
+    return (
+      nodes === null || nodes.includes(from) || nodes.includes(to) || this.relays.between(from, to).some((node) => nodes.includes(node))
+    );
   }
 
   /** Whether nodes can be down in these ways at the same time, the one at `struck` by itself; values of `Down` by place. */
@@ -138,7 +162,7 @@ export class AllowedFaults {
   /** Whether a message can arrive twice. */
   arrivesTwice(from: number, to: number): boolean {
     if (this.duplicates === 0 || from === to) return false;
-    if (this.duplicated.some((nodes) => nodes === null || nodes.includes(from) || nodes.includes(to))) return true;
+    if (this.duplicated.some((nodes) => this.isCrossed(nodes, from, to))) return true;
     const linkClass = this.links.classOf(from, to);
     return linkClass < 0 ? this.links.duplicate.some((share) => share > 0) : (this.links.duplicate[linkClass] as number) > 0;
   }
@@ -151,7 +175,8 @@ export class AllowedFaults {
   keepsOrder(from: number, to: number): boolean {
     const linkClass = this.links.classOf(from, to);
     // Where links are listed, messages go around one that is cut, and can be overtaken there.
-    return from !== to && linkClass >= 0 && this.links.fifo[linkClass] === 1 && (this.links.complete || !this.cuts);
+    const isFifo = linkClass >= 0 && this.links.fifo[linkClass] === 1 && this.links.reorder[linkClass] === 0;
+    return from !== to && isFifo && (this.links.complete || !this.cuts);
   }
 
   /** How many times the longest delay of a link a message takes at most, where there are so many links on the shortest way. */
@@ -160,7 +185,8 @@ export class AllowedFaults {
     const isDirect = links.complete || links.classOf(from, to) >= 0;
     // It goes around what has failed, which may take any time.
     if (!links.complete && (this.cuts || ((this.takesDown || this.pauses) && !isDirect))) return Number.POSITIVE_INFINITY;
-    return Math.max(1, distance);
+    // The cheapest route may have more links than the shortest one.
+    return Math.max(distance, 1 + (this.relays.route(from, to)?.length ?? 0));
   }
 
   /**
@@ -181,7 +207,8 @@ export class AllowedFaults {
   mayBeLost(from: number, to: number): boolean {
     if (from === to) return false;
     if (this.silenced.some((nodes) => nodes === null || nodes.includes(from) || nodes.includes(to))) return true;
-    if (this.lossy.some((nodes) => nodes === null || nodes.includes(from) || nodes.includes(to))) return true;
+    if (this.lossy.some((nodes) => this.isCrossed(nodes, from, to))) return true;
+    if (this.relays.between(from, to).some((node) => this.mayFailUnseen(node))) return true;
     const linkClass = this.links.classOf(from, to);
     return linkClass < 0 ? this.links.loss.some((share) => share > 0) : (this.links.loss[linkClass] as number) > 0;
   }

@@ -160,7 +160,7 @@ function exploreInSteps(
             `handler errors in runs of more than ${counted(searched.depth, 'step')}, because the search ended after it found every expected run`,
           ]
         : []),
-      ...(isAnswered ? [] : gapsOf(system, exploration)),
+      ...(isAnswered ? [] : gapsOf(system, exploration, world)),
     ],
     questions: questions.all,
     undecided: questions.undecided.map((reason, at) => (searched.found.some(({ question }) => question === at) ? undefined : reason)),

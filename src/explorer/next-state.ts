@@ -91,7 +91,7 @@ export abstract class NextState {
     // Without a clock it matters only to those who ask for the end, and to what is behind them on their line.
     const isAsked = this.clock !== null || world.debts !== null;
     if (!isAsked && !this.hasLines) return;
-    if (!world.troubles && !world.faults.takesDown) return;
+    if (!world.troubles && !world.faults.takesDown && !world.faults.hasLyingRelays) return;
     let isChanged = false;
     for (let i = head; i < length; i++) {
       const message = made[i] as number;
@@ -115,9 +115,28 @@ export abstract class NextState {
     // Who is down hears nothing, even if it is back before the message had to be there.
     if (automata.down[made[to] as number] !== Down.up) return automata.weakened(message);
     if (world.troubles?.loses(this.trouble, from, automata.nodes[to] as number)) return automata.weakened(message);
+    if (this.losesOnTheWay(made, from, automata.nodes[to] as number, crashed)) return automata.weakened(message);
     // With a clock, only what it sends at that moment: it crashed while it was sending. Without one, that may have taken until now.
     if (!isCrashed || (this.clock && !automata.isFresh[message])) return message;
     return automata.line[message] === -1 ? automata.weakened(message) : automata.cutOff(message);
+  }
+
+  /**
+   * Whether the relays between two nodes may lose a message in a state: one of them has just `crashed` (a place, or -1), is Byzantine or
+   * is across a partition, or no route is left.
+   */
+  protected losesOnTheWay(states: Int32Array, from: number, to: number, crashed: number): boolean {
+    const { automata, trouble, world } = this;
+    const relays = world.faults.relays.between(from, to);
+    if (relays.length === 0) return false;
+    const downOf = (node: number): number => automata.down[states[automata.nodes.indexOf(node)] ?? -1] ?? Down.up;
+    // A relay that runs no protocol can be on either side of a partition.
+    const isAcross = (node: number): boolean =>
+      world.troubles !== null &&
+      (automata.nodes.includes(node) ? world.troubles.separates(trouble, from, node) : world.troubles.isSplit(trouble));
+    if (relays.some((node) => node === automata.nodes[crashed] || downOf(node) === Down.lies || isAcross(node))) return true;
+    const down = relays.filter((node) => downOf(node) !== Down.up);
+    return down.length > 0 && world.faults.relays.route(from, to, down) === null;
   }
 
   /** Leaves out messages to nodes that are down for good. Gives the length then. */

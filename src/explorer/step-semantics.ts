@@ -1,6 +1,8 @@
 import type { Exploration } from '../model/exploration.ts';
 import type { System } from '../model/system.ts';
+import { Links } from '../simulator/links.ts';
 import { adversariesOf, budgetsOf, codeOf, statementsOf } from './explored-code.ts';
+import { hasRelays } from './relays.ts';
 
 export interface StepChange {
   /** Completes the sentence "Since it was saved, …", for example "dsys also tries a crash between a write and its `sync`". */
@@ -41,6 +43,13 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'a later answer to a call can also arrive before the first one',
     affects: (_, exploration) => judgesResults(exploration),
   },
+  {
+    reason: 'messages are also lost, duplicated or delayed at the nodes that relay them, and on FIFO links that reorder',
+    affects: (system, exploration) =>
+      hasRelays(new Links(system)) ||
+      system.network.classes.some(({ fifo, reorder }) => fifo && reorder > 0) ||
+      hasOmittingClient(system, exploration),
+  },
 ];
 
 /** The version that new saves record. */
@@ -75,4 +84,9 @@ function hasAdversaries(system: System, exploration: Exploration): boolean {
 
 function judgesResults({ expectations }: Exploration): boolean {
   return expectations.some(({ expect }) => expect.kind === 'history');
+}
+
+function hasOmittingClient(system: System, exploration: Exploration): boolean {
+  const clients = exploration.calls.flatMap((call) => (call.retries > 0 ? call.clients : []));
+  return budgetsOf(system, exploration).some((budget) => budget.kind === 'omission' && budget.nodes.some((node) => clients.includes(node)));
 }

@@ -164,8 +164,11 @@ export abstract class Successors extends Sleeping {
     const { client, operation, deployment } = automata.calls[call] as Automata['calls'][number];
     const node = automata.nodes[place] as number;
     const { faults, troubles } = this.world;
-    const isDown = automata.down[vector[place] as number] !== Down.up;
-    if (!isDown && !faults.mayBeLost(client, node) && !troubles?.losesCalls(trouble, node)) return;
+    const isDown = [place, automata.nodes.indexOf(client)].some((end) => end >= 0 && automata.down[vector[end] as number] !== Down.up);
+    const isLost = faults.mayBeLost(client, node) || faults.mayFailUnseen(client) || this.losesOnTheWay(vector, client, node, -1);
+    // A call is no message here, so a relay that crashes under it has crashed before it.
+    const isRelayDown = faults.relays.between(client, node).some((relay) => this.crashed(vector).includes(relay));
+    if (!isDown && !isLost && !isRelayDown && !troubles?.losesCalls(trouble, client, node)) return;
     for (let i = 0; i < length; i++) made[i] = vector[i] as number;
     made[places + 1] = after;
     this.transitions += 1;
@@ -389,7 +392,7 @@ export abstract class Successors extends Sleeping {
     if (!log.retries || (answers.length === 0 && !isCrash)) return after;
     const node = automata.nodes[place] as number;
     const clients = answers.map(({ call }) => automata.calls[call]?.client ?? -1);
-    const isLost = clients.some((client) => faults.mayBeLost(node, client)) || troubles?.losesAnswers(trouble, node) === true;
+    const isLost = clients.some((client) => faults.mayBeLost(node, client) || troubles?.losesAnswers(trouble, node, client));
     const heard = log.heardOf(after, answers, node, this.now, isLost);
     return isCrash ? log.unheard(heard, node, this.now) : heard;
   }

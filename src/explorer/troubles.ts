@@ -181,6 +181,10 @@ export class Troubles {
     return omitting.some((each) => (each.node === from && each.side !== 'receive') || (each.node === to && each.side !== 'send'));
   }
 
+  isSplit(number: number): boolean {
+    return (this.troubles[number] as Trouble).side.length > 0;
+  }
+
   /** Whether a partition may keep two nodes apart. */
   separates(number: number, a: number, b: number): boolean {
     const { side } = this.troubles[number] as Trouble;
@@ -188,15 +192,13 @@ export class Troubles {
   }
 
   /** Whether what a client asks of a node may be lost. A partition may have the client on either side. */
-  losesCalls(number: number, to: number): boolean {
-    const { side, omitting } = this.troubles[number] as Trouble;
-    return side.length > 0 || omitting.some((each) => each.node === to && each.side !== 'send');
+  losesCalls(number: number, client: number, to: number): boolean {
+    return this.isSplit(number) || this.loses(number, client, to);
   }
 
   /** Whether what a node answers a client may be lost. */
-  losesAnswers(number: number, from: number): boolean {
-    const { side, omitting } = this.troubles[number] as Trouble;
-    return side.length > 0 || omitting.some((each) => each.node === from && each.side !== 'receive');
+  losesAnswers(number: number, from: number, client: number): boolean {
+    return this.isSplit(number) || this.loses(number, from, client);
   }
 
   /** When the next partition or pause is over at the latest, ns. */

@@ -340,3 +340,46 @@ system S {
     expect(resultOf(twice('')).passed).toBe(false);
   });
 });
+
+describe('a message that others relay', () => {
+  const line = (faults: string, { members = 'a + b + c', links = '' } = {}) => `protocol News {
+  message Tell(urgent: Bool)
+  var knows = false
+  operation Publish()
+  on op: Publish { knows = true  broadcast Tell(true)  reply }
+  on m: Tell { knows = true }
+  eventually Spread within 1s { members.first.knows leads_to members.last.knows }
+}
+system S {
+  node a
+  node b
+  node detour
+  node c
+  node client
+  link a -- b with (latency: 1ms)
+  link b -- c with (latency: 1ms)
+  link client -- a
+  ${links}
+  faults F { ${faults} }
+  run News on ${members}
+  explore Q under F (liveness: true) { call Publish() from client to a }
+}`;
+
+  test.each([
+    ['crash 1 of b', 'a + b + c'],
+    ['crash 1 of b', 'a + c'],
+    ['loss 10% on b', 'a + c'],
+    ['byzantine 1 of b', 'a + b + c'],
+  ])('may be lost under %s, with members %s', (faults, members) => {
+    expectBroken(line(faults, { members }), 'Spread');
+  });
+
+  test('arrives if only a node off its route crashes', () => {
+    expectProved(line('crash 1 of detour', { links: 'link a -- detour with (latency: 5ms)  link detour -- c with (latency: 5ms)' }));
+  });
+
+  test('is not altered by a Byzantine relay, and the result says so', () => {
+    const { explored } = resultOf(line('byzantine 1 of b').replace('liveness: true', 'timeouts: 0'));
+    expect(explored).toMatchObject({ isProof: false, notChecked: expect.arrayContaining([expect.stringContaining('relays')]) });
+  });
+});
