@@ -26,7 +26,7 @@ export class AllowedFaults {
   private readonly silenced: readonly (readonly number[] | null)[];
   /** Whether the network can split. */
   readonly cuts: boolean;
-  private readonly pauses: boolean;
+  private readonly pausing: readonly NodeBudget[];
   private readonly slow: readonly NodeBudget[];
   readonly relays: Relays;
   /** Whether a Byzantine node can drop messages that it should pass on. */
@@ -34,7 +34,7 @@ export class AllowedFaults {
 
   constructor(
     private readonly system: System,
-    { faults, crashes, duplicates, duration, liveness }: Exploration,
+    { faults, crashes, duplicates, duration, liveness, pauses }: Exploration,
     private readonly nodes: readonly number[],
     private readonly links: Links,
   ) {
@@ -48,7 +48,7 @@ export class AllowedFaults {
     this.crashes = atOnce === 0 ? 0 : (crashes ?? Math.min(atOnce, nodes.length));
     this.lossy = budgets.flatMap((budget) => (budget.kind === 'loss' && budget.probability > 0 ? [budget.nodes] : []));
     this.cuts = budgets.some(({ kind }) => kind === 'partition');
-    this.pauses = pausesIn(budgets).length > 0;
+    this.pausing = pauses === 0 ? [] : pausesIn(budgets);
     this.slow = budgets.filter((budget): budget is NodeBudget => budget.kind === 'timing' && budget.count > 0 && budget.slowdown > 1);
     this.silenced = duration !== null || liveness ? [] : budgets.flatMap(silencedBy);
     this.duplicated = budgets.flatMap((budget) => (budget.kind === 'duplicate' && budget.probability > 0 ? [budget.nodes] : []));
@@ -135,6 +135,11 @@ export class AllowedFaults {
     return this.liars > 0 && isPaid(this.lying, nodes, ({ nodes: struck }, node) => struck.includes(node));
   }
 
+  /** Whether these nodes can all be paused at the same time. */
+  mayPause(nodes: readonly number[]): boolean {
+    return isPaid(this.pausing, nodes, ({ nodes: struck }, node) => struck.includes(node));
+  }
+
   /** Whether nodes can stop listening for good. */
   get losesMessages(): boolean {
     return this.takesDown || this.liars > 0;
@@ -184,7 +189,7 @@ export class AllowedFaults {
     const { links } = this;
     const isDirect = links.complete || links.classOf(from, to) >= 0;
     // It goes around what has failed, which may take any time.
-    if (!links.complete && (this.cuts || ((this.takesDown || this.pauses) && !isDirect))) return Number.POSITIVE_INFINITY;
+    if (!links.complete && (this.cuts || ((this.takesDown || this.pausing.length > 0) && !isDirect))) return Number.POSITIVE_INFINITY;
     // The cheapest route may have more links than the shortest one.
     return Math.max(distance, 1 + (this.relays.route(from, to)?.length ?? 0));
   }
@@ -217,7 +222,12 @@ export class AllowedFaults {
   treatsAlike(a: number, b: number): boolean {
     const { links } = this;
     const zones = this.zonal.length === 0 ? [] : this.system.zones.map(({ nodes }) => nodes);
-    const sets = [...[...this.budgets, ...this.lying].map(({ nodes }) => nodes), ...zones, ...this.duplicated, ...this.lossy];
+    const sets = [
+      ...[...this.budgets, ...this.lying, ...this.pausing].map(({ nodes }) => nodes),
+      ...zones,
+      ...this.duplicated,
+      ...this.lossy,
+    ];
     if (sets.some((nodes) => nodes !== null && nodes.includes(a) !== nodes.includes(b))) return false;
     if (links.classOf(a, b) !== links.classOf(b, a)) return false;
     for (let other = 0; other < links.nodes; other++) {

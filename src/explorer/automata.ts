@@ -1,7 +1,6 @@
 import type { CallHandle, Instance, Payload, Program } from '../compiler/program.ts';
 import { RuntimeFailure } from '../compiler/program.ts';
 import type { Loss, System } from '../model/system.ts';
-import { Links } from '../simulator/links.ts';
 import type { AllowedFaults } from './allowed-faults.ts';
 import { CannotExplore, Choices } from './choices.ts';
 import type { Clock } from './clock.ts';
@@ -9,8 +8,7 @@ import { Composed, forgotten, type Handed, type Taken } from './handed.ts';
 import { Effects, failureOf, StepHost } from './host.ts';
 import { Down } from './node-states.ts';
 import type { Numbering } from './numbering.ts';
-import { Outcomes } from './outcomes.ts';
-import { type ArrivalOf, arrivals, distances } from './reachable.ts';
+import { SentMessages } from './sent-messages.ts';
 
 const lossOf: readonly (Loss | undefined)[] = [undefined, undefined, 'unsynced', 'all'];
 
@@ -36,9 +34,10 @@ const handlerSteps = 100_000;
  * What can happen to a node is numbered too: its timers, its crashes, its recovery, its start, the clients' calls, and from
  * `firstMessage` on the messages.
  */
-export class Automata extends Outcomes {
+export class Automata extends SentMessages {
   readonly crash: number;
   readonly recover: number;
+  /** As the first step of a node: it is paused before it starts. */
   readonly between: number;
   /** A protocol takes what another one on the node has given it. */
   readonly take: number;
@@ -68,7 +67,6 @@ export class Automata extends Outcomes {
   /** By role and place, then by deployment. */
   private readonly instances: (readonly (Instance | undefined)[])[] = [];
   private readonly steps: Int32Array[] = [];
-  private readonly messageNumbers = new Map<string, number>();
   protected readonly effects: Effects;
   /** With a clock: the numbers of what happens at a moment, by moment and by what it is; and what it was, by number. */
   private readonly timed: Int32Array[] = [];
@@ -78,10 +76,6 @@ export class Automata extends Outcomes {
   private readonly occasionNumbers = new Map<string, number>();
   private readonly choices = new Choices();
   private readonly dying = new Map<string, readonly number[]>();
-  private readonly distance: (from: number, to: number) => number;
-  readonly arrivalOf: ArrivalOf;
-  /** While a message is tried that may never arrive there: what it would send gets no numbers. */
-  private isTrying = false;
 
   constructor(
     system: System,
@@ -90,16 +84,14 @@ export class Automata extends Outcomes {
     /** By deployment: the state variables that some property reads, as in `Instance.dirty`. */
     reads: readonly number[],
     numbering: Numbering,
-    readonly clock: Clock | null,
-    private readonly faults: AllowedFaults,
+    clock: Clock | null,
+    faults: AllowedFaults,
     /** Whether handlers read `refusing`. Then a step also depends on which nodes are down. */
     readonly asksWhoIsDown: boolean,
   ) {
-    super(system, programs, reads, numbering);
+    super(system, programs, reads, numbering, clock, faults);
     const { deployments } = system;
-    const links = new Links(system);
-    this.distance = distances(system, links);
-    this.arrivalOf = arrivals(this.distance, clock, faults);
+    const { links } = this;
     this.timerOf = programs.flatMap(({ timers, deployment }) => timers.map((_, timer) => ({ deployment, timer })));
     this.effects = new Effects(Math.max(1, this.timerOf.length));
     this.crash = this.timerOf.length;
@@ -181,7 +173,7 @@ export class Automata extends Outcomes {
 
   /** Whether nothing comes of a message in this state. That it arrives there is only imagined. */
   ignores(state: number, message: number): boolean {
-    if (this.down[state] !== Down.up) return true;
+    if (this.down[state] !== Down.up || this.isUnstarted[state]) return true;
     const action = this.firstMessage + this.likeOf(message);
     const row = this.steps[state] ?? nothing;
     const known = action < row.length ? (row[action] as number) : 0;
@@ -216,21 +208,6 @@ export class Automata extends Outcomes {
       this.acting = 0;
       choices.obstacle = null;
     }
-  }
-
-  /** The same message between others, without a clock. */
-  renamedMessage(message: number, names: readonly number[]): number {
-    const deployment = this.deploymentOf[message] as number;
-    const program = this.programs[deployment] as Program;
-    const kind = this.kind[message] as number;
-    const { fields } = program.messages[kind] as Program['messages'][number];
-    const values = program
-      .fieldsOf(kind, this.payload[message] as Payload)
-      .map((value, at) => program.renamed(value, (fields[at] as (typeof fields)[number]).type, names));
-    const from = names[this.from[message] as number] as number;
-    const to = names[this.nodes[this.to[message] as number] as number] as number;
-    const renamed = this.messageNumber(deployment, from, to, kind, program.makeMessage(kind, values));
-    return renamed < 0 ? renamed : this.like(renamed, message);
   }
 
   /** Of a timer that is set, as in `timers`: its number, and when it is due. */
@@ -311,14 +288,16 @@ export class Automata extends Outcomes {
     this.acting = role;
     try {
       if (isTakeover) this.takeOver(state, role);
-      else down = this.act(instances, action, down);
+      else down = this.act(instances, this.handlerOf(state, action), down);
     } catch (failure) {
       effects.failure = failureOf(failure, this.deploymentOfAction(action));
     } finally {
       this.acting = 0;
     }
     if (this.choices.obstacle !== null) throw new CannotExplore(this.choices.obstacle);
-    const next = this.stateNumber(place, down, role);
+    const hasStarted = !this.isUnstarted[state] && state !== this.unborn(place);
+    const isKept = isTakeover || action === this.between || (action >= this.crash && action < this.recover);
+    const next = this.stateNumber(place, down, role, !hasStarted && isKept ? 'unstarted' : 'born');
     const emitted = this.inLine(effects.sent);
     const sent = emitted.length > 1 ? emitted.slice().sort() : emitted;
     const answers = effects.answers.map(({ call, value }) => ({ call: call.id, value }));
@@ -332,7 +311,7 @@ export class Automata extends Outcomes {
     const outcome = this.add({ next, emitted, answers, failure, sends }, down === Down.lies ? null : this.choices.draws, action, moment);
     if (effects.crashed.length > 0) this.refusing.set(outcome, effects.crashed);
     if (action === this.take) this.taken.set(outcome, this.justTaken);
-    if (isTakeover) this.takeovers.add(outcome);
+    if (state === this.unborn(place)) this.beginnings.add(outcome);
     return outcome;
   }
 
@@ -352,16 +331,6 @@ export class Automata extends Outcomes {
     }
     if (this.down[state] !== Down.up) return;
     for (const [deployment, instance] of instances.entries()) if (isReplaced(deployment)) instance?.start();
-  }
-
-  /** Messages of one step: on a link that keeps their order, each is behind those before it. */
-  private inLine(sent: readonly number[]): Int32Array {
-    const { line } = this;
-    if (sent.length === 0) return nothing;
-    return Int32Array.from(sent, (message, at) => {
-      if (line[message] === -1) return message;
-      return this.inTurn(message, sent.slice(0, at).filter((other) => line[other] === line[message]).length);
-    });
   }
 
   /**
@@ -401,7 +370,7 @@ export class Automata extends Outcomes {
     this.prepare(state);
     this.acting = this.role[state] as number;
     try {
-      this.act(instances, happens, Down.up);
+      this.act(instances, this.handlerOf(state, happens), Down.up);
     } catch (failure) {
       // The step without the crash fails too.
       if (failure instanceof RuntimeFailure) return 0;
@@ -419,8 +388,15 @@ export class Automata extends Outcomes {
     const told = answers.map(({ call, value }) => ({ call: call.id, value }));
     const outcome = this.add({ next, emitted, answers: told, failure: null, sends }, this.choices.draws, happens, moment);
     this.deaths.set(outcome, down);
+    if (state === this.unborn(place)) this.beginnings.add(outcome);
+    if (effects.crashed.length > 0) this.refusing.set(outcome, effects.crashed);
     if (happens === this.take) this.taken.set(outcome, this.justTaken);
     return outcome;
+  }
+
+  /** A node that has never run starts when it comes back. */
+  private handlerOf(state: number, action: number): number {
+    return action === this.recover && this.isUnstarted[state] ? this.start : action;
   }
 
   private prepare(state: number): void {
@@ -446,6 +422,8 @@ export class Automata extends Outcomes {
     } else if (action === this.recover) {
       for (const at of this.composed.order) instances[at]?.recover();
       return Down.up;
+    } else if (action === this.between) {
+      return down;
     } else if (action === this.take) {
       const { rest, act, taken } = this.composed.take(effects.handed, instances);
       this.justTaken = taken;
@@ -457,6 +435,7 @@ export class Automata extends Outcomes {
       // Initial values may be drawn, so they are made again for each outcome.
       for (const instance of instances) instance?.crash('all');
       for (const at of this.composed.order) instances[at]?.start();
+      return Down.up;
     } else if (action < this.firstMessage) {
       const call = this.calls[action - this.firstCall] as CallHandle;
       if (down === Down.lies) this.answerFalsely(call);
@@ -479,44 +458,6 @@ export class Automata extends Outcomes {
     if (action === this.take) return this.justTaken.deployment;
     if (action >= this.firstMessage) return this.deploymentOf[action - this.firstMessage] as number;
     return action >= this.firstCall ? (this.calls[action - this.firstCall]?.deployment ?? 0) : 0;
-  }
-
-  /** -1 for a message that can't arrive, or that nobody handles. */
-  messageNumber(deployment: number, from: number, to: number, kind: number, payload: Payload): number {
-    const program = this.programs[deployment] as Program;
-    const info = program.messages[kind] as Program['messages'][number];
-    const place = this.placeOf[to] as number;
-    if (!info.handled || place < 0 || !this.instancesOf(place, 0)[deployment]) return -1;
-    if (this.distance(from, to) === Number.POSITIVE_INFINITY) return -1;
-    if (this.isTrying) return 0;
-    const fields = program.fieldsOf(kind, payload);
-    const { clock, faults } = this;
-    const sentAt = clock?.now ?? 0;
-    const { onTime, latest } = this.arrivalOf(from, to, sentAt);
-    let key = `${deployment} ${from} ${to} ${kind}`;
-    for (let i = 0; i < fields.length; i++)
-      key += `;${program.canonical(fields[i], (info.fields[i] as (typeof info.fields)[number]).type)}`;
-    const like = this.messageNumbers.get(key);
-    if (like !== undefined && this.latest[like] === latest && this.onTime[like] === onTime) return like;
-    const timed = `${latest} ${onTime} ${key}`;
-    const known = this.messageNumbers.get(timed);
-    if (known !== undefined) return known;
-    const number = this.addMessage({
-      place,
-      from,
-      kind,
-      deployment,
-      payload,
-      latest,
-      onTime,
-      sentAt: Math.max(sentAt, clock?.settled ?? 0),
-      isWeak: faults.mayBeLost(from, to),
-      isFresh: clock !== null,
-      line: faults.keepsOrder(from, to) ? from * this.nodes.length + place : -1,
-      like,
-    });
-    this.messageNumbers.set(like === undefined ? key : timed, number);
-    return number;
   }
 }
 

@@ -9,7 +9,7 @@ import type { Explored } from './explore.ts';
 import type { ExploredCall } from './explored-calls.ts';
 import type { Liar } from './made-up.ts';
 import { Down } from './node-states.ts';
-import { isBeginning, nodeOf } from './steps-text.ts';
+import { nodeOf } from './steps-text.ts';
 import type { Found } from './witness.ts';
 
 /** What is needed of an exploration to write one of its runs down. */
@@ -73,6 +73,8 @@ export function scenarioOf(
     actions.push({ at, span, action: completed(typeof given === 'function' ? given(at) : given) });
   };
   const lateAnswers = [...overtaken];
+  /** By node that is paused before it starts, the position of that pause in `actions`. */
+  const delayed = new Map<number, number>();
   const fallen = new Set<number>();
   const crashed = new Set<number>();
   for (const [step, { outcome, leavesCopy }] of found.path.entries()) {
@@ -86,7 +88,7 @@ export function scenarioOf(
       for (const message of automata.emitted[outcome] as Int32Array) flying.push(describe(explored, message));
       continue;
     }
-    const isStart = isBeginning(automata, outcome);
+    const isStart = automata.beginnings.has(outcome);
     if (explored.clock) {
       const time = explored.clock.timeOf(automata.moment[outcome] as number);
       if (time > now) late = shifts ? at - now : 0;
@@ -113,9 +115,15 @@ export function scenarioOf(
     // What a scenario does at 0s comes before the nodes start, but for what arrives and fires.
     const isArrival = action < automata.crash || action >= automata.firstCall;
     if (at === 0 && !isStart && (!isArrival || death || drawn !== null)) at = 1;
+    // A run can end before it is the turn of a node that an earlier start has found to be down.
+    const unmentioned = (automata.refusing.get(outcome) ?? []).filter(
+      (other) => automata.nodes.indexOf(other) >= found.path.length && !crashed.has(other),
+    );
+    if (unmentioned.length > 0) strike({ kind: 'crash', nodes: unmentioned });
+    for (const other of unmentioned) crashed.add(other);
     // Someone has crashed, and a partition hides it from this node.
     const hidden = [...crashed].filter((other) => other !== node && !automata.refusing.get(outcome)?.includes(other));
-    if (automata.asksWhoIsDown && hidden.length > 0) {
+    if (automata.asksWhoIsDown && hidden.length > 0 && !(isStart && automata.isUnstarted[automata.nextOf(outcome)])) {
       // One way is enough, and lets through what still arrives from there.
       strike({ kind: 'disconnect', from: [node], to: hidden, one_way: true, for: 1 });
     }
@@ -137,7 +145,15 @@ export function scenarioOf(
       const down = action - automata.crash;
       strike({ kind: 'crash', nodes: [node], loses: lossOf(down) });
     } else if (action === automata.recover) strike({ kind: 'recover', nodes: [node] });
-    else if (action >= automata.firstMessage) {
+    else if (action === automata.between) {
+      delayed.set(node, actions.length);
+      strike({ kind: 'pause', nodes: [node], for: found.time + (explored.clock ? found.path.length : found.path.length * pace) });
+    } else if (action === automata.start) {
+      const pause = delayed.get(node);
+      if (pause !== undefined) actions[pause] = { at: 0, span, action: completed({ kind: 'pause', nodes: [node], for: at }) };
+      // The pause ends after the other actions of this instant.
+      if (pause !== undefined && explored.clock) at += 1;
+    } else if (action >= automata.firstMessage) {
       const message = action - automata.firstMessage;
       const place = flying.findIndex((each) => each.message === automata.likeOf(message));
       // No adversary says just that.

@@ -9,6 +9,7 @@ import type { Lies } from './lies.ts';
 import { Down } from './node-states.ts';
 import type { Numbering } from './numbering.ts';
 import type { Layout } from './packed-state.ts';
+import type { StartFaults } from './start-faults.ts';
 import type { Troubles } from './troubles.ts';
 
 /** What all runs have in common. */
@@ -16,6 +17,7 @@ export interface World {
   readonly numbering: Numbering;
   readonly automata: Automata;
   readonly faults: AllowedFaults;
+  readonly startFaults: StartFaults;
   readonly log: CallLog;
   /** By call: the places that it can go to. */
   readonly callTargets: readonly (readonly number[])[];

@@ -15,7 +15,8 @@ export enum Down {
   lies,
 }
 
-type Age = 'unborn' | 'born';
+/** `unstarted`: a fault has kept the node from starting with the others. */
+type Age = 'unborn' | 'unstarted' | 'born';
 type Saved = readonly (readonly unknown[] | null)[];
 
 interface Texts {
@@ -35,6 +36,8 @@ export abstract class NodeStates extends Messages {
   protected readonly handed: Handed[] = [];
   readonly down: number[] = [];
   readonly seen: number[] = [];
+  /** Whether a fault has kept it from starting so far. */
+  readonly isUnstarted: boolean[] = [];
   /** 0 for a node that runs the protocol as it is; otherwise 1 + the index of its adversary in the system. */
   readonly role: number[] = [];
 
@@ -71,6 +74,11 @@ export abstract class NodeStates extends Messages {
   /** Whether its protocols have yet to take what others on the node have given them: nothing else happens before. */
   isBusy(state: number): boolean {
     return (this.handed[state] as Handed).queue.length > 0;
+  }
+
+  /** Whether a node is up, but was paused before it could start. */
+  isDelayed(state: number): boolean {
+    return this.isUnstarted[state] === true && this.down[state] === Down.up;
   }
 
   get states(): number {
@@ -115,7 +123,7 @@ export abstract class NodeStates extends Messages {
       );
     }
     this.effects.begin(this.timers[state] as readonly number[], this.handed[state] as Handed);
-    return this.stateNumber(to, this.down[state] as number, role);
+    return this.stateNumber(to, this.down[state] as number, role, this.isUnstarted[state] ? 'unstarted' : 'born');
   }
 
   /** Numbers the states in which nodes are before they start. */
@@ -147,6 +155,7 @@ export abstract class NodeStates extends Messages {
     this.timers.push([...this.effects.timers]);
     this.handed.push(this.effects.handed);
     this.down.push(down);
+    this.isUnstarted.push(age === 'unstarted');
     this.role.push(role);
     this.seen.push(seenNumber);
     this.saved.push(saved);

@@ -58,8 +58,8 @@ export abstract class Outcomes extends NodeStates {
   readonly sends: number[] = [0];
   /** Outcomes in which the node crashes before the step is over: in which way, a value of `Down`. */
   readonly deaths = new Map<number, number>();
-  /** Outcomes in which an adversary takes over a node that was honest so far. */
-  readonly takeovers = new Set<number>();
+  /** Outcomes of the first thing that happens to a node, with which a run begins. */
+  readonly beginnings = new Set<number>();
   /** By outcome, the nodes that the step took for crashed, if any. */
   readonly refusing = new Map<number, readonly number[]>();
   /** By outcome of what is no node's step. */

@@ -404,7 +404,7 @@ export class Search extends Endless implements Sharing {
         const failure = automata.failures[x] as Failure | null;
         if (failure) this.reportFailures(x, () => ({ path: [...starts, x].map(startStep), time: 0 }));
         if (failure?.kind === 'error' || failure?.kind === 'limit') continue;
-        if (place < this.places - 1) this.askStart([...starts, x]);
+        if (place < this.places - 1 && !automata.isUnstarted[automata.nextOf(x)]) this.askStart([...starts, x]);
         this.begin(place + 1, [...starts, x]);
       }
       return;

@@ -165,8 +165,8 @@ class Walk {
         onward.starts.map((outcome) => ({ outcome, leavesCopy: false })),
       ),
     }));
-    const hasLiars = steps.some(({ liars }) => liars.length > 0);
-    const texts = steps.map(({ liars }) => (hasLiars ? liars.join('; ') || 'no node is Byzantine' : 'the nodes start'));
+    const usual = this.world.faults.liars > 0 ? 'no node is Byzantine' : 'the nodes start';
+    const texts = steps.map(({ liars }) => liars.join('; ') || usual);
     return steps.map(({ onward, liars }, i) => {
       const text = texts[i] as string;
       const isOne = texts.indexOf(text) === texts.lastIndexOf(text);
@@ -236,7 +236,8 @@ class Walk {
       const { deployment, timer } = automata.timer(action);
       return { ...common, kind: 'timer', label: this.programs[deployment]?.timers[timer] ?? '', from: null };
     }
-    const label = automata.takeovers.has(outcome) ? 'byzantine' : action === automata.recover ? 'restart' : 'crash';
+    const label =
+      action < automata.recover ? 'crash' : action === automata.recover ? 'restart' : action === automata.start ? 'start' : 'byzantine';
     return { ...common, kind: 'fault', label, from: null };
   }
 

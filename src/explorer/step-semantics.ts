@@ -3,6 +3,8 @@ import type { System } from '../model/system.ts';
 import { Links } from '../simulator/links.ts';
 import { adversariesOf, budgetsOf, codeOf, statementsOf } from './explored-code.ts';
 import { hasRelays } from './relays.ts';
+import { startEffectsOf } from './start-faults.ts';
+import { pausesIn } from './troubles.ts';
 
 export interface StepChange {
   /** Completes the sentence "Since it was saved, …", for example "dsys also tries a crash between a write and its `sync`". */
@@ -50,6 +52,10 @@ export const stepChanges: readonly StepChange[] = [
       system.network.classes.some(({ fifo, reorder }) => fifo && reorder > 0) ||
       hasOmittingClient(system, exploration),
   },
+  {
+    reason: 'a node can also crash or be paused before it starts',
+    affects: hasStartFaults,
+  },
 ];
 
 /** The version that new saves record. */
@@ -89,4 +95,11 @@ function judgesResults({ expectations }: Exploration): boolean {
 function hasOmittingClient(system: System, exploration: Exploration): boolean {
   const clients = exploration.calls.flatMap((call) => (call.retries > 0 ? call.clients : []));
   return budgetsOf(system, exploration).some((budget) => budget.kind === 'omission' && budget.nodes.some((node) => clients.includes(node)));
+}
+
+function hasStartFaults(system: System, exploration: Exploration): boolean {
+  const { last, differFromRecovery } = startEffectsOf(system, exploration);
+  const budgets = budgetsOf(system, exploration);
+  if (last && budgets.some(({ kind }) => kind === 'crash' || kind === 'outage')) return true;
+  return pausesIn(budgets).length > 0 || (differFromRecovery && recovers(system, exploration));
 }

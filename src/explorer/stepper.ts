@@ -17,6 +17,7 @@ const startsMost = 64;
 
 /** Goes through the runs of an exploration step by step. Nothing is left out that can happen. */
 export class Stepper extends Successors {
+  protected override readonly countsEarlyFaults = false;
   private onward: Onward[] = [];
   private failures = new Map<number, Failure>();
   private starts: readonly number[] = [];

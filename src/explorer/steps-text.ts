@@ -20,13 +20,7 @@ export function timedTexts(explored: Pick<Explored, 'automata' | 'calls' | 'cloc
 
 /** Whether it is said of the whole run: who starts, who lies, who omits messages. */
 function isFirst(automata: Automata, outcome: number): boolean {
-  return isBeginning(automata, outcome) || automata.happenings.get(outcome)?.kind === 'omission';
-}
-
-/** Whether an outcome is the first thing that happens to its node. */
-export function isBeginning({ action, start, firstCall, takeovers }: Automata, outcome: number): boolean {
-  const happens = action[outcome] as number;
-  return happens >= start && happens < firstCall && !takeovers.has(outcome);
+  return automata.beginnings.has(outcome) || automata.happenings.get(outcome)?.kind === 'omission';
 }
 
 /** The same without times. */
@@ -41,8 +35,11 @@ function textsOf({ automata, calls }: Pick<Explored, 'automata' | 'calls'>, path
     const happening = automata.happenings.get(outcome);
     if (happening) return happeningText(happening, automata.system);
     const action = automata.action[outcome] as number;
-    if (action === automata.start) return null;
     const node = nameOf(automata, nodeOf(automata, outcome));
+    if (action === automata.start) return automata.beginnings.has(outcome) ? null : `${node} starts`;
+    if (automata.beginnings.has(outcome) && action < automata.start) {
+      return `${node} ${action === automata.between ? 'is paused' : 'goes down'} before it starts`;
+    }
     const taken = automata.taken.get(outcome);
     if (taken) return `${taken.text} at ${node}`;
     if (action < automata.crash) {
@@ -53,7 +50,7 @@ function textsOf({ automata, calls }: Pick<Explored, 'automata' | 'calls'>, path
     if (action < automata.recover) return `${node} crashes${lossTexts[action - automata.crash]}`;
     if (action < automata.firstCall) {
       const adversary = automata.system.adversaries[action - automata.betray - 1];
-      return `${node} ${automata.takeovers.has(outcome) ? 'turns' : 'is'} Byzantine${adversary ? ` and follows \`${adversary.name}\`` : ''}`;
+      return `${node} ${automata.beginnings.has(outcome) ? 'is' : 'turns'} Byzantine${adversary ? ` and follows \`${adversary.name}\`` : ''}`;
     }
     if (action < automata.firstMessage) {
       const handle = calls[action - automata.firstCall]?.handle;

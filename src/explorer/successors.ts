@@ -4,9 +4,8 @@ import type { Lies } from './lies.ts';
 import { isIdle, mustArrive } from './loops.ts';
 import { Down } from './node-states.ts';
 import type { Answer } from './outcomes.ts';
-import { Sleeping } from './sleeping.ts';
+import { Starts } from './starts.ts';
 import { Strikes } from './strikes.ts';
-import { Tally } from './tally.ts';
 import type { Onward, Troubles } from './troubles.ts';
 
 /**
@@ -15,7 +14,7 @@ import type { Onward, Troubles } from './troubles.ts';
  * the network if that can be, and the messages on their way, ascending. That a message is late or lost needs no step: it is one that has
  * not arrived.
  */
-export abstract class Successors extends Sleeping {
+export abstract class Successors extends Starts {
   transitions = 0;
   /** Of `Automata.occasionOf`, and the nodes that have crashed. */
   private occasion = 0;
@@ -28,63 +27,22 @@ export abstract class Successors extends Sleeping {
   private readonly takesDown = this.world.faults.takesDown;
   /** A node that lies as it likes can also tell the truth, so only written adversaries need to take over in the middle of a run. */
   private readonly hasAdversaries = this.world.faults.liars > 0 && !this.world.betrayals.includes(this.automata.betray);
+  private readonly mayStartLate = this.automata.nodes.some((node) => this.world.faults.mayPause([node]));
   /** Whether a step is more than what its handler does: nodes crash in the middle of it, or ask who is down. */
   private readonly isInvolved = this.world.deaths.length > 0 || this.automata.asksWhoIsDown;
   private readonly strikes = new Strikes(this.automata, this.world.faults);
-  private readonly tallies = new Tally(this.world.timeouts, this.world.faults.crashes, this.world.faults.duplicates);
 
   /** A step went wrong. */
   protected abstract fail(failure: Failure, cause: number): void;
-
-  /** How many outcomes a run begins with: one for each node, and one more if some of them omit messages. */
-  protected get firsts(): number {
-    return this.places + ((this.world.troubles?.beginnings.length ?? 0) > 0 ? 1 : 0);
-  }
-
-  /** The outcomes of what can happen first to the next node: it starts, or turns out to be Byzantine. */
-  protected *beginnings(starts: readonly number[]): Generator<number> {
-    const { automata, world } = this;
-    if (starts.length === this.places) {
-      for (const happening of world.troubles?.beginnings ?? []) yield automata.happen(happening, 0);
-      return;
-    }
-    const node = automata.nodes[starts.length] as number;
-    const liars = starts.flatMap((x, place) => (automata.isLiar(automata.nextOf(x)) ? [automata.nodes[place] as number] : []));
-    const betrayals = world.faults.mayLie([...liars, node]) ? world.betrayals : [];
-    for (const action of [automata.start, ...betrayals]) {
-      for (let x = automata.step(automata.unborn(starts.length), action, automata.occasionOf(0, [])); x !== 0; x = automata.otherOf(x))
-        yield x;
-    }
-    const downs = automata.nodes.map((_, place) => automata.deaths.get(starts[place] ?? 0) ?? Down.up);
-    if (starts.filter((x) => automata.deaths.has(x)).length === world.faults.crashes) return;
-    for (const down of world.deaths) {
-      if (!world.faults.allows(downs.with(starts.length, down), starts.length)) continue;
-      yield* automata.deathsIn(automata.unborn(starts.length), automata.start, automata.occasionOf(0, []), down);
-    }
-  }
-
-  /** Makes the state in which all nodes have started, each with one of its outcomes. */
-  protected start(outcomes: readonly number[]): void {
-    const { automata, clock, world, places } = this;
-    const starts = outcomes.slice(0, places);
-    this.trouble = world.troubles?.first(automata.happenings.get(outcomes[places] ?? 0)) ?? 0;
-    const messages = Int32Array.from(starts.flatMap((x) => [...automata.sentOf(x)])).sort();
-    const tally = this.tallies.whole - starts.filter((x) => automata.deaths.has(x)).length * this.tallies.oneCrash;
-    const vector = [...starts.map((x) => automata.nextOf(x)), tally, 0, ...(clock ? [0, 0] : world.debts ? [0] : [])];
-    if (world.troubles) vector.push(this.trouble);
-    this.reserve(vector.length);
-    this.made.set(vector);
-    if (world.debts) this.made[this.places + 2] = world.debts.after(world.debts.first, this.made);
-    let length = this.withSent(this.head, messages, 0, messages.length);
-    if (this.hasLines) length = this.closeUp(-1, length);
-    this.weaken(-1, length);
-    this.keep(this.withoutLost(length), 0, true);
-  }
 
   /** Makes all states that can follow the one in `vector`. */
   protected expand(): void {
     const { automata, vector, head, places } = this;
     const tally = vector[places] as number;
+    if (tally >= this.tallies.oneEarlyFault) {
+      this.countEarlyFault(tally);
+      return;
+    }
     const calls = vector[places + 1] as number;
     this.moment = this.clock ? (vector[places + 2] as number) : 0;
     if (automata.asksWhoIsDown) this.down = this.crashed(vector);
@@ -101,6 +59,7 @@ export abstract class Successors extends Sleeping {
       this.act(busy, automata.take, -1, -1, tally, calls);
       return;
     }
+    if (this.mayStartLate && this.startLate(tally, calls)) return;
     this.deliver(tally, calls);
     if (this.world.lies) this.lie(this.world.lies, tally, calls);
     if (this.tallies.timeouts(tally) > 0) this.fire(tally, calls);
@@ -118,6 +77,17 @@ export abstract class Successors extends Sleeping {
     const { automata, places } = this;
     if (automata.composed.areAny) for (let place = 0; place < places; place++) if (automata.isBusy(vector[place] as number)) return place;
     return -1;
+  }
+
+  /** Nodes that were paused before their start now start. With a clock that follows the end of the pause at once: then it gives true. */
+  private startLate(tally: number, calls: number): boolean {
+    const { automata, places, vector } = this;
+    for (let place = 0; place < places; place++) {
+      if (!automata.isDelayed(vector[place] as number) || this.standsStill(place)) continue;
+      this.act(place, automata.start, -1, -1, tally, calls);
+      if (this.clock) return true;
+    }
+    return false;
   }
 
   /** Messages arrive. */
@@ -155,7 +125,8 @@ export abstract class Successors extends Sleeping {
 
   /** Whether a node handles what comes to it now. */
   private isListening(place: number): boolean {
-    return this.held[place] === 0 && this.automata.down[this.vector[place] as number] === Down.up;
+    const state = this.vector[place] as number;
+    return this.held[place] === 0 && this.automata.down[state] === Down.up && !(this.mayStartLate && this.automata.isUnstarted[state]);
   }
 
   /** A call that never gets there: what must happen in the end can't count on it. */
@@ -198,7 +169,8 @@ export abstract class Successors extends Sleeping {
    */
   protected mayEnd(vector: Int32Array): boolean {
     const { automata, world, places, head } = this;
-    if (this.busyIn(vector) >= 0) return false;
+    if (this.busyIn(vector) >= 0 || (this.mayStartLate && vector.subarray(0, places).some((state) => automata.isDelayed(state))))
+      return false;
     if (world.troubles && !world.troubles.mayStay(vector[head - 1] as number)) return false;
     if (world.faults.takesDown && !world.faults.mayStay(this.downs(vector))) return false;
     return !world.callTargets.some(
@@ -252,7 +224,8 @@ export abstract class Successors extends Sleeping {
     const { automata, vector, world } = this;
     const liars = automata.nodes.filter((_, place) => automata.isLiar(vector[place] as number));
     for (const [place, node] of automata.nodes.entries()) {
-      if (liars.includes(node) || this.standsStill(place) || !world.faults.mayLie([...liars, node])) continue;
+      const isPaused = this.standsStill(place) || automata.isDelayed(vector[place] as number);
+      if (liars.includes(node) || isPaused || !world.faults.mayLie([...liars, node])) continue;
       for (const action of world.betrayals) this.act(place, action, -1, -1, tally, calls);
     }
   }
@@ -449,7 +422,7 @@ export abstract class Successors extends Sleeping {
     let length = this.withoutWaited(isCrash ? place : -1, arrived, merged);
     if (this.hasLines) length = this.closeUp(arrived, length);
     made[places + 1] = this.heard(calls, automata.answers[x] as readonly Answer[], place, isCrash);
-    const isFault = (action >= automata.crash && action <= automata.recover) || automata.takeovers.has(x);
+    const isFault = (action >= automata.crash && action <= automata.recover) || (action >= automata.start && action < automata.firstCall);
     // What must happen in the end counts from the last fault on.
     if (this.world.debts) {
       const { debts } = this.world;

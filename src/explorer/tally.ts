@@ -7,6 +7,8 @@ export class Tally {
   private readonly oneTimeout: number;
   readonly oneCrash: number;
   readonly oneCopy: number;
+  /** Above the others: the faults before the start that the search has yet to count as steps. */
+  readonly oneEarlyFault: number;
 
   /** `timeouts` may be infinite. */
   constructor(timeouts: number, crashes: number, copies: number) {
@@ -15,6 +17,7 @@ export class Tally {
     this.oneTimeout = isLimited ? 1 : 0;
     this.oneCrash = 1 << width;
     this.oneCopy = this.oneCrash << (32 - Math.clz32(crashes));
+    this.oneEarlyFault = this.oneCopy << (32 - Math.clz32(copies));
     this.timeoutBits = this.oneCrash - 1;
     this.crashBits = this.oneCopy - this.oneCrash;
     this.whole = (isLimited ? timeouts : 1) + crashes * this.oneCrash + copies * this.oneCopy;

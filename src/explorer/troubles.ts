@@ -137,9 +137,10 @@ export class Troubles {
     return made.beginnings.length + made.partitions + made.outages + made.pauses > 0 ? made : null;
   }
 
-  /** The number with which a run begins. */
-  first(happening: Happening | undefined): number {
-    const { partitions, outages, pauses } = this;
+  /** The number with which a run begins, after so many zones have failed before their nodes started. */
+  first(happening: Happening | undefined, failed: number): number {
+    const { partitions, pauses } = this;
+    const outages = this.outages - failed;
     const omitting = happening?.kind === 'omission' ? happening.omitting : [];
     const until = Number.POSITIVE_INFINITY;
     return this.numberOf({ omitting, side: [], until, partitions, outages, pausing: [], pauses, falling: -1 });

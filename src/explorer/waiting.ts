@@ -96,7 +96,7 @@ export abstract class Waiting extends NextState {
   /** When a node has to do something at the latest, ns. */
   private firstDue(place: number): number {
     const { automata, vector, head, length } = this;
-    let first = Number.POSITIVE_INFINITY;
+    let first = automata.isUnstarted[vector[place] as number] ? 0 : Number.POSITIVE_INFINITY;
     for (const timer of automata.timers[vector[place] as number] as readonly number[]) first = Math.min(first, automata.dueOf(timer));
     for (let i = head; i < length; i++) {
       const message = vector[i] as number;

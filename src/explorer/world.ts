@@ -18,6 +18,7 @@ import { readsClock, readsOf } from './obstacles.ts';
 import { Questions } from './questions.ts';
 import { Retries } from './retries.ts';
 import { Search } from './search.ts';
+import { StartFaults, startEffectsOf } from './start-faults.ts';
 import { Troubles } from './troubles.ts';
 
 export interface ExploredWorld extends World {
@@ -55,6 +56,7 @@ export function worldOf(
     numbering,
     automata,
     faults,
+    startFaults: new StartFaults(automata, faults, startEffectsOf(system, exploration)),
     log: new CallLog(
       calls,
       programs,

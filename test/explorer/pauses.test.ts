@@ -106,7 +106,7 @@ system S {
 });
 
 describe('a node that has stood still', () => {
-  /** The first node says something at 3 ms and at 6 ms; the second one has a timer at 4 ms. */
+  /** The first node says something at 3 ms and at 6 ms; the second one has a timer at 4 ms if it starts on time. */
   const text = (invariant: string, faults = '') => `protocol Talk {
   message Say(what: Int)
   timer first
@@ -116,7 +116,7 @@ describe('a node that has stood still', () => {
   var last = 0
   var checked = 0ms
   var after = 0
-  on start { if self == members.first { set first after 3ms  set second after 6ms } else { set check after 4ms } }
+  on start { if self == members.first { set first after 3ms  set second after 6ms } else if now == 0ms { set check after 4ms } }
   on timeout first { broadcast Say(1) }
   on timeout second { broadcast Say(2) }
   on timeout check { checked = now  after = heard }

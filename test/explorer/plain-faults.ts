@@ -38,6 +38,8 @@ interface Node {
   /** Timer and when it is due. */
   readonly timers: readonly (readonly [number, number])[];
   readonly isDown: boolean;
+  /** It went down before it could start. */
+  readonly isUnstarted?: true;
 }
 interface State {
   readonly nodes: readonly Node[];
@@ -137,11 +139,11 @@ export function plainFaults(program: Program, faults: PlainFaults, most = 30_000
     }
     return { ...state, open: [...open].sort() };
   };
-  const nodeText = remembered(({ saved, timers, isDown }: Node): string => {
+  const nodeText = remembered(({ saved, timers, isDown, isUnstarted }: Node): string => {
     const [instance] = instances as [Instance];
     instance.restore(saved);
     const values = program.state.map(({ type }, at) => program.canonical(instance.read(at), type));
-    return JSON.stringify([values, [...timers].sort(), isDown]);
+    return JSON.stringify([values, [...timers].sort(), isDown, isUnstarted]);
   });
   const messageText = remembered(({ from, to, kind, payload, latest, isFresh, orphanBy }: Message): string => {
     const fields = program.fieldsOf(kind, payload).map((value, i) => program.canonical(value, program.messages[kind]!.fields[i]!.type));
@@ -238,7 +240,7 @@ export function plainFaults(program: Program, faults: PlainFaults, most = 30_000
       if (node.isDown) {
         if (faults.recovers)
           step(
-            act(state, place, (instance) => instance.recover()),
+            act(state, place, (instance) => (node.isUnstarted ? instance.start() : instance.recover())),
             true,
           );
         continue;
@@ -299,7 +301,21 @@ export function plainFaults(program: Program, faults: PlainFaults, most = 30_000
       open: [],
     },
   ];
-  for (const place of members.keys()) level = level.flatMap((state) => act(state, place, (instance) => instance.start()));
+  const [fresh] = level as [State];
+  const outages = [[], ...(faults.zone ? [faults.zone] : [])];
+  const crashes = [[], ...(faults.crashes > 0 ? members.map((node) => [node]) : [])];
+  level = outages.flatMap((failed) =>
+    crashes.flatMap((crashed) => {
+      let states = [{ ...fresh, crashes: fresh.crashes - crashed.length, outages: fresh.outages - Math.sign(failed.length) }];
+      for (const [place, node] of members.entries()) {
+        const unstarted: Node = { saved: unborn[place]!, timers: [], isDown: true, isUnstarted: true };
+        states = [...failed, ...crashed].includes(node)
+          ? states.map((state) => ({ ...state, nodes: [...state.nodes, unstarted] }))
+          : states.flatMap((state) => act(state, place, (instance) => instance.start()));
+      }
+      return states;
+    }),
+  );
   level = level.map((state) => opened(state, true));
   const seen = new Set<string>();
   while (level.length > 0) {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../src/base/random.ts';
+import { stepTexts } from '../../src/explorer/steps-text.ts';
 import { numbersOf } from '../support/tries.ts';
 import { exploredText } from './kit.ts';
 import { plainSearch } from './plain-search.ts';
@@ -42,7 +43,7 @@ system S {
     if (!plain) return;
     const depths = ['One', 'Two', 'Up'].map((name) => {
       const found = explored.found.find(({ question }) => explored.questions[question]?.text === name);
-      return found ? Math.max(0, found.path.length - automata.nodes.length) : -1;
+      return found ? stepTexts(explored, found.path).length : -1;
     });
     expect(depths).toEqual(plain.broken);
     if (explored.ending === 'all') expect(explored.states).toBe(plain.states);

@@ -27,6 +27,8 @@ interface Node {
   readonly timers: readonly number[];
   /** '' for up. */
   readonly down: string;
+  /** It crashed before it could start. */
+  readonly isUnstarted?: true;
 }
 interface State {
   readonly nodes: readonly Node[];
@@ -35,6 +37,8 @@ interface State {
   readonly crashes: number;
   readonly duplicates: number;
   readonly called: readonly boolean[];
+  /** A crash before the start takes a step like any other. */
+  readonly isEarly?: boolean;
 }
 
 export class PlainHost implements Host {
@@ -114,14 +118,14 @@ export function plainSearch(program: Program, limits: PlainLimits, most = 200_00
   const broken = program.invariants.map(() => -1);
   let failed = false;
 
-  const nodeText = ({ saved, timers, down }: Node, place: number): string => {
+  const nodeText = ({ saved, timers, down, isUnstarted }: Node, place: number): string => {
     const instance = instances[place] as Instance;
     instance.restore(saved);
     const values = program.state.map(({ type }, at) => program.canonical(instance.read(at), type));
     const synced = saved.length > program.state.length ? (saved[program.state.length] as unknown[] | null) : null;
     const durable = program.state.filter((variable) => variable.durable);
     const kept = synced?.map((value, i) => program.canonical(value, durable[i]!.type)) ?? null;
-    return JSON.stringify([values, kept, [...timers].sort(), down]);
+    return JSON.stringify([values, kept, [...timers].sort(), down, isUnstarted]);
   };
   const messageText = ({ from, to, kind, payload, isCopy }: Message): string => {
     const fields = program.fieldsOf(kind, payload).map((value, i) => program.canonical(value, program.messages[kind]!.fields[i]!.type));
@@ -134,7 +138,7 @@ export function plainSearch(program: Program, limits: PlainLimits, most = 200_00
         .filter(({ to }) => limits.recovers || state.nodes[members.indexOf(to)]?.down === '')
         .map(messageText)
         .sort(),
-      [state.timeouts, state.crashes, state.duplicates, state.called],
+      [state.timeouts, state.crashes, state.duplicates, state.called, state.isEarly === true],
     ]);
 
   /** All outcomes of a step of one node. */
@@ -175,13 +179,18 @@ export function plainSearch(program: Program, limits: PlainLimits, most = 200_00
     },
   ];
   for (const place of members.keys()) {
-    level = level.flatMap((state) =>
-      outcomes(null, place, (instance) => instance.start()).map(({ node, sent }) => ({
+    const unstarted: Node = { saved: first[place]!, timers: [], down: 'down undefined', isUnstarted: true };
+    level = level.flatMap((state) => [
+      ...outcomes(null, place, (instance) => instance.start()).map(({ node, sent }) => ({
         ...state,
         nodes: [...state.nodes, node],
         messages: [...state.messages, ...sent],
       })),
-    );
+      // These protocols write nothing durable as they start, so this differs from a later crash only if the node comes back.
+      ...(limits.recovers && state.crashes > 0
+        ? [{ ...state, nodes: [...state.nodes, unstarted], crashes: state.crashes - 1, isEarly: true }]
+        : []),
+    ]);
   }
   const seen = new Set<string>();
   let transitions = 0;
@@ -192,6 +201,10 @@ export function plainSearch(program: Program, limits: PlainLimits, most = 200_00
       if (seen.has(text)) continue;
       seen.add(text);
       if (seen.size > most) return null;
+      if (state.isEarly) {
+        next.push({ ...state, isEarly: false });
+        continue;
+      }
       const shown: Instance[] = [];
       for (const [place, node] of state.nodes.entries()) {
         (instances[place] as Instance).restore(node.saved);
@@ -218,9 +231,9 @@ export function plainSearch(program: Program, limits: PlainLimits, most = 200_00
           go(place, arrive, { messages: [...rest, { ...message, isCopy: true }], duplicates: state.duplicates - 1 });
         }
       }
-      for (const [place, { timers, down }] of state.nodes.entries()) {
+      for (const [place, { timers, down, isUnstarted }] of state.nodes.entries()) {
         if (down !== '') {
-          if (limits.recovers) go(place, (instance) => instance.recover());
+          if (limits.recovers) go(place, (instance) => (isUnstarted ? instance.start() : instance.recover()));
           continue;
         }
         if (state.timeouts > 0) {

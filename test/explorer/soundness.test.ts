@@ -383,3 +383,51 @@ system S {
     expect(explored).toMatchObject({ isProof: false, notChecked: expect.arrayContaining([expect.stringContaining('relays')]) });
   });
 });
+
+describe('a fault before a node has started', () => {
+  const ready = (faults: string, limits = '', code = 'durable ready = false  on start { ready = true }') => `protocol Ready {
+  ${code}
+  invariant AllReady { forall m in members: m.ready }
+}
+system S {
+  zone east
+  zone west
+  node r[3] in [west, east, east]
+  timing synchronous(delay: 1ms)
+  faults F { ${faults} }
+  run Ready on r
+  explore Q under F ${limits} { }
+}`;
+
+  test.each([
+    ['crash 1 of r', '', ['r[2] goes down before it starts']],
+    ['outage 1 of [east]', '', ['r[1] goes down before it starts', 'r[2] goes down before it starts']],
+    ['timing 1 of r[1] with (pause: 5ms)', '', ['r[1] is paused before it starts']],
+    ['timing 1 of r[1] with (pause: 5ms)', '(duration: 5ms)', ['r[1] is paused before it starts']],
+  ])('is tried: %s %s', (faults, limits, steps) => {
+    expect(expectBroken(ready(faults, limits), 'AllReady').steps).toEqual(steps);
+  });
+
+  test('needs a budget', () => {
+    expectProved(ready('crash 1 of r', '(crashes: 0)'));
+  });
+
+  test('makes the node run `on start` when it comes back', () => {
+    const code = `message Hello  durable ready = true  durable greeted = false
+  on start { if self == members.first { broadcast Hello } else { greeted = true } }
+  on m: Hello { if not greeted { ready = false } }`;
+    expectProved(ready('crash 1 of r[1] with (recovers: true)', '', code));
+  });
+
+  test('delays the timers of a paused node', () => {
+    const code = `timer up  durable ready = true  var since = 0ms
+  on start { since = now  set up after 1ms }
+  on timeout up { if now > 4ms and since > 0ms { ready = false } }`;
+    expectBroken(ready('timing 1 of r[1] with (pause: 4ms)', '(duration: 6ms, step: 2ms)', code), 'AllReady');
+  });
+
+  test('shows in `refusing` as the others start', () => {
+    const code = 'durable ready = true  on start { if self == members.first { ready = refusing.is_empty } }';
+    expectBroken(ready('crash 1 of r[2]', '', code), 'AllReady');
+  });
+});
