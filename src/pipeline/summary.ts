@@ -55,7 +55,7 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
   return distinct([
     ...(errors > 0
       ? [say('breaks', `\`${code.name}\` has ${counted(errors, 'error')}`)]
-      : survivedSentences(system, cards).map((text) => say('holds', `${text}${reservations(report, findings, isOwn)}`))),
+      : survivedSentences(system, cards, checked.findings).map((text) => say('holds', `${text}${reservations(report, findings, isOwn)}`))),
     ...accepted,
     // Assumptions qualify what holds. Beside errors they would only distract.
     ...(errors > 0 ? [] : assumptionsOf(system)).map((text) => say('assumed', text)),

@@ -156,9 +156,16 @@ describe('what a check says that it covers', () => {
     expect(summary(bank('faults F { crash 1 of db  loss 90% }  run Vote on db'))).toMatch(/^`Bank` survives 1 crash\.\n/);
   });
 
+  it('does not contradict a warning that something stops', () => {
+    expect(summary(bank('faults F { partition with (heals: 24h) }  run Vote on db[0] + db[1]'))).toMatch(/^`Bank` meets its requirements when nothing fails, but has 1 warning/);
+    expect(summary(bank('faults F { crash 1 of db }  run Vote on db  quorum Each = atleast(3, db)'))).toMatch(
+      /^In `Bank`, `Vote` survives 1 crash, but/,
+    );
+  });
+
   it('lists accepted findings, and claims only the deployments that survive', () => {
     const text = bank('faults F { crash 1 of db }  run Vote as big on db  run Vote as small on db[0]');
-    const expected = summary(text.replace(/}$/, 'expect finding DS3004 because "It is a cache."\n}'));
+    const expected = summary(text.replace(/}$/, 'accept stops of small because "It is a cache."\n}'));
     expect(expected).toMatch(/^In `Bank`, `big` survives 1 crash, but has .*1 accepted problem\.\n/);
     expect(expected).toMatch(/^Accepted: .* \[DS3004\], because "It is a cache"\.$/m);
     expect(summary(text, { severities: { DS3004: 'off' } })).toMatch(/^Accepted: .* \[DS3004\], which dsys.json turns off\.$/m);

@@ -7,7 +7,6 @@ import { reaches } from './fault-coverage.ts';
 export function assumptionsOf(system: System): string[] {
   if (system.deployments.length === 0) return [];
   const { timing, network, nodes, faultModels } = system;
-  const budgets = faultModels.flatMap((model) => model.budgets);
   const assumed: string[] = [];
   if (timing.delay !== null) {
     assumed.push(
@@ -20,8 +19,6 @@ export function assumptionsOf(system: System): string[] {
     assumed.push(`${isOnlyLatency ? 'every link has' : 'some links have'} the default latency of ${formatDuration(latency.value)}`);
   }
   if (reliesOnDisks(system)) assumed.push('disks survive crashes');
-  if (budgets.some((budget) => budget.kind === 'partition' && budget.heals !== null))
-    assumed.push('it is acceptable to stop until a partition heals');
   if (faultModels.length > 1) assumed.push(`${listed(faultModels.map(({ name }) => name))} never happen at the same time`);
   return assumed;
 }

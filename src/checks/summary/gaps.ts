@@ -24,7 +24,13 @@ export interface Gap {
 
 /** @param runs whether the system's scenarios and explorations are run too. */
 export function gapsOf(system: System, cards: readonly ResilienceCard[], runs: boolean): Gap[] {
-  if (system.deployments.length === 0) return [{ text: 'what the nodes do, because no protocol runs on them', span: system.nameSpan }];
+  if (system.deployments.length === 0) {
+    const hasCheckedQuorums = system.quorums.length > 0 && system.faultModels.length > 0;
+    const text = hasCheckedQuorums
+      ? 'anything but whether the quorums stay available, because no protocol runs'
+      : 'what the nodes do, because no protocol runs on them';
+    return [{ text, span: system.nameSpan }];
+  }
   return [
     ...missingFaults(system, cards),
     ...system.deployments.flatMap((deployment) =>

@@ -1,3 +1,4 @@
+import type { Finding } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { counted, formatDuration, formatRatio, listed } from '../../base/units.ts';
 import { zoneNames } from '../../model/node-names.ts';
@@ -17,13 +18,22 @@ const verbs: Readonly<Record<Verb, readonly [singular: string, plural: string]>>
 /**
  * What the requirements have established, as sentences: "`Bank` survives the outage of any 1 of 3 zones, and 1 crash". A fault is
  * named only if it reaches the deployments, and only if their requirements say something about its kind.
+ *
+ * @param findings those of the system, accepted or not: one that reports an outcome limits the claim about its deployment.
  */
-export function survivedSentences(system: System, cards: readonly ResilienceCard[]): string[] {
+export function survivedSentences(system: System, cards: readonly ResilienceCard[], findings: readonly Finding[]): string[] {
+  // If a quorum of the system itself can be lost, only its deployments can be said to survive.
+  const isWhole = !findings.some(({ code, deployment }) => (code === 'DS3012' || code === 'DS3013') && deployment === undefined);
+  const openingOf = (deployments: readonly Deployment[], [singular, plural]: readonly [string, string]): string => {
+    if (isWhole && deployments.length === system.deployments.length) return `\`${system.name}\` ${singular}`;
+    const names = joined(deployments.map((deployment) => shortName(system, deployment)));
+    return `In \`${system.name}\`, ${names} ${deployments.length === 1 ? singular : plural}`;
+  };
   const claims = system.faultModels.flatMap((model) => {
-    const byVerb = groupBy(system.deployments, (deployment) => verbOf(system, cards, deployment, model));
+    const byVerb = groupBy(system.deployments, (deployment) => verbOf(system, cards, findings, deployment, model));
     return [...byVerb].flatMap(([verb, deployments]) => {
       const faults = verb === null ? '' : faultsPhrase(system, model, deployments);
-      return verb === null || faults === '' ? [] : [{ opening: openingOf(system, deployments, verbs[verb]), faults }];
+      return verb === null || faults === '' ? [] : [{ opening: openingOf(deployments, verbs[verb]), faults }];
     });
   });
   if (claims.length > 0) {
@@ -36,23 +46,28 @@ export function survivedSentences(system: System, cards: readonly ResilienceCard
     const own = cards.filter(({ deployment }) => deployment === index);
     return own.length > 0 && own.every(({ survives }) => survives === true);
   });
-  return met.length === 0 ? [] : [`${openingOf(system, met, ['meets its', 'meet their'])} requirements when nothing fails`];
+  return met.length === 0 ? [] : [`${openingOf(met, ['meets its', 'meet their'])} requirements when nothing fails`];
 }
 
 /** The strongest claim that holds for a deployment together with those that it uses; null if there is none. */
-function verbOf(system: System, cards: readonly ResilienceCard[], deployment: Deployment, model: FaultModel): Verb | null {
+function verbOf(
+  system: System,
+  cards: readonly ResilienceCard[],
+  findings: readonly Finding[],
+  deployment: Deployment,
+  model: FaultModel,
+): Verb | null {
   const behind = deploymentsBehind(system, deployment).map(({ index }) => index);
   const own = cards.filter((card) => card.faultModel === model.name && behind.includes(card.deployment));
   const liveness = own.flatMap(({ requirements }) => requirements.filter(({ kind }) => kind === 'liveness'));
   if (own.length < behind.length || liveness.length === 0 || liveness.some(({ holds }) => holds !== true)) return null;
-  const isSafe = own.every(({ survives }) => survives === true || survives === null);
+  const names = behind.map((index) => system.deployments[index]?.called);
+  const outcomes = findings
+    .filter(({ deployment: name, faultModel = model.name }) => name !== undefined && names.includes(name) && faultModel === model.name)
+    .flatMap((finding) => finding.outcomes ?? []);
+  if (outcomes.includes('stops')) return null;
+  const isSafe = outcomes.length === 0 && own.every(({ survives }) => survives === true || survives === null);
   return isSafe && !lacksSafetyRequirement(protocolsBehind(system, deployment)) ? 'survive' : 'stay available';
-}
-
-function openingOf(system: System, deployments: readonly Deployment[], [singular, plural]: readonly [string, string]): string {
-  if (deployments.length === system.deployments.length) return `\`${system.name}\` ${singular}`;
-  const names = joined(deployments.map((deployment) => shortName(system, deployment)));
-  return `In \`${system.name}\`, ${names} ${deployments.length === 1 ? singular : plural}`;
 }
 
 /** The budgets of one fault model, which can all be spent at once. */
@@ -74,17 +89,16 @@ function budgetPhrase(system: System, budget: Budget, members: readonly number[]
   const inside = new Set(targets ?? members);
   const reachesAll = members.every((member) => inside.has(member));
   const where = (word: string): string => (reachesAll ? '' : ` ${word} ${groupsAndNodes(system, targets ?? [])}`);
+  const lost = 'loses' in budget && budget.loses ? ` with ${budget.loses === 'all' ? 'disk loss' : 'the loss of unsynced writes'}` : '';
   switch (budget.kind) {
     case 'outage': {
       const { count, zones } = budget;
       const names = listed(zoneNames(system, zones));
-      if (count >= zones.length) return `the outage of ${zones.length === 1 ? 'zone' : 'zones'} ${names}`;
-      return `the outage of any ${count} of ${reachesAll ? counted(zones.length, 'zone') : `the zones ${names}`}`;
+      if (count >= zones.length) return `the outage of ${zones.length === 1 ? 'zone' : 'zones'} ${names}${lost}`;
+      return `the outage of any ${count} of ${reachesAll ? counted(zones.length, 'zone') : `the zones ${names}`}${lost}`;
     }
-    case 'crash': {
-      const lost = budget.loses === undefined ? '' : ` with the loss of ${budget.loses === 'all' ? 'the disk' : 'unsynced writes'}`;
+    case 'crash':
       return `${counted(budget.count, 'crash', 'crashes')}${where('in')}${lost}`;
-    }
     case 'byzantine':
       return `${counted(budget.count, 'Byzantine node')}${where('in')}`;
     case 'omission':
