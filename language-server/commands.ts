@@ -9,7 +9,9 @@ import {
 } from 'vscode-languageserver';
 import { counted, listed } from '../src/base/units.ts';
 import { lensCommands, type RunParams, type RunResult, type TopologyResult } from '../src/protocol/messages.ts';
+import { statementLines } from '../src/report/statement-lines.ts';
 import type { Session } from './session.ts';
+import { summaryOf } from './summaries.ts';
 import { topology } from './topology.ts';
 
 /** What the code lenses carry as their commands' arguments. */
@@ -37,7 +39,11 @@ export class Commands {
       case lensCommands.run: {
         const workDoneToken = asked ?? (await this.progress());
         const result = await this.run({ uri, ...choice, ...(workDoneToken === undefined ? {} : { workDoneToken }) }, token);
-        this.tell(outcomeOf(result), result.passed ? MessageType.Info : result.explored?.isOpen ? MessageType.Warning : MessageType.Error);
+        const notChecked = (result.notChecked ?? []).map((text) => `Not checked: ${text}.`);
+        this.tell(
+          [outcomeOf(result), ...notChecked].join('\n'),
+          result.passed ? MessageType.Info : result.explored?.isOpen ? MessageType.Warning : MessageType.Error,
+        );
         return { passed: result.passed, seed: result.seed, digest: result.digest };
       }
       case lensCommands.showTopology: {
@@ -93,5 +99,9 @@ function problemsOf(session: Session, uri: string, name: string | undefined): st
     ...[...code.scenarios, ...code.explorations].flatMap((scenario) => session.runOf(uri, code.name, scenario.name)?.findings ?? []),
   ]);
   const told = found.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message);
-  return told.length === 0 ? `no problems in ${name ?? 'this file'}` : told.join('\n');
+  const summary = statementLines(
+    systems.flatMap((checked) => summaryOf(session, uri, checked)),
+    null,
+  ).filter(({ kind }) => kind !== 'breaks');
+  return [...(told.length === 0 ? [`no problems in ${name ?? 'this file'}`] : told), ...summary.map(({ text }) => text)].join('\n');
 }

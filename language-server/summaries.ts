@@ -6,7 +6,7 @@ import { statementLines } from '../src/report/statement-lines.ts';
 import type { Session } from './session.ts';
 
 /** Each scenario shows in its own code lens whether it has run, so the summary leaves that out. */
-function summaryOf(session: Session, uri: string, checked: CheckedSystem): readonly Statement[] {
+export function summaryOf(session: Session, uri: string, checked: CheckedSystem): readonly Statement[] {
   return systemSummary(session.report(uri), checked, { scenarios: 'apart' });
 }
 

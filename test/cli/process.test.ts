@@ -173,7 +173,8 @@ describe('standard input', () => {
     // That one starts dsys twice before it writes.
     const command = '{ "$0" "$1" --version; "$0" "$1" --version; } | sed "s/.*/ /" | "$0" "$1" check -';
     const { status, stdout, stderr } = spawnSync('sh', ['-c', command, process.execPath, dsys.bundle], { cwd, encoding: 'utf8' });
-    expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: '1 file checked: no problems\n', stderr: '' });
+    const notChecked = 'Not checked: any deployment, because the file has no `system` and no checked file imports it.';
+    expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: `${notChecked}\n1 file checked: no problems\n`, stderr: '' });
   });
 
   it('is read as the file that it stands for', () => {
@@ -223,12 +224,13 @@ describe('--watch', () => {
       stdout = '';
       return text;
     };
-    expect(await checked()).toBe('1 file checked: no problems\n');
+    const clean = 'Not checked in `A`: what the nodes do, because no protocol runs on them.\n1 file checked: no problems\n';
+    expect(await checked()).toBe(clean);
     writeFileSync(join(folder, 'parts/new'), 'const n = "two"\n');
     renameSync(join(folder, 'parts/new'), join(folder, 'parts/n.dsys'));
     expect(await checked()).toContain('error[DS1003]');
     writeFileSync(join(folder, 'a.dsys'), 'system A { node a }\n');
-    expect(await checked()).toBe('1 file checked: no problems\n');
+    expect(await checked()).toBe(clean);
     child.kill('SIGINT');
     expect(await closed).toEqual([0, null]);
     rmSync(folder, { recursive: true });

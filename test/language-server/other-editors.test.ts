@@ -69,7 +69,9 @@ describe('code lenses', () => {
   test('have no icons, and the server executes every command of theirs', async () => {
     const titles = (await lenses()).map(({ command }) => command?.title);
     expect(titles).toEqual(['survives One', 'Topology', 'Simulate', 'Simulate']);
-    expect(await click('survives')).toEqual([{ type: 3, message: 'no problems in Bank' }]);
+    expect(await click('survives')).toEqual([
+      { type: 3, message: expect.stringMatching(/^no problems in Bank\n`Bank` survives 1 crash\.\nAssumed: .*$/) },
+    ]);
     expect(await click('Topology')).toEqual([{ type: 3, message: 'Bank\neu: `replica[0]` and `replica[2]`\nus: `replica[1]`' }]);
     expect(await click('Simulate')).toEqual([{ type: 3, message: 'Quiet passed with 2 seeds' }]);
     expect((await lenses()).map(({ command }) => command?.title)).toContain('passed (2 seeds)');

@@ -157,7 +157,9 @@ describe('what a check says that it covers', () => {
   });
 
   it('does not contradict a warning that something stops', () => {
-    expect(summary(bank('faults F { partition with (heals: 24h) }  run Vote on db[0] + db[1]'))).toMatch(/^`Bank` meets its requirements when nothing fails, but has 1 warning/);
+    expect(summary(bank('faults F { partition with (heals: 24h) }  run Vote on db[0] + db[1]'))).toMatch(
+      /^`Bank` meets its requirements when nothing fails, but has 1 warning/,
+    );
     expect(summary(bank('faults F { crash 1 of db }  run Vote on db  quorum Each = atleast(3, db)'))).toMatch(
       /^In `Bank`, `Vote` survives 1 crash, but/,
     );
