@@ -4,11 +4,11 @@ import type { SystemCode } from '../../model/system-code.ts';
 import { linkDirections } from './link-mends.ts';
 import { argumentMends, constantMends, shareMends, sizeAndNumberMends, sizeMends } from './mend-candidates.ts';
 import type { Direction } from './mends.ts';
-import { moveMends } from './move-mends.ts';
+import { nodeMoves } from './moves.ts';
 import { placementMends, zoneMends } from './placement-mends.ts';
 import { thresholdMends } from './threshold-mends.ts';
 import { timingMends } from './timing-mends.ts';
-import { weightMends } from './weight-mends.ts';
+import { smallerWeights } from './weights.ts';
 
 /** A requirement that fails and for which changes are sought. */
 export interface Broken {
@@ -45,10 +45,10 @@ export function requirementDirections(code: SystemCode, system: System, broken: 
     if (broken.byOutage) directions.push({ candidates: zoneMends(code, system, group, model), monotone: true });
     // With many more nodes a fixed threshold forms, and its quorums no longer meet.
     directions.push({ candidates: sizeMends(group), monotone: broken.requirement !== null });
-    directions.push({ candidates: weightMends(code, system, deployment, group, model), monotone: false });
+    directions.push({ candidates: smallerWeights(code, system, deployment, group, model), monotone: false });
   }
   if (broken.byOutage || broken.byZones) {
-    directions.push({ candidates: moveMends(code, system, deployment.members, broken.byOutage ? model : null), monotone: false });
+    directions.push({ candidates: nodeMoves(code, system, deployment.members, broken.byOutage ? model : null), monotone: false });
   }
   const constants = constantsOf(
     code,

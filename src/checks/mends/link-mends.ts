@@ -4,7 +4,7 @@ import type { Link } from '../../theory/graphs/edge-connectivity.ts';
 import { type Graph, graphOf } from '../../theory/graphs/graph.ts';
 import { type Candidate, sizeMends } from './mend-candidates.ts';
 import type { Direction } from './mends.ts';
-import { moveMends } from './move-mends.ts';
+import { nodeMoves } from './moves.ts';
 import { placementMends, shortestPeriod, zoneMends } from './placement-mends.ts';
 
 /** Beyond so many members a mesh of them is no small change. */
@@ -117,7 +117,7 @@ function relayDirections(code: SystemCode, system: System, relays: readonly numb
   if (!model?.budgets.some(({ kind }) => kind === 'outage')) return sizes;
   const spreads = groups.flatMap((group) => [placementMends(code, system, group, model), zoneMends(code, system, group, model)]);
   return [
-    { candidates: moveMends(code, system, relays, model), monotone: false },
+    { candidates: nodeMoves(code, system, relays, model), monotone: false },
     ...spreads.map((candidates) => ({ candidates, monotone: true })),
     ...sizes,
   ];

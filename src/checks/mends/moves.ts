@@ -21,7 +21,7 @@ type Outage = Extract<Budget, { readonly kind: 'outage' }>;
  *
  * @param nodes those that the finding is about; the most crowded zones give up a node first.
  */
-export function* moveMends(code: SystemCode, system: System, nodes: readonly number[], model: FaultModel | null): Generator<Candidate> {
+export function* nodeMoves(code: SystemCode, system: System, nodes: readonly number[], model: FaultModel | null): Generator<Candidate> {
   const failing = zonesThatFail(system, model);
   const failingAround = (zone: number): number => {
     let at = zone;

@@ -9,7 +9,7 @@ import type { Candidate } from './mend-candidates.ts';
 const mostSteps = 20;
 
 /** A smaller `weight` or `stake` for a group that can fail, or for its heaviest node if the weights are listed. */
-export function* weightMends(
+export function* smallerWeights(
   code: SystemCode,
   system: System,
   { members }: Deployment,
