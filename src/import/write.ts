@@ -38,8 +38,10 @@ export function writeNetwork(network: ImportedNetwork, options: WriteOptions): s
     '',
     '/** Votes with quorums that each node chooses for itself (Mazières 2015). */',
     `protocol ${protocol}(${parameter}: Quorum) {`,
-    ...(lists ? [`  requires safety   overlap(${parameter})   because "two nodes must not validate different ledgers"`] : []),
-    `  requires safety   intersect(${parameter}) because "two quorums must not decide differently"`,
+    ...(lists
+      ? [`  requires safety   overlap(${parameter}) else split_brain because "two nodes must not validate different ledgers"`]
+      : []),
+    `  requires safety   intersect(${parameter}) else split_brain because "two quorums must not decide differently"`,
     `  requires liveness available(${parameter}) because "some quorum must still be able to decide"`,
     '}',
     '',
