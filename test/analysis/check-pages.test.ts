@@ -3,7 +3,8 @@ import type { FindingCode, Fix } from '../../src/base/finding.ts';
 import { examplesOf, pagesOf } from '../support/check-pages.ts';
 import { findingsOf } from './findings-of.ts';
 
-const codes = pagesOf(/^DS(20(?!90)|21|4)/);
+// DS209x depend on requirements, which `findingsOf` leaves out. outcomes.test.ts checks the pages about accepting.
+const codes = pagesOf(/^DS(20(?!9)|21|4)/);
 const examples = (code: FindingCode): string[] => examplesOf(code).map(({ text }) => text);
 
 function applied(text: string, fix: Fix): string {

@@ -3,6 +3,7 @@ import type { Finding, Fix } from '../../src/base/finding.ts';
 import { formatText } from '../../src/language/format/format.ts';
 import { Workspace } from '../../src/language/workspace.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
+import { examplesOf } from '../support/check-pages.ts';
 import { library } from '../support/library.ts';
 
 const uri = 'file:///main.dsys';
@@ -200,6 +201,12 @@ system S {
     for (const text of [one('expect finding DS3004'), comment]) {
       expect(check(text).find(({ code }) => code === 'DS2092')?.message).toContain('`carts` can lose writes and can stop');
     }
+  });
+
+  test.each(['DS1267', 'DS2091', 'DS2092'] as const)('the page of %s shows an example that has it and one that is clean', (code) => {
+    const problems = (text: string): string[] =>
+      check(text).flatMap((finding) => (finding.severity === 'information' ? [] : [finding.code]));
+    expect(examplesOf(code).map(({ text }) => problems(text))).toEqual([[code], []]);
   });
 
   test('deployments without names get no fix, because `accept` could not tell them apart', () => {
