@@ -31,12 +31,13 @@ const seedsIn = (name: string): number => readCampaignFile(join(folder, name)).r
 /** What a report says besides words and places. */
 function numbersOf(report: string): unknown {
   const { scenarios } = JSON.parse(report) as {
-    scenarios: { variant: string; verdicts: { detail: string }[]; runs: unknown; coverage: unknown }[];
+    scenarios: { variant: string; verdicts: { detail: string; passed: boolean }[]; runs: unknown; coverage: unknown }[];
   };
   return scenarios.map(({ variant, verdicts, runs }) => ({
     variant,
     runs,
-    verdicts: verdicts.map(({ detail, ...rest }) => ({ ...rest, range: null })),
+    // Reports of earlier releases have no `result`.
+    verdicts: verdicts.map(({ detail, ...rest }) => ({ result: rest.passed ? 'holds' : 'breaks', ...rest, range: null })),
   }));
 }
 

@@ -4,7 +4,7 @@ import { nodeNames } from '../../model/node-names.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import { deploymentName, joined } from '../words.ts';
 
-/** "`carts`": the name after `as`, or the protocol's. Deployments that share it are told apart by their nodes. */
+/** "`carts`": the name after `as`, or the protocol's. Deployments that share it also name their nodes. */
 export function shortName(system: System, deployment: Deployment): string {
   const isShared = system.deployments.some((other) => other !== deployment && other.called === deployment.called);
   return isShared ? deploymentName(system, deployment) : `\`${deployment.called}\``;
