@@ -43,10 +43,20 @@ export class Workbench {
   /** Opens a file of the workspace by name, as with Ctrl+P. */
   async openFile(relative) {
     const { page } = this;
-    await page.keyboard.press('Control+P');
     const input = page.locator('.quick-input-widget input[type=text]');
-    await input.waitFor();
-    await input.fill(relative);
+    const row = page.locator('.quick-input-widget .monaco-list-row', { hasText: path.basename(relative) }).first();
+    // Quick Open lists the files once when it opens, so it can miss a file that was just written.
+    for (let attempt = 1; ; attempt++) {
+      await page.keyboard.press('Control+P');
+      await input.waitFor();
+      await input.fill(relative);
+      const isListed = await row.waitFor({ timeout: 15_000 }).then(
+        () => true,
+        () => false,
+      );
+      if (isListed || attempt === 3) break;
+      await page.keyboard.press('Escape');
+    }
     await this.choose(path.basename(relative));
     await this.tab(path.basename(relative)).waitFor();
   }

@@ -47,12 +47,13 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   };
   const report = await simulate(terminal, pool, code, header.scenario, request);
   pool.close();
-  for (const result of report.results) output.scenario({ result, repeat: repeatCommand(path, result, settings, schedule) });
+  const isIncomplete = isStale && report.stopped === 'no' && report.results.every(({ passed }) => passed);
+  const results = report.results.map((result) => (isIncomplete ? { ...result, stopped: 'limit' as const } : result));
+  for (const result of results) output.scenario({ result, repeat: repeatCommand(path, result, settings, schedule) });
   const varied = varySeries(report.results);
   if (varied) output.vary(varied);
   output.late(uri, report.findings);
-  output.stop(report.stopped);
-  if (isStale && report.stopped === 'no' && report.results.every(({ passed }) => passed)) output.stop('limit');
+  output.stop(isIncomplete ? 'limit' : report.stopped);
   process.exitCode = await output.finish();
   if (report.stopped === 'cancelled') {
     terminal.complain(
@@ -61,11 +62,14 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   }
 }
 
-/** The result of an earlier merge of the same scenario may be replaced, but not the seeds of another scenario. */
-function refuseOtherScenario(path: string, { system, scenario }: CampaignHeader): void {
-  const { system: otherSystem, scenario: otherScenario } = campaignHeaderOf(path) ?? {};
-  if (otherScenario === undefined || (otherSystem === system && otherScenario === scenario)) return;
-  throw new UsageError(`--out would overwrite \`${path}\`, the campaign of \`${otherSystem}.${otherScenario}\`; name another file`);
+/** The result of an earlier merge may be replaced, but not the seeds of another scenario or of other values of `--set`. */
+function refuseOtherScenario(path: string, { system, scenario, settings }: CampaignHeader): void {
+  const other = campaignHeaderOf(path);
+  if (!other) return;
+  const isSameScenario = other.system === system && other.scenario === scenario;
+  if (isSameScenario && JSON.stringify(other.settings) === JSON.stringify(settings)) return;
+  const which = isSameScenario ? 'a campaign with other values of --set' : `the campaign of \`${other.system}.${other.scenario}\``;
+  throw new UsageError(`--out would overwrite \`${path}\`, ${which}; name another file`);
 }
 
 /** All files' outcomes together. Files of different campaigns, and a seed that two of them hold, are refused. */

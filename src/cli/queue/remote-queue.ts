@@ -213,6 +213,8 @@ export class RemoteQueue implements RemoteWorkers {
     for (const [id, { batch }] of [...this.waiting]) {
       const job = await this.queue.getJob(id);
       if (!job) await this.add(id, batch);
+      // A job that completes after it was fetched has no return value yet. Its event or the next look brings the result.
+      else if (job.finishedOn === undefined) continue;
       else if (await job.isCompleted()) this.take(id, job.returnvalue);
       else if (await job.isFailed()) this.settle(id, 'refused');
     }
