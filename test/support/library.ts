@@ -27,6 +27,13 @@ export function checkedFile(path: string): CheckReport {
   return checkFile(workspace, uri);
 }
 
+/** The systems of a file below the package's folder, with names and types resolved but not yet analyzed. */
+export function uncheckedSystems(path: string): CheckedFile['systems'] {
+  const uri = pathToFileURL(join(root, path)).href;
+  workspace.setText(uri, readFileSync(join(root, path), 'utf8'));
+  return workspace.check(uri).systems;
+}
+
 /** A file of the library. `path` is as in an import: `consensus/raft`. */
 export function libraryFile(path: string): CheckedFile {
   const uri = pathToFileURL(join(root, `library/${path}.dsys`)).href;
