@@ -13,14 +13,15 @@ import { hasLeftOutCalls } from './left-out-calls.ts';
 import { unknownLostDisks } from './lost-disks.ts';
 import type { Trials } from './mends/mends.ts';
 import { networkChecks } from './network/index.ts';
-import { partitionStops } from './partition-stops.ts';
 import { probabilityFindings } from './probability/index.ts';
 import { quorumShapeFindings } from './quorum-shape.ts';
 import { structuralFindings } from './structure/index.ts';
 import { nodesOfZones } from './structure/nodes-of-zones.ts';
 import { systemLintChecks } from './system-lint/index.ts';
 import { systemQuorums } from './system-quorums.ts';
+import { temporaryStops } from './temporary-stops.ts';
 import { timingFindings } from './timing/index.ts';
+import { unmodelledFaults } from './unmodelled-faults.ts';
 
 /** A system as the checks beyond `requires` see it. */
 export interface SystemUnderCheck extends CaveatReporter {
@@ -46,7 +47,7 @@ export const requirementChecks: readonly SystemCheck[] = [
   probabilityFindings,
   unknownByzantine,
   tooFewMembers,
-  partitionStops,
+  temporaryStops,
   systemQuorums,
   chosenNodes,
 ];
@@ -55,6 +56,7 @@ const otherChecks: readonly SystemCheck[] = [
   ({ code, system, trials }) => structuralFindings(system, !hasLeftOutCalls(code, system), (tried) => trials.harm.isHarmless(tried)),
   // One line a family, so that registrations do not meet.
   nodesOfZones,
+  unmodelledFaults,
   capacityFindings,
   quorumShapeFindings,
   federatedShapeFindings,

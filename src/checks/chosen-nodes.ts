@@ -8,6 +8,7 @@ import { spreadNodes, zonesAround } from '../model/placement.ts';
 import type { System } from '../model/system.ts';
 import type { Value } from '../model/values.ts';
 import { walkExpression } from '../model/walk.ts';
+import type { MethodName } from '../model/words/methods.ts';
 import type { SystemCheck } from './checks.ts';
 
 /**
@@ -18,9 +19,13 @@ export const chosenNodes: SystemCheck = ({ system, notChecked }) => {
   for (const deployment of system.deployments) {
     const protocol = system.protocols[deployment.protocol];
     if (protocol === undefined) continue;
-    const needed = new Set(partsBehind(protocol, protocol.requirements));
+    const needed = new Set(protocol.requirements.flatMap(({ condition }) => partsBehind(protocol, condition)));
     const environment = deploymentEnvironment(system, deployment);
-    for (const { name, value } of [...protocol.constants, ...protocol.quorums]) {
+    const definitions = [
+      ...[...protocol.constants, ...protocol.quorums].map(({ name, value }) => ({ name: `\`${name}\``, value })),
+      ...protocol.requirements.map(({ condition }) => ({ name: 'a requirement', value: condition })),
+    ];
+    for (const { name, value } of definitions) {
       if (value === null || !needed.has(value) || !mayChoose(value)) continue;
       walkExpression(takenBranch(value, environment), (part) => {
         const gap = gapOf(system, name, part, environment);
@@ -30,6 +35,8 @@ export const chosenNodes: SystemCheck = ({ system, notChecked }) => {
   }
   return [];
 };
+
+const byPosition: ReadonlySet<MethodName> = new Set(['first', 'last', 'take', 'drop']);
 
 function mayChoose(value: Expression): boolean {
   return mentioned(value, 'intrinsic').has('spread') || mentioned(value, 'role').size > 0 || mentioned(value, 'given').has('members');
@@ -48,11 +55,13 @@ function gapOf(system: System, name: string, part: Expression, environment: Envi
     if (expression === undefined || (type?.kind !== 'Set' && type?.kind !== 'List') || type.of.kind !== 'Node') return [];
     return (tryEvaluate(expression, environment) as { readonly items: readonly number[] } | undefined)?.items ?? [];
   };
-  if (part.kind === 'method' && (part.method === 'first' || part.method === 'last')) {
-    const nodes = nodesOf(part.receiver);
-    if (areAlike(system, nodes)) return null;
-    const [chosen] = nodeNames(system, part.method === 'first' ? nodes.slice(0, 1) : nodes.slice(-1));
-    return `other choices of \`${name}\`, which singles out \`${chosen}\` only because it is declared ${part.method}`;
+  const list = part.kind === 'index' ? part.object : part.kind === 'method' && byPosition.has(part.method) ? part.receiver : null;
+  if (list !== null) {
+    const nodes = nodesOf(list);
+    const value = tryEvaluate(part, environment);
+    const chosen = typeof value === 'number' ? [value] : nodesOf(part);
+    if (nodes.length === 0 || chosen.length === 0 || chosen.length === nodes.length || areAlike(system, nodes)) return null;
+    return `other choices of ${name}, which picks ${listed(nodeNames(system, chosen), 5)} by the order in which the nodes are declared`;
   }
   if (part.kind !== 'intrinsic' || part.name !== 'spread') return null;
   const [among, size, from] = part.arguments;
@@ -60,9 +69,9 @@ function gapOf(system: System, name: string, part: Expression, environment: Envi
   const count = size && tryEvaluate(size, environment);
   if (typeof count !== 'number' || count >= nodes.length || isEvenlySpread(system, nodes, count)) return null;
   const around = zonesAround(system.nodes, system.zones);
-  if (from !== undefined) return `other ring orders: the copies in \`${name}\` follow the order in which the nodes are declared`;
+  if (from !== undefined) return `other ring orders: the copies in ${name} follow the order in which the nodes are declared`;
   const chosen = spreadNodes(nodes, count, 0, around).sort((a, b) => a - b);
-  return `other partitions or shards: only one placement of \`${name}\` was checked, on ${listed(nodeNames(system, chosen), 5)}`;
+  return `other partitions or shards: only one placement of ${name} was checked, on ${listed(nodeNames(system, chosen), 5)}`;
 }
 
 /** Undefined where the expression depends on a bound variable, or fails; a failure is reported with the requirement. */

@@ -2,7 +2,6 @@ import type { Finding } from '../base/finding.ts';
 import { listed } from '../base/units.ts';
 import { Among } from '../facts/among.ts';
 import { defaultLimit } from '../facts/facts.ts';
-import { longestPartition } from '../facts/longest-partition.ts';
 import { mentioned } from '../facts/mentions.ts';
 import { availability } from '../facts/quorum-facts.ts';
 import { nodeNames, zoneNames } from '../model/node-names.ts';
@@ -10,7 +9,7 @@ import type { FaultModel, NamedQuorum, System } from '../model/system.ts';
 import type { Availability } from '../theory/quorums/availability.ts';
 import { OutOfWork, Work } from '../theory/work.ts';
 import type { SystemCheck, SystemUnderCheck } from './checks.ts';
-import { partitionStop, whilePartitioned } from './partition-stops.ts';
+import { disruptionsOf, reportStop } from './temporary-stops.ts';
 import { faultPhrase, hasFaults, joined } from './words.ts';
 
 /**
@@ -43,11 +42,12 @@ function findingsUnder(checked: SystemUnderCheck, quorum: NamedQuorum, model: Fa
     availability({ system, members: Among.all(system), model: faults }, quorum.system, new Work(defaultLimit * effort, shouldStop));
   const found = ask(model);
   if (found.verdict !== 'holds') return [stopFinding(system, quorum, model, found)];
-  const length = longestPartition({ model });
-  if (length === null || length === 0) return [];
-  const loss = ask(whilePartitioned(model));
-  if (loss.verdict !== 'fails') return [];
-  return partitionStop(checked, { name: `\`${quorum.name}\``, span: quorum.nameSpan }, { model, quorums: [quorum.name], loss });
+  for (const disruption of disruptionsOf(model)) {
+    const loss = ask(disruption.frozen);
+    if (loss.verdict !== 'fails') continue;
+    return reportStop(checked, { name: `\`${quorum.name}\``, span: quorum.nameSpan }, { disruption, quorums: [quorum.name], loss });
+  }
+  return [];
 }
 
 function stopFinding(system: System, quorum: NamedQuorum, model: FaultModel, loss: Exclude<Availability, { verdict: 'holds' }>): Finding {

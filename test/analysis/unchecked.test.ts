@@ -2,8 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { Fix } from '../../src/base/finding.ts';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
+import { defaultLimits } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { runExplorations } from '../../src/pipeline/explore.ts';
+import { summaryOf } from '../../src/pipeline/summary.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
 
 /* Specifications that used to pass although part of them was ignored. */
@@ -25,7 +27,8 @@ const said = (text: string, kind: string) =>
     .join('\n');
 
 function run(text: string) {
-  return runScenarios({ code: check(text).code, scenarios: [], seed: null, runs: null, trace: false, constants: {} }).results;
+  return runScenarios({ code: check(text).code, scenarios: [], seed: null, runs: null, trace: false, constants: {}, limits: defaultLimits })
+    .results;
 }
 
 const applied = (text: string, { edits }: Fix) =>
@@ -76,7 +79,7 @@ system S {
   });
 
   test.each(['[6]', '[6] in [a, b, c]', '[3] in [a, a, b]'])("doesn't matter for broker%s", (brokers) => {
-    expect(said(kafka(brokers, 'outage 1 of [b]  crash 1 of broker'), 'not-checked')).not.toContain('placement');
+    expect(said(kafka(brokers, 'outage 1 of [b]  crash 1 of broker'), 'not-checked')).not.toContain('only one placement');
   });
 
   test('is reported for the master of Elasticsearch that has no vote', () => {
@@ -88,9 +91,22 @@ system S {
   faults F { outage 1 of [a, b, c] }
   run ElasticsearchShard on master: es, data: es
 }`;
-    expect(said(cluster(4), 'not-checked')).toContain('other choices of `voters`, which singles out `es[0]`');
+    expect(said(cluster(4), 'not-checked')).toContain('other choices of `voters`, which picks `es[0]`');
     expect(said(cluster(3), 'not-checked')).not.toContain('voters');
   });
+});
+
+test("the summary doesn't say that a deployment survives a long partition without a quorum", () => {
+  const summary = (size: number, accept = '') => {
+    check(`protocol P { requires liveness available(majority(members)) }
+system S { node db[${size}]  faults F { partition with (heals: 24h) }  run P on db  ${accept} }`);
+    return summaryOf(checkFile(workspace, uri), { scenarios: 'run' })
+      .map(({ kind, text }) => `${kind}: ${text}`)
+      .join('\n');
+  };
+  expect(summary(5)).toContain('survives a partition');
+  expect(summary(4)).not.toMatch(/survives|acceptable/);
+  expect(summary(4, 'accept stops of P because "it is rare"')).toMatch(/accepted: .*stops for up to 24h/);
 });
 
 test('a short partition without a quorum is an assumption', () => {
@@ -98,6 +114,43 @@ test('a short partition without a quorum is an assumption', () => {
 system S { node db[${size}]  faults F { partition with (heals: 30s) }  run P on db }`;
   expect(said(text(4), 'assumed')).toContain('a stop for up to 30s is acceptable if the network splits');
   expect(said(text(5), 'assumed')).not.toContain('a stop');
+});
+
+test.each([
+  ['node db[3]', 'outage 1 of [a, b]', 'what a zone outage does to `db`'],
+  ['node db[3] in eu', 'outage 1 of [a, b]', 'what a zone outage does to `db`'],
+  ['node db[3] in us', 'outage 1 of [a, b]', null],
+  ['node db[3]', 'loss 100%', 'links that lose every message'],
+  ['node db[3]  link db -- db with (loss: 100%)', '', 'links that lose every message'],
+  ['node db[3]', 'loss 50%', null],
+  ['node db[4]', 'byzantine 1 of db with (recovers: true)', 'an attacker who moves'],
+])('`%s` under `%s` leaves unchecked: %s', (nodes, budget, gap) => {
+  const text = `protocol P { requires safety byzantine <= 1  requires liveness available(majority(members)) }
+system S { zone eu { zone a, b }  zone us  ${nodes}  faults F { crash 1 of db  ${budget} }  run P on db }`;
+  expect(said(text, 'not-checked')).toEqual(gap === null ? '' : expect.stringContaining(gap));
+});
+
+describe('Patroni', () => {
+  const text = (store: string) => `import EtcdRaft from "dsys/consensus/raft_etcd"
+import Patroni from "dsys/replication/patroni"
+system S {
+  node db[2]
+  node etcd[3]
+  timing partially_synchronous(delay: 10ms)
+  faults F { crash 1 of db with (recovers: true) }
+  run EtcdRaft on ${store}
+  run Patroni(synchronous_mode: true) on postgres: db, etcd: etcd
+}`;
+  const unserved = (store: string) => check(text(store)).findings.flatMap(({ code, message }) => (code === 'DS2018' ? [message] : []));
+
+  test("is reported if a node in its role `etcd` doesn't run etcd", () => {
+    expect(unserved('etcd[0]')).toEqual([expect.stringContaining("`etcd[1]` and `etcd[2]` don't run it")]);
+    expect(unserved('etcd')).toEqual([]);
+  });
+
+  test('says that it relies on a returning replica to catch up', () => {
+    expect(said(text('etcd'), 'assumed')).toContain('a copy that comes back catches up');
+  });
 });
 
 test('an availability goal that holds says that it leaves out failovers', () => {

@@ -14,6 +14,7 @@ import { silencedClients } from './silenced-clients.ts';
 import { splitDeployments } from './split-deployment.ts';
 import { unheardCallers } from './unheard-callers.ts';
 import { unreachableServices } from './unreachable-service.ts';
+import { unservedRoles } from './unserved-roles.ts';
 import { idleNodes, unusedZones } from './unused.ts';
 
 const checks: readonly ((system: System, isHarmless: IsHarmless) => Finding[])[] = [
@@ -24,6 +25,7 @@ const checks: readonly ((system: System, isHarmless: IsHarmless) => Finding[])[]
   oversizedBudgets,
   emptyDeployments,
   misdirectedCalls,
+  unservedRoles,
   unheardCallers,
   beyondBudget,
   idleLosses,

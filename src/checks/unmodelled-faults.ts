@@ -1,0 +1,48 @@
+import { listed } from '../base/units.ts';
+import { mentioned } from '../facts/mentions.ts';
+import { zonesAround } from '../model/placement.ts';
+import type { Budget, System } from '../model/system.ts';
+import type { SystemCheck } from './checks.ts';
+import { reaches } from './summary/fault-coverage.ts';
+
+/** Says where a system describes faults that the requirements count as less harmful than they read. */
+export const unmodelledFaults: SystemCheck = ({ system, notChecked, assumed }) => {
+  if (system.deployments.length === 0) return [];
+  const budgets = system.faultModels.flatMap((model) => model.budgets);
+  const unplaced = unplacedGroups(system, budgets);
+  if (unplaced.length > 0) {
+    notChecked(`what a zone outage does to ${listed(unplaced)}, whose placement doesn't say in which of the failing zones each node is`);
+  }
+  if (system.network.classes.some(({ loss }) => loss >= 1) || budgets.some((budget) => budget.kind === 'loss' && budget.probability >= 1)) {
+    notChecked('links that lose every message: quorums count them as working, so remove the link or use `partition` or `omission`');
+  }
+  if (budgets.some((budget) => budget.kind === 'byzantine' && budget.count > 0 && budget.recovers)) {
+    notChecked('an attacker who moves from node to node: despite `recovers`, the same nodes are taken to be Byzantine throughout');
+  }
+  for (const deployment of system.deployments) {
+    const asked = mentioned(system.protocols[deployment.protocol]?.requirements, 'intrinsic');
+    // `latest_up` alone judges any sequence of faults. With `q2`, it is waived where two faults can't take all copies.
+    if (!asked.has('keeps_last') || (asked.has('latest_up') && !asked.has('q2'))) continue;
+    const members = new Set(deployment.members);
+    if (
+      budgets.some((budget) => (budget.kind === 'crash' || budget.kind === 'outage') && budget.recovers && reaches(system, budget, members))
+    ) {
+      assumed('a copy that comes back catches up before the last up-to-date copy fails', deployment);
+    }
+  }
+  return [];
+};
+
+/** Groups of members that no outage reaches, only because they have no zone, or a zone that contains the failing ones. */
+function unplacedGroups({ nodes, zones, groups, deployments, workloads }: System, budgets: readonly Budget[]): string[] {
+  const failing = new Set(budgets.flatMap((budget) => (budget.kind === 'outage' && budget.count > 0 ? budget.zones : [])));
+  if (failing.size === 0) return [];
+  const outer = new Set([-1]);
+  for (const zone of failing) for (let at = zones[zone]?.parent ?? -1; at >= 0; at = zones[at]?.parent ?? -1) outer.add(at);
+  const around = zonesAround(nodes, zones);
+  const clients = new Set(workloads.flatMap((workload) => workload.clients));
+  const unplaced = deployments
+    .flatMap(({ members }) => members)
+    .filter((node) => !clients.has(node) && outer.has(nodes[node]?.zone ?? -1) && !around(node).some((zone) => failing.has(zone)));
+  return [...new Set(unplaced.flatMap((node) => groups[nodes[node]?.group ?? -1]?.name ?? []))];
+}
