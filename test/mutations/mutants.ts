@@ -19,13 +19,13 @@ export function mutantsOf(text: string, protocol: ProtocolCode): Mutant[] {
   const mutants = new Map<string, Mutant>();
   const source = (span: Span): string => text.slice(span.start, span.end);
   const changeIn =
-    (place: string, whole: Span): Change =>
+    (place: string, whole: Span, resumeAt = whole.end): Change =>
     (span, replacement) => {
       const before = source(whole);
       const after = text.slice(whole.start, span.start) + replacement + text.slice(span.end, whole.end);
       if (before === after) return;
       const name = `${place}${before} → ${after === '' ? 'left out' : after}`;
-      mutants.set(name, { name, text: text.slice(0, whole.start) + after + text.slice(whole.end) });
+      mutants.set(name, { name, text: text.slice(0, whole.start) + after + text.slice(resumeAt) });
     };
 
   for (const { name, value } of protocol.quorums) {
@@ -46,7 +46,8 @@ export function mutantsOf(text: string, protocol: ProtocolCode): Mutant[] {
 
   for (const { kind, condition, text: clause, span } of protocol.requirements) {
     mutants.set(clause, { name: `requires ${kind} ${clause} → left out`, text: text.slice(0, span.start) + text.slice(span.end) });
-    changeCondition(condition, source, changeIn(`requires ${kind} `, condition.span));
+    // The sentences are dropped: they must match the condition's parts, so a shorter condition would be noticed for the wrong reason.
+    changeCondition(condition, source, changeIn(`requires ${kind} `, condition.span, span.end));
   }
 
   for (const { comparison, needed } of thresholdsOf(protocol)) {

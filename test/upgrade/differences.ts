@@ -196,4 +196,19 @@ export const differences: readonly Difference[] = [
       'test/library/replication/elasticsearch.dsys': ['FourMasters DS3002'],
     },
   },
+  {
+    release: 'c14a328',
+    cause: 'corrected result',
+    reason: '`expect finding DS3001`, which is about safety, also hid that a crash of the only node in a role stops the deployment.',
+    files: { 'test/library/streaming/exactly_once.dsys': ['ForgetfulProducer DS3004'] },
+  },
+  {
+    release: '5fc7739b',
+    cause: 'corrected result',
+    reason: '`expect finding DS3001`, which is about safety, also hid that a crash of the only node in a role stops the deployment.',
+    files: {
+      'test/library/streaming/exactly_once.dsys': ['ForgetfulProducer DS3004', 'LostDisk DS3004'],
+      'test/library/transaction/bridge.dsys': ['LostDisk DS3004'],
+    },
+  },
 ];
