@@ -144,7 +144,7 @@ system S {
   const unserved = (store: string) => check(text(store)).findings.flatMap(({ code, message }) => (code === 'DS2018' ? [message] : []));
 
   test("is reported if a node in its role `etcd` doesn't run etcd", () => {
-    expect(unserved('etcd[0]')).toEqual([expect.stringContaining("`etcd[1]` and `etcd[2]` don't run it")]);
+    expect(unserved('etcd[0]')).toEqual([expect.stringContaining("`etcd[1]` and `etcd[2]` don't run `EtcdRaft`")]);
     expect(unserved('etcd')).toEqual([]);
   });
 

@@ -5,37 +5,41 @@ import type { System } from '../../model/system.ts';
 import { walkStatements } from '../../model/walk.ts';
 import { listedNodes } from './names.ts';
 
-/** DS2018: nodes of a role on which a used protocol is called, but which don't run it. Quorums would still count on them. */
+/** DS2018: nodes of a role on which a used protocol is called, but which don't offer the operation. Quorums still count on them. */
 export function unservedRoles(system: System): Finding[] {
   return system.deployments.flatMap(({ protocol, uses, roles, called }) =>
     uses.flatMap((use) => {
-      const code = system.protocols[protocol];
-      const serving = new Set(system.deployments.filter((each) => each.protocol === use.protocol).flatMap(({ members }) => members));
+      const [code, used] = [system.protocols[protocol], system.protocols[use.protocol]];
+      const runs = system.deployments.filter((each) => each.protocol === use.protocol);
       // If no node runs it at all, that is already an error.
-      if (code === undefined || serving.size === 0) return [];
-      const targets = rolesCalled(code, use.name);
-      const name = system.protocols[use.protocol]?.name;
-      return roles.flatMap((role): Finding[] => {
-        const missing = targets.has(role.name) ? role.nodes.filter((node) => !serving.has(node)) : [];
-        if (missing.length === 0) return [];
-        const message = `\`${called}\` calls \`${name}\` on its role \`${role.name}\`, but ${listedNodes(system, missing)} ${missing.length === 1 ? "doesn't" : "don't"} run it.`;
-        const why = 'Calls to these nodes fail, although the requirements count them as working members.';
-        return [
-          { code: 'DS2018', severity: 'warning', span: role.span, message, why, help: `Give the role the nodes that run \`${name}\`.` },
-        ];
+      if (code === undefined || used === undefined || runs.length === 0) return [];
+      const calls = callsToRoles(code, use.name);
+      return roles.flatMap(({ name, nodes, span }): Finding[] => {
+        for (const { operation } of calls.filter(({ role }) => role === name)) {
+          const offeredBy = used.operations.find((each) => each.name === operation)?.role ?? null;
+          const serving = new Set(runs.flatMap((run) => run.roles.find((role) => role.name === offeredBy)?.nodes ?? run.members));
+          const missing = nodes.filter((node) => !serving.has(node));
+          if (missing.length === 0) continue;
+          const offer = offeredBy === null ? `run \`${used.name}\`` : `have the role \`${offeredBy}\` of \`${used.name}\``;
+          const lack = `${listedNodes(system, missing)} ${missing.length === 1 ? "doesn't" : "don't"} ${offer}`;
+          const message = `\`${called}\` calls \`${operation}\` on its role \`${name}\`, but ${lack}.`;
+          const why = 'Calls to these nodes fail, although the requirements count them as working members.';
+          return [{ code: 'DS2018', severity: 'warning', span, message, why, help: `Give \`${name}\` only nodes that ${offer}.` }];
+        }
+        return [];
       });
     }),
   );
 }
 
-/** The roles that `call use.Operation(…) to …` names as its only targets. */
-function rolesCalled({ handlers, functions }: ProtocolCode, use: string): ReadonlySet<string> {
-  const found = new Set<string>();
+/** Each `call use.Operation(…) to …` whose target names a single role. */
+function callsToRoles({ handlers, functions }: ProtocolCode, use: string): { readonly role: string; readonly operation: string }[] {
+  const found: { role: string; operation: string }[] = [];
   for (const { body } of [...handlers, ...functions]) {
     walkStatements(body, (statement) => {
       if (statement.kind !== 'call-used' || statement.use !== use) return;
       const [role, ...others] = mentioned(statement.target, 'role');
-      if (role !== undefined && others.length === 0) found.add(role);
+      if (role !== undefined && others.length === 0) found.push({ role, operation: statement.operation });
     });
   }
   return found;
