@@ -3,6 +3,7 @@ import { parseSchedule } from '../../model/schedule-text.ts';
 import { type CampaignContent, type CampaignHeader, difference, shardText } from '../../pipeline/campaign-file.ts';
 import { CampaignRecord, SeedTwice } from '../../pipeline/campaign-record.ts';
 import { varySeries } from '../../report/vary.ts';
+import type { ScenarioResult } from '../../simulator/result.ts';
 import { isSameCode, pathFrom, sourcesOf, specificationOf } from '../campaign-specification.ts';
 import { readCampaign, writeCampaign } from '../campaign-target.ts';
 import { UsageError } from '../exit-code.ts';
@@ -48,7 +49,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   const report = await simulate(terminal, pool, code, header.scenario, request);
   pool.close();
   const isIncomplete = isStale && report.stopped === 'no' && report.results.every(({ passed }) => passed);
-  const results = report.results.map((result) => (isIncomplete ? { ...result, stopped: 'limit' as const } : result));
+  const results = report.results.map((result) => (isIncomplete ? asStale(result) : result));
   for (const result of results) output.scenario({ result, repeat: repeatCommand(path, result, settings, schedule) });
   const varied = varySeries(report.results);
   if (varied) output.vary(varied);
@@ -60,6 +61,11 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
       `dsys: the campaign is not complete: these files hold ${counted(record.seeds, 'seed')} of it; run the other shards\n`,
     );
   }
+}
+
+function asStale(result: ScenarioResult): ScenarioResult {
+  const notChecked = "the stored seeds may not have run today's code";
+  return { ...result, stopped: 'limit', verdicts: result.verdicts.map((verdict) => ({ ...verdict, notChecked })) };
 }
 
 /** The result of an earlier merge may be replaced, but not the seeds of another scenario or of other values of `--set`. */
