@@ -131,10 +131,17 @@ export function counted(count: number, noun: string, plural = `${noun}s`): strin
 
 /** `a`, `a and b`, `a, b and c`; beyond `most` names: `a, b, c and 7 more`. Names are set in backticks. */
 export function listed(names: readonly string[], most = 5): string {
-  const quoted = names.map((name) => `\`${name}\``);
-  if (quoted.length > most) return `${quoted.slice(0, most).join(', ')} and ${quoted.length - most} more`;
-  if (quoted.length <= 1) return quoted[0] ?? 'none';
-  return `${quoted.slice(0, -1).join(', ')} and ${quoted[quoted.length - 1]}`;
+  return enumerated(
+    names.map((name) => `\`${name}\``),
+    most,
+  );
+}
+
+/** The same for phrases, which get no backticks. */
+export function enumerated(phrases: readonly string[], most = 5): string {
+  if (phrases.length > most) return `${phrases.slice(0, most).join(', ')} and ${phrases.length - most} more`;
+  if (phrases.length <= 1) return phrases[0] ?? 'none';
+  return `${phrases.slice(0, -1).join(', ')} and ${phrases[phrases.length - 1]}`;
 }
 
 const formatters: Readonly<Record<Unit, (value: number) => string>> = {

@@ -220,7 +220,7 @@ function compiledProperty(
       try {
         return made.check(instances, members, correct, changed);
       } catch (error) {
-        if (error instanceof RuntimeFailure) return error.message;
+        if (error instanceof RuntimeFailure) return error.bindings ? `${error.message}, with ${error.bindings}` : error.message;
         throw error;
       }
     },

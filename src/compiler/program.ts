@@ -267,6 +267,9 @@ export interface CompiledResponse {
 
 /** Thrown by compiled code: a run-time error of the specification, with its place. */
 export class RuntimeFailure extends Error {
+  /** In a property: what the variables of its `forall`s stood for, as in a counterexample. */
+  declare bindings?: string;
+
   constructor(
     message: string,
     readonly span: Span,

@@ -151,7 +151,7 @@ function testFunction(prefix: Prefix, module: Module, sink: string[]): Loop {
     return { name: quantifier.variable, js, format: module.operations({ kind: 'Node' }) };
   });
   const name = module.fresh('q');
-  const body = `${spine(prefix.body, c, bound)}return null;`;
+  const body = `${boundSpine(prefix.body, c, bound)}return null;`;
   sink.push(c.functionText(`function ${name}`, parameters, body));
   return {
     call(nodes, instances) {
@@ -201,13 +201,23 @@ function hasChanged(domain: string, c: Context): string {
 function spine(e: Expression, c: Context, bound: readonly Bound[]): string {
   if (e.kind === 'quantifier' && e.quantifier === 'forall') {
     return emitLoop(e.domain, e.variable, c, { span: e.span }, (js) =>
-      spine(e.body, c, [...bound, { name: e.variable, js, format: c.module.operations(elementType(e.domain.type)) }]),
+      boundSpine(e.body, c, [...bound, { name: e.variable, js, format: c.module.operations(elementType(e.domain.type)) }]),
     );
   }
   if (e.kind === 'binary' && e.operator === 'implies') return `if(${emit(e.left, c)}){${spine(e.right, c, bound)}}`;
   if (e.kind === 'binary' && e.operator === 'and') return `${spine(e.left, c, bound)}${spine(e.right, c, bound)}`;
+  return `if(!${emit(e, c)})return ${bindingsText(bound)};`;
+}
+
+/** The same for the body of a quantifier. An error in it gets `RuntimeFailure.bindings` from the innermost quantifier. */
+function boundSpine(e: Expression, c: Context, bound: readonly Bound[]): string {
+  return `try{${spine(e, c, bound)}}catch(e){e.bindings??=${bindingsText(bound)};throw e;}`;
+}
+
+/** An expression for `a = replica[0], i = 2`. */
+function bindingsText(bound: readonly Bound[]): string {
   const texts = bound.map(({ name, js, format }) => `${stringText(`${name} = `)}+${format}.format(${js})`);
-  return `if(!${emit(e, c)})return ${texts.length === 0 ? "''" : texts.join(`+', '+`)};`;
+  return texts.length === 0 ? "''" : texts.join(`+', '+`);
 }
 
 /** The state variables that a property reads, as a mask of dirty bits. */

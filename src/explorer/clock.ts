@@ -58,6 +58,11 @@ export class Clock {
     return model === 'asynchronous' || delay === null || delay <= 0 || delay >= this.step ? null : delay;
   }
 
+  /** The latest time that a run has reached. */
+  get latest(): number {
+    return this.times.reduce((latest, time) => Math.max(latest, time));
+  }
+
   /** GST. */
   get settled(): number {
     return this.timing.gst ?? 0;

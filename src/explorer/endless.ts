@@ -1,3 +1,4 @@
+import { formatCount } from '../base/units.ts';
 import type { Debts } from './debts.ts';
 import { type Edge, loopsIn } from './loops.ts';
 import type { StateStore } from './store.ts';
@@ -34,7 +35,8 @@ export abstract class Endless extends Witness {
     if (this.store.count > loopStatesMost) {
       for (const [question, { kind }] of this.questions.all.entries()) {
         if (kind !== 'eventually' && kind !== 'leads_to') continue;
-        this.questions.undecided[question] ??= 'there are too many states to look for runs that go around for ever';
+        this.questions.undecided[question] ??=
+          `the search for runs that loop for ever is limited to ${formatCount(loopStatesMost)} states, whatever \`states\` allows`;
       }
       return;
     }

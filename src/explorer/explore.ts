@@ -56,6 +56,8 @@ export interface Explored {
   };
   /** Whether Byzantine nodes could say more than was tried. */
   readonly hasOtherLies: boolean;
+  /** Which lies those are, as in `ExplorationReport.notChecked`. */
+  readonly untriedLies: readonly string[];
   /** The runs that the exploration allows but the search left out, as in `ExplorationReport.notChecked`. With any of them, nothing is a proof. */
   readonly gaps: readonly string[];
   readonly calls: readonly ExploredCall[];
@@ -180,6 +182,7 @@ function exploreInSteps(
       longestPause: troubles?.longestPause ?? 0,
     },
     hasOtherLies: world.lies !== null && !world.lies.areAll,
+    untriedLies: world.lies?.untried ?? [],
     calls,
     automata,
     clock,

@@ -31,6 +31,8 @@ type Gift = { readonly deployment: number; readonly text: string } & (
 export interface Taken {
   readonly deployment: number;
   readonly text: string;
+  /** The operation, event or answer, as a handler names it. */
+  readonly trigger?: string | undefined;
 }
 
 export const nothingHanded: Handed = { queue: [], calls: [] };
@@ -136,13 +138,13 @@ export class Composed {
     if (gift.kind === 'call') {
       const { call } = gift;
       const name = program.operations[call.operation]?.name;
-      const taken = { deployment, text: `${program.protocol} takes the call of ${name}` };
+      const taken = { deployment, text: `${program.protocol} takes the call of ${name}`, trigger: name };
       return { rest: { ...handed, queue }, act: () => instance?.operation(call.operation, call), taken };
     }
     if (gift.kind === 'event') {
       const { trigger, payload } = gift;
       const name = program.localTriggers[trigger]?.name;
-      const taken = { deployment, text: `${program.protocol} hears ${name}` };
+      const taken = { deployment, text: `${program.protocol} hears ${name}`, trigger: name };
       return { rest: { ...handed, queue }, act: () => instance?.local?.(trigger, payload), taken };
     }
     const { call, value } = gift;
@@ -159,7 +161,7 @@ export class Composed {
         // Only the first answer counts.
         if (made?.isOpen && trigger >= 0) instance?.local?.(trigger, answer);
       },
-      taken: { deployment, text: `${program.protocol} hears the answer of ${name}` },
+      taken: { deployment, text: `${program.protocol} hears the answer of ${name}`, trigger: program.localTriggers[trigger]?.name },
     };
   }
 

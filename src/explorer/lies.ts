@@ -1,7 +1,10 @@
+import { enumerated } from '../base/units.ts';
 import type { CallHandle, Payload, Program } from '../compiler/program.ts';
-import type { Type } from '../model/types.ts';
+import type { FieldType, Type } from '../model/types.ts';
+import type { Value } from '../model/values.ts';
 import type { Automata } from './automata.ts';
 import { CannotExplore } from './choices.ts';
+import { recordValues } from './small-records.ts';
 
 /** Messages of one kind that a Byzantine node may send to another node. */
 const liesMost = 1_000;
@@ -14,8 +17,8 @@ export class Lies {
   private readonly values = new Map<string, Map<string, unknown>>();
   private readonly known = new Map<number, readonly number[]>();
 
-  /** The result types of the calls that a Byzantine node may answer. */
-  private readonly results: readonly Type[];
+  /** Whether a Byzantine node tries every possible answer to the calls that it may get. */
+  private readonly triesAllAnswers: boolean;
 
   /** Knows the messages and answers that there are by now. `judged`: the calls whose results are checked and can come from a liar. */
   constructor(
@@ -39,14 +42,56 @@ export class Lies {
       const handle = judged.find(({ id }) => id === call);
       if (handle) this.add(...resultOf(handle), value);
     }
-    this.results = judged.map((call) => resultOf(call)[1]);
+    this.triesAllAnswers = judged.every((call) => this.isSmall(...resultOf(call)));
     automata.falseAnswers = automata.calls.map((call) => (judged.includes(call) ? this.domainOf(...resultOf(call)) : []));
   }
 
   /** Whether there is nothing else that a Byzantine node could say. */
   get areAll(): boolean {
-    if (!this.results.every(isSmall)) return false;
-    return this.automata.programs.every(({ messages }) => messages.every(({ fields }) => fields.every(({ type }) => isSmall(type))));
+    return (
+      this.triesAllAnswers &&
+      this.automata.programs.every((program) => program.messages.every(({ fields }) => this.triesAll(program, fields)))
+    );
+  }
+
+  /** The lies that are left out, as in `ExplorationReport.notChecked`. */
+  get untried(): readonly string[] {
+    const never: string[] = [];
+    const partly = new Set<string>();
+    for (const program of this.automata.programs) {
+      for (const { name, fields, handled } of program.messages) {
+        if (!handled || this.triesAll(program, fields)) continue;
+        const unknown = fields.find(({ type }) => this.domainOf(program, type, this.hasRoomForRecords(program, fields)).length === 0);
+        if (!unknown) partly.add(`\`${name}\``);
+        else
+          never.push(
+            `any \`${name}\` from a Byzantine node, because no honest node sends a value that it could use for \`${unknown.name}\``,
+          );
+      }
+    }
+    const others = [...partly, ...(this.triesAllAnswers ? [] : ['answers to calls'])];
+    return [...never, ...(others.length === 0 ? [] : [`other values that a Byzantine node could put into ${enumerated(others)}`])];
+  }
+
+  private triesAll(program: Program, fields: readonly FieldType[]): boolean {
+    return fields.every(({ type }) => this.isSmall(program, type)) && this.hasRoomForRecords(program, fields);
+  }
+
+  /** Whether a message stays within the limit if its small records take all of their values. */
+  private hasRoomForRecords(program: Program, fields: readonly FieldType[]): boolean {
+    return fields.reduce((product, { type }) => product * this.domainOf(program, type).length, 1) <= liesMost;
+  }
+
+  /** Whether all values of a type are tried. */
+  private isSmall(program: Program, type: Type): boolean {
+    if (type.kind === 'Optional') return this.isSmall(program, type.of);
+    return ['Unit', 'Bool', 'Node', 'Enum'].includes(type.kind) || this.smallRecordValues(program, type) !== null;
+  }
+
+  private smallRecordValues({ deployment }: Program, type: Type): readonly Value[] | null {
+    const { system, nodes } = this.automata;
+    const code = system.protocols[system.deployments[deployment]?.protocol ?? -1];
+    return code && type.kind === 'Record' ? recordValues(type.name, code, nodes) : null;
   }
 
   /** Numbers of messages from one place to another. */
@@ -59,7 +104,8 @@ export class Lies {
     const receiver = automata.nodes[to] as number;
     const made = automata.programs.flatMap((program) =>
       program.messages.flatMap(({ fields, name }, kind) => {
-        const domains = fields.map(({ type }) => this.domainOf(program, type));
+        const triesRecords = this.hasRoomForRecords(program, fields);
+        const domains = fields.map(({ type }) => this.domainOf(program, type, triesRecords));
         const count = domains.reduce((product, { length }) => product * length, 1);
         if (count > liesMost) throw new CannotExplore(`a Byzantine node could send ${count} different \`${name}\` messages`);
         return payloadsOf(program, kind, domains)
@@ -85,8 +131,8 @@ export class Lies {
     if (value !== null) values.set(program.canonical(value, type), value);
   }
 
-  /** The values that a field may have. */
-  private domainOf(program: Program, type: Type): readonly unknown[] {
+  /** The values that a field may have. `triesRecords`: a small record takes all of its values, not only those that occur. */
+  private domainOf(program: Program, type: Type, triesRecords = true): readonly unknown[] {
     const { system, nodes } = this.automata;
     switch (type.kind) {
       case 'Unit':
@@ -96,12 +142,14 @@ export class Lies {
       case 'Node':
         return nodes;
       case 'Optional':
-        return [null, ...this.domainOf(program, type.of)];
+        return [null, ...this.domainOf(program, type.of, triesRecords)];
       case 'Enum': {
         const code = system.protocols[system.deployments[program.deployment]?.protocol ?? -1];
         return code?.enums.find(({ name }) => name === type.name)?.members.map((_, member) => member) ?? [];
       }
       default: {
+        const all = triesRecords ? this.smallRecordValues(program, type) : null;
+        if (all) return all.map((value) => program.fromValue(value, type));
         const seen = [...(this.values.get(JSON.stringify(type))?.values() ?? [])];
         if (type.kind === 'Int') return [...seen, Math.max(0, ...(seen as number[])) + 1];
         if (type.kind === 'String') return [...seen, 'lie'];
@@ -110,11 +158,6 @@ export class Lies {
       }
     }
   }
-}
-
-/** Whether all values of a type are tried. */
-function isSmall(type: Type): boolean {
-  return type.kind === 'Optional' ? isSmall(type.of) : ['Unit', 'Bool', 'Node', 'Enum'].includes(type.kind);
 }
 
 /** Every way to choose one value for each field. */

@@ -11,6 +11,7 @@ import type { Question } from './questions.ts';
 import { repeatedTimer } from './repeated-timer.ts';
 import { type Replay, replayOf } from './replay.ts';
 import { stepTexts, timedTexts } from './steps-text.ts';
+import { hasAsserts, type Vacuity, vacuityOf } from './vacuity.ts';
 import type { Found } from './witness.ts';
 
 /** What an exploration came to, as the result of any scenario. `trace`: whether the run to look at carries its trace. */
@@ -18,11 +19,12 @@ export function resultOf(system: System, exploration: Exploration, explored: Exp
   const { questions, ending, found } = explored;
   const replays = found.map((each) => replayOf(system, exploration, explored, each, trace));
   const isWhole = ending === 'all' || ending === 'settled';
-  const verdicts = questions.map((question, at) => verdictOf(question, at, explored));
   const findings = [
     ...found.flatMap((each, at) => foundFinding(system, exploration, explored, each, replays[at] ?? null)),
     ...(ending === 'all' ? questions.flatMap((question, at) => missingFinding(exploration, explored, question, at)) : []),
   ];
+  const vacuity = vacuityOf(system, exploration, explored, findings.length > 0);
+  const verdicts = questions.map((question, at) => verdictOf(question, at, explored, vacuity.unjudged[at]));
   const isUndecided = explored.undecided.some((reason) => reason !== undefined);
   const shown = replays.find((replay) => replay !== null)?.run ?? null;
   const isStopped = !isWhole || (findings.length === 0 && isUndecided);
@@ -41,28 +43,39 @@ export function resultOf(system: System, exploration: Exploration, explored: Exp
     stopped: findings.length > 0 || !isStopped ? 'no' : ending === 'stopped' ? 'cancelled' : 'limit',
     shown,
     cause: causeOf(system, shown, () => false),
-    explored: reportOf(system, explored, replays, findings.length > 0),
+    explored: reportOf(system, explored, replays, vacuity, findings.length > 0),
   };
 }
 
 /** What an exploration proves if it comes to its end and nothing breaks, known before it begins. */
 export function claimOf(explored: Explored): string {
-  return `No run${limitsText(explored)} ${breaksText(explored.questions.filter(({ shouldBreak }) => !shouldBreak))}`;
+  return `No run${limitsText(explored)} ${breaksText(
+    explored.questions.filter(({ shouldBreak }) => !shouldBreak),
+    explored,
+  )}`;
 }
 
 /** In a sentence. */
 const nameOf = ({ kind, text }: Question): string => (kind === 'reachable' ? `\`${text}\`` : text);
 
-/** `breaks Agreement or Validity or reaches a.leads`: what no run does. */
-function breaksText(kept: readonly Question[]): string {
+/** `breaks Agreement or Validity or reaches a.leads`: what no run does. `unjudged`: as in `Vacuity`. */
+function breaksText(kept: readonly Question[], { automata, questions }: Explored, unjudged: Vacuity['unjudged'] = []): string {
   // Several runs of a protocol have the same properties.
   const broken = [...new Set(kept.filter(({ kind }) => kind !== 'reachable').map(nameOf))];
   const reached = kept.filter(({ kind }) => kind === 'reachable').map(nameOf);
   const parts = [...(broken.length > 0 ? [`breaks ${either(broken)}`] : []), ...(reached.length > 0 ? [`reaches ${either(reached)}`] : [])];
-  return parts.length === 0 ? 'ends in an error' : either(parts);
+  if (parts.length > 0) return either(parts);
+  if (hasAsserts(automata.system) && !questions.some(({ kind }) => kind === 'assert')) return 'fails an `assert` or ends in an error';
+  return questions.every((_, at) => unjudged[at] !== undefined) ? 'ends in an error, but no property was checked' : 'ends in an error';
 }
 
-function reportOf(system: System, explored: Explored, replays: readonly (Replay | null)[], isBroken: boolean): ExplorationReport {
+function reportOf(
+  system: System,
+  explored: Explored,
+  replays: readonly (Replay | null)[],
+  { notChecked, unjudged }: Vacuity,
+  isBroken: boolean,
+): ExplorationReport {
   const { ending, questions, found, states, transitions, depth, undecided } = explored;
   const withLimits = limitsText(explored);
   const claims: string[] = [];
@@ -76,10 +89,15 @@ function reportOf(system: System, explored: Explored, replays: readonly (Replay 
     return { what, does, steps, scenario: replay ? { name: replay.name, text: replay.text, adversaries: replay.adversaries } : null };
   });
   const isWhole = ending === 'all' || ending === 'settled';
-  const kept = questions.filter((_, at) => !found.some(({ question }) => question === at) && !undecided[at]);
-  const breaks = breaksText(kept);
+  const kept = questions.filter((_, at) => !found.some(({ question }) => question === at) && !undecided[at] && !unjudged[at]);
+  const breaks = breaksText(kept, explored, unjudged);
   if (ending === 'all') claims.push(`No run${withLimits} ${breaks}`);
-  if (!isWhole) {
+  if (!isWhole && depth === 0 && ending !== 'stopped') {
+    const starts = `the different ways to start${transitions === 0 ? '' : ' and their first steps'}`;
+    claims.push(
+      `Not proved: ${starts} already use up ${ending === 'memory' ? 'the memory' : 'the limit of states'}, so no run${withLimits} was followed`,
+    );
+  } else if (!isWhole) {
     claims.push(`Not proved: of the runs${withLimits}, only those of up to ${counted(depth, 'step')} were tried, and none ${breaks}`);
   }
   for (const [at, reason] of undecided.entries()) if (reason) claims.push(`Not decided: ${questions[at]?.text}: ${reason}`);
@@ -93,8 +111,8 @@ function reportOf(system: System, explored: Explored, replays: readonly (Replay 
       !isBroken &&
       !explored.hasOtherLies &&
       explored.gaps.length === 0 &&
-      undecided.every((reason) => reason === undefined),
-    notChecked: isBroken ? [] : explored.gaps,
+      [...undecided, ...unjudged].every((reason) => reason === undefined),
+    notChecked: [...notChecked, ...(isBroken ? [] : explored.gaps)],
     ending,
     states,
     transitions,
@@ -157,7 +175,12 @@ function joined(parts: readonly string[], word: string): string {
   return parts.length <= 1 ? (parts[0] ?? '') : `${parts.slice(0, -1).join(', ')} ${word} ${parts.at(-1)}`;
 }
 
-function verdictOf({ kind, text, span, deployment, shouldBreak }: Question, at: number, explored: Explored): Verdict {
+function verdictOf(
+  { kind, text, span, deployment, shouldBreak }: Question,
+  at: number,
+  explored: Explored,
+  unjudged: string | undefined,
+): Verdict {
   const { found, ending, undecided } = explored;
   const broken = found.find(({ question }) => question === at);
   const reason = undecided[at];
@@ -180,7 +203,7 @@ function verdictOf({ kind, text, span, deployment, shouldBreak }: Question, at: 
     kind: kind === 'history' || kind === 'reachable' || kind === 'assert' ? 'expectation' : kind,
     ...(deployment >= 0 ? { deployment } : {}),
     passed: shouldBreak ? broken !== undefined : isProved,
-    detail,
+    detail: unjudged === undefined ? detail : `not checked: ${unjudged}`,
     seed: null,
   };
 }

@@ -1,8 +1,10 @@
 import type { Exploration } from '../model/exploration.ts';
 import type { System } from '../model/system.ts';
 import { Links } from '../simulator/links.ts';
-import { adversariesOf, budgetsOf, codeOf, statementsOf } from './explored-code.ts';
+import { adversariesOf, budgetsOf, codeOf, protocolsOf, statementsOf } from './explored-code.ts';
+import { membersOf } from './node-states.ts';
 import { hasRelays } from './relays.ts';
+import { recordValues } from './small-records.ts';
 import { startEffectsOf } from './start-faults.ts';
 import { pausesIn } from './troubles.ts';
 
@@ -56,6 +58,10 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'a node can also crash or be paused before it starts',
     affects: hasStartFaults,
   },
+  {
+    reason: 'Byzantine nodes try every value of a small record',
+    affects: liesWithSmallRecords,
+  },
 ];
 
 /** The version that new saves record. */
@@ -86,6 +92,11 @@ function expectsFailedAssert({ deployments, protocols }: System, { expectations 
 
 function hasAdversaries(system: System, exploration: Exploration): boolean {
   return adversariesOf(system, exploration).length > 0;
+}
+
+function liesWithSmallRecords(system: System, exploration: Exploration): boolean {
+  if (exploration.adversary !== 'any' || !budgetsOf(system, exploration).some(({ kind }) => kind === 'byzantine')) return false;
+  return protocolsOf(system).some((code) => code.records.some(({ name }) => recordValues(name, code, membersOf(system)) !== null));
 }
 
 function judgesResults({ expectations }: Exploration): boolean {

@@ -1,4 +1,5 @@
 import { compileDeployment } from '../../src/compiler/compile.ts';
+import { Activity } from '../../src/explorer/activity.ts';
 import { type Explored, type ExploreOptions, explore } from '../../src/explorer/explore.ts';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
@@ -62,14 +63,20 @@ export function outcomeOf({
   messages,
   isShortest,
   questions,
+  automata,
+  clock,
+  limits,
 }: Explored) {
+  const activity = new Activity(automata, limits.timeouts !== 0);
+  const idle = automata.system.deployments.map((deployment) => activity.idleHandlers(deployment));
+  const covered = { idle, answers: activity.answers.map(({ length }) => length > 0), latest: clock?.latest };
   const broken = found.map(({ question, detail, failure, path, time }) => ({
     what: questions[question]?.text ?? failure?.message,
     detail,
     path,
     time,
   }));
-  return { ending, broken, undecided: [...undecided], states, transitions, depth, flying, nodeStates, messages, isShortest };
+  return { ending, broken, undecided: [...undecided], states, transitions, depth, flying, nodeStates, messages, isShortest, covered };
 }
 
 /** Saves small searches too. */

@@ -1,0 +1,262 @@
+/** What the result of an exploration says that it left out. */
+import { describe, expect, test } from 'vitest';
+import { resultOf } from '../../src/explorer/result.ts';
+import { isFullSuite } from '../support/tries.ts';
+import { exploredText, reportOf } from './kit.ts';
+
+const outcome = (text: string) => reportOf(text).results[0]!;
+const notChecked = (text: string) => outcome(text).explored?.notChecked;
+
+const system = (protocol: string, exploration: string, more = '') => `protocol P {
+${protocol}
+}
+specification Cell { var held = 0  operation Get(): Int { reply 42 } }
+system S {
+  node r[2]
+  node c
+  timing synchronous(delay: 10ms)
+  ${more}
+  run P on r
+  explore Q ${exploration}
+}`;
+
+const calm = 'var heard = false  invariant Calm { forall m in members: not m.heard }';
+const echo = `${calm}  message Say(yes: Bool)  on start { broadcast Say(false) }  on m: Say { heard = m.yes }`;
+
+test('an exploration that leaves nothing out has nothing to add', () => {
+  expect(outcome(system(echo, 'under F { }', 'faults F { crash 1 of r }')).explored).toMatchObject({ isProof: true, notChecked: [] });
+});
+
+describe('calls', () => {
+  const elected = `${calm}
+  var leads = false
+  timer election
+  operation Get(): Int
+  on start { set election after 50ms }
+  on timeout election { leads = true }
+  on op: Get { if leads { reply 42 } }`;
+  const asking = '{ call Get() from c  expect linearizable(Cell) }';
+
+  test.each(['', '(duration: 20ms, step: 10ms)'])('a criterion is not proved if no call is answered %s', (limits) => {
+    const { explored, verdicts, passed } = outcome(system(elected, `${limits} ${asking}`));
+    expect(explored?.notChecked).toEqual([
+      '`linearizable(Cell)`, because no call is answered in any run',
+      'the result of `Get`, because no run answers that call',
+      'a handler of `P` that never ran: `on timeout election`',
+    ]);
+    expect(explored?.claims).toEqual([expect.stringMatching(/ breaks Calm$/)]);
+    expect({ passed, isProof: explored?.isProof }).toEqual({ passed: true, isProof: false });
+    expect(verdicts.at(-1)?.detail).toBe('not checked: no call is answered in any run');
+  });
+
+  test('one run with an answer is enough', () => {
+    expect(outcome(system(elected, `(timeouts: 1) ${asking}`)).explored).toMatchObject({ isProof: true, notChecked: [] });
+  });
+
+  test('a criterion needs a call', () => {
+    expect(notChecked(system(elected, '(timeouts: 1) { expect linearizable(Cell) }'))).toEqual([
+      '`linearizable(Cell)`, because the exploration calls no operation of `Cell`',
+      'a handler of `P` that never ran: `on Get`',
+    ]);
+  });
+
+  test('a refusal is no result', () => {
+    expect(notChecked(system('operation Get(): Int?  on op: Get { reply none }', asking))).toEqual([
+      '`linearizable(Cell)`, because every answer is a refusal (`none`)',
+    ]);
+  });
+
+  test('the call without an answer is named among those with one', () => {
+    const first = `${calm}  operation Get(): Int  on op: Get { if self == members.first { reply 42 } }`;
+    expect(notChecked(system(first, '{ call Get() from c to r[0]  call Get() from c to r[1]  expect linearizable(Cell) }'))).toEqual([
+      'the result of `Get` (call 2, from `c`), because no run answers that call',
+    ]);
+  });
+
+  test('a search that was cut short says nothing about what never happens', () => {
+    expect(outcome(system(elected, `(timeouts: 1, states: 2) ${asking}`)).explored).toMatchObject({ ending: 'states', notChecked: [] });
+  });
+});
+
+describe('handlers', () => {
+  test('`on recover` runs only if a node comes back', () => {
+    const text = (crash: string) => system(`${echo}  on recover { heard = false }`, 'under F { }', `faults F { ${crash} }`);
+    expect(notChecked(text('crash 1 of r'))).toEqual(['a handler of `P` that never ran: `on recover`']);
+    expect(notChecked(text('crash 1 of r with (recovers: true)'))).toEqual([]);
+  });
+
+  test('each role has its own', () => {
+    const text = `protocol P {
+  message Ping
+  role front { var heard = false  on start { send Ping to back }  on m: Ping { heard = true } }
+  role back { on m: Ping { } }
+  invariant Calm { forall f in front: not f.heard }
+}
+system S { node a  node b  run P on front: a, back: b  explore Q { } }`;
+    expect(notChecked(text)).toEqual(['a handler of `P` that never ran: `on Ping` in `front`']);
+  });
+
+  test('calls, answers and events between the protocols of a node count', () => {
+    const text = `protocol Low {
+  event Done()
+  event Failed()
+  operation Work(): Int
+  on op: Work { emit Done()  reply 1 }
+}
+protocol P {
+  uses low: Low
+  ${calm}
+  on start { call low.Work() }
+  on r: low.Work { }
+  on e: low.Done { }
+  on e: low.Failed { heard = true }
+}
+system S { node r  run Low on r  run P on r  explore Q { } }`;
+    expect(notChecked(text)).toEqual(['a handler of `P` that never ran: `on low.Failed`']);
+  });
+
+  test('a message that a reduction drops has still been handled', () => {
+    const chain = `${calm}
+  message Step(n: Int)
+  message Last
+  message Never
+  on start { send Step(0) to self }
+  on m: Step { if m.n < 5 { send Step(m.n + 1) to self } else { broadcast Last } }
+  on m: Last { }
+  on m: Never { heard = true }`;
+    for (const plainStates of [3, 10_000]) {
+      const { system: made, exploration, explored } = exploredText(system(chain, '{ }'), { plainStates });
+      expect(resultOf(made, exploration, explored).explored?.notChecked).toEqual(['a handler of `P` that never ran: `on Never`']);
+    }
+  });
+});
+
+describe('properties and time', () => {
+  const idle = `${calm}
+  always Heard after 1s { members.any(m => m.heard) }
+  eventually Ends within 1s { members.all(m => not m.heard) }`;
+  const late = '`Heard`, because it needs a `duration` of at least 1s';
+
+  test.each([
+    ['', '`Ends`, because `eventually` needs `liveness: true`'],
+    ['(duration: 20ms)', '`Ends`, because `eventually` needs `liveness: true` and no `duration`'],
+    ['(liveness: true)', 'the `within` of `Ends`, because `liveness` ignores time'],
+  ])('skipped properties are named %s', (limits, sentence) => {
+    expect(notChecked(system(idle, `${limits} { }`))).toEqual([late, sentence]);
+  });
+
+  test('the latest time is named if it is before the end', () => {
+    const protocol = `${calm}  always Heard after 95ms { members.any(m => m.heard) }`;
+    expect(notChecked(system(protocol, '(duration: 100ms, step: 30ms) { }'))).toEqual([
+      '`Heard`, because it applies from 95ms on, and no run gets that far',
+      'the time after 90ms, because no run gets closer to the `duration` of 100ms',
+    ]);
+  });
+
+  test('a protocol without properties proves none', () => {
+    expect(outcome(system('var n = 0  on start { n = 1 }', '{ }')).explored).toMatchObject({
+      claims: ['No run ends in an error, but no property was checked'],
+      notChecked: ['any property, because there is no `invariant`, `assert` or `expect`'],
+    });
+    expect(outcome(system('var n = 0  on start { assert n == 0  n = 1 }', '{ }')).explored).toMatchObject({
+      claims: ['No run fails an `assert` or ends in an error'],
+      notChecked: [],
+    });
+  });
+
+  test.runIf(isFullSuite)('the limit of the search for loops is named', () => {
+    const counting = `message Step
+  var count = 0
+  on start { send Step to self }
+  on m: Step { count += 1  if count < 450 { send Step to self } }
+  eventually Done { forall m in members: m.count == 450 }`;
+    expect(notChecked(system(counting, '(liveness: true) { }'))).toEqual([
+      '`Done`, because the search for runs that loop for ever is limited to 200,000 states, whatever `states` allows',
+    ]);
+  });
+
+  test('a run that was found says that it ignores link latencies', () => {
+    const early = `${calm}
+  message Hello
+  timer soon
+  var waited = false
+  on start { broadcast Hello  set soon after 2ms }
+  on timeout soon { waited = true }
+  on m: Hello { heard = not waited }`;
+    const limits = '(duration: 10ms) { }';
+    expect(notChecked(system(early, limits, 'channel r -- r with (latency: uniform(5ms, 6ms))'))).toEqual([
+      expect.stringMatching(/link latencies are ignored: .* at least 5ms$/),
+    ]);
+    expect(notChecked(system(early, limits))).toEqual([]);
+  });
+});
+
+describe('faults', () => {
+  const models = 'faults Wrong { byzantine 1 of c  crash 1 of c }  faults Down { crash 1 of r }';
+
+  test.each([
+    [
+      'under Wrong',
+      [
+        'the `byzantine` faults of `Wrong`, because they hit no node that runs a protocol, only `c`',
+        'the `crash` faults of `Wrong`, because they hit no node that runs a protocol, only `c`',
+      ],
+    ],
+    ['', ['any fault, because the exploration runs without faults; add `under Wrong` or `under Down`']],
+    ['under Down (crashes: 0)', ['the `crash` faults of `Down`, because of `crashes: 0`']],
+  ])('those that were never injected are named: %s', (head, sentences) => {
+    expect(notChecked(system(echo, `${head} { }`, models))).toEqual(sentences);
+  });
+});
+
+describe('lies with records', () => {
+  const guard = (fields: string, stops: string) =>
+    system(
+      `${calm}  enum Level { Low, High }  record Reason(${fields})  message Abort(reason: Reason)  on m: Abort { heard = ${stops} }`,
+      'under F { }',
+      'faults F { byzantine 1 of r }',
+    );
+
+  test('a small record is tried in full', () => {
+    const fields = 'urgent: Bool, level: Level?, by: Node';
+    const { passed, explored } = outcome(guard(fields, 'm.reason.urgent and m.reason.level == Level.High and m.reason.by == self'));
+    expect(passed).toBe(false);
+    expect(explored?.found[0]?.scenario?.adversaries).toContain('Reason(urgent: true, level: Level.High');
+    expect(outcome(guard(fields, 'false')).explored).toMatchObject({ isProof: true, notChecked: [] });
+  });
+
+  test('a message that was never made up is named', () => {
+    expect(outcome(guard('code: Int', 'true')).explored).toMatchObject({
+      isProof: false,
+      notChecked: [
+        'a handler of `P` that never ran: `on Abort`',
+        'any `Abort` from a Byzantine node, because no honest node sends a value that it could use for `reason`',
+      ],
+    });
+  });
+
+  test('a message with only some of its values is named', () => {
+    const text = system(`${calm}  message Count(n: Int)  on m: Count { heard = m.n > 9 }`, 'under F { }', 'faults F { byzantine 1 of r }');
+    expect(notChecked(text)).toEqual(['other values that a Byzantine node could put into `Count`']);
+  });
+});
+
+describe('messages', () => {
+  test('the initial states can use up the limit', () => {
+    const drawn = `${calm}  var id = 0  on start { id = random(0..9) }`;
+    expect(outcome(system(drawn, '(states: 20) { }')).explored?.claims).toEqual([
+      'Not proved: the different ways to start already use up the limit of states, so no run was followed',
+    ]);
+  });
+
+  test('an error in an invariant names the nodes and the other variables', () => {
+    const reading = `var log: List<Int> = []
+  message Add
+  on start { if self == members.first { send Add to self } }
+  on m: Add { log += 1 }
+  invariant Same { forall a, b in members: forall i in 0..a.log.size - 1: a.log[i] == b.log[i] }`;
+    expect(outcome(system(reading, '{ }')).findings[0]?.message).toContain(
+      'index 0 is outside an empty list, with a = r[0], b = r[1], i = 0',
+    );
+  });
+});
