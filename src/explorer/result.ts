@@ -203,6 +203,7 @@ function verdictOf(
     kind: kind === 'history' || kind === 'reachable' || kind === 'assert' ? 'expectation' : kind,
     ...(deployment >= 0 ? { deployment } : {}),
     passed: shouldBreak ? broken !== undefined : isProved,
+    notChecked: unjudged ?? reason,
     detail: unjudged === undefined ? detail : `not checked: ${unjudged}`,
     seed: null,
   };

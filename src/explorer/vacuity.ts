@@ -23,16 +23,17 @@ const namesMost = 8;
 export function vacuityOf(system: System, exploration: Exploration, explored: Explored, isBroken: boolean): Vacuity {
   const { automata, ending, limits, questions, undecided } = explored;
   const latencies = ignoredLatencies(system, explored);
-  if (isBroken) return { notChecked: latencies, unjudged: [] };
   // Only a search that has tried every run knows what never happens.
-  const activity = ending === 'all' ? new Activity(automata, limits.timeouts !== 0) : null;
+  const activity = ending === 'all' && !isBroken ? new Activity(automata, limits.timeouts !== 0) : null;
   const unjudged = questions.map((question, at) =>
     activity && undecided[at] === undefined ? whyUnjudged(system, exploration, explored, activity, question) : undefined,
   );
-  const open = questions.flatMap(({ text }, at) => {
-    const reason = undecided[at] ?? unjudged[at];
-    return reason === undefined ? [] : [`\`${text}\`, because ${reason}`];
+  const reasons = questions.map((_, at) => undecided[at] ?? unjudged[at]);
+  const open = [...new Set(reasons)].flatMap((reason) => {
+    const names = new Set(questions.filter((_, at) => reasons[at] === reason).map(({ text }) => `\`${text}\``));
+    return reason === undefined ? [] : [`${enumerated([...names], namesMost)}, because ${reason}`];
   });
+  if (isBroken) return { notChecked: [...open, ...latencies], unjudged };
   const properties = [...open, ...skippedProperties(exploration, explored)];
   const hasNothingToCheck = questions.length === 0 && properties.length === 0 && !hasAsserts(system);
   const sentences = [

@@ -16,20 +16,18 @@ export function resultOfVerdict({ passed, notChecked }: Verdict, { explored, sto
  */
 export function notCheckedIn(result: ScenarioResult, isJudgedElsewhere: (verdict: Verdict) => boolean = () => false): string[] {
   const { verdicts, explored, stopped } = result;
+  if (explored) {
+    // Its own list covers the verdicts.
+    if (explored.ending === 'all' || explored.ending === 'settled') return [...explored.notChecked];
+    const runs = explored.depth === 0 ? 'any run' : `runs of more than ${counted(explored.depth, 'step')}`;
+    return [`${runs}, because the search didn't finish`, ...explored.notChecked];
+  }
   const sentences = verdicts.flatMap((verdict) =>
     verdict.notChecked === undefined || isJudgedElsewhere(verdict)
       ? []
       : [`\`${verdict.text.replace(/\s+/g, ' ')}\`: ${verdict.notChecked}`],
   );
   const cause = stopped === 'limit' ? 'a limit stopped it' : 'it stopped early';
-  if (explored) {
-    const isWhole = explored.ending === 'all' || explored.ending === 'settled';
-    if (!isWhole) sentences.push(`runs of more than ${counted(explored.depth, 'step')}, because the search didn't finish`);
-    else if (stopped !== 'no' && explored.notChecked.length === 0) {
-      sentences.push(...verdicts.filter(({ passed }) => !passed).map(({ text, detail }) => `\`${text}\`: ${detail}`));
-    }
-    return [...sentences, ...explored.notChecked];
-  }
   // An undecided history counts as a limit too, and has its own sentence.
   const isUndecided = stopped === 'limit' && verdicts.some(({ passed, notChecked, seed }) => !passed && notChecked && seed !== null);
   if (stopped !== 'no' && !isUndecided) sentences.push(`the rest of the scenario, because ${cause}`);

@@ -1,6 +1,7 @@
 /** What the result of an exploration says that it left out. */
 import { describe, expect, test } from 'vitest';
 import { resultOf } from '../../src/explorer/result.ts';
+import { notCheckedIn, resultOfVerdict } from '../../src/simulator/not-checked.ts';
 import { isFullSuite } from '../support/tries.ts';
 import { exploredText, reportOf } from './kit.ts';
 
@@ -38,7 +39,8 @@ describe('calls', () => {
   const asking = '{ call Get() from c  expect linearizable(Cell) }';
 
   test.each(['', '(duration: 20ms, step: 10ms)'])('a criterion is not proved if no call is answered %s', (limits) => {
-    const { explored, verdicts, passed } = outcome(system(elected, `${limits} ${asking}`));
+    const result = outcome(system(elected, `${limits} ${asking}`));
+    const { explored, verdicts, passed } = result;
     expect(explored?.notChecked).toEqual([
       '`linearizable(Cell)`, because no call is answered in any run',
       'the result of `Get`, because no run answers that call',
@@ -46,7 +48,8 @@ describe('calls', () => {
     ]);
     expect(explored?.claims).toEqual([expect.stringMatching(/ breaks Calm$/)]);
     expect({ passed, isProof: explored?.isProof }).toEqual({ passed: true, isProof: false });
-    expect(verdicts.at(-1)?.detail).toBe('not checked: no call is answered in any run');
+    expect(verdicts.map((verdict) => resultOfVerdict(verdict, result))).toEqual(['holds', 'not-checked']);
+    expect(notCheckedIn(result)).toEqual(explored?.notChecked);
   });
 
   test('one run with an answer is enough', () => {
@@ -54,7 +57,8 @@ describe('calls', () => {
   });
 
   test('a criterion needs a call', () => {
-    expect(notChecked(system(elected, '(timeouts: 1) { expect linearizable(Cell) }'))).toEqual([
+    const { results } = reportOf(system(elected, `${asking}  explore NoCalls (timeouts: 1) { expect linearizable(Cell) }`));
+    expect(results[1]?.explored?.notChecked).toEqual([
       '`linearizable(Cell)`, because the exploration calls no operation of `Cell`',
       'a handler of `P` that never ran: `on Get`',
     ]);
