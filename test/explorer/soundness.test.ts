@@ -269,7 +269,10 @@ describe('a node that follows a written adversary', () => {
 
   test('stays Byzantine, so a fault model with `recovers` gets no proof', () => {
     const { explored } = resultOf(betrayed('on start { }').replace('of r[0]', 'of r[0] with (recovers: true)'));
-    expect(explored).toMatchObject({ isProof: false, notChecked: [expect.stringContaining('becomes honest again')] });
+    expect(explored).toMatchObject({
+      isProof: false,
+      notChecked: [expect.stringContaining('`on timeout again`'), expect.stringContaining('becomes honest again')],
+    });
   });
 });
 
