@@ -19,9 +19,9 @@ export class Activity {
   ) {
     this.answers = automata.calls.map(() => []);
     this.triggered = automata.programs.map(() => new Map());
-    const liars = new Set<number>();
+    const byzantine = new Set<number>();
     for (const { state, first } of automata.learnt) {
-      if (automata.action[first] === automata.betray) liars.add(automata.nodes[automata.place[state] as number] as number);
+      if (automata.action[first] === automata.betray) byzantine.add(automata.nodes[automata.place[state] as number] as number);
       if (!firesTimers && (automata.action[first] as number) < automata.crash) continue;
       if (!automata.isLiar(state)) this.addStep(state, first);
       for (let outcome = first; outcome !== 0; outcome = automata.otherOf(outcome)) {
@@ -31,7 +31,7 @@ export class Activity {
       }
     }
     // A lie that changes nothing is tried too, but never becomes a step.
-    for (const [message, sender] of automata.from.entries()) if (liars.has(sender)) this.addArrival(message);
+    for (const [message, sender] of automata.from.entries()) if (byzantine.has(sender)) this.addArrival(message);
   }
 
   /** The handlers that no honest node ran, as they are written: `on timeout beat`. Those of a role without nodes are left out. */

@@ -36,7 +36,7 @@ export abstract class Endless extends Witness {
       for (const [question, { kind }] of this.questions.all.entries()) {
         if (kind !== 'eventually' && kind !== 'leads_to') continue;
         this.questions.undecided[question] ??=
-          `the search for runs that loop for ever is limited to ${formatCount(loopStatesMost)} states, whatever \`states\` allows`;
+          `the search for runs that loop forever is limited to ${formatCount(loopStatesMost)} states, whatever \`states\` allows`;
       }
       return;
     }

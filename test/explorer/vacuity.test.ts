@@ -175,7 +175,7 @@ describe('properties and time', () => {
   on m: Step { count += 1  if count < 450 { send Step to self } }
   eventually Done { forall m in members: m.count == 450 }`;
     expect(notChecked(system(counting, '(liveness: true) { }'))).toEqual([
-      '`Done`, because the search for runs that loop for ever is limited to 200,000 states, whatever `states` allows',
+      '`Done`, because the search for runs that loop forever is limited to 200,000 states, whatever `states` allows',
     ]);
   });
 
