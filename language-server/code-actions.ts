@@ -60,7 +60,8 @@ function acceptance(finding: Finding, systems: readonly SystemCode[], lines: Lin
     if (!run || !accepts) continue;
     const { start } = run.span;
     const text = accepts.map((accept) => `${accept}\n${indentation}`).join('');
-    const title = `Accept that \`${run.called}\` ${predicateOf(finding.outcomes ?? [])}`;
+    const under = finding.faultModel && system.faultModels.length > 1 ? ` under \`${finding.faultModel}\`` : '';
+    const title = `Accept that \`${run.called}\` ${predicateOf(finding.outcomes ?? [])}${under}`;
     return [{ title, edits: [{ span: { ...span, start, end: start }, text }] }];
   }
   const start = lines.offset({ line, column: indentation.length });

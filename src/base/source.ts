@@ -68,3 +68,8 @@ export class LineIndex {
 export function contains(outer: Span, inner: Span): boolean {
   return outer.uri === inner.uri && outer.start <= inner.start && inner.end <= outer.end;
 }
+
+/** The URI scheme of the files of the standard library. */
+export const LIBRARY_SCHEME = 'dsys-library:';
+
+export const isLibraryUri = (uri: string): boolean => uri.startsWith(LIBRARY_SCHEME);

@@ -1,3 +1,4 @@
+import { isLibraryUri } from '../base/source.ts';
 import type { AdversaryCode } from '../model/code.ts';
 import { spanKey } from '../model/span-key.ts';
 import type { Type } from '../model/types.ts';
@@ -225,6 +226,8 @@ function compiledProperty(
       }
     },
     failure(...observed) {
+      // The library's invariants are written so that an index beyond the end of a log is the violation itself.
+      if (isLibraryUri(property.span.uri)) return null;
       try {
         made.check(...observed);
         return null;

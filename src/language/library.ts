@@ -1,3 +1,7 @@
+import { isLibraryUri, LIBRARY_SCHEME } from '../base/source.ts';
+
+export { isLibraryUri, LIBRARY_SCHEME };
+
 /**
  * The standard protocols, written in dsys and shipped with the tool. `import … from "dsys/consensus/raft"` names the file
  * `library/consensus/raft.dsys`, whose URI is `dsys-library:/consensus/raft.dsys` whatever the tool runs on.
@@ -8,13 +12,10 @@ export interface Library {
   read(path: string): string | undefined;
 }
 
-export const LIBRARY_SCHEME = 'dsys-library:';
 const PREFIX = 'dsys/';
 
 /** The library of a tool that has none. */
 export const emptyLibrary: Library = { list: () => [], read: () => undefined };
-
-export const isLibraryUri = (uri: string): boolean => uri.startsWith(LIBRARY_SCHEME);
 
 export function libraryUri(path: string): string {
   return `${LIBRARY_SCHEME}/${path}.dsys`;

@@ -36,8 +36,9 @@ test('a small system has its fixes at once, and each only once', async () => {
   await client.open(uri, text(10));
   expect(await titles(uri, CodeActionTriggerKind.Automatic)).toEqual([
     'Raise `keeper` from 3 to 5 nodes',
-    'Accept DS3004 here, with a comment',
+    'Accept that `Keep` can stop under `Two`',
     'Raise `keeper` from 3 to 7 nodes',
+    'Accept that `Keep` can stop under `Three`',
   ]);
 });
 

@@ -135,7 +135,7 @@ describe('fault actions', () => {
     expect(await labels(scenario('at 1s omit(server, side: |)'))).toEqual(['send', 'receive', 'both']);
     expect(await labels(scenario('at 1s crash(server, loses: |)'))).toEqual(['unsynced', 'all']);
     expect(await labels(scenario('at 1s lose(message: |)'))).toEqual(['Copy']);
-    expect(await labels(scenario('at 1s outage(|)'))).toEqual(['north', 'south', 'for']);
+    expect(await labels(scenario('at 1s outage(|)'))).toEqual(['north', 'south', 'for', 'loses']);
     const lies = await labels(scenario('at 1s byzantine(server[0], |)'));
     expect(lies.toSorted()).toEqual(['Liar', 'for', ...behaviorNames].toSorted());
   });
