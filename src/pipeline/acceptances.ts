@@ -14,8 +14,8 @@ export function applyAcceptances({ acceptances }: SystemCode, findings: readonly
   return [...findings.map((finding) => withAcceptances(finding, acceptances)), ...unneeded.map((line) => unneededFinding(line, findings))];
 }
 
-const concerns = (line: Acceptance, { deployment, outcomes: happening }: Finding): boolean =>
-  deployment === line.deployment && happening?.includes(line.outcome) === true;
+const concerns = (line: Acceptance, { deployment, outcomes: possible }: Finding): boolean =>
+  deployment === line.deployment && possible?.includes(line.outcome) === true;
 
 /** A line with `under` doesn't cover what happens even without faults. */
 const covers = (line: Acceptance, finding: Finding): boolean =>
@@ -28,11 +28,11 @@ const mayCover = (line: Acceptance, { code, deployment }: Finding): boolean =>
 function withAcceptances(finding: Finding, acceptances: readonly Acceptance[]): Finding {
   const lines = acceptances.filter((line) => covers(line, finding));
   if (lines.length === 0) return finding;
-  const { notes = [], outcomes: happening = [] } = finding;
+  const { notes = [], outcomes: possible = [] } = finding;
   const isAccepted = (outcome: OutcomeName): boolean => lines.some((line) => line.outcome === outcome);
-  const open = happening.filter((outcome) => !isAccepted(outcome));
+  const open = possible.filter((outcome) => !isAccepted(outcome));
   if (open.length > 0) {
-    const accepted = happening.filter(isAccepted);
+    const accepted = possible.filter(isAccepted);
     return {
       ...finding,
       notes: [

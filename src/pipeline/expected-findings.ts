@@ -62,12 +62,12 @@ const mixesKinds = (findings: readonly Finding[]): boolean =>
 
 /** The same warning for a single deployment. */
 function mixedWarning({ code, span }: Expectation, covered: readonly Finding[]): Finding {
-  const happening = [...new Set(covered.flatMap(({ outcomes = [] }) => outcomes))];
+  const possible = [...new Set(covered.flatMap(({ outcomes = [] }) => outcomes))];
   return {
     code: 'DS2092',
     severity: 'warning',
     span,
-    message: `\`expect finding ${code}\` hides both a safety violation and an outage: \`${covered[0]?.deployment}\` ${predicateOf(happening)}.`,
+    message: `\`expect finding ${code}\` hides both a safety violation and an outage: \`${covered[0]?.deployment}\` ${predicateOf(possible)}.`,
     why: 'It matches every finding with this code, so a reason that justifies one of them silences the others too.',
     help: 'Write one `accept` line for each outcome that you really accept, and fix the others.',
     notes: [...new Set(covered.map(({ message }) => message))],

@@ -8,9 +8,9 @@ import type { CheckedSystem } from '../../src/pipeline/api.ts';
 const formula = /[<>=≤≥^{}]| [*+/] |\w\(|the value is|a value in a|requirement isn't met/;
 
 /** What is wrong with the headline of a violated requirement. */
-export function headlineProblems({ requirementKind, deployment, message, outcomes: happening }: Finding): string[] {
+export function headlineProblems({ requirementKind, deployment, message, outcomes: possible }: Finding): string[] {
   if (requirementKind === undefined) return [];
-  const states = happening?.every((outcome) => message.includes(outcomes[outcome].predicate) || / stops if | misses its /.test(message));
+  const states = possible?.every((outcome) => message.includes(outcomes[outcome].predicate) || / stops if | misses its /.test(message));
   return [
     ...(message.startsWith(`\`${deployment}\` on `) ? [] : [`doesn't lead with its deployment: ${message}`]),
     ...(states ? [] : [`doesn't state its outcomes: ${message}`]),
@@ -30,9 +30,9 @@ export function wronglyHidden({ code, findings }: CheckedSystem): string[] {
   return lines.flatMap(({ run, outcome, faultModel }) => {
     const acceptances = [{ outcome, deployment: run.called, faultModel, because: 'a test', span: run.span }];
     const after = applyAcceptances({ ...code, acceptances }, raw);
-    return raw.flatMap(({ span, message, outcomes: happening }, index) => {
+    return raw.flatMap(({ span, message, outcomes: possible }, index) => {
       const isUnder = faultModel === null || message.includes(`(\`${faultModel}\`)`) || message.includes(`under \`${faultModel}\``);
-      const isMeant = contains(run.span, span) && happening?.join() === outcome && isUnder;
+      const isMeant = contains(run.span, span) && possible?.join() === outcome && isUnder;
       const isHidden = after[index]?.severity !== 'error';
       return isHidden === isMeant ? [] : [`${outcome} of ${run.called} under ${faultModel} ${isHidden ? 'hides' : 'misses'}: ${message}`];
     });
