@@ -185,3 +185,19 @@ describe('a missing `timing`', () => {
     expect(errors(text('expect finding DS3701')).map(({ code }) => code)).toEqual(['DS3006']);
   });
 });
+
+test('overloaded servers are not fixed with more callers', () => {
+  const { findings } = checked(`import Retry from "dsys/service/retry"
+system S {
+  node backend[3] (cpu: 10ms)
+  node caller[3]
+  node user
+  timing partially_synchronous(delay: 20ms, gst: 0s)
+  faults F { crash 1 of backend with (recovers: true) }
+  run Retry(attempts: 1) on client: caller, server: backend
+  workload load on user { call Request(unique) to any(caller) with (rate: 250/s, timeout: 5s) }
+}`);
+  const overload = findings.find(({ code }) => code === 'DS3602');
+  expect(overload?.message).toContain('overloaded');
+  expect(overload?.fixes?.filter(({ title }) => title.includes('caller'))).toEqual([]);
+});

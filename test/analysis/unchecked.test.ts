@@ -222,3 +222,15 @@ system S {
     expect(failures('', 'at 1s chaos(rate: 3/s)  expect count(Lost) == 0')).toEqual([]);
   });
 });
+
+test("a member that sends but can't receive is more than a missing vote", () => {
+  const text = (side: string) => `import Raft from "dsys/consensus/raft"
+system S {
+  node server[3]
+  timing partially_synchronous(delay: 20ms, gst: 0s)
+  faults F { omission 1 of server with (side: ${side}) }
+  run Raft on server
+}`;
+  expect(said(text('receive'), 'not-checked')).toContain("sends but can't receive disrupts `Raft`");
+  expect(said(text('send'), 'not-checked')).not.toContain('disrupts');
+});

@@ -73,7 +73,7 @@ function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[]
     if (worst === undefined || place === null) return [];
     const certain = worst.certain() >= 1;
     const share = certain ? worst.certain() : worst.utilisation;
-    const fixes = mendsOf(checked, load.calls[cause], (tried) => isStable(tried, checked));
+    const fixes = mendsOf(checked, load.calls[cause], worst.node, (tried) => isStable(tried, checked));
     return {
       code: 'DS3601',
       severity: certain ? 'error' : 'warning',
@@ -110,7 +110,7 @@ function overloadedAfter(
     if (worst === undefined || place === null) return [];
     if (known.some(({ code, span }) => code === 'DS3602' && span.start === place.span.start)) return [];
     const now = before.nodes.find(({ node }) => node === worst.node)?.utilisation ?? 0;
-    const fixes = mendsOf(checked, left.calls[cause], (tried) => isStable(tried, checked, model.name));
+    const fixes = mendsOf(checked, left.calls[cause], worst.node, (tried) => isStable(tried, checked, model.name));
     const { crashed, byzantine, omitting, outages } = outage.faults;
     return {
       code: 'DS3602',
@@ -289,11 +289,16 @@ function optional(note: string | null): string[] {
   return note === null ? [] : [note];
 }
 
-/** More nodes to share the calls. A lower rate is no fix: the load is what the system is meant to carry. */
-function mendsOf(checked: SystemUnderCheck, call: CallLoad | undefined, mends: (tried: System) => boolean): readonly Fix[] {
+/** More nodes in the overloaded group, to share the calls. A lower rate is no fix: the load is what the system is meant to carry. */
+function mendsOf(
+  checked: SystemUnderCheck,
+  call: CallLoad | undefined,
+  overloaded: number,
+  mends: (tried: System) => boolean,
+): readonly Fix[] {
   if (call === undefined) return [];
   const directions = checked.system.groups
-    .filter(({ first, size }) => call.call.targets.some((target) => target >= first && target < first + size))
+    .filter(({ first, size }) => overloaded >= first && overloaded < first + size)
     .map((group) => ({ candidates: [...sizeMends(group)].filter(({ cost }) => [1, 2, 4, 8, 16].includes(cost)), monotone: true }));
   return checked.trials.find(directions, mends);
 }

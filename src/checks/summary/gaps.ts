@@ -73,7 +73,12 @@ function missingRequirements(system: System, deployment: Deployment, runs: boole
   const uncovered = [...new Set(budgets.map(({ kind }) => kind))].filter(
     (kind) => !requirementsCover(protocols, kind) && !(runs && runsCover(system, kind)),
   );
+  // Quorum requirements count such a member as down, but it keeps sending: in Raft without pre-vote, it starts elections forever.
+  const hasDeafMembers = budgets.some((budget) => budget.kind === 'omission' && budget.side === 'receive');
   return [
+    ...(hasDeafMembers && !(runs && runsCover(system, 'omission'))
+      ? [`whether a member that sends but can't receive disrupts ${name}; add a scenario with \`omit(…, side: receive)\``]
+      : []),
     ...(lacksSafetyRequirement(protocols) ? [`whether ${name} stays safe, because it has no \`requires safety\` line`] : []),
     ...(uncovered.length === 0
       ? []
