@@ -49,6 +49,7 @@ function outputsOf(command: string, { report = [], export: exports = [], trace, 
 function lossOf(path: string, isInput: boolean): string | null {
   if (isInput) return 'input';
   if (basename(path) === 'dsys.json') return 'settings in';
+  if (path.endsWith('.search')) return 'saved exploration';
   return campaignHeaderOf(path) ? 'campaign' : null;
 }
 

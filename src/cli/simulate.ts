@@ -177,7 +177,8 @@ export async function searchOrders(
   for (const schedule of searchSchedules) {
     const runs = search ?? searchRunsDefault;
     if (runs === 0 || terminal.signal.aborted) break;
-    const report = await simulate(terminal, pool, code, name, { ...options, runs, schedule, safetyOnly: true });
+    // A campaign holds the outcomes of the scenario's own schedule, which must not stand in for these runs.
+    const report = await simulate(terminal, pool, code, name, { ...options, campaign: undefined, runs, schedule, safetyOnly: true });
     if (report.results.some(foundBreak)) return { runs: done, found: { report, schedule } };
     done += report.results.reduce((sum, result) => sum + result.seeds.count, 0);
   }

@@ -231,6 +231,10 @@ system S {
   faults F { omission 1 of server with (side: ${side}) }
   run Raft on server
 }`;
-  expect(said(text('receive'), 'not-checked')).toContain("sends but can't receive disrupts `Raft`");
-  expect(said(text('send'), 'not-checked')).not.toContain('disrupts');
+  const summary = (side: string) => {
+    workspace.setText(uri, text(side));
+    return JSON.stringify(summaryOf(checkFile(workspace, uri), { scenarios: 'run' }));
+  };
+  expect(summary('receive')).toContain("sends but can't receive disrupts `Raft`");
+  expect(summary('send')).not.toContain('disrupts');
 });

@@ -49,7 +49,10 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   const report = await simulate(terminal, pool, code, header.scenario, request);
   pool.close();
   const isIncomplete = isStale && report.stopped === 'no' && report.results.every(({ passed }) => passed);
-  const results = report.results.map((result) => (isIncomplete ? asStale(result) : result));
+  const results = report.results.map((result) => {
+    if (isIncomplete) return { ...asStale(result), stopped: 'limit' as const };
+    return isCurrent === false && result.passed ? asStale(result) : result;
+  });
   for (const result of results) output.scenario({ result, repeat: repeatCommand(path, result, settings, schedule) });
   const varied = varySeries(report.results);
   if (varied) output.vary(varied);
@@ -65,7 +68,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
 
 function asStale(result: ScenarioResult): ScenarioResult {
   const notChecked = "the stored seeds may not have run today's code";
-  return { ...result, stopped: 'limit', verdicts: result.verdicts.map((verdict) => ({ ...verdict, notChecked })) };
+  return { ...result, verdicts: result.verdicts.map((verdict) => ({ ...verdict, notChecked })) };
 }
 
 /** The result of an earlier merge may be replaced, but not the seeds of another scenario or of other values of `--set`. */
