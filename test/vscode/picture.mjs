@@ -1,4 +1,5 @@
 // Makes the pictures of the README and of the walkthrough, from the real editor: `node test/vscode/picture.mjs [readme|walkthrough]`.
+// The extension ships those of the walkthrough, so shrink them afterwards: `pngquant --force --strip --nofs --ext .png walkthrough/*.png`.
 
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
