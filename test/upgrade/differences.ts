@@ -211,4 +211,10 @@ export const differences: readonly Difference[] = [
       'test/library/transaction/bridge.dsys': ['LostDisk DS3004'],
     },
   },
+  {
+    release: '5fc7739b',
+    cause: 'corrected result',
+    reason: 'The clock stopped once `timeouts` were used up, so the proof missed later runs. The whole duration has too many states.',
+    files: { 'test/library/membership/leader_lease.dsys': ['Small.EveryRun'] },
+  },
 ];
