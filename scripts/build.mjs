@@ -6,6 +6,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { grammarJson } from './compile-grammar.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { digestOf } from './digest.mjs';
 
@@ -58,6 +59,12 @@ const lighterMcp = {
   },
 };
 
+/** The yaml package offers Node only CommonJS. Its ES modules are the same code, and esbuild can leave out their unused parts. */
+const lighterYaml = {
+  name: 'lighter-yaml',
+  setup: ({ onResolve }) => onResolve({ filter: /^yaml$/ }, () => ({ path: join(root, 'node_modules/yaml/browser/index.js') })),
+};
+
 const isInBrowser = "typeof importScripts === 'function'";
 
 /** Bundles both implementations of each entry in `imports` of package.json, and evaluates the one for the platform at hand. */
@@ -76,12 +83,12 @@ const bothPlatforms = {
   },
 };
 
-/** Renames local variables again. Rolldown's names repeat more than esbuild's, which makes the compressed bundle 5% smaller. */
-async function renamed(script) {
+/** Minifies the bundle again. Rolldown's names repeat more than esbuild's, which makes the compressed bundle 5% smaller. */
+async function minifiedAgain(script) {
   // npm leaves out Rolldown's native code on a Node older than 20.19.
   const rolldown = common.minify ? await import('rolldown/utils').catch(() => null) : null;
   if (rolldown === null) return script;
-  const { code, errors } = rolldown.minifySync('bundle.cjs', script, { compress: false });
+  const { code, errors } = rolldown.minifySync('bundle.cjs', script, { compress: { target: 'es2022' } });
   if (errors.length > 0) throw new Error(errors[0].message);
   return code;
 }
@@ -105,10 +112,10 @@ async function buildShared() {
     define: { 'import.meta.url': 'moduleUrl' },
     // Users install them when they need them.
     external: ['bullmq', 'ioredis'],
-    plugins: [lighterCommander, lighterMcp, bothPlatforms],
+    plugins: [lighterCommander, lighterMcp, lighterYaml, bothPlatforms],
   });
   // One character beyond ASCII makes V8 store the whole script with two bytes each. esbuild leaves them in regular expressions.
-  const script = (await renamed(outputFiles[0].text)).replace(
+  const script = (await minifiedAgain(outputFiles[0].text)).replace(
     /[\u0080-\uffff]/g,
     (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
@@ -158,6 +165,22 @@ async function buildForLangium(bundle) {
     name: 'shared-checker',
     setup: ({ onResolve }) => onResolve({ filter: /^\.\/checker\.ts$/ }, () => ({ path: './checker.cjs', external: true })),
   };
+  // The grammar's JSON is most of this module. In a file of its own, the npm package can compress it better.
+  const packedGrammar = {
+    name: 'packed-grammar',
+    setup: ({ onLoad }) =>
+      onLoad({ filter: /generated.grammar\.ts$/ }, ({ path }) => {
+        writeFileSync(join(folder, 'grammar.json'), grammarJson(readFileSync(path, 'utf8')));
+        return {
+          contents: `import { fileURLToPath } from 'node:url';
+            import { loadGrammarFromJson } from 'langium';
+            import { readPacked } from '../node-packed.ts';
+            let grammar;
+            const file = fileURLToPath(new URL('grammar.json', import.meta.url));
+            export const DsysGrammar = () => (grammar ??= loadGrammarFromJson(readPacked(file).toString()));`,
+        };
+      }),
+  };
   await build({
     ...common,
     entryPoints: ['src/langium/index.ts'],
@@ -165,7 +188,7 @@ async function buildForLangium(bundle) {
     platform: 'node',
     format: 'esm',
     external: ['langium'],
-    plugins: [sharedChecker],
+    plugins: [sharedChecker, packedGrammar],
   });
 }
 

@@ -1,10 +1,14 @@
 // Turns the generated grammar (JSON of Langium's grammar language) into the compact rules that src/language/syntax reads.
 
 /** @param {string} grammarModule text of src/language/generated/grammar.ts */
-export function compileGrammar(grammarModule) {
+export function grammarJson(grammarModule) {
   const start = grammarModule.indexOf("loadGrammarFromJson('", grammarModule.indexOf('=>')) + 'loadGrammarFromJson('.length;
   const literal = grammarModule.slice(start, grammarModule.lastIndexOf("'") + 1);
-  const grammar = JSON.parse(new Function(`return ${literal}`)());
+  return new Function(`return ${literal}`)();
+}
+
+export function compileGrammar(grammarModule) {
+  const grammar = JSON.parse(grammarJson(grammarModule));
   const isTerminal = (rule) => rule.$type === 'TerminalRule';
   const ruleOf = (call) => grammar.rules[Number(/@(\d+)$/.exec(call.rule.$ref)[1])];
   const keywords = new Set();

@@ -14,5 +14,6 @@ run('run', '--silent', 'build');
 // The package has only compressed copies of its largest files, which `src/language/node-packed.ts` unpacks.
 const bundle = `dist/shared/${readdirSync('dist/shared').find((name) => /^dsys-\w+\.js$/.test(name))}`;
 // The bundle takes seconds, and its name changes with its content.
-const files = [...(existsSync(`${bundle}.br`) ? [] : [bundle]), 'dist/report/report.js', 'dist/checks.md'];
+const others = ['dist/report/report.js', 'dist/report/report.css', 'dist/checks.md', 'dist/langium/grammar.json'];
+const files = [...(existsSync(`${bundle}.br`) ? [] : [bundle]), ...others];
 for (const file of files) writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file)));
