@@ -14,6 +14,9 @@ run('run', '--silent', 'build');
 // The package has only compressed copies of its largest files, which `src/language/node-packed.ts` unpacks.
 const bundle = `dist/shared/${readdirSync('dist/shared').find((name) => /^dsys-\w+\.js$/.test(name))}`;
 // The bundle takes seconds, and its name changes with its content.
-const others = ['dist/report/report.js', 'dist/report/report.css', 'dist/checks.md', 'dist/langium/grammar.json'];
+const { library } = JSON.parse(readFileSync('dist/web/texts.json', 'utf8'));
+const products = Object.entries(library).filter(([path]) => path.startsWith('products/'));
+writeFileSync('dist/products.json', JSON.stringify(Object.fromEntries(products)));
+const others = ['dist/report/report.js', 'dist/report/report.css', 'dist/checks.md', 'dist/langium/grammar.json', 'dist/products.json'];
 const files = [...(existsSync(`${bundle}.br`) ? [] : [bundle]), ...others];
 for (const file of files) writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file)));

@@ -1,5 +1,5 @@
 /** The npm package, as people install it: from a file, and from a git repository that was never built. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -36,6 +36,15 @@ function installed(source: string, isGlobal = false): string {
   const page = readFileSync(join(root, 'docs/checks/DS3004.md'), 'utf8');
   expect(dsys('explain', 'DS3004')).toBe(page);
   expect(dsys('explain')).toContain(/^# (DS3004): (.*)$/m.exec(page)?.slice(1).join('  '));
+  // It has the products in one file too, and the language server unpacks them for editors.
+  writeFileSync(
+    join(empty, 'etcd.dsys'),
+    'import Etcd from "dsys/products"\nsystem S { node n[3]  faults F { crash 1 of n }  run Etcd on n }',
+  );
+  expect(dsys('analyze', 'etcd.dsys')).toContain('Etcd');
+  spawnSync(join(empty, command), ['lsp', '--stdio'], { input: '' });
+  const etcd = 'library/products/etcd.dsys';
+  expect(readFileSync(join(empty, packages, 'dsys', etcd), 'utf8')).toBe(readFileSync(join(root, etcd), 'utf8'));
   return dsys('test', 'main.dsys');
 }
 

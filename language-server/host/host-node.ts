@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { createConnection, ProposedFeatures } from 'vscode-languageserver/node';
 import { isSpecification } from '../../src/language/library.ts';
-import { nodeLibrary, packageFolder } from '../../src/language/node-library.ts';
+import { nodeLibrary, packageFolder, unpackedLibrary } from '../../src/language/node-library.ts';
 import { nodePages } from '../../src/language/node-pages.ts';
 import { filesBelow } from '../../src/project/find-files.ts';
 import { canonicalUri, readSourceFile } from '../../src/project/read-file.ts';
@@ -16,7 +16,7 @@ const root = packageFolder(import.meta.url);
 export const host: Host = {
   connect: (options) => createConnection(ProposedFeatures.all, options),
   library: nodeLibrary(import.meta.url),
-  libraryFolder: root && pathToFileURL(join(root, 'library')).href,
+  libraryFolder: root && pathToFileURL(unpackedLibrary(root)).href,
   pages: nodePages(import.meta.url),
   version: root ? String((JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version?: unknown }).version ?? '') : '',
   simulation: new URL('../worker/worker.cjs', import.meta.url),

@@ -1,9 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BundledTexts } from '../base/bundled-texts.ts';
 import { bundledLibrary } from './bundled.ts';
 import type { Library } from './library.ts';
+import { readPacked } from './node-packed.ts';
 
 /**
  * Reads the library from the package's `library` folder, which is found by searching upwards from the running bundle or
@@ -17,17 +19,61 @@ export function nodeLibrary(from: string): Library {
   if (texts) return bundledLibrary(texts);
   let paths: readonly string[] | undefined;
   const known = new Map<string, string | undefined>();
+  let products: ReadonlyMap<string, string> | undefined;
+  const packed = (): ReadonlyMap<string, string> => {
+    products ??= packedProducts(root);
+    return products;
+  };
+  const read = (path: string): string | undefined =>
+    (path.startsWith('products/') ? packed().get(path) : undefined) ??
+    (folder && /^[\w-]+(\/[\w-]+)*$/.test(path) ? readIfThere(join(folder, `${path}.dsys`)) : undefined);
   return {
     list: () => {
-      paths ??= folder ? listFiles(folder, folder).sort() : [];
+      paths ??= folder ? [...new Set([...listFiles(folder, folder), ...packed().keys()])].sort() : [];
       return paths;
     },
     read: (path) => {
-      if (!known.has(path))
-        known.set(path, folder && /^[\w-]+(\/[\w-]+)*$/.test(path) ? readIfThere(join(folder, `${path}.dsys`)) : undefined);
+      if (!known.has(path)) known.set(path, read(path));
       return known.get(path);
     },
   };
+}
+
+/** The products by their library paths, in the npm package, which ships them as one compressed file. Empty elsewhere. */
+function packedProducts(root: string | undefined): ReadonlyMap<string, string> {
+  // A checkout that was packed has that file too, but its sources may have changed since.
+  if (!root || existsSync(join(root, 'src')) || !existsSync(join(root, 'dist/products.json.br'))) return new Map();
+  return new Map(Object.entries(JSON.parse(readPacked(join(root, 'dist/products.json')).toString()) as Record<string, string>));
+}
+
+/**
+ * Returns a folder that has the whole library as files, for editors to open. It unpacks the products of the npm package, into
+ * a temporary copy of the library if the package is read-only.
+ */
+export function unpackedLibrary(root: string): string {
+  const folder = join(root, 'library');
+  const missing = [...packedProducts(root)].filter(([path]) => !existsSync(join(folder, `${path}.dsys`)));
+  const unpackInto = (target: string): string => {
+    for (const [path, text] of missing) {
+      mkdirSync(join(target, dirname(path)), { recursive: true });
+      writeFileSync(join(target, `${path}.dsys`), text);
+    }
+    return target;
+  };
+  try {
+    return unpackInto(folder);
+  } catch {
+    // The package is read-only.
+  }
+  try {
+    const copy = mkdtempSync(join(tmpdir(), 'dsys-library-'));
+    process.once('exit', () => rmSync(copy, { recursive: true, force: true }));
+    cpSync(folder, copy, { recursive: true });
+    return unpackInto(copy);
+  } catch {
+    // Checks don't need the files, so an editor that can't write anywhere only loses "Go to Definition" for products.
+    return folder;
+  }
 }
 
 /** Finds the package's root folder above a bundle or source file. Returns undefined outside the package. */
