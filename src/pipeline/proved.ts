@@ -1,4 +1,6 @@
 import recorded from '../../proofs/record.json' with { type: 'json' };
+import { areLinked } from '../facts/links.ts';
+import { NodeSubset } from '../facts/node-subset.ts';
 import type { Workspace } from '../language/workspace.ts';
 import type { FaultModel } from '../model/system.ts';
 import { protocolHash, type RecordedProof } from '../prover/record.ts';
@@ -27,13 +29,13 @@ export function provedOf(
   const original = proof && workspace.check(proof.uri).protocols.find(({ name }) => name === proof.protocol);
   if (!system || !deployment || !proof || !original || protocolHash(original) !== proof.protocolHash) return null;
   const count = original.requirements.filter(({ kind }) => kind === 'safety').length;
+  const isDirect = areLinked(system.network, NodeSubset.of(deployment.members));
   const covered = cards.filter(({ deployment: at, requirements, faultModel }) => {
     // A product's own requirements come first.
     const verdicts = requirements.filter(({ kind }) => kind === 'safety').slice(-count);
     const model = system.faultModels.find(({ name }) => name === faultModel);
-    return (
-      at === index && proof.requirements.every((each) => verdicts[each]?.holds === true) && coversFaults(proof, model, deployment.members)
-    );
+    const meetsPremises = at === index && proof.requirements.every((each) => verdicts[each]?.holds === true);
+    return meetsPremises && coversFaults(proof, model, deployment.members, isDirect);
   });
   if (covered.length === 0) return null;
   const unproved = original.invariants.map(({ name }) => name).filter((name) => !proof.invariants.includes(name));
@@ -41,10 +43,11 @@ export function provedOf(
 }
 
 /** The requirements already limit lost disks and Byzantine members. These are the faults of which they say nothing. */
-function coversFaults({ faults }: RecordedProof, model: FaultModel | undefined, members: readonly number[]): boolean {
+function coversFaults({ faults }: RecordedProof, model: FaultModel | undefined, members: readonly number[], isDirect: boolean): boolean {
   return (model?.budgets ?? []).every((budget) => {
-    // A Byzantine node that isn't a member may relay the members' messages.
-    if (budget.kind === 'byzantine') return faults.byzantine && !budget.recovers && budget.nodes.every((node) => members.includes(node));
+    // A Byzantine node can alter the messages that it relays, but a proof assumes that an honest member's messages arrive as sent.
+    if (budget.kind === 'byzantine')
+      return faults.byzantine && isDirect && !budget.recovers && budget.nodes.every((node) => members.includes(node));
     return faults.unsyncedWrites || !('loses' in budget) || budget.loses !== 'unsynced';
   });
 }

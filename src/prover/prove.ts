@@ -165,6 +165,7 @@ function gapsOf({ protocol, claims }: LemmasCode, faults: CoveredFaults): string
   return [
     ...(others.length > 0 ? [`the invariant${others.length > 1 ? 's' : ''} ${listed(others)}`] : []),
     faults.byzantine ? 'Byzantine members that become honest again' : 'Byzantine members',
+    'Byzantine nodes that alter the messages that they relay',
     ...(faults.lostDisks ? [] : ['lost disks']),
     ...(faults.unsyncedWrites ? [] : ['crashes that lose the writes since the last `sync`']),
     'liveness, the answers that clients get, and `assert`s and run-time errors in handlers',

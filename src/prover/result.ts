@@ -82,6 +82,6 @@ export function faultWords({ byzantine, lostDisks }: CoveredFaults): string[] {
     'partitions, and lost, repeated, delayed and reordered messages',
     'any timing and clock error',
     ...(lostDisks ? ['lost disks'] : []),
-    ...(byzantine ? ['a fixed set of Byzantine members, as far as the requirements allow'] : []),
+    ...(byzantine ? ['as many Byzantine members as the premises allow'] : []),
   ];
 }

@@ -129,7 +129,10 @@ export class TransitionSystem {
     const formula = this.translator.condition(claim.condition, frame);
     const lost = approximations.slice(known).find(({ isFixed }) => !isFixed);
     if (lost && !this.values.nodes)
-      throw new Untranslatable(`this part of ${claim.kind} \`${claim.name}\` can't be translated to logic`, lost.span);
+      throw new Untranslatable(
+        `this part of ${claim.kind} \`${claim.name}\` can't be translated to logic. Use comparisons, \`forall\`, \`exists\` and declared quorums in place of sizes, sums and quorum expressions`,
+        lost.span,
+      );
     return { formula: and(formula, ...(frame.checks ?? [])), reads };
   }
 

@@ -20,11 +20,12 @@ const row = (label: string, lines: readonly string[]): ProofRow[] => (lines.leng
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ');
 const all = (names: readonly string[]): string => listed(names, names.length);
 
-export function proofHeadline({ verdict, protocol, invariants, lemmas }: ProofResult): string {
+export function proofHeadline({ verdict, protocol, invariants, lemmas, assumptions }: ProofResult): string {
   const claims = invariants.length > 0 ? invariants : lemmas;
   if (claims.length === 0) return `nothing is proved of ${protocol}`;
   const subject = `${invariants.length > 0 ? '' : `the lemma${claims.length > 1 ? 's' : ''} `}${all(claims)} of ${protocol} ${claims.length > 1 ? 'are' : 'is'}`;
-  return `${subject} ${verdict === 'proved' ? 'proved for every size' : 'not proved'}`;
+  if (verdict !== 'proved') return `${subject} not proved`;
+  return `${subject} proved ${assumptions.length > 0 ? `if ${assumptions.map((text) => `\`${oneLine(text)}\``).join(' and ')}` : 'for every size'}`;
 }
 
 /** What a successful proof rests on, and what it leaves out. */
@@ -87,7 +88,7 @@ export function failureRows(failure: Failure, places: SourceLocator): ProofRow[]
 function helpFor({ step }: Failure, { nodes, action, approximated }: Counterexample, claim: string): string {
   if (step === null) return 'Its premises hold in this state. Name more lemmas after `from`, or add one that rules this state out.';
   if (action === null)
-    return `Every run starts in this state, so ${claim} is false as it stands${approximated.length > 0 ? ', unless approximated code rules it out' : ''}.`;
+    return `Every run starts in this state, in which ${claim} is false or has an error, such as a missing key${approximated.length > 0 ? ', unless approximated code rules it out' : ''}.`;
   return [
     `If a run can reach this state, ${claim} is false. Otherwise, add a lemma that rules the state out.`,
     ...(nodes.some(({ traits }) => traits.includes('Byzantine'))

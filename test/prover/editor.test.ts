@@ -17,7 +17,7 @@ describe('a deployment is proved for every size', () => {
   function under(text: string, replaced = {}) {
     const workspace = workspaceOf(text, replaced);
     const [checked] = checkFile(workspace, uri).systems;
-    expect(checked?.system).toBeTruthy();
+    expect(checked?.system?.deployments).toHaveLength(1);
     return provedOf(workspace, checked as CheckedSystem, 0)?.under ?? [];
   }
 
@@ -39,6 +39,18 @@ describe('a deployment is proved for every size', () => {
       system S { node r[3]  faults F { crash 1 of r with (recovers: true${loses}) }  run ElasticsearchShard on master: r, data: r }`;
     expect(under(shard(''))).toEqual(['F']);
     expect(under(shard(', loses: unsynced'))).toEqual([]);
+  });
+
+  it('but not if a Byzantine member relays the messages of others', () => {
+    const vote = (links: string, faults: string) => `import MajorityVote from "dsys/consensus/majority_vote"
+      system S { node r[4]  node c  ${links}  faults F { ${faults} }  run MajorityVote on r }`;
+    const ring = 'link ring(r)  link c -- r';
+    expect(under(vote('', 'byzantine 1 of r'))).toEqual(['F']);
+    expect(under(vote(ring, 'crash 1 of r'))).toEqual(['F']);
+    expect(under(vote(ring, 'byzantine 1 of r'))).toEqual([]);
+    const caveats = (links: string) => JSON.stringify(checkFile(workspaceOf(vote(links, 'byzantine 1 of r')), uri).systems[0]?.caveats);
+    expect(caveats(ring)).toContain('alters the unsigned messages that it relays');
+    expect(caveats('')).not.toContain('relays');
   });
 
   it("as a product, whatever the product's own requirements say", () => {

@@ -151,7 +151,7 @@ test('a row that stops keeps its unsafe outcome for the summary', () => {
 system Ledger {
   timing partially_synchronous(delay: 10ms)
   node v[4]
-  faults Liar { byzantine 1 of v }
+  faults OneByzantine { byzantine 1 of v }
   run Pbft as chain on v
   service Pay { needs chain }
 }`;

@@ -3,7 +3,7 @@ import { BoundedMemo } from '../../base/memo.ts';
 import { listed } from '../../base/units.ts';
 import { OutOfWork } from '../../base/work.ts';
 import { graphOfFacts } from '../../facts/network-facts.ts';
-import type { FaultModel, System } from '../../model/system.ts';
+import type { Deployment, FaultModel, System } from '../../model/system.ts';
 import { nodeNames } from '../../model/text/node-names.ts';
 import { findSeparation, type Separation } from '../../theory/graphs/separation.ts';
 import { faultsOf } from '../../theory/graphs/worst-diameter.ts';
@@ -24,12 +24,14 @@ import { networkNamesOf, type RoutedDeployment, routedDeployments } from './rout
 export function byzantineRelays(checked: SystemUnderCheck): Finding[] {
   const { system, code, trials } = checked;
   const reported = new Set<number>();
+  const altered = new Set<Deployment>();
   const findings: Finding[] = [];
   for (const routed of routedDeployments(system, checked, concerns)) {
     const { deployment } = routed;
     if (reported.has(deployment.index) || !isRelayed(routed)) continue;
     try {
       const cut = byzantineCut(routed);
+      if (cut === null && mayAlterMessages(routed) && !hasTooManyByzantine(routed)) altered.add(deployment);
       if (cut === null || hasTooManyByzantine(routed)) continue;
       reported.add(deployment.index);
       const fixes = trials.find(linkDirections(code, system, deployment.members, cut.sides, routed.model), (tried) =>
@@ -43,7 +45,22 @@ export function byzantineRelays(checked: SystemUnderCheck): Finding[] {
       checked.notChecked(`whether Byzantine relays can deceive ${deploymentName(system, deployment)}: ${error.reason}`, deployment);
     }
   }
+  for (const deployment of altered) {
+    if (reported.has(deployment.index)) continue;
+    checked.notChecked(
+      `whether ${deploymentName(system, deployment)} stays safe if a Byzantine node alters the unsigned messages that it relays; link all members directly, or test it with \`byzantine(…, corrupt)\``,
+      deployment,
+    );
+  }
   return findings;
+}
+
+/** Enough disjoint paths make safety possible, but each message takes only one, so a protocol that doesn't compare paths is still deceived. */
+function mayAlterMessages({ protocol, model, facts }: RoutedDeployment): boolean {
+  const { out } = graphOfFacts(facts);
+  const claimsSafety = protocol.invariants.length > 0 || protocol.requirements.some(({ kind }) => kind === 'safety');
+  const canRelay = model.budgets.some((budget) => budget.kind === 'byzantine' && budget.nodes.some((node) => (out[node]?.length ?? 0) > 0));
+  return claimsSafety && canRelay && !usesSignatures(protocol);
 }
 
 /** Whether some node can be Byzantine and the protocol has no requirement on connectivity that covers this. */
