@@ -11,7 +11,22 @@ import { serve } from './serve.mjs';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const linkTo = (text) => `playground/#code=${deflateSync(JSON.stringify([['main.dsys', text]])).toString('base64url')}`;
-const shop = readFileSync(here('../../walkthrough/shop.dsys'), 'utf8');
+const shop = `import Raft from "dsys/consensus/raft"
+
+system Shop {
+  node replica[3]
+  node client
+  timing partially_synchronous(delay: 20ms)
+  faults Update { crash 2 of replica }
+  run Raft on replica
+
+  scenario TwoCrash under Update (duration: 20s, seeds: 10) {
+    at 5s crash([replica[0], replica[1]])
+    at 10s call Submit(command: "order") from client to any(replica) with (timeout: 1s, retries: 9)
+    expect count(Committed) >= 1
+  }
+}
+`;
 
 test('every example of a finding has a "Try it" link', () => {
   for (const name of readdirSync(here('../../docs/checks')).filter((each) => each.startsWith('DS'))) {

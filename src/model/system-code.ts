@@ -18,6 +18,8 @@ import type { Type } from './types.ts';
 export interface SystemCode extends Declared {
   readonly uri: string;
   readonly documentation: string;
+  /** Set if a `lemmas` block applies to one of its protocols. */
+  readonly hasLemmas?: true;
   readonly seed: Expression | null;
   /** The file's constants, followed by the system's. Each may refer to earlier ones. */
   readonly constants: readonly ConstantCode[];

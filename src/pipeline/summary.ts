@@ -108,6 +108,7 @@ export function notCheckedIn(checked: CheckedSystem, scenarios: SummaryOptions['
       text: `the unused nodes of ${listed(idleGroups.map(({ name }) => name))}, on which nothing runs`,
       span: nameSpan,
     })),
+    ...(scenarios !== 'apart' && code.hasLemmas ? [{ text: 'the proofs, which `dsys prove` checks', span: code.nameSpan }] : []),
     ...(scenarios === 'apart' ? [] : notRun(checked, scenarios === 'run')).map((text) => ({ text, span: code.nameSpan })),
   ];
 }

@@ -63,3 +63,7 @@ test('the names that handlers can read, and the words of timers, loops and calle
   expect(plainScopeOf('set beat', 'set')).toBe('keyword.control.set.dsys');
   expect(plainScopeOf('var kept: Data', 'Data')).toBe('support.type.dsys');
 });
+
+test('every zone of a list', () => {
+  expect(scopeOf('zone a, b, c  node x', 'a, b, c')).toBe('entity.name.namespace.zone.dsys');
+});

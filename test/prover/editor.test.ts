@@ -6,6 +6,7 @@ import { libraryUri } from '../../src/language/library.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { provedOf } from '../../src/pipeline/proved.ts';
+import { summaryOf } from '../../src/pipeline/summary.ts';
 import { LspClient } from '../support/lsp-client.ts';
 import { isFullSuite } from '../support/tries.ts';
 import { election, electionLemmas, uri, workspaceOf } from './support.ts';
@@ -72,6 +73,13 @@ describe('a deployment is proved for every size', () => {
     expect(changed(text.replace('m.ballot < promised', 'm.ballot > promised'))).toEqual([]);
     expect(under(paxos('Paxos').replace(/.*\n/, () => text))).toEqual([]);
   });
+});
+
+it('check and test say that they leave proofs to `dsys prove`', () => {
+  const gaps = (text: string) =>
+    summaryOf(checkFile(workspaceOf(text), uri), { scenarios: 'run' }).filter(({ text }) => text.includes('dsys prove'));
+  expect(gaps(`${paxos('Paxos')}\nlemmas L for Paxos { proof Agreement }`)).toMatchObject([{ kind: 'not-checked' }]);
+  expect(gaps(paxos('Paxos'))).toEqual([]);
 });
 
 describe('the language server', () => {

@@ -51,47 +51,43 @@ async function readme() {
   await page.screenshot({ path: path.join(images, 'system.png') });
 }
 
-/** One for each step, with the text that the step types. */
+/** One picture for each step. */
 async function walkthrough() {
   const folder = path.join(root, 'walkthrough');
   const shop = await readFile(path.join(folder, 'shop.dsys'), 'utf8');
   await writeFile(path.join(workspace, 'shop.dsys'), shop);
-  // With the fix that the second step offers.
-  await writeFile(path.join(workspace, 'run.dsys'), shop.replace('replica[3]', 'replica[5]'));
-  const zones =
-    '  zone eu { zone eu1  zone eu2 }\n  zone us\n  node replica[5] in [eu1, eu1, eu2, us, us]\n  faults ZoneLoss { outage 1 of [eu1, eu2, us] }\n  run Etcd on replica\n';
-  await writeFile(path.join(workspace, 'topology.dsys'), `import Etcd from "dsys/products"\n\nsystem Shop {\n${zones}}\n`);
+  await writeFile(path.join(workspace, 'fixed.dsys'), shop.replace('[a, a, b]', '[a, c, b]'));
 
-  const { page, workbench } = await open({ width: 960, height: 600 }, folder);
+  // The walkthrough shows a picture in half of the window, so its text is only readable if the picture is small.
+  const { page, workbench } = await open({ width: 760, height: 560 }, folder);
   await workbench.openFile('shop.dsys');
   await page.keyboard.press('Control+B');
+  await workbench.command('View: Toggle Minimap');
   await page.locator('.squiggly-error').first().waitFor();
   await page
-    .locator('.view-line span', { hasText: /^Raft$/ })
-    .last()
+    .locator('.view-line span', { hasText: /^Checkout$/ })
+    .first()
     .hover();
-  await page.locator('.monaco-hover:not(.hidden)', { hasText: 'Quick Fix' }).waitFor();
+  await page.locator('.monaco-hover:not(.hidden)', { hasText: 'Quick Fix', hasNotText: /Loading|Checking for/ }).waitFor();
   // It fades in.
   await page.waitForTimeout(700);
   await workbench.screenshot('check');
   await page.keyboard.press('Escape');
   await workbench.command('dsys: Fix Problem…');
-  await page.locator('.action-widget', { hasText: 'Raise' }).waitFor();
+  await page.locator('.action-widget', { hasText: 'Move' }).waitFor();
   await workbench.screenshot('fix');
   await page.keyboard.press('Escape');
 
+  await workbench.command('dsys: Show Topology');
+  await (await workbench.webview()).locator('.what-if').waitFor();
+  await workbench.command('View: Close Other Editors in Group');
+  await workbench.screenshot('topology');
+
   await workbench.command('View: Close All Editors');
-  await workbench.openFile('run.dsys');
+  await workbench.openFile('fixed.dsys');
   await page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();
-  const panel = await workbench.webview();
-  await panel.locator('.badge').waitFor();
+  await (await workbench.webview()).locator('.badge').waitFor();
   await page.locator('.notification-toast').waitFor({ state: 'detached' });
   await workbench.command('View: Close Other Editors in Group');
   await workbench.screenshot('run');
-
-  await workbench.command('View: Close All Editors');
-  await workbench.openFile('topology.dsys');
-  await workbench.command('dsys: Show Topology');
-  await (await workbench.webview()).locator('.what-if').waitFor();
-  await workbench.screenshot('topology');
 }

@@ -226,7 +226,7 @@ class FileElaboration {
       }
       return applyLemmas(code, first.code);
     });
-    return { ...system, protocols };
+    return protocols.every((code, at) => code === system.protocols[at]) ? system : { ...system, protocols, hasLemmas: true };
   }
 
   /** The protocol that a `uses` names. */

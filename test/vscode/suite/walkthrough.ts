@@ -8,12 +8,12 @@ test('the walkthrough: a system with one mistake, whose fix makes its scenario p
   const uri = await vscode.commands.executeCommand<vscode.Uri>('dsys.openExample', 'shop');
   assert.equal(uri.toString(), 'untitled:shop.dsys');
   const [mistake, ...others] = await diagnosticsWhen(uri, (all) => all.length > 0);
-  assert.deepEqual([mistake && codeOf(mistake), others], ['DS3004', []]);
+  assert.deepEqual([mistake && codeOf(mistake), others], ['DS3901', []]);
   const run = () => vscode.commands.executeCommand<RunView>('dsys.run', uri);
   assert.equal((await run()).passed, false);
 
   const actions = await vscode.commands.executeCommand<vscode.CodeAction[]>('vscode.executeCodeActionProvider', uri, mistake?.range);
-  const fix = actions.find(({ title }) => title === 'Raise `replica` from 3 to 5 nodes');
+  const fix = actions.find(({ title }) => title === 'Move `etcd[1]` from `a` to `c`');
   assert.ok(fix?.edit, actions.map(({ title }) => title).join('; '));
   await vscode.workspace.applyEdit(fix.edit);
   await diagnosticsWhen(uri, (all) => all.length === 0);
