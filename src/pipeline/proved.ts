@@ -1,6 +1,5 @@
 import recorded from '../../proofs/record.json' with { type: 'json' };
-import { areLinked } from '../facts/links.ts';
-import { NodeSubset } from '../facts/node-subset.ts';
+import { hasDirectLinks } from '../checks/network/routed-deployments.ts';
 import type { Workspace } from '../language/workspace.ts';
 import type { FaultModel } from '../model/system.ts';
 import { protocolHash, type RecordedProof } from '../prover/record.ts';
@@ -29,7 +28,7 @@ export function provedOf(
   const original = proof && workspace.check(proof.uri).protocols.find(({ name }) => name === proof.protocol);
   if (!system || !deployment || !proof || !original || protocolHash(original) !== proof.protocolHash) return null;
   const count = original.requirements.filter(({ kind }) => kind === 'safety').length;
-  const isDirect = areLinked(system.network, NodeSubset.of(deployment.members));
+  const isDirect = hasDirectLinks(system, deployment);
   const covered = cards.filter(({ deployment: at, requirements, faultModel }) => {
     // A product's own requirements come first.
     const verdicts = requirements.filter(({ kind }) => kind === 'safety').slice(-count);

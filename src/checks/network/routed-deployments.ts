@@ -30,13 +30,18 @@ export function routedDeployments(
 ): RoutedDeployment[] {
   return system.deployments.flatMap((deployment) => {
     const protocol = system.protocols[deployment.protocol];
-    if (protocol === undefined || !talks(protocol) || areLinked(system.network, NodeSubset.of(deployment.members))) return [];
+    if (protocol === undefined || !talks(protocol) || hasDirectLinks(system, deployment)) return [];
     return system.faultModels.flatMap((model): RoutedDeployment[] => {
       if (!concerns({ deployment, protocol, model })) return [];
       const facts = new Facts(system, deployment, model, { effort, shouldStop });
       return areConnected(graphOfFacts(facts), deployment.members) ? [{ deployment, protocol, model, facts }] : [];
     });
   });
+}
+
+/** Whether each member has a link to every other, so that no message between them is relayed. */
+export function hasDirectLinks({ network }: System, { members }: Deployment): boolean {
+  return areLinked(network, NodeSubset.of(members));
 }
 
 /** Whether members send messages to each other. Client calls alone don't involve other members. */
