@@ -124,13 +124,22 @@ export class NodeStatus {
 
   /** Local time of a node at `time`, whole ns. */
   localTime(node: number, time: number): number {
-    return Math.floor(time * (this.clockRate[node] as number) + (this.clockOffset[node] as number) + 0.5);
+    return localTime(this.clockRate[node] as number, this.clockOffset[node] as number, time);
   }
 
-  /** The first time at which the node's clock shows at least `local`. Rounding up ensures that no timer fires early. */
   momentOf(node: number, local: number): number {
-    let time = Math.ceil((local - 0.5 - (this.clockOffset[node] as number)) / (this.clockRate[node] as number));
-    while (this.localTime(node, time) < local) time += 1;
-    return time;
+    return trueTime(this.clockRate[node] as number, this.clockOffset[node] as number, local);
   }
+}
+
+/** What a clock with this rate and offset shows at `time`, in whole ns. */
+export function localTime(rate: number, offset: number, time: number): number {
+  return Math.floor(time * rate + offset + 0.5);
+}
+
+/** The first time at which such a clock shows at least `local`. Rounding up ensures that no timer fires early. */
+export function trueTime(rate: number, offset: number, local: number): number {
+  let time = Math.ceil((local - 0.5 - offset) / rate);
+  while (localTime(rate, offset, time) < local) time += 1;
+  return time;
 }

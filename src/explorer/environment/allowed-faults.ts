@@ -30,6 +30,7 @@ export class AllowedFaults {
   private readonly pauseBudgets: readonly NodeBudget[];
   private readonly byzantineCases: readonly (readonly NodeBudget[])[];
   private readonly pauseCases: readonly (readonly NodeBudget[])[];
+  private readonly timingCases: readonly (readonly NodeBudget[])[];
   private readonly slowBudgets: readonly NodeBudget[];
   readonly relays: Relays;
   /** Whether a Byzantine node can drop messages that it should forward. */
@@ -55,6 +56,8 @@ export class AllowedFaults {
     this.pauseBudgets = pauses === 0 ? [] : pauseBudgetsIn(budgets);
     this.byzantineCases = budgetCases(system.zones, this.byzantineBudgets);
     this.pauseCases = budgetCases(system.zones, this.pauseBudgets);
+    const timing = budgets.filter((budget): budget is NodeBudget => duration !== null && budget.kind === 'timing');
+    this.timingCases = timing.some(({ skew }) => skew !== undefined) ? budgetCases(system.zones, timing) : [];
     this.slowBudgets = budgets.filter(
       (budget): budget is NodeBudget => budget.kind === 'timing' && budget.count > 0 && budget.slowdown > 1,
     );
@@ -150,6 +153,18 @@ export class AllowedFaults {
   /** Whether these nodes can all be paused at the same time. */
   mayPause(nodes: readonly number[]): boolean {
     return fitsOneCase(this.pauseCases, nodes);
+  }
+
+  /** Whether the `timing` budgets allow these wrong clocks and pauses at the same time. Offsets are in ns. */
+  allowsTiming(faults: readonly { readonly node: number; readonly offset: number; readonly isPaused: boolean }[]): boolean {
+    return this.timingCases.some((budgets) =>
+      fitsBudgets(
+        budgets,
+        faults,
+        ({ nodes, skew = 0, pause }, { node, offset, isPaused }) =>
+          nodes.includes(node) && Math.abs(offset) <= skew && (!isPaused || pause !== undefined),
+      ),
+    );
   }
 
   /** Whether a node can stop receiving permanently. */

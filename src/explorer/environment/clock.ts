@@ -1,6 +1,7 @@
 import type { Exploration } from '../../model/exploration.ts';
-import type { Timing } from '../../model/system.ts';
+import type { System, Timing } from '../../model/system.ts';
 import type { Interner } from '../states/interner.ts';
+import { NodeClocks } from './node-clocks.ts';
 
 /**
  * The discrete time of an exploration with a `duration`. Times are in ns. Each time that occurs is interned, and its id is called a moment.
@@ -21,13 +22,16 @@ export class Clock {
     private readonly interner: Interner,
     /** Whether handlers read the clock. */
     private readonly isRead: boolean,
+    /** Null if the clocks of all nodes are correct. */
+    readonly nodeClocks: NodeClocks | null,
   ) {}
 
   /** Null without a `duration`. `finer` is a shorter step that is used in addition to the exploration's own. */
-  static of({ duration, step }: Exploration, timing: Timing, interner: Interner, isRead: boolean, finer: number | null): Clock | null {
+  static of(system: System, exploration: Exploration, interner: Interner, isRead: boolean, finer: number | null): Clock | null {
+    const { duration, step } = exploration;
     if (duration === null) return null;
     const own = step ?? Math.ceil(duration / 10);
-    return new Clock(duration, finer ?? own, own, timing, interner, isRead);
+    return new Clock(duration, finer ?? own, own, system.timing, interner, isRead, NodeClocks.of(system, exploration));
   }
 
   timeOf(moment: number): number {

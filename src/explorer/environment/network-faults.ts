@@ -1,3 +1,4 @@
+import { formatDuration } from '../../base/units.ts';
 import { zoneNoun } from '../../model/domains.ts';
 import type { Exploration } from '../../model/exploration.ts';
 import type { Budget, FaultySide, System } from '../../model/system.ts';
@@ -18,6 +19,8 @@ export type FaultEvent =
   /** A node is paused for at most `maxDuration` ns. `wake` ends the pause. */
   | { readonly kind: 'pause'; readonly node: number; readonly maxDuration: number }
   | { readonly kind: 'wake'; readonly node: number }
+  /** A node's clock jumps by `offset` ns. The node's own state records that. */
+  | { readonly kind: 'skew'; readonly node: number; readonly offset: number }
   /** A client's call never reached its node. */
   | { readonly kind: 'lost call'; readonly client: number; readonly node: number; readonly operation: string }
   | { readonly kind: 'outage'; readonly zone: number };
@@ -263,6 +266,8 @@ export function faultEventText(event: FaultEvent, { nodes, zones }: System): str
       return `${names([event.node])} is paused`;
     case 'wake':
       return `${names([event.node])} resumes`;
+    case 'skew':
+      return `the clock of ${names([event.node])} jumps ${event.offset < 0 ? 'back' : 'forward'} by ${formatDuration(Math.abs(event.offset))}`;
     case 'lost call':
       return `${names([event.client])} calls ${event.operation} at ${names([event.node])}, but the call is lost`;
     case 'outage':

@@ -34,7 +34,7 @@ export function unsupportedFeatures(system: System, exploration: Exploration): F
   const budgets = budgetsOf(system, exploration);
   return [
     ...refusedSize(system, exploration),
-    ...budgets.flatMap((budget) => refusedBudget(budget, hasClock)),
+    ...budgets.flatMap((budget) => refusedBudget(budget)),
     ...system.deployments.flatMap((deployment) => refusedProtocol(system, deployment, exploration, budgets)),
     ...adversariesOf(system, exploration).flatMap((adversary) => refusedAdversary(system, adversary, exploration, budgets)),
     ...refusedByzantine(system, exploration, budgets),
@@ -100,17 +100,14 @@ function isChecked(protocol: ProtocolCode, name: string, { duration, liveness }:
   ].some((each) => each.name === name);
 }
 
-function refusedBudget(budget: Budget, hasClock: boolean): Refusal[] {
+function refusedBudget(budget: Budget): Refusal[] {
   if (budget.kind === 'outage' && budget.count > 0 && budget.loses !== undefined) {
     const message = "an `outage` that loses data can't be explored yet";
     const why = 'In an exploration, the nodes of a failed zone keep their disks, so a proof would leave out the data loss.';
     const help = `Explore with \`crash … with (loses: ${budget.loses})\` for the nodes of the zone, or use \`chaos\` in a \`scenario\`.`;
     return [{ span: budget.span, message, why, help }];
   }
-  if (!hasClock || budget.kind !== 'timing' || budget.count === 0 || budget.skew === undefined) return [];
-  const message = "clocks that jump (`skew`) can't be explored together with a `duration`";
-  const why = 'An exploration assumes that clocks are correct.';
-  return [{ span: budget.span, message, why, help: 'Explore under a fault model without `skew`.' }];
+  return [];
 }
 
 /** Liveness is a property of infinite runs, so it can't be combined with a `duration`. */
@@ -156,10 +153,10 @@ function isSigned(type: Type, protocol: ProtocolCode, outer: readonly string[] =
   });
 }
 
-/** Refuses features that affect timing. In an exploration, clocks are perfect, and nodes and links are never busy. */
+/** Refuses features that affect timing. In an exploration, clocks never stop, and nodes and links are never busy. */
 function refusedTimes(system: System, { nameSpan }: Exploration): Refusal[] {
   const members = new Set(membersOf(system));
-  const why = 'An exploration assumes that clocks are correct, and that every message is handled within the delay that `timing` allows.';
+  const why = 'An exploration assumes that clocks keep running, and that every message is handled within the delay that `timing` allows.';
   const help = 'Remove it from the system that you explore, or remove the `duration`.';
   const refused = (span: Span, what: string): Refusal => ({
     span,
@@ -170,7 +167,7 @@ function refusedTimes(system: System, { nameSpan }: Exploration): Refusal[] {
   const runs = system.groups.filter((_, group) => system.nodes.some((node, at) => node.group === group && members.has(at)));
   const narrow = system.network.classes.find(({ bandwidth }) => bandwidth !== null);
   return [
-    ...runs.flatMap(({ attributes, nameSpan: span }) => (attributes.drift ? [refused(span, 'clocks that drift (`drift`)')] : [])),
+    ...runs.flatMap(({ attributes, nameSpan: span }) => ((attributes.drift ?? 0) >= 1 ? [refused(span, 'a `drift` of 100%')] : [])),
     ...runs.flatMap(({ attributes, nameSpan: span }) => (attributes.cpu ? [refused(span, 'how long nodes are busy (`cpu`)')] : [])),
     ...(narrow ? [refused(narrow.span ?? nameSpan, 'how long links are busy (`bandwidth`)')] : []),
   ];

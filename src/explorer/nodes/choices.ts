@@ -14,6 +14,8 @@ export class Choices {
   private readonly digits: number[] = [];
   private readonly sizes: number[] = [];
   private at = 0;
+  /** The number of choices that were made before the handler ran. They are not among its `draws`. */
+  private skipped = 0;
   private tried = 0;
   /** Describes an unsupported draw, or is null. It isn't thrown at once, because it would then look like an error in the handler. */
   unsupported: string | null = null;
@@ -28,6 +30,13 @@ export class Choices {
   /** Starts a run of the handler with the current combination. */
   begin(): void {
     this.at = 0;
+    this.skipped = 0;
+  }
+
+  /** A choice that the environment makes before the handler runs. */
+  pickFirst<Item>(items: readonly Item[]): Item {
+    this.skipped += 1;
+    return items[this.pick(items.length)] as Item;
   }
 
   /** A number from 0 to `size` - 1. */
@@ -42,10 +51,10 @@ export class Choices {
 
   /** The choices that this run has made, or null if there were none. */
   get draws(): Draws | null {
-    if (this.at === 0) return null;
+    if (this.at === this.skipped) return null;
     let outcome = 0;
     let ways = 1;
-    for (let i = this.at - 1; i >= 0; i--) {
+    for (let i = this.at - 1; i >= this.skipped; i--) {
       outcome = outcome * (this.sizes[i] as number) + (this.digits[i] as number);
       ways *= this.sizes[i] as number;
     }

@@ -3,8 +3,10 @@ import { type CallHandle, type Host, type Instance, type Payload, type Program, 
 import { FIRST_NODE_CALL } from '../../compiler/runtime/values.ts';
 import type { Distribution } from '../../model/values.ts';
 import type { Links } from '../../simulator/network/links.ts';
+import { localTime, trueTime } from '../../simulator/node-status.ts';
 import { almostOne } from '../../simulator/random/decided-draws.ts';
 import type { Clock } from '../environment/clock.ts';
+import { type NodeClock, trueClock } from '../environment/node-clocks.ts';
 import type { Choices } from './choices.ts';
 import { HonestHost } from './honest-host.ts';
 import { emptyLocalQueue, type LocalDispatcher, type LocalQueue } from './local-queue.ts';
@@ -58,6 +60,7 @@ export class StepEffects {
   /** The acting node if it follows an adversary; otherwise -1. */
   byzantineNode = -1;
   localQueue: LocalQueue = emptyLocalQueue;
+  nodeClock: NodeClock = trueClock;
 
   /** `timerCount` is the number of timers in all deployments. */
   constructor(private readonly timerCount: number) {}
@@ -137,10 +140,15 @@ export class StepHost extends HonestHost implements Host {
     if (id >= 0) this.effects.sent.push(id);
   }
   setTimer(_node: number, timer: number, delay: number): void {
-    const due = this.clock === null ? 0 : this.clock.now + Math.max(0, Math.floor(delay + 0.5));
+    const due = this.clock === null ? 0 : this.dueAfter(this.clock.now, Math.max(0, Math.floor(delay + 0.5)));
     // A timer that is due after the end of the run never fires.
     if (this.clock !== null && due > this.clock.end) this.effects.cancelTimer(this.firstTimer + timer);
     else this.effects.setTimer(this.firstTimer + timer, due);
+  }
+  /** The true time at which `length` ns have passed on the node's clock. */
+  private dueAfter(now: number, length: number): number {
+    const rate = 1 + this.effects.nodeClock.drift;
+    return rate === 1 ? now + length : Math.max(now, trueTime(rate, 0, localTime(rate, 0, now) + length));
   }
   cancelTimer(_node: number, timer: number): void {
     this.effects.cancelTimer(this.firstTimer + timer);
@@ -155,9 +163,10 @@ export class StepHost extends HonestHost implements Host {
     this.effects.missesSync = true;
     return false;
   }
-  now(): number {
+  now(_node: number, monotonic = false): number {
     if (this.clock === null) throw new Error('an exploration without a duration has no clock');
-    return this.clock.now;
+    const { drift, offset } = this.effects.nodeClock;
+    return localTime(1 + drift, 0, this.clock.now) + (monotonic ? 0 : offset);
   }
   random(): number {
     return this.choices.pick(2) === 0 ? 0 : almostOne;

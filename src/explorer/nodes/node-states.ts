@@ -1,6 +1,7 @@
 import type { Instance, Program } from '../../compiler/program.ts';
 import type { System } from '../../model/system.ts';
 import type { Type } from '../../model/types.ts';
+import { type NodeClock, nodeClockKey } from '../environment/node-clocks.ts';
 import { NodeStatus } from '../environment/node-status.ts';
 import type { Interner } from '../states/interner.ts';
 import type { HandlerRunner, NodeInstances } from './handler-runner.ts';
@@ -17,6 +18,7 @@ export class NodeStateTable {
   /** The armed timers, encoded as in `StepEffects.timers`. */
   readonly timers: (readonly number[])[] = [];
   readonly localQueue: LocalQueue[] = [];
+  readonly nodeClock: NodeClock[] = [];
   /** A `NodeStatus`. */
   readonly status: number[] = [];
   /** An id for the part of the state that properties read. A step that keeps it can't change the value of any property. */
@@ -126,6 +128,16 @@ export class NodeStateTable {
     return this.intern(to, this.status[state] as number, behavior, this.isUnstarted[state] ? 'unstarted' : 'started');
   }
 
+  /** The same state with another clock. */
+  withClock(state: number, nodeClock: NodeClock): number {
+    const { effects } = this.runner;
+    this.load(state);
+    effects.begin(this.timers[state] as readonly number[], this.localQueue[state] as LocalQueue);
+    effects.nodeClock = nodeClock;
+    const phase = this.isUnstarted[state] ? 'unstarted' : 'started';
+    return this.intern(this.nodeIndex[state] as number, this.status[state] as number, this.behavior[state] as number, phase);
+  }
+
   /** The id of the state that a node's instances and the runner's effects hold now. */
   intern(nodeIndex: number, status: number, behavior: number, phase: Phase = 'started'): number {
     const { key, view, snapshot } = this.serialize(nodeIndex, status, behavior, phase);
@@ -138,6 +150,7 @@ export class NodeStateTable {
     this.nodeIndex.push(nodeIndex);
     this.timers.push([...this.runner.effects.timers]);
     this.localQueue.push(this.runner.effects.localQueue);
+    this.nodeClock.push(this.runner.effects.nodeClock);
     this.status.push(status);
     this.isUnstarted.push(phase === 'unstarted');
     this.behavior.push(behavior);
@@ -159,8 +172,8 @@ export class NodeStateTable {
     behavior: number,
     phase: Phase,
   ): { readonly key: string; readonly view: string; readonly snapshot: Snapshot } {
-    const { timers, localQueue } = this.runner.effects;
-    let key = `${phase} ${nodeIndex} ${status} ${behavior} ${timers}${localQueueKey(localQueue)}`;
+    const { timers, localQueue, nodeClock } = this.runner.effects;
+    let key = `${phase} ${nodeIndex} ${status} ${behavior} ${timers}${localQueueKey(localQueue)}${nodeClockKey(nodeClock)}`;
     const isByzantine = behavior !== 0 || status === NodeStatus.byzantine;
     let view = `${nodeIndex} ${isByzantine ? 'byzantine' : status === NodeStatus.up}`;
     const snapshot = this.runner.instancesOf(this.nodes[nodeIndex] as number, behavior).map((instance) => instance?.save() ?? null);

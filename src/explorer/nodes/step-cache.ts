@@ -15,6 +15,7 @@ import { CannotExplore } from '../environment/cannot-explore.ts';
 import type { Clock } from '../environment/clock.ts';
 import { membersOf } from '../environment/explored-code.ts';
 import type { FaultEvent } from '../environment/network-faults.ts';
+import type { NodeClock } from '../environment/node-clocks.ts';
 import { NodeStatus } from '../environment/node-status.ts';
 import type { Interner } from '../states/interner.ts';
 import { Actions } from './actions.ts';
@@ -65,6 +66,7 @@ export class StepCache {
   private readonly contexts: StepContext[] = [];
   private readonly contextIds = new Map<string, number>();
   private readonly midStepCrashes = new Map<string, readonly number[]>();
+  private readonly jumps = new Map<string, readonly number[]>();
   private readonly faultOutcomes = new Map<string, number>();
 
   /** `reads`: see `NodeStateTable`. */
@@ -130,6 +132,26 @@ export class StepCache {
     this.faultOutcomes.set(key, outcome);
     this.outcomes.faultEvents.set(outcome, event);
     return outcome;
+  }
+
+  /** The outcomes in which the clock of a node jumps. They run no handler, and appear in traces as fault events. */
+  clockJumps(state: number, moment: number): readonly number[] {
+    const { nodeStates, outcomes } = this;
+    const [node, before] = [nodeStates.nodeOf(state), nodeStates.nodeClock[state] as NodeClock];
+    const clocks = this.clock?.nodeClocks?.afterJump(node, before) ?? [];
+    if (clocks.length === 0) return [];
+    const key = `${state} ${moment}`;
+    const known = this.jumps.get(key);
+    if (known) return known;
+    this.interner.admit();
+    const found = clocks.map((after) => {
+      const effects = { next: nodeStates.withClock(state, after), emitted: emptyRow, answers: [], failure: null, sends: 0 };
+      const outcome = outcomes.add(effects, null, this.actions.pause, moment);
+      outcomes.faultEvents.set(outcome, { kind: 'skew', node, offset: after.offset - before.offset });
+      return outcome;
+    });
+    this.jumps.set(key, found);
+    return found;
   }
 
   /** Drops all entries but the first `count`. The others were run only to test a symmetry that turned out to be false. */
@@ -325,7 +347,15 @@ export class StepCache {
   }
 
   private beginStep(state: number): void {
-    this.runner.begin(this.nodeStates.timers[state] as readonly number[], this.nodeStates.localQueue[state] as LocalQueue);
+    const { nodeStates, runner } = this;
+    runner.begin(nodeStates.timers[state] as readonly number[], nodeStates.localQueue[state] as LocalQueue);
+    const clocks = this.clock?.nodeClocks;
+    if (!clocks) return;
+    // The first step of a node chooses its clock, because `on start` already depends on it.
+    runner.effects.nodeClock =
+      state === nodeStates.initial(nodeStates.nodeIndex[state] as number)
+        ? runner.choices.pickFirst(clocks.initial(nodeStates.nodeOf(state)))
+        : (nodeStates.nodeClock[state] as NodeClock);
   }
 
   /** A node that never started runs `on start` when it recovers. */

@@ -37,6 +37,7 @@ export function boundsAssumed(system: System, exploration: Exploration, explored
     ...(canCrashAgain ? [`a run has at most ${counted(limits.crashes, 'crash', 'crashes')} in total`] : []),
     ...(timer === undefined ? [] : [`a run has at most ${counted(limits.timeouts ?? 0, 'timeout')} in total`]),
     ...recurring.flatMap(([count, fault]) => (count ? `a run has at most ${counted(count, fault)} in total` : [])),
+    ...(clock?.nodeClocks?.assumed ?? []),
     ...(clock
       ? [`nothing goes wrong after ${formatDuration(clock.end)} or between the clock's steps of ${formatDuration(clock.step)}`]
       : []),

@@ -4,6 +4,7 @@
  * simulates each one.
  */
 import type { Program } from '../../compiler/program.ts';
+import { largestDrift } from '../../facts/drift.ts';
 import { type GivenAction, withDefaultArguments } from '../../model/builtins/fault-actions.ts';
 import type { Exploration } from '../../model/exploration.ts';
 import type { FaultAction, Scenario, ScenarioCall } from '../../model/scenario.ts';
@@ -11,6 +12,7 @@ import type { Loss } from '../../model/system.ts';
 import { givenArguments } from '../../simulator/clients/call-log.ts';
 import { namesArrivals } from '../../simulator/network/scripted-order.ts';
 import type { ExploredCall } from '../environment/explored-calls.ts';
+import type { NodeClock } from '../environment/node-clocks.ts';
 import { NodeStatus } from '../environment/node-status.ts';
 import type { ExplorationResult } from '../explore.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
@@ -78,6 +80,7 @@ export function scenarioOf(
     if (scenarioCalls.at(-1)?.at === at) at += 1;
     injected.push({ at, span, action: withDefaultArguments(typeof given === 'function' ? given(at) : given) });
   };
+  if (explored.clock?.nodeClocks) for (const given of initialClocks(cache, found.path)) inject(given);
   const lateAnswers = [...overtaken];
   /** For each node that is paused before it starts, the index of that pause in `injected`. */
   const delayed = new Map<number, number>();
@@ -103,7 +106,7 @@ export function scenarioOf(
     } else if (!isStart) at += pace;
     if (event) {
       const { kind } = event;
-      if (kind === 'outage' || kind === 'pause') at = Math.max(at, 1);
+      if (kind === 'outage' || kind === 'pause' || kind === 'skew') at = Math.max(at, 1);
       if (kind === 'outage') {
         const { nodes, recover } = outageCrashes(cache, found.path, step);
         for (let i = 1; i <= nodes.length; i++) zoneCrashes.add(step + i);
@@ -112,7 +115,8 @@ export function scenarioOf(
         const { node: paused, maxDuration } = event;
         const end = resumeTime(explored, found.path.slice(step + 1), paused);
         inject((since) => ({ kind: 'pause', nodes: [paused], for: end === null ? maxDuration : Math.max(1, end - since) }));
-      } else if (splits && (kind === 'heal' || kind === 'partition')) inject(kind === 'heal' ? { kind } : { kind, sides: [event.side] });
+      } else if (kind === 'skew') inject({ kind, nodes: [event.node], offset: event.offset });
+      else if (splits && (kind === 'heal' || kind === 'partition')) inject(kind === 'heal' ? { kind } : { kind, sides: [event.side] });
       continue;
     }
     const midStepCrash = midStepCrashIn(cache, found.path, step);
@@ -238,6 +242,19 @@ export function scenarioOf(
     calls: scenarioCalls,
     expectations: exploration.expectations.filter((_, at) => at === explored.properties[found.property]?.expectation),
   };
+}
+
+/** Sets the clocks that the nodes begin with. The simulator would give a node with a `drift` a random rate, so the true rate is set too. */
+function initialClocks(cache: StepCache, path: Counterexample['path']): readonly GivenAction[] {
+  return path.flatMap(({ outcome }): readonly GivenAction[] => {
+    if (!cache.outcomes.initialSteps.has(outcome)) return [];
+    const nodes = [cache.nodeOf(outcome)];
+    const { drift, offset } = cache.nodeStates.nodeClock[cache.outcomes.nextOf(outcome)] as NodeClock;
+    return [
+      ...(largestDrift(cache.system, nodes) > 0 ? [{ kind: 'drift', nodes, rate: drift } as const] : []),
+      ...(offset === 0 ? [] : [{ kind: 'skew', nodes, offset } as const]),
+    ];
+  });
 }
 
 const lossOf = (status: number): Loss | null =>

@@ -175,6 +175,7 @@ function limitsText({ limits, calls, cache, clock }: ExplorationResult): string 
   if (partitions > 0) parts.push(counted(partitions, 'partition'));
   if (slow > 0) parts.push(counted(slow, 'slow node'));
   if (pauses > 0) parts.push(`${counted(pauses, 'pause')} of up to ${formatDuration(longestPause)}`);
+  parts.push(...(clock?.nodeClocks?.tried ?? []));
   if (timeouts !== null && timeouts > 0) parts.push(counted(timeouts, 'timeout'));
   if (duplicates > 0) parts.push(`${counted(duplicates, 'duplicate')}${calls.length > 0 ? ' (never of a client call)' : ''}`);
   if (calls.length > 0) parts.push(calls.length === 1 ? 'this call' : `these ${formatCount(calls.length)} calls`);

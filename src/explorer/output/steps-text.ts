@@ -1,6 +1,7 @@
 import { formatDuration } from '../../base/units.ts';
 import type { Program } from '../../compiler/program.ts';
 import { faultEventText } from '../environment/network-faults.ts';
+import { type NodeClock, nodeClockText } from '../environment/node-clocks.ts';
 import type { ExplorationResult } from '../explore.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
 import type { TraceStep } from '../transitions/transition-system.ts';
@@ -68,12 +69,18 @@ function textsOf({ cache, calls }: Pick<ExplorationResult, 'cache' | 'calls'>, p
     const given = fieldTexts(cache.messages.programOf(message), fields, cache.messages.valuesOf(message));
     return `${name}(${given}) from ${nameOf(cache, cache.messages.sender[message] as number)} arrives at ${node}${leavesCopy ? ', and a copy will follow' : ''}`;
   };
-  return path.map((step) => {
+  const withCrash = (step: TraceStep): string | null => {
     const crashStatus = outcomes.midStepCrashes.get(step.outcome);
     if (crashStatus === undefined) return stepText(step);
     const text = stepText(step) ?? `${nameOf(cache, cache.nodeOf(step.outcome))} starts`;
     const sends = outcomes.sends[step.outcome] as number;
     return `${text}, which crashes once ${sends === 1 ? 'a message is' : `${sends} messages are`} out${lossTexts[crashStatus]}`;
+  };
+  return path.map((step) => {
+    const { outcome } = step;
+    const text = withCrash(step);
+    const clock = outcomes.initialSteps.has(outcome) && nodeClockText(cache.nodeStates.nodeClock[outcomes.nextOf(outcome)] as NodeClock);
+    return clock ? `the clock of ${nameOf(cache, cache.nodeOf(outcome))} ${clock}${text === null ? '' : `, and ${text}`}` : text;
   });
 }
 

@@ -33,7 +33,7 @@ export function setUp(
   const calls = exploredCalls(exploration, programs);
   const code = codeOf(system, exploration);
   const isRead = code.some(readsClock);
-  const clock = Clock.of(exploration, system.timing, interner, isRead, finerStep);
+  const clock = Clock.of(system, exploration, interner, isRead, finerStep);
   const properties = new Properties(system, exploration, programs, specificationsFor(system, exploration), clock);
   const faults = new AllowedFaults(system, exploration, membersOf(system), new Links(system));
   const handles = calls.map(({ handle }) => handle);

@@ -1,5 +1,6 @@
 import { NodeStatus } from '../environment/node-status.ts';
 import type { StateBuilder } from './state-builder.ts';
+import { allowsClocks } from './time-steps.ts';
 import type { TransitionSystem } from './transition-system.ts';
 
 /** A startup is a list of outcomes: the first step of each node, followed by the choice of omitting nodes if the model has any. */
@@ -41,7 +42,20 @@ export class InitialStates {
       for (const event of networkFaults?.initialEvents ?? []) yield cache.faultOutcome(event, 0);
       return;
     }
-    for (const outcome of this.firstSteps(prefix)) if (startFaults.costsOf([...prefix, outcome]).length > 0) yield outcome;
+    for (const outcome of this.firstSteps(prefix)) {
+      const starts = [...prefix, outcome];
+      if (startFaults.costsOf(starts).length > 0 && this.allowsClocks(starts, -1)) yield outcome;
+    }
+  }
+
+  private allowsClocks(starts: readonly number[], faultState: number): boolean {
+    const { cache, clock } = this.model;
+    return !clock?.nodeClocks || allowsClocks(this.model, starts.map((start) => cache.outcomes.nextOf(start)), faultState);
+  }
+
+  private *outcomesOf(state: number, action: number, context: number): Generator<number> {
+    const { cache } = this.model;
+    for (let outcome = cache.step(state, action, context); outcome !== 0; outcome = cache.outcomes.alternativeOf(outcome)) yield outcome;
   }
 
   /** The next node starts, turns out to be Byzantine, crashes during its start or before it, or is paused before it. */
@@ -54,9 +68,7 @@ export class InitialStates {
     const firstActions = [actions.start, ...(faults.mayBeByzantine([...byzantine, nodes[nodeIndex] as number]) ? byzantineActions : [])];
     const contexts = startFaults.crashedSetsAt(nodeIndex).map((crashed) => cache.contextOf(0, crashed));
     for (const action of firstActions) {
-      for (const context of contexts) {
-        for (let outcome = cache.step(initial, action, context); outcome !== 0; outcome = outcomes.alternativeOf(outcome)) yield outcome;
-      }
+      for (const context of contexts) yield* this.outcomesOf(initial, action, context);
     }
     const statuses = nodes.map((_, at) => outcomes.midStepCrashes.get(prefix[at] ?? 0) ?? NodeStatus.up);
     const hasCrashLeft = prefix.filter((outcome) => outcomes.midStepCrashes.has(outcome)).length < faults.crashes;
@@ -64,8 +76,15 @@ export class InitialStates {
       if (!faults.allows(statuses.with(nodeIndex, status), nodeIndex)) continue;
       for (const context of contexts) yield* cache.crashesWithin(initial, actions.start, context, status);
     }
-    if (startFaults.mayBeDown(nodeIndex)) yield cache.step(initial, actions.crash + NodeStatus.crashed, cache.contextOf(0, []));
-    if (startFaults.mayBePaused(prefix)) yield cache.step(initial, actions.pause, cache.contextOf(0, []));
+    const early = [
+      ...(startFaults.mayBeDown(nodeIndex) ? [actions.crash + NodeStatus.crashed] : []),
+      ...(startFaults.mayBePaused(prefix) ? [actions.pause] : []),
+    ];
+    for (const action of early) {
+      // A later start computes the initial values again, so only the outcomes with different clocks matter.
+      const all = [...this.outcomesOf(initial, action, cache.contextOf(0, []))];
+      yield* cache.clock?.nodeClocks ? all : all.slice(0, 1);
+    }
   }
 
   /**
@@ -85,7 +104,7 @@ export class InitialStates {
         }
       }
       const left = budgets.initial - crashes * budgets.oneCrash + early * budgets.oneEarlyFault;
-      for (const faultState of faultStates) this.buildOne(starts, left, faultState);
+      for (const faultState of faultStates) if (this.allowsClocks(starts, faultState)) this.buildOne(starts, left, faultState);
     }
   }
 

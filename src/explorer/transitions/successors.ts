@@ -128,6 +128,7 @@ export class SuccessorGenerator {
     if (later >= 0) this.emit(later, 0, true);
     // Pauses come last, so that a counterexample without a pause is preferred to an equally short one with a pause.
     if (networkFaults?.pauses) this.injectFaults(this.time.pauseTransitions(networkFaults));
+    if (clock?.nodeClocks?.mayJump) this.time.forEachClockJump((outcome, at) => this.jumpClock(outcome, at, left, history));
   }
 
   private emit(length: number, label: number, isVisible: boolean): void {
@@ -296,6 +297,11 @@ export class SuccessorGenerator {
     state.faultState = faultState;
   }
 
+  private jumpClock(outcome: number, nodeIndex: number, left: number, history: number): void {
+    this.transitions += 1;
+    this.build(outcome, nodeIndex, this.actions.pause, -1, -1, left, history);
+  }
+
   private stateOf(nodeIndex: number): number {
     return this.state.current[nodeIndex] as number;
   }
@@ -434,7 +440,7 @@ export class SuccessorGenerator {
     let length = time.withoutExpired(goesDown ? nodeIndex : -1, delivered, merged);
     if (state.hasChannels) length = state.compactChannels(delivered, length);
     next[layout.history] = this.historyAfter(history, outcomes.answers[outcome] as readonly CallAnswer[], node, goesDown);
-    const isFault = actions.isCrash(action) || action === actions.recover || (action >= actions.start && action < actions.firstCall);
+    const isFault = action >= actions.crash && action < actions.firstCall && action !== actions.local;
     // Liveness counts from the last fault on, so a fault resets the obligations.
     if (obligations)
       next[layout.obligations] = obligations.after(isFault ? obligations.initial : (current[layout.obligations] as number), next);

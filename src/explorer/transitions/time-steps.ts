@@ -99,10 +99,24 @@ export class TimeSteps {
       if (this.isPaused(nodeIndex)) {
         if (deadline < now) transitions.push({ event: { kind: 'wake', node }, next: networkFaults.resumed(faultState, node) });
       } else if (deadline === now || (deadline > now && properties.countsFromFaults)) {
-        transitions.push(...networkFaults.pauseTransitions(faultState, node, now, clock.end));
+        const pauses = networkFaults.pauseTransitions(faultState, node, now, clock.end);
+        transitions.push(...pauses.filter(({ next }) => allowsClocks(this.model, current, next)));
       }
     }
     return transitions;
+  }
+
+  /** Calls `jump` for each outcome in which the clock of a node jumps now. */
+  forEachClockJump(jump: (outcome: number, nodeIndex: number) => void): void {
+    const { model } = this;
+    const { cache, layout } = model;
+    const { current, faultState, moment } = this.state;
+    const states = current.subarray(0, layout.nodeCount);
+    for (const [nodeIndex, before] of states.entries()) {
+      for (const outcome of cache.clockJumps(before, moment)) {
+        if (allowsClocks(model, states.with(nodeIndex, cache.outcomes.nextOf(outcome)), faultState)) jump(outcome, nodeIndex);
+      }
+    }
   }
 
   /** The time in ns by which a node must take a step. */
@@ -180,6 +194,20 @@ export class TimeSteps {
     next[layout.moment] = clock.momentOf(time);
     return state.hasChannels ? state.compactChannels(-1, end) : end;
   }
+}
+
+/**
+ * Whether the wrong clocks among these node states fit into the `timing` budgets, together with the pauses of a fault state (-1 for
+ * none). During the startup, `states` has only the first nodes.
+ */
+export function allowsClocks({ cache, clock, faults, networkFaults }: TransitionSystem, states: ArrayLike<number>, faultState: number): boolean {
+  if (!clock?.nodeClocks?.mayJump) return true;
+  const all = cache.nodes.map((node, nodeIndex) => ({
+    node,
+    offset: cache.nodeStates.nodeClock[states[nodeIndex] ?? -1]?.offset ?? 0,
+    isPaused: faultState >= 0 && networkFaults?.isPaused(faultState, node) === true,
+  }));
+  return faults.allowsTiming(all.filter(({ offset, isPaused }) => offset !== 0 || isPaused));
 }
 
 /** The time of a state in ns, or 0 without a clock. */
