@@ -110,7 +110,7 @@ system S {
     expect(result?.shown?.violations.map(({ property }) => property)).toEqual(['Agreement']);
   });
 
-  test("can't make up what others have signed, and follow no adversary that isn't there", () => {
+  test("follow no adversary that isn't there", () => {
     const text = (type: string, attributes = '') => `protocol Notes {
   message Note(text: ${type})
   var noted: ${type}? = none
@@ -128,7 +128,7 @@ system S {
       checked(source)
         .findings.filter(({ code }) => code === 'DS1090')
         .map(({ message }) => message);
-    expect(messages(text('Signed<Int>'))).toEqual(['`Notes` signs messages, so Byzantine nodes need an adversary']);
+    expect(messages(text('Signed<Int>'))).toEqual([]);
     expect(messages(text('Int', '(adversary: written)'))).toEqual(['no adversary is written for a protocol that this system runs']);
     expect(messages(text('Int'))).toEqual([]);
   });

@@ -35,7 +35,9 @@ export class NodeClocks {
     const readsNow = codeOf(system, exploration).some((code) => builtinsReadBy(code).has('now'));
     const budgets = readsNow ? budgetsOf(system, exploration) : [];
     for (const node of membersOf(system)) {
-      const skews = budgets.flatMap((each) => (each.kind === 'timing' && each.count > 0 && each.nodes.includes(node) ? (each.skew ?? []) : []));
+      const skews = budgets.flatMap((each) =>
+        each.kind === 'timing' && each.count > 0 && each.nodes.includes(node) ? (each.skew ?? []) : [],
+      );
       this.drifts[node] = largestDrift(system, [node]);
       this.skews[node] = [...new Set(skews)];
     }
@@ -78,7 +80,9 @@ export class NodeClocks {
   /** What a proof takes for granted about clocks. */
   get assumed(): readonly string[] {
     return [
-      ...(this.drifts.some((drift) => drift > 0) ? ['each clock keeps one rate for the whole run: the true one, or a bound of its `drift`'] : []),
+      ...(this.drifts.some((drift) => drift > 0)
+        ? ['each clock keeps one rate for the whole run: the true one, or a bound of its `drift`']
+        : []),
       ...(this.mayJump ? ['each clock is wrong at most once in a run, and then by its full `skew`'] : []),
     ];
   }

@@ -139,7 +139,7 @@ export class StepCache {
     const { nodeStates, outcomes } = this;
     const [node, before] = [nodeStates.nodeOf(state), nodeStates.nodeClock[state] as NodeClock];
     const clocks = this.clock?.nodeClocks?.afterJump(node, before) ?? [];
-    if (clocks.length === 0) return [];
+    if (clocks.length === 0 || nodeStates.status[state] === NodeStatus.byzantine) return [];
     const key = `${state} ${moment}`;
     const known = this.jumps.get(key);
     if (known) return known;

@@ -81,6 +81,17 @@ export function scenarioOf(
     injected.push({ at, span, action: withDefaultArguments(typeof given === 'function' ? given(at) : given) });
   };
   if (explored.clock?.nodeClocks) for (const given of initialClocks(cache, found.path)) inject(given);
+  const deliver = (message: number, again: boolean): boolean => {
+    const position = inFlight.findIndex((each) => each.message === cache.messages.contentOf(message));
+    if (position < 0) return false;
+    const { name: type, from, to } = inFlight[position] as InFlightMessage;
+    const nth = inFlight.slice(0, position + 1).filter((each) => each.name === type && each.from === from && each.to === to).length;
+    inject({ kind: 'deliver', from: [from], to: [to], message: type, nth, again });
+    const [arrived] = inFlight.splice(position, 1);
+    if (again) inFlight.push(arrived as InFlightMessage);
+    return true;
+  };
+  const cues = byzantineNodes.flatMap(({ rounds }) => rounds.flatMap(({ cue }) => cue ?? [])).sort((a, b) => a.order - b.order);
   const lateAnswers = [...overtaken];
   /** For each node that is paused before it starts, the index of that pause in `injected`. */
   const delayed = new Map<number, number>();
@@ -163,15 +174,12 @@ export function scenarioOf(
       // The pause ends after the other actions of this instant.
       if (pause !== undefined && explored.clock) at += 1;
     } else if (action >= actions.firstMessage) {
-      const message = action - actions.firstMessage;
-      const position = inFlight.findIndex((each) => each.message === cache.messages.contentOf(message));
+      for (const { message, node: to, isReminder } of cues.filter((cue) => cue.step === step)) {
+        if (isReminder) inject({ kind: 'deliver', from: [to], to: [to], message: cache.messages.typeOf(message).name });
+        else deliver(message, false);
+      }
       // No generated adversary sends this message.
-      if (position < 0) return null;
-      const { name: type, from, to } = inFlight[position] as InFlightMessage;
-      const nth = inFlight.slice(0, position + 1).filter((each) => each.name === type && each.from === from && each.to === to).length;
-      inject({ kind: 'deliver', from: [from], to: [to], message: type, nth, again: leavesCopy });
-      const [arrived] = inFlight.splice(position, 1);
-      if (leavesCopy) inFlight.push(arrived as InFlightMessage);
+      if (!deliver(action - actions.firstMessage, leavesCopy)) return null;
     } else if (action === actions.byzantine) {
       const byzantineIndex = byzantineNodes.findIndex((each) => each.node === node);
       const adversary = cache.system.adversaries.length + byzantineIndex;
@@ -180,7 +188,8 @@ export function scenarioOf(
         nodes: [node],
         behavior: byzantineIndex < 0 ? { kind: 'built-in', name: 'silent' } : { kind: 'adversary', adversary },
       });
-      for (const message of byzantineNodes[byzantineIndex]?.messages ?? []) inFlight.push(describe(explored, message));
+      const forged = byzantineNodes[byzantineIndex]?.rounds.flatMap(({ sends }) => sends) ?? [];
+      for (const { message, to } of forged) if (to !== node) inFlight.push(describe(explored, message));
     } else if (action > actions.byzantine && action < actions.firstCall) {
       inject({ kind: 'byzantine', nodes: [node], behavior: { kind: 'adversary', adversary: action - actions.byzantine - 1 } });
     } else if (action >= actions.firstCall) {

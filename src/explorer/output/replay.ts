@@ -8,7 +8,7 @@ import { nameFor } from '../../simulator/shrink/shrink.ts';
 import { specificationsFor } from '../../simulator/verdicts/specifications.ts';
 import type { ExplorationResult } from '../explore.ts';
 import type { Counterexample } from '../search/violations.ts';
-import { adversaryText, byzantineNodesIn, withAdversaries } from './adversary-text.ts';
+import { adversariesText, byzantineNodesIn, withAdversaries } from './adversary-text.ts';
 import { type ScenarioStyle, scenarioOf } from './counterexample.ts';
 
 /** A counterexample as the simulator repeats it. */
@@ -57,7 +57,7 @@ export function replayOf(
     const specifications = specificationsFor(system, scenario);
     const outcome = runWithSample(extended, programs, scenario, 1, { trace: true, observes: true, specifications });
     if (!isSame(explored, found, scenario, outcome)) continue;
-    const adversaries = byzantineNodes.map((byzantine) => adversaryText(byzantine, cache)).join('\n\n');
+    const adversaries = adversariesText(byzantineNodes, cache);
     return {
       name,
       text: scenarioText(scenario, extended),

@@ -50,6 +50,8 @@ export class Symmetry {
     const { cache } = model;
     // Local queues are not renamed. And which messages leave before a crash in the middle of a step depends on the order of the nodes.
     if (cache.runner.dispatcher.isUsed || model.midStepStatuses.length > 0) return null;
+    // Neither are the signatures that Byzantine nodes have seen.
+    if (model.layout.signatures >= 0) return null;
     const blocks: number[][] = [];
     let left = maxPermutations;
     for (let nodeIndex = 0; nodeIndex < cache.nodes.length; nodeIndex++) {

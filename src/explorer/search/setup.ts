@@ -9,6 +9,7 @@ import { type ExploredCall, exploredCalls, passesCalls } from '../environment/ex
 import { budgetsOf, codeOf, membersOf, type NodeCode, readsClock, refusingReadBy, statementsOf } from '../environment/explored-code.ts';
 import { NetworkFaults } from '../environment/network-faults.ts';
 import { NodeStatus } from '../environment/node-status.ts';
+import { forgesSignedMessages } from '../environment/signatures.ts';
 import { ClientHistories } from '../nodes/client-history.ts';
 import { Retries } from '../nodes/retries.ts';
 import { StepCache } from '../nodes/step-cache.ts';
@@ -18,6 +19,7 @@ import { Budgets } from '../states/budgets.ts';
 import { Interner } from '../states/interner.ts';
 import { StateLayout } from '../states/state-vector.ts';
 import { ByzantineMessages } from '../transitions/byzantine-messages.ts';
+import { SeenSignatures } from '../transitions/seen-signatures.ts';
 import { StartFaults, startEffectsOf } from '../transitions/start-faults.ts';
 import type { TransitionSystem } from '../transitions/transition-system.ts';
 import { BreadthFirstSearch } from './bfs.ts';
@@ -55,6 +57,7 @@ export function setUp(
       clock: clock !== null,
       obligations: exploration.liveness,
       faultState: networkFaults !== null,
+      signatures: forgesSignedMessages(system, exploration),
     }),
     budgets: new Budgets(timeouts, faults.crashes, faults.duplicates),
     interner,
@@ -138,5 +141,6 @@ function byzantineMessagesOf(silent: TransitionSystem, { states }: Exploration):
   return new ByzantineMessages(
     silent.cache,
     judged.map(({ handle }) => handle),
+    silent.layout.signatures < 0 ? null : new SeenSignatures(silent.cache, silent.interner),
   );
 }

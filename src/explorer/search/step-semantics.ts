@@ -3,6 +3,7 @@ import type { System } from '../../model/system.ts';
 import { Links } from '../../simulator/network/links.ts';
 import { adversariesOf, budgetsOf, codeOf, membersOf, pauseBudgetsIn, protocolsOf, statementsOf } from '../environment/explored-code.ts';
 import { hasRelays } from '../environment/relays.ts';
+import { forgesSignedMessages } from '../environment/signatures.ts';
 import { recordValues } from '../environment/small-records.ts';
 import { startEffectsOf } from '../transitions/start-faults.ts';
 
@@ -59,6 +60,10 @@ export const stepChanges: readonly StepChange[] = [
   {
     reason: 'Byzantine nodes try every value of a small record',
     affects: forgesSmallRecords,
+  },
+  {
+    reason: 'Byzantine nodes repeat only the signatures that they have seen, also inside `Data`',
+    affects: forgesSignedMessages,
   },
 ];
 

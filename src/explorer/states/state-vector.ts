@@ -1,7 +1,7 @@
 /*
  * A global state is a short vector of integers. Node states, messages, histories and so on are interned, and the vector holds their ids:
  *
- *   node states | budgets | history | moment, lastFault (with a clock) or obligations (with liveness) | faultState | messages in flight
+ *   node states | budgets | history | moment, lastFault (with a clock) or obligations (with liveness) | faultState | signatures | messages
  *
  * The messages are a sorted multiset, so equal states have equal vectors.
  */
@@ -19,13 +19,15 @@ export class StateLayout {
   readonly obligations: number;
   /** The partitions, omissions, pauses and outages (`NetworkFaults`). */
   readonly faultState: number;
+  /** The signatures that Byzantine nodes have seen (`SeenSignatures`). */
+  readonly signatures: number;
   /** The number of slots before the first message. */
   readonly head: number;
 
   /** The first `nodeCount` slots hold the node states, by node index. */
   constructor(
     readonly nodeCount: number,
-    has: { readonly clock: boolean; readonly obligations: boolean; readonly faultState: boolean },
+    has: { readonly clock: boolean; readonly obligations: boolean; readonly faultState: boolean; readonly signatures?: boolean },
   ) {
     let next = nodeCount;
     const slot = (isUsed: boolean): number => (isUsed ? next++ : -1);
@@ -35,6 +37,7 @@ export class StateLayout {
     this.lastFault = slot(has.clock);
     this.obligations = slot(has.obligations);
     this.faultState = slot(has.faultState);
+    this.signatures = slot(has.signatures === true);
     this.head = next;
   }
 }

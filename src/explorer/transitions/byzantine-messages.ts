@@ -3,8 +3,10 @@ import type { CallHandle, Payload, Program } from '../../compiler/program.ts';
 import type { FieldType, Type } from '../../model/types.ts';
 import type { Value } from '../../model/values.ts';
 import { CannotExplore } from '../environment/cannot-explore.ts';
+import { signaturesIn } from '../environment/signatures.ts';
 import { recordValues } from '../environment/small-records.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
+import { type Knowledge, type SeenSignatures, SignedValues } from './seen-signatures.ts';
 
 /** The limit on the messages of one type that a Byzantine node can send to one receiver. */
 const maxMessagesPerKind = 1_000;
@@ -17,6 +19,7 @@ const maxMessagesPerKind = 1_000;
 export class ByzantineMessages {
   private readonly values = new Map<string, Map<string, unknown>>();
   private readonly known = new Map<number, readonly number[]>();
+  private readonly effective = new Map<string, readonly number[]>();
 
   /** Whether a Byzantine node tries every possible answer to the calls that it may get. */
   private readonly triesAllAnswers: boolean;
@@ -28,6 +31,8 @@ export class ByzantineMessages {
   constructor(
     private readonly cache: StepCache,
     judged: readonly CallHandle[],
+    /** Null unless messages can contain signatures. */
+    readonly signatures: SeenSignatures | null,
   ) {
     const { messages } = cache;
     for (let message = 0; message < messages.count; message++) {
@@ -43,7 +48,10 @@ export class ByzantineMessages {
       if (handle) this.add(...resultOf(handle), value);
     }
     this.triesAllAnswers = judged.every((call) => this.isSmall(...resultOf(call)));
-    cache.runner.forgedAnswers = cache.calls.map((call) => (judged.includes(call) ? this.domainOf(...resultOf(call)) : []));
+    // Answers are the same in all states, so they can't depend on which signatures were seen.
+    const answersOf = (program: Program, type: Type): readonly unknown[] =>
+      this.domainOf(program, type).filter((value) => !signatures || signaturesIn(cache.system, program, value, type).length === 0);
+    cache.runner.forgedAnswers = cache.calls.map((call) => (judged.includes(call) ? answersOf(...resultOf(call)) : []));
   }
 
   /** Whether the set has every message and answer that the types allow. */
@@ -60,7 +68,8 @@ export class ByzantineMessages {
     for (const program of this.cache.programs) {
       for (const { name, fields, handled } of program.messages) {
         if (!handled || this.triesAll(program, fields)) continue;
-        const unknown = fields.find(({ type }) => this.domainOf(program, type, this.hasRoomForRecords(program, fields)).length === 0);
+        const domains = this.domainsOf(program, fields, this.signatures && { byzantine: this.cache.nodes, signatures: new Map() });
+        const unknown = fields.find((_, at) => domains[at]?.length === 0);
         if (!unknown) partly.add(`\`${name}\``);
         else
           never.push(
@@ -78,7 +87,7 @@ export class ByzantineMessages {
 
   /** Whether a message stays within the limit if its small records take all of their values. */
   private hasRoomForRecords(program: Program, fields: readonly FieldType[]): boolean {
-    return fields.reduce((product, { type }) => product * this.domainOf(program, type).length, 1) <= maxMessagesPerKind;
+    return combinations(fields.map(({ type }) => this.domainOf(program, type))) <= maxMessagesPerKind;
   }
 
   /** Whether all values of a type are tried. */
@@ -93,19 +102,18 @@ export class ByzantineMessages {
     return code && type.kind === 'Record' ? recordValues(type.name, code, nodes) : null;
   }
 
-  /** The ids of the messages that can be forged between two node indexes. */
-  between(from: number, to: number): readonly number[] {
+  /** The ids of the messages that can be forged between two node indexes. `seen` is an id of `SeenSignatures`, if there are any. */
+  between(from: number, to: number, seen = 0): readonly number[] {
     const { cache } = this;
-    const key = from * cache.nodes.length + to;
+    const key = (seen * cache.nodes.length + from) * cache.nodes.length + to;
     const known = this.known.get(key);
     if (known) return known;
     const sender = cache.nodes[from] as number;
     const receiver = cache.nodes[to] as number;
     const made = cache.programs.flatMap((program) =>
       program.messages.flatMap(({ fields, name }, kind) => {
-        const triesRecords = this.hasRoomForRecords(program, fields);
-        const domains = fields.map(({ type }) => this.domainOf(program, type, triesRecords));
-        const count = domains.reduce((product, { length }) => product * length, 1);
+        const domains = this.domainsOf(program, fields, this.signatures?.all[seen] ?? null);
+        const count = combinations(domains);
         if (count > maxMessagesPerKind) throw new CannotExplore(`a Byzantine node could send ${count} different \`${name}\` messages`);
         return payloadsOf(program, kind, domains)
           .map((payload) => cache.messages.intern(program.deployment, sender, receiver, kind, payload))
@@ -116,9 +124,40 @@ export class ByzantineMessages {
     return made;
   }
 
+  /** The messages of `between` that have an effect on their receiver. There are many signed ones, so the answer is memoized. */
+  effectiveFor(receiverState: number, from: number, seen: number): readonly number[] {
+    const { cache } = this;
+    const key = `${receiverState} ${from} ${seen}`;
+    const messages =
+      this.effective.get(key) ??
+      this.between(from, cache.nodeStates.nodeIndex[receiverState] as number, seen).filter(
+        (message) => !cache.ignores(receiverState, message),
+      );
+    this.effective.set(key, messages);
+    return messages;
+  }
+
+  /** The values for each field of a message. Signatures combine in too many ways, so the last values are left out if necessary. */
+  private domainsOf(program: Program, fields: readonly FieldType[], knowledge: Knowledge | null): readonly (readonly unknown[])[] {
+    const triesRecords = this.hasRoomForRecords(program, fields);
+    const candidates = (type: Type): readonly unknown[] => this.domainOf(program, type, triesRecords);
+    if (!knowledge) return fields.map(({ type }) => candidates(type));
+    const values = new SignedValues(this.cache, program, knowledge, candidates);
+    const domains = fields.map(({ type }) => [...values.of(type)]);
+    while (combinations(domains) > maxMessagesPerKind) domains.reduce((most, each) => (each.length > most.length ? each : most)).pop();
+    return domains;
+  }
+
   private add(program: Program, type: Type, value: unknown): void {
+    for (const { signed, type: outer } of this.signatures ? signaturesIn(this.cache.system, program, value, type) : []) {
+      if (outer.kind === 'Signed') this.addOne(program, outer.of, signed.value);
+    }
+    this.addOne(program, type, value);
+  }
+
+  private addOne(program: Program, type: Type, value: unknown): void {
     if (value !== null && type.kind === 'Optional') {
-      this.add(program, type.of, value);
+      this.addOne(program, type.of, value);
       return;
     }
     const key = JSON.stringify(type);
@@ -157,6 +196,10 @@ export class ByzantineMessages {
       }
     }
   }
+}
+
+function combinations(domains: readonly (readonly unknown[])[]): number {
+  return domains.reduce((product, { length }) => product * length, 1);
 }
 
 /** Every way to choose one value for each field. */

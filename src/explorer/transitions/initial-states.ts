@@ -50,7 +50,14 @@ export class InitialStates {
 
   private allowsClocks(starts: readonly number[], faultState: number): boolean {
     const { cache, clock } = this.model;
-    return !clock?.nodeClocks || allowsClocks(this.model, starts.map((start) => cache.outcomes.nextOf(start)), faultState);
+    return (
+      !clock?.nodeClocks ||
+      allowsClocks(
+        this.model,
+        starts.map((start) => cache.outcomes.nextOf(start)),
+        faultState,
+      )
+    );
   }
 
   private *outcomesOf(state: number, action: number, context: number): Generator<number> {
@@ -68,7 +75,9 @@ export class InitialStates {
     const firstActions = [actions.start, ...(faults.mayBeByzantine([...byzantine, nodes[nodeIndex] as number]) ? byzantineActions : [])];
     const contexts = startFaults.crashedSetsAt(nodeIndex).map((crashed) => cache.contextOf(0, crashed));
     for (const action of firstActions) {
-      for (const context of contexts) yield* this.outcomesOf(initial, action, context);
+      // The clock of a node that makes up its messages doesn't matter.
+      if (action === actions.byzantine && cache.clock?.nodeClocks) yield* contexts.map((context) => cache.step(initial, action, context));
+      else for (const context of contexts) yield* this.outcomesOf(initial, action, context);
     }
     const statuses = nodes.map((_, at) => outcomes.midStepCrashes.get(prefix[at] ?? 0) ?? NodeStatus.up);
     const hasCrashLeft = prefix.filter((outcome) => outcomes.midStepCrashes.has(outcome)).length < faults.crashes;
@@ -119,6 +128,8 @@ export class InitialStates {
     next[layout.budgets] = left;
     if (networkFaults) next[layout.faultState] = faultState;
     if (obligations) next[layout.obligations] = obligations.after(obligations.initial, next);
+    const signatures = this.model.byzantineMessages?.signatures;
+    if (signatures) next[layout.signatures] = signatures.initial(starts);
     let length = state.withSent(layout.head, sent, 0, sent.length);
     if (state.hasChannels) length = state.compactChannels(-1, length);
     state.markLosable(-1, length);

@@ -189,14 +189,16 @@ export class SuccessorGenerator {
   private deliverForgedMessages(forged: ByzantineMessages, left: number, history: number): void {
     const { cache, nodeStates } = this;
     const { nodeCount } = this.layout;
+    const seen = forged.signatures ? (this.state.current[this.layout.signatures] as number) : 0;
     const dependsOnContext = cache.clock !== null || cache.readsRefusing;
     for (let from = 0; from < nodeCount; from++) {
       if (nodeStates.status[this.stateOf(from)] !== NodeStatus.byzantine) continue;
       for (let to = 0; to < nodeCount; to++) {
         const receiverState = this.stateOf(to);
         if (!this.isListening(to) || nodeStates.isByzantine(receiverState)) continue;
-        for (const message of forged.between(from, to)) {
-          if (dependsOnContext || !cache.ignores(receiverState, message))
+        const isFiltered = forged.signatures !== null && !dependsOnContext;
+        for (const message of isFiltered ? forged.effectiveFor(receiverState, from, seen) : forged.between(from, to, seen)) {
+          if (dependsOnContext || isFiltered || !cache.ignores(receiverState, message))
             this.apply(to, this.actions.firstMessage + message, -1, -1, left, history);
         }
       }
@@ -450,6 +452,8 @@ export class SuccessorGenerator {
     }
     if (networkFaults)
       next[layout.faultState] = goesDown && time.isPaused(nodeIndex) ? networkFaults.resumed(faultState, node) : faultState;
+    if (layout.signatures >= 0)
+      next[layout.signatures] = this.model.byzantineMessages?.signatures?.after(current[layout.signatures] as number, outcome) ?? 0;
     // With a clock, the outcome of a crash in the middle of a step already says exactly which messages left.
     const isExact = clock !== null && outcomes.midStepCrashes.has(outcome);
     state.markLosable(actions.isCrash(action) && !isExact ? nodeIndex : -1, length);

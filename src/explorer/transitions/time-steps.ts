@@ -200,7 +200,11 @@ export class TimeSteps {
  * Whether the wrong clocks among these node states fit into the `timing` budgets, together with the pauses of a fault state (-1 for
  * none). During the startup, `states` has only the first nodes.
  */
-export function allowsClocks({ cache, clock, faults, networkFaults }: TransitionSystem, states: ArrayLike<number>, faultState: number): boolean {
+export function allowsClocks(
+  { cache, clock, faults, networkFaults }: TransitionSystem,
+  states: ArrayLike<number>,
+  faultState: number,
+): boolean {
   if (!clock?.nodeClocks?.mayJump) return true;
   const all = cache.nodes.map((node, nodeIndex) => ({
     node,

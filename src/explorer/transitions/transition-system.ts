@@ -42,8 +42,8 @@ export interface TransitionSystem {
 }
 
 /** Whether a step changes only its node, the budgets, the history and an unordered set of messages. Such models take a fast path. */
-export function isPlain({ clock, networkFaults, obligations, faults, histories }: TransitionSystem): boolean {
-  return !clock && !networkFaults && !obligations && !faults.hasFifoLinks && !histories.retries;
+export function isPlain({ clock, networkFaults, obligations, faults, histories, layout }: TransitionSystem): boolean {
+  return !clock && !networkFaults && !obligations && !faults.hasFifoLinks && !histories.retries && layout.signatures < 0;
 }
 
 export interface TraceStep {

@@ -1,0 +1,93 @@
+import { hasPart } from '../../compiler/layout.ts';
+import type { Program } from '../../compiler/program.ts';
+import type { Data } from '../../compiler/runtime/data.ts';
+import type { List } from '../../compiler/runtime/list.ts';
+import type { AnyMap } from '../../compiler/runtime/maps.ts';
+import type { AnySet } from '../../compiler/runtime/sets.ts';
+import type { Signed } from '../../compiler/runtime/values.ts';
+import { mentioned } from '../../facts/mentions.ts';
+import type { Exploration } from '../../model/exploration.ts';
+import type { System } from '../../model/system.ts';
+import { typeText } from '../../model/text/type-text.ts';
+import { shortName } from '../../model/text/value-text.ts';
+import type { FieldType, Type } from '../../model/types.ts';
+import { budgetsOf, protocolsOf } from './explored-code.ts';
+
+/** A signed value inside another value. */
+export interface Signature {
+  readonly signed: Signed;
+  /** Its type, which is a `Signed<T>`. */
+  readonly type: Type;
+  readonly program: Program;
+  /** Equal only for equal signatures of the same deployment. */
+  readonly key: string;
+  /** The source text that selects it, such as `m.votes[1]`. */
+  readonly path: string;
+}
+
+/** Whether Byzantine nodes make up messages that can contain signatures. */
+export function forgesSignedMessages(system: System, exploration: Exploration): boolean {
+  const hasByzantine = budgetsOf(system, exploration).some((budget) => budget.kind === 'byzantine' && budget.count > 0);
+  if (!hasByzantine || exploration.adversary !== 'any') return false;
+  const protocols = protocolsOf(system);
+  const signs = protocols.some(({ handlers, functions }) => mentioned([handlers, functions], 'intrinsic').has('sign'));
+  const kinds: readonly Type['kind'][] = signs ? ['Signed', 'Data'] : ['Signed'];
+  return protocols.some(({ messages }) => messages.some(({ fields }) => fields.some(({ type }) => contains(system, type, kinds))));
+}
+
+function contains(system: System, type: Type, kinds: readonly Type['kind'][], outer: readonly string[] = []): boolean {
+  return hasPart(type, (part) => {
+    if (part.kind !== 'Record' || outer.includes(part.name)) return kinds.includes(part.kind);
+    return recordFields(system, part.name).some((field) => contains(system, field.type, kinds, [...outer, part.name]));
+  });
+}
+
+export function recordFields({ protocols }: System, name: string): readonly FieldType[] {
+  return protocols.flatMap(({ records }) => records).find((record) => record.name === name)?.fields ?? [];
+}
+
+/** The value of a record's field, by its position. */
+export const fieldOf = (record: unknown, at: number): unknown => (record as Readonly<Record<string, unknown>>)[`f${at}`];
+
+/** A type as it is written inside its protocol. */
+export function typeSource(type: Type): string {
+  return typeText(type).replaceAll(/(?:Record|Enum) ([^\s,<>?]+)/g, (_, name: string) => shortName(name));
+}
+
+export function signatureKey(program: Program, type: Type, canonical: string): string {
+  return `${program.deployment} ${typeText(type)} ${canonical}`;
+}
+
+/** All signatures in a run-time value, including those inside other signatures. `path` is the source text of the value. */
+export function signaturesIn(system: System, program: Program, value: unknown, type: Type, path = ''): readonly Signature[] {
+  if (value === null || !hasPart(type, ({ kind }) => kind === 'Signed' || kind === 'Record' || kind === 'Data')) return [];
+  const inPart = (part: unknown, of: Type, text: string): readonly Signature[] => signaturesIn(system, program, part, of, text);
+  const inItems = (items: readonly unknown[], of: Type, list: string): readonly Signature[] =>
+    items.flatMap((item, at) => inPart(item, of, `${path}${list}[${at}]`));
+  switch (type.kind) {
+    case 'Signed': {
+      const signed = value as Signed;
+      const key = signatureKey(program, type, program.canonical(signed, type));
+      return [{ signed, type, program, key, path }, ...inPart(signed.value, type.of, `${path}.value`)];
+    }
+    case 'Optional':
+      return inPart(value, type.of, path);
+    case 'List':
+      return inItems((value as List).items, type.of, '');
+    case 'Set':
+      return inItems((value as AnySet).items(), type.of, '.to_list');
+    case 'Map':
+      return [
+        ...inItems((value as AnyMap).keys(), type.key, '.keys.to_list'),
+        ...inItems((value as AnyMap).values(), type.value, '.values'),
+      ];
+    case 'Record':
+      return recordFields(system, type.name).flatMap((field, at) => inPart(fieldOf(value, at), field.type, `${path}.${field.name}`));
+    case 'Data': {
+      const { carried, value: inner } = value as Data;
+      return inPart(inner, carried.type, `(${path} as ${typeSource(carried.type)})`);
+    }
+    default:
+      return [];
+  }
+}
