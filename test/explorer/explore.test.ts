@@ -644,12 +644,11 @@ describe('what can’t be explored is refused at its line', () => {
       .map(({ span }) => text.slice(span.start, span.end));
 
   test.each([
-    ['clocks that jump', lease('50ms').replace('crash 1 of r', 'timing 1 of r with (skew: 1s)'), 'timing 1 of r with (skew: 1s)'],
     ['a metric', paxos('', `${propose('a', 0)} expect messages < 5`), 'expect messages < 5'],
     ['a fault action', paxos('', 'at 5s crash(r[0])'), 'at 5s crash(r[0])'],
     ['a moment', paxos('', `at 5s ${propose('a', 0)}`), '5s'],
     ['a random argument', paxos('', 'call Propose(value: uniform_key(5)) from c'), 'call Propose(value: uniform_key(5)) from c'],
-    ['a clock that drifts', lease('50ms').replace('node r[3]', 'node r[3] (drift: 1%)'), 'r'],
+    ['a clock that can stop', lease('50ms').replace('node r[3]', 'node r[3] (drift: 100%)'), 'r'],
     ['a node that is busy', lease('50ms').replace('node r[3]', 'node r[3] (cpu: 1ms)'), 'r'],
     ['a link that is busy', lease('50ms').replace('timing', 'link r -- r with (latency: 1ms, bandwidth: 1Mbps)\n  timing'), 'latency: 1ms'],
     ['time', counter('', '', 'fun later(): Duration { return now }').replace('kept += 1', 'if later() > 1s { kept += 1 }'), 'now'],

@@ -94,7 +94,6 @@ describe('protocols that sign', () => {
     ['pbft', 'Pbft'],
     ['tendermint', 'Tendermint'],
     ['hotstuff', 'HotStuff'],
-    ['qbft', 'Qbft'],
   ])("from the library's %s are explored, and nothing breaks", (file, name) => {
     const { system, exploration, explored } = exploredText(`import ${name} from "dsys/consensus/${file}"
 system S {

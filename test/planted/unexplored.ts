@@ -10,7 +10,6 @@ export const unexplored: Readonly<Record<string, string>> = {
   R4: 'three elections and two changes among five servers have too many states',
   R10: 'elections fail for ever only if all messages take equally long',
   R13: 'clocks must run unequally fast',
-  T6: 'clocks must be wrong',
 };
 
 /** Those that an exploration finds, though it can't prove that the correct protocol is free of them. */

@@ -21,8 +21,8 @@ export interface Signature {
   readonly program: Program;
   /** Equal only for equal signatures of the same deployment. */
   readonly key: string;
-  /** The source text that selects it, such as `m.votes[1]`. */
-  readonly path: string;
+  /** The source text that selects it, such as `m.votes[1]`. After each optional value, a new expression continues from `$`. */
+  readonly path: readonly string[];
 }
 
 /** Whether Byzantine nodes make up messages that can contain signatures. */
@@ -58,20 +58,28 @@ export function signatureKey(program: Program, type: Type, canonical: string): s
   return `${program.deployment} ${typeText(type)} ${canonical}`;
 }
 
-/** All signatures in a run-time value, including those inside other signatures. `path` is the source text of the value. */
-export function signaturesIn(system: System, program: Program, value: unknown, type: Type, path = ''): readonly Signature[] {
+/** All signatures in a run-time value, including those inside other signatures. `path` selects the value. */
+export function signaturesIn(
+  system: System,
+  program: Program,
+  value: unknown,
+  type: Type,
+  path: readonly string[] = [''],
+): readonly Signature[] {
   if (value === null || !hasPart(type, ({ kind }) => kind === 'Signed' || kind === 'Record' || kind === 'Data')) return [];
-  const inPart = (part: unknown, of: Type, text: string): readonly Signature[] => signaturesIn(system, program, part, of, text);
+  const last = path.at(-1);
+  const inPart = (part: unknown, of: Type, text: string): readonly Signature[] =>
+    signaturesIn(system, program, part, of, path.with(-1, text));
   const inItems = (items: readonly unknown[], of: Type, list: string): readonly Signature[] =>
-    items.flatMap((item, at) => inPart(item, of, `${path}${list}[${at}]`));
+    items.flatMap((item, at) => inPart(item, of, `${last}${list}[${at}]`));
   switch (type.kind) {
     case 'Signed': {
       const signed = value as Signed;
       const key = signatureKey(program, type, program.canonical(signed, type));
-      return [{ signed, type, program, key, path }, ...inPart(signed.value, type.of, `${path}.value`)];
+      return [{ signed, type, program, key, path }, ...inPart(signed.value, type.of, `${last}.value`)];
     }
     case 'Optional':
-      return inPart(value, type.of, path);
+      return signaturesIn(system, program, value, type.of, [...path, '$']);
     case 'List':
       return inItems((value as List).items, type.of, '');
     case 'Set':
@@ -82,10 +90,10 @@ export function signaturesIn(system: System, program: Program, value: unknown, t
         ...inItems((value as AnyMap).values(), type.value, '.values'),
       ];
     case 'Record':
-      return recordFields(system, type.name).flatMap((field, at) => inPart(fieldOf(value, at), field.type, `${path}.${field.name}`));
+      return recordFields(system, type.name).flatMap((field, at) => inPart(fieldOf(value, at), field.type, `${last}.${field.name}`));
     case 'Data': {
       const { carried, value: inner } = value as Data;
-      return inPart(inner, carried.type, `(${path} as ${typeSource(carried.type)})`);
+      return inPart(inner, carried.type, `(${last} as ${typeSource(carried.type)})`);
     }
     default:
       return [];

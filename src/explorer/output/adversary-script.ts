@@ -116,7 +116,12 @@ export class AdversaryScripts {
     if (!source) throw new Error('a Byzantine node used a signature that it had not seen');
     const { message, node, path } = source;
     const round = this.roundsOf(node).find(({ cue }) => cue?.message === message) ?? this.addRound(node, message, false);
-    round.lines.push(`${name} = [${path}]`);
+    const parts = path.map((text, at) => text.replace('$', `${name}_in_${at}`));
+    const unwrap = (inner: string, part: string, at: number): string => {
+      const local = `${name}_in_${at + 1}`;
+      return `let ${local} = ${part}  if ${local} != none { ${inner} }`;
+    };
+    round.lines.push(parts.slice(0, -1).reduceRight(unwrap, `${name} = [${parts.at(-1)}]`));
     return node;
   }
 

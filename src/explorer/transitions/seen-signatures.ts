@@ -22,7 +22,7 @@ export interface Knowledge {
 export function signaturesOf({ messages, system }: StepCache, message: number): readonly Signature[] {
   const values = messages.valuesOf(message);
   const program = messages.programOf(message);
-  return messages.typeOf(message).fields.flatMap(({ name, type }, at) => signaturesIn(system, program, values[at], type, `m.${name}`));
+  return messages.typeOf(message).fields.flatMap(({ name, type }, at) => signaturesIn(system, program, values[at], type, [`m.${name}`]));
 }
 
 /** Interns the `Knowledge` of the Byzantine nodes. Its id is a slot of the state vector. */
