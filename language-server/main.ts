@@ -107,6 +107,7 @@ const analysis = new BackgroundAnalysis(session, {
   log: (message) => connection.console.error(message),
 });
 documents.onPublished((uri, isOpen) => analysis.published(uri, isOpen));
+documents.onCleared((uri) => analysis.forget(uri));
 documents.onConfigured(() => {
   configuration.changed();
   session.forgetReports();

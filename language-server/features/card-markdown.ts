@@ -1,5 +1,6 @@
 import type { RowOverview } from '../../src/card/overview/index.ts';
-import { type CellStatus, cellText } from '../../src/card/overview/system-overview.ts';
+import { toneOfStatus, toneSigns } from '../../src/card/overview/signs.ts';
+import { cellText } from '../../src/card/overview/system-overview.ts';
 import type { CardRow, CardSection } from '../../src/card/section.ts';
 import type { ResilienceCard } from '../../src/checks/resilience.ts';
 import { type DetailsParams, showDetailsCommand } from '../../src/editor-api/messages.ts';
@@ -36,18 +37,28 @@ export function verdictMarkdown({ verdict, card }: CardUnderModel): string {
 export function deploymentMarkdown(overview: RowOverview | null, models: readonly CardUnderModel[]): string[] {
   const worst = worstOf(models);
   const table = overview === null ? [] : rowMarkdown(overview);
-  if (!overview?.problem) return [...(worst === undefined ? [] : [verdictMarkdown(worst)]), ...table];
+  const warnings = warningsMarkdown(overview);
+  if (!overview?.problem) return [...warnings, ...(worst === undefined ? [] : [verdictMarkdown(worst)]), ...table];
   const { verdict, text, cause, fix } = overview.problem;
   const sentence = `**${markdownText(`${text}${verdict === 'accepted' ? ' (accepted)' : ''}${cause === null ? '.' : ':'}`)}**`;
   const rest = [...(cause === null ? [] : [`${cause}.`]), ...(fix === null || verdict === 'accepted' ? [] : [`Fix: ${fix.title}.`])];
-  return [[verdictMarks[verdict], sentence, ...rest.map(markdownText)].join(' '), ...table];
+  return [[verdictMarks[verdict], sentence, ...rest.map(markdownText)].join(' '), ...warnings, ...table];
+}
+
+/** The external services with which a row goes down. */
+export function warningsMarkdown(overview: RowOverview | null): string[] {
+  return (overview?.warnings ?? []).map(
+    ({ verdict, text, cause }) => `${verdictMarks[verdict]} **${markdownText(text)}:** ${markdownText(`${cause}.`)}`,
+  );
 }
 
 /** A hover is narrow, so with more columns than this the table has a line for each failure instead. */
 const maxColumns = 5;
 
 export function rowMarkdown(overview: RowOverview): string[] {
-  const [titles, cells] = [columnTitles(overview), overview.row.cells.map((cell) => `${symbols[cell.status]} ${cellText(cell)}`)];
+  const titles = columnTitles(overview);
+  // Hovers draw tables without borders or padding, so the signs also keep the cells apart.
+  const cells = overview.row.cells.map((cell) => `${toneSigns[toneOfStatus[cell.status]][0]} ${cellText(cell)}`);
   if (titles.length === 0) return [];
   if (titles.length <= maxColumns) return [markdownTable(['If this fails', ...titles], [[overview.row.name, ...cells]])];
   return [
@@ -57,16 +68,6 @@ export function rowMarkdown(overview: RowOverview): string[] {
     ),
   ];
 }
-
-/** Hovers draw tables without borders or padding, so these also keep the cells apart. */
-const symbols: Readonly<Record<CellStatus, string>> = {
-  fine: '✓',
-  degraded: '◑',
-  pauses: '◔',
-  'not-checked': '?',
-  stops: '✗',
-  unsafe: '✗',
-};
 
 /** Only our extension can open the details. */
 export function detailsLink(params: DetailsParams, isExtension: boolean): string {

@@ -4,7 +4,7 @@ import { rowOverview } from '../../src/pipeline/overview.ts';
 import { markdownText } from '../../src/report/markdown.ts';
 import { toRange } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
-import { rowMarkdown } from './card-markdown.ts';
+import { rowMarkdown, warningsMarkdown } from './card-markdown.ts';
 
 /** For a use or the declaration of a service: its headline, and what each single failure does to it, as Markdown. */
 export function serviceHover(session: Session, uri: string, nameStart: number): string[] {
@@ -13,7 +13,11 @@ export function serviceHover(session: Session, uri: string, nameStart: number): 
     const verdict = checked.services.find(({ service }) => checked.code.services[service]?.nameSpan.start === nameStart);
     if (verdict === undefined) return [];
     const overview = rowOverview(report, checked, verdict.service);
-    return [`**${markdownText(verdict.headline)}.**`, ...(overview === null ? [] : rowMarkdown(overview))];
+    const [headline, warnings] = [`**${markdownText(verdict.headline)}.**`, warningsMarkdown(overview)];
+    return [
+      ...(verdict.holds === false ? [headline, ...warnings] : [...warnings, headline]),
+      ...(overview === null ? [] : rowMarkdown(overview)),
+    ];
   });
 }
 

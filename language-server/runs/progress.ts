@@ -11,9 +11,10 @@ export async function withProgress<T>(connection: Connection, isSupported: boole
   const timer = setTimeout(() => {
     connection.window.createWorkDoneProgress().then(
       (progress) => {
-        if (over) return;
-        progress.begin(title);
         end = () => progress.done();
+        // The editor keeps a token until it is ended, even if the work finished while it was created.
+        progress.begin(title);
+        if (over) end();
       },
       // If the editor refuses, continue without a progress indicator.
       () => undefined,

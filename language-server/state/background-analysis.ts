@@ -85,6 +85,12 @@ export class BackgroundAnalysis {
     if (isOpenFile && this.isLeftOpen(report)) this.checkWork.want(uri);
   }
 
+  /** Cancels the work on a file that is gone, which also ends its progress indicator. */
+  forget(uri: string): void {
+    this.cardWork.drop(uri);
+    this.checkWork.drop(uri);
+  }
+
   /** Returns the cards known so far, and schedules an update if they are stale. */
   cards(uri: string): KnownCards {
     const report = this.session.report(uri);

@@ -34,6 +34,7 @@ export class Documents {
   private interim: InterimChecks | null = null;
   private configured: () => void = () => undefined;
   private yamlChanged: (uri: string) => void = () => undefined;
+  private cleared: (uri: string) => void = () => undefined;
   private published: (uri: string, isOpen: boolean) => void = () => undefined;
 
   constructor(
@@ -85,6 +86,11 @@ export class Documents {
   /** `listener` is called whenever a file's diagnostics are published. Closed files are checked as they are on disk. */
   onPublished(listener: (uri: string, isOpen: boolean) => void): void {
     this.published = listener;
+  }
+
+  /** `listener` is called when a file is gone: deleted, or closed and not in a workspace folder. */
+  onCleared(listener: (uri: string) => void): void {
+    this.cleared = listener;
   }
 
   /** Every known file: open ones and those of the folders. */
@@ -175,6 +181,7 @@ export class Documents {
 
   private clear(uri: string): void {
     void this.send({ uri, diagnostics: [] });
+    this.cleared(uri);
   }
 
   /** Sends diagnostics. If the client now spells the URI differently, the diagnostics under the old spelling are cleared. */

@@ -32,8 +32,8 @@ export function whatIfMapOf(input: MapInput, overviewRows: readonly OverviewRow[
     kind === 'deployment' ? nodesOf(system.deployments[index] as Deployment, needs) : leavesOf([...needs, ...prefers]).nodes,
   );
   const isShaped = needsRelays(system, [...new Set(needed)]);
-  const rows = overviewRows.map(({ component, name, depth, isOptional }): MapRow => {
-    const place = { component, name, depth, isOptional };
+  const rows = overviewRows.map(({ component, name, depth, isOptional, isAlternative }): MapRow => {
+    const place = { component, name, depth, isOptional, ...(isAlternative && { isAlternative }) };
     const { kind, index, needs, prefers } = componentAt(graph, place.component);
     const deployment = kind === 'deployment' ? system.deployments[index] : undefined;
     if (deployment) return { ...place, ...deploymentRow(input, deployment, place.component, isShaped, hasByzantine) };

@@ -144,7 +144,10 @@ function detailOf(requirement: Requirement, outcome: RequirementOutcome, facts: 
     if (canCutBetween(facts.system, facts.model, facts.deployment.members)) return 'a quorum is left, not counting cut links';
     return `a quorum is left after any allowed faults${wait === null ? '' : `, except during some partitions (up to ${formatDuration(wait)})`}`;
   }
-  if (condition.kind === 'intrinsic' && condition.name === 'intersect') return 'any two quorums always share a non-Byzantine member';
+  if (condition.kind === 'intrinsic' && condition.name === 'intersect') {
+    const hasByzantine = facts.model?.budgets.some(({ kind }) => kind === 'byzantine');
+    return `any two quorums always share a ${hasByzantine ? 'non-Byzantine ' : ''}member`;
+  }
   // For a plain predicate, printing `true` would add nothing.
   if (condition.kind === 'intrinsic' && condition.type.kind === 'Bool') return '';
   // Failures of `delay` and `diameter` are handled above, so the names have values here.

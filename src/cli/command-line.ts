@@ -371,7 +371,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
           .option('--total <n>', 'the sum of all balances in the bank model', integer(0))
           .option('--negative-balances', 'allow negative balances in the bank model')
           .option('--effort <n>', 'search n times as long before giving up', integer(1), 1)
-          .addOption(new Option('--format <format>', 'output format').choices(['text', 'json', 'html']).default('text')),
+          .addOption(new Option('--format <format>', 'output format').choices(['text', 'json', 'html', 'markdown']).default('text')),
       ),
     ).action(async (spec: string, histories: string[], options: JudgeOptions) => {
       const criterion = command.getOptionValueSource('criterion') === 'default' ? undefined : options.criterion;

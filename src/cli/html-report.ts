@@ -3,6 +3,7 @@ import type { Finding } from '../base/finding.ts';
 import { groupBy, uniqueBy } from '../base/group-by.ts';
 import { contains, type Span } from '../base/source.ts';
 import { type Statement, type StatementKind, wholeSystem } from '../base/statement.ts';
+import type { ToldFinding } from '../card/overview/headlines.ts';
 import { type NamedRun, rangeIn, type SourceRange, type SystemsView, systemViewOf, worstFirst } from '../editor-api/system-view.ts';
 import { topologyView } from '../editor-api/topology-view.ts';
 import { readPacked } from '../language/node-packed.ts';
@@ -71,7 +72,7 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
           !check.systems.some((other) => contains(other.code.span, finding.span)) &&
           !checked.findings.some(({ message }) => message === finding.message));
       const { overview, map } = mappedOverview(check, checked);
-      const tested = withFindings(overview, [...scenarios.flatMap(({ result }) => result.findings), ...findings.filter(isMissing)]);
+      const tested = withFindings(overview, [...scenarios.flatMap(({ result }) => toldFindings(result)), ...findings.filter(isMissing)]);
       const named = (each: Statement): Statement =>
         each.subject?.includes('.') ? { ...each, text: `in \`${each.subject.slice(code.name.length + 1)}\`, ${each.text}` } : each;
       const merged = (own: MappedOverview['overview']['assumed'], kind: StatementKind): typeof own =>
@@ -90,6 +91,14 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
     });
     return systems.length > 0 ? systems : withoutSystem(check);
   });
+}
+
+/** The findings of a scenario. The first error leads with what happened to the system, and names the property or expectation as its cause. */
+function toldFindings({ findings, summary, variant }: ScenarioReport['result']): readonly ToldFinding[] {
+  const first = findings.find(({ severity }) => severity === 'error');
+  if (!first || summary?.result !== 'breaks') return findings;
+  const told = { ...first, lead: `${variant === null ? '' : `With ${variant}, `}${summary.sentence.replace(/\.$/, '')}` };
+  return [told, ...findings.filter((each) => each !== first)];
 }
 
 /** An entry for the errors of a file that belong to no checked system, if there are any. */

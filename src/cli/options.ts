@@ -133,7 +133,7 @@ export interface JudgeOptions extends Pick<CommonOptions, 'strict'> {
   readonly negativeBalances?: boolean;
   readonly specification?: string;
   readonly effort: number;
-  readonly format: 'text' | 'json' | 'html';
+  readonly format: 'text' | 'json' | 'html' | 'markdown';
   readonly color: ColorChoice;
 }
 

@@ -110,7 +110,9 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
   overview.element.addEventListener('pointerup', () => {
     messages.open = true;
   });
-  const explained = cause ? [causeHead(cause, host.reveal), ...comparison(run, cause, states)] : [];
+  const explained = cause
+    ? [causeHead(cause, host.reveal, run.summary?.isInferred ? run.summary.sentence : undefined), ...comparison(run, cause, states)]
+    : [];
   const summaries = runSummaries(run, { ...host, goTo });
   root.replaceChildren(
     headView(run, host, () =>

@@ -6,6 +6,7 @@ import {
   downtimeSentence,
   headlineSentence,
   type Limits,
+  otherCause,
   otherFix,
   otherProblems,
   premiseLists,
@@ -53,7 +54,7 @@ export function systemMarkdown(overview: SystemOverview, places: SourceLocator, 
     ...list([
       ...problems.shown.map(
         (each) =>
-          `${verdictSigns[each.verdict]} ${markdownText([headlineSentence(overview, each, false), ...otherFix(overview, each)].join(' '))}`,
+          `${verdictSigns[each.verdict]} ${markdownText([headlineSentence(overview, each, false), ...otherCause(overview, each), ...otherFix(overview, each)].join(' '))}`,
       ),
       ...problems.notes.map(markdownText),
     ]),

@@ -3,6 +3,7 @@ import { counted } from '../base/units.ts';
 import { plainHeadline } from '../card/overview/headlines.ts';
 import {
   type Headline,
+  needNotes,
   type OverviewRow,
   type Premise,
   type SystemOverview,
@@ -59,7 +60,7 @@ export function causeSentence({ cause, code }: Headline): string[] {
 /** The further problems. Guarantees would only repeat the table, so just the first follows a headline that is no finding. */
 export function otherProblems({ headline, others }: SystemOverview, { others: most }: Limits): { shown: Headline[]; notes: string[] } {
   const problems = others.filter(({ verdict }) => verdict === 'breaks' || verdict === 'at-risk');
-  // Without their causes, several findings can read the same.
+  // Findings that differ only in their cause are shown once.
   const shown = uniqueBy(problems, ({ text }) => text)
     .filter(({ text }) => text !== headline.text)
     .slice(0, most);
@@ -72,6 +73,11 @@ export function otherProblems({ headline, others }: SystemOverview, { others: mo
     shown: claim ? [...shown, claim] : shown,
     notes: hidden > 0 ? [`\`dsys check\` shows ${counted(hidden, 'more problem')}.`] : [],
   };
+}
+
+/** The cause of a further problem, unless it is that of the headline. */
+export function otherCause({ headline }: SystemOverview, other: Headline): string[] {
+  return other.cause === headline.cause ? [] : causeSentence(other);
 }
 
 /** The fix of a further problem, unless it is that of the headline. */
@@ -117,7 +123,9 @@ export function tableOf(overview: SystemOverview, { rows: most }: Limits): Table
         ? [
             {
               row,
-              label: `${'  '.repeat(Math.min(row.depth, 8))}${row.name}${row.isOptional ? ' (optional)' : ''}${row.problem ? ` (${row.problem})` : ''}`,
+              label: `${'  '.repeat(Math.min(row.depth, 8))}${row.name}${needNotes(row)
+                .map((note) => ` (${note})`)
+                .join('')}${row.problem ? ` (${row.problem})` : ''}`,
             },
           ]
         : [],

@@ -10,6 +10,7 @@ import {
   headlineSentence,
   type Limits,
   noLimits,
+  otherCause,
   otherFix,
   otherProblems,
   premiseLists,
@@ -59,7 +60,7 @@ class OverviewPrinter {
       ...this.headline(),
       ...shown.flatMap((problem) => [
         ...this.marked(problem, false),
-        ...otherFix(this.overview, problem).flatMap((fix) => this.lines('  ', fix)),
+        ...[...otherCause(this.overview, problem), ...otherFix(this.overview, problem)].flatMap((text) => this.lines('  ', text)),
       ]),
       ...notes.flatMap(this.note),
     ];

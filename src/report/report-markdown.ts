@@ -113,7 +113,10 @@ function scenarioCells({ result, repeat }: ScenarioReport): string[] {
   const outcome = result.passed
     ? (result.explored?.claims.map(markdownCell) ?? [`passed with ${counted(result.seeds.count, 'seed')}`])
     : [...broken, `Repeat: ${markdownCellCode(repeat)}`];
-  return [result.passed ? '✅' : '❌', markdownCell(scenarioName(result)), outcome.join('<br>')];
+  const { sentence = '', detail = '', isWarning } = result.summary ?? {};
+  const told = isWarning ? [`${sentence} ${detail}`] : result.passed || sentence === '' ? [] : [sentence];
+  const sign = !result.passed ? '❌' : isWarning ? '⚠️' : '✅';
+  return [sign, markdownCell(scenarioName(result)), [...told.map(markdownCell), ...outcome].join('<br>')];
 }
 
 function smallestRuns({ result, shrunk }: ScenarioReport): string[] {

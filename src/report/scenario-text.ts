@@ -36,7 +36,7 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   const place = places.of(result.span);
   const under = result.faultModel === null ? '' : ` under ${result.faultModel}`;
   const kind = resultOfScenario(result);
-  const mark = resultMark(kind, style);
+  const mark = scenarioMark(result, style);
   const { summary } = result;
   const bars = summary?.picture?.kind === 'history' ? historyLines(summary.picture, style) : [];
   const told = summary ? [...summaryLines(summary, style), ...bars] : [];
@@ -72,6 +72,11 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   return `${lines.join('\n')}\n`;
 }
 
+function scenarioMark(result: ScenarioResult, style: Style): string {
+  const kind = resultOfScenario(result);
+  return kind === 'holds' && result.summary?.isWarning ? style.yellow('warn') : resultMark(kind, style);
+}
+
 /** The smallest failing run as a scenario to paste into the system, and the command that runs it. */
 function shrunkRun(report: ShrinkReport, command: string | undefined, style: Style): string[] {
   const { failure, text, runs, isCutShort } = report;
@@ -92,8 +97,9 @@ export function renderScenarioBriefly({ result, searched, seconds }: ScenarioRep
   }
   const { count, first } = result.seeds;
   const runs = `${count > 1 && first === 1 ? counted(count, 'seed') : seedsOf(result)}${searched ? `, plus ${searched} ${adversarial}` : ''}`;
-  const lines = [`${resultMark(resultOfScenario(result), style)} ${printable(scenarioName(result))} ${style.dim(runs)}`];
+  const lines = [`${scenarioMark(result, style)} ${printable(scenarioName(result))} ${style.dim(runs)}`];
   if (summary) lines.push(`  ${printableLine(summary.sentence)}${count > 1 ? style.dim(` (seed ${result.shown?.seed})`) : ''}`);
+  if (summary?.isWarning && summary.detail) lines.push(`  ${printableLine(summary.detail)}`);
   for (const verdict of count === 0 ? [] : result.verdicts.filter(({ kind }) => kind === 'expectation')) {
     const sign = resultMark(isOpen(verdict) ? 'not-checked' : 'holds', style);
     lines.push(`  ${sign}  ${printable(oneLine(verdict.text))}  ${style.dim(printable(briefDetail(verdict, count)))}`.trimEnd());

@@ -32,6 +32,7 @@ export interface MapRow {
   readonly depth: number;
   /** Whether the row above only prefers it. */
   readonly isOptional: boolean;
+  readonly isAlternative?: boolean;
   /** Its product, or the node groups on which it runs. */
   readonly note: string;
   /** The nodes that are drawn in it. */

@@ -28,6 +28,7 @@ import type { RunError } from './result.ts';
 import { endlessInstant, errorOf } from './run-error.ts';
 import { pendingEvents } from './schedule/choose.ts';
 import type { ServiceMonitor } from './services/service-monitor.ts';
+import type { OutageLog } from './summary/inferred-outages.ts';
 import { Recorder } from './trace/recorder.ts';
 import { EventKind, type TraceSink } from './trace/trace.ts';
 import type { CoverageRecorder, RunObserver } from './verdicts/coverage-recorder.ts';
@@ -76,6 +77,7 @@ export class Kernel {
   calls: Calls | null = null;
   /** Set before the run begins if the scenario measures a service. */
   services: ServiceMonitor | null = null;
+  outageLog: OutageLog | null = null;
 
   /** The running handler, for error messages. */
   private actor = -1;

@@ -17,6 +17,7 @@ import type { RunResult } from './result.ts';
 import { conditionError } from './result.ts';
 import { errorOf } from './run-error.ts';
 import type { Conflict } from './summary/history.ts';
+import { OutageLog } from './summary/inferred-outages.ts';
 import { type Observations, observe } from './summary/observe.ts';
 import type { TraceSink } from './trace/trace.ts';
 import { delaysOf } from './typical-delays.ts';
@@ -100,6 +101,7 @@ export function runWithSample(
   if (options.logCalls || options.observes) kernel.calls.attempts = [];
   trackWrites(kernel, options.observes === true);
   kernel.services = monitorServices(kernel.calls);
+  if (options.observes) kernel.outageLog = new OutageLog(kernel);
   // At equal times, the order is: the scenario's faults, chaos, churn, and the start of the nodes.
   faults.schedule(scenario.actions);
   scheduleGenerators(kernel, faults, scenario, seed);

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import picocolors from 'picocolors';
 import { describe, expect, test } from 'vitest';
+import { warningsMarkdown } from '../../language-server/features/card-markdown.ts';
 import { cellText, type SystemOverview } from '../../src/card/overview/system-overview.ts';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
@@ -212,7 +213,7 @@ test('an external service whose outage exceeds the downtime goal leads the overv
   const slow = system('P', '2h');
   expect(slow.headline).toMatchObject({ verdict: 'at-risk', text: expect.stringContaining('Api stops for 2 h if `P` fails') });
   expect(cellsOf(slow, 'external:P')).toEqual(['not affected']);
-  expect(system('P', '30s').headline.verdict).toBe('holds');
+  expect(system('P', '30s').headline.text).toBe('Api goes down with `P`, for 30 s a year');
   expect(system('atleast(1, [P, Q])', '2h').headline.verdict).toBe('holds');
 });
 
@@ -239,4 +240,67 @@ system Ledger {
   test('gets advice on zones if one zone holds too many Byzantine members', () => {
     expect(overviewOf(ledger('', 4)).headline.help).toMatch(/^Spread the nodes evenly over at least 4 independent zones/);
   });
+});
+
+describe('outages that no fault model covers', () => {
+  const api = (externals: string, needs: string) =>
+    `system S { node web[3]  faults F { crash 1 of web }  ${externals}  service Api { needs atleast(1, web)${needs} } }`;
+  const two = 'external P (availability: 99.9%)  external Q (availability: 99.9%)';
+
+  test('a needed external service leads the verdict with its yearly downtime, and causes no error', () => {
+    const text = api('external P (availability: 50%)', ', P');
+    const { headline, others } = overviewOf(text);
+    expect(headline).toMatchObject({ verdict: 'at-risk', text: 'Api goes down with `P`, for 182 d 12 h a year', row: 'external:P' });
+    expect(others.map(({ text }) => text)).toEqual(['Api stays up under `F`']);
+    expect(messagesOf(text)).toEqual([]);
+    const report = reportOf(text);
+    const checked = report.systems[0] as (typeof report.systems)[0];
+    const [hover] = warningsMarkdown(rowOverview(report, checked, checked.services[0]?.service ?? -1));
+    expect(hover).toContain('Api goes down with `P`, for 182 d 12 h a year');
+  });
+
+  test('redundant and preferred external services leave it green, and are labeled', () => {
+    const [redundant, preferred] = [api(two, ', P or Q'), api(two, '  prefers P, Q')];
+    expect([redundant, preferred].map((text) => overviewOf(text).headline.verdict)).toEqual(['holds', 'holds']);
+    expect(linesOf(redundant, 100).join()).toContain('P (alternative)');
+    expect(linesOf(api(two, ', P, Q'), 100).join()).not.toContain('(alternative)');
+  });
+
+  test('alternatives that are often down together are not green', () => {
+    const { headline } = overviewOf(api(two.replaceAll('99.9%', '50%'), ', P or Q'));
+    expect(headline).toMatchObject({ verdict: 'at-risk', text: expect.stringContaining('Api is down at least 91 d') });
+  });
+
+  test('a zone that holds a quorum is not green because the fault models leave it out', () => {
+    const headline = (zones: string, budget: string) =>
+      overviewOf(raft(`zone a, b, c  node r[3] in [${zones}]  faults F { ${budget} }  run Raft on r  service Api { needs Raft }`)).headline;
+    for (const budget of ['crash 1 of r', 'outage 1 of [b, c]'])
+      expect(headline('a, a, b', budget).text).toBe('Api stops if zone `a` fails, which no fault model covers');
+    expect(headline('a, b, c', 'crash 1 of r').verdict).toBe('holds');
+  });
+
+  test('without a fault model, the single point of failure is named', () => {
+    expect(overviewOf('system S { node web  service Api { needs web } }').headline.text).toBe('Api stops if `web` fails');
+  });
+});
+
+test('a further headline has its cause, and no fix that leaves Byzantine members able to split the system', () => {
+  const text = `import Pbft from "dsys/consensus/pbft"
+system L { timing partially_synchronous(delay: 10ms)  node v[4]  faults F { byzantine 2 of v }
+  run Pbft(f: 1) on v  service Pay { needs Pbft } }`;
+  const stop = overviewOf(text).others.find((each) => each.text.startsWith('Pay can stop'));
+  expect(stop).toMatchObject({ fix: null, help: expect.stringContaining('Fix the safety problem first') });
+  expect(linesOf(text, 200).join('\n')).toMatch(/✗ Pay can stop.*\n {2}Why: it needs `Pbft`/);
+});
+
+test('asynchronous Postgres loses writes with a server or with the quorum of etcd, but not with one etcd member', () => {
+  const cells = (zones: string) =>
+    cellsOf(
+      overviewOf(`import Etcd, Postgres from "dsys/products"
+system P { zone a, b, c  node pg[2] in [a, b]  node etcd[3] in [${zones}]  faults Z { outage 1 of [a, b, c] }
+  run Etcd on etcd  run Postgres as db on postgres: pg, etcd: etcd }`),
+      'deployment:db',
+    )?.map((text) => text.includes('loses writes'));
+  expect(cells('a, b, c')).toEqual([true, true, false, true]);
+  expect(cells('a, c, c')).toEqual([true, true, true, true]);
 });

@@ -19,7 +19,7 @@ describe('what a deployment survives', () => {
     expect(linesOf(section)).toMatchInlineSnapshot(`
       "[survives any 2 of 5 members crashing, or any 1 zone failing]
       safety: \`byzantine == 0\`: holds: 0 == 0
-      safety: \`intersect(Majority)\`: holds: any two quorums always share a non-Byzantine member
+      safety: \`intersect(Majority)\`: holds: any two quorums always share a member
       safety: \`wiped == 0\`: holds: 0 == 0
       liveness: \`available(Majority)\`: holds: a quorum is left after any allowed faults
       liveness: \`2 * quorum_delay(Majority) < election.min and 2 * quorum_delay(Majority) < election.max - election.min and (available(Majority) implies (crashed + 1) * quorum_latency(Majority) < election.max - election.min)\`: holds: 2 * 10ms < 150ms and 2 * 10ms < 300ms - 150ms and (true implies (1 + 1) * 2ms < 300ms - 150ms)
@@ -60,7 +60,7 @@ describe('what a deployment survives', () => {
     expect(linesOf(survives(raft('zone eu zone us node replica[3] in [eu, us, eu]')))).toMatchInlineSnapshot(`
       "[survives any 1 of 3 members crashing, but not zone eu failing]
       safety: \`byzantine == 0\`: holds: 0 == 0
-      safety: \`intersect(Majority)\`: holds: any two quorums always share a non-Byzantine member
+      safety: \`intersect(Majority)\`: holds: any two quorums always share a member
       safety: \`wiped == 0\`: holds: 0 == 0
       liveness: \`available(Majority)\`: holds: a quorum is left after any allowed faults
       liveness: \`2 * quorum_delay(Majority) < election.min and 2 * quorum_delay(Majority) < election.max - election.min and (available(Majority) implies (crashed + 1) * quorum_latency(Majority) < election.max - election.min)\`: holds: 2 * 10ms < 150ms and 2 * 10ms < 300ms - 150ms and (true implies (0 + 1) * 2ms < 300ms - 150ms)
@@ -84,7 +84,7 @@ describe('what a deployment survives', () => {
     expect(linesOf(survives(raft('node replica[3] faults Two { crash 2 of replica }')))).toMatchInlineSnapshot(`
       "[can stop under Two: 1 of 3 members is left, not enough for \`Majority\`]
       safety: \`byzantine == 0\`: holds: 0 == 0
-      safety: \`intersect(Majority)\`: holds: any two quorums always share a non-Byzantine member
+      safety: \`intersect(Majority)\`: holds: any two quorums always share a member
       safety: \`wiped == 0\`: holds: 0 == 0
       liveness: \`available(Majority)\`: fails: no quorum is left if \`replica[0]\` and \`replica[1]\` crash
       liveness: \`2 * quorum_delay(Majority) < election.min and 2 * quorum_delay(Majority) < election.max - election.min and (available(Majority) implies (crashed + 1) * quorum_latency(Majority) < election.max - election.min)\`: holds: 2 * 10ms < 150ms and 2 * 10ms < 300ms - 150ms and (false implies (2 + 1) * unbounded < 300ms - 150ms)
@@ -141,7 +141,7 @@ describe('what a deployment survives', () => {
     expect(linesOf(survives(raft(body)))).toMatchInlineSnapshot(`
       "[survives any 2 of 5 members crashing, but not zone eu failing]
       safety: \`byzantine == 0\`: holds: 0 == 0
-      safety: \`intersect(Majority)\`: holds: any two quorums always share a non-Byzantine member
+      safety: \`intersect(Majority)\`: holds: any two quorums always share a member
       safety: \`wiped == 0\`: holds: 0 == 0
       liveness: \`available(Majority)\`: holds: a quorum is left after any allowed faults
       liveness: \`2 * quorum_delay(Majority) < election.min and 2 * quorum_delay(Majority) < election.max - election.min and (available(Majority) implies (crashed + 1) * quorum_latency(Majority) < election.max - election.min)\`: holds: 2 * 10ms < 150ms and 2 * 10ms < 300ms - 150ms and (true implies (1 + 1) * 2ms < 300ms - 150ms)

@@ -67,7 +67,9 @@ describe('a system of products', () => {
   });
 
   it('says which version a product matches, and what it leaves out', () => {
-    expect(statements(system('run Etcd on s'), 'assumed').join()).toMatch(/`Etcd` models etcd 3\.6 without .*transactions on several keys/);
+    expect(statements(system('run Etcd on s'), 'assumed').join()).toMatch(
+      /model of `Etcd` follows etcd 3\.6, and leaves out .*transactions on several keys/,
+    );
   });
 
   it.each([

@@ -4,6 +4,9 @@ import type { Statement } from '../../base/statement.ts';
 import { onOneLine } from '../../checks/words.ts';
 import type { FailureColumn, Headline, OverviewRow } from './system-overview.ts';
 
+/** A finding of a run. `lead` says what happened to the system, and the message then becomes the cause. */
+export type ToldFinding = Finding & { readonly lead?: string };
+
 export interface HeadlineInput {
   /** With each cause reported once. */
   readonly findings: readonly Finding[];
@@ -20,9 +23,12 @@ export const plainHeadline = { cause: null, fix: null, help: null, code: null, r
 export function headlinesOf(input: HeadlineInput): Headline[] {
   const { findings, statements, rows, warnings = [] } = input;
   const worstFirst = findings.toSorted((a, b) => rankOf(a, rows) - rankOf(b, rows));
-  const problems = worstFirst
-    .filter(({ severity, outcomes, service }) => severity === 'error' || (severity === 'warning' && (outcomes ?? service) !== undefined))
-    .map((finding) => problemOf(finding, input));
+  const problems = safetyFirst(
+    worstFirst.filter(
+      ({ severity, outcomes, service }) => severity === 'error' || (severity === 'warning' && (outcomes ?? service) !== undefined),
+    ),
+    input,
+  );
   // A long stop is both a warning and a statement.
   const risks = statements
     .filter(({ kind, text }) => kind === 'risk' && !/ \[DS\d+\]$/.test(text))
@@ -50,6 +56,18 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
   return [...singlePointOfFailure(input), ...known.filter((each) => !isMinor(each)), ...claims, ...known.filter(isMinor)];
 }
 
+/** If Byzantine members make a system both unsafe and stop, a fix for the stop alone would leave it unsafe, so it isn't offered. */
+function safetyFirst(findings: readonly Finding[], input: HeadlineInput): Headline[] {
+  const headlines = findings.map((finding) => problemOf(finding, input));
+  const isUnsafe = (at: number): boolean => findings[at]?.outcomes?.some((outcome) => outcome !== 'stops') === true;
+  return headlines.map((headline, at) => {
+    const isByzantine = input.columns.some(({ id, failure }) => id === headline.column && failure.byzantine.length > 0);
+    const unsafe = headlines.find(({ column }, other) => column === headline.column && isUnsafe(other));
+    if (!isByzantine || isUnsafe(at) || !unsafe || (headline.fix !== null && headline.fix.title === unsafe.fix?.title)) return headline;
+    return { ...headline, fix: null, help: 'Fix the safety problem first. A change that only keeps it running would leave it unsafe.' };
+  });
+}
+
 /** The headlines of a whole overview. The first is never green above an open problem in the table, or an unchecked top-level row. */
 export function overviewHeadlines(input: HeadlineInput): Headline[] {
   const headlines = headlinesOf(input);
@@ -62,13 +80,22 @@ export function overviewHeadlines(input: HeadlineInput): Headline[] {
   if (found === undefined) return headlines;
   const { row, cell, column } = found;
   const isOpen = cell.status === 'not-checked';
+  const [node] = cell.failure.crashed;
+  if (column.faultModels.length === 0 && node !== undefined && cell.outcomes.includes('stops'))
+    return [nodeOutage(row, column.id, node), ...headlines];
   const text = `${subjectOf(row)} ${isOpen ? 'is not fully checked' : cell.status === 'stops' ? 'can stop' : 'can be unsafe'}`;
   const cause = `the column "${column.title}" says "${cell.text}"`;
   const verdict = isOpen ? 'not-checked' : 'at-risk';
   return [{ ...plainHeadline, verdict, text, cause, span: row.span, row: row.id, column: column.id }, ...headlines];
 }
 
-function subjectOf({ kind, name }: OverviewRow): string {
+/** Inserts warnings about outages that no finding describes after the open problems, and before everything else. */
+export function withWarnings(headlines: readonly Headline[], warnings: readonly Headline[]): Headline[] {
+  const at = headlines.findLastIndex(({ verdict }) => verdict === 'breaks' || verdict === 'at-risk') + 1;
+  return headlines.toSpliced(at, 0, ...warnings);
+}
+
+export function subjectOf({ kind, name }: OverviewRow): string {
   return kind === 'service' ? name : `\`${name}\``;
 }
 
@@ -79,10 +106,13 @@ function singlePointOfFailure({ statements, rows, columns }: HeadlineInput): Hea
   const row = rows.find(({ depth, cells }) => depth === 0 && cells[at]?.outcomes.includes('stops') && !cells[at].isAccepted);
   const node = row?.cells[at]?.failure.crashed[0];
   if (!gap || !row || node === undefined) return [];
+  return [{ ...nodeOutage(row, columns[at]?.id ?? null, node), verdict: gap.kind === 'accepted' ? 'accepted' : 'at-risk' }];
+}
+
+function nodeOutage(row: OverviewRow, column: string | null, node: string): Headline {
   const text = `${subjectOf(row)} stops if \`${node}\` fails`;
   const cause = `\`${node}\` is a single point of failure, and no fault model covers its crash`;
-  const verdict = gap.kind === 'accepted' ? 'accepted' : 'at-risk';
-  return [{ ...plainHeadline, verdict, text, cause, span: row.span, row: row.id, column: columns[at]?.id ?? null }];
+  return { ...plainHeadline, verdict: 'at-risk', text, cause, span: row.span, row: row.id, column };
 }
 
 /** Marks the rows that have a finding which none of their cells shows, such as a missed availability goal. */
@@ -111,7 +141,7 @@ function split(message: string): Pick<Headline, 'text' | 'cause'> {
   return { text, cause };
 }
 
-function problemOf(finding: Finding, { rows, columns }: HeadlineInput): Headline {
+function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Headline {
   const { code, severity, span, message, fixes = [], help = null, service, deployment, outcomes, faultModel, witness } = finding;
   const named = rows.filter(({ name, kind }) => (service === undefined ? kind === 'deployment' && name === deployment : name === service));
   const row = named.find((each) => each.span.start === span.start) ?? named[0];
@@ -127,6 +157,7 @@ function problemOf(finding: Finding, { rows, columns }: HeadlineInput): Headline
   return {
     verdict: severity === 'error' ? 'breaks' : 'at-risk',
     ...split(faultModel === undefined ? message : message.replace(` (\`${faultModel}\`).`, '')),
+    ...(finding.lead !== undefined && { text: finding.lead, cause: onOneLine(message).replace(/\.$/, '') }),
     fix,
     help: fix === null ? help : null,
     code,

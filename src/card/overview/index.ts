@@ -8,13 +8,13 @@ import { shortName } from '../../checks/summary/names.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import { displayName } from '../../model/product.ts';
 import type { System } from '../../model/system.ts';
-import { componentAt, componentsIn, leavesOf, type ServiceGraph } from '../../services/graph.ts';
+import { componentAt, componentsIn, isMet, leavesOf, type ServiceGraph } from '../../services/graph.ts';
 import { Cells, type CheckResults, worseCell } from './cells.ts';
 import { columnsOf } from './columns.ts';
 import { yearlyOverview } from './downtime.ts';
-import { externalOutages } from './external-outages.ts';
-import { headlinesOf, overviewHeadlines, uncheckedHeadline, withProblems } from './headlines.ts';
+import { headlinesOf, overviewHeadlines, uncheckedHeadline, withProblems, withWarnings } from './headlines.ts';
 import { type Headline, type OverviewCell, type OverviewRow, type Premise, type SystemOverview, severityOf } from './system-overview.ts';
+import { externalOutages, longDowntime, unplannedZoneOutage } from './uncovered-outages.ts';
 
 export interface OverviewInput extends Omit<CheckResults, 'system'> {
   /** Null if errors keep it from being expanded. */
@@ -36,13 +36,18 @@ export function buildOverview(input: OverviewInput): SystemOverview {
   const graph = system && ifDecided(() => serviceGraphOf(system));
   const { columns, rows } = system && graph ? tableOf({ ...input, system }, graph) : { columns: [], rows: [] };
   const notChecked = premises('not-checked');
-  const [headline = uncheckedHeadline(code.name, span, notChecked), ...others] = overviewHeadlines({
+  const [first = uncheckedHeadline(code.name, span, notChecked), ...rest] = overviewHeadlines({
     findings: reported,
     statements: statements.map((statement) => ({ ...statement, span: fixedSpan(statement.span) })),
     rows,
     columns,
-    warnings: system && graph ? externalOutages({ ...input, system }, rows) : [],
   });
+  const downtime = system && graph ? downtimeOf({ ...input, system }, graph, rows) : [];
+  const externals = system && graph ? externalOutages(system, graph, rows) : [];
+  const isCalm = first.verdict === 'holds' || first.verdict === 'accepted';
+  const zones = system && graph && isCalm ? unplannedZoneOutage(system, graph, rows) : [];
+  const warnings = [...(isCalm && externals.length === 0 ? longDowntime(rows, downtime) : []), ...externals, ...zones];
+  const [headline = first, ...others] = withWarnings([first, ...rest], warnings);
   return {
     system: code.name,
     span,
@@ -50,7 +55,7 @@ export function buildOverview(input: OverviewInput): SystemOverview {
     others,
     columns,
     rows: withProblems(rows, [headline, ...others]),
-    downtime: system && graph ? downtimeOf({ ...input, system }, graph, rows) : [],
+    downtime,
     accepted: premises('accepted'),
     assumed: premises('assumed'),
     notChecked,
@@ -61,6 +66,8 @@ export function buildOverview(input: OverviewInput): SystemOverview {
 export interface RowOverview extends Pick<SystemOverview, 'columns'> {
   readonly row: OverviewRow;
   readonly problem: Headline | null;
+  /** The external services with which it goes down. */
+  readonly warnings: readonly Headline[];
 }
 
 /** @param risks the statements about the risks of the row's deployment. */
@@ -68,12 +75,12 @@ export function buildRowOverview(checked: CheckResults, component: number, risks
   const graph = ifDecided(() => serviceGraphOf(checked.system));
   const { columns = [], rows = [] } = graph ? tableOf(checked, graph, component) : {};
   const [row] = rows;
-  if (row === undefined) return null;
+  if (graph === null || row === undefined) return null;
   const findings = checked.findings.filter(({ service, deployment, span }) =>
     row.kind === 'deployment' ? deployment !== undefined && span.start === row.span.start : service === row.name,
   );
   const [problem = null] = headlinesOf({ findings, statements: risks, rows, columns });
-  return { columns, row, problem };
+  return { columns, row, problem, warnings: externalOutages(checked.system, graph, rows) };
 }
 
 /** @param only the component of the only row that is wanted. */
@@ -128,7 +135,7 @@ function tableOf(checked: CheckResults, graph: ServiceGraph, only?: number): Pic
   return { columns, rows };
 }
 
-type Place = Pick<OverviewRow, 'component' | 'depth' | 'isOptional'>;
+type Place = Pick<OverviewRow, 'component' | 'depth' | 'isOptional' | 'isAlternative'>;
 
 /** Every component once. Those that nothing needs are at the top level: services first, and among them the worst first. */
 function forestOf(graph: ServiceGraph, severities: readonly number[]): Place[] {
@@ -147,10 +154,26 @@ function forestOf(graph: ServiceGraph, severities: readonly number[]): Place[] {
     seen.add(root);
     for (let place = waiting.pop(); place !== undefined; place = waiting.pop()) {
       places.push(place);
-      const needed = componentsIn(graph, componentAt(graph, place.component).needs);
+      const { needs, uses } = componentAt(graph, place.component);
+      const needed = componentsIn(graph, needs);
+      const named = leavesOf(needs).components.filter((each) => !uses.includes(each));
+      const isSpare = (spare: number): boolean =>
+        named.includes(spare) &&
+        needs.every((need) =>
+          isMet(
+            need,
+            () => true,
+            (each) => each !== spare,
+          ),
+        );
       for (const component of (below[place.component] ?? []).filter((each) => !seen.has(each)).reverse()) {
         seen.add(component);
-        waiting.push({ component, depth: place.depth + 1, isOptional: !needed.includes(component) });
+        waiting.push({
+          component,
+          depth: place.depth + 1,
+          isOptional: !needed.includes(component),
+          ...(isSpare(component) && { isAlternative: true }),
+        });
       }
     }
   }

@@ -104,6 +104,8 @@ export interface OverviewRow {
   readonly depth: number;
   /** Whether the row above it only prefers it. */
   readonly isOptional: boolean;
+  /** Set if the row above it can use another of its needs instead. */
+  readonly isAlternative?: boolean;
   /** Set if it has a finding that none of its cells shows: "see DS3903". */
   readonly problem?: string;
   /** One for each column. */
@@ -158,6 +160,11 @@ export interface Premise {
 export function severityOf({ status, isAccepted }: Pick<OverviewCell, 'status' | 'isAccepted'>): number {
   const rank = cellStatuses.indexOf(status);
   return isAccepted ? cellStatuses.indexOf('pauses') + rank / cellStatuses.length : rank;
+}
+
+/** How the row above depends on a row, unless it simply needs it. */
+export function needNotes({ isOptional, isAlternative }: Pick<OverviewRow, 'isOptional' | 'isAlternative'>): string[] {
+  return isOptional ? ['optional'] : isAlternative ? ['alternative'] : [];
 }
 
 /** The text of a cell, for formats that have no other way to mark it as accepted. */

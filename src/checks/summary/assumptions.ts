@@ -42,8 +42,9 @@ function derivedDelays(system: System): string {
 export function productAssumptions({ protocols, deployments }: System): { readonly product: string; readonly text: string }[] {
   return (deployments.length === 0 ? [] : protocols).flatMap(({ product }) => {
     if (!product || (product.version === null && product.omissions.length === 0)) return [];
-    const model = product.version === null ? 'is modelled' : `models ${product.version}`;
-    const text = `\`${product.name}\` ${model}${product.omissions.length > 0 ? ` without ${joined(product.omissions)}` : ''}`;
+    const basis = product.version === null ? [] : [`follows ${product.version}`];
+    const omitted = product.omissions.length === 0 ? [] : [`leaves out ${joined(product.omissions)}`];
+    const text = `the model of \`${product.name}\` ${[...basis, ...omitted].join(', and ')}`;
     return [{ product: product.name, text }];
   });
 }

@@ -11,6 +11,7 @@ import { criterionText, type Judgement, type ShownCall } from '../../recorded/ju
 import { type JepsenModel, jepsenModels, modelNamed } from '../../recorded/models/index.ts';
 import { readCalls } from '../../recorded/read.ts';
 import { callerOf, summaryOf } from '../../recorded/summary.ts';
+import { markdownCell, markdownCellCode, markdownCode, markdownText } from '../../report/markdown.ts';
 import { historyLines } from '../../report/summary-text.ts';
 import type { RunSummary } from '../../simulator/summary/summary.ts';
 import { Checker, suggestion } from '../checker.ts';
@@ -50,10 +51,12 @@ export async function judge(terminal: Terminal, specification: string, paths: re
         const head = `${printableLine(file)}: ${color(status)}${printableLine(detail)}`;
         terminal.print(`${[head, ...told, ...bars, ...detailsOf(judgement).map(printableLine)].join('\n')}\n`);
       }
+      if (options.format === 'markdown') terminal.print(markdownOf(file, status, summary, judgement));
       return [{ file, summary: status + detail, ...judgement, result }];
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       terminal.complain(`dsys: ${error.message}\n`);
+      if (options.format === 'markdown') terminal.print(`❔ **Not checked:** ${markdownText(error.message)}\n\n`);
       unread += 1;
       return [];
     }
@@ -113,6 +116,25 @@ function specificationOf(path: string, name: string | undefined): SpecificationC
     throw new UsageError(`\`${path}\` declares no specification; write one that says what each call answers`);
   if (name !== undefined) throw new UsageError(`\`${path}\` has no specification \`${name}\`${suggestion(name, names)}`);
   throw new UsageError(`\`${path}\` has several specifications; name one with --specification: ${names.join(', ')}`);
+}
+
+/** The verdict, the sentence, and a table of the calls that conflict. */
+function markdownOf(file: string, status: string, { result, sentence, detail, scope }: RunSummary, { shown }: Judgement): string {
+  const sign = { holds: '✅', breaks: '❌', 'not-checked': '❔' }[result];
+  const rows = shown
+    .slice(0, listed)
+    .map(
+      (call) =>
+        `| ${[placeOf(call), markdownCell(callerOf(call, shown)), markdownCellCode(call.call), markdownCell(call.result)].join(' | ')} |`,
+    );
+  const blocks = [
+    `## ${markdownCode(file)}: ${markdownText(status)}`,
+    `${sign} **${markdownText(sentence)}**`,
+    markdownText(`${detail} ${scope}`.trim()),
+    rows.length === 0 ? '' : ['| where | who | call | result |', '|---|---|---|---|', ...rows].join('\n'),
+    shown.length > listed ? `${shown.length - listed} more aren't shown.` : '',
+  ];
+  return `${blocks.filter(Boolean).join('\n\n')}\n\n`;
 }
 
 function placeOf({ line, answerLine }: ShownCall): string {

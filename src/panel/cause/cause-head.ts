@@ -3,15 +3,23 @@
 import type { CauseView, SourcePlace } from '../../editor-api/view-model.ts';
 import { button, h } from '../shared/dom.ts';
 
+/** @param outage a sentence about the outage during which a liveness property broke. It says more than the property does. */
 export function causeHead(
   { sentence, step, property, place, documentation }: CauseView,
   reveal: (place: SourcePlace) => void,
+  outage?: string,
 ): HTMLElement {
   const name = place ? button({ class: 'link', title: 'Go to this property', onclick: () => reveal(place) }, property) : property;
   return h(
     'div',
     { class: 'cause' },
-    h('h1', {}, ...sentence.map(({ text, side }) => (side === undefined ? text : h('span', { class: `value side-${side}` }, text)))),
+    h(
+      'h1',
+      {},
+      ...(outage === undefined ? sentence : [{ text: outage, side: undefined }]).map(({ text, side }) =>
+        side === undefined ? text : h('span', { class: `value side-${side}` }, text),
+      ),
+    ),
     h(
       'p',
       { class: 'rule' },

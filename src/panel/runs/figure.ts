@@ -3,9 +3,14 @@
 import type { RunSummary } from '../../simulator/summary/summary.ts';
 import { h, svg } from '../shared/dom.ts';
 
-const marks = { holds: ['✓', 'passed'], breaks: ['✗', 'failed'], 'not-checked': ['?', 'not checked'] } as const;
+const marks = {
+  holds: ['✓', 'passed'],
+  breaks: ['✗', 'failed'],
+  'not-checked': ['?', 'not checked'],
+  warning: ['⚠', 'passed with a warning'],
+} as const;
 
-export function resultMark(result: RunSummary['result']): HTMLElement {
+export function resultMark(result: RunSummary['result'] | 'warning'): HTMLElement {
   const [mark, label] = marks[result];
   return h('span', { class: `run-${result}`, role: 'img', 'aria-label': label }, mark);
 }

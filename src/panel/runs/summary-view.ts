@@ -29,7 +29,13 @@ export function summaryView(summary: RunSummary, options: SummaryOptions = {}): 
   return h(
     'div',
     { class: 'run-summary' },
-    h(options.heading ?? 'h1', { class: 'run-sentence' }, resultMark(result), ' ', sentence),
+    h(
+      options.heading ?? 'h1',
+      { class: 'run-sentence' },
+      resultMark(result === 'holds' && summary.isWarning ? 'warning' : result),
+      ' ',
+      sentence,
+    ),
     ...(detail || muted ? [h('p', {}, ...linked(summary, options), ' ', h('span', { class: 'run-muted' }, muted))] : []),
     ...(picture?.kind === 'timeline' ? [timelineFigure(picture, options.goTo)] : []),
     ...(picture?.kind === 'history' ? [historyFigure(picture)] : []),

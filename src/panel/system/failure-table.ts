@@ -1,20 +1,11 @@
 // What each kind of failure in the fault models does to each service and deployment.
 
-import { type CellStatus, cellText, type OverviewCell, severityOf } from '../../card/overview/system-overview.ts';
+import { toneOfStatus } from '../../card/overview/signs.ts';
+import { cellText, needNotes, type OverviewCell, severityOf } from '../../card/overview/system-overview.ts';
 import type { ConcreteFailure, SystemView } from '../../editor-api/system-view.ts';
-import type { Tone } from '../../services/what-if-answers.ts';
 import { button, h } from '../shared/dom.ts';
 import type { SystemChoices } from './host.ts';
 import { heading, mark, navigable, RowChooser, rich, rowHead } from './parts.ts';
-
-const toneOfStatus: Readonly<Record<CellStatus, Tone>> = {
-  fine: 'ok',
-  degraded: 'degraded',
-  pauses: 'pause',
-  'not-checked': 'unknown',
-  stops: 'stops',
-  unsafe: 'unsafe',
-};
 
 export interface CellActions {
   readonly hint: string;
@@ -43,11 +34,11 @@ export function failureTable({ overview }: SystemView, choices: SystemChoices, a
     body.replaceChildren(
       ...shown
         .flatMap((row) => rows[row] ?? [])
-        .map(({ name, depth, isOptional, problem, cells }) =>
+        .map(({ name, depth, problem, cells, ...row }) =>
           h(
             'tr',
             {},
-            rowHead(name, depth, [isOptional && 'optional', problem && `✗ ${problem}`].filter(Boolean).join(', ')),
+            rowHead(name, depth, [...needNotes(row), problem && `✗ ${problem}`].filter(Boolean).join(', ')),
             ...cells.map((cell) => cellView(cell, actions.actionOf(cell.failure, name))),
           ),
         ),

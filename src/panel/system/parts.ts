@@ -1,21 +1,11 @@
 // The small parts that all sections of the system view share.
 
+import { toneSigns } from '../../card/overview/signs.ts';
 import type { Headline } from '../../card/overview/system-overview.ts';
 import type { SourceRange } from '../../editor-api/system-view.ts';
 import type { Tone } from '../../services/what-if-answers.ts';
 import { button, h } from '../shared/dom.ts';
 import type { SystemChoices, SystemHost } from './host.ts';
-
-/** Each tone has a sign and a word, so that none depends on color. */
-const marks: Readonly<Record<Tone, readonly [sign: string, word: string]>> = {
-  stops: ['✗', 'Problem'],
-  unsafe: ['✗', 'Unsafe'],
-  risk: ['⚠', 'Risk'],
-  unknown: ['?', 'Unknown'],
-  degraded: ['◑', 'Degraded'],
-  pause: ['◔', 'Pause'],
-  ok: ['✓', 'Fine'],
-};
 
 export const toneOfVerdict: Readonly<Record<Headline['verdict'], Tone>> = {
   breaks: 'stops',
@@ -26,7 +16,7 @@ export const toneOfVerdict: Readonly<Record<Headline['verdict'], Tone>> = {
 };
 
 export function mark(tone: Tone): HTMLElement {
-  const [sign, word] = marks[tone];
+  const [sign, word] = toneSigns[tone];
   return h('span', { class: `sign tone-${tone}`, role: 'img', 'aria-label': `${word}:` }, sign);
 }
 

@@ -36,19 +36,21 @@ export function systemView(view: SystemView, host: SystemHost, choices: SystemCh
   const isShaped = !whatIf || map?.network !== null;
   const network = topology && topology.nodes.length > 0 ? [networkView(topology, whatIf, host, choices, isShaped)] : [];
   const failed = runs.filter(({ summary }) => summary.result === 'breaks');
-  const others = runs.filter(({ summary }) => summary.result !== 'breaks');
+  const warned = runs.filter(({ summary }) => summary.isWarning);
+  const others = runs.filter(({ summary }) => summary.result !== 'breaks' && !summary.isWarning);
   const element = h(
     'article',
     { class: 'system' },
     verdictView(view, host),
     ...changesView(view),
     ...runsView('Scenarios that fail', failed, choices, isComplete ? failed.length : 1),
+    ...runsView('Scenarios with warnings', warned, choices, isComplete ? warned.length : Number(failed.length === 0)),
     ...(whatIf ? [whatIf.element] : []),
     ...(isShaped ? network : []),
     ...othersView(view, host, choices, isComplete),
     ...failureTable(view, choices, actions, isComplete),
     ...runsView(
-      failed.length > 0 ? 'Other scenarios' : 'Scenarios',
+      others.length < runs.length ? 'Other scenarios' : 'Scenarios',
       others,
       choices,
       isComplete ? others.length : Number(failed.length === 0),
@@ -92,7 +94,17 @@ function runsView(name: string, runs: readonly NamedRun[], choices: SystemChoice
     fold(
       choices,
       `run ${title}`,
-      [h('b', {}, title), ' ', h('span', { class: 'when-closed' }, mark(toneOfVerdict[summary.result]), ' ', ...rich(summary.sentence))],
+      [
+        h('b', {}, title),
+        ' ',
+        h(
+          'span',
+          { class: 'when-closed' },
+          mark(summary.isWarning ? 'risk' : toneOfVerdict[summary.result]),
+          ' ',
+          ...rich(summary.sentence),
+        ),
+      ],
       () => [
         summaryView(withoutBackticks(summary), { heading: 'h3' }),
         ...(repeat === undefined ? [] : [h('p', { class: 'note' }, 'To repeat it, run ', h('code', {}, repeat), '.')]),

@@ -23,12 +23,13 @@ export function verdictView({ overview }: SystemView, host: SystemHost): HTMLEle
 
 /** The other problems, or the other things that are survived. */
 export function othersView(
-  { overview: { others } }: SystemView,
+  { overview: { headline, others } }: SystemView,
   host: SystemHost,
   choices: SystemChoices,
   isComplete: boolean,
 ): HTMLElement[] {
   if (others.length === 0) return [];
+  const isRepeated = ({ fix, help }: Located<Headline>): boolean => fix === null && help === headline.help;
   const items = others.map((other) =>
     h(
       'li',
@@ -38,7 +39,7 @@ export function othersView(
       h('b', {}, ...claimOf(other)),
       ' ',
       ...causeOf(other, host),
-      ...remedyOf(other, host).flatMap((remedy) => [h('br'), remedy]),
+      ...(isRepeated(other) ? [] : remedyOf(other, host)).flatMap((remedy) => [h('br'), remedy]),
     ),
   );
   const holding = others.filter(({ verdict }) => verdict === 'holds').length;

@@ -1,7 +1,7 @@
 // The what-if map: services by zones, in which a click fails a zone or a node. The page answers each click by itself.
 
 import { counted } from '../../base/units.ts';
-import { noFailure } from '../../card/overview/system-overview.ts';
+import { needNotes, noFailure } from '../../card/overview/system-overview.ts';
 import type { ConcreteFailure, SystemView } from '../../editor-api/system-view.ts';
 import { type Answer, answersTo, failedNodesOf, type Selection, type Tone, tones } from '../../services/what-if-answers.ts';
 import type { MapRow, WhatIfMap } from '../../services/what-if-map.ts';
@@ -157,7 +157,9 @@ export class WhatIf {
 
   private openingFailure(): Failed {
     const { headline, rows, columns } = this.view.overview;
-    const cell = rows.find(({ id }) => id === headline.row)?.cells[columns.findIndex(({ id }) => id === headline.column)];
+    const row = rows.find(({ id }) => id === headline.row);
+    if (row?.kind === 'external') return { nodes: [], domains: [], components: [row.name], isByzantine: false };
+    const cell = row?.cells[columns.findIndex(({ id }) => id === headline.column)];
     const failed = cell && headline.verdict !== 'holds' ? failedIn(cell.failure, this.map) : null;
     return failed ?? { nodes: [], domains: [], components: [], isByzantine: false };
   }
@@ -229,8 +231,9 @@ export class WhatIf {
   private rowAt(at: number, answer: Answer): HTMLElement {
     let row = this.drawn.get(at);
     if (row === undefined) {
-      const { name, depth, note, isOptional, nodes, component, doubt } = this.map.rows[at] as MapRow;
-      const head = rowHead(name, depth, [note, ...(isOptional ? ['optional'] : [])].filter((part) => part !== '').join(', '));
+      const mapped = this.map.rows[at] as MapRow;
+      const { name, depth, note, nodes, component, doubt } = mapped;
+      const head = rowHead(name, depth, [note, ...needNotes(mapped)].filter((part) => part !== '').join(', '));
       if (this.map.graph.components[component]?.kind === 'external')
         head.append(' ', this.toggle('components', component, 'dot', '', name));
       const cell = h('td');

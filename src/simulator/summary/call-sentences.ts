@@ -7,6 +7,7 @@ import type { System } from '../../model/system.ts';
 import { walkExpression } from '../../model/walk.ts';
 import { statistic } from '../verdicts/metrics.ts';
 import type { InjectedFault } from './fault-periods.ts';
+import { type InferredOutage, periodOfOutage } from './inferred-outages.ts';
 import { roundedText } from './limit.ts';
 import type { Observations, ObservedOperation, ObservedService } from './observe.ts';
 import type { Period, RunSummary } from './summary.ts';
@@ -60,6 +61,19 @@ export function serviceSentences(
     sentence: `${name} was down for ${length}${afterFault(run, longest)}.`,
     details: [...(cause ? [`It was down ${cause}.`] : []), ...doubts],
   };
+}
+
+/** `Api was down from 5s to the end of the run: Etcd had no quorum after n[0] crashed and n[1] crashed.` */
+export function inferredSentence(run: ObservedRun, outage: InferredOutage): string {
+  const { name, origin, reason, from, to } = outage;
+  const [period, after] = [periodOfOutage(outage), afterFault(run, { from, to: from }, '', '')];
+  if (origin?.name === name) return `${name} ${origin.lack} ${period}${after && `,${after}`}.`;
+  const others = run.outages.filter((each) => each.isService && each.name !== name && each.from === from && each.to === to);
+  const subject = enumerated([name, ...others.map((each) => each.name)], 3);
+  const down = `${subject} ${others.length > 0 ? 'were' : 'was'} down ${period}`;
+  return origin
+    ? `${down}: ${origin.name} ${origin.lack}${after}.`
+    : `${down}${after && `,${after}`}${others.length > 0 ? '' : `: ${reason}`}.`;
 }
 
 /** `23% of the Submit calls failed, from 5.02s to 8.97s, after replica[0] crashed.` */

@@ -52,6 +52,7 @@ export function explainHistory(
 export function historyScope(shown: number, total: number, criterion: string, subject: 'run' | 'history'): string {
   const name = criterion.replaceAll('_', ' ');
   const verdict = /able$|ial$|al$|ent$/.test(name) ? `isn't ${name}` : `breaks ${name}`;
+  if (shown === total) return `${shown === 1 ? 'This call shows' : `These ${shown} calls show`} that the ${subject} ${verdict}.`;
   return `${shown} of ${counted(total, 'call')} ${shown === 1 ? 'is' : 'are'} enough to show that the ${subject} ${verdict}.`;
 }
 

@@ -1,19 +1,27 @@
 // Collects, at the end of a run, what its summary needs beyond the result: how each operation and service fared over time.
 
 import { groupBy } from '../../base/group-by.ts';
+import { isWithinCuts } from '../../model/cut-links.ts';
+import { excessOf } from '../../model/fault-budget.ts';
 import type { FaultAction } from '../../model/scenario.ts';
+import type { FaultModel } from '../../model/system.ts';
 import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { longestOutage } from '../verdicts/downtime.ts';
 import { estimateKey, type RunSample, statistic } from '../verdicts/metrics.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
 import type { Conflict } from './history.ts';
+import type { InferredOutage } from './inferred-outages.ts';
 import type { Period } from './summary.ts';
 
 export interface Observations {
   readonly operations: readonly ObservedOperation[];
   readonly services: readonly ObservedService[];
   readonly faults: readonly InjectedFault[];
+  /** The longest first. Empty if the members change, because the declared quorums no longer apply then. */
+  readonly outages: readonly InferredOutage[];
+  /** Whether the system has fault models, and the scripted faults exceed each of them. */
+  readonly exceedsModels: boolean;
   readonly events: readonly { readonly time: number; readonly deployment: number; readonly node: string; readonly name: string }[];
   /** For each expectation, the calls that violate its consistency criterion. */
   readonly conflicts: readonly (Conflict | undefined)[];
@@ -62,7 +70,12 @@ export function observe(
   const targets = new Map(calls.attempts?.map(({ call, target }) => [call, target]));
   const byOperation = groupBy(calls.records, ({ deployment, operation }) => `${deployment} ${operation}`);
   const firstFault = applied[0]?.at ?? Number.POSITIVE_INFINITY;
+  const { actions } = kernel.scenario;
+  const exceeds = (model: FaultModel): boolean =>
+    excessOf(system, model, actions).some(({ action }) => !isWithinCuts(system, model, actions, action));
   return {
+    outages: changesMembers(calls, applied) ? [] : (kernel.outageLog?.outages() ?? []),
+    exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
     operations: [...byOperation.values()]
       .map((made) => observedOperation(calls, made, targets, firstFault))
       .sort((a, b) => a.deployment - b.deployment),
@@ -84,6 +97,17 @@ export function observe(
       .sort((a, b) => a.time - b.time),
     conflicts,
   };
+}
+
+/** Whether nodes join or leave, or a call names a node, as one that adds a member does. */
+function changesMembers({ kernel: { system }, records }: Calls, applied: readonly FaultAction[]): boolean {
+  const namesNode = system.deployments.map(({ protocol }) =>
+    system.protocols[protocol]?.operations.map(({ fields }) => fields.some(({ type }) => JSON.stringify(type).includes('"Node"'))),
+  );
+  return (
+    applied.some(({ action }) => action.kind === 'join' || action.kind === 'leave') ||
+    records.some(({ deployment, operation }) => namesNode[deployment]?.[operation])
+  );
 }
 
 function observedOperation(calls: Calls, made: readonly Call[], targets: ReadonlyMap<Call, number>, firstFault: number): ObservedOperation {

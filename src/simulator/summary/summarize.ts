@@ -13,6 +13,7 @@ import {
   despiteFaults,
   failureSentences,
   faultAt,
+  inferredSentence,
   latencySentences,
   lossSentences,
   type ObservedRun,
@@ -21,13 +22,14 @@ import {
   serviceSentences,
 } from './call-sentences.ts';
 import { type Conflict, explainHistory, historyScope } from './history.ts';
+import type { InferredOutage } from './inferred-outages.ts';
 import { limitOf, limitText, roundedText } from './limit.ts';
-import type { Observations } from './observe.ts';
+import type { Observations, ObservedOperation } from './observe.ts';
 import type { RunSummary } from './summary.ts';
 import { isAbout, timelineOf, type Watched } from './timeline.ts';
 import type { worstSeed } from './worst-seed.ts';
 
-type Told = Sentences & Partial<Pick<RunSummary, 'picture' | 'scope'>>;
+type Told = Sentences & Partial<Pick<RunSummary, 'picture' | 'scope' | 'isWarning'>> & { readonly outage?: InferredOutage };
 
 /** An expectation with its verdict over all seeds and its outcome in the shown run. */
 interface Judged {
@@ -38,7 +40,7 @@ interface Judged {
   readonly fails: boolean;
 }
 
-const unobserved: Observations = { operations: [], services: [], faults: [], events: [], conflicts: [] };
+const unobserved: Observations = { operations: [], services: [], faults: [], outages: [], exceedsModels: false, events: [], conflicts: [] };
 
 /** `expectations` are those that the shown run was judged by. Without `observations`, the summary has no picture. */
 export function summarize(
@@ -76,13 +78,20 @@ export function summarize(
         ? `all ${count} seeds fail`
         : `${failing} of ${count} seeds ${failing === 1 ? 'fails' : 'fail'}`;
   const seeds = `This is seed ${shown.seed}; ${others}.`;
+  const kind = resultOfScenario(result);
+  const { outage } = told;
+  const isDrawn = outage && !run.services.some(({ name }) => name === outage.name);
+  const periods = run.outages.filter(({ name }) => name === outage?.name).map(({ from, to }) => ({ from, to }));
+  const services = [...(isDrawn ? [{ name: outage.name, outages: periods, cause: undefined, doubt: null }] : []), ...run.services];
   return {
-    result: resultOfScenario(result),
+    result: kind,
+    ...(kind === 'holds' && told.isWarning && { isWarning: true }),
     sentence: told.sentence,
+    ...(outage && { isInferred: true }),
     detail: [...told.details, ...open].filter(Boolean).join(' '),
     scope: [told.scope ?? '', count > 1 ? seeds : ''].filter(Boolean).join(' '),
     links: told.links ?? [],
-    picture: told.picture ?? timelineOf(run, watched, shown.end),
+    picture: told.picture ?? timelineOf({ ...run, services }, watched, shown.end),
   };
 }
 
@@ -122,6 +131,15 @@ function tell(run: ObservedRun, result: ScenarioResult, shown: RunResult, judged
   if (violation) {
     const broke = `${violation.property} broke at ${formatDuration(violation.time)}`;
     const ending = unexpected ? '.' : ', as the scenario expects.';
+    const isLate = violation.kind === 'eventually' || violation.kind === 'leads_to';
+    const outage = run.outages.find(
+      ({ isTop, deployments, from, to }) =>
+        isLate && isTop && deployments.includes(violation.deployment) && from <= violation.time && violation.time <= to,
+    );
+    if (outage) {
+      const late = `This breaks ${violation.property}, which was due by ${formatDuration(violation.time)}${ending}`;
+      return { sentence: inferredSentence(run, outage), details: [late], outage };
+    }
     if (result.cause)
       return { sentence: sentenceText(result.cause.sentence), details: [`This breaks ${violation.property}${ending}`, result.cause.step] };
     return { sentence: `${broke}${ending}`, details: ["dsys doesn't know which step broke it, because it has no trace of that moment."] };
@@ -129,7 +147,39 @@ function tell(run: ObservedRun, result: ScenarioResult, shown: RunResult, judged
   if (failed) return failed.conflict ? historyTold(run, failed.conflict, []) : failureTold(run, failed, shown.seed);
   const { conflict, expectation } = judged.find((each) => each.conflict) ?? {};
   if (conflict && expectation) return historyTold(run, conflict, asksForOneRun(expectation) ? ['The scenario expects this.'] : []);
-  return passTold(run, shown, judged, watched);
+  return withUnjudgedHarm(run, judged, watched, passTold(run, shown, judged, watched));
+}
+
+/** A pass says nothing about what no expectation covers. Such harm leads the summary, and makes it a warning. */
+function withUnjudgedHarm(run: ObservedRun, judged: readonly Judged[], watched: readonly Watched[], told: Told): Told {
+  const hasNoGoal = judged.length === 0;
+  const isWatched = (operation: ObservedOperation): boolean =>
+    watched.some(({ metric }) => metric.kind === 'lost_writes' && isAbout(metric, operation));
+  const isDeliberate = judged.some(({ expectation }) => asksForOneRun(expectation));
+  const lossy = run.operations.find((operation) => operation.lostWrites && !isWatched(operation));
+  if (lossy && !isDeliberate) return { ...lossSentences(run, lossy), details: ['No `expect` line limits `lost_writes`.'], isWarning: true };
+  const isMeasured = ({ name, deployments, from, to }: InferredOutage): boolean =>
+    run.services.some((service) => service.name === name) ||
+    run.operations.some(
+      ({ deployment, calls }) => deployments.includes(deployment) && calls.some(({ invokedAt }) => invokedAt >= from && invokedAt < to),
+    );
+  const outage = run.outages.find((each) => each.isTop && !isMeasured(each) && (hasNoGoal || (each.isService && !isDeliberate)));
+  const hasCalls = run.operations.some(({ calls }) => calls.length > 0);
+  const beyond = run.exceedsModels ? ['These faults exceed every fault model.'] : [];
+  const unmeasured = 'Nothing measured what clients see';
+  if (outage) {
+    const advice = outage.isService ? `add \`expect downtime(${outage.name}) <= …\`` : 'add a workload and an `expect` line';
+    const details = [...(hasCalls || !hasNoGoal ? [told.sentence] : []), ...beyond, `${unmeasured} of this outage: ${advice}.`];
+    return { sentence: inferredSentence(run, outage), details, outage, isWarning: true };
+  }
+  if (!hasNoGoal) return told;
+  if (!hasCalls && run.exceedsModels)
+    return { ...told, details: [...beyond, `${unmeasured}: add a workload and an \`expect\` line.`], isWarning: true };
+  const isStuck = run.operations.some(
+    ({ calls, latencies, hasOutage, longestWait }) =>
+      (calls.length > 0 && latencies.length === 0) || (hasOutage && longestWait.isUnfinished),
+  );
+  return isStuck ? { ...told, details: [...told.details, 'It passes only because it has no `expect` line.'], isWarning: true } : told;
 }
 
 function historyTold(run: ObservedRun, { calls, criterion, total }: Conflict, more: readonly string[]): Told {

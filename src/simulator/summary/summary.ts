@@ -7,7 +7,11 @@ import type { Unit } from '../../base/units.ts';
 
 export interface RunSummary {
   readonly result: Result['kind'];
+  /** Set if it passes only because no expectation covers the harm that the sentence describes. */
+  readonly isWarning?: boolean;
   readonly sentence: string;
+  /** Set if the sentence describes an outage that follows from which nodes were up. */
+  readonly isInferred?: boolean;
   /** Further sentences with the cause and the expectation. May be empty. */
   readonly detail: string;
   /** Which runs or calls the sentence is about. May be empty. */

@@ -41,11 +41,15 @@ export function sweepSummary(results: readonly ScenarioResult[]): RunSummary | n
   const isPartial = rows.some(({ cells }) => cells.some(({ result }) => result === 'not-checked'));
   const passed = `${isPartial ? 'Nothing that was checked fails' : 'Every expectation holds'} with ${name} = ${enumerated(valuesWith('holds'), 8)}.`;
   const unjudged = `There is no result for ${name} = ${enumerated(open, 8)}.`;
+  const warned = broken.length + open.length === 0 ? results.find(({ summary }) => summary?.isWarning) : undefined;
   const headline =
-    sentence ?? (broken.length > 0 ? `The scenario fails with ${name} = ${enumerated(broken, 8)}.` : open.length > 0 ? unjudged : passed);
+    sentence ??
+    (warned && `With ${warned.variant}: ${warned.summary?.sentence}`) ??
+    (broken.length > 0 ? `The scenario fails with ${name} = ${enumerated(broken, 8)}.` : open.length > 0 ? unjudged : passed);
   const seeds = new Set(results.map((result) => result.seeds.count));
   return {
     result: broken.length > 0 ? 'breaks' : open.length > 0 ? 'not-checked' : 'holds',
+    ...(warned && { isWarning: true }),
     sentence: headline,
     detail: [...others.slice(0, 2), ...(open.length > 0 && headline !== unjudged ? [unjudged] : [])].join(' '),
     scope:

@@ -12,13 +12,14 @@ export interface ObservedSeed {
 const maxSteps = 650_000;
 const maxSeeds = 100;
 
-/** Lost writes, the longest outages of a service and of an operation, the share of failed calls, and the highest latency. */
-function harmOf({ operations, services }: Observations): number[] {
+/** Lost writes, the longest outages of a service, an operation and anything else, the share of failed calls, and the highest latency. */
+function harmOf({ operations, services, outages }: Observations): number[] {
   const most = (values: readonly number[]): number => Math.max(0, ...values);
   return [
     most(operations.map(({ lostWrites }) => lostWrites ?? 0)),
     most(services.map(({ outages: [longest] }) => (longest ? longest.to - longest.from : 0))),
     most(operations.map(({ hasOutage, longestWait: { from, to } }) => (hasOutage ? to - from : 0))),
+    most(outages.flatMap(({ isTop, from, to }) => (isTop ? [to - from] : []))),
     most(operations.map(({ calls, latencies }) => 1 - latencies.length / calls.length || 0)),
     most(operations.map(({ latencies }) => latencies.at(-1) ?? 0)),
   ];

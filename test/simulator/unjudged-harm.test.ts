@@ -1,0 +1,83 @@
+import picocolors from 'picocolors';
+import { describe, expect, it } from 'vitest';
+import { defaultLimits } from '../../src/pipeline/api.ts';
+import { renderScenarioBriefly } from '../../src/report/scenario-text.ts';
+import { sweepSummary } from '../../src/simulator/summary/sweep.ts';
+import { checkedFile } from '../support/library.ts';
+import { runScenarios } from '../support/run-scenarios.ts';
+
+function run(scenario: string, lines = '') {
+  const text = `
+protocol Store {
+  quorum Majority = majority(members)
+  requires liveness available(Majority)
+  durable value = 0
+  operation Write(v: Int)
+  on op: Write { value = op.v  reply }
+  ${lines.includes('eventually') ? lines : ''}
+}
+system S {
+  const size = 1
+  node n[3]
+  node web
+  node client
+  faults F { crash 1 of n }
+  run Store on n
+  service Api { needs Store, web }
+  ${lines.includes('eventually') ? '' : lines}
+  scenario X (duration: 10s, seeds: 1) { ${scenario} }
+}`;
+  const { code } = checkedFile('harm.dsys', text).systems[0]!;
+  const request = { code, scenarios: [], seed: null, runs: null, trace: false, summary: true, constants: {}, limits: defaultLimits };
+  const { results } = runScenarios(request);
+  return { results, result: results[0]!, summary: results[0]!.summary! };
+}
+
+const workload = 'workload W { Write(1) from client at 10/s }';
+
+describe('a scenario that passes because nothing judged the harm', () => {
+  it('says that the quorum was lost, and is marked as a warning', () => {
+    const { result, summary } = run('at 5s crash(n[0..1])');
+    expect(result.passed).toBe(true);
+    expect(summary.sentence).toBe('Api was down from 5s to the end of the run: Store had no quorum after n[0] and n[1] crashed.');
+    expect(summary.picture).toMatchObject({ strips: [{ name: 'Api', outages: [{ from: 5e9, to: 10e9 }] }] });
+    const text = renderScenarioBriefly({ result, repeat: '' }, picocolors.createColors(false));
+    expect(text).toMatch(/^warn S\.X.*exceed every fault model\. Nothing measured what clients see/s);
+  });
+
+  it('follows recoveries and partitions', () => {
+    expect(run('at 2s crash(n[0], for: 3s)  at 4s crash(n[1])').summary.sentence).toContain('Api was down from 4s to 5s');
+    expect(run('at 2s crash(n[0])  at 4s isolate(n[1])').summary.sentence).toContain('from 4s to the end of the run: Store had no quorum');
+    expect(run('at 2s crash(n[0])').summary.isWarning).toBeUndefined();
+  });
+
+  it('warns of faults beyond every fault model, even if nothing stops', () => {
+    expect(run('at 2s isolate(n[1])').summary).toMatchObject({
+      isWarning: true,
+      detail: expect.stringContaining('exceed every fault model'),
+    });
+  });
+
+  it('reports a service that is down although all calls are answered, unless an expectation measures it', () => {
+    expect(run('at 5s crash(web)', workload).summary).toMatchObject({
+      isWarning: true,
+      sentence: expect.stringMatching(/^Api was down from 5s/),
+    });
+    expect(run('at 5s crash(web, for: 1s)  expect downtime(Api) <= 3s', workload).summary.isWarning).toBeUndefined();
+  });
+
+  it('warns if calls still fail at the end', () => {
+    expect(run('at 5s crash(n)', workload).summary).toMatchObject({ isWarning: true, detail: expect.stringContaining('no `expect` line') });
+  });
+
+  it('keeps the warning in a sweep', () => {
+    const { results } = run('vary size in [0, 1]  at 5s crash(n[0..size])');
+    expect(sweepSummary(results)).toMatchObject({ isWarning: true, sentence: expect.stringMatching(/^With size = 1: Api was down/) });
+  });
+});
+
+it('a liveness property that breaks during an outage leads with the outage', () => {
+  const { summary } = run('at 0s crash(n[0..1])', 'eventually Written within 5s { exists m in correct: m.value == 1 }');
+  expect(summary).toMatchObject({ result: 'breaks', sentence: expect.stringMatching(/^Api was down/) });
+  expect(summary.detail).toBe('This breaks Written, which was due by 5s.');
+});
