@@ -1,6 +1,5 @@
-import type { Finding } from '../base/finding.ts';
 import { ifDecided } from '../base/work.ts';
-import { headlinesOf } from '../card/overview/headlines.ts';
+import { headlinesOf, type ToldFinding } from '../card/overview/headlines.ts';
 import type { Headline } from '../card/overview/system-overview.ts';
 import { whatIfMapOf } from '../card/what-if-map.ts';
 import type { SystemCode } from '../model/system-code.ts';
@@ -8,6 +7,8 @@ import type { WhatIfMap } from '../services/what-if-map.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { type CheckOptions, checkSystem, reportOf } from './check.ts';
 import { type OverviewOptions, type SystemOverview, systemOverview, withAcceptedMarked, withBestSaving } from './overview.ts';
+
+export type { ToldFinding };
 
 /** What the system view shows of one system. */
 export interface MappedOverview {
@@ -37,7 +38,7 @@ export function mappedOverviewOfCode(code: SystemCode, file: Omit<CheckReport, '
 }
 
 /** The overview with further findings, such as those of runs. If any is an error, nothing is said to hold. */
-export function withFindings(overview: SystemOverview, findings: readonly Finding[]): SystemOverview {
+export function withFindings(overview: SystemOverview, findings: readonly ToldFinding[]): SystemOverview {
   const { rows, columns } = overview;
   const errors = headlinesOf({ findings: findings.filter(({ severity }) => severity === 'error'), statements: [], rows, columns });
   if (errors.length === 0) return overview;

@@ -27,13 +27,14 @@ system S {
   ${lines.includes('eventually') ? '' : lines}
   scenario X (duration: 10s, seeds: 1) { ${scenario} }
 }`;
-  const { code } = checkedFile('harm.dsys', text).systems[0]!;
+  const { code, runnable } = checkedFile('harm.dsys', text).systems[0]!;
+  expect(runnable).toBe(true);
   const request = { code, scenarios: [], seed: null, runs: null, trace: false, summary: true, constants: {}, limits: defaultLimits };
   const { results } = runScenarios(request);
   return { results, result: results[0]!, summary: results[0]!.summary! };
 }
 
-const workload = 'workload W { Write(1) from client at 10/s }';
+const workload = 'workload w on client { call Write(v: unique) to n with (rate: 10/s, timeout: 100ms) }';
 
 describe('a scenario that passes because nothing judged the harm', () => {
   it('says that the quorum was lost, and is marked as a warning', () => {
@@ -52,7 +53,7 @@ describe('a scenario that passes because nothing judged the harm', () => {
   });
 
   it('warns of faults beyond every fault model, even if nothing stops', () => {
-    expect(run('at 2s isolate(n[1])').summary).toMatchObject({
+    expect(run('at 2s crash(n[1])  at 3s crash(client)').summary).toMatchObject({
       isWarning: true,
       detail: expect.stringContaining('exceed every fault model'),
     });

@@ -1,7 +1,6 @@
 // Collects, at the end of a run, what its summary needs beyond the result: how each operation and service fared over time.
 
 import { groupBy } from '../../base/group-by.ts';
-import { isWithinCuts } from '../../model/cut-links.ts';
 import { excessOf } from '../../model/fault-budget.ts';
 import type { FaultAction } from '../../model/scenario.ts';
 import type { FaultModel } from '../../model/system.ts';
@@ -70,9 +69,7 @@ export function observe(
   const targets = new Map(calls.attempts?.map(({ call, target }) => [call, target]));
   const byOperation = groupBy(calls.records, ({ deployment, operation }) => `${deployment} ${operation}`);
   const firstFault = applied[0]?.at ?? Number.POSITIVE_INFINITY;
-  const { actions } = kernel.scenario;
-  const exceeds = (model: FaultModel): boolean =>
-    excessOf(system, model, actions).some(({ action }) => !isWithinCuts(system, model, actions, action));
+  const exceeds = (model: FaultModel): boolean => excessOf(system, model, kernel.scenario.actions).length > 0;
   return {
     outages: changesMembers(calls, applied) ? [] : (kernel.outageLog?.outages() ?? []),
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
