@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { checksumOf, firstLineOf, headerLine, isTornHeader, readAt, verifiedFields, writtenLength } from '../base/append-only-file.ts';
 import { CannotResume, type Checkpoint, type CheckpointStore } from '../explorer/search/checkpoint.ts';
+import { hasFirstReductions } from '../explorer/search/step-semantics.ts';
 import { inOrder } from '../explorer/states/state-records.ts';
 import { encodeCheckpoint, readCheckpoint } from './checkpoint-encoding.ts';
 import { type CheckpointOrigin, explorationFormat, explorationVersion, type SavedProgress } from './saved-exploration.ts';
@@ -54,7 +55,10 @@ export async function findSaved(folder: string, origin: CheckpointOrigin, { chec
         bytes = read.end;
         await nextTurn(undefined, { signal });
       }
-      if (bytes > start) return { folder, origin, search, start, bytes, salt };
+      if (bytes === start) continue;
+      // The files of later searches keep the version if it determines the reductions.
+      const semantics = typeof stored === 'string' ? 1 : stored.semantics;
+      return { folder, origin: hasFirstReductions(semantics) ? { ...origin, semantics } : origin, search, start, bytes, salt };
     } finally {
       closeSync(file);
     }
@@ -116,6 +120,10 @@ export class CheckpointFile implements CheckpointStore {
     /** Called with the reason when saving fails. The search continues without checkpoints. */
     private readonly onError: (reason: string) => void = () => {},
   ) {}
+
+  get keepsFirstReductions(): boolean {
+    return hasFirstReductions(this.saved.origin.semantics);
+  }
 
   begin(): Iterable<Checkpoint> | null {
     if (this.file !== null) closeSync(this.file);

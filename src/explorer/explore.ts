@@ -13,7 +13,7 @@ import type { WorkerCoordinator } from './parallel/worker-group.ts';
 import type { Property } from './properties/properties.ts';
 import type { CheckpointStore } from './search/checkpoint.ts';
 import { gapsOf } from './search/gaps.ts';
-import { defaultUnreducedStates, type SearchResult, searchWithReductions } from './search/refinement.ts';
+import { defaultUnreducedStates, followUpStates, type SearchResult, searchWithReductions } from './search/refinement.ts';
 import { setUp } from './search/setup.ts';
 import { maxListBytes } from './states/packed-list.ts';
 
@@ -78,9 +78,6 @@ const defaultBytes = 2_000_000_000;
 const maxCacheLimit = 1_000_000;
 const minCacheLimit = 50_000;
 
-/** The limit on states for a second, more thorough search: a base, plus a multiple of the states of the first search. */
-const followUpStates = { perState: 10, base: 100_000 };
-
 /**
  * Tries every run of an exploration that has no `unsupportedFeatures`. With a clock, time cannot pass a timer that is due, so a run that
  * has used up `timeouts` ends before its `duration`. Such a search finds bugs quickly but proves nothing, so a search without the limit
@@ -109,7 +106,7 @@ export function withAllTimeouts(exploration: Exploration): Exploration {
 
 /** A search that follows another one runs in one worker, and may take only a multiple of its states. */
 function followUpOf({ states }: ExplorationResult, options: ExploreOptions): ExploreOptions {
-  const maxStates = Math.min(options.maxStates ?? Number.POSITIVE_INFINITY, followUpStates.base + followUpStates.perState * states);
+  const maxStates = Math.min(options.maxStates ?? Number.POSITIVE_INFINITY, followUpStates(states));
   return { ...options, maxStates, coordinator: null, checkpoints: null };
 }
 

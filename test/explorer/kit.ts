@@ -3,6 +3,7 @@ import type { SavedProgress } from '../../src/checkpoint/saved-exploration.ts';
 import { compileDeployment } from '../../src/compiler/compile.ts';
 import { type ExplorationResult, type ExploreOptions, explore } from '../../src/explorer/explore.ts';
 import { Coverage } from '../../src/explorer/output/coverage.ts';
+import { stepSemanticsVersion } from '../../src/explorer/search/step-semantics.ts';
 import { nodeLibrary } from '../../src/language/node-library.ts';
 import { Workspace } from '../../src/language/workspace.ts';
 import type { Exploration } from '../../src/model/exploration.ts';
@@ -87,7 +88,7 @@ export class OftenSaved extends CheckpointFile {
 
 /** What a folder holds, whichever exploration it belongs to. */
 export function savedIn(folder: string): Promise<SavedProgress> {
-  const origin = { tool: '0.0.0', semantics: 1, file: '', sources: [], system: 'S', exploration: 'Q', settings: [] };
+  const origin = { tool: '0.0.0', semantics: stepSemanticsVersion(), file: '', sources: [], system: 'S', exploration: 'Q', settings: [] };
   return findSaved(folder, origin, { check: () => {} });
 }
 

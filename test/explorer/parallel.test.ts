@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -12,6 +12,7 @@ import { numbersOf } from '../support/tries.ts';
 import { exploredText, OftenSaved, outcomeOf, savedIn } from './kit.ts';
 import type { Share } from './parallel-worker.ts';
 import { randomProtocol, randomTalk } from './random-protocol.ts';
+import { randomBookkeeping, randomCrowd, randomRelay } from './reducible-systems.ts';
 
 /* Workers that divide a search come to the same result as one alone: verdicts, runs, and every count. */
 
@@ -79,13 +80,23 @@ system S {
   }
 }`;
     const options = { maxUnreducedStates: oneIn(2) ? 100 : Number.POSITIVE_INFINITY, minParallelStates: 1 + random.nextInt(100) };
+    await expectSameEverywhere(text, options, seed, random);
+  });
+
+  const generators = [randomRelay, randomRelay, randomCrowd, randomBookkeeping];
+  test.each(numbersOf(40, 4))('random system for the reductions %i', async (seed) => {
+    const random = new Random(seed, 'divided and reduced');
+    const text = generators[seed % generators.length]!(random);
+    await expectSameEverywhere(text, { maxUnreducedStates: 20, minParallelStates: 1 + random.nextInt(30) }, seed, random);
+  });
+
+  async function expectSameEverywhere(text: string, options: ExploreOptions, seed: number, random: Random): Promise<void> {
     const alone = outcomeOf(exploredText(text, options).explored);
     expect(await divided(text, options, 2 + (seed % 2), seed % 3 === 0)).toEqual(alone);
     // Killed anywhere, it goes on, with one worker or with several.
-    const kept = join(folder, `${seed}`);
+    const kept = mkdtempSync(join(folder, 'saved-'));
     const resume = (saved: SavedProgress) =>
       outcomeOf(exploredText(text, { ...options, checkpoints: new OftenSaved(saved, true) }).explored);
-    mkdirSync(kept);
     expect(resume(await savedIn(kept))).toEqual(alone);
     const { search, start, bytes } = await savedIn(kept);
     if (search < 0) return;
@@ -94,7 +105,7 @@ system S {
     expect(await divided(text, options, 2, seed % 3 === 1, cut)).toEqual(alone);
     if (cut.search >= 0) truncateSync(join(kept, `${cut.search}.search`), cut.bytes);
     expect(resume(await savedIn(kept))).toEqual(alone);
-  });
+  }
 
   test.each([false, true])('strides of many batches, relayed: %s', async (isRelayed) => {
     const text = `${readFileSync(new URL('../../library/consensus/paxos.dsys', import.meta.url), 'utf8')}

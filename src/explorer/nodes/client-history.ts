@@ -95,6 +95,10 @@ export class ClientHistories {
     return timeout === null ? 0 : retries;
   }
 
+  hasAttemptLeft(historyId: number, call: number): boolean {
+    return ((this.states[historyId] as History).attempts[call] as number) <= this.retriesOf(call);
+  }
+
   /** Whether a call was sent, and its client has an answer or no retries left. */
   isOver(historyId: number, call: number): boolean {
     const { attempts, answered } = this.states[historyId] as History;

@@ -32,6 +32,12 @@ interface Envelope {
   readonly content: number | undefined;
 }
 
+/** The parts of a kind of message that nothing reads. `fields` is indexed like the declaration. */
+export interface UnreadParts {
+  readonly sender: boolean;
+  readonly fields: readonly boolean[];
+}
+
 const noMessages = new Int32Array(0);
 
 /** Interns messages, together with the guarantees that their links and the fault model give them. Each array is indexed by message id. */
@@ -67,6 +73,10 @@ export class MessageTable {
   private readonly cutOffs: number[] = [];
   private readonly ageds: number[] = [];
   private readonly positioned: number[][] = [];
+  /** By deployment and kind; see `mergeUnread`. */
+  private unread: readonly (readonly (UnreadParts | null)[])[] = [];
+  private readonly representatives: number[] = [];
+  private readonly representativeIds = new Map<string, number>();
   private readonly hops: (from: number, to: number) => number;
 
   constructor(
@@ -91,6 +101,11 @@ export class MessageTable {
     return this.nodes[this.receiver[message] as number] as number;
   }
 
+  /** The value of `channel` if the link is FIFO. The sender is a node of the system, and the receiver is a node index. */
+  channelBetween(sender: number, receiver: number): number {
+    return sender * this.nodes.length + receiver;
+  }
+
   programOf(message: number): Program {
     return this.programs[this.deploymentOf[message] as number] as Program;
   }
@@ -106,6 +121,35 @@ export class MessageTable {
   /** The first message with the same sender, receiver and payload. Both cause the same steps, so the cache knows only this one. */
   contentOf(message: number): number {
     return this.contents[message] as number;
+  }
+
+  /** The message that stands for this one in states: the first that differs from it only in unread parts. */
+  representativeOf(message: number): number {
+    return this.representatives[message] as number;
+  }
+
+  /** From now on, messages that differ only in these parts share a representative. Returns whether some known messages already do. */
+  mergeUnread(unread: readonly (readonly (UnreadParts | null)[])[]): boolean {
+    this.unread = unread;
+    for (let message = 0; message < this.count; message++) this.representatives[message] = this.findRepresentative(message);
+    return this.representatives.some((representative, message) => representative !== message);
+  }
+
+  private findRepresentative(message: number): number {
+    const deployment = this.deploymentOf[message] as number;
+    const unread = this.unread[deployment]?.[this.kind[message] as number];
+    // On a FIFO link, the sender determines the order.
+    if (!unread || this.channel[message] !== -1 || this.contentOf(message) !== message) return message;
+    const from = this.sender[message] as number;
+    const to = this.receiverNode(message);
+    const values = this.valuesOf(message);
+    const read = this.typeOf(message).fields.map(({ type }, at) =>
+      unread.fields[at] ? '' : this.programOf(message).canonical(values[at], type),
+    );
+    const origin = unread.sender ? `${this.mayBeLost[message]} ${this.faults.mayDuplicate(from, to)}` : from;
+    const key = `${deployment} ${origin} ${to} ${this.kind[message]};${read.join(';')}`;
+    if (!this.representativeIds.has(key)) this.representativeIds.set(key, message);
+    return this.representativeIds.get(key) as number;
   }
 
   /** The id of a message that is sent now, or -1 if it can't arrive or has no handler. */
@@ -127,7 +171,7 @@ export class MessageTable {
     const known = this.ids.get(timedKey);
     if (known !== undefined) return known;
     const receiver = nodes.indexOf(to);
-    const channel = faults.isFifo(from, to) ? from * nodes.length + receiver : -1;
+    const channel = faults.isFifo(from, to) ? this.channelBetween(from, receiver) : -1;
     const id = this.add(
       { receiver, sender: from, kind, deployment, payload, latest, onTime, sentAt: Math.max(sentAt, clock?.gst ?? 0), channel, content },
       { mayBeLost: faults.mayBeLost(from, to), isCut: false, isFresh: clock !== null, isDuplicate: false, position: 0 },
@@ -150,7 +194,7 @@ export class MessageTable {
       kind,
       program.makeMessage(kind, values),
     );
-    return image < 0 ? image : this.variant(image, this.deliveryOf(message));
+    return image < 0 ? image : this.variant(this.representativeOf(image), this.deliveryOf(message));
   }
 
   /** Gives the messages of one step consecutive positions on each FIFO channel. */
@@ -241,6 +285,7 @@ export class MessageTable {
     this.isFresh.push(delivery.isFresh);
     this.isDuplicate.push(delivery.isDuplicate);
     for (const memo of [this.duplicates, this.losables, this.cutOffs, this.ageds]) memo.push(-1);
+    this.representatives.push(this.findRepresentative(id));
     this.variantIds.set(keyOf(envelope.content ?? id, envelope, delivery), id);
     return id;
   }

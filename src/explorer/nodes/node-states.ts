@@ -34,6 +34,8 @@ export class NodeStateTable {
   private readonly durable: readonly (readonly number[])[];
   private readonly initialStates: readonly number[];
   private readonly types: (readonly Type[])[] = [];
+  /** By deployment and variable; see `mergeUnread`. */
+  private unread: readonly (readonly boolean[])[] = [];
 
   constructor(
     private readonly system: System,
@@ -87,6 +89,16 @@ export class NodeStateTable {
       const status = this.status[vector[nodeIndex] as number] as number;
       return status === NodeStatus.byzantine ? NodeStatus.up : status;
     });
+  }
+
+  isReadByProperty(deployment: number, variable: number): boolean {
+    return (((this.reads[deployment] as number) >>> Math.min(variable, 31)) & 1) !== 0;
+  }
+
+  /** From now on, states that differ only in these variables get the same id. Earlier ids stay valid, but aren't handed out again. */
+  mergeUnread(unread: readonly (readonly boolean[])[]): void {
+    this.unread = unread;
+    this.ids.clear();
   }
 
   /** Loads a state into the instances of its node. */
@@ -180,12 +192,12 @@ export class NodeStateTable {
     for (const [deployment, values] of snapshot.entries()) {
       if (!values) continue;
       const program = this.programs[deployment] as Program;
-      const reads = isByzantine ? 0 : (this.reads[deployment] as number);
       const types = this.typesOf(deployment, behavior);
       for (let at = 0; at < types.length; at++) {
+        if (this.unread[deployment]?.[at]) continue;
         const text = `;${program.canonical(values[at], types[at] as Type)}`;
         key += text;
-        if (((reads >>> Math.min(at, 31)) & 1) !== 0) view += text;
+        if (!isByzantine && this.isReadByProperty(deployment, at)) view += text;
       }
       if (values.length > types.length) key += this.syncedKey(program, values[types.length] as readonly unknown[] | null);
     }
@@ -207,6 +219,7 @@ export class NodeStateTable {
   private syncedKey(program: Program, synced: readonly unknown[] | null): string {
     if (synced === null) return ';-';
     const durable = this.durable[program.deployment] as readonly number[];
-    return durable.map((at, i) => `;${program.canonical(synced[i], (program.state[at] as Program['state'][number]).type)}`).join('');
+    const textOf = (at: number, i: number): string => program.canonical(synced[i], (program.state[at] as Program['state'][number]).type);
+    return durable.map((at, i) => (this.unread[program.deployment]?.[at] ? '' : `;${textOf(at, i)}`)).join('');
   }
 }

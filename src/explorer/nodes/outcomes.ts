@@ -14,6 +14,8 @@ interface Outcome {
   /** The node's next state. */
   readonly next: number;
   readonly emitted: Int32Array;
+  /** The representatives of the emitted messages, sorted. */
+  readonly sent: Int32Array;
   readonly answers: readonly CallAnswer[];
   readonly failure: StepFailure | null;
   /** The number of messages to other nodes and answers to clients, including messages that have no handler. */
@@ -43,7 +45,7 @@ const noAnswers: readonly CallAnswer[] = [];
  */
 export class OutcomeTable {
   count = 1;
-  /** The messages of all outcomes, sorted within each outcome. */
+  /** The messages that each outcome adds to a state, which are representatives (`MessageTable.representativeOf`) and sorted. */
   allSent = new Int32Array(1 << 10);
   /** The messages in the order in which they were sent. */
   readonly emitted: Int32Array[] = [new Int32Array(0)];
@@ -105,14 +107,14 @@ export class OutcomeTable {
     return true;
   }
 
-  add({ next, emitted, answers, failure, sends }: Outcome, draws: Draws | null, action: number, moment: number): number {
+  add({ next, emitted, sent, answers, failure, sends }: Outcome, draws: Draws | null, action: number, moment: number): number {
     const outcome = this.count++;
     const at = Field.count * outcome;
     if (at + Field.count > this.fields.length) this.fields = grown(this.fields, 2 * this.fields.length);
     if (this.sentEnd + emitted.length > this.allSent.length) this.allSent = grown(this.allSent, 2 * (this.sentEnd + emitted.length));
     const flags = (answers.length > 0 ? Flag.answers : 0) + (failure ? Flag.failure : 0);
     this.fields.set([next, 0, this.sentEnd, 4 * emitted.length + flags], at);
-    this.allSent.set(emitted.slice().sort(), this.sentEnd);
+    this.allSent.set(sent, this.sentEnd);
     this.sentEnd += emitted.length;
     this.emitted.push(emitted);
     this.answers.push(answers.length > 0 ? answers : noAnswers);
@@ -122,5 +124,21 @@ export class OutcomeTable {
     this.moment.push(moment);
     this.sends.push(sends);
     return outcome;
+  }
+
+  /** A copy of a delivery's outcome, for a trace in which an equivalent message arrives. */
+  withAction(outcome: number, action: number): number {
+    const effects = {
+      next: this.nextOf(outcome),
+      emitted: this.emitted[outcome] as Int32Array,
+      sent: this.sentOf(outcome),
+      answers: this.answers[outcome] as readonly CallAnswer[],
+      failure: this.failures[outcome] ?? null,
+      sends: this.sends[outcome] as number,
+    };
+    const copy = this.add(effects, this.draws[outcome] ?? null, action, this.moment[outcome] as number);
+    const status = this.midStepCrashes.get(outcome);
+    if (status !== undefined) this.midStepCrashes.set(copy, status);
+    return copy;
   }
 }

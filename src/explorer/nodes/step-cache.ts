@@ -22,7 +22,7 @@ import { Actions } from './actions.ts';
 import { HandlerRunner } from './handler-runner.ts';
 import { failureOf } from './host.ts';
 import type { LocalQueue } from './local-queue.ts';
-import { MessageTable } from './messages.ts';
+import { MessageTable, type UnreadParts } from './messages.ts';
 import { NodeStateTable } from './node-states.ts';
 import { OutcomeTable } from './outcomes.ts';
 
@@ -37,6 +37,12 @@ export interface CachedStep {
 interface StepContext {
   readonly moment: number;
   readonly crashed: readonly number[];
+}
+
+/** The data that neither handlers nor properties read, by deployment and then by variable or by kind of message. */
+export interface UnreadData {
+  readonly variables: readonly (readonly boolean[])[];
+  readonly messages: readonly (readonly (UnreadParts | null)[])[];
 }
 
 /** Thrown when the cache exceeds `maxSize`. */
@@ -127,7 +133,7 @@ export class StepCache {
     const known = this.faultOutcomes.get(key);
     if (known !== undefined) return known;
     this.interner.admit();
-    const noEffects = { next: this.nodeStates.initial(0), emitted: emptyRow, answers: [], failure: null, sends: 0 };
+    const noEffects = { next: this.nodeStates.initial(0), emitted: emptyRow, sent: emptyRow, answers: [], failure: null, sends: 0 };
     const outcome = this.outcomes.add(noEffects, null, this.actions.pause, moment);
     this.faultOutcomes.set(key, outcome);
     this.outcomes.faultEvents.set(outcome, event);
@@ -145,7 +151,7 @@ export class StepCache {
     if (known) return known;
     this.interner.admit();
     const found = clocks.map((after) => {
-      const effects = { next: nodeStates.withClock(state, after), emitted: emptyRow, answers: [], failure: null, sends: 0 };
+      const effects = { next: nodeStates.withClock(state, after), emitted: emptyRow, sent: emptyRow, answers: [], failure: null, sends: 0 };
       const outcome = outcomes.add(effects, null, this.actions.pause, moment);
       outcomes.faultEvents.set(outcome, { kind: 'skew', node, offset: after.offset - before.offset });
       return outcome;
@@ -154,9 +160,19 @@ export class StepCache {
     return found;
   }
 
-  /** Drops all entries but the first `count`. The others were run only to test a symmetry that turned out to be false. */
+  /** From now on, node states and messages that differ only in unread data are merged. Returns whether that made the cache start empty. */
+  mergeUnread({ variables, messages }: UnreadData): boolean {
+    const mergesStates = variables.flat().includes(true);
+    if (mergesStates) this.nodeStates.mergeUnread(variables);
+    if (!this.messages.mergeUnread(messages) && !mergesStates) return false;
+    this.truncate(0);
+    return true;
+  }
+
+  /** Drops all entries but the first `count`, such as those that were run only to test a symmetry that turned out to be false. */
   truncate(count: number): void {
-    for (const { state, action } of this.entries.splice(count)) (this.rows[state] as Int32Array)[action] = 0;
+    for (const { state, action } of this.entries.splice(count)) this.rows[state]?.fill(0, action, action + 1);
+    this.midStepCrashes.clear();
   }
 
   /** Whether delivering a message in this node state would have no effect. The delivery is hypothetical, so it is not cached. */
@@ -264,7 +280,7 @@ export class StepCache {
       (isInitial || nodeStates.isUnstarted[state]) && (isTakeover || action === actions.pause || actions.isCrash(action));
     const next = nodeStates.intern(nodeIndex, status, behavior, staysUnstarted ? 'unstarted' : 'started');
     const emitted = this.messages.inSendOrder(effects.sent);
-    const sent = emitted.length > 1 ? emitted.slice().sort() : emitted;
+    const sent = this.representativesOf(emitted);
     const answers = effects.answers.map(({ call, value }) => ({ call: call.id, value }));
     const { failure, sends } = effects;
     if (answers.length === 0 && failure === null) {
@@ -274,7 +290,7 @@ export class StepCache {
       }
     }
     const draws = status === NodeStatus.byzantine ? null : choices.draws;
-    return this.annotate(outcomes.add({ next, emitted, answers, failure, sends }, draws, action, moment), state, action);
+    return this.annotate(outcomes.add({ next, emitted, sent, answers, failure, sends }, draws, action, moment), state, action);
   }
 
   /** Runs a step that is cut off after `StepEffects.maxSends` messages. Returns 0 unless `crashesWithin` needs the outcome. */
@@ -300,9 +316,18 @@ export class StepCache {
     // The handler ran to its end, but its later sends and syncs were suppressed, so the crash can be applied now.
     runner.run(instances, 0, this.actions.crash + status, NodeStatus.up);
     const next = nodeStates.intern(nodeStates.nodeIndex[state] as number, status, behavior);
-    const outcome = outcomes.add({ next, emitted, answers, failure: null, sends }, runner.choices.draws, action, moment);
+    const outcome = outcomes.add(
+      { next, emitted, sent: this.representativesOf(emitted), answers, failure: null, sends },
+      runner.choices.draws,
+      action,
+      moment,
+    );
     outcomes.midStepCrashes.set(outcome, status);
     return this.annotate(outcome, state, action);
+  }
+
+  private representativesOf(emitted: Int32Array): Int32Array {
+    return emitted.length === 0 ? emitted : emitted.map((message) => this.messages.representativeOf(message)).sort();
   }
 
   /** Whether a delivery has no effect, whatever its random choices are. */

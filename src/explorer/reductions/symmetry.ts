@@ -6,67 +6,75 @@
  * nodes swapped, and must have the swapped outcomes. There are few distinct steps, so this is cheap. A step that fails the test refutes the
  * swap, and the search starts again without it. Properties need not be symmetric, because they are checked on the whole orbit.
  */
-import { grown } from '../../base/grown.ts';
 import type { Program } from '../../compiler/program.ts';
 import { CannotExplore } from '../environment/cannot-explore.ts';
 import { failureKey, failuresIn } from '../nodes/host.ts';
-import type { CachedStep, StepCache } from '../nodes/step-cache.ts';
+import type { CachedStep } from '../nodes/step-cache.ts';
 import type { Violation } from '../properties/properties.ts';
 import type { TransitionSystem } from '../transitions/transition-system.ts';
+import { ColorRefinement } from './color-refinement.ts';
+import { EnumeratedGroup } from './enumerated-group.ts';
+import { Orbits } from './orbits.ts';
+import { type Blocks, type Permutation, swapsOf, type Transposition } from './permutations.ts';
+import { arePropertiesSymmetric } from './symmetric-properties.ts';
 
-/** The size of the symmetry group is limited to that of six interchangeable nodes. */
-const maxPermutations = 720;
+const factorial = (count: number): number => (count <= 1 ? 1 : count * factorial(count - 1));
 
-/** Two node indexes that are swapped. */
-export type Transposition = readonly [number, number];
+/** A group of up to this many permutations is enumerated. */
+export const maxEnumeratedPermutations = factorial(6);
+/** The limit on the group if the properties may tell nodes apart, because they are then evaluated on whole orbits. */
+const maxCheckedPermutations = factorial(8);
+/** Each cached step is checked once for each node, so there is a limit even if the properties are symmetric. */
+const maxPermutations = factorial(32);
 
 export class Symmetry {
   refutedSwap: Transposition | null = null;
+  readonly stateOrbits: Orbits;
+  readonly messageOrbits: Orbits;
   /** The memoized results of `checkOrbit`, by view. */
   private readonly results: (readonly Violation[])[] = [];
-  /** The symmetry group. The identity comes first. */
-  private readonly permutations: readonly Permutation[];
-  private readonly orbits: number[] = [];
-  private readonly order: Int32Array;
-  private readonly sortings = new Map<number, readonly Permutation[]>();
-  private best = new Int32Array(256);
-  private candidate = new Int32Array(256);
+  private readonly swaps: readonly Permutation[];
+  private readonly canonicalizer: EnumeratedGroup | ColorRefinement;
   private checked = 0;
-  /** The permutation that the last call of `canonicalize` applied. */
-  private chosen: Permutation;
 
   private constructor(
     private readonly model: TransitionSystem,
-    /** The sets of interchangeable nodes, as ascending node indexes. */
-    readonly blocks: readonly (readonly number[])[],
+    readonly blocks: Blocks,
+    /** Whether the properties are known to have the same value on all states of an orbit. */
+    private readonly hasSymmetricProperties = false,
   ) {
-    this.permutations = permutationsOf(model.cache, blocks);
-    this.chosen = this.permutations[0] as Permutation;
-    this.order = new Int32Array(model.cache.nodes.length);
+    const { cache } = model;
+    this.swaps = swapsOf(cache, blocks);
+    this.stateOrbits = new Orbits(cache, blocks, this.swaps, 'state');
+    this.messageOrbits = new Orbits(cache, blocks, this.swaps, 'message');
+    this.canonicalizer =
+      blocks.reduce((size, { length }) => size * factorial(length), 1) <= maxEnumeratedPermutations
+        ? new EnumeratedGroup(cache, blocks, this.swaps)
+        : new ColorRefinement(cache.nodes.length, blocks, this.swaps, this.stateOrbits, this.messageOrbits);
   }
 
   /** Finds the nodes that are interchangeable in all cached steps, without using a `refuted` swap. Null if there are none. */
-  static find(model: TransitionSystem, refuted: readonly Transposition[]): Symmetry | null {
+  static find(model: TransitionSystem, refuted: readonly Transposition[], limit: number = maxPermutations): Symmetry | null {
     const { cache } = model;
     // Local queues are not renamed. And which messages leave before a crash in the middle of a step depends on the order of the nodes.
     if (cache.runner.dispatcher.isUsed || model.midStepStatuses.length > 0) return null;
     // Neither are the signatures that Byzantine nodes have seen.
     if (model.layout.signatures >= 0) return null;
+    const hasSymmetricProperties = arePropertiesSymmetric(cache.system, model.properties.all);
+    const maxSize = Math.min(limit, hasSymmetricProperties ? maxPermutations : maxCheckedPermutations);
     const blocks: number[][] = [];
-    let left = maxPermutations;
+    let size = 1;
     for (let nodeIndex = 0; nodeIndex < cache.nodes.length; nodeIndex++) {
       const block = blocks.find((each) => {
         const swap: Transposition = [each.at(-1) as number, nodeIndex];
-        if (left < each.length + 1 || refuted.some(([a, b]) => a === swap[0] && b === swap[1])) return false;
+        if (size * (each.length + 1) > maxSize || refuted.some(([a, b]) => a === swap[0] && b === swap[1])) return false;
         return isStaticallySymmetric(model, swap) && new Symmetry(model, [swap]).isSound();
       });
-      if (block) {
-        block.push(nodeIndex);
-        left = Math.floor(left / block.length);
-      } else blocks.push([nodeIndex]);
+      if (block) size *= block.push(nodeIndex);
+      else blocks.push([nodeIndex]);
     }
     const found = blocks.filter(({ length }) => length > 1);
-    return found.length === 0 ? null : new Symmetry(model, found);
+    return found.length === 0 ? null : new Symmetry(model, found, hasSymmetricProperties);
   }
 
   /** Whether each permutation maps forged messages to forged messages. */
@@ -74,7 +82,7 @@ export class Symmetry {
     const { cache, byzantineMessages } = this.model;
     if (!byzantineMessages) return true;
     const nodeCount = cache.nodes.map((_, nodeIndex) => nodeIndex);
-    return this.permutations.every((permutation) =>
+    return this.swaps.every((permutation) =>
       nodeCount.every((from) =>
         nodeCount.every((to) => {
           const images = byzantineMessages.between(permutation.to[from] as number, permutation.to[to] as number);
@@ -96,7 +104,7 @@ export class Symmetry {
 
   /** Gives up a swap without knowing which one is wrong. */
   refute(): void {
-    this.refutedSwap ??= this.permutations.find(({ swap }) => swap !== null)?.swap ?? null;
+    this.refutedSwap ??= this.swaps[0]?.swap ?? null;
   }
 
   /** Checks the new steps of the cache, including the permuted steps that the check itself adds. */
@@ -108,122 +116,53 @@ export class Symmetry {
   /** The violations of any state in the orbit of a representative. */
   checkOrbit(vector: Int32Array, due: number): readonly Violation[] {
     const { cache, properties } = this.model;
-    const view = properties.viewOf(cache, vector, due);
-    const known = this.results[view];
+    if (this.hasSymmetricProperties && this.canonicalizer instanceof ColorRefinement) return properties.checkNodes(cache, vector, due);
+    const known = this.results[properties.viewOf(cache, vector, due)];
     if (known) return known;
     const violations: Violation[] = [];
     for (const image of this.images(vector)) {
+      this.results[properties.viewOf(cache, image, due)] = violations;
       for (const each of properties.checkNodes(cache, image, due)) {
         if (!violations.some(({ property }) => property === each.property)) violations.push(each);
       }
     }
-    this.results[view] = violations;
     return violations;
   }
 
-  /** The orbit of a state, including the state itself. Only the node states are permuted. */
+  /** The node states of an orbit, beginning with the state itself. For a large group, there is only one image for each view. */
   *images(vector: ArrayLike<number>): Generator<ArrayLike<number>> {
-    const { candidate, permutations } = this;
-    for (const permutation of permutations) {
-      for (let nodeIndex = 0; nodeIndex < this.order.length; nodeIndex++)
-        candidate[permutation.to[nodeIndex] as number] = permutation.state(vector[nodeIndex] as number);
-      yield candidate;
+    if (this.canonicalizer instanceof EnumeratedGroup) return yield* this.canonicalizer.images(vector);
+    const { cache, properties } = this.model;
+    const images = new Map([[properties.viewOf(cache, vector, 0), vector]]);
+    for (const image of images.values()) {
+      yield image;
+      for (const swap of this.swaps) {
+        const swapped = swap.from.map((nodeIndex) => swap.state(image[nodeIndex] as number));
+        const view = properties.viewOf(cache, swapped, 0);
+        if (!images.has(view)) images.set(view, swapped);
+      }
     }
   }
 
-  /** Replaces a state by the representative of its orbit: the least image among the permutations that sort the nodes by `orbitOf`. */
+  /** Replaces a state by the representative of its orbit. */
   canonicalize(vector: Int32Array, length: number, head: number): void {
-    const nodeCount = this.order.length;
-    const sorting = this.sortingOf(vector);
-    this.chosen = sorting[0] as Permutation;
-    if (sorting.length === 1 && this.chosen === this.permutations[0]) return;
-    if (this.best.length < length) {
-      this.best = new Int32Array(2 * length);
-      this.candidate = new Int32Array(2 * length);
-    }
-    let found = false;
-    for (const permutation of sorting) {
-      const { best, candidate } = this;
-      const { to } = permutation;
-      for (let nodeIndex = 0; nodeIndex < nodeCount; nodeIndex++)
-        candidate[to[nodeIndex] as number] = permutation.state(vector[nodeIndex] as number);
-      let comparison = found ? compare(candidate, best, 0, nodeCount) : -1;
-      if (comparison > 0) continue;
-      for (let i = head; i < length; i++) {
-        const message = permutation.message(vector[i] as number);
-        let at = i;
-        for (; at > head && (candidate[at - 1] as number) > message; at--) candidate[at] = candidate[at - 1] as number;
-        candidate[at] = message;
-      }
-      if (comparison === 0) comparison = compare(candidate, best, head, length);
-      if (comparison >= 0) continue;
-      this.best = candidate;
-      this.candidate = best;
-      this.chosen = permutation;
-      found = true;
-    }
-    const { best } = this;
-    for (let nodeIndex = 0; nodeIndex < nodeCount; nodeIndex++) vector[nodeIndex] = best[nodeIndex] as number;
-    for (let i = head; i < length; i++) vector[i] = best[i] as number;
+    this.canonicalizer.canonicalize(vector, length, head);
   }
 
   /** The image of a message in the state that was canonicalized last. */
   imageOf(message: number): number {
-    return this.chosen.message(message);
-  }
-
-  /**
-   * The permutations that sort the nodes of a state. They depend only on each node's rank within its block, so they are memoized by rank.
-   */
-  private sortingOf(vector: Int32Array): readonly Permutation[] {
-    const { order, sortings } = this;
-    for (let nodeIndex = 0; nodeIndex < order.length; nodeIndex++) order[nodeIndex] = this.orbitOf(vector[nodeIndex] as number);
-    let ranks = 0;
-    for (const block of this.blocks) {
-      for (const nodeIndex of block) {
-        ranks *= block.length;
-        for (const other of block) ranks += ((order[other] as number) - (order[nodeIndex] as number)) >>> 31;
-      }
-    }
-    let sorting = sortings.get(ranks);
-    if (!sorting) {
-      sorting = this.permutations.filter(this.isOrdered, this);
-      sortings.set(ranks, sorting);
-    }
-    return sorting;
-  }
-
-  /** Whether a permutation sorts the nodes of each block by the orbits of their states. */
-  private isOrdered({ from }: Permutation): boolean {
-    const { order } = this;
-    for (const block of this.blocks) {
-      for (let i = 1; i < block.length; i++) {
-        if ((order[from[block[i - 1] as number] as number] as number) > (order[from[block[i] as number] as number] as number)) return false;
-      }
-    }
-    return true;
-  }
-
-  /** An id that is shared by all node states that differ only by a permutation. */
-  private orbitOf(state: number): number {
-    const known = this.orbits[state];
-    if (known !== undefined) return known;
-    const images = this.permutations.map((permutation) => permutation.state(state));
-    const least = Math.min(...images);
-    for (const image of images) this.orbits[image] = least;
-    return least;
+    return this.canonicalizer.imageOf(message);
   }
 
   private check({ state, action, first }: CachedStep): void {
     const { cache } = this.model;
-    for (const permutation of this.permutations) {
-      const { swap } = permutation;
-      if (!swap || this.refutedSwap) continue;
+    for (const permutation of this.swaps) {
+      if (this.refutedSwap) return;
       const message = action < cache.actions.firstMessage ? 0 : permutation.message(action - cache.actions.firstMessage);
       const imageAction = action < cache.actions.firstMessage ? action : cache.actions.firstMessage + message;
       const wanted = this.outcomesOf(first, permutation);
       const found = message < 0 ? null : this.outcomesOfStep(permutation.state(state), imageAction);
-      if (!found || found.size !== wanted.size || ![...wanted].every((each) => found.has(each))) this.refutedSwap = swap;
+      if (!found || found.size !== wanted.size || ![...wanted].every((each) => found.has(each))) this.refutedSwap = permutation.swap;
     }
   }
 
@@ -264,87 +203,6 @@ export class Symmetry {
   }
 }
 
-/** A permutation of the nodes, with the memoized images of node states and messages. */
-class Permutation {
-  /** The inverse of `to`, which maps each node index to its image. */
-  readonly from: readonly number[];
-  private readonly names: readonly number[];
-  private states = new Int32Array(1 << 8).fill(-2);
-  private messages = new Int32Array(1 << 8).fill(-2);
-
-  constructor(
-    private readonly cache: StepCache,
-    readonly to: readonly number[],
-    /** Set if this is a generator of the group, which swaps two adjacent nodes of a block. */
-    readonly swap: Transposition | null,
-    /** Otherwise, the two permutations that it is composed of, in the order in which they apply. */
-    private readonly parts: readonly [Permutation, Permutation] | null,
-  ) {
-    this.from = to.map((_, nodeIndex) => to.indexOf(nodeIndex));
-    this.names = cache.system.nodes.map((_, node) => {
-      const nodeIndex = cache.nodes.indexOf(node);
-      return nodeIndex < 0 ? node : (cache.nodes[to[nodeIndex] as number] as number);
-    });
-  }
-
-  state(state: number): number {
-    if (state >= this.states.length) this.states = grown(this.states, 2 * (state + 1), -2);
-    const known = this.states[state] as number;
-    if (known !== -2) return known;
-    const { parts } = this;
-    const image = parts
-      ? parts[1].state(parts[0].state(state))
-      : this.isIdentity
-        ? state
-        : this.cache.nodeStates.renamed(state, this.names);
-    if (state >= this.states.length) this.states = grown(this.states, 2 * (state + 1), -2);
-    this.states[state] = image;
-    return image;
-  }
-
-  /** Returns -1 if the image can't be sent. */
-  message(message: number): number {
-    if (message < 0) return -1;
-    if (message >= this.messages.length) this.messages = grown(this.messages, 2 * (message + 1), -2);
-    const known = this.messages[message] as number;
-    if (known !== -2) return known;
-    const { parts } = this;
-    const image = parts
-      ? parts[1].message(parts[0].message(message))
-      : this.isIdentity
-        ? message
-        : this.cache.messages.renamed(message, this.names);
-    this.messages[message] = image;
-    return image;
-  }
-
-  private get isIdentity(): boolean {
-    return this.swap === null;
-  }
-}
-
-/** Generates all permutations within the blocks from the swaps of adjacent nodes. */
-function permutationsOf(cache: StepCache, blocks: readonly (readonly number[])[]): readonly Permutation[] {
-  const identity = cache.nodes.map((_, nodeIndex) => nodeIndex);
-  const swaps = blocks.flatMap((block) =>
-    block.slice(1).map((b, i) => {
-      const a = block[i] as number;
-      return new Permutation(cache, identity.with(a, b).with(b, a), [a, b], null);
-    }),
-  );
-  const all = [new Permutation(cache, identity, null, null), ...swaps];
-  const known = new Set(all.map(({ to }) => to.join()));
-  for (const permutation of all) {
-    for (const swap of swaps) {
-      const to = permutation.to.map((nodeIndex) => swap.to[nodeIndex] as number);
-      if (known.has(to.join())) continue;
-      known.add(to.join());
-      all.push(new Permutation(cache, to, null, [permutation, swap]));
-    }
-  }
-  return all;
-}
-
 /** Whether two nodes have the same deployments, roles, faults, links and calls. Their handlers are compared by running them. */
 function isStaticallySymmetric({ cache, faults, callTargets }: TransitionSystem, [a, b]: Transposition): boolean {
   const first = cache.nodes[a] as number;
@@ -355,12 +213,4 @@ function isStaticallySymmetric({ cache, faults, callTargets }: TransitionSystem,
     callTargets.every((nodeCount) => nodeCount.includes(a) === nodeCount.includes(b)) &&
     faults.areSymmetric(first, second)
   );
-}
-
-function compare(a: Int32Array, b: Int32Array, from: number, to: number): number {
-  for (let i = from; i < to; i++) {
-    const difference = (a[i] as number) - (b[i] as number);
-    if (difference !== 0) return difference;
-  }
-  return 0;
 }

@@ -207,6 +207,7 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
 
   expandState(vector: Int32Array, length: number, sleepSet: number): void {
     if (this.reductions.sleepSets) this.reductions.sleepSets.current = sleepSet;
+    this.successors.persistentSet = this.reductions.persistentSets?.select(vector, length) ?? null;
     this.successors.expand(vector, length);
   }
 

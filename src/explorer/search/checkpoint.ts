@@ -49,6 +49,8 @@ export interface CheckpointStore {
   readonly writes: boolean;
   /** The minimum number of new states between two checkpoints. */
   readonly minStates: number;
+  /** Whether the exploration was begun with the reductions of 5fc7739b. It must keep them, or its saved states would not fit. */
+  readonly keepsFirstReductions?: boolean;
   write(part: Checkpoint): void;
 }
 

@@ -14,6 +14,12 @@ export interface StepChange {
   readonly affects?: (system: System, exploration: Exploration) => boolean;
 }
 
+/** It refuses no save: an exploration that began before it continues with the reductions that it had. */
+const moreReductions: StepChange = {
+  reason: 'dsys also uses persistent sets, merges unread data, and finds symmetries among more than six nodes',
+  affects: () => false,
+};
+
 /**
  * The history of the step semantics, oldest first. Version 1 is that of 5fc7739b, and each entry starts the next version.
  *
@@ -65,11 +71,16 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'Byzantine nodes repeat only the signatures that they have seen, also inside `Data`',
     affects: forgesSignedMessages,
   },
+  moreReductions,
 ];
 
 /** The version that new saves record. */
 export function stepSemanticsVersion(): number {
   return stepChanges.length + 1;
+}
+
+export function hasFirstReductions(version: number): boolean {
+  return stepChanges.slice(version - 1).includes(moreReductions);
 }
 
 /** Why states that were found under an older version are invalid for this exploration; empty if they are still valid. */

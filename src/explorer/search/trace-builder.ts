@@ -13,6 +13,7 @@ export class TraceBuilder implements SuccessorSink {
   private target: Int32Array = new Int32Array(0);
   /** The real states that match the target, keyed by their text. */
   private matches = new Map<string, { readonly vector: Int32Array; readonly steps: readonly TraceStep[] }>();
+  private maxMatches = 0;
   /** The steps to the state that is being expanded. */
   private steps: readonly TraceStep[] = [];
   private wantedFailure: string | null = null;
@@ -27,7 +28,21 @@ export class TraceBuilder implements SuccessorSink {
 
   /** A run through the states of `chain` that ends with `failure`, or else in a state that `accepts`. Null if there is no such run. */
   build(chain: readonly Int32Array[], accepts: (state: Int32Array) => boolean, failure: StepFailure | null): readonly TraceStep[] | null {
+    const { symmetry } = this.reductions;
+    // An orbit can be huge. Any one of its states will do, unless the property names particular nodes.
+    return (symmetry && this.follow(chain, accepts, failure, 1)) ?? this.follow(chain, accepts, failure, Number.POSITIVE_INFINITY);
+  }
+
+  private follow(
+    chain: readonly Int32Array[],
+    accepts: (state: Int32Array) => boolean,
+    failure: StepFailure | null,
+    maxMatches: number,
+  ): readonly TraceStep[] | null {
     const { initialStates } = this.successors;
+    this.maxMatches = maxMatches;
+    this.matches = new Map();
+    this.wantedFailure = null;
     this.target = chain[0] as Int32Array;
     initialStates.forEachStartup({
       onStartup: (startup) => {
@@ -47,15 +62,18 @@ export class TraceBuilder implements SuccessorSink {
 
   private expandMatches(): void {
     const { matches } = this;
+    const { persistentSets, symmetry } = this.reductions;
     this.matches = new Map();
     for (const { vector, steps } of matches.values()) {
       this.steps = steps;
+      // A real state and its representative may have different persistent sets.
+      if (persistentSets && !symmetry) this.successors.persistentSet = persistentSets.select(vector, vector.length);
       this.successors.expand(vector, vector.length);
     }
   }
 
   onSuccessor(next: Int32Array, length: number, label: number): void {
-    if (length !== this.target.length) return;
+    if (length !== this.target.length || this.matches.size >= this.maxMatches) return;
     const vector = next.slice(0, length);
     this.reductions.symmetry?.canonicalize(next, length, this.model.layout.head);
     if (!this.target.every((value, i) => value === next[i]) || this.matches.has(vector.join())) return;

@@ -1,4 +1,5 @@
 import { failureKey, failuresIn, type StepFailure } from '../nodes/host.ts';
+import type { Violation } from '../properties/properties.ts';
 import type { Reductions } from '../reductions/reductions.ts';
 import type { StoredState } from '../states/state-set.ts';
 import { timeIn } from '../transitions/time-steps.ts';
@@ -17,7 +18,8 @@ export interface Counterexample {
   readonly time: number;
 }
 
-type Trace = Pick<Counterexample, 'path' | 'time'>;
+/** `detail` is set if the run ends in a permutation of the stored state, so that the violation names other nodes. */
+type Trace = Pick<Counterexample, 'path' | 'time'> & { readonly detail?: string };
 
 /** Keeps the first counterexample for each property and for each failing statement. */
 export class ViolationLog {
@@ -36,7 +38,8 @@ export class ViolationLog {
   /** Records that a state violates a property. For liveness, `cycle` has the steps that repeat from there. */
   report(state: StoredState, property: number, detail: string, cycle: readonly TraceStep[] = []): void {
     const trace = this.has(property) ? null : this.traceTo(state, property, null);
-    if (trace) this.found.push({ property, failure: null, detail, path: [...trace.path, ...cycle], time: trace.time });
+    if (trace)
+      this.found.push({ property, failure: null, detail: trace.detail ?? detail, path: [...trace.path, ...cycle], time: trace.time });
   }
 
   /** Records the failures of an outcome. An expected `assert` counts as a violation of its property instead. */
@@ -62,10 +65,13 @@ export class ViolationLog {
     chain.reverse();
     // A property can name particular nodes, so under symmetry reduction only some states of the last orbit may violate it.
     const needsCheck = reductions.symmetry !== null && properties.all[property]?.kind !== 'history';
-    const accepts = (state: Int32Array): boolean =>
-      !needsCheck || properties.evaluate(cache, state, 0).some((violation) => violation.property === property);
+    let violation: Violation | undefined;
+    const accepts = (state: Int32Array): boolean => {
+      if (needsCheck) violation = properties.evaluate(cache, state, 0).find((each) => each.property === property);
+      return !needsCheck || violation !== undefined;
+    };
     const path = new TraceBuilder(model, reductions).build(chain, accepts, failure);
     if (!path) reductions.refute();
-    return path && { path, time: timeIn(model, chain.at(-1) as Int32Array) };
+    return path && { path, time: timeIn(model, chain.at(-1) as Int32Array), ...(violation && { detail: violation.detail }) };
   }
 }

@@ -41,6 +41,8 @@ export class SuccessorGenerator {
   readonly initialStates: InitialStates;
   /** The number of transitions so far, including those that the `DeliveryFilter` skipped. */
   transitions = 0;
+  /** If it is set, only the nodes with these indexes take steps. */
+  persistentSet: ReadonlySet<number> | null = null;
 
   private readonly time: TimeSteps;
   private readonly crashSteps: CrashSteps;
@@ -331,6 +333,7 @@ export class SuccessorGenerator {
    * flight; both are -1 if there is none. `left` and `history` already account for the action.
    */
   private apply(nodeIndex: number, action: number, slot: number, duplicate: number, left: number, history: number): void {
+    if (this.persistentSet?.has(nodeIndex) === false) return;
     if (this.hasStepVariants) this.applyVariants(nodeIndex, action, slot, duplicate, left, history);
     else this.applyIn(this.context, nodeIndex, action, slot, duplicate, left, history);
   }
