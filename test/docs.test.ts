@@ -128,6 +128,10 @@ function whole(place: string, text: string): string {
   return `system S {\n  zone eu  zone us  node replica[3] in [eu, us, eu]  node client in us\n${text}}`;
 }
 
+test.each(['docs/simulation.md', 'docs/trace.md'])('the opening example of %s has no findings', (page) => {
+  expect(codesOf(blocksOf(page)[0] as string)).toEqual([]);
+});
+
 describe('the library and its products', () => {
   test.each(['docs/library/README.md', 'docs/products.md'])('the example of %s has no findings', (page) => {
     const examples = blocksOf(page);

@@ -15,9 +15,9 @@ const subjects: Record<string, string> = {
   '35': 'probabilities and availability',
   '36': 'capacity',
   '37': 'impossibility results',
-  '38': 'lint of systems and expectations',
+  '38': 'likely mistakes in systems and expectations',
   '39': 'services and changes',
-  '40': 'lint of protocols',
+  '40': 'likely mistakes in protocols',
   '50': 'simulations and explorations',
   '60': 'audits',
 };
@@ -28,7 +28,7 @@ export function findingsIndex(): string {
   const lines = [
     '# Findings',
     '',
-    'Every finding has a code, and a page that explains its cause and how to fix it. `dsys explain DS3004` prints such a',
+    'Each finding has a code and a page that explains its cause and how to fix it. `dsys explain DS3004` prints that',
     'page in the terminal.',
     '',
     '<!-- Generated from the titles in docs/checks. Do not edit. -->',

@@ -74,18 +74,18 @@ function libraryPage(path: string, tests: CheckReport, examples: readonly string
 
 /** What the protocols of each folder are for. */
 const folders: Readonly<Record<string, string>> = {
-  broadcast: 'Send something to all members.',
-  consensus: 'Agree on one value, or keep the same log on all members.',
-  consistency: 'Control what reads can see.',
-  dht: 'Find keys and members in a large, open network.',
-  ledger: 'Run a ledger, among known members or strangers.',
-  membership: 'Find out who is up and who leads.',
-  replication: 'Keep copies of data.',
+  broadcast: 'Deliver a message to all members.',
+  consensus: 'Agree on a single value or on a replicated log.',
+  consistency: 'Provide consistency guarantees for reads.',
+  dht: 'Look up keys and members in a distributed hash table.',
+  ledger: 'Run a permissioned or permissionless ledger.',
+  membership: 'Detect failures, track membership and elect leaders.',
+  replication: 'Replicate data across nodes.',
   service: 'Protect and scale services that call each other.',
-  sharding: 'Split data or work among groups of nodes.',
+  sharding: 'Partition data or work among groups of nodes.',
   storage: 'Store blocks and objects.',
-  streaming: 'Pass on and process streams of events.',
-  transaction: 'Change several services, shards or ledgers together, or none of them.',
+  streaming: 'Deliver and process event streams.',
+  transaction: 'Update several services, shards or ledgers atomically.',
 };
 
 /** docs/library/README.md: all protocols by folder. `paths` are as in an import. */
@@ -96,9 +96,9 @@ export function libraryIndex(paths: readonly string[]): string {
       .flatMap((path) => libraryFile(path).protocols.map((each) => `| [${each.name}](${path}.md) | ${markdownCell(summaryOf(each))} |`));
     return [`## ${folder}`, folders[folder], table(['protocol', 'what it does'], rows)].join('\n\n');
   });
-  return `# The library
+  return `# Protocol library
 
-Ready-made protocols, written in dsys. Import one and run it on your nodes:
+The library contains ready-made protocols, written in dsys. To use one, import it and run it on your nodes:
 
 \`\`\`dsys
 import Raft from "dsys/consensus/raft"
@@ -110,8 +110,8 @@ system Bank {
 }
 \`\`\`
 
-Each page says what a protocol is for, how it works and what it costs. It lists the parameters, the properties that every
-run checks, and the requirements, each with an example of what happens without it.
+Each protocol's page describes its purpose, its algorithm and its cost. It also lists the parameters, the properties
+that every run checks, and the requirements, with an example of what happens when each is violated.
 
 If you know your product but not its protocol, look it up in [products](../products.md).
 
