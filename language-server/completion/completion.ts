@@ -3,6 +3,7 @@ import { outcomeNames, outcomes } from '../../src/base/outcomes.ts';
 import { contains } from '../../src/base/source.ts';
 import type { CheckedFile } from '../../src/language/check-file.ts';
 import type { Declaration, DeclarationKind } from '../../src/language/elaborate/context.ts';
+import { inFlightDeclaration } from '../../src/language/elaborate/exploration-rules.ts';
 import { sentDeclaration } from '../../src/language/elaborate/lemmas.ts';
 import { methodDeclaration, methodsOf } from '../../src/language/elaborate/methods.ts';
 import type { Setting } from '../../src/language/elaborate/scope.ts';
@@ -108,6 +109,16 @@ const inSystems: ReadonlySet<CompletionContext['block']> = new Set([
   'exploration',
 ]);
 
+/** The lines of an exploration that name messages or timers. */
+const namedSteps: Readonly<Record<string, readonly DeclarationKind[] | undefined>> = {
+  instant: ['message'],
+  timeouts: ['timer'],
+  fairness: ['message', 'timer'],
+};
+
+/** The grammar accepts these words of an exploration in a scenario too, but they are invalid there. */
+const exploredOnly: ReadonlySet<string> = new Set([...Object.keys(namedSteps), 'constraint', 'invariant', 'then']);
+
 /** After some words only one kind of name makes sense. */
 const wantedAfter: Record<string, readonly DeclarationKind[]> = {
   broadcast: ['message'],
@@ -164,13 +175,17 @@ export function completion(session: Session, uri: string, offset: number): Compl
   const needed = serviceItems(context, next, at, deploymentItems(file, offset), offset);
   if (needed) return distinct(needed);
   if (next.parts.has('ImportedName.name')) return importedItems(session, file, offset);
+  const stepKinds =
+    context.block === 'exploration' && !context.atBeginning && next.parts.has('StepName.name') && namedSteps[context.statement];
+  if (stepKinds) return distinct(at.ofProtocols(...stepKinds).map(item));
   const called = calledItems(context, at);
   if (called) return called;
   if (context.atBeginning && context.isNewLine) {
     const words = likelyBeginnings(context).map((word, index) => wordItem(word, at, index));
     const others = context.block === 'statements' || context.block === 'expression' ? names(file, declarations, context, offset, next) : [];
     // The grammar accepts scenario statements in an exploration, but they are invalid there.
-    const rest = (context.block === 'exploration' ? [] : next.keywords(usualOrder)).map((word) => ({
+    const keywords = next.keywords(usualOrder).filter(({ label }) => context.block !== 'scenario' || !exploredOnly.has(label));
+    const rest = (context.block === 'exploration' ? [] : keywords).map((word) => ({
       ...word,
       sortText: `3${word.label}`,
     }));
@@ -339,6 +354,8 @@ function names(
   );
   const given = wanted ? [] : [...baseScope('constant').visible()];
   const inLemma = !wanted && owners.some(({ kind, span }) => kind === 'lemmas' && touches(span, offset)) ? [sentDeclaration] : [];
+  const isExplored = file.declarations.some(({ kind, span }) => kind === 'exploration' && touches(span, offset));
+  const inExploration = !wanted && isExplored ? [inFlightDeclaration] : [];
   const inSystem = wanted || !inSystems.has(context.block) ? [] : [allNodesDeclaration];
   const any = inSystem.length > 0 && takesAny(next.parts) ? [{ ...item(anyOf), sortText: '000' }] : [];
   const places = settings[context.block] ?? systemSettings;
@@ -351,7 +368,12 @@ function names(
   const fromImports = imported.filter(({ kind }) => !wanted || wanted.includes(kind));
   const bound = wanted ? [] : variablesInLine(file.text, offset);
   const variables = bound.map((label) => ({ label, kind: CompletionItemKind.Variable, sortText: `000${label}` }));
-  return [...any, ...variables, ...[...visible, ...members, ...inLemma, ...inSystem, ...fromImports].map(offered), ...others];
+  return [
+    ...any,
+    ...variables,
+    ...[...visible, ...members, ...inLemma, ...inExploration, ...inSystem, ...fromImports].map(offered),
+    ...others,
+  ];
 }
 
 /** The protocol that the enclosing adversary or block of lemmas is for. All of its members are in scope there. */

@@ -56,6 +56,7 @@ const headBlocks: Record<string, BlockKind> = {
   explore: 'exploration',
   zone: 'names',
   enum: 'names',
+  constraint: 'expression',
   invariant: 'expression',
   eventually: 'expression',
   always: 'expression',
@@ -182,6 +183,7 @@ const bodied = new Set<BlockKind>(['protocol', 'role', 'adversary', 'specificati
 function startsHead(piece: string, block: BlockKind): boolean {
   if (block === 'statements') return bodyHeads.has(piece);
   if (piece === 'product' || piece === 'lemmas') return block === 'file';
+  if (piece === 'constraint') return block === 'exploration';
   if (piece === 'lemma' || piece === 'history') return block === 'lemmas';
   return Object.hasOwn(headBlocks, piece) || (bodyHeads.has(piece) && bodied.has(block));
 }

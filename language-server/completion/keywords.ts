@@ -241,6 +241,20 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
   exploration: [
     word('call', 'A client calls an operation, at any moment.', 'call ${1:Submit}(${2:unique}) from ${3:client} to ${0:any(replica)}'),
     word('expect', 'What must hold for the results of all calls, or what some run should break.', 'expect ${0:linearizable(Register)}'),
+    word(
+      'then call',
+      'A call that is made only after the previous `call` line has been answered.',
+      'then call ${1:Get}(${2}) from ${0:client}',
+    ),
+    word('constraint', 'Runs end in a state that violates this condition. The result says so.', 'constraint ${1:Small} { ${0} }'),
+    word('invariant', 'What must hold in every state of this exploration. It can read `in_flight(…)`.', 'invariant ${1:Name} { ${0} }'),
+    word('instant', 'These messages are handled in the same step in which they are sent.', 'instant ${0:Message}'),
+    word('timeouts', 'How often a timer may fire in a run, across all nodes: a number, or `unlimited`.', 'timeouts ${1:election}: ${0:2}'),
+    word(
+      'fairness',
+      'With `liveness: true`: `none`, `weak` or `strong` fairness for these messages and timers, or without `for`, for all others.',
+      'fairness ${1:strong} for ${0:Message}',
+    ),
   ],
   statements: [
     word('let', 'A local value.', 'let ${1:name} = ${0}'),

@@ -93,6 +93,7 @@ const usual: Readonly<Record<string, readonly DeclarationKind[]>> = {
   'Broadcast.message': ['message'],
   'Send.message': ['message'],
   'Emit.event': ['event'],
+  'StepName.name': ['message', 'timer'],
   'Vary.name': ['constant'],
   'Handler.subject': ['message', 'operation', 'event'],
   'RoleBinding.role': ['role'],

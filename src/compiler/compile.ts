@@ -1,5 +1,6 @@
 import { isLibraryUri } from '../base/source.ts';
 import type { AdversaryCode } from '../model/code.ts';
+import { inFlightName } from '../model/exploration-rules.ts';
 import { spanKey } from '../model/span-key.ts';
 import type { System } from '../model/system.ts';
 import type { Type } from '../model/types.ts';
@@ -19,7 +20,7 @@ import {
   type ValuePreview,
 } from './program.ts';
 import { runtimeValue } from './run-time-value.ts';
-import { lend, Sharing } from './runtime/list.ts';
+import { constantList, lend, Sharing } from './runtime/list.ts';
 import type { TypeOperations } from './runtime/operations.ts';
 import { StringWriter, type Writer } from './runtime/writer.ts';
 
@@ -145,6 +146,14 @@ class CompiledProgram implements Program {
   }
   makeOperation(operation: number, fields: readonly unknown[]): Payload {
     return new (this.generated.operations[operation] as Generated['operations'][number])(...fields);
+  }
+  makeInFlight(message: number, from: number, to: number, payload: Payload): unknown {
+    const name = inFlightName(this.protocol, this.messages[message]?.name ?? '');
+    return this.generated.makeRecord(name, [from, to, ...this.fieldsOf(message, payload)]);
+  }
+  setInFlight(record: string, items: unknown[]): void {
+    const value = this.generated.inFlight.get(record);
+    if (value) value.list = constantList(items);
   }
   fieldsOf(message: number, payload: Payload): unknown[] {
     return fieldValues(payload, this.messages[message]?.fields.length ?? 0);

@@ -22,6 +22,8 @@ export class Module {
   readonly freeFunctions = new Set<string>();
   /** The name of each top-level `const`, by its source text. */
   readonly topNames = new Map<string, string>();
+  /** The value of each `in_flight(…)`, by the name of its local. The explorer sets it before it evaluates a condition. */
+  readonly inFlight = new Map<string, { list: unknown }>();
   private readonly constantNames = new Map<unknown, string>();
   private counter = 0;
 
@@ -132,7 +134,9 @@ export class Context {
     readonly sink: string[],
     private readonly parent: Context | null = null,
   ) {
-    if (mode === 'property') this.declare(TOUCHED, { js: 'TOUCHED' });
+    if (mode !== 'property') return;
+    this.declare(TOUCHED, { js: 'TOUCHED' });
+    for (const [name, value] of module.inFlight) this.declare(name, { js: `${module.constant(value)}.list` });
   }
 
   /** The statement that counts a coverage point. It is empty outside `node` mode, and if coverage is not measured. */

@@ -34,7 +34,7 @@ import { maxMaskNodes } from './runtime/node-set.ts';
 import type { ShapeOperations } from './runtime/operations.ts';
 import { TypeTable } from './runtime/type-operations.ts';
 import type { Writer } from './runtime/writer.ts';
-import { type StateQueries, stateQueries } from './state-queries.ts';
+import { inFlightTypes, type StateQueries, stateQueries } from './state-queries.ts';
 import { connectedBodies, localTriggers, usedShapes, withUsedTypes } from './used.ts';
 
 /*
@@ -79,6 +79,7 @@ export type GeneratedProperty = Pick<CompiledProperty, 'check' | 'reads' | 'read
 export interface Generated extends ValueShapes {
   readonly source: string;
   readonly coverage: ProgramCoverage | undefined;
+  readonly inFlight: Module['inFlight'];
   readonly messages: readonly Shape[];
   readonly operations: readonly Shape[];
   readonly localTriggers: readonly LocalTrigger[];
@@ -112,7 +113,9 @@ export function generate(
   options: GenerateOptions = {},
 ): Generated {
   const { specification = false, coverage = false } = options;
-  const protocol = withUsedTypes(system, code);
+  const observed = inFlightTypes(system, code.name);
+  const records = [...code.records, ...observed.map(({ record }) => record)];
+  const protocol = withUsedTypes(system, observed.length > 0 ? { ...code, records } : code);
   const declarations = new Declarations(protocol, adversaries);
   const shapes = new Map<string, ShapeOperations>();
   const smallNodes = system.nodes.length <= maxMaskNodes;
@@ -135,6 +138,7 @@ export function generate(
     localTriggers(system, protocol, adversaries),
     coverage ? new CoveragePoints() : null,
   );
+  for (const { record } of observed) module.inFlight.set(record.name, { list: null });
   const responses = protocol.responses.map((property, i) => emitResponse(property, `response${i}`, module));
   const asked = stateQueries(system, deployment.index);
   const source = sourceOf(module, protocol, adversaries, specification, responses, asked);
@@ -157,6 +161,7 @@ export function generate(
   return {
     source,
     coverage: counted,
+    inFlight: module.inFlight,
     smallNodes,
     types,
     localTriggers: module.localTriggers,

@@ -46,6 +46,9 @@ export interface Program {
   readonly stores: readonly CompiledStore[];
   /** Builds the payload of message `message` from field values in declared order (for built-in Byzantine behaviours). */
   makeMessage(message: number, fields: readonly unknown[]): Payload;
+  /** Makes an element of `in_flight(…)`, and sets the list of them that conditions see, by the name of their record. */
+  makeInFlight?(message: number, from: number, to: number, payload: Payload): unknown;
+  setInFlight?(record: string, items: unknown[]): void;
   /** Field values of a payload in declared order. */
   fieldsOf(message: number, payload: Payload): unknown[];
   /** Like `fieldsOf`, for the payload that `Host.emit` receives. */

@@ -1,4 +1,5 @@
 import type { Expression } from '../model/code.ts';
+import type { InFlightType } from '../model/exploration-rules.ts';
 import { spanKey } from '../model/span-key.ts';
 import type { System } from '../model/system.ts';
 
@@ -14,11 +15,18 @@ export function stateQueries({ scenarios, explorations }: System, deployment: nu
   const expected = [...scenarios, ...explorations].flatMap(({ expectations }) =>
     expectations.flatMap(({ expect }) => (expect.kind === 'reachable' ? [expect] : [])),
   );
-  const conditions = [...actions.map(({ when }) => when), ...calls.map(({ when }) => when), ...expected].flatMap((asked) =>
+  const stated = explorations.flatMap(({ rules }) => (rules ? [...rules.constraints, ...rules.invariants] : []));
+  const conditions = [...actions.map(({ when }) => when), ...calls.map(({ when }) => when), ...expected, ...stated].flatMap((asked) =>
     asked?.deployment === deployment ? [asked.condition] : [],
   );
   const choices = actions.flatMap((action) => action.choices ?? []);
   const selections = choices.flatMap(({ state }) => (state?.deployment === deployment ? [state.nodes] : []));
   const once = (list: readonly Expression[]): Expression[] => [...new Map(list.map((each) => [spanKey(each.span), each])).values()];
   return { conditions: once(conditions), selections: once(selections) };
+}
+
+/** The types of the messages in flight that the system's explorations read of a protocol. */
+export function inFlightTypes({ explorations }: System, protocol: string): readonly InFlightType[] {
+  const read = explorations.flatMap(({ rules }) => rules?.inFlight ?? []).filter((each) => each.protocol === protocol);
+  return [...new Map(read.map((each) => [each.message, each])).values()];
 }

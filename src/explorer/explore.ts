@@ -5,11 +5,13 @@
 import { counted } from '../base/units.ts';
 import type { Program } from '../compiler/program.ts';
 import type { Exploration } from '../model/exploration.ts';
+import type { ExplorationRules } from '../model/exploration-rules.ts';
 import type { System } from '../model/system.ts';
 import type { Clock } from './environment/clock.ts';
 import type { ExploredCall } from './environment/explored-calls.ts';
 import type { StepCache } from './nodes/step-cache.ts';
 import type { WorkerCoordinator } from './parallel/worker-group.ts';
+import { constraintsText } from './properties/constraints.ts';
 import type { Property } from './properties/properties.ts';
 import type { CheckpointStore } from './search/checkpoint.ts';
 import { gapsOf } from './search/gaps.ts';
@@ -52,6 +54,9 @@ export interface ExplorationResult extends SearchResult {
   readonly gaps: readonly string[];
   /** For each `eventually` and each unreached `reachable` whose condition ended in a run-time error: the first such error. */
   readonly conditionErrors: ReadonlyMap<string, string>;
+  readonly rules: ExplorationRules | undefined;
+  /** The names of the constraints that cut off a run. */
+  readonly cutBy: readonly string[];
   readonly calls: readonly ExploredCall[];
   readonly cache: StepCache;
   readonly clock: Clock | null;
@@ -159,8 +164,15 @@ function exploreInSteps(
       ? []
       : [[`reachable(${properties.all[at]?.text})`, error] as const],
   );
+  const cutBy = model.constraints?.cutting ?? [];
+  if (model.constraints?.excludeEverything)
+    for (const at of properties.all.keys()) properties.undecided[at] = `every initial state violates ${constraintsText(cutBy, 'or')}`;
   return {
     ...searched,
+    rules: exploration.rules,
+    cutBy,
+    // A shorter run may leave a constraint, and the search doesn't count instant deliveries as steps.
+    isShortest: searched.isShortest && cutBy.length === 0 && !model.rules?.hasInstant,
     ending: isAnswered ? 'settled' : searched.ending,
     gaps: [
       ...(isCutShort

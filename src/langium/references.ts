@@ -20,6 +20,7 @@ const referring: ReadonlySet<string> = new Set<keyof DsysAstType>([
   'ImportedName',
   'NameUse',
   'OutcomeUse',
+  'StepName',
   'Type',
   'Vary',
   'ZoneUse',

@@ -1,5 +1,6 @@
 import type { explorationAttributes } from './builtins/attributes.ts';
 import type { ValuesOf } from './builtins/value-word.ts';
+import type { ExplorationRules } from './exploration-rules.ts';
 import type { Scenario } from './scenario.ts';
 
 /**
@@ -8,4 +9,7 @@ import type { Scenario } from './scenario.ts';
  */
 export interface Exploration
   extends ValuesOf<typeof explorationAttributes>,
-    Pick<Scenario, 'name' | 'span' | 'nameSpan' | 'faults' | 'calls' | 'expectations'> {}
+    Pick<Scenario, 'name' | 'span' | 'nameSpan' | 'faults' | 'calls' | 'expectations'> {
+  /** Absent if there are none. */
+  readonly rules?: ExplorationRules;
+}

@@ -34,6 +34,8 @@ export interface Scenario extends Declared, Omit<ValuesOf<typeof scenarioAttribu
 /** A call that each of its clients makes once, at a given time. */
 export interface ScenarioCall
   extends Pick<WorkloadCall, 'span' | 'operation' | 'deployment' | 'arguments' | 'targets' | 'timeout' | 'retries'> {
+  /** Set for a `then call` of an exploration, which waits for the answers to the `call` line before it. */
+  readonly follows?: true;
   readonly when?: When;
   /** ns since the start. */
   readonly at: number;

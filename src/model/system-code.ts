@@ -8,6 +8,7 @@ import type { LinkShape } from './builtins/link-shapes.ts';
 import type { StepKind } from './builtins/steps.ts';
 import type { AdversaryCode, Expression, ProtocolCode, SpecificationCode } from './code.ts';
 import type { Declared } from './declared.ts';
+import type { ExplorationRules } from './exploration-rules.ts';
 import type { Dependencies, Goals, NeedCode, Needs, PartitionGoal } from './service.ts';
 import type { Type } from './types.ts';
 
@@ -213,6 +214,8 @@ export interface WhenCode {
 }
 
 export interface ScenarioCallCode extends CallCode {
+  /** Set for a `then call` of an exploration. */
+  readonly follows?: true;
   readonly when: WhenCode | null;
   /** Null means at the start of the run. */
   readonly at: Expression | null;
@@ -241,7 +244,10 @@ export interface ScenarioCode extends Declared {
 }
 
 /** An `explore` declaration, which makes its calls in every order and injects every fault that its fault model allows. */
-export type ExplorationCode = Pick<ScenarioCode, 'name' | 'faults' | 'attributes' | 'calls' | 'expectations' | 'span' | 'nameSpan'>;
+export type ExplorationCode = Pick<ScenarioCode, 'name' | 'faults' | 'attributes' | 'calls' | 'expectations' | 'span' | 'nameSpan'> & {
+  /** Absent if there are none. */
+  readonly rules?: ExplorationRules<Expression>;
+};
 
 /** A node-set argument of a fault action. */
 export interface ActionTargetCode {

@@ -67,10 +67,11 @@ export function outcomeOf({
   cache,
   clock,
   limits,
+  cutBy,
 }: ExplorationResult) {
   const activity = new Coverage(cache, limits.timeouts !== 0);
   const idle = cache.system.deployments.map((deployment) => activity.idleHandlers(deployment));
-  const covered = { idle, answers: activity.answers.map(({ length }) => length > 0), latest: clock?.latest };
+  const covered = { idle, answers: activity.answers.map(({ length }) => length > 0), latest: clock?.latest, cutBy };
   const broken = found.map(({ property, detail, failure, path, time }) => ({
     what: properties[property]?.text ?? failure?.message,
     detail,

@@ -11,6 +11,7 @@ import { ControlWord, dismiss, groupMemory } from '../../src/workers/exploration
 import { numbersOf } from '../support/tries.ts';
 import { exploredText, OftenSaved, outcomeOf, savedIn } from './kit.ts';
 import type { Share } from './parallel-worker.ts';
+import { randomRules } from './plain-rules.ts';
 import { randomProtocol, randomTalk } from './random-protocol.ts';
 import { randomBookkeeping, randomCrowd, randomRelay } from './reducible-systems.ts';
 
@@ -88,6 +89,12 @@ system S {
     const random = new Random(seed, 'divided and reduced');
     const text = generators[seed % generators.length]!(random);
     await expectSameEverywhere(text, { maxUnreducedStates: 20, minParallelStates: 1 + random.nextInt(30) }, seed, random);
+  });
+
+  test.each(numbersOf(30, 3))('random constraints, instant messages and timer budgets %i', async (seed) => {
+    const random = new Random(seed, 'divided with rules');
+    const options = { maxUnreducedStates: seed % 2 === 0 ? 20 : Number.POSITIVE_INFINITY, minParallelStates: 1 + random.nextInt(10) };
+    await expectSameEverywhere(randomRules(random, false).text, options, seed, random);
   });
 
   async function expectSameEverywhere(text: string, options: ExploreOptions, seed: number, random: Random): Promise<void> {

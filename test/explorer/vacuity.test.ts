@@ -168,15 +168,13 @@ describe('properties and time', () => {
     });
   });
 
-  test.runIf(isFullSuite)('the limit of the search for loops is named', () => {
+  test.runIf(isFullSuite)('the search for loops has no limit of its own', () => {
     const counting = `message Step
   var count = 0
   on start { send Step to self }
   on m: Step { count += 1  if count < 450 { send Step to self } }
   eventually Done { forall m in members: m.count == 450 }`;
-    expect(notChecked(system(counting, '(liveness: true) { }'))).toEqual([
-      '`Done`, because the search for runs that loop forever is limited to 200,000 states, whatever `states` allows',
-    ]);
+    expect(notChecked(system(counting, '(liveness: true) { }'))).toEqual([]);
   });
 
   test('a run that was found says that it ignores link latencies', () => {

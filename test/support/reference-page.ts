@@ -155,7 +155,7 @@ const sections: readonly Section[] = [
   { title: 'Scenario options', about: 'As in `scenario Crash (duration: 30s) { … }`.', words: valueEntries(scenarioAttributes) },
   {
     title: 'Exploration options',
-    about: 'As in `explore TwoProposals (timeouts: 1) { … }`.',
+    about: 'As in `explore TwoProposals (timeouts: 1) { … }`. The block can also have [these lines](exploring-tla.md#reference).',
     words: valueEntries(explorationAttributes),
   },
   { title: 'Schedules', about: 'For the scenario option `schedule`, and for `--schedule` on the command line.', words: scheduleEntries },

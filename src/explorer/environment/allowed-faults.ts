@@ -3,7 +3,7 @@ import type { Exploration } from '../../model/exploration.ts';
 import type { Budget, System } from '../../model/system.ts';
 import type { Links } from '../../simulator/network/links.ts';
 import { budgetCases } from './domain-budgets.ts';
-import { pauseBudgetsIn } from './explored-code.ts';
+import { pauseBudgetsIn, tracksLosses } from './explored-code.ts';
 import { NodeStatus } from './node-status.ts';
 import { hasRelays, Relays } from './relays.ts';
 
@@ -38,10 +38,11 @@ export class AllowedFaults {
 
   constructor(
     readonly system: System,
-    { faults, crashes, duplicates, duration, liveness, pauses }: Exploration,
+    exploration: Exploration,
     private readonly nodes: readonly number[],
     private readonly links: Links,
   ) {
+    const { faults, crashes, duplicates, duration, pauses } = exploration;
     const budgets = faults === null ? [] : (system.faultModels[faults]?.budgets ?? []);
     this.crashBudgets = budgets.filter((budget): budget is NodeBudget => budget.kind === 'crash');
     this.byzantineBudgets = budgets.filter((budget): budget is NodeBudget => budget.kind === 'byzantine' && budget.count > 0);
@@ -61,7 +62,7 @@ export class AllowedFaults {
     this.slowBudgets = budgets.filter(
       (budget): budget is NodeBudget => budget.kind === 'timing' && budget.count > 0 && budget.slowdown > 1,
     );
-    this.silenced = duration !== null || liveness ? [] : budgets.flatMap(silencedBy);
+    this.silenced = tracksLosses(exploration) ? [] : budgets.flatMap(silencedBy);
     this.duplicated = budgets.flatMap((budget) => (budget.kind === 'duplicate' && budget.probability > 0 ? [budget.nodes] : []));
     this.duplicates = this.duplicated.length > 0 || links.duplicate.some((shard) => shard > 0) ? duplicates : 0;
     this.relays = new Relays(links, (node) => this.hasPartitions || this.mayGoDown(node));

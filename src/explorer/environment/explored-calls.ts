@@ -9,12 +9,15 @@ import type { Generator } from '../../model/workload.ts';
 export interface ExploredCall {
   readonly call: ScenarioCall;
   readonly handle: CallHandle;
+  /** The calls that must be answered before this one is made. */
+  readonly after: readonly number[];
 }
 
 /** The calls that an exploration makes, one for each client of each `call`. */
 export function exploredCalls({ calls }: Exploration, programs: readonly Program[]): readonly ExploredCall[] {
   const made: ExploredCall[] = [];
-  for (const call of calls) {
+  for (const [line, call] of calls.entries()) {
+    const after = made.filter((earlier) => call.follows && earlier.call === calls[line - 1]).map(({ handle }) => handle.id);
     const program = programs[call.deployment] as Program;
     const operation = program.operations.findIndex(({ name }) => name === call.operation);
     const { fields } = program.operations[operation] as Program['operations'][number];
@@ -25,7 +28,7 @@ export function exploredCalls({ calls }: Exploration, programs: readonly Program
         return generator ? argumentOf(generator, type, id, program) : null;
       });
       const handle = { id, operation, fields: program.makeOperation(operation, values), client, deployment: call.deployment };
-      made.push({ call, handle });
+      made.push({ call, handle, after });
     }
   }
   return made;

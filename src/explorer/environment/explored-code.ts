@@ -89,3 +89,8 @@ function switchedOffIn({ deployments }: System): readonly string[] {
 export function refusingReadBy(code: NodeCode, system: System): Span | undefined {
   return builtinsReadBy(code, switchedOffIn(system)).get('refusing');
 }
+
+/** Whether states record which messages can be lost. Otherwise, any message may stay in flight forever, which covers its loss. */
+export function tracksLosses({ duration, liveness, rules }: Exploration): boolean {
+  return duration !== null || liveness || (rules !== undefined && rules.instant.length + rules.inFlight.length > 0);
+}

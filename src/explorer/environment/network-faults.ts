@@ -6,7 +6,7 @@ import type { Interner } from '../states/interner.ts';
 import type { AllowedFaults } from './allowed-faults.ts';
 import { CannotExplore } from './cannot-explore.ts';
 import { budgetCases } from './domain-budgets.ts';
-import { budgetsOf, type OmissionBudget, type PauseBudget, pauseBudgetsIn } from './explored-code.ts';
+import { budgetsOf, type OmissionBudget, type PauseBudget, pauseBudgetsIn, tracksLosses } from './explored-code.ts';
 
 /** The limit on the number of different partitions, and on the number of sets of omitting nodes. */
 const maxChoices = 1_000;
@@ -23,6 +23,7 @@ export type FaultEvent =
   | { readonly kind: 'skew'; readonly node: number; readonly offset: number }
   /** A client's call never reached its node. */
   | { readonly kind: 'lost call'; readonly client: number; readonly node: number; readonly operation: string }
+  | { readonly kind: 'lost message'; readonly name: string; readonly from: number; readonly to: number }
   | { readonly kind: 'outage'; readonly zone: number };
 
 interface Omitting {
@@ -124,7 +125,7 @@ export class NetworkFaults {
     interner: Interner,
   ): NetworkFaults | null {
     const budgets = budgetsOf(system, exploration);
-    const made = new NetworkFaults(budgets, exploration, faults, nodes, exploration.duration !== null || exploration.liveness, interner);
+    const made = new NetworkFaults(budgets, exploration, faults, nodes, tracksLosses(exploration), interner);
     return made.initialEvents.length + made.partitions + made.outages + made.pauses > 0 ? made : null;
   }
 
@@ -270,6 +271,8 @@ export function faultEventText(event: FaultEvent, { nodes, zones }: System): str
       return `the clock of ${names([event.node])} jumps ${event.offset < 0 ? 'back' : 'forward'} by ${formatDuration(Math.abs(event.offset))}`;
     case 'lost call':
       return `${names([event.client])} calls ${event.operation} at ${names([event.node])}, but the call is lost`;
+    case 'lost message':
+      return `${event.name} from ${names([event.from])} to ${names([event.to])} is lost`;
     case 'outage':
       return `${zoneNoun(zones[event.zone])} ${zones[event.zone]?.name} fails`;
   }

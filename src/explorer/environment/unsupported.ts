@@ -18,6 +18,7 @@ import {
   statementsOf,
 } from './explored-code.ts';
 import { drawsThatMatter, drawsThatMatterInTime } from './random-draws.ts';
+import { refusedRules } from './unsupported-rules.ts';
 
 type Refusal = Pick<Finding, 'span' | 'message' | 'why' | 'help' | 'labels'>;
 
@@ -31,6 +32,7 @@ export function unsupportedFeatures(system: System, exploration: Exploration): F
   const budgets = budgetsOf(system, exploration);
   return [
     ...refusedSize(system, exploration),
+    ...refusedRules(exploration),
     ...budgets.flatMap((budget) => refusedBudget(budget)),
     ...system.deployments.flatMap((deployment) => refusedProtocol(system, deployment, exploration, budgets)),
     ...adversariesOf(system, exploration).flatMap((adversary) => refusedAdversary(system, adversary, exploration, budgets)),
@@ -87,10 +89,11 @@ function refusedSize(system: System, { nameSpan }: Exploration): Refusal[] {
 }
 
 /** Whether the exploration checks the property, or the asserts of the function, with this name. */
-function isChecked(protocol: ProtocolCode, name: string, { duration, liveness }: Exploration): boolean {
+function isChecked(protocol: ProtocolCode, name: string, { duration, liveness, rules }: Exploration): boolean {
   const { invariants, persistences, functions, eventualities, responses } = protocol;
   return [
     ...invariants,
+    ...(rules?.invariants ?? []),
     ...persistences.filter(({ after }) => duration !== null || after === null),
     ...functions,
     ...(liveness ? [...eventualities, ...responses] : []),

@@ -1,140 +1,114 @@
 /*
  * Finds fair cycles, which turn the path to a state into a lasso-shaped counterexample to liveness.
  *
- * For each obligation, take the states in which it is open, and compute the strongly connected components of that subgraph. A component
- * has a weakly fair cycle if every action that is enabled in all of its states is also taken within it. Here those actions are the
- * deliveries of messages that must arrive, and the timeouts.
+ * A strongly connected component has a weakly fair cycle if every task (see `Fairness`) that is enabled in all of its states is also taken
+ * within it. If a task with strong fairness is requested somewhere but never taken, the edges that request it are removed, and the smaller
+ * components that remain are examined in turn. That is the usual emptiness check for Streett automata.
  */
-
-import { strongComponents } from '../../base/strong-components.ts';
-import type { StepCache } from '../nodes/step-cache.ts';
-import type { Obligation, Obligations } from '../properties/obligations.ts';
-import type { StateSet } from '../states/state-set.ts';
-import { stepOf, type TransitionSystem } from '../transitions/transition-system.ts';
-import type { Fairness } from './fairness.ts';
-
-export interface Edge {
-  readonly to: number;
-  /** See `stepOf`. */
-  readonly label: number;
-}
-
-type EdgesOf = (state: number) => readonly Edge[];
+import type { Fairness, Task } from './fairness.ts';
+import type { EdgesOf, StateGraph } from './state-graph.ts';
 
 export interface FairCycle {
-  readonly property: number;
-  /** See `Obligation.text`. */
-  readonly text: string;
   readonly state: number;
-  /** The labels of the steps that lead back to the state. It is null if the cycle is unfair only because no `timeouts` are left. */
-  readonly cycle: readonly number[] | null;
+  /** The labels of the steps that lead back to the state. */
+  readonly labels: readonly number[];
 }
 
-interface Delivery {
-  readonly state: number;
-  readonly edge: Edge;
+/** What the states and the inner edges of a component enable, request and take. */
+interface Survey {
+  /** The first state in which no node is in the middle of its local events. */
+  readonly start: number;
+  readonly alwaysEnabled: readonly Task[];
+  readonly requested: ReadonlySet<Task>;
+  readonly taken: ReadonlySet<Task>;
 }
 
-/** Returns at most one proper cycle for each property. */
-export function fairCyclesIn(
-  { cache, layout }: TransitionSystem,
-  obligations: Obligations,
-  fairness: Fairness,
-  visited: StateSet,
-  edgesOf: EdgesOf,
-): readonly FairCycle[] {
-  const statesByObligation = new Map<Obligation, number[]>();
-  for (let state = 0; state < visited.count; state++) {
-    for (const obligation of obligations.of(visited.vectorOf(state)[layout.obligations] as number)) {
-      const states = statesByObligation.get(obligation) ?? [];
-      states.push(state);
-      statesByObligation.set(obligation, states);
+export class FairCycles {
+  constructor(
+    private readonly graph: StateGraph,
+    private readonly fairness: Fairness,
+  ) {}
+
+  /** A fair cycle among these states. The result is `needs timeouts` if there are only cycles in which a timer has used up its budget. */
+  find(states: Int32Array): FairCycle | 'needs timeouts' | null {
+    const { fairness, graph } = this;
+    let result: 'needs timeouts' | null = null;
+    const subgraphs = [{ states, banned: [] as readonly Task[] }];
+    for (let next = subgraphs.pop(); next; next = subgraphs.pop()) {
+      const { banned } = next;
+      const edgesOf = this.edgesWithout(banned);
+      for (const component of graph.cyclicComponents(next.states, edgesOf)) {
+        const survey = graph.within(component, () => this.survey(component, edgesOf));
+        if (!survey) continue;
+        const vector = graph.vectorOf(survey.start);
+        const starved = survey.alwaysEnabled.filter((task) => !survey.taken.has(task));
+        const refused = [...survey.requested].filter((task) => !survey.taken.has(task));
+        // The budgets are the same in all states of a cycle.
+        if (starved.some((task) => fairness.isAffordable(vector, task))) continue;
+        const more = refused.filter((task) => fairness.isAffordable(vector, task));
+        if (more.length > 0) subgraphs.push({ states: component, banned: [...banned, ...more] });
+        else if (starved.length + refused.length > 0) result = 'needs timeouts';
+        else return graph.within(component, () => this.cycleIn(survey, edgesOf));
+      }
     }
+    return result;
   }
-  const found: FairCycle[] = [];
-  const violated = new Set<number>();
-  for (const [{ property, text }, states] of statesByObligation) {
-    const isOpen = new Set(states);
-    const edges = new Map<number, readonly Edge[]>();
-    const openEdges: EdgesOf = (state) => {
-      if (!edges.has(state))
-        edges.set(
-          state,
-          edgesOf(state).filter(({ to }) => isOpen.has(to)),
-        );
-      return edges.get(state) as readonly Edge[];
+
+  private edgesWithout(banned: readonly Task[]): EdgesOf {
+    const { fairness, graph } = this;
+    if (banned.length === 0) return (state, visit) => graph.forEachEdge(state, visit);
+    return (state, visit) => {
+      const vector = graph.vectorOf(state);
+      if (fairness.enabledIn(vector)?.some((task) => fairness.isStrongTimer(task) && banned.includes(task))) return;
+      graph.forEachEdge(state, (to, labels) => {
+        if (!fairness.sentBy(vector, labels).some((task) => banned.includes(task))) visit(to, labels);
+      });
     };
-    for (const component of strongComponents(states, (state) => openEdges(state).map(({ to }) => to))) {
-      const [state] = component as [number];
-      const members = new Set(component);
-      const innerEdges: EdgesOf = (each) => openEdges(each).filter(({ to }) => members.has(to));
-      if (component.length === 1 && innerEdges(state).length === 0) continue;
-      const vectors = component.map((each) => visited.vectorOf(each));
-      const [first] = vectors as [Int32Array];
-      if (violated.has(property) || !fairness.isEnvironmentDone(first)) continue;
-      const deliveries = [...first.subarray(layout.head)]
-        .filter((message) => vectors.every((vector) => vector.includes(message, layout.head) && fairness.mustArrive(vector, message)))
-        .map((message) => deliveryOf(cache, component, innerEdges, message));
-      if (deliveries.includes(null)) continue;
-      const { timers } = cache.nodeStates;
-      const starvesTimer = cache.nodes
-        .map((_, at) =>
-          timers[first[at] as number]?.some(
-            (timer) =>
-              vectors.every((vector) => timers[vector[at] as number]?.includes(timer)) &&
-              !vectors.some((vector) => fairness.isIdle(vector[at] as number, timer)),
-          ),
-        )
-        .includes(true);
-      // Every timeout uses up budget, so a timer that can still fire leaves the component.
-      if (starvesTimer && fairness.hasTimeoutsLeft(first)) continue;
-      if (!starvesTimer) violated.add(property);
-      found.push({
-        property,
-        text,
-        state,
-        cycle: starvesTimer ? null : cycleThrough(state, innerEdges, deliveries as readonly Delivery[]),
+  }
+
+  /** Null if clients or faults don't let a run stay in this component. */
+  private survey(component: Int32Array, edgesOf: EdgesOf): Survey | null {
+    const { fairness, graph } = this;
+    const start = component.find((state) => fairness.enabledIn(graph.vectorOf(state)) !== null);
+    if (start === undefined || !fairness.isEnvironmentDone(graph.vectorOf(start))) return null;
+    let alwaysEnabled = fairness.enabledIn(graph.vectorOf(start)) ?? [];
+    const [requested, taken] = [new Set<Task>(), new Set<Task>()];
+    for (const state of component) {
+      const vector = graph.vectorOf(state);
+      const enabled = fairness.enabledIn(vector);
+      if (enabled) alwaysEnabled = alwaysEnabled.filter((task) => enabled.includes(task));
+      for (const task of enabled ?? []) if (fairness.isStrongTimer(task)) requested.add(task);
+      edgesOf(state, (_, labels) => {
+        for (const task of fairness.sentBy(vector, labels)) requested.add(task);
+        for (const task of fairness.takenBy(labels)) taken.add(task);
       });
     }
+    return { start, alwaysEnabled, requested, taken };
   }
-  return found;
-}
 
-/** An edge of the component that delivers the message, or null if there is none. */
-function deliveryOf(
-  { actions, messages, outcomes }: StepCache,
-  states: readonly number[],
-  from: EdgesOf,
-  message: number,
-): Delivery | null {
-  const action = actions.firstMessage + messages.contentOf(message);
-  for (const state of states) {
-    const edge = from(state).find(({ label }) => outcomes.action[stepOf(label).outcome] === action);
-    if (edge) return { state, edge };
+  /** A cycle that takes every requested task, and takes or disables each task that is enabled at its start. */
+  private cycleIn({ start, requested }: Survey, edgesOf: EdgesOf): FairCycle {
+    const { fairness, graph } = this;
+    const labels: number[] = [];
+    const enabled = new Set(fairness.enabledIn(graph.vectorOf(start)));
+    const toTake = new Set(requested);
+    let at = start;
+    while (enabled.size + toTake.size > 0) {
+      const isDisabledIn = (state: number): ((task: Task) => boolean) => {
+        const still = fairness.enabledIn(graph.copyOf(state));
+        return (task) => still !== null && !still.includes(task);
+      };
+      const path = graph.shortestPath(
+        at,
+        edgesOf,
+        (to, steps) => fairness.takenBy(steps).some((task) => enabled.has(task) || toTake.has(task)) || [...enabled].some(isDisabledIn(to)),
+      );
+      for (const task of fairness.takenBy(path.labels)) for (const open of [enabled, toTake]) open.delete(task);
+      for (const task of [...enabled].filter(isDisabledIn(path.to))) enabled.delete(task);
+      for (const label of path.labels) labels.push(label);
+      at = path.to;
+    }
+    const back = at === start && labels.length > 0 ? [] : graph.shortestPath(at, edgesOf, (to) => to === start).labels;
+    return { state: start, labels: [...labels, ...back] };
   }
-  return null;
-}
-
-/** A cycle from a state back to itself that includes all of these deliveries. */
-function cycleThrough(start: number, from: EdgesOf, through: readonly Delivery[]): readonly number[] {
-  const path: number[] = [];
-  let at = start;
-  for (const { state, edge } of through) {
-    path.push(...shortestPath(at, state, from), edge.label);
-    at = edge.to;
-  }
-  if (path.length > 0) return [...path, ...shortestPath(at, start, from)];
-  const [first] = from(start) as [Edge];
-  return [first.label, ...shortestPath(first.to, start, from)];
-}
-
-function shortestPath(start: number, end: number, from: EdgesOf): readonly number[] {
-  const came = new Map<number, { readonly state: number; readonly label: number } | null>([[start, null]]);
-  for (const state of came.keys()) {
-    if (state === end) break;
-    for (const { to, label } of from(state)) if (!came.has(to)) came.set(to, { state, label });
-  }
-  const path: number[] = [];
-  for (let step = came.get(end); step; step = came.get(step.state)) path.unshift(step.label);
-  return path;
 }

@@ -1,22 +1,19 @@
 /*
- * Checks `eventually` and `leads_to` under weak fairness.
+ * Checks `eventually` and `leads_to` under the assumptions of `fairness.ts`.
  *
  * These properties need no Büchi automaton: each state carries the set of its open obligations (`properties/obligations.ts`). A property
  * is violated if a fair run keeps one of its obligations open forever. Such a run either stops in a quiescent state, which is checked
  * during the search, or ends in a fair cycle, which is looked for afterwards (`fair-cycles.ts`).
  */
-import { formatCount } from '../../base/units.ts';
 import type { Obligations } from '../properties/obligations.ts';
-import { PackedState } from '../states/packed-state.ts';
 import type { StateSet } from '../states/state-set.ts';
 import type { MessageFilter } from '../transitions/state-builder.ts';
-import { SuccessorGenerator, type SuccessorSink } from '../transitions/successors.ts';
 import { stepOf, type TraceStep, type TransitionSystem } from '../transitions/transition-system.ts';
-import { type Edge, fairCyclesIn } from './fair-cycles.ts';
+import { FairCycles } from './fair-cycles.ts';
 import { Fairness } from './fairness.ts';
+import { StateGraph, Stopped } from './state-graph.ts';
 
-/** The search for cycles keeps edges in memory, which the breadth-first search does not, so it has a lower limit. */
-const maxCycleStates = 200_000;
+const isCutOff = 'a constraint cuts off a run that is still waiting for it';
 const needsTimeouts = 'some runs need more `timeouts`';
 
 export class LivenessCheck {
@@ -33,47 +30,52 @@ export class LivenessCheck {
 
   /** Reports the open obligations of a state if a fair run can stop in it. */
   checkQuiescence(state: number, vector: Int32Array, length: number): void {
-    const open = this.obligations.of(vector[this.model.layout.obligations] as number);
-    const isQuiescent = open.length > 0 && this.fairness.isQuiescent(vector, length);
-    if (isQuiescent === false) return;
+    const { constraints, layout, properties } = this.model;
+    const open = this.obligations.of(vector[layout.obligations] as number);
+    if (open.length === 0) return;
+    const isQuiescent = this.fairness.isQuiescent(vector, length);
+    // Nobody knows whether a run that was cut off would have fulfilled its obligations.
+    const reason = isQuiescent === null ? needsTimeouts : constraints?.cutOff(vector.subarray(0, length)) ? isCutOff : null;
     for (const { property, text } of open) {
-      if (isQuiescent === null) this.model.properties.undecided[property] ??= needsTimeouts;
-      else this.report(state, property, text, []);
+      if (isQuiescent) this.report(state, property, text, []);
+      else if (reason) properties.undecided[property] ??= reason;
     }
   }
 
-  /** Reports fair cycles with an open obligation. `visited` is the complete state space, which was generated with `messageFilter`. */
-  checkCycles(visited: StateSet, messageFilter: MessageFilter | null): void {
-    const { model } = this;
-    const { all, undecided } = model.properties;
-    if (visited.count > maxCycleStates) {
-      const reason = `the search for runs that loop forever is limited to ${formatCount(maxCycleStates)} states, whatever \`states\` allows`;
-      for (const [property, { kind }] of all.entries()) if (kind === 'eventually' || kind === 'leads_to') undecided[property] ??= reason;
-      return;
-    }
-    const packed = new PackedState(model.layout);
-    let edges: Edge[] = [];
-    const sink: SuccessorSink = {
-      onSuccessor: (vector, length, label) => {
-        packed.pack(vector, length);
-        edges.push({ to: visited.idOf(packed), label });
-      },
-      onFailure: () => {},
-    };
-    const successors = new SuccessorGenerator(model, sink, messageFilter);
-    const edgesOf = (state: number): readonly Edge[] => {
-      const vector = visited.vectorOf(state);
-      edges = [];
-      successors.expand(vector, vector.length);
-      return edges;
-    };
-    for (const { property, text, state, cycle } of fairCyclesIn(model, this.obligations, this.fairness, visited, edgesOf)) {
-      if (cycle === null) {
-        undecided[property] ??= needsTimeouts;
-        continue;
+  /**
+   * Reports a fair cycle for each property that has one with an open obligation. `visited` is the complete state space, which was generated
+   * with `messageFilter`. Returns false if `shouldStop` ended the search.
+   */
+  checkCycles(visited: StateSet, messageFilter: MessageFilter | null, shouldStop: () => boolean): boolean {
+    const { model, obligations } = this;
+    const graph = new StateGraph(model, visited, messageFilter, shouldStop);
+    const cycles = new FairCycles(graph, this.fairness);
+    const sets = new Int32Array(visited.count).map((_, state) => graph.vectorOf(state)[model.layout.obligations] as number);
+    const setIds = [...new Set(sets)];
+    const violated = new Set<number>();
+    try {
+      for (const obligation of new Set(setIds.flatMap((set) => obligations.of(set)))) {
+        const { property, text } = obligation;
+        if (violated.has(property)) continue;
+        const found = cycles.find(statesWith(sets, new Set(setIds.filter((set) => obligations.of(set).includes(obligation)))));
+        if (found === 'needs timeouts') model.properties.undecided[property] ??= needsTimeouts;
+        else if (found) {
+          violated.add(property);
+          const repeats = found.labels.length === 1 ? 'step repeats' : `${found.labels.length} steps repeat`;
+          this.report(found.state, property, `the last ${repeats} forever${text ? `; ${text}` : ''}`, found.labels.map(stepOf));
+        }
       }
-      const repeats = cycle.length === 1 ? 'step repeats' : `${cycle.length} steps repeat`;
-      this.report(state, property, `the last ${repeats} forever${text ? `; ${text}` : ''}`, cycle.map(stepOf));
+    } catch (error) {
+      if (error instanceof Stopped) return false;
+      throw error;
     }
+    return true;
   }
+}
+
+/** The states whose set of obligations is one of `wanted`. */
+function statesWith(sets: Int32Array, wanted: ReadonlySet<number>): Int32Array {
+  const states = new Int32Array(sets.reduce((count, set) => count + Number(wanted.has(set)), 0));
+  for (let state = 0, end = 0; end < states.length; state++) if (wanted.has(sets[state] as number)) states[end++] = state;
+  return states;
 }

@@ -57,6 +57,7 @@ export class ClientHistories {
   afterAttempt(historyId: number, call: number, moment: number, now: number): readonly number[] {
     const row = this.afterCall[historyId] as (readonly number[])[];
     const key = this.retries ? moment * this.calls.length + call : call;
+    if (row[key] === undefined && this.isWaiting(historyId, call)) row[key] = [];
     row[key] ??=
       this.retries && this.retriesOf(call) > 0 ? this.sendInTime(this.retries, historyId, call, now) : this.send(historyId, call);
     return row[key] as readonly number[];
@@ -84,9 +85,20 @@ export class ClientHistories {
     if (before > this.retriesOf(call)) return [];
     const next = { attempts: attempts.with(call, before + 1), answered, events, retryStates };
     if (before === 0) return [this.intern({ ...next, events: withEvent(events, { call, answer: null }) })];
-    if (!answered[call]) return [this.intern(next)];
+    if (!answered[call] || this.isFollowed(attempts, call)) return [this.intern(next)];
     const answersLost = events.filter((event) => event.call !== call || event.answer === null);
     return [...new Set([this.intern(next), this.intern({ ...next, events: answersLost, answered: answered.with(call, false) })])];
+  }
+
+  /** Whether a `then call` can't be made yet. */
+  isWaiting(historyId: number, call: number): boolean {
+    const { answered } = this.states[historyId] as History;
+    return (this.calls[call] as ExploredCall).after.some((earlier) => !answered[earlier]);
+  }
+
+  /** Whether a `then call` was made after this call, which means that one of the answers so far has reached its client. */
+  private isFollowed(attempts: readonly number[], call: number): boolean {
+    return this.calls.some(({ after }, later) => attempts[later] !== 0 && after.includes(call));
   }
 
   /** A call without a `timeout` is never repeated. */
@@ -114,7 +126,7 @@ export class ClientHistories {
     let id = historyId;
     for (const { call, value } of answers) {
       const { attempts, answered, events, retryStates } = this.states[id] as History;
-      if (answered[call] && (!this.recordsResults || this.answersInOrder[call])) continue;
+      if (answered[call] && (!this.recordsResults || this.answersInOrder[call] || this.isFollowed(attempts, call))) continue;
       const { program, operation } = this.infoOf(call);
       const text = program.canonical(value, operation.result);
       if (events.some((event) => event.call === call && event.answer?.text === text)) continue;
@@ -207,8 +219,10 @@ export class ClientHistories {
 
   private intern(history: History): number {
     const { attempts, answered } = history;
-    // Whether a call was answered matters only if its client may retry.
-    const open = this.calls.map((_, at) => (!this.retries && this.retriesOf(at) > 0 && answered[at] ? 1 : 0));
+    // Whether a call was answered matters only if its client may retry, or if a `then call` waits for it.
+    const matters = (call: number): boolean =>
+      (!this.retries && this.retriesOf(call) > 0) || this.calls.some(({ after }) => after.includes(call));
+    const open = this.calls.map((_, at) => (answered[at] && matters(at) ? 1 : 0));
     const results = this.recordsResults
       ? history.events.map(({ call, answer }) => `;${call}${answer ? `=${answer.text}` : ''}`).join('')
       : '';

@@ -8,7 +8,7 @@ import { repeatedTimer } from './repeated-timer.ts';
 /** Whether the fault model allows further crashes, and a timer that can fire more often than the search lets it. */
 function beyondBounds(
   system: System,
-  { faults }: Exploration,
+  { faults, rules }: Exploration,
   { limits, clock, undecided }: ExplorationResult,
 ): { readonly canCrashAgain: boolean; readonly timer: string | undefined } {
   const { crashes, timeouts } = limits;
@@ -16,7 +16,7 @@ function beyondBounds(
   const canCrashAgain = crashes > 0 && budgets.some((budget) => budget.kind === 'crash' && budget.count > 0 && budget.recovers);
   // An undecided property has its own advice on timeouts.
   const isBounded = clock === null && timeouts !== null && timeouts > 0 && undecided.every((reason) => reason === undefined);
-  const [timer] = isBounded ? protocolsOf(system).flatMap((protocol) => repeatedTimer(protocol) ?? []) : [];
+  const [timer] = isBounded ? protocolsOf(system).flatMap((protocol) => repeatedTimer(protocol, rules?.timeouts) ?? []) : [];
   return { canCrashAgain, timer };
 }
 

@@ -66,6 +66,7 @@ export function scenarioOf(
   const { cache, calls } = explored;
   const { actions, outcomes } = cache;
   const { nameSpan: span } = exploration;
+  const property = explored.properties[found.property];
   const injected: FaultAction[] = [];
   const scenarioCalls: ScenarioCall[] = [];
   const inFlight: InFlightMessage[] = [];
@@ -249,7 +250,7 @@ export function scenarioOf(
     schedule: { kind: isLivenessViolation(explored, found) || (waits && !namesArrivals(injected)) ? 'written' : 'latency' },
     actions: injected,
     calls: scenarioCalls,
-    expectations: exploration.expectations.filter((_, at) => at === explored.properties[found.property]?.expectation),
+    expectations: exploration.expectations.filter((_, at) => at === property?.expectation && !property.isExploredOnly),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { Handler } from '../../model/code.ts';
+import type { ExplorationRules } from '../../model/exploration-rules.ts';
 import type { Deployment } from '../../model/system.ts';
 import { triggerHead } from '../../model/trigger-names.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
@@ -17,14 +18,19 @@ export class Coverage {
   constructor(
     private readonly cache: StepCache,
     firesTimers: boolean,
+    ownBudgets: ExplorationRules['timeouts'] = [],
   ) {
     const { actions, nodeStates, outcomes } = cache;
     this.answers = cache.calls.map(() => []);
     this.triggered = cache.programs.map(() => new Map());
+    const fires = cache.programs
+      .flatMap(({ timers }) => timers)
+      .map((timer) => ownBudgets.find(({ name }) => name === timer))
+      .map((own) => (own ? own.count !== 0 : firesTimers));
     const byzantine = new Set<number>();
     for (const { state, first } of cache.entries) {
       if (outcomes.action[first] === actions.byzantine) byzantine.add(nodeStates.nodeOf(state));
-      if (!firesTimers && (outcomes.action[first] as number) < actions.crash) continue;
+      if (fires[outcomes.action[first] as number] === false) continue;
       if (!nodeStates.isByzantine(state)) this.addStep(state, first);
       for (let outcome = first; outcome !== 0; outcome = outcomes.alternativeOf(outcome)) {
         for (const { call, value } of outcomes.answers[outcome] ?? []) this.answers[call]?.push(value);

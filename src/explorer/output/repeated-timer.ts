@@ -2,8 +2,13 @@ import type { ProtocolCode, Statement } from '../../model/code.ts';
 import { walkWithCalls } from '../../model/walk.ts';
 
 /** The name of a timer that is set again each time it fires, such as a heartbeat. A run with such a timer may never become quiescent. */
-export function repeatedTimer({ handlers, functions }: Pick<ProtocolCode, 'handlers' | 'functions'>): string | null {
-  for (const { trigger, body } of handlers) if (trigger.kind === 'timeout' && sets(body, trigger.timer, functions)) return trigger.timer;
+export function repeatedTimer(
+  { handlers, functions }: Pick<ProtocolCode, 'handlers' | 'functions'>,
+  except: readonly { readonly name: string }[] = [],
+): string | null {
+  for (const { trigger, body } of handlers)
+    if (trigger.kind === 'timeout' && !except.some(({ name }) => name === trigger.timer) && sets(body, trigger.timer, functions))
+      return trigger.timer;
   return null;
 }
 

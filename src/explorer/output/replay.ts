@@ -52,6 +52,7 @@ export function replayOf(
     byzantineNodes.length > 0 ? withAdversaries(cache, byzantineNodes) : { system, programs: cache.programs };
   const choices = property?.kind === 'history' ? answerChoicesOf(explored, found) : [[]];
   for (const style of choices.flatMap((overtaken) => styles.map((each) => ({ ...each, overtaken })))) {
+    if (property?.isExploredOnly && !style.waits) continue;
     const scenario = scenarioOf(exploration, explored, found, name, byzantineNodes, style);
     if (!scenario) continue;
     const specifications = specificationsFor(system, scenario);
@@ -95,6 +96,8 @@ function isSame(
     return result.violations.some(({ kind, span }) => kind === 'assert' && span.start === failure.span.start);
   }
   const violated = properties[property];
+  // The simulator can repeat the steps, but it can't evaluate the condition.
+  if (violated?.isExploredOnly) return !result.error;
   if (violated?.kind === 'reachable') return result.expectations[0]?.held === true;
   if (violated?.kind !== 'history')
     return result.violations.some(({ property, deployment }) => property === violated?.text && deployment === violated.deployment);

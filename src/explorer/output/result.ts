@@ -14,6 +14,7 @@ import { boundsAssumed, boundsReached } from './bounds-reached.ts';
 import { growthOf } from './growth.ts';
 import { repeatedTimer } from './repeated-timer.ts';
 import { type CounterexampleReplay, replayOf } from './replay.ts';
+import { idleConstraints, ruleLimits, rulesAssumed, withinText } from './rules-text.ts';
 import { stepTexts, timedTexts } from './steps-text.ts';
 import { hasAsserts, type Vacuity, vacuityOf } from './vacuity.ts';
 
@@ -102,6 +103,7 @@ function reportOf(
   const kept = properties.filter((_, at) => !found.some(({ property }) => property === at) && !undecided[at] && !unjudged[at]);
   const breaks = breaksText(kept, explored, unjudged);
   if (ending === 'all') claims.push(`No run${withLimits} ${breaks}`);
+  claims.push(...idleConstraints(explored));
   if (!isComplete && depth === 0 && ending !== 'stopped') {
     const starts = `the different ways to start${transitions === 0 ? '' : ' and their first steps'}`;
     claims.push(
@@ -114,7 +116,11 @@ function reportOf(
   return {
     claims,
     brief: uncapitalized(
-      found.length > 0 ? (claims[0] ?? '') : isComplete ? `no run ${breaks}` : `not proved: ${counted(states, 'state')} tried`,
+      found.length > 0
+        ? (claims[0] ?? '')
+        : isComplete
+          ? `no run${withinText(explored)} ${breaks}`
+          : `not proved: ${counted(states, 'state')} tried`,
     ),
     isProof:
       ending === 'all' &&
@@ -123,7 +129,10 @@ function reportOf(
       explored.gaps.length === 0 &&
       [...undecided, ...unjudged].every((reason) => reason === undefined),
     notChecked: [...notChecked, ...(isBroken ? [] : explored.gaps)],
-    assumed: ending === 'all' && kept.length > 0 && found.length === 0 ? boundsAssumed(system, exploration, explored) : [],
+    assumed: [
+      ...(ending === 'all' && kept.length > 0 && found.length === 0 ? boundsAssumed(system, exploration, explored) : []),
+      ...(ending === 'all' && !isBroken ? rulesAssumed(explored) : []),
+    ],
     ending,
     states,
     transitions,
@@ -140,14 +149,22 @@ function reportOf(
 /** Advice on how to try the runs that the limits left out. */
 function furtherRuns(
   system: System,
-  { clock, ending, hasUntriedMessages, properties, undecided }: ExplorationResult,
+  { clock, ending, hasUntriedMessages, properties, rules, undecided }: ExplorationResult,
   kept: readonly Property[],
 ): readonly string[] {
   const finer = ending === 'all' && kept.length > 0 ? (clock?.finerStep ?? null) : null;
   // A liveness property is undecided if some run could have continued with more timeouts.
-  const isOpen = properties.some(({ kind }, at) => undecided[at] !== undefined && (kind === 'eventually' || kind === 'leads_to'));
+  const isOpen = properties.some(({ kind }, at) => undecided[at]?.includes('`timeouts`') && (kind === 'eventually' || kind === 'leads_to'));
   const repeated = isOpen
-    ? Object.values(system.protocols).reduce<string | null>((timer, protocol) => timer ?? repeatedTimer(protocol), null)
+    ? Object.values(system.protocols).reduce<string | null>(
+        (timer, protocol) =>
+          timer ??
+          repeatedTimer(
+            protocol,
+            rules?.timeouts.filter(({ count }) => count === null),
+          ),
+        null,
+      )
     : null;
   return [
     ...(finer === null
@@ -158,14 +175,17 @@ function furtherRuns(
       : []),
     ...(repeated === null
       ? []
-      : [`\`${repeated}\` is set again each time it fires, so no number of \`timeouts\` may be enough: test this in a scenario`]),
+      : [
+          `\`${repeated}\` is set again each time it fires, so no number of \`timeouts\` may be enough: add the line \`timeouts ${repeated}: unlimited\`, or test this in a scenario`,
+        ]),
   ];
 }
 
 const uncapitalized = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
 /** ` with 1 crash, 1 timeout and these 2 calls` */
-function limitsText({ limits, calls, cache, clock }: ExplorationResult): string {
+function limitsText(explored: ExplorationResult): string {
+  const { limits, calls, cache, clock, rules } = explored;
   const { crashes, timeouts, duplicates, byzantine, omitting, partitions, outages, slow, pauses, longestPause } = limits;
   const parts: string[] = [];
   if (byzantine > 0) parts.push(counted(byzantine, 'Byzantine node'));
@@ -176,13 +196,16 @@ function limitsText({ limits, calls, cache, clock }: ExplorationResult): string 
   if (slow > 0) parts.push(counted(slow, 'slow node'));
   if (pauses > 0) parts.push(`${counted(pauses, 'pause')} of up to ${formatDuration(longestPause)}`);
   parts.push(...(clock?.nodeClocks?.tried ?? []));
-  if (timeouts !== null && timeouts > 0) parts.push(counted(timeouts, 'timeout'));
+  if (timeouts !== null && timeouts > 0) parts.push(counted(timeouts, rules?.timeouts.length ? 'other timeout' : 'timeout'));
+  parts.push(...ruleLimits(explored));
   if (duplicates > 0) parts.push(`${counted(duplicates, 'duplicate')}${calls.length > 0 ? ' (never of a client call)' : ''}`);
-  if (calls.length > 0) parts.push(calls.length === 1 ? 'this call' : `these ${formatCount(calls.length)} calls`);
-  const isQuiet = timeouts === 0 && cache.programs.some(({ timers }) => timers.length > 0);
-  const quiet = parts.length === 0 ? ' without timeouts' : ' and without timeouts';
+  const order = calls.some(({ after }) => after.length > 0) ? ' in the given order' : '';
+  if (calls.length > 0) parts.push(calls.length === 1 ? 'this call' : `these ${formatCount(calls.length)} calls${order}`);
+  const isQuiet =
+    timeouts === 0 && cache.programs.some(({ timers }) => timers.some((timer) => !rules?.timeouts.some(({ name }) => name === timer)));
+  const quiet = parts.length === 0 ? ' without timeouts' : ` and without ${rules?.timeouts.length ? 'other ' : ''}timeouts`;
   const length = clock ? ` of ${formatDuration(clock.end)} in steps of ${formatDuration(clock.step)}` : '';
-  return `${length}${parts.length === 0 ? '' : ` with ${joined(parts, 'and')}`}${isQuiet ? quiet : ''}`;
+  return `${length}${withinText(explored)}${parts.length === 0 ? '' : ` with ${joined(parts, 'and')}`}${isQuiet ? quiet : ''}`;
 }
 
 const either = (names: readonly string[]): string => joined(names, 'or');
@@ -208,8 +231,8 @@ function verdictOf(
       ? `not decided: ${reason}`
       : isProved
         ? isReached
-          ? 'no run reaches it'
-          : `holds in every run${explored.hasUntriedMessages || explored.gaps.length > 0 ? ' that was tried' : ''}`
+          ? `no run${withinText(explored)} reaches it`
+          : `holds in every run${withinText(explored)}${explored.hasUntriedMessages || explored.gaps.length > 0 ? ' that was tried' : ''}`
         : isReached
           ? 'not reached so far'
           : 'not proved';

@@ -27,7 +27,7 @@ export function vacuityOf(system: System, exploration: Exploration, explored: Ex
   const { cache, ending, limits, properties, undecided } = explored;
   const latencies = ignoredLatencies(system, explored);
   // Only a search that has tried every run knows what never happens.
-  const coverage = ending === 'all' && !isBroken ? new Coverage(cache, limits.timeouts !== 0) : null;
+  const coverage = ending === 'all' && !isBroken ? new Coverage(cache, limits.timeouts !== 0, exploration.rules?.timeouts) : null;
   const unjudged = properties.map((property, at) =>
     coverage && undecided[at] === undefined ? whyUnjudged(system, exploration, explored, coverage, property) : undefined,
   );

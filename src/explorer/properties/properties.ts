@@ -8,6 +8,7 @@ import { RuntimeFailure } from '../../compiler/program.ts';
 import { type CriterionResult, checkCriterion } from '../../history/criteria.ts';
 import type { SequentialModel } from '../../history/model.ts';
 import type { Exploration } from '../../model/exploration.ts';
+import { readsInFlight } from '../../model/exploration-rules.ts';
 import type { Expectation } from '../../model/scenario.ts';
 import { spanKey } from '../../model/span-key.ts';
 import type { System } from '../../model/system.ts';
@@ -20,6 +21,7 @@ import type { ClientHistories } from '../nodes/client-history.ts';
 import type { StepFailure } from '../nodes/host.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
 import { PairInterner } from '../states/pair-interner.ts';
+import type { MessageRules } from './exploration-rules.ts';
 
 /** Something that must hold in every run, or that some run is expected to violate or reach. */
 export interface Property {
@@ -33,6 +35,8 @@ export interface Property {
   readonly expectation: number;
   /** Whether some run is expected to violate it or, for `reachable`, to reach it. */
   readonly shouldBreak: boolean;
+  /** Set if no scenario can check it, because the exploration declares it or it reads `in_flight`. */
+  readonly isExploredOnly?: boolean;
 }
 
 type HistoryExpectation = Extract<Expectation['expect'], { kind: 'history' }>;
@@ -42,6 +46,8 @@ export interface Violation {
   readonly property: number;
   readonly detail: string;
 }
+
+const none: readonly Violation[] = [];
 
 export class Properties {
   readonly all: readonly Property[];
@@ -71,6 +77,7 @@ export class Properties {
     programs: readonly Program[],
     private readonly specifications: readonly (SequentialModel | null)[],
     clock: Clock | null,
+    private readonly rules: MessageRules | null,
   ) {
     const all: Property[] = [];
     const properties: (CompiledProperty | null)[] = [];
@@ -87,6 +94,10 @@ export class Properties {
         histories.push(null);
       };
       for (const compiled of program.invariants) add('invariant', compiled);
+      for (const own of exploration.rules?.invariants.filter((each) => each.deployment === deployment) ?? []) {
+        add('invariant', { ...program.conditions.get(spanKey(own.condition.span)), name: own.name, span: own.span });
+        all.push({ ...(all.pop() as Property), isExploredOnly: true });
+      }
       for (const compiled of program.persistences) {
         // A property that applies only after the end of the run is left out, because it would hold vacuously.
         if (clock ? clock.gst + compiled.after > clock.end : compiled.after > 0) continue;
@@ -102,7 +113,8 @@ export class Properties {
     for (const [expectation, { expect, text, span }] of expectations.entries()) {
       if (expect.kind === 'reachable') {
         const { deployment } = expect;
-        all.push({ kind: 'reachable', text: expect.text, span, deployment, expectation, shouldBreak: true });
+        const isExploredOnly = readsInFlight(expect.condition);
+        all.push({ kind: 'reachable', text: expect.text, span, deployment, expectation, shouldBreak: true, isExploredOnly });
         properties.push(programs[deployment]?.conditions.get(spanKey(expect.condition.span)) ?? null);
         histories.push(null);
       }
@@ -143,8 +155,9 @@ export class Properties {
   }
 
   /** By deployment, the mask of the state variables that some property reads. */
-  static reads(programs: readonly Program[], clock: Clock | null, { liveness, expectations }: Exploration): readonly number[] {
+  static reads(programs: readonly Program[], clock: Clock | null, { liveness, expectations, rules }: Exploration): readonly number[] {
     const reached = expectations.flatMap(({ expect }) => (expect.kind === 'reachable' ? [spanKey(expect.condition.span)] : []));
+    for (const { condition } of rules ? [...rules.constraints, ...rules.invariants] : []) reached.push(spanKey(condition.span));
     const checked = programs.map(({ invariants, persistences, eventualities, responses, conditions }) => [
       ...invariants,
       ...reached.flatMap((key) => conditions.get(key) ?? []),
@@ -177,7 +190,8 @@ export class Properties {
 
   /** The memoized form of `evaluate`. `due` is from `dueAt`. */
   checkNodes(cache: StepCache, states: ArrayLike<number>, due: number): readonly Violation[] {
-    const view = this.viewOf(cache, states, due);
+    const view = this.stateViewOf(cache, states, due);
+    if (view < 0) return none;
     this.nodeResults[view] ??= this.evaluate(cache, states, due);
     return this.nodeResults[view] as readonly Violation[];
   }
@@ -188,7 +202,22 @@ export class Properties {
     return this.historyResults[historyId] as readonly Violation[];
   }
 
-  /** An id for everything that state properties depend on: the views of all nodes, and `due`. */
+  /**
+   * Like `viewOf`, but it includes the messages that conditions read. It is -1 while an instant message is due. If the exploration has
+   * rules, `vector` must be a whole state with its exact length, here and in `checkNodes` and `evaluate`.
+   */
+  stateViewOf(cache: StepCache, vector: ArrayLike<number>, due: number): number {
+    const { rules } = this;
+    if (rules && rules.dueIn(vector, vector.length) > 0) return -1;
+    const view = this.viewOf(cache, vector, due);
+    return rules?.readsMessages ? rules.extendView(this.views, view, vector) : view;
+  }
+
+  loadMessages(vector: ArrayLike<number>): void {
+    if (this.rules?.readsMessages) this.rules.load(vector);
+  }
+
+  /** An id for everything that a protocol's properties depend on: the views of all nodes, and `due`. */
   viewOf(cache: StepCache, states: ArrayLike<number>, due: number): number {
     let key = due === 0 ? 0 : -due;
     const nodeCount = cache.nodes.length;
@@ -227,8 +256,8 @@ export class Properties {
    */
   checkStartup(cache: StepCache, states: readonly number[], node: number): readonly Violation[] {
     const broken: Violation[] = [];
-    for (const [property, { kind, deployment }] of this.all.entries()) {
-      const compiled = kind === 'invariant' ? this.predicates[property] : null;
+    for (const [property, { kind, deployment, isExploredOnly }] of this.all.entries()) {
+      const compiled = kind === 'invariant' && !isExploredOnly ? this.predicates[property] : null;
       if (!compiled) continue;
       const { instances, members, correct } = this.observe(cache, states, deployment);
       const detail = members.includes(node) ? this.check(property, compiled, instances, members, correct, node) : null;
@@ -239,6 +268,8 @@ export class Properties {
 
   /** The state properties that these node states violate. */
   evaluate(cache: StepCache, states: ArrayLike<number>, due: number): readonly Violation[] {
+    if (this.rules && this.rules.dueIn(states, states.length) > 0) return none;
+    this.loadMessages(states);
     const broken: Violation[] = [];
     const observed = this.instances.map((_, deployment) => this.observe(cache, states, deployment));
     for (const [property, compiled] of this.predicates.entries()) {
@@ -251,7 +282,7 @@ export class Properties {
           this.initialErrors.set(property, compiled.failure(instances, members, correct, -1)?.message ?? null);
       } else if (detail !== null) broken.push({ property, detail });
     }
-    return broken;
+    return broken.length > 0 ? broken : none;
   }
 
   /** Evaluates a property. An error in it must not pass for the violation that the exploration expects. */

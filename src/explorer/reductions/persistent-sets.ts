@@ -46,7 +46,7 @@ export class PersistentSets {
   static of(model: TransitionSystem, symmetry: Symmetry | null): PersistentSets | null {
     const { cache, clock, faults, networkFaults, obligations } = model;
     const isCoupled = clock || networkFaults || faults.maxByzantine > 0 || cache.runner.dispatcher.isUsed || cache.readsRefusing;
-    return isCoupled || obligations ? null : new PersistentSets(model, symmetry);
+    return isCoupled || obligations || model.rules ? null : new PersistentSets(model, symmetry);
   }
 
   /** Checks that the new steps of the cache send only to the expected nodes. */
@@ -126,7 +126,7 @@ export class PersistentSets {
     const { current } = this.state;
     const history = current[layout.history] as number;
     if (callTargets.some((targets, call) => histories.hasAttemptLeft(history, call) && targets.some((to) => nodes.has(to)))) return false;
-    const mayFire = budgets.timeouts(current[layout.budgets] as number) > 0;
+    const mayFire = budgets.hasTimeouts(current[layout.budgets] as number);
     let hasKeyStep = false;
     for (const nodeIndex of nodes) {
       const state = current[nodeIndex] as number;

@@ -30,6 +30,7 @@ export class SleepSets implements DeliveryFilter {
 
   /** Null for a model in which the steps of different nodes may not commute. */
   static of(model: TransitionSystem): SleepSets | null {
+    if (model.rules?.restrictsOrder) return null;
     return isPlain(model) && !model.cache.runner.dispatcher.isUsed && !model.cache.readsRefusing ? new SleepSets(model) : null;
   }
 

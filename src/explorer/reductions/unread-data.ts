@@ -13,17 +13,22 @@ import type { TraceStep, TransitionSystem } from '../transitions/transition-syst
 const maxCounterLiteral = 1_000_000;
 
 /** Null if everything is read. Written adversaries, forged messages and fairness can depend on data that the protocol doesn't read. */
-export function unreadDataOf({ cache, faults, obligations }: TransitionSystem): UnreadData | null {
+export function unreadDataOf({ cache, faults, networkFaults, obligations, rules }: TransitionSystem): UnreadData | null {
   if (faults.maxByzantine > 0) return null;
   const protocols = protocolsOf(cache.system);
   const read = new Set(protocols.flatMap(variablesReadBy));
   const variables = cache.programs.map(({ state, deployment }) =>
     state.map(({ name }, at) => !read.has(name) && !cache.nodeStates.isReadByProperty(deployment, at)),
   );
+  // If losses are steps of their own, they depend on the sender, and counterexamples name it.
+  const tracksSenders = rules?.restrictsOrder && (networkFaults !== null || faults.hasDowntime || cache.messages.mayBeLost.includes(true));
   const messages = cache.programs.map((program) =>
     program.messages.map(({ name, fields, handled }) => {
       const code = protocols[program.deployment] as ProtocolCode;
-      return handled && !obligations ? unreadPartsOf(code, name, fields) : null;
+      const parts = handled && !obligations && !tracksSenders ? unreadPartsOf(code, name, fields) : null;
+      const observed = rules?.written.inFlight.find(({ protocol, message }) => protocol === program.protocol && message === name);
+      if (!observed) return parts;
+      return parts?.sender && !rules?.readsSendersOf(observed) ? { sender: true, fields: fields.map(() => false) } : null;
     }),
   );
   return variables.flat().includes(true) || messages.flat().some((parts) => parts !== null) ? { variables, messages } : null;

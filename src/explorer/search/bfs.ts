@@ -16,6 +16,7 @@ import { hashOf } from '../states/packed-state.ts';
 import { inOrder, RecordWriter } from '../states/state-records.ts';
 import { StateSet, type StoredState } from '../states/state-set.ts';
 import { Changed, SuccessorBuffer } from '../states/successor-buffer.ts';
+import { AtomicSteps } from '../transitions/atomic-steps.ts';
 import { SuccessorGenerator, type SuccessorSink } from '../transitions/successors.ts';
 import { stepOf, type TransitionSystem } from '../transitions/transition-system.ts';
 import {
@@ -100,7 +101,8 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
     private readonly limits: SearchLimits,
     private readonly reductions: Reductions = new Reductions(model),
   ) {
-    this.successors = new SuccessorGenerator(model, this, reductions.deadMessages, reductions.sleepSets);
+    const { input } = new AtomicSteps(model, this, reductions.deadMessages);
+    this.successors = new SuccessorGenerator(model, input, reductions.deadMessages, reductions.sleepSets);
     this.visited = new StateSet(model.layout, this.expectedStates);
     this.violations = new ViolationLog(model, reductions, (state) => this.stateOf(state));
     this.safety = new SafetyCheck(model, reductions.symmetry, this.violations);
@@ -166,7 +168,8 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
       // If a message that matters was dropped, a state can look quiescent although it is not.
       if (liveness && !reductions.isRefuted) liveness.checkQuiescence(from, this.unpacked, this.successors.state.length);
     }
-    if (!reductions.isRefuted) liveness?.checkCycles(this.visited, reductions.deadMessages);
+    const shouldStop = (): boolean => limits.shouldStop(this.states);
+    if (!reductions.isRefuted && liveness?.checkCycles(this.visited, reductions.deadMessages, shouldStop) === false) return 'stopped';
     return this.isBroken ? 'settled' : 'all';
   }
 

@@ -120,7 +120,8 @@ class Passes {
     let symmetry: Symmetry | null = null;
     for (let pass = 0; this.visited < maxVisited; pass++) {
       // Obligations name particular nodes, so liveness rules out symmetry reduction.
-      if ((pass === 0 || symmetry?.refutedSwap) && !model.obligations) symmetry = Symmetry.find(model, refutedSwaps, maxPermutations);
+      if ((pass === 0 || symmetry?.refutedSwap) && !model.obligations && !model.rules?.restrictsOrder)
+        symmetry = Symmetry.find(model, refutedSwaps, maxPermutations);
       deadMessages.begin();
       const reductions = new Reductions(model, symmetry, deadMessages, usesPersistentSets ? PersistentSets.of(model, symmetry) : null);
       const searched = this.runPass(reductions, { ...limits, maxStatesAfterRefutation: firstStatesAfterRefutation * 2 ** pass });

@@ -33,7 +33,7 @@ export class SafetyCheck implements NewStateListener {
   ) {}
 
   onNewState(parent: number, order: number, vector: Int32Array, length: number, changed: number): void {
-    const ofNodes = changed & Changed.nodes ? this.checkNodes(vector) : none;
+    const ofNodes = changed & Changed.nodes ? this.checkNodes(this.model.rules ? vector.subarray(0, length) : vector) : none;
     const ofHistory = changed & Changed.history ? this.checkHistory(vector) : none;
     if (ofNodes.length + ofHistory.length === 0) return;
     for (const { property } of [...ofNodes, ...ofHistory]) {
@@ -50,11 +50,13 @@ export class SafetyCheck implements NewStateListener {
   /** Checks the last step of a partial startup. Invariants must hold from the first node's start on. */
   checkStartup(prefix: readonly number[]): void {
     const { violations } = this;
-    const { cache, properties } = this.model;
+    const { cache, properties, rules } = this.model;
     const { nodes, nodeStates, outcomes } = cache;
     const last = prefix.at(-1) as number;
     violations.reportFailures(last, () => ({ path: prefix.map(startStep), time: 0 }));
     if (outcomes.isFatal(last) || prefix.length >= nodes.length || nodeStates.isUnstarted[outcomes.nextOf(last)]) return;
+    // The starts are a single step together with the instant messages that they send.
+    if (rules && prefix.some((start) => outcomes.sentOf(start).some((message) => rules.isInstant(message)))) return;
     const states = nodes.map((_, at) => (at < prefix.length ? outcomes.nextOf(prefix[at] as number) : nodeStates.initial(at)));
     for (const { property, detail } of properties.checkStartup(cache, states, cache.nodeOf(last))) {
       if (!violations.has(property)) violations.found.push({ property, failure: null, detail, path: prefix.map(startStep), time: 0 });

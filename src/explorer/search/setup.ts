@@ -13,6 +13,8 @@ import { forgesSignedMessages } from '../environment/signatures.ts';
 import { ClientHistories } from '../nodes/client-history.ts';
 import { Retries } from '../nodes/retries.ts';
 import { StepCache } from '../nodes/step-cache.ts';
+import { Constraints } from '../properties/constraints.ts';
+import { MessageRules } from '../properties/exploration-rules.ts';
 import { Obligations } from '../properties/obligations.ts';
 import { Properties } from '../properties/properties.ts';
 import { Budgets } from '../states/budgets.ts';
@@ -36,7 +38,6 @@ export function setUp(
   const code = codeOf(system, exploration);
   const isRead = code.some(readsClock);
   const clock = Clock.of(system, exploration, interner, isRead, finerStep);
-  const properties = new Properties(system, exploration, programs, specificationsFor(system, exploration), clock);
   const faults = new AllowedFaults(system, exploration, membersOf(system), new Links(system));
   const handles = calls.map(({ handle }) => handle);
   const cache = new StepCache(
@@ -52,14 +53,21 @@ export function setUp(
   const isAny = exploration.adversary === 'any';
   const networkFaults = NetworkFaults.of(system, exploration, faults, cache.nodes, interner);
   const timeouts = exploration.timeouts ?? (clock ? Number.POSITIVE_INFINITY : 0);
+  const layout = new StateLayout(cache.nodes.length, {
+    clock: clock !== null,
+    obligations: exploration.liveness,
+    faultState: networkFaults !== null,
+    signatures: forgesSignedMessages(system, exploration),
+  });
+  const rules = exploration.rules ? new MessageRules(exploration.rules, exploration.expectations, cache, layout.head) : null;
+  const properties = new Properties(system, exploration, programs, specificationsFor(system, exploration), clock, rules);
+  const constraints = exploration.rules?.constraints ?? [];
+  const timerBudgets = (exploration.rules?.timeouts ?? []).map(({ name, count }) => ({ count, timers: timersNamed(name, programs) }));
   const model: TransitionSystem = {
-    layout: new StateLayout(cache.nodes.length, {
-      clock: clock !== null,
-      obligations: exploration.liveness,
-      faultState: networkFaults !== null,
-      signatures: forgesSignedMessages(system, exploration),
-    }),
-    budgets: new Budgets(timeouts, faults.crashes, faults.duplicates),
+    layout,
+    rules,
+    constraints: constraints.length > 0 ? new Constraints(constraints, cache, properties, interner) : null,
+    budgets: new Budgets(timeouts, faults.crashes, faults.duplicates, timerBudgets),
     interner,
     cache,
     faults,
@@ -84,6 +92,11 @@ export function setUp(
     properties,
   };
   return isAny && faults.maxByzantine > 0 ? { ...model, byzantineMessages: byzantineMessagesOf(model, exploration) } : model;
+}
+
+/** The timeout actions of all timers with this name. */
+function timersNamed(name: string, programs: readonly Program[]): readonly number[] {
+  return programs.flatMap(({ timers }) => timers).flatMap((timer, action) => (timer === name ? [action] : []));
 }
 
 /** Whether only one node can answer a call, over a link that neither reorders nor loses its answers. */

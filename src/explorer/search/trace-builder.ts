@@ -1,5 +1,6 @@
 import { failureKey, failuresIn, type StepFailure } from '../nodes/host.ts';
 import type { Reductions } from '../reductions/reductions.ts';
+import { AtomicSteps } from '../transitions/atomic-steps.ts';
 import { SuccessorGenerator, type SuccessorSink } from '../transitions/successors.ts';
 import { startStep, stepOf, type TraceStep, type TransitionSystem } from '../transitions/transition-system.ts';
 
@@ -9,6 +10,7 @@ import { startStep, stepOf, type TraceStep, type TransitionSystem } from '../tra
  */
 export class TraceBuilder implements SuccessorSink {
   private readonly successors: SuccessorGenerator;
+  private readonly atomic: AtomicSteps;
   /** The stored state to reach next. */
   private target: Int32Array = new Int32Array(0);
   /** The real states that match the target, keyed by their text. */
@@ -23,7 +25,8 @@ export class TraceBuilder implements SuccessorSink {
     private readonly model: TransitionSystem,
     private readonly reductions: Reductions,
   ) {
-    this.successors = new SuccessorGenerator(model, this, reductions.deadMessages);
+    this.atomic = new AtomicSteps(model, this, reductions.deadMessages);
+    this.successors = new SuccessorGenerator(model, this.atomic.input, reductions.deadMessages);
   }
 
   /** A run through the states of `chain` that ends with `failure`, or else in a state that `accepts`. Null if there is no such run. */
@@ -77,12 +80,16 @@ export class TraceBuilder implements SuccessorSink {
     const vector = next.slice(0, length);
     this.reductions.symmetry?.canonicalize(next, length, this.model.layout.head);
     if (!this.target.every((value, i) => value === next[i]) || this.matches.has(vector.join())) return;
-    this.matches.set(vector.join(), { vector, steps: label === 0 ? this.steps : [...this.steps, stepOf(label)] });
+    this.matches.set(vector.join(), { vector, steps: this.stepsThrough(label) });
+  }
+
+  private stepsThrough(label: number): readonly TraceStep[] {
+    return [...this.steps, ...[...this.atomic.earlier, label].filter((each) => each !== 0).map(stepOf)];
   }
 
   onFailure(label: number): void {
     const step = stepOf(label);
     const failures = failuresIn(this.model.cache.outcomes.failures[step.outcome]);
-    if (failures.some((each) => failureKey(each) === this.wantedFailure)) this.failingSteps ??= [...this.steps, step];
+    if (failures.some((each) => failureKey(each) === this.wantedFailure)) this.failingSteps ??= this.stepsThrough(label);
   }
 }

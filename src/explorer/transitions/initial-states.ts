@@ -119,7 +119,7 @@ export class InitialStates {
 
   private buildOne(starts: readonly number[], left: number, faultState: number): void {
     const { state } = this;
-    const { budgets, cache, layout, networkFaults, obligations } = this.model;
+    const { budgets, cache, layout, networkFaults } = this.model;
     const sent = Int32Array.from(starts.flatMap((start) => [...cache.outcomes.sentOf(start)])).sort();
     state.faultState = faultState;
     state.reserve(layout.head);
@@ -127,12 +127,13 @@ export class InitialStates {
     next.set(starts.map((start) => cache.outcomes.nextOf(start)));
     next[layout.budgets] = left;
     if (networkFaults) next[layout.faultState] = faultState;
-    if (obligations) next[layout.obligations] = obligations.after(obligations.initial, next);
     const signatures = this.model.byzantineMessages?.signatures;
     if (signatures) next[layout.signatures] = signatures.initial(starts);
     let length = state.withSent(layout.head, sent, 0, sent.length);
     if (state.hasChannels) length = state.compactChannels(-1, length);
     state.markLosable(-1, length);
-    this.emit(state.withoutUndeliverable(length), left < budgets.oneEarlyFault);
+    length = state.withoutUndeliverable(length);
+    state.updateObligations(true, length);
+    this.emit(length, left < budgets.oneEarlyFault);
   }
 }

@@ -45,7 +45,7 @@ export class StateBuilder {
     this.nodeCount = layout.nodeCount;
     this.head = layout.head;
     this.hasChannels = faults.hasFifoLinks;
-    this.mayBeUndeliverable = faults.mayStopReceiving && (filter === null || this.hasChannels);
+    this.mayBeUndeliverable = faults.mayStopReceiving && (filter === null || this.hasChannels || model.rules !== null);
     this.recovers = cache.nodes.map((_, nodeIndex) => faults.recovers(nodeIndex));
   }
 
@@ -127,14 +127,24 @@ export class StateBuilder {
       const message = next[i] as number;
       const receiver = messages.receiver[message] as number;
       const status = nodeStates.status[next[receiver] as number];
-      if (status === NodeStatus.up || (recovers[receiver] && status !== NodeStatus.byzantine)) next[end++] = message;
+      if (status === NodeStatus.up || (recovers[receiver] && status !== NodeStatus.byzantine) || this.model.rules?.isObserved(message))
+        next[end++] = message;
     }
     return end;
   }
 
   /** A message on a FIFO channel is never dropped, because it holds back the messages after it. */
   private isDead(filter: MessageFilter, message: number, receiverState: number): boolean {
+    if (this.model.rules?.isTracked(message)) return false;
     return (!this.hasChannels || this.messages.channel[message] === -1) && filter.isDead(receiverState, message);
+  }
+
+  /** Sets the obligations of the successor, unless it is in the middle of a step. Liveness counts from the last fault on, so that `resets` them. */
+  updateObligations(resets: boolean, length: number): void {
+    const { layout, obligations, rules } = this.model;
+    if (!obligations) return;
+    const before = resets ? obligations.initial : (this.current[layout.obligations] as number);
+    this.next[layout.obligations] = rules?.dueIn(this.next, length) ? before : obligations.after(before, this.next);
   }
 
   /** Whether a message's deadline has passed. It then waits at a node that is or was paused. */
@@ -146,7 +156,7 @@ export class StateBuilder {
   markLosable(crashed: number, length: number): void {
     const { messages, next, head, model } = this;
     // In an untimed safety check, any message may stay in flight forever, so loss matters only to later messages on a FIFO channel.
-    const lossMatters = model.clock !== null || model.obligations !== null;
+    const lossMatters = model.clock !== null || model.obligations !== null || model.rules?.hasInstant || model.rules?.readsMessages;
     if (!lossMatters && !this.hasChannels) return;
     if (!model.networkFaults && !model.faults.hasDowntime && !model.faults.hasByzantineRelays) return;
     let isChanged = false;

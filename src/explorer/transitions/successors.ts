@@ -16,6 +16,7 @@ import type { StateLayout } from '../states/state-vector.ts';
 import type { ByzantineMessages } from './byzantine-messages.ts';
 import { CrashSteps } from './crash-steps.ts';
 import { InitialStates } from './initial-states.ts';
+import { MessageLosses } from './message-losses.ts';
 import { type MessageFilter, StateBuilder } from './state-builder.ts';
 import { TimeSteps } from './time-steps.ts';
 import { isPlain, type TransitionSystem } from './transition-system.ts';
@@ -46,6 +47,7 @@ export class SuccessorGenerator {
 
   private readonly time: TimeSteps;
   private readonly crashSteps: CrashSteps;
+  private readonly losses: MessageLosses | null;
   private readonly layout: StateLayout;
   private readonly cache: StepCache;
   private readonly actions: Actions;
@@ -78,6 +80,7 @@ export class SuccessorGenerator {
     this.initialStates = new InitialStates(model, this.state, (length, isVisible) => this.emit(length, 0, isVisible));
     this.time = new TimeSteps(model, this.state);
     this.crashSteps = new CrashSteps(cache, faults);
+    this.losses = model.rules && new MessageLosses(model, model.rules, this.state, (length, label) => this.emit(length, label, true));
     this.layout = model.layout;
     this.cache = cache;
     ({ actions: this.actions, messages: this.messages, nodeStates: this.nodeStates, outcomes: this.outcomes } = cache);
@@ -90,7 +93,7 @@ export class SuccessorGenerator {
   /** Reports all successors of a state to the sink. Below, `left` is a value of `Budgets` and `history` an id of `ClientHistories`. */
   expand(vector: Int32Array, length: number): void {
     const { cache, layout, state } = this;
-    const { budgets, byzantineMessages, clock, faults, networkFaults } = this.model;
+    const { budgets, byzantineMessages, clock, constraints, faults, networkFaults, rules } = this.model;
     state.enter(vector, length);
     const left = vector[layout.budgets] as number;
     if (left >= budgets.oneEarlyFault) {
@@ -109,16 +112,20 @@ export class SuccessorGenerator {
       this.continueOutage(left, history);
       return;
     }
+    const isMidStep = rules !== null && rules.dueIn(vector, length) > 0;
+    if (!isMidStep && constraints?.cutOff(vector.subarray(0, length))) return;
     const busy = this.nodeStates.busyIn(vector);
     if (busy >= 0) {
       this.apply(busy, this.actions.local, -1, -1, left, history);
       return;
     }
-    if (this.mayStartLate && this.startLate(left, history)) return;
+    if (!isMidStep && this.mayStartLate && this.startLate(left, history)) return;
 
-    this.deliverMessages(left, history);
+    this.deliverMessages(left, history, isMidStep);
+    this.losses?.expand(isMidStep);
+    if (isMidStep) return;
     if (byzantineMessages) this.deliverForgedMessages(byzantineMessages, left, history);
-    if (budgets.timeouts(left) > 0) this.fireTimers(left, history);
+    if (budgets.hasTimeouts(left)) this.fireTimers(left, history);
     for (let call = 0; call < cache.calls.length; call++) this.makeCall(call, left, history);
     if (faults.hasDowntime) this.crashOrRecover(left, history);
     if (this.hasTakeovers) this.takeOver(left, history);
@@ -134,7 +141,9 @@ export class SuccessorGenerator {
   }
 
   private emit(length: number, label: number, isVisible: boolean): void {
-    this.sink.onSuccessor(this.state.next, length, label, isVisible);
+    // With such rules, a property can change without a change of the nodes.
+    const mayBeVisible = this.model.rules?.restrictsOrder === true && label !== 0 && this.failingZone < 0;
+    this.sink.onSuccessor(this.state.next, length, label, isVisible || mayBeVisible);
   }
 
   /** The only transition of an initial state that `InitialStates.build` has delayed. */
@@ -156,7 +165,7 @@ export class SuccessorGenerator {
     return false;
   }
 
-  private deliverMessages(left: number, history: number): void {
+  private deliverMessages(left: number, history: number, onlyDue: boolean): void {
     const { deliveryFilter, messages, state, time } = this;
     const { current, length } = state;
     const { budgets, clock } = this.model;
@@ -167,7 +176,7 @@ export class SuccessorGenerator {
       if (message === previous) continue;
       previous = message;
       const receiver = messages.receiver[message] as number;
-      if (!this.isListening(receiver)) continue;
+      if (!this.isListening(receiver) || (onlyDue && !this.model.rules?.isDue(current, message))) continue;
       if (!this.isPlain && ((isUrgent && messages.isFresh[message]) || !state.isNextOnChannel(message) || time.mustWait(message))) continue;
       const action = this.actions.firstMessage + message;
       this.isOnlyCounting = deliveryFilter?.isAsleep(slot) === true;
@@ -211,11 +220,13 @@ export class SuccessorGenerator {
   private fireTimers(left: number, history: number): void {
     const { actions } = this;
     const { now } = this.state;
-    const after = this.model.budgets.afterTimeout(left);
+    const { budgets } = this.model;
     for (let nodeIndex = 0; nodeIndex < this.layout.nodeCount; nodeIndex++) {
       if (this.time.isPaused(nodeIndex)) continue;
       for (const timer of this.nodeStates.timers[this.stateOf(nodeIndex)] as readonly number[]) {
-        if (actions.dueOf(timer) <= now) this.apply(nodeIndex, actions.timeoutOf(timer), -1, -1, after, history);
+        const action = actions.timeoutOf(timer);
+        if (actions.dueOf(timer) > now || !budgets.mayFire(left, action)) continue;
+        this.apply(nodeIndex, action, -1, -1, budgets.afterTimeout(left, action), history);
       }
     }
   }
@@ -284,7 +295,7 @@ export class SuccessorGenerator {
   /** Partitions, outages and pauses begin or end. */
   private injectFaults(transitions: readonly FaultTransition[]): void {
     const { layout, state } = this;
-    const { histories, obligations, properties } = this.model;
+    const { histories, properties } = this.model;
     const { faultState, length, moment } = state;
     for (const transition of transitions) {
       const next = state.copy();
@@ -294,7 +305,7 @@ export class SuccessorGenerator {
       if (transition.event.kind === 'partition')
         next[layout.history] = histories.answersLost(next[layout.history] as number, -1, state.now);
       state.markLosable(-1, length);
-      if (obligations) next[layout.obligations] = obligations.after(obligations.initial, next);
+      state.updateObligations(true, length);
       this.transitions += 1;
       this.emit(length, 2 * this.cache.faultOutcome(transition.event, moment), false);
     }
@@ -438,7 +449,7 @@ export class SuccessorGenerator {
   private buildOtherSlots(merged: number, outcome: number, nodeIndex: number, action: number, slot: number, history: number): number {
     const { actions, layout, nodeStates, outcomes, state, time } = this;
     const { current, next, moment, faultState } = state;
-    const { clock, networkFaults, obligations, properties } = this.model;
+    const { clock, networkFaults, properties } = this.model;
     const node = this.cache.nodes[nodeIndex] as number;
     const delivered = slot < 0 ? -1 : (current[slot] as number);
     const goesDown = nodeStates.isUp(this.stateOf(nodeIndex)) && !nodeStates.isUp(outcomes.nextOf(outcome));
@@ -446,9 +457,6 @@ export class SuccessorGenerator {
     if (state.hasChannels) length = state.compactChannels(delivered, length);
     next[layout.history] = this.historyAfter(history, outcomes.answers[outcome] as readonly CallAnswer[], node, goesDown);
     const isFault = action >= actions.crash && action < actions.firstCall && action !== actions.local;
-    // Liveness counts from the last fault on, so a fault resets the obligations.
-    if (obligations)
-      next[layout.obligations] = obligations.after(isFault ? obligations.initial : (current[layout.obligations] as number), next);
     if (clock) {
       next[layout.moment] = moment;
       next[layout.lastFault] = isFault && properties.countsFromFaults ? moment : (current[layout.lastFault] as number);
@@ -460,7 +468,9 @@ export class SuccessorGenerator {
     // With a clock, the outcome of a crash in the middle of a step already says exactly which messages left.
     const isExact = clock !== null && outcomes.midStepCrashes.has(outcome);
     state.markLosable(actions.isCrash(action) && !isExact ? nodeIndex : -1, length);
-    return state.withoutUndeliverable(length);
+    length = state.withoutUndeliverable(length);
+    state.updateObligations(isFault, length);
+    return length;
   }
 
   /** The client history after a node's answers. If the node crashes, its answers in flight may be lost. */

@@ -4,6 +4,8 @@ import type { ExploredCall } from '../environment/explored-calls.ts';
 import type { NetworkFaults } from '../environment/network-faults.ts';
 import type { ClientHistories } from '../nodes/client-history.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
+import type { Constraints } from '../properties/constraints.ts';
+import type { MessageRules } from '../properties/exploration-rules.ts';
 import type { Obligations } from '../properties/obligations.ts';
 import type { Properties } from '../properties/properties.ts';
 import type { Budgets } from '../states/budgets.ts';
@@ -18,6 +20,9 @@ export interface TransitionSystem {
   readonly interner: Interner;
   readonly cache: StepCache;
   readonly properties: Properties;
+  /** Null if the exploration has only calls and expectations. */
+  readonly rules: MessageRules | null;
+  readonly constraints: Constraints | null;
   /** Null unless the exploration checks liveness. */
   readonly obligations: Obligations | null;
   /** Null unless the exploration has a `duration`. */
@@ -42,8 +47,16 @@ export interface TransitionSystem {
 }
 
 /** Whether a step changes only its node, the budgets, the history and an unordered set of messages. Such models take a fast path. */
-export function isPlain({ clock, networkFaults, obligations, faults, histories, layout }: TransitionSystem): boolean {
-  return !clock && !networkFaults && !obligations && !faults.hasFifoLinks && !histories.retries && layout.signatures < 0;
+export function isPlain({ clock, networkFaults, obligations, faults, histories, layout, rules }: TransitionSystem): boolean {
+  return (
+    !clock &&
+    !networkFaults &&
+    !obligations &&
+    !faults.hasFifoLinks &&
+    !histories.retries &&
+    layout.signatures < 0 &&
+    !(rules?.restrictsOrder && faults.mayStopReceiving)
+  );
 }
 
 export interface TraceStep {

@@ -10,13 +10,14 @@ import { BOOL, typeToString } from '../types/type.ts';
 import { elaborateExpression } from './expressions.ts';
 import { elaborateCondition } from './fault-states.ts';
 import { expectationScope, expectationWord } from './metrics.ts';
+import type { NamedSymbol } from './scope.ts';
 import { runMember, type SystemContext } from './system-context.ts';
 import { reportAmbiguous } from './workload.ts';
 
-/** Elaborates an `expect` line. Returns null after reporting an error. */
-export function elaborateExpectation(node: Expect, system: SystemContext): ExpectationCode | null {
+/** Elaborates an `expect` line, whose `reachable` may also use `extra`. Returns null after reporting an error. */
+export function elaborateExpectation(node: Expect, system: SystemContext, extra?: NamedSymbol): ExpectationCode | null {
   const { condition } = node;
-  const expect = elaborateNonMetric(condition, system);
+  const expect = elaborateNonMetric(condition, system, extra);
   if (expect === null) return null;
   const more = { text: textOf(condition), span: spanOf(node) };
   if (expect) return { ...more, expect };
@@ -39,8 +40,12 @@ function callsNodes(condition: Expression, system: SystemContext): boolean {
 }
 
 /** Elaborates `violated`, `reachable` and consistency criteria. Returns undefined for metric conditions, and null after an error. */
-function elaborateNonMetric(node: ExpressionNode, system: SystemContext): ExpectationCode['expect'] | null | undefined {
-  if (node.$type === 'Parenthesized') return elaborateNonMetric(node.value, system);
+function elaborateNonMetric(
+  node: ExpressionNode,
+  system: SystemContext,
+  extra?: NamedSymbol,
+): ExpectationCode['expect'] | null | undefined {
+  if (node.$type === 'Parenthesized') return elaborateNonMetric(node.value, system, extra);
   if (node.$type === 'Unary' && node.operator === 'not') {
     const inner = node.operand.$type === 'Parenthesized' ? node.operand.value : node.operand;
     if (inner.$type === 'NameUse' && inner.name === 'reachable') {
@@ -58,12 +63,12 @@ function elaborateNonMetric(node: ExpressionNode, system: SystemContext): Expect
     system.context.use(nameSpanOf(node), expectationWord(node.name).declaration);
   }
   if (node.name === 'violated') return violated(node, system);
-  if (node.name === 'reachable') return reachable(node, system);
+  if (node.name === 'reachable') return reachable(node, system, extra);
   return isCriterion(node.name) ? consistency(node, system) : undefined;
 }
 
 /** Elaborates `reachable(…)`, whose argument is a condition over node states or the name of a property. */
-function reachable(node: NameUse, system: SystemContext): ExpectationCode['expect'] | null {
+function reachable(node: NameUse, system: SystemContext, extra?: NamedSymbol): ExpectationCode['expect'] | null {
   const items = node.arguments?.items ?? [];
   const value = items[0]?.value;
   if (items.length !== 1 || !value) {
@@ -81,7 +86,7 @@ function reachable(node: NameUse, system: SystemContext): ExpectationCode['expec
     system.context.use(named.span, declaration);
     return { kind: 'reachable', run, condition: property.condition, text: textOf(value) };
   }
-  const condition = elaborateCondition(value, system);
+  const condition = elaborateCondition(value, system, extra);
   return condition && { kind: 'reachable', ...condition };
 }
 

@@ -4,6 +4,7 @@ import type { Exploration, ScenarioMember, TimedAction } from '../generated/ast.
 import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';
 import { elaborateAttributes } from './attributes.ts';
 import { elaborateExpectation } from './expectation.ts';
+import { isRule, RulesElaborator } from './exploration-rules.ts';
 import { faultsOf } from './scenario.ts';
 import type { SystemContext } from './system-context.ts';
 import { elaborateScenarioCall } from './workload.ts';
@@ -13,11 +14,13 @@ export function elaborateExploration(node: Exploration, system: SystemContext): 
   const declaration = system.declare('exploration', 'scenario', node, system.scenarios, `explore ${node.name}`);
   const attributes = elaborateAttributes(node.attributes, explorationAttributes, 'an exploration', nameSpanOf(node), scope, context);
   const faults = faultsOf(node, system);
-  const calls = node.members.filter((member) => isCall(member)).map((member) => elaborateCall(member, system));
+  const calls = node.members.filter((member) => isCall(member)).map((member, at) => elaborateCall(member, at === 0, system));
+  const rules = new RulesElaborator(system);
+  for (const member of node.members) if (isRule(member)) rules.add(member);
   // Expectations are elaborated after the calls, because consistency criteria need to know all of them.
   const expectations = node.members.flatMap((member) => {
     if (member.$type !== 'Expect') return [];
-    const expectation = elaborateExpectation(member, system);
+    const expectation = rules.violation(member) ?? elaborateExpectation(member, system, rules.inFlight);
     if (expectation?.expect.kind !== 'metric') return expectation ? [expectation] : [];
     refuse(
       member,
@@ -29,29 +32,31 @@ export function elaborateExploration(node: Exploration, system: SystemContext): 
   });
   for (const member of node.members) {
     if (member.$type === 'Vary') refuse(member, "an exploration can't have a `vary`", 'Write one exploration for each value.', system);
-    else if (member.$type !== 'Expect' && !isCall(member)) {
+    else if (member.$type !== 'Expect' && !isRule(member) && !isCall(member)) {
       const help = 'Declare the faults in a `faults` model and explore `under` it. Each of them is then injected at every possible moment.';
       refuse(member, 'an exploration chooses its faults itself', help, system);
     }
   }
   if (!declaration) return null;
   const made = calls.filter((call) => call !== null);
-  return { name: node.name, faults, attributes, calls: made, expectations, span: spanOf(node), nameSpan: nameSpanOf(node) };
+  const code = { name: node.name, faults, attributes, calls: made, expectations, span: spanOf(node), nameSpan: nameSpanOf(node) };
+  return rules.code ? { ...code, rules: rules.code } : code;
 }
 
 function isCall(member: ScenarioMember): member is TimedAction {
   return member.$type === 'TimedAction' && member.call !== undefined;
 }
 
-function elaborateCall(node: TimedAction, system: SystemContext): ScenarioCallCode | null {
+function elaborateCall(node: TimedAction, isFirst: boolean, system: SystemContext): ScenarioCallCode | null {
   const place = node.time ? spanOfProperty(node, 'time') : node.condition ? spanOfProperty(node, 'condition') : null;
   if (place) {
     system.context.error('DS1090', place, 'an exploration makes its calls at every possible moment', {
       help: 'Remove what comes before `call`.',
     });
   }
+  if (node.call?.follows && isFirst) refuse(node, 'no call comes before this `then call`', 'Remove `then`.', system);
   const call = node.call && elaborateScenarioCall(node.call, null, spanOf(node), system);
-  return call ? { ...call, when: null } : null;
+  return call ? { ...call, when: null, ...(node.call?.follows && { follows: true }) } : null;
 }
 
 function refuse(member: ScenarioMember, message: string, help: string, system: SystemContext): void {

@@ -4,16 +4,16 @@ import { nameSpanOf, spanOf, textOf } from '../syntax.ts';
 import { BOOL } from '../types/type.ts';
 import { Body } from './body.ts';
 import { elaborateExpression } from './expressions.ts';
-import type { Scope } from './scope.ts';
+import type { NamedSymbol, Scope } from './scope.ts';
 import { anyOf, type ElaboratedRun, type SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
 import { childrenOf } from './walk.ts';
 
-/** Elaborates a `when` condition over the node states of one deployment. Returns null if the system has no deployment. */
-export function elaborateCondition(node: ExpressionNode, system: SystemContext): Omit<WhenCode, 'after'> | null {
+/** Elaborates a condition over the node states of one deployment, which may also use `extra`. Returns null if there is no deployment. */
+export function elaborateCondition(node: ExpressionNode, system: SystemContext, extra?: NamedSymbol): Omit<WhenCode, 'after'> | null {
   const deployed = deployedFor(node, system);
   if (!deployed) return null;
-  const condition = elaborateExpression(node, BOOL, stateScope(deployed, system), system.context);
+  const condition = elaborateExpression(node, BOOL, stateScope(deployed, system, extra), system.context);
   return { run: deployed.run, condition, text: textOf(node) };
 }
 
@@ -35,13 +35,14 @@ export function elaborateFaultTargets(name: string, node: ExpressionNode, system
 }
 
 /** The scope of the protocol's properties, extended with the system's groups, zones and constants unless those names are taken. */
-function stateScope({ protocol }: ElaboratedRun, system: SystemContext): Scope {
+function stateScope({ protocol }: ElaboratedRun, system: SystemContext, extra?: NamedSymbol): Scope {
   const body = new Body({ kind: 'nothing', because: 'nothing is handled here' }, null, protocol.declaration);
   const scope = protocol.scope.child('property', body);
   for (const name of ['nodes', ...system.groups.keys(), ...system.zones.keys(), ...system.constants.keys()]) {
     const symbol = protocol.scope.find(name) ? null : system.scope.find(name);
     if (symbol) scope.declare(symbol);
   }
+  if (extra && !protocol.scope.find(extra.name, true)?.callable) scope.declare(extra);
   return scope.child();
 }
 
@@ -55,13 +56,14 @@ function deployedFor(node: ExpressionNode, system: SystemContext): ElaboratedRun
   let best: ElaboratedRun | null = null;
   let most = -1;
   for (const deployed of system.deployments) {
-    const { uses } = deployed.protocol.environment;
+    const { messages, uses } = deployed.protocol.environment;
     // `m.health.alive` mentions both a used protocol and one of its state variables.
     const used = [...uses.values()].flatMap(({ name, protocol }) => [name, ...(protocol?.code.state.map((state) => state.name) ?? [])]);
     const isQualified = asked.some((name) => uses.has(name));
     const known = new Set([...deployed.protocol.code.state.map(({ name }) => name), ...(isQualified ? used : [])]);
     const runsThere = places.some((name) => deployed.on.includes(name) || deployed.on.includes('nodes'));
-    const count = asked.filter((name) => known.has(name)).length + (runsThere ? 0.5 : 0);
+    const hasMessage = namesIn(node).includes('in_flight') && namesIn(node).some((name) => messages.has(name));
+    const count = asked.filter((name) => known.has(name)).length + (hasMessage ? asked.length + 1 : 0) + (runsThere ? 0.5 : 0);
     if (count > most) {
       best = deployed;
       most = count;

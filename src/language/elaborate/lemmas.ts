@@ -229,37 +229,47 @@ class LemmasElaborator {
   }
 
   /** Elaborates `sent(Vote)`, and declares the record type of its elements. */
-  private sentMessages({ node, span, context }: UseSite): Expression {
-    const { messages, types } = this.environment;
-    const [first, ...more] = node.arguments?.items ?? [];
-    const named = first?.value?.$type === 'NameUse' && !first.value.arguments && !first.name && more.length === 0 ? first.value : null;
-    const message = named && messages.get(named.name);
-    if (!named || !message) {
-      const at = named ? spanOf(named) : span;
-      const advice = didYouMean(named && nearest(named.name, messages.keys()), at, 'Write `forall m in sent(Vote): …`.');
-      return context.invalid('DS1060', at, '`sent` takes the name of a message', advice);
-    }
+  private sentMessages(site: UseSite): Expression {
+    const { span, context } = site;
+    const { types } = this.environment;
+    const message = messageArgument(site, this.environment, 'DS1060');
+    if ('kind' in message) return message;
     const { declaration } = message;
-    context.use(spanOf(named), declaration);
     if (!this.sent.has(message.name)) {
       this.sent.add(message.name);
-      const end = (name: string, about: string): FieldSymbol => ({
-        name,
-        type: NODE,
-        declaration: builtinDeclaration(name, `${name}: Node`, about, NODE),
-      });
       const kept = message.fields.filter(({ type }) => isFlat(type, this.protocol.code.records));
-      const fields = [
-        end('from', 'The sender.'),
-        end('to', 'The receiver.'),
-        ...kept.map((each) => ({ ...each, name: sentFieldName(each.name) })),
-      ];
+      const fields = [...endpointFields, ...kept.map((each) => ({ ...each, name: sentFieldName(each.name) }))];
       const { name } = sentType(this.node.name, message.name);
       for (const table of [types, context.types]) table.records.set(name, { name, fields, declaration });
       this.records.push({ name, fields: plainFields(fields), span: declaration.span });
     }
     return sentExpression(this.node.name, message.name, span);
   }
+}
+
+/** The first fields of the elements of `sent(…)` and `in_flight(…)`. */
+export const endpointFields: readonly FieldSymbol[] = Object.entries({ from: 'The sender.', to: 'The receiver.' }).map(([name, about]) => ({
+  name,
+  type: NODE,
+  declaration: builtinDeclaration(name, `${name}: Node`, about, NODE),
+}));
+
+/** The message that is the only argument of `sent` or `in_flight`. After reporting an error, it returns an expression of type Error. */
+export function messageArgument(
+  { node, span, context }: UseSite,
+  { messages }: Environment,
+  code: 'DS1060' | 'DS1090',
+): NonNullable<ReturnType<Environment['messages']['get']>> | Expression {
+  const [first, ...more] = node.arguments?.items ?? [];
+  const named = first?.value?.$type === 'NameUse' && !first.value.arguments && !first.name && more.length === 0 ? first.value : null;
+  const message = named && messages.get(named.name);
+  if (!named || !message) {
+    const at = named ? spanOf(named) : span;
+    const advice = didYouMean(named && nearest(named.name, messages.keys()), at, `Write \`forall m in ${node.name}(Vote): …\`.`);
+    return context.invalid(code, at, `\`${node.name}\` takes the name of a message`, advice);
+  }
+  context.use(spanOf(named), message.declaration);
+  return message;
 }
 
 function byzantineMembers(span: Span): Expression {

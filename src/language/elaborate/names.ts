@@ -77,6 +77,11 @@ function unknownName(node: NameUse, span: Span, scope: Scope, context: Elaborati
     return errorExpression(spanOf(node));
   }
   if (context.reportUnusable?.(name, span)) return errorExpression(spanOf(node));
+  if (name === 'in_flight' && node.arguments) {
+    return context.invalid('DS1090', span, 'only an exploration can read the messages in flight', {
+      help: 'Move this condition into an `explore` block, as an `invariant`, a `constraint` or an `expect reachable(…)`.',
+    });
+  }
   const field = environment && !node.arguments ? fieldAdvice(node, environment) : null;
   if (field) {
     context.unknown('DS1001', span, `\`${name}\` isn't declared here`, field);

@@ -9,6 +9,7 @@ import { convert } from '../types/convert.ts';
 import { DURATION, INT, listOf } from '../types/type.ts';
 import { elaborateAttributes } from './attributes.ts';
 import { elaborateExpectation } from './expectation.ts';
+import { isRule, ruleKeywords } from './exploration-rules.ts';
 import { elaborateExpression, inferExpression } from './expressions.ts';
 import { elaborateAction } from './fault-actions.ts';
 import { elaborateCondition } from './fault-states.ts';
@@ -36,7 +37,14 @@ export function elaborateScenario(node: Scenario, system: SystemContext): Scenar
       else vary = elaborateVary(member, system);
     } else if (member.$type === 'Expect') {
       // Expectations are elaborated after this loop, because consistency criteria need to know all calls.
+    } else if (isRule(member)) {
+      const help = member.$type === 'Invariant' ? 'Move it to the protocol, or to an `explore` block.' : 'Move it to an `explore` block.';
+      context.error('DS1090', spanOf(member), `a scenario can't have \`${ruleKeywords[member.$type]}\` lines`, { help });
     } else if (member.call) {
+      if (member.call.follows) {
+        const help = 'Give the call a time, as in `at 2s call …`.';
+        context.error('DS1090', spanOf(member), 'only an exploration can have a `then call`', { help });
+      }
       const call = elaborateScenarioCall(member.call, timeOf(member, system), spanOf(member), system);
       const when = whenOf(member, system);
       if (call && when !== undefined) calls.push({ ...call, when });

@@ -1,3 +1,4 @@
+import './exploration-rules'
 import './expression'
 import './change'
 import './service'
@@ -46,12 +47,12 @@ WorkloadCall: 'call' (run=ID '.')? operation=ID arguments=Arguments ('to' target
 
 Scenario: 'scenario' name=ID ('under' faults=ID)? (attributes=Attributes)? '{' members+=ScenarioMember* '}';
 Exploration: 'explore' name=ID ('under' faults=ID)? (attributes=Attributes)? '{' members+=ScenarioMember* '}';
-ScenarioMember: Vary | Expect | TimedAction;
+ScenarioMember: Vary | Expect | ExplorationRule | TimedAction;
 Vary: 'vary' name=ID 'in' values=Expression;
 Expect: 'expect' condition=Expression;
 TimedAction: ('at' time=Expression)? ('when' condition=Expression ('after' wait=Expression)?)? (call=ScenarioCall | action=FaultAction);
 FaultAction: action=ID arguments=Arguments;
-ScenarioCall: 'call' (run=ID '.')? operation=ID arguments=Arguments 'from' clients=Expression ('to' target=Expression)? ('with' attributes=Attributes)?;
+ScenarioCall: (follows?='then')? 'call' (run=ID '.')? operation=ID arguments=Arguments 'from' clients=Expression ('to' target=Expression)? ('with' attributes=Attributes)?;
 
 AcceptUnchecked: 'accept' 'unchecked' item=STRING ('in' scenario=ID)? 'because' reason=STRING;
 Accept: 'accept' outcome=OutcomeUse 'of' deployment=ID ('under' faults=ID)? 'because' reason=STRING;

@@ -13,6 +13,7 @@ import type { Value } from '../values.ts';
 import { expandAction } from './actions.ts';
 import type { ExpandContext } from './context.ts';
 import { expandScenarioCall } from './deployments.ts';
+import { expandRules } from './exploration-rules.ts';
 import { expandWhen } from './fault-states.ts';
 import { scenarioReplicas } from './sharding.ts';
 
@@ -120,8 +121,12 @@ export function expandExplorations(
       adversary,
       liveness,
       states,
-      calls: code.calls.map((call) => expandScenarioCall(context, call, deployments)).filter((call) => call !== null),
+      calls: code.calls.flatMap((written) => {
+        const call = expandScenarioCall(context, written, deployments);
+        return call && written.follows ? { ...call, follows: true } : (call ?? []);
+      }),
       expectations: code.expectations.flatMap((expectation) => expandExpectation(context, expectation, deployments) ?? []),
+      ...(code.rules && { rules: expandRules(context, code.rules, deployments) }),
     };
   });
 }

@@ -1,0 +1,30 @@
+import type { Finding } from '../../base/finding.ts';
+import type { Exploration } from '../../model/exploration.ts';
+import { widthOf } from '../states/budgets.ts';
+
+/** The budgets of a state share one integer, of which the timers may take this many bits. */
+const maxTimerBits = 16;
+
+/** The rules of an exploration that can't be combined with its attributes. */
+export function refusedRules({ rules, duration, liveness, timeouts }: Exploration): Pick<Finding, 'span' | 'message' | 'help'>[] {
+  if (!rules) return [];
+  const bits = rules.timeouts.reduce((sum, { count }) => sum + widthOf(count ?? 1), widthOf(timeouts ?? 0));
+  const isTimed = duration !== null;
+  const refusals = [
+    [
+      isTimed,
+      rules.instant,
+      "`instant` can't be combined with a `duration`",
+      'With a `duration`, the `timing` says how long messages take.',
+    ],
+    [isTimed, rules.timeouts, "a timer can't have a budget in an exploration with a `duration`", 'There, timers fire when they are due.'],
+    [!liveness, rules.fairness, '`fairness` has no effect without `liveness: true`', 'Add `liveness: true`, or remove this line.'],
+    [
+      bits > maxTimerBits,
+      rules.timeouts,
+      'the budgets of these timers are too large',
+      'Lower them, or write `unlimited` and a `constraint`.',
+    ],
+  ] as const;
+  return refusals.flatMap(([applies, [first], message, help]) => (applies && first ? [{ span: first.span, message, help }] : []));
+}

@@ -1,0 +1,50 @@
+/* The sentences that tell how the constraints, instant messages, timer budgets and fairness of an exploration limit its result. */
+import { counted, enumerated } from '../../base/units.ts';
+import type { ExplorationResult } from '../explore.ts';
+import { constraintsText } from '../properties/constraints.ts';
+
+const namesOf = (named: readonly { readonly name: string | null }[]): string =>
+  enumerated(
+    named.map(({ name }) => (name === null ? 'all other messages and timers' : `\`${name}\``)),
+    Number.POSITIVE_INFINITY,
+  );
+
+/** The parts of "No run with …". */
+export function ruleLimits({ rules }: ExplorationResult): readonly string[] {
+  if (!rules) return [];
+  const unlimited = rules.timeouts.filter(({ count }) => count === null);
+  const codeList = (named: readonly { readonly name: string }[]): string => named.map(({ name }) => `\`${name}\``).join(', ');
+  return [
+    ...rules.timeouts.flatMap(({ name, count }) => (count === null ? [] : [`${counted(count, 'timeout')} of \`${name}\``])),
+    ...(unlimited.length > 0 ? [`unlimited timeouts (${codeList(unlimited)})`] : []),
+    ...(rules.instant.length > 0 ? [`instant messages (${codeList(rules.instant)})`] : []),
+  ];
+}
+
+/** As in "No run within the constraint `Small`". It names only the constraints that cut off a run, because no result depends on the others. */
+export function withinText({ cutBy }: ExplorationResult): string {
+  return cutBy.length === 0 ? '' : ` within ${constraintsText(cutBy, 'and')}`;
+}
+
+export function idleConstraints({ cutBy, ending, rules }: ExplorationResult): readonly string[] {
+  const idle = (ending === 'all' ? (rules?.constraints ?? []) : []).map(({ name }) => name).filter((name) => !cutBy.includes(name));
+  return idle.length === 0
+    ? []
+    : [`No run violates ${constraintsText(idle, 'or')}, so the result doesn't depend on ${idle.length > 1 ? 'them' : 'it'}`];
+}
+
+/** For `ExplorationReport.assumed`. */
+export function rulesAssumed({ calls, cutBy, properties, rules }: ExplorationResult): readonly string[] {
+  const checksLiveness = properties.some(({ kind }) => kind === 'eventually' || kind === 'leads_to');
+  const strong = rules?.fairness.filter(({ level }) => level === 'strong') ?? [];
+  const isOnlyChoice = rules?.fairness.length === 1 && strong[0]?.name === null;
+  return [
+    ...(cutBy.length > 0 ? [`runs stay within ${constraintsText(cutBy, 'and')}`] : []),
+    ...(rules?.instant.length ? [`nothing happens between the sending and the arrival of ${namesOf(rules.instant)}`] : []),
+    ...(rules?.timeouts ?? []).flatMap(({ name, count }) =>
+      count === null ? [] : [`a run has at most ${counted(count, 'timeout')} of \`${name}\``],
+    ),
+    ...(checksLiveness && strong.length > 0 ? [`strong fairness for ${isOnlyChoice ? 'all messages and timers' : namesOf(strong)}`] : []),
+    ...(checksLiveness && calls.some(({ after }) => after.length > 0) ? ['no answer is lost that a `then call` waits for'] : []),
+  ];
+}
