@@ -63,7 +63,7 @@ describe('messages in flight', () => {
     ['loss 1%', ['DS5002']],
     ['partition', ['DS5002']],
     ['omission 1 of r', ['DS5002']],
-    ['duplicate 1%', []],
+    ['duplicate 1%', ['DS5002']],
   ])('under `%s`', (faults, codes) => {
     expect(codesOf(system(ping, kept, faults))).toEqual(codes);
   });
@@ -112,6 +112,8 @@ describe('misuse', () => {
     ['{ timeouts tick: 1, tick: 2 }', '`tick` already has a budget'],
     ['{ timeouts tick: -1 }', 'between 0 and 1,000'],
     ['{ constraint Done { true } }', 'there is already a property `Done`'],
+    ['{ fairness none }', 'no effect without `liveness: true`'],
+    ['(duration: 1s) { instant M }', "`instant` can't be combined with a `duration`"],
     ['{ then call Do() from c }', 'no call comes before this `then call`'],
     ['{ constraint C { in_flight(Unheard).size < 2 } }', 'because it has no handler'],
     ['{ }  scenario R (duration: 1s) { instant M }', "a scenario can't have `instant` lines"],
@@ -120,12 +122,9 @@ describe('misuse', () => {
     expect(checked(system(protocol, lines)).findings.map((each) => each.message)).toContainEqual(expect.stringContaining(message));
   });
 
-  test.each([
-    [protocol, '{ fairness none }', 'no effect without `liveness: true`'],
-    [protocol, '(duration: 1s) { instant M }', "`instant` can't be combined with a `duration`"],
-    ['message M  on start { send M to self }  on m: M { send M to self }', '{ instant M }', "a step doesn't end"],
-  ])('is refused: %#', (code, lines, message) => {
-    expect(JSON.stringify(reportOf(system(code, lines)))).toContain(message);
+  test('instant messages that never end', () => {
+    const text = system('message M  on start { send M to self }  on m: M { send M to self }', '{ instant M }');
+    expect(JSON.stringify(reportOf(text))).toContain("a step doesn't end");
   });
 });
 
