@@ -32,11 +32,12 @@ export function scenarioChanges(match: SystemMatch): LocalChange[] {
     tests.old.flatMap((before, index): LocalChange[] => {
       const after = tests.now[match.partner('old', list, index) ?? -1];
       const losses = after && lossesOf({ old: before, now: after });
-      if (
-        losses?.length === 0 ||
-        tests.now.some((other) => other.name !== after?.name && list !== 'workloads' && lossesOf({ old: before, now: other }).length === 0)
-      )
-        return [];
+      // Workloads add up, so another one replaces this one only if renaming has made their pairing ambiguous.
+      const isRenamed = (other: Test): boolean =>
+        after !== undefined && after.name !== before.name && !tests.old.some(({ name }) => name === other.name);
+      const replaces = (other: Test): boolean =>
+        other.name !== after?.name && (list !== 'workloads' || isRenamed(other)) && lossesOf({ old: before, now: other }).length === 0;
+      if (losses?.length === 0 || tests.now.some(replaces)) return [];
       const noun = list.slice(0, -1);
       const text = losses
         ? `The ${noun} \`${after.name}\` may test less: ${losses.join('; ')}`

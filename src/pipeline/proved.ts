@@ -1,5 +1,4 @@
 import recorded from '../../proofs/record.json' with { type: 'json' };
-import { hasDirectLinks } from '../checks/network/routed-deployments.ts';
 import type { Workspace } from '../language/workspace.ts';
 import type { FaultModel } from '../model/system.ts';
 import { protocolHash, type RecordedProof } from '../prover/record.ts';
@@ -28,13 +27,12 @@ export function provedOf(
   const original = proof && workspace.check(proof.uri).protocols.find(({ name }) => name === proof.protocol);
   if (!system || !deployment || !proof || !original || protocolHash(original) !== proof.protocolHash) return null;
   const count = original.requirements.filter(({ kind }) => kind === 'safety').length;
-  const isDirect = hasDirectLinks(system, deployment);
   const covered = cards.filter(({ deployment: at, requirements, faultModel }) => {
     // A product's own requirements come first.
     const verdicts = requirements.filter(({ kind }) => kind === 'safety').slice(-count);
     const model = system.faultModels.find(({ name }) => name === faultModel);
     const meetsPremises = at === index && proof.requirements.every((each) => verdicts[each]?.holds === true);
-    return meetsPremises && coversFaults(proof, model, deployment.members, isDirect);
+    return meetsPremises && coversFaults(proof, model, deployment.members, system.network.complete);
   });
   if (covered.length === 0) return null;
   const unproved = original.invariants.map(({ name }) => name).filter((name) => !proof.invariants.includes(name));
@@ -42,11 +40,11 @@ export function provedOf(
 }
 
 /** The requirements already limit lost disks and Byzantine members. These are the faults of which they say nothing. */
-function coversFaults({ faults }: RecordedProof, model: FaultModel | undefined, members: readonly number[], isDirect: boolean): boolean {
+function coversFaults({ faults }: RecordedProof, model: FaultModel | undefined, members: readonly number[], isComplete: boolean): boolean {
   return (model?.budgets ?? []).every((budget) => {
-    // A Byzantine node can alter the messages that it relays, but a proof assumes that an honest member's messages arrive as sent.
+    // With `link` lines, a Byzantine node may relay and alter messages, but a proof assumes that they arrive as sent.
     if (budget.kind === 'byzantine')
-      return faults.byzantine && isDirect && !budget.recovers && budget.nodes.every((node) => members.includes(node));
+      return faults.byzantine && isComplete && !budget.recovers && budget.nodes.every((node) => members.includes(node));
     return faults.unsyncedWrites || !('loses' in budget) || budget.loses !== 'unsynced';
   });
 }

@@ -434,3 +434,21 @@ system S {
     expectBroken(ready('crash 1 of r[2]', '', code), 'AllReady');
   });
 });
+
+test('a node comes back without its disk only if one budget allows both', () => {
+  const text = (losing: string) => `protocol Once {
+    durable isMarked = false
+    var hasForgotten = false
+    on start { isMarked = true }
+    on recover { hasForgotten = not isMarked }
+    invariant Remembers { forall m in members: not m.hasForgotten }
+  }
+  system S {
+    node r[2]
+    faults F { crash 1 of r with (${losing})  crash 1 of r with (recovers: true) }
+    run Once on r
+    explore E under F (crashes: 2) { }
+  }`;
+  expect(resultOf(text('loses: all')).passed).toBe(true);
+  expect(resultOf(text('loses: all, recovers: true')).passed).toBe(false);
+});

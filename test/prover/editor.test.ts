@@ -49,7 +49,12 @@ describe('a deployment is proved for every size', () => {
     expect(under(vote('', 'byzantine 1 of r'))).toEqual(['F']);
     expect(under(vote(ring, 'crash 1 of r'))).toEqual(['F']);
     expect(under(vote(ring, 'byzantine 1 of r'))).toEqual([]);
-    const caveats = (links: string) => JSON.stringify(checkFile(workspaceOf(vote(links, 'byzantine 1 of r')), uri).systems[0]?.caveats);
+    const [clique, cut] = ['link r -- r  link c -- r', 'byzantine 1 of r  cut 1 of r'];
+    expect(under(vote(clique, cut))).toEqual([]);
+    const caveats = (links: string, faults = 'byzantine 1 of r') =>
+      JSON.stringify(checkFile(workspaceOf(vote(links, faults)), uri).systems[0]?.caveats);
+    expect(caveats(clique, cut)).toContain('alters the unsigned messages that it relays');
+    expect(caveats(clique)).not.toContain('relays');
     expect(caveats(ring)).toContain('alters the unsigned messages that it relays');
     expect(caveats('')).not.toContain('relays');
   });

@@ -6,6 +6,7 @@ import { serviceGraphOf } from '../../src/checks/services/service-graph.ts';
 import { Survivals } from '../../src/checks/services/survival.ts';
 import { whatIf } from '../../src/checks/services/what-if.ts';
 import { expand } from '../../src/model/expand/expand.ts';
+import { thorough } from '../../src/pipeline/api.ts';
 import { type CutSetGroup, CutSetSearch, groupCutSets } from '../../src/services/cut-sets.ts';
 import type { Failures, ServiceGraph } from '../../src/services/graph.ts';
 import { Unavailability } from '../../src/services/unavailability.ts';
@@ -38,7 +39,7 @@ test('verdicts, cut sets, availability and restart cycles agree with brute force
     const system = code && expand(code).system;
     if (!system) throw new Error(textOf(architecture));
     // Trying out fixes would take most of the time.
-    const checked = analyzeSystem(code, system, () => null);
+    const checked = analyzeSystem(code, system, () => null, { effort: thorough });
     const { services, states, smallest, namesIn } = bruteForce(architecture);
     const graph = serviceGraphOf(system);
     const [search, unavailability, survivals] = [new CutSetSearch(graph), new Unavailability(graph), new Survivals(system, {})];

@@ -2,6 +2,7 @@ import type { Finding } from '../../base/finding.ts';
 import { BoundedMemo } from '../../base/memo.ts';
 import { listed } from '../../base/units.ts';
 import { OutOfWork } from '../../base/work.ts';
+import { Facts } from '../../facts/facts.ts';
 import { graphOfFacts } from '../../facts/network-facts.ts';
 import type { Deployment, FaultModel, System } from '../../model/system.ts';
 import { nodeNames } from '../../model/text/node-names.ts';
@@ -13,7 +14,7 @@ import { evaluateRequirement } from '../requirements/evaluate.ts';
 import { usesSignatures } from '../signatures.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { deploymentName, faultPhrase, hasFaults } from '../words.ts';
-import { networkNamesOf, type RoutedDeployment, routedDeployments } from './routed-deployments.ts';
+import { hasDirectLinks, networkNamesOf, type RoutedDeployment, routedDeployments, talks } from './routed-deployments.ts';
 
 /**
  * DS3302: messages between members pass through nodes that may be Byzantine, so that a correct receiver can't tell what
@@ -24,14 +25,12 @@ import { networkNamesOf, type RoutedDeployment, routedDeployments } from './rout
 export function byzantineRelays(checked: SystemUnderCheck): Finding[] {
   const { system, code, trials } = checked;
   const reported = new Set<number>();
-  const altered = new Set<Deployment>();
   const findings: Finding[] = [];
   for (const routed of routedDeployments(system, checked, concerns)) {
     const { deployment } = routed;
     if (reported.has(deployment.index) || !isRelayed(routed)) continue;
     try {
       const cut = byzantineCut(routed);
-      if (cut === null && mayAlterMessages(routed) && !hasTooManyByzantine(routed)) altered.add(deployment);
       if (cut === null || hasTooManyByzantine(routed)) continue;
       reported.add(deployment.index);
       const fixes = trials.find(linkDirections(code, system, deployment.members, cut.sides, routed.model), (tried) =>
@@ -45,10 +44,10 @@ export function byzantineRelays(checked: SystemUnderCheck): Finding[] {
       checked.notChecked(`whether Byzantine relays can deceive ${deploymentName(system, deployment)}: ${error.reason}`, deployment);
     }
   }
-  for (const deployment of altered) {
-    if (reported.has(deployment.index)) continue;
+  for (const deployment of system.network.complete ? [] : system.deployments) {
+    if (reported.has(deployment.index) || !system.faultModels.some((model) => mayAlterMessages(checked, deployment, model))) continue;
     checked.notChecked(
-      `whether ${deploymentName(system, deployment)} stays safe if a Byzantine node alters the unsigned messages that it relays; link all members directly, or test it with \`byzantine(…, corrupt)\``,
+      `whether ${deploymentName(system, deployment)} stays safe if a Byzantine node alters the unsigned messages that it relays; test it with \`byzantine(…, corrupt)\``,
       deployment,
     );
   }
@@ -56,11 +55,13 @@ export function byzantineRelays(checked: SystemUnderCheck): Finding[] {
 }
 
 /** Enough disjoint paths make safety possible, but each message takes only one, so a protocol that doesn't compare paths is still deceived. */
-function mayAlterMessages({ protocol, model, facts }: RoutedDeployment): boolean {
-  const { out } = graphOfFacts(facts);
+function mayAlterMessages({ system, effort, shouldStop }: SystemUnderCheck, deployment: Deployment, model: FaultModel): boolean {
+  const protocol = system.protocols[deployment.protocol];
+  if (!protocol || !talks(protocol) || !concerns({ deployment, protocol, model }) || usesSignatures(protocol)) return false;
   const claimsSafety = protocol.invariants.length > 0 || protocol.requirements.some(({ kind }) => kind === 'safety');
-  const canRelay = model.budgets.some((budget) => budget.kind === 'byzantine' && budget.nodes.some((node) => (out[node]?.length ?? 0) > 0));
-  return claimsSafety && canRelay && !usesSignatures(protocol);
+  const breaksLinks = model.cuts !== undefined || model.budgets.some(({ kind }) => kind === 'partition');
+  if (!claimsSafety || (!breaksLinks && hasDirectLinks(system, deployment))) return false;
+  return !hasTooManyByzantine({ deployment, protocol, model, facts: new Facts(system, deployment, model, { effort, shouldStop }) });
 }
 
 /** Whether some node can be Byzantine and the protocol has no requirement on connectivity that covers this. */

@@ -39,13 +39,13 @@ export function routedDeployments(
   });
 }
 
-/** Whether each member has a link to every other, so that no message between them is relayed. */
+/** Whether each member has a link to every other, so that messages between them are relayed only around a broken link. */
 export function hasDirectLinks({ network }: System, { members }: Deployment): boolean {
   return areLinked(network, NodeSubset.of(members));
 }
 
 /** Whether members send messages to each other. Client calls alone don't involve other members. */
-function talks({ messages }: ProtocolCode): boolean {
+export function talks({ messages }: ProtocolCode): boolean {
   return messages.length > 0;
 }
 

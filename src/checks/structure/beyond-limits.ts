@@ -86,7 +86,14 @@ const lossRank = (loss: Loss | null | undefined): number => (loss === 'all' ? 2 
 function lostData(action: PlainAction, { name }: FaultModel, reaching: readonly Budget[]): UncoveredFault | null {
   if (action.kind !== 'crash' && action.kind !== 'outage') return null;
   const crashes = reaching.flatMap((budget) => (budget.kind === 'crash' || budget.kind === 'outage' ? [budget] : []));
-  if (crashes.length === 0 || crashes.some(({ loses }) => lossRank(loses) >= lossRank(action.loses))) return null;
+  const losing = crashes.filter(({ loses }) => lossRank(loses) >= lossRank(action.loses));
+  if (action.loses && action.for !== null && losing.length > 0 && !losing.some(({ recovers }) => recovers)) {
+    return {
+      reason: 'a node that loses data never comes back under it',
+      change: `Add \`recovers: true\` to the budget with \`loses\` in \`${name}\``,
+    };
+  }
+  if (crashes.length === 0 || losing.length > 0) return null;
   return {
     reason: `no crash in it loses ${action.loses === 'all' ? 'a disk' : 'unsynced writes'}`,
     change: `Add \`loses: ${action.loses}\` to the budget in \`${name}\``,

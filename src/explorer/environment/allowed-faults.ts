@@ -182,12 +182,12 @@ export class AllowedFaults {
     return this.crashes > 0 || this.outages > 0;
   }
 
-  /** Whether a node that has crashed can come back. */
-  recovers(nodeIndex: number): boolean {
+  /** Whether a node that has crashed can come back. If it has lost data, one budget must allow both the loss and the return. */
+  recovers(nodeIndex: number, status: number = NodeStatus.crashed): boolean {
     const node = this.nodes[nodeIndex] as number;
-    const zones = this.outageBudgets.flatMap((budget) => (budget.recovers ? budget.zones : []));
+    const zones = this.outageBudgets.flatMap((budget) => (budget.recovers && allowsLoss(budget, status) ? budget.zones : []));
     return (
-      this.crashBudgets.some(({ recovers, nodes }) => recovers && nodes.includes(node)) ||
+      this.crashBudgets.some((budget) => budget.recovers && covers(budget, node, status)) ||
       zones.some((zone) => this.system.zones[zone]?.nodes.includes(node))
     );
   }
@@ -301,8 +301,11 @@ function fitsBudgets<Fault>(
   return assign(0);
 }
 
-function covers({ nodes, loses }: NodeBudget, node: number, status: number): boolean {
-  if (!nodes.includes(node)) return false;
+function covers(budget: NodeBudget, node: number, status: number): boolean {
+  return budget.nodes.includes(node) && allowsLoss(budget, status);
+}
+
+function allowsLoss({ loses }: NodeBudget | ZoneBudget, status: number): boolean {
   if (status === NodeStatus.lostDisk) return loses === 'all';
   return status === NodeStatus.crashed || loses !== undefined;
 }

@@ -72,6 +72,12 @@ export const stepChanges: readonly StepChange[] = [
     affects: forgesSignedMessages,
   },
   moreReductions,
+  {
+    reason: 'a node that has lost data comes back only if one fault budget allows both the loss and the return',
+    affects: (system, exploration) =>
+      recovers(system, exploration) &&
+      budgetsOf(system, exploration).some((budget) => 'loses' in budget && budget.loses && !budget.recovers),
+  },
 ];
 
 /** The version that new saves record. */

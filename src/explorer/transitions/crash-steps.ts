@@ -50,7 +50,7 @@ export class CrashSteps {
     return cache.nodes.flatMap((_, nodeIndex) => {
       const current = cache.nodeStates.status[states[nodeIndex] as number];
       if (current === NodeStatus.byzantine) return [];
-      if (current !== NodeStatus.up) return faults.recovers(nodeIndex) ? [{ nodeIndex, action: cache.actions.recover }] : [];
+      if (current !== NodeStatus.up) return faults.recovers(nodeIndex, current) ? [{ nodeIndex, action: cache.actions.recover }] : [];
       return [NodeStatus.crashed, NodeStatus.lostUnsynced, NodeStatus.lostDisk]
         .filter((status) => faults.allows(crashed.with(nodeIndex, status), nodeIndex))
         .map((status) => ({ nodeIndex, action: cache.actions.crash + status }));
