@@ -8,7 +8,7 @@ import { topologyView } from '../editor-api/topology-view.ts';
 import { readPacked } from '../language/node-packed.ts';
 import type { System } from '../model/system.ts';
 import type { CheckReport } from '../pipeline/api.ts';
-import { type MappedOverview, mappedOverview, type ToldFinding, withFindings } from '../pipeline/mapped-overview.ts';
+import { type MappedOverview, mappedOverview, type ToldFinding, withFindings, withRunWarnings } from '../pipeline/mapped-overview.ts';
 import { renderHtml } from '../report/html.ts';
 import { withFailure } from '../report/overview-parts.ts';
 import { type Report, type ScenarioReport, scenarioName } from '../report/report.ts';
@@ -71,7 +71,13 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
           !check.systems.some((other) => contains(other.code.span, finding.span)) &&
           !checked.findings.some(({ message }) => message === finding.message));
       const { overview, map } = mappedOverview(check, checked);
-      const tested = withFindings(overview, [...scenarios.flatMap(({ result }) => toldFindings(result)), ...findings.filter(isMissing)]);
+      const tested = withFindings(
+        withRunWarnings(
+          overview,
+          scenarios.map(({ result }) => result),
+        ),
+        [...scenarios.flatMap(({ result }) => toldFindings(result)), ...findings.filter(isMissing)],
+      );
       const named = (each: Statement): Statement =>
         each.subject?.includes('.') ? { ...each, text: `in \`${each.subject.slice(code.name.length + 1)}\`, ${each.text}` } : each;
       const merged = (own: MappedOverview['overview']['assumed'], kind: StatementKind): typeof own =>
@@ -93,10 +99,13 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
 }
 
 /** The findings of a scenario. The first error leads with what happened to the system, and names the property or expectation as its cause. */
-function toldFindings({ findings, summary, variant }: ScenarioReport['result']): readonly ToldFinding[] {
+function toldFindings({ findings, summary, variant, scenario }: ScenarioReport['result']): readonly ToldFinding[] {
   const first = findings.find(({ severity }) => severity === 'error');
   if (!first || summary?.result !== 'breaks') return findings;
-  const told = { ...first, lead: `${variant === null ? '' : `With ${variant}, `}${summary.sentence.replace(/\.$/, '')}` };
+  const lead = `${variant === null ? '' : `With ${variant}, `}${summary.sentence.replace(/\.$/, '')}`;
+  // The picture shows the calls that a longer message lists, and adding the failing run as a scenario doesn't repair the system.
+  const message = first.message.includes('\n') ? `Scenario \`${scenario}\` fails. ${summary.scope || summary.detail}` : first.message;
+  const told = { ...first, lead, message, fixes: [] };
   return [told, ...findings.filter((each) => each !== first)];
 }
 

@@ -1,9 +1,10 @@
 import { ifDecided } from '../base/work.ts';
-import { headlinesOf, type ToldFinding } from '../card/overview/headlines.ts';
+import { headlinesOf, plainHeadline, type ToldFinding } from '../card/overview/headlines.ts';
 import type { Headline } from '../card/overview/system-overview.ts';
 import { whatIfMapOf } from '../card/what-if-map.ts';
 import type { SystemCode } from '../model/system-code.ts';
 import type { WhatIfMap } from '../services/what-if-map.ts';
+import type { ScenarioResult } from '../simulator/result.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { type CheckOptions, checkSystem, reportOf } from './check.ts';
 import { type OverviewOptions, type SystemOverview, systemOverview, withAcceptedMarked, withBestSaving } from './overview.ts';
@@ -51,4 +52,14 @@ export function withFindings(overview: SystemOverview, findings: readonly ToldFi
     ...withVerdict('accepted'),
   ];
   return { ...overview, headline, others };
+}
+
+/** A verdict isn't green above a scenario that passes with a warning. */
+export function withRunWarnings(overview: SystemOverview, results: readonly ScenarioResult[]): SystemOverview {
+  const warned = results.find(({ summary }) => summary?.isWarning);
+  if (!warned?.summary || overview.headline.verdict !== 'holds') return overview;
+  const { scenario, span, summary } = warned;
+  const text = `Scenario \`${scenario}\` passes, but with a warning`;
+  const headline: Headline = { ...plainHeadline, verdict: 'at-risk', text, cause: summary.sentence, span };
+  return { ...overview, headline, others: [overview.headline, ...overview.others] };
 }

@@ -1,6 +1,8 @@
 import picocolors from 'picocolors';
 import { describe, expect, it } from 'vitest';
 import { defaultLimits } from '../../src/pipeline/api.ts';
+import { withRunWarnings } from '../../src/pipeline/mapped-overview.ts';
+import { overviewOfCode } from '../../src/pipeline/overview.ts';
 import { renderScenarioBriefly } from '../../src/report/scenario-text.ts';
 import { sweepSummary } from '../../src/simulator/summary/sweep.ts';
 import { checkedFile } from '../support/library.ts';
@@ -31,7 +33,7 @@ system S {
   expect(runnable).toBe(true);
   const request = { code, scenarios: [], seed: null, runs: null, trace: false, summary: true, constants: {}, limits: defaultLimits };
   const { results } = runScenarios(request);
-  return { results, result: results[0]!, summary: results[0]!.summary! };
+  return { code, results, result: results[0]!, summary: results[0]!.summary! };
 }
 
 const workload = 'workload w on client { call Write(v: unique) to n with (rate: 10/s, timeout: 100ms) }';
@@ -44,6 +46,14 @@ describe('a scenario that passes because nothing judged the harm', () => {
     expect(summary.picture).toMatchObject({ strips: [{ name: 'Api', outages: [{ from: 5e9, to: 10e9 }] }] });
     const text = renderScenarioBriefly({ result, repeat: '' }, picocolors.createColors(false));
     expect(text).toMatch(/^warn S\.X.*exceed every fault model\. Nothing measured what clients see/s);
+  });
+
+  it('keeps the verdict of a report from being green', () => {
+    const { code, results } = run('at 5s crash(n[0..1])');
+    const overview = overviewOfCode(code);
+    const green = { ...overview, headline: { ...overview.headline, verdict: 'holds' as const } };
+    expect(withRunWarnings(green, results).headline).toMatchObject({ verdict: 'at-risk', cause: expect.stringMatching(/^Api was down/) });
+    expect(withRunWarnings(green, run('at 5s crash(n[0])').results)).toBe(green);
   });
 
   it('follows recoveries and partitions', () => {

@@ -161,7 +161,7 @@ function upBars({ outages }: Strip, duration: number, x: (time: number) => numbe
 }
 
 function outageMarks(
-  { outages, outageLimit: limit, fails }: Strip,
+  { shows, outages, outageLimit: limit, fails }: Strip,
   x: (time: number) => number,
   width: number,
   base: number,
@@ -169,7 +169,7 @@ function outageMarks(
   const [longest] = outages;
   if (!longest) return [];
   const y = base - barHeight - 6;
-  const text = `no answers for ${rounded(longest.to - longest.from)}`;
+  const text = `${outageWords(shows)} for ${rounded(longest.to - longest.from)}`;
   const limitText = limit === null ? '' : ` (limit ${formatDuration(limit)})`;
   const start = Math.max(0, Math.min(x(longest.from), width - textWidth(text + limitText)));
   const parts: SVGElement[] = [
@@ -198,12 +198,16 @@ function factsOf({ duration, strips, faults, events }: Timeline): (readonly stri
   const facts = [
     ...strips.filter(({ shows }) => shows !== 'service').map((strip) => ({ from: 0, to: duration, text: totalOf(strip) })),
     ...faults.map(({ from, to, label: text }) => ({ from, to, text })),
-    ...strips.flatMap(({ name, outages }) =>
-      outages.map(({ from, to }) => ({ from, to, text: `${name}: no answers for ${rounded(to - from)}` })),
+    ...strips.flatMap(({ name, shows, outages }) =>
+      outages.map(({ from, to }) => ({ from, to, text: `${name}: ${outageWords(shows)} for ${rounded(to - from)}` })),
     ),
     ...events.map(({ time, text }) => ({ from: time, to: time, text })),
   ];
   return facts
     .sort((a, b) => a.from - b.from)
     .map(({ from, to, text }) => [from === to ? formatDuration(from) : `${formatDuration(from)} to ${formatDuration(to)}`, text]);
+}
+
+function outageWords(shows: Strip['shows']): string {
+  return shows === 'service' ? 'down' : 'no answers';
 }

@@ -43,7 +43,14 @@ export function othersView(
     ),
   );
   const holding = others.filter(({ verdict }) => verdict === 'holds').length;
-  const title = holding === 0 ? 'Other problems' : holding < others.length ? 'Other results' : 'What else holds';
+  const title =
+    holding === 0
+      ? 'Other problems'
+      : holding < others.length
+        ? 'Other results'
+        : headline.verdict === 'holds'
+          ? 'What else holds'
+          : 'What holds';
   return [h('section', { class: 'marked' }, heading(title), ...shortList(choices, 'others', items, 3, isComplete))];
 }
 
