@@ -24,7 +24,7 @@ try {
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
   const threadMs = async (): Promise<number> => {
     const { metrics }: { metrics: { name: string; value: number }[] } = await devtools.send('Performance.getMetrics');
-    return 1e3 * (metrics.find(({ name }) => name === 'DevToolsCommandDuration')?.value ?? Number.NaN);
+    return 1e3 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN);
   };
   for (const rows of ['the first rows', 'all rows']) {
     if (rows === 'all rows') await page.getByRole('button', { name: 'Show all' }).first().click();
