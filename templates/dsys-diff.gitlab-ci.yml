@@ -5,10 +5,10 @@ dsys-diff:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   script:
-    # Without --install-links, npm leaves a link to nothing where it installs from git.
+    # Without --install-links, an install from git leaves a dangling symlink.
     - npm install --global --install-links --no-audit --no-fund "${DSYS_PACKAGE:?Set it to the git URL or file of dsys.}"
     - |
-      # Only a pipeline for merged results has the first variable. Its checkout already includes that commit.
+      # Only merged results pipelines set the first variable. Their checkout already includes that commit.
       base="${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
       git cat-file -e "$base" 2> /dev/null || git fetch --quiet --no-tags --depth=1 origin "$base"
       set -- -- "$base"

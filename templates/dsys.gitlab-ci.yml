@@ -4,7 +4,7 @@ dsys:
   stage: test
   image: node:22
   script:
-    # Without --install-links, npm leaves a link to nothing where it installs from git.
+    # Without --install-links, an install from git leaves a dangling symlink.
     - npm install --global --install-links --no-audit --no-fund "${DSYS_PACKAGE:?Set it to the git URL or file of dsys.}"
     - |
       # Without arguments, `check` and `test` use the `paths` of dsys.json. Dropping zero bytes lets grep read UTF-16.
