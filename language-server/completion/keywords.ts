@@ -26,8 +26,8 @@ function rankOf(action: string): number {
   return at < 0 ? usualActions.length : at;
 }
 
-const needs = word('needs', 'It is down without any one of these nodes, deployments or services.', 'needs ${0}');
-const startsAfter = word('starts_after', 'It needs these only to start, as with an image registry.', 'starts_after ${0}');
+const needs = word('needs', 'The service is down if any of these nodes, deployments or services is down.', 'needs ${0}');
+const startsAfter = word('starts_after', 'Dependencies that are needed only at startup, such as an image registry.', 'starts_after ${0}');
 
 const state = [
   word('var', 'State that a crash erases.', 'var ${1:name} = ${0:0}'),
@@ -45,12 +45,12 @@ const protocolMembers = [
   ),
   word(
     'requires safety',
-    'What a deployment needs so that the protocol does nothing wrong.',
+    'A condition that a deployment must meet for the protocol to be safe.',
     'requires safety ${1:intersect(Quorum)} because "${0}"',
   ),
   word(
     'requires liveness',
-    'What a deployment needs so that the protocol never gets stuck.',
+    'A condition that a deployment must meet for the protocol to make progress.',
     'requires liveness ${1:available(Quorum)} because "${0}"',
   ),
   word('risks', "A guarantee that the protocol doesn't give. The summary of each deployment names it.", 'risks ${1:stale_reads} "${0}"'),
@@ -81,22 +81,22 @@ const protocolMembers = [
   word('enum', 'A type with named values.', 'enum ${1:Name} { ${0} }'),
   word('record', 'A type with fields.', 'record ${1:Name}(${0})'),
   word('message', 'A message type.', 'message ${1:Name}(${0})'),
-  word('event', 'Something that runs count, for expectations.', 'event ${1:Name}(${0})'),
-  word('operation', 'Something that clients can call.', 'operation ${1:Name}(${2}): ${0:Int}'),
+  word('event', 'An event that runs count, for use in expectations.', 'event ${1:Name}(${0})'),
+  word('operation', 'An operation that clients can call.', 'operation ${1:Name}(${2}): ${0:Int}'),
   word('timer', 'A timer.', 'timer ${0:name}'),
-  word('timer … every', 'A timer that fires again and again, from the start of each node.', 'timer ${1:beat} every ${0:100ms}'),
+  word('timer … every', 'A periodic timer, which starts when the node does.', 'timer ${1:beat} every ${0:100ms}'),
   ...handlers,
   word('on start', 'Runs when a node starts for the first time.', 'on start {\n\t$0\n}'),
   word('on recover', 'Runs when a node restarts after a crash.', 'on recover {\n\t$0\n}'),
   word('on operation', 'Runs when a client calls.', 'on ${1:op}: ${2:Operation} {\n\t$0\n}'),
-  word('invariant', 'What must hold after every step of a run.', 'invariant ${1:Name} {\n\t$0\n}'),
-  word('eventually', 'What must hold at some moment of a run.', 'eventually ${1:Name} within ${2:5s} {\n\t$0\n}'),
+  word('invariant', 'A condition that must hold after every step of a run.', 'invariant ${1:Name} {\n\t$0\n}'),
+  word('eventually', 'A condition that must hold at some moment of a run.', 'eventually ${1:Name} within ${2:5s} {\n\t$0\n}'),
   word(
     'eventually … leads_to',
-    'What must follow whenever something else holds.',
+    'A condition that must follow whenever another one holds.',
     'eventually ${1:Name} within ${2:5s} {\n\tforall m in members: ${3:m.waiting} leads_to ${0:not m.waiting}\n}',
   ),
-  word('always', 'What must hold from some time after the last fault.', 'always ${1:Name} after ${2:5s} {\n\t$0\n}'),
+  word('always', 'A condition that must keep holding from some time after the last fault.', 'always ${1:Name} after ${2:5s} {\n\t$0\n}'),
   word('role', 'State and handlers for some of the nodes.', 'role ${1:name} {\n\t$0\n}'),
 ];
 
@@ -113,14 +113,18 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
     ),
     word('adversary', 'How a Byzantine node behaves.', 'adversary ${1:Name} for ${2:Protocol} {\n\t$0\n}'),
     word('lemmas', "The facts from which `dsys prove` proves a protocol's invariants.", 'lemmas ${1:Name} for ${2:Protocol} {\n\t$0\n}'),
-    word('specification', 'What the operations do one after the other. Runs are compared with it.', 'specification ${1:Name} {\n\t$0\n}'),
+    word(
+      'specification',
+      'The sequential behavior of the operations, which runs are checked against.',
+      'specification ${1:Name} {\n\t$0\n}',
+    ),
     word('const', 'A named value.', 'const ${1:name} = ${0}'),
   ],
   product: [
     word('version', 'The release of the real product that this declaration matches.', 'version "${0}"'),
     word('source', 'Where the defaults come from.', 'source "${0}"'),
     word('omits', "A part of the real product that isn't modelled. The summary lists it.", 'omits "${0}"'),
-    word('role', 'A kind of node, in the words of the product. With `= nodes`, a `run` line can leave it out.', 'role ${0:name}'),
+    word('role', "A kind of node, under the product's name for it. With `= nodes`, a `run` line can leave it out.", 'role ${0:name}'),
     word('runs', 'The protocol, with arguments that are computed from the settings.', 'runs ${1:Protocol}(${0})'),
     word('step', 'A kind of step that a `change` of this product can take.', 'step ${1:restart} with (run: ["${2}"], verify: "${0}")'),
     word('uses', 'The product that provides a protocol which this one uses.', 'uses ${1:name}: ${0:Product}'),
@@ -150,7 +154,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
     ),
     word(
       'explore',
-      'Tries every run of a few calls: it ends with a proof or with the shortest run that breaks something.',
+      'Model checks every run of a few calls, and ends with a proof or the shortest counterexample.',
       'explore ${1:Name} under ${2:Faults} {\n\tcall ${0}\n}',
     ),
     word('service', 'Something that users rely on, with its needs and goals.', 'service ${1:Name} {\n\tneeds $0\n}'),
@@ -193,7 +197,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
     word('down', 'The members that have already failed when the change begins.', 'down ${0}'),
     word(
       'accept',
-      'Accepts how the step before it exposes the system. A certain outage takes `accept downtime`.',
+      'Accepts the risk of the preceding step. If the step always causes an outage, use `accept downtime`.',
       'accept ${1:stops} because "${0}"',
     ),
   ],
@@ -223,7 +227,11 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
     word('call', 'a call that clients make', 'call ${1:Operation}(${2}) to any(${3:replica}) with (rate: ${4:10/s}, timeout: ${0:1s})'),
   ],
   scenario: [
-    word('at', 'Something happens at this time, counted from the start of the run.', 'at ${1:5s} ${0:crash(replica[0], for: 5s)}'),
+    word(
+      'at',
+      'Schedules a fault or a call at this time, counted from the start of the run.',
+      'at ${1:5s} ${0:crash(replica[0], for: 5s)}',
+    ),
     word(
       'when',
       'Injects a fault once, as soon as a condition on the state of nodes holds.',
@@ -240,7 +248,11 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
   ],
   exploration: [
     word('call', 'A client calls an operation, at any moment.', 'call ${1:Submit}(${2:unique}) from ${3:client} to ${0:any(replica)}'),
-    word('expect', 'What must hold for the results of all calls, or what some run should break.', 'expect ${0:linearizable(Register)}'),
+    word(
+      'expect',
+      'A condition on the results of all calls, or a property that some run should violate.',
+      'expect ${0:linearizable(Register)}',
+    ),
     word(
       'then call',
       'A call that is made only after the previous `call` line has been answered.',
@@ -313,7 +325,7 @@ export const joiningWords: Readonly<Record<string, { readonly about: string; rea
   },
   every: {
     about:
-      "The timer fires again and again. It starts when the node starts or comes back, and `on timeout` needn't set it. `set` begins a new period, and `cancel` stops it.",
+      "The timer fires periodically. It starts when the node starts or comes back, and `on timeout` needn't set it. `set` begins a new period, and `cancel` stops it.",
     example: 'timer heartbeat every 100ms',
   },
   from: {

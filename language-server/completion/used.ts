@@ -49,7 +49,7 @@ export function usedOperations(file: CheckedFile, declarations: readonly Declara
 /** The fields that an answer has in addition to the operation's arguments. */
 export function answerItems(): CompletionItem[] {
   return [
-    { label: 'call', kind: CompletionItemKind.Field, detail: 'call: Call, the one answered', sortText: '0 call' },
+    { label: 'call', kind: CompletionItemKind.Field, detail: 'call: Call, the call being answered', sortText: '0 call' },
     { label: 'result', kind: CompletionItemKind.Field, detail: 'the answer', sortText: '0 result' },
   ];
 }

@@ -70,7 +70,7 @@ function zoneFindings(cluster: Cluster, zones: readonly FatalPlace[], judge: Jud
       span: cluster.at,
       message: `Losing one zone can stop ${stopsOf(cluster)}: nothing says that it keeps its ${numbers.copies} copies in different zones, and ${neededText(cluster, first.verdict, judge)}.`,
       ...consequence(cluster, first.verdict),
-      help: cluster.help?.racks ?? 'Tell each member its zone, so that it can spread the copies.',
+      help: cluster.help?.racks ?? "Configure each member's zone, so that the copies are spread across zones.",
       numbers: { members: cluster.members.length, ...numbers },
     },
   ];

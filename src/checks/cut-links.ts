@@ -36,7 +36,7 @@ export function cutLinks({ system, effort, shouldStop, notChecked }: SystemUnder
           faultModel: model.name,
           outcome: 'stops',
           outcomes: ['stops'],
-          why: 'No quorum is connected, even if the members pass messages on for each other.',
+          why: 'No quorum is connected, even if the members relay messages for each other.',
           help: `Add members or links, or accept the risk: \`${acceptHead('stops', deployment.called, model.name)} because "…"\`.`,
           labels: modelLabels(model),
           witness: { kind: 'cut', nodes: nodeNames(system, goneNodes(system, breach.faults)), sides },

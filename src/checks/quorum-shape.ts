@@ -108,7 +108,7 @@ function shapeOf(
       report('DS3106', part, {
         severity: 'warning',
         message: `One part of ${name}${where} can never be met: ${deadWords(part)}.`,
-        why: 'No quorum can include this part, so it adds nothing and the others must do without it.',
+        why: 'No quorum can include this part, so quorums have to form from the other parts alone.',
         help: 'Lower its threshold, or add nodes to it.',
       });
       return;

@@ -157,7 +157,7 @@ export function longerFailover(longestPause: number, stop: number): string {
 export function reportStop({ system, assumed }: SystemUnderCheck, subject: Subject, stop: Stop): Finding[] {
   const { quorums, loss, disruption } = stop;
   const { model, length, causes } = disruption;
-  const forever = causes.length === 0 ? 'until the route is repaired' : 'for good';
+  const forever = causes.length === 0 ? 'until the route is repaired' : 'permanently';
   const duration = length === null ? forever : `for up to ${length === day ? '24h' : formatDuration(length)}`;
   if (length !== null && length <= maxBriefStop) {
     const name = subject.deployment ? shortName(system, subject.deployment) : subject.name;

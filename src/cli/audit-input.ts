@@ -29,7 +29,7 @@ export class AuditInput {
 
   /** What is wrong with a file of no known format, as a predicate. */
   foreignText(uri: string): string {
-    return this.texts.get(uri)?.trim() === '' ? 'is empty' : 'has no format that dsys can audit';
+    return this.texts.get(uri)?.trim() === '' ? 'is empty' : "isn't in a format that dsys can audit";
   }
 
   /** A message for each invalid input, and for each named file of no known format. */

@@ -62,7 +62,7 @@ export class CampaignTarget {
     private readonly path: string,
     options: CampaignOptions,
   ) {
-    if (isSpecial(path)) throw new UsageError(`can't keep a campaign in \`${path}\`: it isn't a file`);
+    if (isSpecial(path)) throw new UsageError(`can't save a campaign in \`${path}\`: it isn't a file`);
     this.lock = guarded(path, () => new FileLock(path));
     const header = headerOf(path, options);
     const found = readCampaign(path, { allowsBlank: true });
@@ -125,7 +125,7 @@ export class CampaignTarget {
     if (!writer) return;
     const begun = performance.now();
     if (!writer.isExclusive) {
-      throw new UsageError(`another program has changed \`${this.path}\`; it is left as it is now, and the last seeds are not in it`);
+      throw new UsageError(`another program has changed \`${this.path}\`; dsys left it untouched, so it lacks the latest seeds`);
     }
     guarded(this.path, () => {
       if (writer.save(this.record)) this.isSorted = false;

@@ -117,7 +117,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       .option('--campaign <file>', 'save results to a file, and resume from it')
       .option('--shard <i/n>', 'run every n-th seed, starting with the i-th; `dsys merge` combines the shards', shard);
     reported(shrinking(command).optionsGroup('Report:'))
-      .option('--coverage', 'show what the runs exercised, and what none of them did', false)
+      .option('--coverage', 'show what the runs covered and what they missed', false)
       .option('--plot <file>', 'plot what scenarios with `vary` measured, as SVG')
       .optionsGroup('Traces:')
       .option('--trace <file>', 'save the events of one run for `dsys export`; in a folder, those of each failing seed')
@@ -150,16 +150,14 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
     reported(
       settable(
         command
-          .description(
-            'try every possible run of the explorations in a file: prove that nothing breaks, or show the shortest run that does',
-          )
+          .description('model check the explorations in a file: try every possible run, and show the shortest counterexample')
           .argument('<file>', 'a .dsys file, or - for standard input')
           .argument('[name]', 'exploration to run (default: all)')
           .option('--system <name>', 'explore only this system, if the file has several')
           .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
-          .option('--queue <url>', 'divide long explorations with the machines where `dsys worker` runs')
+          .option('--queue <url>', 'distribute long explorations over the machines where `dsys worker` runs')
           .option('--memory <mb>', memoryHelp, integer(1))
-          .option('--resume <folder>', 'save long explorations there, and go on with what is there already')
+          .option('--resume <folder>', 'checkpoint long explorations to this folder, and resume from it')
           .option('--wait <time>', waitHelp, time),
       ),
     )
@@ -175,7 +173,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       .argument('<file>', 'a .dsys file with `lemmas`, or - for standard input')
       .argument('[name]', 'lemmas or protocol to prove (default: all)')
       .option('--suggest', 'guess lemmas from reachable states, and print those that help', false)
-      .option('--steps <n>', "limit of each query, in Z3's own steps", integer(1, 4_000_000_000), defaultSteps)
+      .option('--steps <n>', 'resource limit for each query, in Z3 steps', integer(1, 4_000_000_000), defaultSteps)
       .addOption(new Option('--format <format>', 'format of the output').choices(['text', 'json']).default('text'))
       .addHelpText('after', '\nExample: dsys prove vote.dsys')
       .action(async (file: string, name: string | undefined, options: ProveOptions) =>
@@ -245,23 +243,27 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
               .default('throughput'),
           )
           .addOption(
-            new Option('--reads <share>', 'share of reads, such as 90%; or several and how common each is: 90%:3,50%:1')
+            new Option('--reads <share>', 'share of reads, such as 90%; or several shares with weights: 90%:3,50%:1')
               .argParser(readShares)
               .default([{ reads: 0.5, weight: 1 }], '50%'),
           )
-          .option('--quorums <reads,writes>', 'quorums of the system to replace (default: those that a protocol needs to meet)', twoNames)
-          .option('--nodes <name...>', 'nodes to use (default: those of these quorums, or those that run a protocol)')
-          .option('--from <name>', 'who asks (default: the clients of the workloads, or the nodes themselves)')
+          .option(
+            '--quorums <reads,writes>',
+            'quorums of the system to replace (default: those that a protocol needs to intersect)',
+            twoNames,
+          )
+          .option('--nodes <name...>', 'nodes to use (default: the nodes of these quorums, or all that run a protocol)')
+          .option('--from <name>', 'nodes that send the requests (default: the clients of the workloads, or the nodes themselves)')
           .optionsGroup('Limits:')
           .option('--min-throughput <rate>', 'operations per second, such as 2000/s', rate)
           .option('--max-latency <time>', 'mean latency, such as 20ms', time)
           .option('--max-nodes <n>', 'nodes that an operation asks, on average', positive)
           .option('--survive <n>', 'how many nodes can fail (default: the faults of the file, or else 1)', integer(0))
           .option('--survive-zones <n>', 'how many zones can fail', integer(0))
-          .option('--spare <n>', 'how many nodes can fail during an operation without a second try', integer(0, 10), 0)
+          .option('--spare <n>', 'how many nodes can fail during an operation without causing a retry', integer(0, 10), 0)
           .optionsGroup('Output:')
           .option('--fix', 'replace the quorums in the file', false)
-          .option('--plot <file>', 'plot what else you can have, as SVG')
+          .option('--plot <file>', 'plot the trade-offs, as SVG')
           .option('--effort <n>', 'how hard to search', integer(1), thorough)
           .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
       ),
@@ -340,7 +342,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
 
   audit(command, terminal) {
     reported(command, [...documentFormats, 'html'])
-      .description('find out what Kubernetes manifests allow to go wrong')
+      .description('find availability and data-loss risks in Kubernetes manifests')
       .argument('<path...>', 'YAML or JSON files, folders with them, or - for standard input')
       .addHelpText('after', '\nExample: kubectl get nodes,pods,sts,pdb -A -o json | dsys audit -')
       .action(async (paths: string[], options: CommonOptions) => (await import('./commands/audit.ts')).audit(terminal, paths, options));
@@ -350,11 +352,11 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
     coloured(
       withStrict(
         command
-          .description('find out whether a specification explains what clients of a real system saw')
-          .argument('<spec>', 'a model of Jepsen, such as cas-register or list-append, or a .dsys file with a specification')
-          .argument('<history...>', 'recorded calls: JSON Lines, or a history or log of Jepsen')
+          .description('check a recorded history of a real system against a specification')
+          .argument('<spec>', 'a Jepsen model, such as cas-register or list-append, or a .dsys file with a specification')
+          .argument('<history...>', 'recorded calls: JSON Lines, or a Jepsen history or log')
           .addOption(
-            new Option('--criterion <name>', 'what the results must satisfy')
+            new Option('--criterion <name>', 'consistency model that the history must satisfy')
               .choices([...new Set([...Object.keys(criteria), ...levelNames])])
               .default(
                 'linearizable' satisfies Criterion,
@@ -367,7 +369,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
               .choices(['no-effect', 'mismatch'])
               .default('no-effect'),
           )
-          .option('--initial <value>', 'the value with which the registers of a model begin, instead of nil')
+          .option('--initial <value>', "initial value of the model's registers, instead of nil")
           .option('--total <n>', 'the sum of all balances in the bank model', integer(0))
           .option('--negative-balances', 'allow negative balances in the bank model')
           .option('--effort <n>', 'search n times as long before giving up', integer(1), 1)
@@ -386,7 +388,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
         .argument('<spec>', 'a .dsys file with a system that runs the protocol')
         .argument('<log...>', 'JSON Lines, one for each step of a node')
         .option('--deployment <protocol>', 'the protocol, if the file runs several')
-        .option('--hidden <n>', 'steps that the log can lack before a line', integer(0), 0)
+        .option('--hidden <n>', 'how many steps may be missing from the log before each line', integer(0), 0)
         .option('--strict', 'fail on anything not checked')
         .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
     ).action(async (spec: string, logs: string[], options: TraceOptions) =>
@@ -425,7 +427,7 @@ function reported(command: Command, formats: readonly DocumentFormat[] = documen
 function withStrict(command: Command): Command {
   return command
     .option('--strict', 'fail on anything not checked, and on unaccepted risks')
-    .option('--no-strict', "don't, even if dsys.json says so");
+    .option('--no-strict', 'turn off --strict, even if dsys.json sets it');
 }
 
 function watched(command: Command): Command {
@@ -445,7 +447,7 @@ function settable(command: Command): Command {
 }
 
 const waitHelp = 'wait this long, such as 10min, if the queue is unreachable or saved results are locked (default: fail at once)';
-const memoryHelp = `megabytes that the states of an exploration may take in each worker (default: ${defaultLimits.statesMb})`;
+const memoryHelp = `memory limit for the states of an exploration, in MB per worker (default: ${defaultLimits.statesMb})`;
 
 /** Adds `--stdin-filename`, and applies the defaults from `dsys.json`. */
 function fromInput(command: Command): Command {
@@ -480,5 +482,5 @@ function shrinking(command: Command): Command {
     .optionsGroup('Shrinking:')
     .option('--shrink', 'look for the smallest failing run, even if a property breaks as expected')
     .option('--no-shrink', "don't look for the smallest failing run")
-    .option('--shrink-runs <n>', `most runs to try per scenario while shrinking (default: ${shrinkRunsDefault})`, integer(1));
+    .option('--shrink-runs <n>', `maximum number of runs per scenario while shrinking (default: ${shrinkRunsDefault})`, integer(1));
 }

@@ -24,7 +24,7 @@ const given = new Map<string, string>();
 /** Registers an in-memory text as the content of a file, and returns its URI. */
 export function withText(path: string, text: string): string {
   const uri = pathToFileURL(resolve(path)).href;
-  if (given.has(uri)) throw new UsageError(`\`${path}\` is given twice; each text needs a path of its own`);
+  if (given.has(uri)) throw new UsageError(`\`${path}\` is given twice; each input needs its own path`);
   // A byte order mark would shift the columns of the first line.
   given.set(uri, text.replace(/^\ufeff/, ''));
   return uri;
@@ -100,7 +100,7 @@ function filesAt(path: string, wanted: (name: string) => boolean, what: string):
   if (files.length > 0) return files;
   const [ignored] = filesBelow(path, { ...search, respectsGit: false });
   throw new UsageError(
-    `\`${path}\` contains no ${what}${ignored === undefined ? '' : " that git doesn't ignore; name the files to take them"}`,
+    `\`${path}\` contains no ${what}${ignored === undefined ? '' : " that git doesn't ignore; name the files to include them"}`,
   );
 }
 

@@ -59,7 +59,7 @@ export function readShares(text: string): DesignRequest['workload'] {
   });
   const total = parts.reduce((sum, { weight }) => sum + weight, 0);
   if (!parts.every(({ reads }) => reads >= 0 && reads <= 1) || !isPositive(total)) {
-    throw new InvalidArgumentError('Use a share from 0% to 100%, such as 90%, or several and how common each is: 90%:3,50%:1.');
+    throw new InvalidArgumentError('Use a share from 0% to 100%, such as 90%, or several shares with weights: 90%:3,50%:1.');
   }
   return parts.map(({ reads, weight }) => ({ reads, weight: weight / total }));
 }

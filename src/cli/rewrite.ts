@@ -25,7 +25,7 @@ export function rewrite(path: string, before: string, text: string): void {
   const old = readFileSync(path);
   const encode = encoders.find((candidate) => candidate(before).equals(old));
   if (!encode) {
-    const why = decodeText(old) === before ? "its characters aren't UTF-8; save it as UTF-8 first" : 'it was changed meanwhile';
+    const why = decodeText(old) === before ? "it isn't encoded as UTF-8; save it as UTF-8 first" : 'it was changed meanwhile';
     throw new UsageError(`can't write \`${path}\`: ${why}`);
   }
   let file: number | undefined;

@@ -19,7 +19,7 @@ export function migrationChanges(match: SystemMatch, oldFindings: readonly Level
         return {
           effect: 'worse',
           kind: 'declaration',
-          text: `The migration \`${now.name}\` is checked under other faults`,
+          text: `The migration \`${now.name}\` is checked under different faults`,
           span: now.nameSpan,
         };
       }),

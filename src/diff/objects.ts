@@ -143,7 +143,7 @@ function harmsOf(pair: Versions<KubernetesObject>, fields: readonly ChangedField
     harms.push([`sends requests to the port \`${port}\`, which its pods don't have`, /targetPort$/]);
   for (const { old: before, now: after } of paired(inBoth(pair, numericPorts), [({ port }) => port, () => 'renumbered']).pairs) {
     if (before.isDeclared && !after.isDeclared && selectsPods(pair.now))
-      harms.push([`sends requests to the port \`${after.target}\`, which is no \`containerPort\` of its pods`, /targetPort$/]);
+      harms.push([`sends requests to the port \`${after.target}\`, which isn't a \`containerPort\` of its pods`, /targetPort$/]);
   }
   const directories = inBoth({ old, now }, (all) => all.flatMap(dataDirectoriesOf));
   for (const path of new Set(directories.old.filter((each) => !directories.now.includes(each))))

@@ -110,7 +110,7 @@ class TestComparison {
     return [
       ...changed,
       ...(valuesOf(old).every((value) => valuesOf(now).includes(value)) ? [] : ['its `vary` has lost values']),
-      ...(isSameModel ? [] : ['it has another fault model']),
+      ...(isSameModel ? [] : ['it has a different fault model']),
     ];
   }
 

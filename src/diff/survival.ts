@@ -203,7 +203,7 @@ export class SurvivalComparison {
 
 /** "can now lose writes" */
 function harmText({ outcome }: Guarantee): string {
-  if (outcome === 'stays_down') return 'can now stay down for good';
+  if (outcome === 'stays_down') return 'can now stay down permanently';
   const { predicate } = outcomes[outcome];
   return predicate.startsWith('can ')
     ? predicate.replace('can', 'can now')

@@ -19,7 +19,7 @@ export function registerAgentTools({ extension }: vscode.ExtensionContext): vsco
       vscode.lm.registerTool<object>(name, {
         async invoke({ input }, cancel) {
           const tool = name.slice(prefix.length);
-          if (tool === 'test' && !(await mayRun())) throw new Error('The user has not allowed to run simulations in this workspace.');
+          if (tool === 'test' && !(await mayRun())) throw new Error('The user has not allowed simulations in this workspace.');
           return new vscode.LanguageModelToolResult([new vscode.LanguageModelTextPart(await call(command, tool, input, cancel))]);
         },
       }),

@@ -87,7 +87,7 @@ class SystemViewer {
     const { server, panel, unsaved } = this;
     if (request.type === 'showSystem') await this.show(vscode.Uri.parse(request.origin.uri), request.origin.system);
     else if (request.type === 'applyFix') {
-      if (this.shownEdits !== this.edits) throw new Error('the file has changed, so wait for the view to follow it');
+      if (this.shownEdits !== this.edits) throw new Error('the file has changed, so wait for the view to update');
       await apply(request.fix.edits);
     } else if (request.type === 'simulate' && panel.systems) {
       const { system, failure, row } = request;

@@ -114,7 +114,7 @@ function targetProblem(span: Span, target: ImportTarget, suggestions: Suggestion
         severity: 'error',
         span,
         message: `this import leads back to this file: ${ways}`,
-        why: 'A file is checked after the files it imports, so imports must not form a circle.',
+        why: 'A file is checked after the files it imports, so imports must not form a cycle.',
         help: 'Move what both files need into a third file.',
       };
     }

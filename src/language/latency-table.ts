@@ -65,7 +65,7 @@ export function readLatencyTable(text: string, known: ReadonlySet<string>): Late
     if (time === 0) fail(cell, `has a time of 0 between \`${cell.from}\` and \`${cell.to}\`. Leave the cell empty if it wasn't measured`);
     const earlier = pairs.get(`${from} ${to}`);
     if (earlier && earlier.time !== time)
-      fail(cell, `has another time from \`${cell.from}\` to \`${cell.to}\` than row ${earlier.row}. Keep one`);
+      fail(cell, `has a different time from \`${cell.from}\` to \`${cell.to}\` than row ${earlier.row}. Keep one`);
     pairs.set(`${from} ${to}`, { ...cell, from, to, time });
   }
   const others = filled.flatMap(({ from, to }) => (isKnown(from) === isKnown(to) ? [] : isKnown(from) ? [to] : [from]));

@@ -235,7 +235,7 @@ function reservedName({ before, found, startsLine, span, token }: Stop, { expect
   if (startsLine || !reservedWords.has(found)) return null;
   const isField = before === ',' && image(tokens, token + 1) === ':';
   if (!isField && !expected.some((name) => NAMING.has(name))) return null;
-  return { span, message: `\`${found}\` is a reserved word, so nothing can have this name`, help: 'Choose another one.' };
+  return { span, message: `\`${found}\` is a reserved word, so it can't be used as a name`, help: 'Choose another one.' };
 }
 
 /** Explains a statement in place of a block, as in `if done return`. */

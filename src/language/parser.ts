@@ -85,7 +85,7 @@ export function parseText(uri: string, text: string, before?: ParsedFile): Parse
 function refusal(uri: string, text: string): Finding | undefined {
   const span: Span = { uri, start: 0, end: Math.min(1, text.length) };
   if (text.length > maxFileLength) {
-    const message = `this file is larger than ${maxFileLength / 1024} KiB, the most that dsys reads`;
+    const message = `this file is larger than ${maxFileLength / 1024} KiB, which is the limit`;
     return { code: 'DS0003', severity: 'error', span, message, help: 'Split the file, and `import` the parts.' };
   }
   const binary = text.indexOf('\0');

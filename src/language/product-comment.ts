@@ -48,6 +48,6 @@ export function starterFile(comment: ProductComment): string {
     '',
     '// The failures that the system must survive. `dsys check` says whether it does.',
     'faults OneCrash { crash 1 of nodes with (recovers: true) }',
-    ...(acceptLines.length > 0 ? ['', "// These problems remain. Remove a line if you can't live with its problem.", ...acceptLines] : []),
+    ...(acceptLines.length > 0 ? ['', "// These problems remain. Remove a line if its problem isn't acceptable.", ...acceptLines] : []),
   ]);
 }

@@ -32,7 +32,7 @@ export function finite<Site>(fail: Fail<Site>, place: Site, value: number): numb
 
 /** Raises an Int to a power. The result is exact, and overflow is an error. */
 export function wholePower<Site>(fail: Fail<Site>, place: Site, base: number, exponent: number): number {
-  if (exponent < 0) return fail('an Int has no negative power: write the base as a Real, such as `2.0`', place, 1);
+  if (exponent < 0) return fail("an Int can't be raised to a negative power: write the base as a Real, such as `2.0`", place, 1);
   if (base === 0 || base === 1) return exponent === 0 ? 1 : base;
   if (base === -1) return exponent % 2 === 0 ? 1 : -1;
   let result = 1;
@@ -50,7 +50,7 @@ export function realPower<Site>(fail: Fail<Site>, place: Site, base: number, exp
   }
   if (base === 0) return 0;
   if (base > 0) return finite(fail, place, pow(base, exponent));
-  if (!Number.isInteger(exponent)) return fail('a negative number only has whole powers', place);
+  if (!Number.isInteger(exponent)) return fail('a negative number can only be raised to a whole power', place);
   return finite(fail, place, exponent % 2 === 0 ? pow(-base, exponent) : -pow(-base, exponent));
 }
 

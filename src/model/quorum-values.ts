@@ -17,7 +17,7 @@ export function toQuorum(value: Value): QuorumSystem {
     if (isQuorum(value)) return value;
     if (value.kind === 'set' || value.kind === 'list') return allOf(value.items.map(toQuorum));
   }
-  throw new QuorumError('this is no quorum, no node and no set of nodes');
+  throw new QuorumError("this isn't a quorum system, a node or a set of nodes");
 }
 
 /** The conjunction of the parts. A single part is returned unchanged. */
@@ -50,7 +50,7 @@ export function federated(entries: readonly { readonly nodes: Value; readonly ne
   const slices: Slices[] = [];
   for (const entry of entries) {
     const nodes = nodesOf(entry.nodes);
-    if (nodes === null) throw new QuorumError('slices are those of a node or of a set of nodes');
+    if (nodes === null) throw new QuorumError('slices must belong to a node or a set of nodes');
     const needs = toPart(entry.needs);
     for (const node of nodes) slices.push({ node, needs });
   }

@@ -59,7 +59,9 @@ function resultOf({ operations, model }: RecordedHistory, criterion: Criterion, 
     const loose = check(criterion, operations);
     if (loose.verdict !== 'yes' || !atomic.has(criterion)) return loose;
     const own = check('sequential', ordered);
-    return own.verdict === 'no' ? own : { verdict: 'unknown', reason: 'calls begin in the moment in which others end; record finer times' };
+    return own.verdict === 'no'
+      ? own
+      : { verdict: 'unknown', reason: 'calls begin at the same instant as others end; record more precise times' };
   } catch (failure) {
     if (failure instanceof RuntimeFailure) return { verdict: 'unknown', reason: `the specification failed: ${failure.message}` };
     throw failure;
@@ -73,7 +75,7 @@ function refuseOverlaps({ operations, calls }: RecordedHistory): void {
     if (before && call < before.response) {
       const other = calls[before.id]?.line;
       throw new RecordingError(
-        `\`${calls[id]?.client}\` makes this call while the one of line ${other} is open; this criterion needs clients that make one call at a time`,
+        `\`${calls[id]?.client}\` makes this call while its call in line ${other} is still open; this criterion needs clients that make one call at a time`,
         calls[id]?.line,
       );
     }

@@ -162,7 +162,7 @@ export class EdnReader {
       }
       const code = escaped === 'u' ? /^[0-9a-fA-F]{4}/.exec(this.text.slice(this.at + 1, this.at + 5))?.[0] : undefined;
       if (code) this.at += 4;
-      else if (escapes[escaped] === undefined) throw this.error(`\`\\${escaped}\` isn't an escape that strings know`);
+      else if (escapes[escaped] === undefined) throw this.error(`\`\\${escaped}\` isn't a valid escape sequence`);
       value += code ? String.fromCharCode(Number.parseInt(code, 16)) : escapes[escaped];
     }
     this.at += 1;

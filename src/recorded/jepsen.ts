@@ -52,7 +52,7 @@ export function readJepsenJson(text: string): readonly RecordedCall[] {
   return callsOf(events);
 }
 
-const noLineEnd = 'the last line has no end; if the log is not cut off, add a newline';
+const noLineEnd = 'the last line is unterminated; if the log is not cut off, add a newline';
 
 /** Reads the operations from a Jepsen log, such as `INFO  jepsen.util - 0 :invoke :read nil`. Other lines are ignored. */
 export function readJepsenLog(text: string): readonly RecordedCall[] {
@@ -84,7 +84,7 @@ export function readJepsenLog(text: string): readonly RecordedCall[] {
   }
   if (events.length > 0) return callsOf(events);
   throw new RecordingError(
-    'no calls found; a recording has lines such as {"client": "c1", "op": "Read", …}, or is a history or log of Jepsen',
+    'no calls found; a recording has lines such as {"client": "c1", "op": "Read", …}, or is a Jepsen history or log',
   );
 }
 
@@ -121,7 +121,7 @@ function callsOf(events: readonly Event[]): readonly RecordedCall[] {
     const call = index === undefined ? undefined : calls[index];
     if (kind === 'invoke') {
       if (call && process === '') throw new RecordingError('calls overlap here, so each needs a `:process`', line);
-      if (call) throw new RecordingError(`process ${process} starts a call while the one of line ${call.line} is open`, line);
+      if (call) throw new RecordingError(`process ${process} starts a call while its call in line ${call.line} is still open`, line);
       open.set(process, calls.length);
       calls.push(started(event, at));
       continue;

@@ -12,10 +12,10 @@ const known = ['client', 'op', 'args', 'start', 'end', 'result'];
 export function readJsonCalls(text: string): readonly RecordedCall[] {
   const moments = new Timestamps();
   const read = [...jsonRecords(text)].map(({ datum, line }) => callOf(datum, line, moments));
-  if (moments.isMixed) throw new RecordingError('some times are dates and others are numbers, so nothing tells which came first');
+  if (moments.isMixed) throw new RecordingError("some times are dates and others are numbers, so they can't be ordered");
   const calls = read.map((call) => call());
   if (calls.length > 1 && calls.every(({ end }) => end === null)) {
-    throw new RecordingError('no call has an `end`, so nothing is known of any answer');
+    throw new RecordingError('no call has an `end`, so no call is known to have completed');
   }
   return calls;
 }

@@ -114,7 +114,7 @@ export class ValueConverter {
       }
     }
     const type = plainType(datum);
-    if (!type) throw new MismatchError(`has \`${datumText(datum)}\` where only a number, a text, or true or false is possible`);
+    if (!type) throw new MismatchError(`has \`${datumText(datum)}\` where only a number, a string, or true or false is possible`);
     return { kind: 'data', type, value: this.value(datum, type) };
   }
 

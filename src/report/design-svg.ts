@@ -62,7 +62,7 @@ export function designSvg({ system, tradeOff, best, today }: DesignedSystem): st
   });
   const line = `<polyline points="${tradeOff.map((point) => at(point).join()).join(' ')}" fill="none" stroke="#0969da" stroke-width="1.5"/>`;
   const legend = [
-    `<text x="${left}" y="20" font-weight="bold">${escapeXml(`${system}: what its quorums can do`)}</text>`,
+    `<text x="${left}" y="20" font-weight="bold">${escapeXml(`${system}: quorum trade-offs`)}</text>`,
     `<circle cx="${left + 5}" cy="34" r="4.5" fill="#1a7f37"/><text x="${left + 15}" y="38">design</text>`,
     ...(today ? [`<rect x="${left + 70}" y="29.5" width="9" height="9" fill="#cf222e"/><text x="${left + 85}" y="38">now</text>`] : []),
     `<text x="${width - right}" y="${height - 10}" text-anchor="end" fill="#57606a">${x.title}</text>`,

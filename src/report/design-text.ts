@@ -45,7 +45,7 @@ export function renderDesign(design: DesignedSystem, style: Style, width: number
     });
   }
   for (const message of breaks) lines.push('', `  ${style.yellow('But then:')} ${message}`);
-  if (tradeOff.length > 1) lines.push('', `  ${style.bold('What else you can have')}`, ...table(tradeOff, [reads, writes], width, style));
+  if (tradeOff.length > 1) lines.push('', `  ${style.bold('Trade-offs')}`, ...table(tradeOff, [reads, writes], width, style));
   return text(lines);
 }
 
@@ -62,8 +62,8 @@ function text(lines: readonly string[]): string {
 
 function nothing({ isProved }: DesignedSystem): string {
   return isProved
-    ? 'No quorums can do that: proved for every quorum system of these nodes.'
-    : 'Found no quorums that can do that, but not all were tried. Try --effort with a larger number.';
+    ? 'No quorum system of these nodes can meet these constraints (proved).'
+    : 'Found no quorums that meet these constraints, but the search was incomplete. Try --effort with a larger number.';
 }
 
 /** States whether the design is proved optimal, or else how far from optimal it can be. */

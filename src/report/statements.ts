@@ -39,7 +39,14 @@ export function statementsOf({ files, scenarios, stopped }: Report): readonly St
   const last = files.at(-1);
   const rest: Statement[] =
     last && stopped !== 'no' && results.every((result) => result.stopped === 'no')
-      ? [{ kind: 'not-checked', text: 'whatever was left when dsys stopped', subject: null, span: { uri: last.uri, start: 0, end: 0 } }]
+      ? [
+          {
+            kind: 'not-checked',
+            text: 'everything that remained when dsys stopped',
+            subject: null,
+            span: { uri: last.uri, start: 0, end: 0 },
+          },
+        ]
       : [];
   return distinct([...ofChecks, ...bounds, ...ofRuns, ...rest]);
 }

@@ -405,7 +405,7 @@ describe('files that are no manifests', () => {
     ['kind: X\na: }\n', 2, "isn't YAML"],
     ['{"kind": "List", "items": [\n {"kind": "Pod"', 2, 'cut off'],
     ['{"kind": "List"\n "items": []}', 2, "isn't JSON"],
-    ['- kind: a\n- b\n', 1, 'expected an object'],
+    ['- kind: a\n- b\n', 1, 'expected a Kubernetes object'],
   ])('%j', (text, line, message) => {
     expect(() => findingsIn(text)).toThrow(expect.objectContaining({ line, message: expect.stringContaining(message) }));
   });

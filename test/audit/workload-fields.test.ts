@@ -39,7 +39,7 @@ it.each([
   [{ container: { readinessProbe: null } }, /DS6002: .*no readiness probe/],
   [{ container: { readinessProbe: null }, set: { minReadySeconds: 60 } }, /DS6002: .*no readiness probe/],
   [{ container: { readinessProbe: null }, budget: { selector: null } }, /^(?=.*no disruption budget)(?=.*no readiness probe)/s],
-  [{ ...unmounted, pod: { volumes: [{ name: 'data', emptyDir: {} }] } }, /DS6010: .*ends with its pod/],
+  [{ ...unmounted, pod: { volumes: [{ name: 'data', emptyDir: {} }] } }, /DS6010: .*is deleted with its pod/],
   [cockroach('/cockroach/data'), /DS6010: .*`\/cockroach\/cockroach-data`/],
   [{ container: { image: 'opensearchproject/opensearch:2', args: [] } }, /DS6010: .*opensearch\/data/],
   [seeded('localhost'), /not-checked: .*only seed/],

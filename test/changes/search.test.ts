@@ -39,7 +39,7 @@ test('a search that hits its limit is undecided, and more effort is asked for', 
 
 test('if the goal itself is exposed, it says so', () => {
   const [finding] = checked(cluster('Etcd', 'a, b, c', zoneLoss, 'node fresh in a  goal s[0..1] + fresh')).findings;
-  expect(finding).toMatchObject({ code: 'DS3952', help: expect.stringContaining('The final state is exposed itself') });
+  expect(finding).toMatchObject({ code: 'DS3952', help: expect.stringContaining('The final state is itself exposed') });
 });
 
 /** Tries every order on sets of nodes, with its own count of majorities. Returns the least exposure, and the fewest steps with it. */

@@ -90,7 +90,7 @@ describe('one side of a partition must have all roles', () => {
     'ElasticsearchShard on data: x, master: y',
     'RedisSentinel(min_replicas_to_write: 1, down_after: 7h) on redis: x, sentinel: y',
   ])('%s', (run) => {
-    const stops = /stops (for good|for up to 6h) if the network splits/;
+    const stops = /stops (permanently|for up to 6h) if the network splits/;
     for (const heals of ['', ' with (heals: 6h)']) {
       const { report, problems } = split(run, heals);
       expect(report.findings.map(({ message }) => message).join('\n')).toMatch(stops);

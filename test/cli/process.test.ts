@@ -157,7 +157,7 @@ describe.skipIf(!existsSync('/dev/full'))('a full disk and a closed pipe are no 
     execFileSync('mkfifo', ['pipe'], { cwd });
     expect(await dsys.run(['run', 'quiet.dsys', 'S1', '--campaign', 'pipe'], { cwd })).toMatchObject({
       code: 2,
-      stderr: "dsys: can't keep a campaign in `pipe`: it isn't a file\n",
+      stderr: "dsys: can't save a campaign in `pipe`: it isn't a file\n",
     });
     await dsys.run(['run', 'quiet.dsys', 'S1', '--campaign', 's1.campaign'], { cwd });
     const script = 'cat pipe & "$0" "$1" merge s1.campaign --out pipe --quiet; wait';

@@ -217,7 +217,7 @@ system Table {
       const streams = await Promise.all(keys.map((key) => client.xinfo('STREAM', key).catch(() => []) as Promise<unknown[]>));
       return Math.max(0, ...streams.map((about) => Number(about[about.indexOf('entries-added') + 1] ?? 0)));
     };
-    const again = 'a worker that explored is gone; exploring again from the beginning';
+    const again = 'lost a worker during the exploration; starting again from the beginning';
     let said = '';
     // On a busy machine, the search may be over before the kill: then once more.
     for (let attempt = 0; attempt < 5 && !said.includes(again); attempt++) {
@@ -249,11 +249,13 @@ system Table {
       writeFileSync(join(other.folder, 'package.json'), text);
       symlinkSync(join(dsys.folder, 'node_modules'), join(other.folder, 'node_modules'));
       const worker = await startWorker(other);
-      const { code, stderr } = await run(['run', 'systems/ring.dsys', 'Varied', '--queue', server.url], { stopBehind: 'run no seeds' });
+      const { code, stderr } = await run(['run', 'systems/ring.dsys', 'Varied', '--queue', server.url], { stopBehind: "can't run seeds" });
       expect(code).toBe(3);
-      expect(stderr).toMatch(/workers of another dsys \(99\.0\.0-\w+\) run no seeds for this one \(\S+\); install the same version there/);
-      while (!worker.said.includes('takes none')) await new Promise((resolve) => setTimeout(resolve, 50));
-      expect(worker.said).toContain('which could run them differently, so it takes none');
+      expect(stderr).toMatch(
+        /workers with another dsys version \(99\.0\.0-\w+\) can't run seeds for this version \(\S+\); install the same version there/,
+      );
+      while (!worker.said.includes('skips them')) await new Promise((resolve) => setTimeout(resolve, 50));
+      expect(worker.said).toContain('which could run them differently, so it skips them');
     } finally {
       other.remove();
     }

@@ -55,7 +55,7 @@ describe('a campaign of version 1', () => {
   it("doesn't vouch for today's specification", async () => {
     const { code, stdout } = await run('merge', 'c14a328.campaign', '--strict');
     expect(code).toBe(1);
-    expect(stdout).toContain("today's specification, because these are stored results of an earlier run");
+    expect(stdout).toContain('the current specification, because these are stored results of an earlier run');
     expect(stdout).not.toContain('accept unchecked');
     expect(stdout).toContain('0 scenarios passed, 0 failed, 2 without a result');
   });

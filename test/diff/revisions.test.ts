@@ -90,7 +90,7 @@ it.runIf(isFullSuite).each([
   [['main', 'sytsems'], 'has nothing to compare in either version'],
   [['systems'], 'name exactly two'],
   [['systems', 'lib/size.dsys'], 'not one of each'],
-  [['systems/delays.csv', 'dsys.json'], 'has no format that dsys can audit'],
+  [['systems/delays.csv', 'dsys.json'], 'nor in a format that dsys can audit'],
   [['--', '--output=x'], 'git revision'],
 ])('refuses %j', async (args, message) => {
   expect(await diff(...args)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });

@@ -334,7 +334,7 @@ describe('timers, loops over pairs, callers and defaults', () => {
   });
 
   test('each tells what it means', async () => {
-    expect(await hover(inLock('timer beat ev|ery 1s'))).toContain('again and again');
+    expect(await hover(inLock('timer beat ev|ery 1s'))).toContain('fires periodically');
     expect(await hover(inLock('on start { f|or name, end in held { } }'))).toContain('each key and value of a map');
     expect(await hover(inLock('on op: Take from cl|ient { reply true }'))).toContain('client: Node');
     expect(await hover(inLock('on start { broadcast Le|nt("a") }'))).toContain('Lent(name: String, lasts: Duration = 1s)');

@@ -203,21 +203,23 @@ test('where no text fits, the message says how the same is done', () => {
   const inSystem = (line: string) => messages(`system S {\n  ${line}\n}`);
   const inHandler = (line: string) => messages(`protocol P {\n  on start {\n    ${line}\n  }\n}`);
   expect(messages('protocol P { message M(a: Int, to: Node) }')).toEqual([
-    '`to` is a reserved word, so nothing can have this name Choose another one.',
+    "`to` is a reserved word, so it can't be used as a name Choose another one.",
   ]);
   expect(inSystem('run P(server: a)')).toEqual([expect.stringMatching(/^a run needs `on` and its nodes /)]);
   expect(inSystem('scenario A (duration: 9s) { lose 10% }')).toEqual([
     expect.stringMatching(/^the arguments of `lose` go in parentheses /),
   ]);
   expect(inSystem('faults { crash 1 of a }')).toEqual(['`faults` needs a name Write `faults Name { … }`.']);
-  expect(inHandler('set t every 5s')).toEqual([expect.stringMatching(/^a timer that repeats says so .*`timer t every 5s`/)]);
-  expect(inHandler('let (a, b) = xs')).toEqual([expect.stringMatching(/^a name takes one value .*`let a = xs\[0\] {2}let b = xs\[1\]`/)]);
-  expect(inHandler('a, b = b, a')).toEqual([expect.stringMatching(/^an assignment changes one thing .*swap/)]);
-  expect(inHandler('xs[0], xs[1] = xs[1], xs[0]')).toEqual([expect.stringMatching(/^an assignment changes one thing/)]);
+  expect(inHandler('set t every 5s')).toEqual([expect.stringMatching(/^a repeating timer gets its period .*`timer t every 5s`/)]);
+  expect(inHandler('let (a, b) = xs')).toEqual([
+    expect.stringMatching(/^destructuring isn't supported .*`let a = xs\[0\] {2}let b = xs\[1\]`/),
+  ]);
+  expect(inHandler('a, b = b, a')).toEqual([expect.stringMatching(/^an assignment can have only one target .*swap/)]);
+  expect(inHandler('xs[0], xs[1] = xs[1], xs[0]')).toEqual([expect.stringMatching(/^an assignment can have only one target/)]);
   expect(inHandler('return (1, 2)')).toEqual([expect.stringMatching(/^values that belong together are a `record`/)]);
   expect(inHandler('let best = xs.max_by(v => (v, x))')).toEqual([expect.stringMatching(/^values that belong together are a `record`/)]);
   expect(inHandler('while x < xs.size { x += 1 }')).toEqual([expect.stringMatching(/To count, write `for k in x..xs.size - 1 /)]);
-  expect(inHandler('throw Error("x")')).toEqual([expect.stringMatching(/^nothing is thrown or caught/)]);
+  expect(inHandler('throw Error("x")')).toEqual([expect.stringMatching(/^the language has no exceptions/)]);
   expect(inHandler('if x > 1 return')).toEqual(['a block needs braces Write `{ … }` around it.']);
   expect(inHandler('if x > 1 then x = 2')).toEqual(['a block needs braces Write `{ … }` instead of `then`.']);
   expect(messages('protocol P {\n  message M(call: Int)\n}')).toEqual([expect.stringMatching(/^`call` is a reserved word/)]);
@@ -285,7 +287,7 @@ describe('names and methods', () => {
     ['let x: Node = none', /`Node\?`/],
     ['log.pop()', /log\.take\(log\.size - 1\)/],
     ['log.pop(0)', /log\.drop\(1\)/],
-    ['break', /`return` from a `fun`/],
+    ['break', /move it into a `fun` and `return`/],
     ['let x = format("{}", 1)', /join the parts/],
     ['log.remove(1)', /log\.filter/],
     ['let x = m.items()', /for k, v in m/],

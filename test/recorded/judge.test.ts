@@ -182,7 +182,7 @@ describe('calls as JSON', () => {
   it('refuses clients with several calls at once where their order matters', () => {
     const text = lines(['a', 'Put', ['x', 1], 1, 4], ['a', 'Get', ['x'], 2, 3, 1]);
     expect(verdictOf(text)).toEqual(['holds']);
-    expect(() => verdictOf(text, store, 'causal')).toThrow('makes this call while the one of line 1 is open');
+    expect(() => verdictOf(text, store, 'causal')).toThrow('makes this call while its call in line 1 is still open');
   });
 });
 
@@ -203,9 +203,9 @@ INFO  jepsen.util - 1\t:fail\t:cas\t[3 4]
     expect(asMismatch('\t:connection-refused').verdict).toBe('holds');
     expect(asMismatch('\t#error {: "refused (').verdict).toBe('holds');
     expect(verdictOf(log.replace(':fail', ':info'), register)).toEqual(['holds']);
-    expect(() => verdictOf(log.trimEnd(), register)).toThrow('the last line has no end');
+    expect(() => verdictOf(log.trimEnd(), register)).toThrow('the last line is unterminated');
     for (const cut of ['- ', '- 1', '- 1\t:o', '- 1\t:ok\t']) {
-      expect(() => verdictOf(`${log}INFO  jepsen.util ${cut}`, register)).toThrow('the last line has no end');
+      expect(() => verdictOf(`${log}INFO  jepsen.util ${cut}`, register)).toThrow('the last line is unterminated');
     }
     for (const damaged of ['1\t:okay\t:read\t2', '1\t:o', '\0\0\0']) {
       expect(() => verdictOf(`INFO  jepsen.util - ${damaged}\n${log}`, register)).toThrow('this line is damaged');
@@ -305,7 +305,7 @@ INFO  jepsen.util - 1\t:fail\t:cas\t[3 4]
     ['{:process 0, :type :invoke, :f :read, :value nil}\n{:process 0, :type :ok', 'is it cut off'],
     ['[{:process 0, :type :invoke, :f :read, :value nil}\n', 'is it cut off'],
     ['{:process 0, :type :ok, :f :read, :value 1}', 'gets an answer without a call'],
-    ['{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}', 'while the one of line 1 is open'],
+    ['{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}', 'while its call in line 1 is still open'],
     ['{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :write}', 'but `write` is answered'],
     [`{:process 0, :type :invoke, :f :read, :value ${'['.repeat(100_000)}`, 'nested deeper'],
   ])('refuses %.60s', (text, message) => {

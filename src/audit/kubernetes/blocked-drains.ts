@@ -24,7 +24,7 @@ export interface BudgetContext {
 }
 
 const source = "Kubernetes' documentation, Specifying a Disruption Budget for your Application";
-const why = 'Upgrades of the cluster drain one machine after the other. They wait for pods that may never be evicted.';
+const why = "A cluster upgrade drains one machine at a time, and hangs on a pod that can't be evicted.";
 
 export function budgetResults(context: BudgetContext): readonly (Finding | Statement)[] {
   const { budgets, workloads } = context;
@@ -84,7 +84,7 @@ function unused(budget: Budget, { inventory, workloads, budgets, hasUnknownPods 
     if (!blocksAnything(budget))
       return [{ kind: 'not-checked', text: `the budget \`${name}\`, whose pods aren't in the input`, subject: null, span: at }];
     const reason = value === '' ? 'it has no number' : `\`${setting}: ${value}\` allows no eviction`;
-    const message = `No drain of a machine that runs a pod of the budget \`${name}\` ever ends: ${reason}.`;
+    const message = `Draining a machine that runs a pod of the budget \`${name}\` never finishes: ${reason}.`;
     return [
       {
         code: 'DS6005',
@@ -133,7 +133,7 @@ function blockedDrain(budget: Budget, context: BudgetContext): Finding | null {
   const healthy = status('currentHealthy') ?? 0;
   if (evictedOf(budget, fewest) > 0 && !(isWaiting && healthy >= pods)) {
     if (!isWaiting) return null;
-    const message = `Drains of the machines that run ${names} wait now: only ${healthy} of ${counted(pods, 'pod')} are healthy, so the budget allows no eviction.`;
+    const message = `Drains of the machines that run ${names} are blocked now: only ${healthy} of ${counted(pods, 'pod')} are healthy, so the budget allows no eviction.`;
     return { code: 'DS6005', severity: 'information', span: at, message, numbers: { pods, evicted: 0 } };
   }
   const isAlways = most === fewest || evictedOf(budget, most) === 0;
@@ -150,7 +150,7 @@ function blockedDrain(budget: Budget, context: BudgetContext): Finding | null {
     code: 'DS6005',
     severity: isAlways ? 'error' : 'warning',
     span: at,
-    message: `No drain of a machine that runs ${names} ${isAlways ? 'ever ends' : 'ends while its autoscaler is at the minimum'}: ${reason}.`,
+    message: `Draining a machine that runs ${names} ${isAlways ? 'never finishes' : 'is blocked while its autoscaler is at the minimum'}: ${reason}.`,
     why,
     ...advice(budget, fewest, context),
     source,
@@ -209,7 +209,7 @@ function doubled(workload: Workload, budgets: Budgets): readonly Finding[] {
       code: 'DS6005',
       severity: 'error',
       span: written.resource.at('metadata', 'name'),
-      message: `No drain of a machine that runs \`${workload.name}\` ever ends: its pods have two disruption budgets${maker}, and Kubernetes evicts no pod that has more than one.`,
+      message: `Draining a machine that runs \`${workload.name}\` never finishes: its pods have two disruption budgets${maker}, and Kubernetes evicts no pod that has more than one.`,
       help: 'Remove one of the budgets, or change its selector.',
       source: "Kubernetes' documentation, API-initiated Eviction",
     },

@@ -169,7 +169,7 @@ function yamlDocuments(text: string): readonly Located[] {
       );
     const { contents } = document;
     if (contents === null || (isScalar(contents) && contents.value === null)) continue;
-    if (!isMap(contents)) throw new ManifestError('expected an object of Kubernetes', lineOf(contents));
+    if (!isMap(contents)) throw new ManifestError('expected a Kubernetes object', lineOf(contents));
     // Other duplicate keys are common in Helm output, and the last one counts. A second `kind` would hide a whole object.
     const [, secondKind] = contents.items.flatMap(({ key }) => (isScalar(key) && key.value === 'kind' ? [key] : []));
     if (secondKind) throw new ManifestError('this object has a second `kind`; separate objects with a line `---`', lineOf(secondKind));

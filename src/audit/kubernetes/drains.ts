@@ -124,7 +124,7 @@ function stoppingDrains(
     return [{ ...finding, fixes: [{ ...fix, preferred: cluster.product !== null }] }];
   });
   if (loose.length > 0) return loose;
-  const together = `Cover all its pods with one budget, \`maxUnavailable: ${spare}\`: give them a label that all share.`;
+  const together = `Cover all its pods with one budget, \`maxUnavailable: ${spare}\`: give them a common label.`;
   const uncovered = new Set(open);
   const bare = workloads.filter((workload) => slots.get(workload)?.some((member) => uncovered.has(member)));
   const [first] = bare;
@@ -136,7 +136,7 @@ function stoppingDrains(
   const missing =
     limited.size === 0
       ? `no disruption budget here covers its ${cluster.members.length} pods, so all can be evicted at once`
-      : `no disruption budget here covers ${listed(bare.map(({ name }) => name))}, so ${sizeOf(loss)} of its ${cluster.members.length} members can go at once`;
+      : `no disruption budget here covers ${listed(bare.map(({ name }) => name))}, so ${sizeOf(loss)} of its ${cluster.members.length} members can be evicted at once`;
   return [
     {
       code: 'DS6002',

@@ -218,10 +218,10 @@ export class Placement {
         span: cluster.at,
         message: `One machine can take down \`${cluster.name}\`: ${who} members may run on it, because ${reason}.`,
         ...consequence(cluster, judge.lose(cluster, loss)),
-        why: 'When machines are scarce, as during an upgrade, the scheduler puts pods wherever it may.',
+        why: 'When machines are scarce, as during an upgrade, the scheduler puts pods on any machine that the rules allow.',
         ...(loose
           ? spreadFix(loose, judge.tolerance(cluster))
-          : { help: 'Give their pods a label that all share, and let the rules that keep them apart select it.' }),
+          : { help: 'Give their pods a common label, and select it in the anti-affinity or spread rules.' }),
         source: "Kubernetes' documentation, Pod Topology Spread Constraints",
         numbers: { members, together },
       },
@@ -253,7 +253,7 @@ function whyLoose(workload: Workload): string {
   if (soft.length > 0 && !soft.some(selectsOwn))
     return "the rule that should keep them apart is only a preference, and doesn't select these pods";
   return soft.length > 0
-    ? 'the scheduler is only asked to keep them apart, not told to'
+    ? 'the rule that keeps them apart is only preferred, not required'
     : workload.operated
       ? "its operator doesn't keep them apart by default"
       : 'nothing keeps them apart';

@@ -36,7 +36,7 @@ const spreadHelp = (key: string, more: string): string =>
 const help: NonNullable<Cluster['help']> = {
   machine: spreadHelp('kubernetes.io/hostname', ' and'),
   zone: spreadHelp('topology.kubernetes.io/zone', ', `minDomains: 3` and'),
-  racks: 'Tell each member its zone, then say so with the annotation `dsys-copies: zones`.',
+  racks: "Configure each member's zone, then declare that with the annotation `dsys-copies: zones`.",
   down: 'Find out why with `kubectl describe pod`.',
 };
 

@@ -27,7 +27,7 @@ export interface Storage {
   readonly undeclared?: readonly string[];
 }
 
-const endsWithPod = 'it is on a volume that ends with its pod';
+const endsWithPod = 'it is on a volume that is deleted with its pod';
 
 export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): Storage {
   const { workload, configuration } = part;
@@ -127,7 +127,7 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
     if (claim !== '' && workload.resource.kind !== 'Pod')
       doubts.push(`all its pods keep their data on the one claim \`${claim}\`; give each its own with \`volumeClaimTemplates\``);
     const shared = ['nfs', 'csi', 'cephfs', 'glusterfs', 'azureFile', 'iscsi', 'rbd'].find((type) => dig(volume, type));
-    if (shared) doubts.push(`its data is on a volume of the type \`${shared}\`, which may be shared by its pods or end with them`);
+    if (shared) doubts.push(`its data is on a volume of the type \`${shared}\`, which may be shared by its pods or deleted with them`);
     if (dig(volume, 'hostPath'))
       erasures.push({ at: at(volume), because: 'it is on a `hostPath`, which stays behind when the pod moves to another machine' });
   }

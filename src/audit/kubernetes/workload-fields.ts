@@ -74,7 +74,7 @@ export function unreadFieldsOf(workload: Workload): readonly Unread[] {
       ...when(
         entriesOf(spec.get('nodeSelector')).some((pair) => spot.test(pair.map(textOf).join()) && textOf(pair[1]) !== 'false'),
         'nodeSelector',
-        'spot machines can all go at once',
+        'spot machines can all be reclaimed at once',
       ),
       ...when(spot.test(JSON.stringify(spec.get('affinity', 'nodeAffinity') ?? '')), 'nodeAffinity'),
     ]),

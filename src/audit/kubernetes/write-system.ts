@@ -21,7 +21,7 @@ export function writeSystems(manifests: Manifests, from: string, judge: Judge): 
   const names = new Identifiers();
   return [
     `// Made by \`dsys import kubernetes\` from ${commentText(from)}: ${counted(services.length, 'replicated service')}.`,
-    '// Manifests say nothing of delays: adapt `timing`, and set latencies with `channel`.',
+    "// Manifests don't specify network delays: adapt `timing`, and set latencies with `channel`.",
     ...services.flatMap(({ cluster: { name, doubts = [] } }) =>
       doubts.map((doubt) => `// ${commentText(`The model of ${name} may be wrong, because ${doubt}.`)}`),
     ),
@@ -32,7 +32,7 @@ export function writeSystems(manifests: Manifests, from: string, judge: Judge): 
 }
 
 /** The comment appended to a fault model that the manifest doesn't guarantee. */
-const mayShare = '  // if each has its own machine: nothing makes sure of that';
+const mayShare = '  // if each has its own machine, which nothing guarantees';
 
 function systemText(
   service: Service,

@@ -31,7 +31,7 @@ export const redisListing: Listing = {
     const settings: Settings = { cluster_replicas: { value: Math.min(1, replicas.length) }, replica_of: { value: replicaOf } };
     const { at } = (masters[0] as Server).line;
     const help = {
-      machine: 'Put each replica on another machine than its master (`CLUSTER REPLICATE`), and the masters on three or more machines.',
+      machine: 'Put each replica on a different machine from its master (`CLUSTER REPLICATE`), and the masters on three or more machines.',
       size: alone.length > 0 ? `Add a replica to ${listed(alone.map(({ address }) => address))}.` : 'Run at least 3 masters.',
     };
     const leftOut = `${listed(others)} of \`${name}\` can't vote or take over, and ${others.length === 1 ? 'is' : 'are'} left out`;

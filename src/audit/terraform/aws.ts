@@ -110,7 +110,7 @@ function replicationGroup(resource: Resource): Deployment {
 function cacheCluster(resource: Resource): Deployment {
   if (resource.known('engine') === 'memcached') throw new NotKnown("Memcached doesn't replicate its keys");
   if (resource.isSet('replication_group_id'))
-    throw new NotKnown('it is an additional replica, which its replication group was checked without');
+    throw new NotKnown('it is an additional replica, and its replication group was checked without it');
   const help = 'Use an `aws_elasticache_replication_group` with two nodes and `multi_az_enabled = true`.';
   return { product: anyOne, instances: spread(1, 1), size: { path: 'num_cache_nodes', help } };
 }

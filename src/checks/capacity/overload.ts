@@ -173,7 +173,7 @@ function lineArithmetic(line: LineLoad, { calls }: SystemLoad): string {
     .sort((a, b) => b.share - a.share)
     .map(({ share, call }) => `${callName(call)} needs ${formatBandwidth(Number((share * line.bandwidth).toPrecision(3)))}`);
   if (line.background > 0.0005) {
-    parts.push(`messages that no call causes need ${formatBandwidth(Number((line.background * line.bandwidth).toPrecision(3)))}`);
+    parts.push(`background messages need ${formatBandwidth(Number((line.background * line.bandwidth).toPrecision(3)))}`);
   }
   return parts.join(', ');
 }
@@ -214,7 +214,7 @@ function amplified(system: System, load: SystemLoad): Finding[] {
       why: `Each call without an answer after ${formatDuration(call.timeout ?? 0)} is sent again, up to ${call.retries + 1} times in all, and the node works on every attempt. So an overload (an outage, a burst) can last after its cause is gone.`,
       source:
         'Bronson, Aghayev, Charapko & Zhu 2021, Metastable failures in distributed systems; Beyer et al. 2016, Site reliability engineering, ch. 22',
-      help: 'Retry less, allow retries for only a small share of the calls (a retry budget), or let the pauses grow. This is the worst case: every call times out.',
+      help: 'Retry less, allow retries for only a small share of the calls (a retry budget), or use exponential backoff. This is the worst case: every call times out.',
       labels: place.labels,
       numbers: finiteOnes({ utilisation: worst.node.utilisation, amplified: worst.amplified, attempts: call.retries + 1, bursts }),
     },
@@ -309,7 +309,7 @@ function isStable(system: System, { effort, shouldStop }: SystemUnderCheck, mode
 function helpOf(fixes: readonly Fix[], worst: NodeLoad, call: CallLoad | null): string {
   const service = Math.floor((worst.service.mean * 0.8) / worst.utilisation);
   const faster = Number.isFinite(worst.service.mean)
-    ? `Or serve messages faster: a mean \`cpu\` of ${formatDuration(service)} would lower the load to 80%.`
+    ? `Or handle messages faster: a mean \`cpu\` of ${formatDuration(service)} would lower the load to 80%.`
     : 'Or give `cpu` a finite mean.';
   const [first] = fixes;
   if (first !== undefined) return `${first.title}. ${faster}`;

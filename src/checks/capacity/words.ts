@@ -38,7 +38,7 @@ export function arithmetic(load: NodeLoad, { calls }: SystemLoad): string {
       return `${callName(call)}: ${rateOf(call)} × ${counted(messages, 'message')} × ${formatDuration(load.service.mean)} = ${percent(share)}`;
     });
   if (load.background > 0.0005 || (load.background > 0 && parts.length === 0))
-    parts.push(`messages that no call causes: ${percent(load.background)}`);
+    parts.push(`background messages: ${percent(load.background)}`);
   return parts.join('; ');
 }
 

@@ -143,7 +143,7 @@ class ChangeCheck {
     const isExposed = (configuration: Configuration): boolean =>
       Boolean(this.assessor.assessAlike({ configuration, absent: null })?.exposures.length);
     this.assessor.work = this.work();
-    if (isExposed(final)) return { help: 'The final state is exposed itself, so choose other members or zones for it.', fixes: [] };
+    if (isExposed(final)) return { help: 'The final state is itself exposed, so choose other members or zones for it.', fixes: [] };
     if (migration.down.length > 0 && isExposed(start)) {
       return { help: `${migration.subject} is exposed from the start, because a member is down. Finish the change quickly.`, fixes: [] };
     }

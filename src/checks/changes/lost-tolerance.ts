@@ -48,5 +48,7 @@ export function lostTolerance(migration: Migration, assessor: Assessor, final: C
     isUndecided = true;
   }
   if (losses.length > 0) return losses.map((loss) => `you accept that afterwards ${subject} ${loss}`);
-  return isUndecided ? [`afterwards ${subject} survives as much as today beyond the fault models, which dsys couldn't decide`] : [];
+  return isUndecided
+    ? [`the change doesn't reduce the fault tolerance of ${subject} beyond the fault models, which dsys couldn't decide`]
+    : [];
 }

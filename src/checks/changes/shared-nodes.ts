@@ -44,7 +44,7 @@ export function sharedNodes(migration: Migration, assessor: Assessor, steps: rea
     const key = action + users;
     gaps.set(key, [action, users, new Set([...(gaps.get(key)?.[2] ?? []), ...shared])]);
     const warning = `Warning: this step also affects ${users}, for which ${migration.quote(...shared)} must keep running.`;
-    if (!leaves) return [`${warning} dsys didn't check that a restart is safe for that.`];
+    if (!leaves) return [`${warning} dsys didn't check that a restart is safe there.`];
     off = [...new Set([...off, node])].filter((each) => !after.voters.includes(each) && !down.includes(each));
     const harm = [null, ...migration.models].flatMap((model) => {
       const victims = joined(assessor.stoppedWithout(state, off, model));

@@ -185,7 +185,7 @@ export function instructionsOf(migration: Migration, step: Step, number: number)
   const down = downIn(migration, after);
   return {
     instructions: (migration.down.includes(node) && allowed.ifDown.length > 0 ? allowed.ifDown : allowed.run).map(filled),
-    verify: filled(allowed.verify) + (down.length > 0 ? ` Ignore only what is due to ${migration.quote(...down)} being down.` : ''),
+    verify: filled(allowed.verify) + (down.length > 0 ? ` Ignore only the errors caused by ${migration.quote(...down)} being down.` : ''),
   };
 }
 

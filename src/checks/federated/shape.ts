@@ -201,7 +201,7 @@ function notTakingPart(system: System): Finding[] {
         severity: 'warning' as const,
         span: deployment.nameSpan,
         message: `${listed(nodeNames(system, outside))} ${outside.length === 1 ? 'has' : 'have'} slices in \`${name}\`, but ${outside.length === 1 ? "isn't a member" : "aren't members"} of ${deploymentName(system, deployment)}.`,
-        why: 'Only nodes that run the protocol answer, so quorums must do without the others.',
+        why: "Only nodes that run the protocol answer, so the other nodes can't count towards a quorum.",
         help: 'Run the protocol on them too, or remove them from the slices.',
       };
     });

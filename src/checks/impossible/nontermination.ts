@@ -38,7 +38,7 @@ export function nonterminatingRuns(checked: SystemUnderCheck): Finding[] {
       code: 'DS3701',
       severity: 'warning',
       span: deployment.nameSpan,
-      message: `${name} may never finish: no deterministic protocol always solves ${title} if messages can take any time and one member can fail for good, which ${under} ${models.length === 1 ? 'allows' : 'allow'}.`,
+      message: `${name} may never finish: no deterministic protocol always solves ${title} if messages can take any time and one member can fail permanently, which ${under} ${models.length === 1 ? 'allows' : 'allow'}.`,
       why:
         'No member can tell a crashed member from a slow one. So every such protocol has a run that loses no message and still never decides. ' +
         'Safety is not affected: it can hold in every run.',

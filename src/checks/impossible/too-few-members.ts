@@ -139,7 +139,7 @@ export function boundsOf(problem: ProblemName, deployment: Deployment, protocol:
         lying: 1,
         formula: stops ? 'n ≥ 3b + 2c + 1 for b Byzantine members and c more that can stop' : 'n ≥ 3f + 1',
         why:
-          'Two parts that do not hear each other must each be able to continue with a third. If the third is Byzantine, it tells each of them ' +
+          "Two groups that can't reach each other must each be able to continue with a third group. If that group is Byzantine, it tells each of them " +
           'something different. Signatures do not help, because it signs both. Only trusted hardware that prevents conflicting messages would.',
         source: stops ? `${source}; with both kinds of faults Clement et al. 2009` : source,
       },
@@ -152,7 +152,7 @@ export function boundsOf(problem: ProblemName, deployment: Deployment, protocol:
       lying: 0,
       formula: 'n ≥ 2f + 1',
       why:
-        'Each of two parts may be all that is left, so each must continue without the other. If the messages between them are only slow, both ' +
+        'Either of two groups may be the only survivor, so each must continue without the other. If the messages between them are only slow, both ' +
         'continue and decide differently (split brain). Waiting longer does not help, because message delay has no known limit yet.',
       source,
     },

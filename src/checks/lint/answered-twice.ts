@@ -51,7 +51,7 @@ function findingFor({ first, second }: Pair, operation: string, why: string, lab
     code: 'DS4030',
     severity: 'warning',
     span: reply.span,
-    message: `\`${operation}\` is answered twice: \`reply\` doesn't end the code, so it goes on after this one.`,
+    message: `\`${operation}\` is answered twice: \`reply\` doesn't end the handler, so it continues to another \`reply\`.`,
     why,
     help: end ? 'Write `return` to end it.' : 'Decide first, then reply once.',
     labels: [{ span: second.span, message: label }],

@@ -16,7 +16,7 @@ export function countedMessages(protocol: ProtocolCode): Finding[] {
         severity: 'information',
         span: comparison.span,
         message: `One node can count twice: \`${asWritten(comparison)}\` counts messages, not senders.`,
-        why: 'Messages can be duplicated or sent again, and a Byzantine node can send as many as it likes. So one node alone can reach the number.',
+        why: 'Messages can be duplicated or sent again, and a Byzantine node can send as many as it likes. So a single node can reach the threshold.',
         help: `Collect the senders: \`var ${state}: Set<Node> = {}\` and \`on m: … from p { ${state} += p }\`. Then use a quorum system or \`${state}.size\`.`,
         labels: [
           { span: blind, message: 'counted here' },

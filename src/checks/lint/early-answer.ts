@@ -36,12 +36,12 @@ export function answersLost(protocol: ProtocolCode): Finding[] {
         code: 'DS4026',
         severity: 'warning',
         span: promise.answered,
-        message: `A crash can lose what this answer confirms: it is only in \`${variable.name}\` until another handler ${into ? `moves it to \`${into}\`` : 'takes it out'}.`,
+        message: `A crash can lose the data that this answer acknowledges: it is only in \`${variable.name}\` until another handler ${into ? `moves it to \`${into}\`` : 'takes it out'}.`,
         why: into
           ? 'The receiver of the answer relies on data that is gone.'
           : 'The receiver of the answer relies on work that nobody will do.',
         help: into
-          ? `Answer after it is in \`${into}\` (remember whom to answer until then), or declare \`durable ${variable.name}\`.`
+          ? `Answer once the data is in \`${into}\` (keep the caller until then), or declare \`durable ${variable.name}\`.`
           : `Declare it \`durable ${variable.name}\`, or answer when the work is done.`,
         source: 'Gray & Reuter 1993, ch. 9 (force-log-at-commit); Ongaro & Ousterhout 2014, Figure 2',
         labels: [

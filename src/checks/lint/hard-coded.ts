@@ -117,7 +117,7 @@ function disjoint(threshold: Threshold, growth: ThresholdGrowth, protocol: Proto
     code: 'DS4017',
     severity,
     span: comparison.span,
-    message: `Two groups can decide differently: with ${joined(given)}, any ${counted(size, 'node')} pass \`${text}\`, and so do ${size} others.`,
+    message: `Two groups can make conflicting decisions: with ${joined(given)}, any ${counted(size, 'node')} pass \`${text}\`, and so do ${size} others.`,
     why:
       growth === 'multiple'
         ? '2f + 1 votes are a quorum only if n = 3f + 1. Two groups of k among n nodes share at least 2k − n of them. They always share a correct node if k is at least ⌈(n + f + 1) / 2⌉.'

@@ -66,7 +66,7 @@ export function promisesLost(protocol: ProtocolCode): Finding[] {
       message: starting
         ? `After a crash, a node can contradict itself: it forgets \`${variable.name}\`, but told ${to} about it when it started.`
         : `After a crash, a node can contradict itself: it forgets \`${variable.name}\`, but has already answered ${to}.`,
-      why: `Later answers depend on \`${variable.name}\`. With its initial value back, the node can grant twice what it may grant only once.`,
+      why: `Later answers depend on \`${variable.name}\`. Once it is reset to its initial value, the node can grant the same thing twice, such as a vote.`,
       help: `Declare it \`durable ${variable.name}\`, so that it survives the crash.`,
       source: 'Ongaro & Ousterhout 2014, Figure 2: persistent state is updated on stable storage before responding',
       labels: [
@@ -96,7 +96,7 @@ function unsynced(name: string, { assigned, answered }: AnswerEffects['promised'
     code: 'DS4009',
     severity: 'warning',
     span: answered,
-    message: `A crash can undo what this tells ${to}: \`${name}\` isn't synced yet.`,
+    message: `A crash can lose the state that this reports to ${to}: \`${name}\` isn't synced yet.`,
     why: `A crash that loses unsynced data resets \`${name}\` to its value at the last \`sync\`. The node has then forgotten what it answered.`,
     help: 'Write `sync` before the answer.',
     source: 'Ongaro & Ousterhout 2014, Figure 2: persistent state is updated on stable storage before responding',

@@ -41,7 +41,7 @@ function findingsFor(expression: Expression, names: ReadonlySet<string>): Findin
       code: 'DS4034',
       severity: 'warning',
       span: expression.span,
-      message: `This text stays as it is: \`${pieces[values.findIndex((value) => value !== null)]}\` isn't replaced by a value.`,
+      message: `Strings aren't interpolated here: \`${pieces[values.findIndex((value) => value !== null)]}\` isn't replaced by a value.`,
       help: `Join the parts with \`+\`: \`${text}\`.`,
       fixes: [{ title: 'Put the values in', edits: [{ span: expression.span, text }], preferred: true }],
     },

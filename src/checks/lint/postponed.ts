@@ -27,9 +27,9 @@ export function postponedTimers(protocol: ProtocolCode): Finding[] {
           code: 'DS4036',
           severity: 'information',
           span: set.span,
-          message: `Each \`${trigger.operation}\` puts off \`${set.timer}\`, also for what already waits in \`${waiting}\`.`,
-          why: 'Its time begins again whenever it is set. If that happens more often than it takes, it never fires.',
-          help: `Declare it with \`every\`, or set it only for the first one: \`if ${waiting}.is_empty { set ${set.timer} … }\`.`,
+          message: `Each \`${trigger.operation}\` postpones \`${set.timer}\`, even for the items already waiting in \`${waiting}\`.`,
+          why: 'A timer restarts whenever it is set. If it is always set again before it expires, it never fires.',
+          help: `Declare it with \`every\`, or set it only for the first item: \`if ${waiting}.is_empty { set ${set.timer} … }\`.`,
         },
       ];
     });

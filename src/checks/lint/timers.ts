@@ -139,7 +139,7 @@ export function timersThatFireOnce(protocol: ProtocolCode): Finding[] {
         severity: 'hint',
         span: headSpan,
         message: `\`${trigger.timer}\` fires only once on each node, because nothing sets it again.`,
-        help: 'To repeat it, declare it with `every`. If once is enough, all is well.',
+        help: 'To repeat it, declare it with `every`. If it should fire only once, no change is needed.',
         fixes: repeatByItself(protocol, trigger.timer),
       },
     ];

@@ -90,5 +90,5 @@ function messageFor(written: string, taker: string | null, left: Expression, rig
     return `\`${written}\` is ${Math.floor(Number(left.value) / Number(right.value))}.`;
   if (taker === null) return `\`${written}\` is rounded down before it is multiplied.`;
   const nothingLeft = taker === 'ceil' || taker === 'round' ? ', so nothing is left to round' : '';
-  return `\`${written}\` is rounded down before \`${taker}\` gets it${nothingLeft}.`;
+  return `\`${written}\` is rounded down before it is passed to \`${taker}\`${nothingLeft}.`;
 }

@@ -71,7 +71,7 @@ export function unusedDeclarations(protocol: ProtocolCode, readByOthers: Readonl
       severity: 'hint',
       span,
       message: `${what} \`${name}\` is never used.`,
-      why: 'The protocol does the same whatever its value. Often, another name was used by mistake.',
+      why: 'Its value has no effect on the protocol. Often, another name was used by mistake.',
       help: 'Use it, or remove it.',
       tags: ['unnecessary'],
     }));

@@ -78,7 +78,9 @@ function neverHolds(property: Property, kind: 'invariant' | 'eventually', reason
     span: property.nameSpan,
     message: `\`${property.name}\` can never be true: ${reason}.`,
     why:
-      kind === 'invariant' ? 'An invariant that is never true fails before the first step.' : 'No run can get there, however long it is.',
+      kind === 'invariant'
+        ? 'An invariant that is never true fails before the first step.'
+        : 'No run can reach such a state, however long it lasts.',
     help: 'Assign the missing value somewhere, or correct the condition.',
   };
 }

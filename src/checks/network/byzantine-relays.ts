@@ -173,11 +173,11 @@ function findingOf({ deployment, protocol, model, facts }: RoutedDeployment, cut
 
 function whyOf(signed: boolean, sets: number): string {
   if (signed) {
-    return 'Relays cannot change signed messages, but they can hold them back. Correct members hear from each other for sure only with f + 1 disjoint paths, so that no allowed set of Byzantine nodes cuts them off.';
+    return 'Relays cannot change signed messages, but they can drop them. Delivery between correct members is guaranteed only with f + 1 disjoint paths, so that no allowed set of Byzantine nodes cuts them off.';
   }
   return sets === 1
-    ? 'Without signatures, relays can change what they pass on. Here they pass on everything, so even with signatures they could hold it back.'
-    : 'Without signatures, relays can change what they pass on. If two allowed sets of Byzantine nodes cover all paths, their messages can conflict, and no receiver can tell which are true. Agreement and reliable broadcast need 2f + 1 disjoint paths, even in a synchronous network that all nodes know.';
+    ? 'Without signatures, relays can alter the messages that they forward. Here every message passes through them, so even with signatures they could drop it.'
+    : 'Without signatures, relays can alter the messages that they forward. If two allowed sets of Byzantine nodes cover all paths, their messages can conflict, and no receiver can tell which are true. Agreement and reliable broadcast need 2f + 1 disjoint paths, even in a synchronous network that all nodes know.';
 }
 
 /** DS3090: reports that the search gave up, so that silence isn't mistaken for a pass. */
@@ -187,7 +187,7 @@ function undecided({ deployment, model, facts }: RoutedDeployment, error: OutOfW
     severity: 'information',
     span: deployment.nameSpan,
     message: `Can't tell whether Byzantine relays can deceive members of ${deploymentName(facts.system, deployment)} under \`${model.name}\`: ${error.reason}.`,
-    why: 'Nothing was found, but not everything was tried.',
+    why: 'The search found no problem, but it was incomplete.',
     help: 'State what must hold (`requires safety connectivity >= 2 * byzantine + 1`), or use similar Byzantine budgets.',
   };
 }

@@ -15,7 +15,7 @@ export function throwWhereCutOff(facts: Facts): void {
   if (separation === null) return;
   throw new NoAnswer({
     ...explanationOf(separation, facts),
-    why: 'Members have a largest distance only if no allowed faults cut them off from each other. That takes more node-disjoint paths than nodes that can fail.',
+    why: 'The diameter is defined only if no allowed faults disconnect the members. That takes more node-disjoint paths than nodes that can fail.',
   });
 }
 
@@ -34,10 +34,10 @@ function explanationOf(separation: Separation, { system }: Facts): Explanation {
     code: 'DS3005',
     detail: hasFaults(faults) ? `if ${faultPhrase(system, faults)}, ${apart}` : apart,
     short: hasFaults(faults) ? `members are cut off if ${faultPhrase(system, faults)}` : "some members can't reach each other",
-    why: 'Members stay connected only if no allowed faults take all paths between them.',
+    why: 'Members stay connected only if no allowed faults cut all paths between them.',
     source: 'Menger 1927',
     help: 'Add links between these sides.',
-    notes: [`The members left split into: ${separation.sides.map(names).join(' | ')}.`],
+    notes: [`The remaining members split into: ${separation.sides.map(names).join(' | ')}.`],
     witness:
       faults.outages.length === 0
         ? {

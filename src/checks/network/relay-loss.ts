@@ -121,7 +121,7 @@ function findingOf(
         : `${fixes[0].title}, or state in the protocol what must hold: \`requires liveness available(…)\` or \`stays_connected\`.`,
     source: 'Menger 1927',
     notes: [
-      `The members left split into: ${worst.sides.slice(0, 4).map(side).join(' | ')}${worst.sides.length > 4 ? ` and ${worst.sides.length - 4} more` : ''}.`,
+      `The remaining members split into: ${worst.sides.slice(0, 4).map(side).join(' | ')}${worst.sides.length > 4 ? ` and ${worst.sides.length - 4} more` : ''}.`,
       ...(others.length > 0 ? [`The same happens if ${listed(others).replace(/ and (?=`[^`]*`$)/, ' or ')} fails.`] : []),
     ],
     labels: labelsOf(system, model, worst),

@@ -67,7 +67,7 @@ export function fewerNodes({ system, trials, effort, shouldStop }: SystemUnderCh
           severity: 'hint' as const,
           span: group.sizeSpan,
           message: `${deploymentName(system, deployment)} is more available with ${counted(group.size - 1, 'node')} in \`${group.name}\` than with ${group.size}: ${shareText(better)} instead of ${shareText(now.overall)}, down ${downtimeText(better)} instead of ${downtimeText(now.overall)} a year.`,
-          why: `With either number it survives ${crashes}, but there is one node more to wait for. A majority of 2m nodes is always less available than one of 2m − 1. Another copy of the data can still be worth it.`,
+          why: `With either number it survives ${crashes}, but a quorum needs one more node. A majority of 2m nodes is always less available than one of 2m − 1. Another copy of the data can still be worth it.`,
           source: 'Barbara & Garcia-Molina 1987; Howard 2015, adding machines can decrease availability',
           help: `${fixes.map(({ title }, i) => (i === 0 ? title : title.charAt(0).toLowerCase() + title.slice(1))).join(', or ')}.`,
           notes: countsAllPauses(now.pauses) ? [] : [failoversNotCounted],

@@ -20,7 +20,7 @@ export const q2: Answerer = covers({
   words: 'two',
   kinds: unresponsive,
   why:
-    'One operation may have to do without the nodes of one fault set, another without those of the other. Then they share no node, so no ' +
+    'One operation may miss the nodes of the first fault set, and another those of the second. Then they share no node, so no ' +
     'quorum system over these nodes both overlaps and stays available (Q²).',
   source: 'Hirt & Maurer 1997',
 });

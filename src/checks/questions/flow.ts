@@ -19,7 +19,7 @@ function messagesPer(asked: AskedQuestion): Answer {
 function messageDelays(asked: AskedQuestion): Answer {
   const { delays, latency, operation } = flowOf(asked);
   if (delays === null) {
-    const why = latency === null ? 'is never answered, even with no faults' : 'is answered by messages that no call causes';
+    const why = latency === null ? 'is never answered, even with no faults' : 'is answered by background messages';
     throw new BadArgument(`\`${operation}\` ${why}`, 0);
   }
   return { value: delays.expected };

@@ -23,7 +23,7 @@ export function keepsLast(asked: AskedQuestion): Answer {
   const [zone] = gone.faults.outages;
   const last: FaultSet = { ...gone.faults, crashed: gone.faults.crashed.slice(0, 1), outages: zone === undefined ? [] : [zone] };
   return behind(`${namesOf(asked.facts.system, last)} can fail permanently with the only up-to-date copy`, [ever.faults, gone.faults], {
-    why: 'Only the last node that has everything can continue.',
+    why: 'Only the last up-to-date replica can continue.',
     help: 'Keep more than one copy up to date at all times, at the cost of refusing writes while too few are.',
   });
 }
@@ -40,7 +40,7 @@ export function latestUp(asked: AskedQuestion): Answer {
   const isOneCurrent = ever.value < copies.deployment.members.length || ever.value === down.value;
   if (isOneCurrent && longestPartition(copies) === 0 && !isSlow) return { value: true };
   return behind(`${namesOf(asked.facts.system, down.faults)} can fail`, [ever.faults, down.faults], {
-    why: 'Only a node that has everything can continue.',
+    why: 'Only an up-to-date replica can continue.',
     help: 'Use more copies that fail independently, or wait for more of them.',
   });
 }

@@ -120,7 +120,7 @@ function floodMessagesAsked({ facts }: AskedQuestion): Answer {
       ...cutOff,
       detail: 'some links between members go only one way, so a flood has no fixed number of messages',
       short: 'links go one way',
-      why: 'A member does not send a flood back to where it came from. With one-way links, it depends on the fastest message whether that saves one.',
+      why: 'A member does not send a flood back to where it came from. With one-way links, whether that saves a message depends on which message arrives first.',
       help: 'Make the links go both ways (`--`), or count messages in a scenario (`messages_per`).',
     });
   }
@@ -129,7 +129,7 @@ function floodMessagesAsked({ facts }: AskedQuestion): Answer {
     ...cutOff,
     detail: `no link leads from ${reached} to another member`,
     short: "the links between members don't connect them all",
-    why: 'Only members pass on a flood. Other nodes just relay messages to their receiver.',
+    why: 'Only members forward a flood. Other nodes just relay messages to their receiver.',
     help: 'Link the members to each other, or run the protocol on the nodes between them too.',
   });
 }

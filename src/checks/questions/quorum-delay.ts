@@ -8,5 +8,8 @@ export function quorumDelayAsked(asked: AskedQuestion): Answer {
   const value = quorum === undefined ? delay : quorumDelay(asked.facts, quorum);
   if (value === null || delay === null) throw new NoDelayBound('delay');
   if (value === delay) return { value };
-  return { value, remarks: [`Without its slow members, \`${asked.texts[0]}\` can have no quorum left, so their answers are waited for.`] };
+  return {
+    value,
+    remarks: [`Without its slow members, \`${asked.texts[0]}\` can have no quorum left, so it has to wait for their answers.`],
+  };
 }

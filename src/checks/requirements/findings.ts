@@ -141,7 +141,7 @@ function helpOf(requirement: Requirement, { cause, part, used }: RequirementFail
       return cause.explanation.help;
     case 'no-delay':
       return facts.system.timing.span === null
-        ? 'State the limit that your network keeps: `timing partially_synchronous(delay: …, gst: …)`.'
+        ? "Declare your network's bound on message delay: `timing partially_synchronous(delay: …, gst: …)`."
         : "No timeout is long enough for an asynchronous network. Use a protocol that doesn't rely on timeouts.";
     case 'cut-off':
       return 'Add links until every member can reach every other.';
@@ -153,7 +153,7 @@ function helpOf(requirement: Requirement, { cause, part, used }: RequirementFail
       const text = clauseText(requirement, part);
       if (text === 'byzantine == 0') return trustHelp;
       if (text === 'drift == 0') {
-        return 'Let a time service such as NTP set the clocks, and remove `drift`. How wrong they can still be is the `skew` of a `timing` budget.';
+        return 'Let a time service such as NTP set the clocks, and remove `drift`. Declare the remaining clock error as the `skew` of a `timing` budget.';
       }
       return settingsHelp(requirement, part, facts);
     }
@@ -340,7 +340,7 @@ function theory(code: string, { cause, used }: RequirementFailure, facts: Facts)
         return {
           why:
             'If messages can take any time, no timeout is long enough. Safety is not affected.' +
-            (crash ? ' If one member can crash, no deterministic consensus protocol is sure to finish.' : ''),
+            (crash ? ' If one member can crash, no deterministic consensus protocol is guaranteed to terminate.' : ''),
           source: 'Fischer, Lynch & Paterson 1985, Theorem 1; Dwork, Lynch & Stockmeyer 1988',
         };
       }
@@ -365,7 +365,7 @@ export function undecidedFinding(requirement: Requirement, reason: string, facts
     message: `Can't tell whether ${deploymentName(facts.system, facts.deployment)} ${predicateOf(requirement.outcomes)}${under}: ${reason}.`,
     deployment: facts.deployment.called,
     notes: [`\`${clauseText(requirement, requirement.condition)}\` is undecided.`],
-    why: 'The requirement may hold or not. Nothing was found that breaks it, but not everything was tried.',
+    why: 'The requirement may or may not hold. The search found no violation, but it was incomplete.',
     help: model
       ? 'Use equal weights and whole groups in the fault budgets, or fewer nodes while you design.'
       : 'Use equal weights, quorums that share fewer nodes, or fewer nodes while you design.',
@@ -391,8 +391,7 @@ export function notEvaluatedFinding(requirement: Requirement, error: { message: 
 }
 
 /** The explanation for a quorum system in which no quorum can form. */
-export const noQuorumWhy =
-  'Without a quorum, nothing can ever be decided. Requirements about overlapping quorums are then true, but mean nothing.';
+export const noQuorumWhy = 'Without a quorum, nothing can ever be decided. Requirements about overlapping quorums are then vacuously true.';
 export const noQuorumHelp =
   'Add nodes to the quorum system, or correct its threshold. A lower threshold takes fewer nodes to make a decision.';
 
@@ -427,6 +426,6 @@ export function noQuorumFinding(name: string, facts: Facts): Finding {
     // Byzantine nodes can satisfy slices that no correct nodes do, so intersection isn't vacuously true for slices.
     why: quorum?.kind === 'slices' ? 'Without a quorum, nothing can ever be decided.' : noQuorumWhy,
     help: noQuorumHelp,
-    labels: span ? [{ span, message: 'needs more than there is' }] : [],
+    labels: span ? [{ span, message: "can't be satisfied even with every node up" }] : [],
   };
 }

@@ -148,7 +148,7 @@ const faultWords: Partial<Record<GivenName, (value: number) => string>> = {
   byzantine: (count) => members(count, 'be Byzantine'),
   timing: (count) => members(count, 'be slow'),
   wiped: (count) => members(count, 'lose its disk', 'lose their disks'),
-  lost: (count) => members(count, 'lose its data for good', 'lose their data for good'),
+  lost: (count) => members(count, 'lose its data permanently', 'lose their data permanently'),
   faulty: (count) => members(count, 'fail', 'fail at once'),
   ever_faulty: (count) => members(count, 'fail', 'fail over time'),
   message_loss: (share) => `a link can lose ${formatRatio(share)} of its messages`,

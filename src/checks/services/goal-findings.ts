@@ -133,7 +133,7 @@ export function downtimeFinding(
     return {
       ...finding,
       message: `${missed}. It stops ${lasts} if ${when}: the restart has to wait until a \`starts_after\` item is back.`,
-      why: 'What has stopped starts again only while its `starts_after` items are up, so the stop lasts until they have been repaired too.',
+      why: 'A stopped component restarts only while its `starts_after` items are up, so the outage lasts until they have been repaired too.',
       help: 'Give the `starts_after` item an alternative that survives these faults, or raise the goal.',
       ...(verdict.kind === 'wait'
         ? { witness: faultSetWitness(system, verdict.breach.faults) }
@@ -147,7 +147,7 @@ export function downtimeFinding(
   return {
     ...finding,
     message: `${missed}. It stops ${lasts}${breach === null ? '' : ` ${breachText(survivals, service.index, breach, model)}`}.`,
-    why: 'A stop lasts until the first repair (`mttr`), or until the partition heals. Without an `mttr`, or with `recovers: false`, it can last for any time.',
+    why: 'An outage lasts until the first repair (`mttr`), or until the partition heals. Without an `mttr`, or with `recovers: false`, it can last for any time.',
     help: 'Make the service survive these faults, or raise the goal.',
     ...(breach && { witness: breachWitness(system, model, breach), sharedCause: disruptionCause(system, model, breach) }),
   };

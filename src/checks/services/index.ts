@@ -356,7 +356,7 @@ class ServiceCheck {
     const finding = downtimeFinding(this.survivals, service, goal, model, verdict);
     this.findings.push(finding);
     if (verdict.kind !== 'pause')
-      this.followsFrom(service, under, finding, `The stop also breaks its downtime goal of ${formatDuration(goal.limit)}.`);
+      this.followsFrom(service, under, finding, `The outage also breaks its downtime goal of ${formatDuration(goal.limit)}.`);
     return false;
   }
 

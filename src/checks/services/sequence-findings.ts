@@ -94,7 +94,7 @@ export function sequenceFinding(survivals: Survivals, service: Service, model: F
     span: service.nameSpan,
     message: `${service.name} stops if ${when}: ${causeText(survivals, service.index, sequence)}.`,
     ...serviceStops(service, model),
-    why: 'A repair makes room in the fault budget for the next failure, even if what was repaired is still waiting to start.',
+    why: 'A repair makes room in the fault budget for the next failure, even if the repaired component is still waiting to start.',
     help: `Give the \`starts_after\` item an alternative that survives these faults, or accept the risk: \`${acceptHead('stops', service.name)} because "…"\`.`,
     notes: [sequenceNote(system, service, sequence, 'stop')],
     labels: modelLabels(model),

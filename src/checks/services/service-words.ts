@@ -32,7 +32,7 @@ export function chainText(graph: ServiceGraph, chain: readonly Link[], ending = 
   const { uses } = componentAt(graph, last.component);
   const isVote = uses.length === 0 || uses.some((used) => componentAt(graph, used).members.includes(root.nodes[0] ?? -1));
   return root.total === 0
-    ? `${prefix}${names.at(-1) ?? 'it'} needs more than there is`
+    ? `${prefix}${names.at(-1) ?? 'it'} can't be satisfied even with every node up`
     : `${needs}, and ${shortfallText(graph, root, isVote)}`;
 }
 

@@ -60,7 +60,7 @@ function familiesOf(facts: Facts, sharding: Sharding, other: Replicas): Family[]
   const liveness = system.protocols[deployment.protocol]?.requirements.filter(({ kind }) => kind === 'liveness') ?? [];
   const samples = liveness.flatMap(({ condition }) => partitionsOf(facts, condition).map(({ replicas }) => replicas));
   const listable = (sets: readonly Replicas[]): readonly Replicas[] => {
-    if (sets.length > maxListed) throw new OutOfWork('it would have to be written out for too many replica sets');
+    if (sets.length > maxListed) throw new OutOfWork('there are too many replica sets to enumerate');
     return sets;
   };
   if (sharding.assignment === null) {

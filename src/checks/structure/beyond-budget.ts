@@ -60,7 +60,7 @@ function scenarioBeyond(system: System, scenario: Scenario, model: FaultModel, i
         ...common,
         span: action.span,
         message: `At ${formatDuration(action.at)} ${kind}, more than \`${model.name}\` allows.`,
-        help: `Let fewer fail at once, raise the budget of \`${model.name}\`, or run the scenario under another fault model.`,
+        help: `Inject fewer faults at once, raise the budget of \`${model.name}\`, or run the scenario under another fault model.`,
         witness: { kind: 'nodes', nodes },
         fixes: severity === 'warning' ? raisedBudget(system, model, faults, isHarmless) : [],
         numbers: { beyond: faults.length, struck: count },

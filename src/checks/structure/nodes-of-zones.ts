@@ -54,7 +54,7 @@ function finding(model: FaultModel, { kind, count, span, countSpan, targetsSpan 
     message: `\`${model.name}\` doesn't cover a whole ${noun}: this budget counts ${counted(count, 'node')} in ${listed(names)}, not ${counted(count, noun)}.`,
     why: `Unless the count is followed by \`${noun}\`, the name of a ${noun} in a \`${kind}\` budget stands for the nodes in it.`,
     help: `For whole ${noun}s, write ${whole}. If you mean single nodes, name their groups or write \`${explicit}\`.`,
-    fixes: [ofZones, { title: 'Say that single nodes are meant', edits: [{ span: targetsSpan, text: explicit }] }],
+    fixes: [ofZones, { title: 'Make the budget count single nodes explicitly', edits: [{ span: targetsSpan, text: explicit }] }],
     numbers: { count },
   };
 }

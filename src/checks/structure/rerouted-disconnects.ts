@@ -24,9 +24,9 @@ export function reroutedDisconnects(system: System): Finding[] {
           code: 'DS2114',
           severity: 'warning',
           span,
-          message: `This cut hardly changes anything: ${listedNodes(system, [from as number])} still reaches ${listedNodes(system, [to as number])} over ${listedNodes(system, between)}.`,
-          why: "Where a file has a `link`, nodes pass on messages for others whose own link is cut. Servers don't do that.",
-          help: 'Write `channel` instead of `link`: then all nodes are linked directly, and nobody passes messages on. Or lose the messages of these links: `lose(a, b)` and `lose(b, a)`.',
+          message: `This cut has little effect: ${listedNodes(system, [from as number])} still reaches ${listedNodes(system, [to as number])} through ${listedNodes(system, between)}.`,
+          why: "If a file declares any `link`, nodes route messages around a cut link. Real servers don't do that.",
+          help: 'Write `channel` instead of `link`: then all nodes are linked directly, and no node relays messages. Or drop the messages on these links: `lose(a, b)` and `lose(b, a)`.',
         },
       ];
     }),

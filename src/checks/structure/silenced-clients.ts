@@ -29,9 +29,9 @@ export function silencedClients(system: System): Finding[] {
           code: 'DS2115',
           severity: 'information',
           span,
-          message: `Nobody calls \`${silent.operation}\` while this lasts: ${clients.length === 1 ? 'its only client' : 'all its clients'}, ${listedNodes(system, clients)}, ${clients.length === 1 ? 'is' : 'are'} down too.`,
-          why: `\`${silent.kind}\` then says nothing of this time: the scenario can pass though the system has stopped.`,
-          help: 'Add a client that the fault spares.',
+          message: `Nobody calls \`${silent.operation}\` during this fault: ${clients.length === 1 ? 'its only client' : 'all its clients'}, ${listedNodes(system, clients)}, ${clients.length === 1 ? 'is' : 'are'} down too.`,
+          why: `\`${silent.kind}\` doesn't measure this period, so the scenario can pass although the system has stopped.`,
+          help: "Add a client that the fault doesn't affect.",
           witness: { kind: 'nodes', nodes: nodeNames(system, clients) },
         },
       ];

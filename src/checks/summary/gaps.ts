@@ -21,7 +21,7 @@ export function gapsOf(system: System, cards: readonly ResilienceCard[], runs: b
     if (system.services.some(({ external }) => external === null)) return [];
     const hasCheckedQuorums = system.quorums.length > 0 && system.faultModels.length > 0;
     const text = hasCheckedQuorums
-      ? 'anything but whether the quorums stay available, because no protocol runs'
+      ? 'anything except quorum availability, because no protocol runs'
       : 'what the nodes do, because no protocol runs on them';
     return [{ text, span: system.nameSpan }];
   }

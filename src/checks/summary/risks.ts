@@ -52,7 +52,7 @@ export function risksUnder(system: System, deployment: Deployment, all: readonly
   const isDeclared = ({ model }: Facts): boolean =>
     declared.some(({ outcomes, faultModels }) => outcomes.some(isLoss) && faultModels.includes(model?.name ?? null));
   const unreported = all.filter((facts) => !isDeclared(facts) && losesEveryCopy(facts));
-  return [...declared, ...taken(['lost_writes'], unreported, () => 'every member that stores its data can be gone for good')];
+  return [...declared, ...taken(['lost_writes'], unreported, () => 'every member that stores its data can fail permanently')];
 }
 
 const isLoss = (outcome: OutcomeName): boolean => outcome === 'lost_writes' || outcome === 'data_loss';

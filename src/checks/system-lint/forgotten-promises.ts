@@ -18,7 +18,7 @@ export function forgottenPromises(system: System): Finding[] {
       const variable = protocol.state.find(({ span }) => span.start === madeDurable);
       const model = variable && modelThatRestarts(system, deployment, variable.role);
       if (variable === undefined || model === undefined) return [];
-      const harm = lost.code === 'DS4026' ? 'lose what it has confirmed' : 'contradict itself';
+      const harm = lost.code === 'DS4026' ? 'lose acknowledged data' : 'contradict itself';
       return [
         {
           ...lost,

@@ -91,7 +91,7 @@ function apart(
     code: 'DS3803',
     severity,
     span: deployment.nameSpan,
-    message: `Two groups can decide differently: ${size} of ${counted(among, 'node')} pass \`${asWritten(threshold.comparison)}\`, and two such groups can ${shared}.`,
+    message: `Two groups can make conflicting decisions: ${size} of ${counted(among, 'node')} pass \`${asWritten(threshold.comparison)}\`, and two such groups can ${shared}.`,
     why: 'Each group can decide without the other. This assumes that the code counts votes, and that each node has only one.',
     help: 'Raise the threshold, or use a quorum system with `requires safety intersect(…)`.',
     source: 'Malkhi & Reiter 1998, Definition 3.1; without Byzantine nodes: Gifford 1979',

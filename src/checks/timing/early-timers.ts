@@ -119,7 +119,7 @@ function describe(
       `\`${head(wait.by)}\` sends \`${wait.asks}\` and sets the timer, and \`on ${wait.endedBy}\` stops it. That takes at least a round trip. ` +
       (wait.resends
         ? 'A shorter timer sends everything again while the answer is on its way.'
-        : 'A shorter timer gives up on healthy nodes, and what it starts then delays things further.'),
+        : 'A shorter timer gives up on healthy nodes, and the recovery that it triggers adds further delay.'),
     help: `Set the timer to more than ${round}. Several times as long leaves room for queues, losses and pauses.`,
     source: wait.resends ? 'Jacobson 1988; RFC 6298' : 'Chandra & Toueg 1996; Ongaro & Ousterhout 2014, §5.6',
     notes: [

@@ -150,7 +150,7 @@ function describeClient(system: System, deployment: Deployment, workload: Worklo
     why:
       `\`${head(hop.by)}\` sends \`${hop.asks}\` and waits. If no answer comes, \`on timeout ${hop.timer}\` ${timeoutAction(hop)}. The client can notice after ${formatDuration(heard)} at the earliest, but waits only ${formatDuration(limit)}. ` +
       `So the work is wasted${resets ? ', and every retry resets the timer before it fires' : ''}.`,
-    help: `Give the call more than ${formatDuration(heard)}, plus time for the answer, or shorten \`${hop.timer}\`. All attempts of a node must fit into the time that its own caller waits.`,
+    help: `Give the call a timeout of more than ${formatDuration(heard)}, plus time for the answer, or shorten \`${hop.timer}\`. All attempts of a node must fit into the time that its own caller waits.`,
     source,
     notes: ['Messages count with their shortest delay, and the timer with its shortest duration.'],
     labels: [{ span: hop.delay.span, message: `waits ${formatDuration(times.shortest)}` }],

@@ -27,8 +27,8 @@ export function retryAmplification(checked: SystemUnderCheck): Finding[] {
         message:
           `Retries multiply: if nothing answers, one \`${call.operation}\` (\`${workload.name}\`) becomes ${joined(layers.map(requestsOf))} ` +
           `in the ${formatDuration(total)} that the client waits. ${layers.length} layers retry.`,
-        why: 'With r retries at each of d layers, one call becomes up to (r + 1)^d requests. They come when the servers are already slow, and can keep them slow.',
-        help: 'Retry at one layer only, and let the others report the failure. Or allow retries for only a small share of the calls (a retry budget), with growing pauses.',
+        why: 'With r retries at each of d layers, one call becomes up to (r + 1)^d requests. These arrive when the servers are already slow, and can keep them slow.',
+        help: 'Retry at one layer only, and let the others report the failure. Or allow retries for only a small share of the calls (a retry budget), with exponential backoff.',
         source: 'Beyer et al., Site Reliability Engineering, 2016, ch. 22 (addressing cascading failures)',
         notes: [`${layers.map((layer) => pauseOf(layer)).join('; ')}. A request to several nodes counts as one.`],
         labels: layers.flatMap(({ hop }) =>

@@ -123,7 +123,7 @@ function describe(system: System, workload: Workload, call: WorkloadCall, late: 
       `the median round trip from \`${from}\` to \`${to}\` is ${formatDuration(late.median)}` +
       `${late.inside > 0 ? `, and the servers need at least ${formatDuration(late.inside)} between them` : ''}. ` +
       `At most ${formatRatio(Math.max(late.answered, 0.0001))} can be answered in time.`,
-    help: `Set the timeout to more than ${formatDuration(late.median + late.inside)}, and to several times as much if few answers may be missed.`,
+    help: `Set the timeout to more than ${formatDuration(late.median + late.inside)}, or to several times that if timeouts must be rare.`,
     notes: [
       ...(late.delays > 0 && deployment !== undefined
         ? [
@@ -161,7 +161,7 @@ function describeAttempts(call: WorkloadCall): Omit<Finding, 'message'> & { read
     span: call.span,
     why:
       attempts === 1
-        ? 'The client counts the call as failed, but the servers do the work all the same.'
+        ? 'The client counts the call as failed, but the servers still do the work.'
         : `Each attempt that times out is sent again. The servers get up to ${attempts} times the load, for calls whose answers are on their way. Retries at several layers multiply.`,
     source: attempts === 1 ? 'Dean & Barroso 2013' : 'Beyer et al., Site Reliability Engineering, 2016, ch. 22',
     notes: [
@@ -170,7 +170,7 @@ function describeAttempts(call: WorkloadCall): Omit<Finding, 'message'> & { read
             `${counted(attempts, 'attempt')} of ${formatDuration(call.timeout ?? 0)} take ${formatDuration(attempts * (call.timeout ?? 0))}. Until then, an answer to any of them counts.`,
           ]
         : []),
-      "Queueing and loss aren't counted. They would only add to it.",
+      "Queueing and loss aren't counted. They would only add delay.",
     ],
   };
 }

@@ -72,7 +72,7 @@ export function agentServer(): McpServer {
   server.registerTool(
     'explain',
     {
-      title: 'Explain a finding of dsys',
+      title: 'Explain a dsys finding',
       description: 'Explain a finding such as DS3004, with an example of the mistake and of its fix.',
       annotations,
       inputSchema: z.object({ code: z.string() }),
@@ -85,8 +85,8 @@ export function agentServer(): McpServer {
   server.registerTool(
     'reference',
     {
-      title: 'Look up the language of dsys',
-      description: 'Look up words of the language (`outage`, `requires`) and protocols of the library (`raft`, `kafka`), with examples.',
+      title: 'Look up the dsys language',
+      description: 'Look up keywords (`outage`, `requires`) and library protocols (`raft`, `kafka`), with examples.',
       annotations,
       inputSchema: z.object({ query: z.string() }),
     },
@@ -95,7 +95,7 @@ export function agentServer(): McpServer {
   server.registerTool(
     'example',
     {
-      title: 'Show an example for dsys',
+      title: 'Show a dsys example',
       description: 'Show a whole specification to start from. Without a name, list them.',
       annotations,
       inputSchema: z.object({ name: z.string().optional() }),

@@ -36,7 +36,7 @@ export function compare(terminal: Terminal, paths: readonly string[], options: A
     return combinations.map((settings) => ({ uri, code, settings }));
   });
   if (wanted.length > maxAlternatives)
-    throw new UsageError(`one table has room for ${maxAlternatives} alternatives; name fewer systems or values`);
+    throw new UsageError(`a table can compare at most ${maxAlternatives} alternatives; name fewer systems or values`);
   const results = wanted.map(({ uri, code, settings }) => {
     terminal.progress.update(`analyzing ${code.name}`);
     checker.override(settings);

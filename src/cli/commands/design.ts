@@ -96,14 +96,14 @@ function plot(path: string, found: DesignedSystem): void {
 function fix(terminal: Terminal, uri: string, path: string, text: string, { edits, breaks, replaces, best }: DesignedSystem): void {
   if (best === null) return;
   if (breaks.length > 0)
-    throw new UsageError(`left ${path} alone: with these quorums it would have ${counted(breaks.length, 'more error')}`);
+    throw new UsageError(`didn't change ${path}: with these quorums it would have ${counted(breaks.length, 'more error')}`);
   if (replaces === null) {
     throw new UsageError(
-      `left ${path} alone: it has no quorums to replace; paste the lines into the system and use them, or name two with --quorums`,
+      `didn't change ${path}: it has no quorums to replace; paste the lines into the system and use them, or name two with --quorums`,
     );
   }
   if (isInput(uri)) throw new UsageError("can't change standard input; name a file");
-  if (edits.some(({ span }) => span.uri !== uri)) throw new UsageError(`left ${path} alone: its quorums are in another file`);
+  if (edits.some(({ span }) => span.uri !== uri)) throw new UsageError(`didn't change ${path}: its quorums are in another file`);
   const changed = [...edits]
     .sort((a, b) => b.span.start - a.span.start)
     .reduce((before, edit) => before.slice(0, edit.span.start) + edit.text + before.slice(edit.span.end), text);

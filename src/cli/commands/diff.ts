@@ -59,7 +59,7 @@ function dataChanges(versions: Versions<Version>): Omit<ReturnType<typeof auditC
   // If only the new file has no known format, its workloads are reported as gone.
   const wasKnown = (path: string): boolean => old.some((file) => file.path === path && !unknown.old.includes(file));
   const named = unknown.now.find(({ uri, path }) => versions.now.named.includes(uri) && !wasKnown(path));
-  if (named) throw new UsageError(`\`${named.path}\` is no .dsys file, and has no format that dsys can audit`);
+  if (named) throw new UsageError(`\`${named.path}\` is neither a .dsys file nor in a format that dsys can audit`);
   const hasSpecifications = versions.old.files.length + versions.now.files.length > 0;
   if (!hasSpecifications && unknown.old.length + unknown.now.length === old.length + now.length)
     throw new UsageError('neither version has a .dsys file or a manifest');

@@ -32,7 +32,7 @@ export function fmt(terminal: Terminal, paths: readonly string[], { check, stdin
   const counts = [
     [changed, check ? 'not formatted' : 'formatted'],
     [texts.size - changed - broken, 'already formatted'],
-    [broken, 'with syntax errors, left alone'],
+    [broken, 'with syntax errors, left unchanged'],
   ] as const;
   const told = counts.filter(([count]) => count > 0).map(([count, what]) => `${count} ${what}`);
   const isFilter = !check && paths.every((path) => path === '-');

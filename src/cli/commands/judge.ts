@@ -113,7 +113,7 @@ function specificationOf(path: string, name: string | undefined): SpecificationC
   if (first && !second) return first;
   const names = specifications.map((each) => each.name);
   if (specifications.length === 0)
-    throw new UsageError(`\`${path}\` declares no specification; write one that says what each call answers`);
+    throw new UsageError(`\`${path}\` declares no specification; write one that says what each call returns`);
   if (name !== undefined) throw new UsageError(`\`${path}\` has no specification \`${name}\`${suggestion(name, names)}`);
   throw new UsageError(`\`${path}\` has several specifications; name one with --specification: ${names.join(', ')}`);
 }

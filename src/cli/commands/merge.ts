@@ -28,7 +28,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   const specification = specificationOf(campaign, header, options.spec);
   const { checker, uri, path, code, constants, isCurrent } = specification;
   if (options.out !== undefined && checkReplacement(options.out, { path: campaign, header, record }, isCurrent === true)) {
-    terminal.complain(`dsys: \`${options.out}\` held the results of earlier code; they are replaced by those of today's code\n`);
+    terminal.complain(`dsys: \`${options.out}\` held the results of earlier code; they are replaced by results of the current code\n`);
   }
   if (isCurrent === false) {
     terminal.complain(`dsys: \`${path}\` no longer has the code that these seeds ran; this report uses the copy in \`${campaign}\`\n`);
@@ -94,12 +94,12 @@ async function failsToday(
   const { results } = await simulate(terminal, pool, today.code, stored.scenario, request);
   const hasFailed = results.some(({ runs }) => runs.some(({ fails }) => fails));
   if (hasFailed)
-    terminal.complain(`dsys: seed ${seed} passed when it was stored, but fails with today's \`${path}\`; run the scenario again\n`);
+    terminal.complain(`dsys: seed ${seed} passed when it was stored, but fails with the current \`${path}\`; run the scenario again\n`);
   return hasFailed;
 }
 
 function asStale(result: ScenarioResult): ScenarioResult {
-  const notChecked = "the result is stored, and was not computed from today's files";
+  const notChecked = 'the result is stored, and was not computed from the current files';
   return {
     ...result,
     isStale: true,
@@ -141,7 +141,7 @@ function mergedOf(paths: readonly string[]): CampaignContent {
       first ??= { header, path };
       const mismatch = !first.header.sources === !header.sources ? 'different code' : 'only one of them records the code that it ran';
       const other = difference(first.header, header) ?? (isSameCode(first, { header, path }) ? null : mismatch);
-      if (other) throw new UsageError(`\`${first.path}\` and \`${path}\` do not belong to one campaign (${other})`);
+      if (other) throw new UsageError(`\`${first.path}\` and \`${path}\` do not belong to the same campaign (${other})`);
     };
     try {
       if (!readCampaign(path, { record, check })) throw new UsageError(`cannot read \`${path}\`: there is no such file`);
@@ -150,7 +150,7 @@ function mergedOf(paths: readonly string[]): CampaignContent {
       throw overlapping(paths.slice(0, at), path, error);
     }
   }
-  if (!first) throw new UsageError('name the campaign files to put together');
+  if (!first) throw new UsageError('name the campaign files to merge');
   return { header: (first as { readonly header: CampaignHeader }).header, record };
 }
 

@@ -80,7 +80,7 @@ async function runChosen(
         requestOf(first.code, first.name, { ...options, campaign: undefined, constants, trace: false, shrink: false }),
       )));
   if (closed) {
-    terminal.complain(`dsys: ${closed}, so no seed is added to them; to test today's code, name another file\n`);
+    terminal.complain(`dsys: ${closed}, so no seed is added to them; to test the current code, name another file\n`);
     if (options.trace !== undefined || options.export.length > 0) terminal.complain('dsys: nothing ran, so no trace is written\n');
     await merge(terminal, [options.campaign as string], { ...options, spec: file }, true);
     return;

@@ -117,7 +117,7 @@ function nodesOf(log: readonly LogLine[], system: System, deployment: Deployment
   if (log.every(({ node }) => byName.has(node)) && names.every((name) => all.has(name))) return all;
   if (roles.length > 0)
     throw new UsageError(
-      `\`${protocol}\` has roles, so the log must call nodes as the system does: ${[...byName.keys()].slice(0, 3).join(', ')}, …`,
+      `\`${protocol}\` has roles, so the log must use the system's node names: ${[...byName.keys()].slice(0, 3).join(', ')}, …`,
     );
   if (names.length > members.length) {
     throw new UsageError(

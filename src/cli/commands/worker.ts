@@ -80,7 +80,7 @@ export async function worker(
     ].join();
     if (others !== '' && others !== refused) {
       terminal.complain(
-        `dsys: dsys ${others} has seeds here; this is ${member.build}, which could run them differently, so it takes none\n`,
+        `dsys: the queue has seeds from dsys ${others}; this worker is ${member.build}, which could run them differently, so it skips them\n`,
       );
     }
     refused = others;

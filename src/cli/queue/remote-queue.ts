@@ -78,7 +78,8 @@ export class RemoteQueue implements RemoteWorkers {
     this.events.on('error', () => {});
     this.events.on('completed', ({ jobId, returnvalue }) => this.take(jobId, returnvalue));
     this.events.on('failed', ({ jobId, failedReason }) => {
-      if (this.waiting.has(jobId)) this.say(`a batch of seeds is run here, since no worker could: ${failedReason.split('\n')[0]}`);
+      if (this.waiting.has(jobId))
+        this.say(`running a batch of seeds locally, because no worker could run it: ${failedReason.split('\n')[0]}`);
       this.settle(jobId, 'refused');
     });
     this.events.on('stalled', ({ jobId }) => {
@@ -119,7 +120,7 @@ export class RemoteQueue implements RemoteWorkers {
   help({ code, scenarios }: RunRequest, memory: GroupMemory): GroupLink {
     const search = randomUUID();
     const link = new SearchLink(this.client, search, memory, 0, () =>
-      this.say('a worker that explored is gone; exploring again from the beginning'),
+      this.say('lost a worker during the exploration; starting again from the beginning'),
     );
     const { hash } = this.specificationFor(code);
     const seats = memory.boards.length;
@@ -194,10 +195,10 @@ export class RemoteQueue implements RemoteWorkers {
     const others = [...new Set(workers.map(({ build }) => build))].filter((build) => build !== member.build);
     if (others.length > 0) {
       this.say(
-        `workers of another dsys (${others.join(', ')}) run no seeds for this one (${member.build}); install the same version there`,
+        `workers with another dsys version (${others.join(', ')}) can't run seeds for this version (${member.build}); install the same version there`,
       );
     } else if (own.length === 0 && performance.now() - this.begun > aloneMs) {
-      this.say(`no worker is at the queue at ${server.name} yet; to start one, run \`dsys worker URL\``);
+      this.say(`no worker is connected to the queue at ${server.name} yet; to start one, run \`dsys worker URL\``);
     }
     // After the first batch, the progress line of the seeds includes this status.
     if (this.done === 0) terminal.progress.update(this.progress);
@@ -230,7 +231,7 @@ export class RemoteQueue implements RemoteWorkers {
     try {
       result = readResult(value, waiting.seeds);
     } catch {
-      this.say('a worker sent a result that makes no sense; its seeds are run here');
+      this.say('a worker sent an invalid result; running its seeds locally');
       result = 'refused';
     }
     if (result === 'abandoned') this.quietly(this.remove(id).then(() => this.add(id, waiting.batch)));

@@ -179,7 +179,7 @@ function troubleIn(error: Error): Trouble {
     ENOTFOUND: 'there is no such host',
     EAI_AGAIN: 'the name of the host could not be looked up',
     ETIMEDOUT: noAnswer,
-    EHOSTUNREACH: 'there is no way to this host',
+    EHOSTUNREACH: 'there is no route to this host',
   };
   return { text: known[code] ?? error.message, mayPass: true };
 }

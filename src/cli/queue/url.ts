@@ -16,7 +16,7 @@ export function connectionOptions(text: string, warn: (message: string) => void)
   // A `/`, `?` or `#` in a password ends the host early, so that the start of the password is parsed as the port.
   if (url.password !== '' || `${url.pathname}${url.search}${url.hash}`.includes('@')) {
     throw new UsageError(
-      `other users of this machine can see a password in a command; put it into ${passwordVariable}, or into a file that ${passwordVariable}_FILE names`,
+      `other users of this machine can see a password on the command line; put it into ${passwordVariable}, or into a file that ${passwordVariable}_FILE names`,
     );
   }
   const host = url.hostname.replace(/^\[(.*)\]$/, '$1');

@@ -193,7 +193,7 @@ function setOperation(node: Binary, operator: '|' | '&' | '\\', hint: Type | nul
       `\`${operator}\` needs two sets of the same type, not ${typeToString(left.type)} and ${typeToString(right.type)}`,
       element
         ? {
-            help: 'Write a set with one element in braces.',
+            help: 'To make a set of one element, put it in braces.',
             fixes: [{ title: `Write \`{${text}}\``, edits: [{ span: right.span, text: `{${text}}` }] }],
           }
         : left.type.kind === 'Bool'
@@ -359,7 +359,7 @@ function adviceFor(operator: BinaryOperator, left: Expression, right: Expression
     if (operator === '+' || operator === '-') {
       const bare = a.kind === 'Int' || a.kind === 'Real' ? left : b.kind === 'Int' || b.kind === 'Real' ? right : null;
       if (bare) return { why: 'A plain number has no unit.', help: unitFor(bare, bare === left ? b : a, context) };
-      return { why: 'Quantities of different kinds have no sum.' };
+      return { why: "Quantities of different kinds can't be added." };
     }
     return { why: 'No quantity has the unit of the result.' };
   }

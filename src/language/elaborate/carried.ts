@@ -29,7 +29,7 @@ export function elaborateCarried(node: Carried, scope: Scope, context: Elaborati
     context.error('DS1005', spanOf(node.type), `a Data can't hold ${typeToString(type)}`, {
       why:
         type.kind === 'Optional'
-          ? 'A value that can be `none` goes into a Data only as the value itself.'
+          ? 'A Data stores the value itself, never an optional type.'
           : 'It holds records, enums, numbers, strings, nodes and collections.',
       ...(type.kind === 'Optional' ? { help: `Write \`${node.question} ${typeToString(type.of)}\`.` } : {}),
     });

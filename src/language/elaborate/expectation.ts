@@ -50,7 +50,9 @@ function elaborateNonMetric(
     const inner = node.operand.$type === 'Parenthesized' ? node.operand.value : node.operand;
     if (inner.$type === 'NameUse' && inner.name === 'reachable') {
       const help = 'Write the opposite as an `invariant` of the protocol: it must hold in every state.';
-      system.context.error('DS1260', spanOf(node), "`reachable` asks for one run, so it can't be negated with `not`", { help });
+      system.context.error('DS1260', spanOf(node), "`reachable` only needs one run to succeed, so it can't be negated with `not`", {
+        help,
+      });
       return null;
     }
     if (inner.$type !== 'NameUse' || !isCriterion(inner.name)) return undefined;
@@ -206,7 +208,7 @@ function fits(node: NameUse, name: string, system: SystemContext): boolean {
       `(${signature.fields.map((field) => `${field.name}: ${typeToString(field.type)}`).join(', ')})${signature.result.kind === 'Unit' ? '' : `: ${typeToString(signature.result)}`}`;
     const refusable = offered.result.kind === 'Optional' && show({ ...offered, result: offered.result.of }) === show(specified);
     if (show(offered) !== show(specified) && !refusable) {
-      system.context.error('DS1265', spanOf(node), `\`${operation}\` has another signature in \`${name}\` than in the protocol`, {
+      system.context.error('DS1265', spanOf(node), `\`${operation}\` has a different signature in \`${name}\` than in the protocol`, {
         help: `The protocol has \`${operation}${show(offered)}\`, the specification has \`${operation}${show(specified)}\`.`,
         labels: [...labels, { span: specified.declaration.nameSpan, message: 'specified here' }],
       });

@@ -264,9 +264,9 @@ class FileElaboration {
 
   private reportCycle(circle: readonly Protocol[], span: Span): void {
     const names = [...circle, circle[0] as Protocol].map(({ name }) => `\`${name}\``);
-    const message = circle.length === 1 ? `protocol ${names[0]} uses itself` : `protocols use each other in a circle: ${names.join(' → ')}`;
+    const message = circle.length === 1 ? `protocol ${names[0]} uses itself` : `protocols use each other in a cycle: ${names.join(' → ')}`;
     this.context.error('DS1042', span, message, {
-      why: 'A protocol builds on those that it uses, and they know nothing about it.',
+      why: "A protocol is layered on top of the protocols that it uses, so they can't use it in turn.",
       help: 'Let the lower one emit an event that the upper one handles, or merge them.',
     });
   }

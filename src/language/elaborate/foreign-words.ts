@@ -69,8 +69,8 @@ export function nameAdvice(node: NameUse, enums: Iterable<EnumSymbol>): Advice |
   }
   if (name === 'pass') return { help: 'An empty block does nothing: `{ }`.' };
   if (name === 'break')
-    return { help: 'A loop goes on to its end. To stop earlier, `return` from a `fun` of its own, or search with `find` or `any`.' };
-  if (name === 'continue') return { help: 'Put what the other elements need into an `if`.' };
+    return { help: 'A loop always runs to its end. To stop early, move it into a `fun` and `return`, or search with `find` or `any`.' };
+  if (name === 'continue') return { help: 'Wrap the rest of the loop body in an `if`.' };
   if (name === 'f') return { help: joinParts };
   return name === 'new' ? { help: "`new` isn't needed: write `Job(1)`, `{}` or `[]`." } : null;
 }
@@ -84,10 +84,12 @@ const functions: ReadonlyMap<string, string> = new Map([
   ...['sleep', 'wait', 'setTimeout'].map((name) => [name, 'To wait, set a timer: `set t after 5s`.'] as const),
   ...['chance', 'probability', 'flip'].map((name) => [name, 'Draw a number: `random(0.0..1.0) < 0.3`.'] as const),
   ...['error', 'panic', 'raise'].map(
-    (name) => [name, 'To refuse a call, reply a value that says so. To stop a run, `assert` something.'] as const,
+    (name) => [name, 'To reject a call, reply with an error value. To stop a run, `assert` something.'] as const,
   ),
-  ...['uuid', 'guid'].map((name) => [name, 'Count instead: `next += 1`. With the node, a number is unique in the system.'] as const),
-  ['range', 'Write a range with both its ends: `0..9`.'],
+  ...['uuid', 'guid'].map(
+    (name) => [name, 'Use a counter instead: `next += 1`. Paired with the node, its value is unique in the system.'] as const,
+  ),
+  ['range', 'Write a range, which includes both ends: `0..9`.'],
   ['delete', 'Write `m -= key`.'],
 ]);
 

@@ -56,7 +56,7 @@ export const functionRules: Readonly<Record<SpecialFunction, Rule>> = {
     const known = value.type.kind === 'Optional' ? value.type.of : value.type;
     return known.kind === 'Data' || isCarriable(known)
       ? { arguments: [value], type: STRING }
-      : mismatch(value, 'a value that has a text', call);
+      : mismatch(value, 'a value that can be converted to a string', call);
   },
   weight: (call) => ({ arguments: [nodeSet(call, 0)], type: REAL }),
   spread: (call) => {

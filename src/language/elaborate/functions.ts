@@ -50,7 +50,7 @@ export class FunctionInfo {
   ) {
     // Without a declared result type, a block returns nothing, and `= expression` has the type of the expression.
     this.resultType = declared ?? (node.expression ? null : UNIT);
-    this.body = new Body({ kind: 'nothing', because: 'A function handles no message or call.' }, this.resultType, declaration, role);
+    this.body = new Body({ kind: 'nothing', because: "A function doesn't handle a message or call." }, this.resultType, declaration, role);
   }
 
   /** Returns the function's checked code, elaborating it first if necessary. */

@@ -132,7 +132,7 @@ function resolveTrigger(node: Handler, scope: Scope, context: Elaboration): Reso
   const variable = node.variable?.name ?? '';
   if (node.qualifier !== undefined) {
     const used = resolveUsed(node, node.qualifier, scope, context);
-    return used ?? nothing(null, 'What this handles is unknown.');
+    return used ?? nothing(null, 'The subject of this handler is unknown.');
   }
   const message = environment.messages.get(subject);
   if (message) {
@@ -155,7 +155,7 @@ function resolveTrigger(node: Handler, scope: Scope, context: Elaboration): Reso
     };
   }
   if (subject) reportUnknownSubject(subject, span, scope, context);
-  return nothing(null, 'What this handles is unknown.');
+  return nothing(null, 'The subject of this handler is unknown.');
 }
 
 /** Resolves a used protocol's event or reply, as in `on e: health.Suspected`. Returns null after reporting an error. */

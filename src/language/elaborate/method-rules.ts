@@ -17,7 +17,7 @@ export const methodRules: Readonly<Record<SpecialMethod, (call: MethodCall) => C
     const type = each?.result ?? heldBy(call);
     if (isQuantity(type) || isError(type)) return { arguments: each ? [each.lambda] : [], type };
     const place = call.receiver.type.kind === 'Map' && each ? each.lambda.span : call.span;
-    call.context.error('DS1005', place, `values of type ${typeToString(type)} have no sum`, {
+    call.context.error('DS1005', place, `values of type ${typeToString(type)} can't be summed`, {
       help: 'sum a number or quantity of each: `sum(x => …)`',
     });
     return null;

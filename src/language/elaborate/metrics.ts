@@ -87,7 +87,7 @@ export function expectationScope(system: SystemContext): Scope {
 
 function standsAlone({ node, context }: UseSite): Expression {
   return context.invalid('DS1260', spanOf(node), `\`${node.name}\` can't be combined with other conditions`, {
-    help: 'Write an `expect` of its own for it.',
+    help: 'Put it in a separate `expect`.',
   });
 }
 

@@ -281,8 +281,8 @@ function reportUnknownMember(node: Member, type: Type, span: Span, scope: Scope,
     return;
   }
   if (type.kind === 'Node' && scope.find(member)?.writes) {
-    context.error('DS1006', span, `\`${member}\` is a function of the protocol, and no state of a node`, {
-      help: `Keep its result in a \`var\`, or call \`${member}(…)\` with what it needs of the node.`,
+    context.error('DS1006', span, `\`${member}\` is a function of the protocol, not a state variable`, {
+      help: `Keep its result in a \`var\`, or call \`${member}(…)\` with the node's state as arguments.`,
     });
     return;
   }
@@ -309,7 +309,7 @@ function knownMembers(type: Type, fields: readonly string[]): string | undefined
   const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
   if (type.kind === 'Operation') {
     const own = fields.length > 0 ? `Its fields are ${quoted(fields)}.` : 'It has no fields.';
-    return `${own} For who calls, write \`on op: ${type.name} from client\`.`;
+    return `${own} To get the caller, write \`on op: ${type.name} from client\`.`;
   }
   if (fields.length > 0) return `Its fields are ${quoted(fields)}.`;
   if (type.kind === 'Duration') return 'For a number, divide it: `d / 1s`.';
@@ -352,10 +352,12 @@ export function elaborateIndex(node: Index, scope: Scope, context: Elaboration):
         };
         return { kind: 'index', object: list, index: elaborateExpression(node.index, INT, scope, context), type: NODE, span };
       }
-      return context.invalid('DS1005', span, 'a set has no index', { help: 'Sort it into a list, `s.sorted()[0]`, or check `x in s`.' });
+      return context.invalid('DS1005', span, "a set can't be indexed", {
+        help: 'Sort it into a list, `s.sorted()[0]`, or check `x in s`.',
+      });
     case 'Node':
       if (object.kind === 'group') {
-        return context.invalid('DS1005', span, `\`${object.name}\` is a single node, so it has no index`, {
+        return context.invalid('DS1005', span, `\`${object.name}\` is a single node, so it can't be indexed`, {
           help: `Remove the index, or give the group a size: \`node ${object.name}[1]\`.`,
         });
       }
@@ -367,7 +369,7 @@ export function elaborateIndex(node: Index, scope: Scope, context: Elaboration):
       }
       break;
   }
-  return context.invalid('DS1005', span, `only lists, maps and node groups have an index, not ${typeToString(type)}`);
+  return context.invalid('DS1005', span, `only lists, maps and node groups can be indexed, not ${typeToString(type)}`);
 }
 
 /** Elaborates `r.with(field: value)`, which copies a record with some fields changed. */

@@ -174,7 +174,7 @@ class ProductElaborator {
       const own = [...this.roles.keys()];
       if (own.length !== wanted.size || own.some((role) => !wanted.has(role))) {
         const example = wanted.size > 0 ? [...wanted.keys()].map((role) => `${role}: …`).join(', ') : own.join(' + ');
-        const message = `\`${this.node.name}\` has other roles than \`${runs.protocol}\`, so this line must say which nodes run it`;
+        const message = `\`${this.node.name}\` has different roles from \`${runs.protocol}\`, so this line must say which nodes run it`;
         context.error('DS1050', span, message, { help: `Add \`on ${example}\`.` });
       }
       return [...wanted.keys()].map((role) => ({ role, nodes: { kind: 'parameter', name: role, type: NODES, span } }));

@@ -66,7 +66,7 @@ export function checkRoles(node: Run | Runs, { roles: declared, optional }: Role
     nameSpan,
     `role${missing.length === 1 ? '' : 's'} ${listed(missing)} of \`${node.protocol}\` ${missing.length === 1 ? 'has' : 'have'} no nodes`,
     {
-      help: `Write \`${head} on ${example}\`, with \`{}\` for a role that nobody has.`,
+      help: `Write \`${head} on ${example}\`, with \`{}\` for a role without nodes.`,
     },
   );
 }

@@ -18,7 +18,7 @@ export function mayAct(what: string, span: Span, scope: Scope, context: Elaborat
   noteEffect(scope, what, span);
   if (scope.setting === 'handler' || scope.setting === 'function') return true;
   context.error('DS1014', span, "a specification can't send messages, set timers or emit events", {
-    help: 'Answer with `reply`. What nodes do belongs in a protocol.',
+    help: 'Answer with `reply`. The behavior of nodes belongs in a protocol.',
   });
   return false;
 }

@@ -72,7 +72,7 @@ export function hasOrder(type: Type, call: BuiltinCall, isKey: boolean): boolean
   call.context.error('DS1032', call.span, `values of type ${typeToString(type)} have no order`, {
     help: isKey
       ? 'to order by several values, use a record as the key: `record Rank(view: Int, length: Int)` compares field by field'
-      : 'order them by something that has one: `min_by(x => …)`, `sorted_by(x => …)`',
+      : 'order them by a key that can be compared: `min_by(x => …)`, `sorted_by(x => …)`',
   });
   return false;
 }

@@ -55,7 +55,7 @@ export class StateInfo implements NamedSymbol {
     const { node, context } = this;
     const scope = this.scope.child(
       'initial',
-      new Body({ kind: 'nothing', because: 'An initial value answers nothing.' }, null, this.declaration),
+      new Body({ kind: 'nothing', because: "An initial value doesn't handle a message or call." }, null, this.declaration),
     );
     if (!node.value) this.initial = errorExpression(spanOf(node));
     else if (this.known) this.initial = elaborateExpression(node.value, this.known, scope, context);

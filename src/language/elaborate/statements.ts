@@ -206,7 +206,7 @@ function pairsOf({ type, span }: Expression, context: Elaboration) {
   if (!isError(type)) {
     context.error('DS1003', span, `expected a map or a list, but this is ${typeToString(type)}`, {
       why: 'Two names stand for the key and the value of a map, or for the index and the element of a list.',
-      help: 'For one after the other, write `for x in …`.',
+      help: 'To loop over the elements alone, write `for x in …`.',
     });
   }
   return null;

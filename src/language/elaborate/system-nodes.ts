@@ -85,7 +85,7 @@ function elaboratePlacement(node: Placement, system: SystemContext): GroupCode['
   if (!use || !constant) return { spread, zones: zoneNames(zones, system), span: spanOf(node) };
   system.context.use(nameSpanOf(use), constant.declaration);
   if (constant.type.kind !== 'Error' && (constant.type.kind !== 'List' || constant.type.of.kind !== 'String')) {
-    system.context.error('DS1216', nameSpanOf(use), `\`${use.name}\` is a constant, but no list of zones`, {
+    system.context.error('DS1216', nameSpanOf(use), `\`${use.name}\` is a constant, but not a list of zones`, {
       help: `List the zones in the system: \`const ${use.name} = [a, b, c]\`.`,
     });
   }

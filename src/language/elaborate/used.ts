@@ -25,7 +25,7 @@ export function useSymbol(use: UseSymbol): NamedSymbol {
     uses: use,
     use({ span, context }) {
       return context.invalid('DS1015', span, `\`${use.name}\` is a used protocol, not a value`, {
-        help: `Use something of it: \`${use.name}.state\`, \`call ${use.name}.Operation(…)\` or \`on e: ${use.name}.Event\`.`,
+        help: `Use its state, operations or events: \`${use.name}.state\`, \`call ${use.name}.Operation(…)\` or \`on e: ${use.name}.Event\`.`,
       });
     },
   };

@@ -105,8 +105,8 @@ const foreignPatterns = once((): readonly ForeignPattern[] => [
 
   {
     seen: /\b(?:throw\s+\w|try\s*\{).*/g,
-    says: 'nothing is thrown or caught',
-    help: 'To refuse a call, reply a value that says so. To stop a run, `assert` something.',
+    says: 'the language has no exceptions',
+    help: 'To reject a call, reply with an error value. To stop a run, `assert` something.',
   },
 
   // Operators and punctuation
@@ -280,7 +280,7 @@ const foreignPatterns = once((): readonly ForeignPattern[] => [
   { seen: /\bon\s+(?:restart|recovery|reboot)\s*\{/g, write: 'on recover {' },
   {
     seen: /\bon\s+(?:crash|stop|exit)\s*\{/g,
-    says: 'a node that crashes does nothing more',
+    says: 'no handler runs when a node crashes',
     help: 'Write `on recover { … }`: it runs when the node is back.',
   },
   { seen: /\bon\s+(?:receive|message|msg|event)\s+(\w+)/g, write: 'on $1' },
@@ -321,7 +321,7 @@ const foreignPatterns = once((): readonly ForeignPattern[] => [
   { seen: /\bbroadcast\s+(\w+\s*\(.*?\)|\w+)\s+to\b/g, write: 'send $1 to' },
   {
     seen: /\bset\s+(\w+)\s+every\s+(\w+)/g,
-    says: 'a timer that repeats says so where it is declared',
+    says: 'a repeating timer gets its period in its declaration',
     help: 'Write `timer $1 every $2` there. It starts by itself.',
   },
   { seen: /\bset\s+(\w+)\s+(?:for|to|in)\b/g, write: 'set $1 after' },
@@ -331,24 +331,24 @@ const foreignPatterns = once((): readonly ForeignPattern[] => [
   {
     seen: /\b(?:await|wait)\b.*/g,
     says: "a handler can't wait",
-    help: 'Go on in the handler of the answer, `on m: Answer { … }`, or set a timer.',
+    help: 'Continue in the handler of the answer, `on m: Answer { … }`, or set a timer.',
     where: ['Statement'],
   },
   {
     seen: /(?:\blet\s+)?\w+\s*,\s*(?:ok|err|found)\s*:?=/g,
-    says: 'a name takes one value',
-    help: 'To look whether a key is there, write `if k in m { … }`, or `m.get(k)`, which can be `none`.',
+    says: "destructuring isn't supported",
+    help: 'To check whether a key exists, write `if k in m { … }`, or `m.get(k)`, which can be `none`.',
   },
   { seen: /\blet\s+(\w+)\s*,\s*(\w+)\s*=\s*([\w.]+)\s*,\s*([\w.]+)/g, write: 'let $1 = $3  let $2 = $4' },
   {
     seen: /\blet\s*[([]?\s*(\w+)\s*,\s*(\w+)[^=]*=/g,
-    says: 'a name takes one value',
+    says: "destructuring isn't supported",
     help: 'Write a `let` for each: `let $1 = xs[0]  let $2 = xs[1]`. For values that belong together, declare a `record`.',
   },
   {
     seen: /(?<=(?:^|[{}])\s*)[\w.[\]]+\s*,\s*[\w.[\]]+\s*=[^=].*/g,
-    says: 'an assignment changes one thing',
-    help: 'Write one for each. To swap two values, keep the first one in a `let`.',
+    says: 'an assignment can have only one target',
+    help: 'Write one assignment for each target. To swap two values, keep the first one in a `let`.',
   },
   {
     seen: /(?<=\b(?:return|reply)\s+|=\s*|:\s*)\(\s*([\w.]+)\s*,[^()]*\)/g,
@@ -368,7 +368,7 @@ const foreignPatterns = once((): readonly ForeignPattern[] => [
   {
     seen: /\bfor\s*\(?\s*(?:let\s+|var\s+|int\s+)?(\w+)\s*:?=[^;]*/g,
     says: 'only `for x in collection { … }` can loop',
-    help: 'To count, write `for $1 in 0..9 { … }`. Both ends belong to a range.',
+    help: 'To count, write `for $1 in 0..9 { … }`. A range includes both ends.',
   },
   { seen: /\bfor\s*\(\s*(?:let\s+|var\s+|const\s+)?(\w+)\s+(?:of|in)\s+([^()]+)\)/g, write: 'for $1 in $2' },
   { seen: /\b(?:elif|elsif|elseif)\b/g, write: 'else if' },
@@ -412,12 +412,12 @@ const foreignPatterns = once((): readonly ForeignPattern[] => [
   {
     seen: /\bwhile\s*\(?\s*(\w+)\s*<=\s*([\w.]+).*/g,
     says: 'only `for x in collection { … }` can loop',
-    help: 'To count, write `for k in $1..$2 { … }`. Both ends belong to a range.',
+    help: 'To count, write `for k in $1..$2 { … }`. A range includes both ends.',
   },
   {
     seen: /\bwhile\s*\(?\s*(\w+)\s*<\s*([\w.]+).*/g,
     says: 'only `for x in collection { … }` can loop',
-    help: 'To count, write `for k in $1..$2 - 1 { … }`. Both ends belong to a range.',
+    help: 'To count, write `for k in $1..$2 - 1 { … }`. A range includes both ends.',
   },
   {
     seen: /\b(?:while|loop|repeat|do|until)\b.*/g,

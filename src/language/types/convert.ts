@@ -153,7 +153,7 @@ function advice(expression: Expression, target: Type, context: Elaboration): { h
   if (from.kind === 'Real' && wanted.kind === 'Int') return { help: 'Round it with `floor(x)`, `ceil(x)` or `round(x)`.' };
   if (from.kind === 'Range' && target.kind === 'Distribution' && sameType(from.of, wanted)) {
     const [low, high] = text.split('..');
-    return { help: 'Any value of a range is a `uniform(…)`.', fixes: rewrite(`uniform(${low}, ${high})`) };
+    return { help: 'For a uniform distribution over a range, write `uniform(…)`.', fixes: rewrite(`uniform(${low}, ${high})`) };
   }
   if (from.kind === 'Range' && sameType(from.of, wanted)) {
     return { help: 'Draw one value from the range with `random(…)`.', fixes: rewrite(`random(${text})`) };
@@ -166,7 +166,8 @@ function advice(expression: Expression, target: Type, context: Elaboration): { h
     if (expression.kind === 'set') return { help: 'Write a list in brackets.', fixes: rewrite(`[${text.slice(1, -1)}]`) };
     return { help: 'Turn the set into a list with `.to_list()`.', fixes: rewrite(`${text}.to_list()`) };
   }
-  if (from.kind === 'Node' && isNodeSet(wanted)) return { help: 'Write a set of one node in braces.', fixes: rewrite(`{${text}}`) };
+  if (from.kind === 'Node' && isNodeSet(wanted))
+    return { help: 'To make a set of one node, put it in braces.', fixes: rewrite(`{${text}}`) };
   if (from.kind === 'Signed' && sameType(from.of, wanted)) {
     return { help: 'The value inside the signature is `.value`.', fixes: rewrite(`${text}.value`) };
   }
@@ -190,7 +191,7 @@ function advice(expression: Expression, target: Type, context: Elaboration): { h
     return { help: `Write a member of the enum, such as \`${typeToString(wanted)}.${expression.value}\`, without quotes.` };
   }
   if (wanted.kind === 'Quorum' && (from.kind === 'Int' || from.kind === 'Real')) {
-    return { help: 'Say of which nodes: `majority(members)`, or `atleast(2, members)` for another number.' };
+    return { help: 'Name the nodes: `majority(members)`, or `atleast(2, members)` for another number.' };
   }
   return {};
 }

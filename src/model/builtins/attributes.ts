@@ -206,7 +206,7 @@ export const budgetAttributes = {
     skew: {
       takes: 'Duration',
       allowed: bounds.positive,
-      summary: 'How far the clock of the node can be wrong. Under `chaos`, clocks jump forward or back, and return later.',
+      summary: "The maximum offset of the node's clock. Under `chaos`, clocks jump forward or back, and return later.",
       otherwise: 'clocks do not jump',
       example: '200ms',
     },

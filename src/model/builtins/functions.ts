@@ -29,7 +29,7 @@ export const drawFunctions = {
   },
   shuffle: {
     signature: 'shuffle(collection: Collection<T>): List<T>',
-    summary: 'Gives the elements as a list in random order.',
+    summary: 'Returns the elements as a list in random order.',
     example: 'shuffle({1, 2, 3}).size == 3',
     where: 'handlers',
     special: true,

@@ -11,11 +11,11 @@ type Methods = Readonly<Record<string, MethodEntry>>;
 
 /** The methods of lists, sets and ranges of Int. */
 export const collectionMethods = {
-  size: { signature: 'size: Int', summary: 'How many elements there are.', example: '[3, 5].size == 2' },
+  size: { signature: 'size: Int', summary: 'The number of elements.', example: '[3, 5].size == 2' },
   is_empty: { signature: 'is_empty: Bool', summary: 'Whether there are no elements.', example: 'not {3}.is_empty' },
   contains: {
     signature: 'contains(element: T): Bool',
-    summary: 'Whether the element is there, like `x in c`.',
+    summary: 'Whether the collection contains the element, like `x in c`.',
     example: '[3, 5].contains(5)',
   },
   map: {
@@ -114,11 +114,11 @@ export const setMethods = {
 } as const satisfies Methods;
 
 export const mapMethods = {
-  size: { signature: 'size: Int', summary: 'How many entries there are.', example: '{1: 10, 2: 20}.size == 2' },
+  size: { signature: 'size: Int', summary: 'The number of entries.', example: '{1: 10, 2: 20}.size == 2' },
   is_empty: { signature: 'is_empty: Bool', summary: 'Whether there are no entries.', example: 'not {1: 10}.is_empty' },
   contains: {
     signature: 'contains(key: K): Bool',
-    summary: 'Whether the key is there, like `k in m`.',
+    summary: 'Whether the map contains the key, like `k in m`.',
     example: '{1: 10}.contains(1)',
   },
   get: {
@@ -235,8 +235,8 @@ export const quorumMethods = {
 } as const satisfies Methods;
 
 export const stringMethods = {
-  size: { signature: 'size: Int', summary: 'How many characters there are.', example: '"abc".size == 3' },
-  is_empty: { signature: 'is_empty: Bool', summary: 'Whether there are no characters.', example: 'not "abc".is_empty' },
+  size: { signature: 'size: Int', summary: 'The number of characters.', example: '"abc".size == 3' },
+  is_empty: { signature: 'is_empty: Bool', summary: 'Whether the string is empty.', example: 'not "abc".is_empty' },
 } as const satisfies Methods;
 
 /** `with` is elaborated to its own kind of expression rather than to a method call. */

@@ -207,7 +207,7 @@ export const deploymentNames = {
   utilisation: {
     signature: 'utilisation: Real',
     summary:
-      'The share of its time that the busiest member works on messages, estimated from the workloads. At 1 or more, the member is overloaded. It is 0 without `cpu`.',
+      'The share of time that the busiest member spends handling messages, estimated from the workloads. At 1 or more, the member is overloaded. It is 0 without `cpu`.',
     example: 'requires liveness utilisation < 80%',
     where: 'requires',
   },

@@ -7,7 +7,7 @@ export const quorumQuestions = {
   intersect: {
     signature: 'intersect(first: Quorum, second?: Quorum, third?: Quorum): Bool',
     summary:
-      'Whether any two quorums always share a non-Byzantine node, which need not be a member. With two or three quorum systems, one quorum of each must share it (three, for example, in Fast Paxos). Of federated slices, quorums with only Byzantine nodes are ignored.',
+      'Whether any two quorums always share a non-Byzantine node, which need not be a member. With two or three quorum systems, one quorum of each must share it (three, for example, in Fast Paxos). For federated slices, quorums with only Byzantine nodes are ignored.',
     example: 'requires safety intersect(Majority)',
     page: 'DS3003',
   },

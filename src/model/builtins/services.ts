@@ -23,7 +23,7 @@ export const serviceGoals = {
   availability: {
     operator: '>=',
     signature: 'requires availability >= SHARE',
-    summary: 'The least fraction of time that the service is up (its SLO). Failovers count as downtime.',
+    summary: 'The minimum fraction of time that the service must be up (its SLO). Failovers count as downtime.',
     example: 'requires availability >= 99.99%',
   },
   downtime: {

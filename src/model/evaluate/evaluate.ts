@@ -221,7 +221,7 @@ export class Evaluation {
         return !exists;
       }
       case 'lambda':
-        throw new EvaluationError('a function is no value by itself', span);
+        throw new EvaluationError("a function can't be used as a value", span);
       case 'call':
         return this.call(expression, scope);
       case 'intrinsic':
@@ -249,7 +249,7 @@ export class Evaluation {
       case 'with': {
         const object = this.value(expression.object, scope);
         if (typeof object !== 'object' || object === null || object.kind !== 'record') {
-          throw new EvaluationError('only records have changed copies', span);
+          throw new EvaluationError('only records can be copied with `with`', span);
         }
         const fields: Record<string, Value> = { ...object.fields };
         for (const update of expression.updates) fields[update.name] = this.value(update.value, scope);

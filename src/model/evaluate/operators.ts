@@ -30,7 +30,7 @@ export function evaluateBinary(evaluation: Evaluation, expression: Binary, scope
     case 'in':
       return contains(evaluation, left, right, span);
     case '..':
-      if (typeof left !== 'number' || typeof right !== 'number') throw new EvaluationError('a range goes from number to number', span);
+      if (typeof left !== 'number' || typeof right !== 'number') throw new EvaluationError('both ends of a range must be numbers', span);
       return { kind: 'range', min: left, max: right };
     case '|':
     case '&':

@@ -170,7 +170,7 @@ function canVary(context: ExpandContext, count: number, span: Span): boolean {
   const message =
     count === 0 ? '`vary` has no values, so nothing runs.' : `\`vary\` has ${formatCount(count)} values, but at most ${most} can run.`;
   context.report('DS2002', 'error', span, message, {
-    help: count === 0 ? 'Give it at least one value.' : 'Take fewer values, or split them over several scenarios.',
+    help: count === 0 ? 'Give it at least one value.' : 'Use fewer values, or split them over several scenarios.',
     numbers: { vary: count },
   });
   return false;

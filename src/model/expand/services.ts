@@ -62,7 +62,7 @@ function expandPartitionGoal(context: ExpandContext, code: PartitionGoal<Express
 type Problem = readonly [message: string, more: { readonly help: string }];
 
 const asksForNothing: Problem = [
-  'This need asks for nothing, so it would count as met whatever fails.',
+  'This need requires nothing, so it would be met no matter what fails.',
   { help: 'Ask for at least 1, or remove it.' },
 ];
 

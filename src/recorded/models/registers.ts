@@ -61,7 +61,7 @@ export const multiRegister: JepsenModel = {
     // A history doesn't record the initial values, and tests of this workload often begin with zeros.
     const reads = calls.filter(isAnswered).flatMap((call) => stepsOf(call, 'w').filter(({ kind }) => kind === 'r'));
     if (reads.some(({ value }) => value === null) || !reads.some(({ value }) => fullText(value) === '0')) return judgement;
-    return { ...from('0'), assumed: ['every key begins as 0, because no read returns nil; set another value with --initial'] };
+    return { ...from('0'), assumed: ['every key starts at 0, because no read returns nil; set another value with --initial'] };
   },
 };
 

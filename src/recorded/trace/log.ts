@@ -61,7 +61,7 @@ function lineOf(file: string, entry: Entries, line: number): LogLine {
     return fail(
       datum === undefined || datum === null
         ? `the line has no \`${name}\``
-        : `\`${name}\` must be a text or a number, not \`${datumText(datum)}\``,
+        : `\`${name}\` must be a string or a number, not \`${datumText(datum)}\``,
     );
   };
   const entries = (name: string): Entries | null => {

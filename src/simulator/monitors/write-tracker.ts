@@ -101,7 +101,7 @@ export class WriteTracker {
   private missingAmong(acknowledged: readonly string[]): LostWrites {
     if (acknowledged.length === 0) return 0;
     const primaries = [...this.copies].filter(([node, { isPrimary }]) => isPrimary && !this.kernel.status.isDown(node));
-    if (primaries.length === 0) return 'no primary is up at the end of the run, so it is open which copy will count';
+    if (primaries.length === 0) return 'no primary is up at the end of the run, so it is unknown which copy will survive';
     // A deposed primary may not know it yet. Its data will be replaced by that of the latest one.
     const latest = Math.max(...primaries.map(([, { promotion }]) => promotion));
     const contents = primaries.filter(([, { promotion }]) => promotion === latest).map(([node]) => this.contentOf(node));
@@ -109,7 +109,7 @@ export class WriteTracker {
     if (missing.length === 0) return 0;
     const successors = [...this.copies].filter(([, { promotion }]) => promotion > latest).map(([node]) => this.contentOf(node));
     if ([...contents, ...successors].some(({ values }) => missing.some((value) => values.has(value)))) {
-      return 'the primaries have different data at the end of the run, so it is open which copy will count';
+      return 'the primaries have different data at the end of the run, so it is unknown which copy will survive';
     }
     const wasOverlooked = this.store.parts.value !== undefined && missing.some((value) => !this.seenValues.has(value));
     if (wasOverlooked || [...contents, ...successors].some(({ isComplete }) => !isComplete)) {

@@ -61,11 +61,11 @@ function errorFindings(system: System, scenario: Scenario, outcomes: readonly Ta
 /** Advice for the run-time errors of `src/compiler/runtime/failure.ts`. */
 function adviceFor(message: string): string {
   if (message.startsWith('no key ')) {
-    return 'Read it with a default, `m.get(k, 0)`, or look first, `if k in m { … }`. A new entry is written whole: `m[k] = m.get(k, 0) + 1`.';
+    return 'Read it with a default, `m.get(k, 0)`, or check first, `if k in m { … }`. To create an entry, assign it: `m[k] = m.get(k, 0) + 1`.';
   }
   if (message.startsWith('index '))
-    return 'Indices go from 0 to `xs.size - 1`. Look first, or read it with `xs.get(i)`, which can be `none`.';
-  return 'Handle this case before the line that fails, or make sure that it never comes up.';
+    return 'Indices go from 0 to `xs.size - 1`. Check the index first, or read it with `xs.get(i)`, which can be `none`.';
+  return "Handle this case before the line that fails, or make sure that it can't occur.";
 }
 
 const ofProperty = {
@@ -118,8 +118,8 @@ function expectationFinding(scenario: Scenario, { index, detail, seed, at }: Fai
   if (expect.kind === 'violated' || expect.kind === 'reachable') {
     const [wanted, why] =
       expect.kind === 'violated'
-        ? [`\`${expect.property}\` to break`, 'The scenario is there to show that this property can break. It never did']
-        : [`to reach \`${expect.text}\``, 'The scenario is there to show that this can happen. It never did'];
+        ? [`\`${expect.property}\` to break`, 'The scenario expects this property to be violated. It never was']
+        : [`to reach \`${expect.text}\``, 'The scenario expects this to happen. It never did'];
     return {
       code: 'DS5007',
       severity: 'error',
@@ -152,7 +152,7 @@ function undecidedFinding(scenario: Scenario, { index, detail, seed, at }: Faile
     span,
     message: `couldn't decide ${text}: ${detail}`,
     why: 'Finding an order that explains the results is NP-complete (Papadimitriou 1979, Gibbons & Korach 1997), so the search has a limit.',
-    help: 'Make fewer calls at the same time, or shorten the scenario.',
+    help: 'Make fewer concurrent calls, or shorten the scenario.',
     witness: seed === null ? undefined : { kind: 'run', scenario: scenario.name, seed, time: at },
   };
 }

@@ -3,7 +3,7 @@ import { counted } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../result.ts';
 
 /** What stored seeds leave unchecked if they are not known to have run the current code. Only running them again helps. */
-export const staleResults: string = "today's specification, because these are stored results of an earlier run";
+export const staleResults: string = 'the current specification, because these are stored results of an earlier run';
 
 /** Whether an expectation or a property holds, breaks, or was not checked, whatever that does to the exit code. */
 export function resultOfVerdict({ passed, notChecked }: Verdict, { explored, stopped }: ScenarioResult): Result['kind'] {

@@ -108,7 +108,7 @@ function expectationVerdict(
   if (outcomes.length === 0) {
     const detail = all.length === 0 ? 'no run' : `not judged: ${aborted}`;
     return {
-      verdict: { ...base, passed: false, notChecked: 'no run came to its end', detail, seed: null },
+      verdict: { ...base, passed: false, notChecked: 'no run finished', detail, seed: null },
       undecided: false,
       unjudged: true,
     };
@@ -302,7 +302,7 @@ function heldDetail(open: number, idle: boolean, seeds: number, scenario: Scenar
 
 function whyOpen(scenario: Scenario): string {
   return isOpenEnded(scenario)
-    ? 'the scenario names only some of what arrives (`schedule: written` says that this is all)'
+    ? 'the scenario may list only some of the deliveries (add `schedule: written` if it lists them all)'
     : 'the run ends too soon after GST or the last fault';
 }
 

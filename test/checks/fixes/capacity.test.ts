@@ -100,7 +100,7 @@ describe('fixes of an overload', () => {
     expect(finding?.code).toBe('DS3601');
     expect(finding?.fixes).toEqual([]);
     expect(finding?.help).toBe(
-      'Spread the calls over more nodes. Or serve messages faster: a mean `cpu` of 2ms would lower the load to 80%.',
+      'Spread the calls over more nodes. Or handle messages faster: a mean `cpu` of 2ms would lower the load to 80%.',
     );
   });
 

@@ -125,10 +125,10 @@ describe('a sharded deployment', () => {
     expect(scenarioText(system.scenarios[0]!, system)).toContain('replicas: {db[3], db[4], db[8]}');
   });
 
-  it('risks losing a partition whose copies can all be gone for good', () => {
+  it('risks losing a partition whose copies can all fail permanently', () => {
     const durable = (settings: string) => summary(store(settings).replace('operation Size', 'durable size = 0  operation Size'));
-    expect(durable('')).toContain('every member that stores its data can be gone');
-    expect(durable('rack_aware: true')).not.toContain('can be gone');
+    expect(durable('')).toContain('every member that stores its data can fail permanently');
+    expect(durable('rack_aware: true')).not.toContain('can fail permanently');
   });
 
   it('says so if not all copies can be placed', () => {
@@ -199,7 +199,7 @@ describe('sharded products', () => {
 
   it('describe a risk with the numbers of one partition', () => {
     expect(summary(cluster('Ranges on store'))).toContain('committed once 2 of 3 members have it');
-    expect(summary(cluster('Ranges(aware: true) on store'))).not.toContain('can be gone');
+    expect(summary(cluster('Ranges(aware: true) on store'))).not.toContain('committed once 2 of 3 members have it');
   });
 
   it('are checked with 10,000 partitions on 100 brokers', () => {
