@@ -317,7 +317,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
 
   worker(command, terminal) {
     command
-      .description('run seeds for `dsys run --queue` and `dsys test --queue` on other machines')
+      .description('run seeds and explorations for dsys commands that use --queue on other machines')
       .argument('<url>', 'a Redis or Valkey server, such as redis://queue.example.com')
       .option('--jobs <n>', 'number of batches at a time (default: one per processor)', integer(1))
       .option('--memory <mb>', memoryHelp, integer(1))
@@ -342,8 +342,11 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
 
   audit(command, terminal) {
     reported(command, [...documentFormats, 'html'])
-      .description('find availability and data-loss risks in Kubernetes manifests')
-      .argument('<path...>', 'YAML or JSON files, folders with them, or - for standard input')
+      .description('find availability and data-loss risks in Kubernetes manifests, Terraform plans and cluster listings')
+      .argument(
+        '<path...>',
+        'manifests, the output of `terraform show -json` or of tools such as `nodetool status`, folders, or - for standard input',
+      )
       .addHelpText('after', '\nExample: kubectl get nodes,pods,sts,pdb -A -o json | dsys audit -')
       .action(async (paths: string[], options: CommonOptions) => (await import('./commands/audit.ts')).audit(terminal, paths, options));
   },
