@@ -57,6 +57,8 @@ export interface ExplorationResult extends SearchResult {
   readonly rules: ExplorationRules | undefined;
   /** The names of the constraints that cut off a run. */
   readonly cutBy: readonly string[];
+  /** The liveness properties that were waiting for a deadline after the `duration` when some run ended. */
+  readonly lateDeadlines: ReadonlySet<number>;
   readonly calls: readonly ExploredCall[];
   readonly cache: StepCache;
   readonly clock: Clock | null;
@@ -202,6 +204,7 @@ function exploreInSteps(
     hasUntriedMessages: model.byzantineMessages !== null && !model.byzantineMessages.isExhaustive,
     untriedMessages: model.byzantineMessages?.untried ?? [],
     conditionErrors: new Map([...(model.obligations?.errors ?? []), ...unreachedErrors]),
+    lateDeadlines: model.obligations?.withLateDeadline ?? new Set(),
     calls,
     cache,
     clock,

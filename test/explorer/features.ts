@@ -94,7 +94,7 @@ const needs: Partial<Record<Feature, readonly Feature[]>> = {
 
 /** Combinations that the explorer refuses (DS1090). */
 export const refused: readonly (readonly Feature[])[] = [
-  ['explore liveness', 'explore duration'],
+  ['call retries', 'explore liveness', 'explore duration'],
   ['explore liveness', 'name refusing'],
   ['budget outage', 'name refusing'],
   ['call retries', 'explore duration', 'timing pause'],

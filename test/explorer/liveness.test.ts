@@ -136,8 +136,8 @@ system S {
     ]);
   });
 
-  test("can't be asked of runs that end at a certain time", () => {
-    const text = system(flood, '', '(liveness: true, duration: 1s)');
+  test('has no choice of fairness in runs that end at a certain time', () => {
+    const text = system(flood, 'fairness none', '(liveness: true, duration: 1s)');
     expect(checked(text).findings.filter(({ code }) => code === 'DS1090')).toHaveLength(1);
   });
 

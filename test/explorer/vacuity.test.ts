@@ -143,8 +143,8 @@ describe('properties and time', () => {
 
   test.each([
     ['', '`Ends`, because `eventually` needs `liveness: true`'],
-    ['(duration: 20ms)', '`Ends`, because `eventually` needs `liveness: true` and no `duration`'],
-    ['(liveness: true)', 'the `within` of `Ends`, because `liveness` ignores time'],
+    ['(duration: 20ms)', '`Ends`, because `eventually` needs `liveness: true`'],
+    ['(liveness: true)', 'the `within` of `Ends`, because `liveness` ignores time without a `duration`'],
   ])('skipped properties are named %s', (limits, sentence) => {
     expect(notChecked(system(idle, `${limits} { }`))).toEqual([late, sentence]);
   });
@@ -177,17 +177,19 @@ describe('properties and time', () => {
     expect(notChecked(system(counting, '(liveness: true) { }'))).toEqual([]);
   });
 
-  test('a run that was found says that it ignores link latencies', () => {
+  test('a run that was found says if it is faster than its links', () => {
     const early = `${calm}
   message Hello
   timer soon
   var waited = false
-  on start { broadcast Hello  set soon after 2ms }
+  timer begin
+  on start { set begin after 2ms  set soon after 6500us }
+  on timeout begin { if now > 1ms { broadcast Hello } }
   on timeout soon { waited = true }
   on m: Hello { heard = not waited }`;
     const limits = '(duration: 10ms) { }';
     expect(notChecked(system(early, limits, 'channel r -- r with (latency: uniform(5ms, 6ms))'))).toEqual([
-      expect.stringMatching(/link latencies are ignored: .* at least 5ms$/),
+      expect.stringMatching(/a message arrives 500(us|µs) sooner than its link allows/),
     ]);
     expect(notChecked(system(early, limits))).toEqual([]);
   });

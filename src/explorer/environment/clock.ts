@@ -1,13 +1,17 @@
 import type { Exploration } from '../../model/exploration.ts';
 import type { System, Timing } from '../../model/system.ts';
 import type { Interner } from '../states/interner.ts';
+import { budgetsOf, codeOf } from './explored-code.ts';
 import { NodeClocks } from './node-clocks.ts';
+import { drawsTimes } from './random-draws.ts';
 
 /**
  * The discrete time of an exploration with a `duration`. Times are in ns. Each time that occurs is interned, and its id is called a moment.
  * `transitions/time-steps.ts` decides when time can pass.
  */
 export class Clock {
+  /** Whether a timer that is due after the end stays armed. Liveness must know that its node will still do something. */
+  keepsLateTimers = false;
   /** The time of the step whose handler is running. */
   now = 0;
   private readonly times: number[] = [0];
@@ -21,7 +25,9 @@ export class Clock {
     private readonly timing: Timing,
     private readonly interner: Interner,
     /** Whether handlers read the clock. */
-    private readonly isRead: boolean,
+    readonly isRead: boolean,
+    /** Whether more than the latencies of messages decides when a handler runs: calls, faults, random delays or the time before GST. */
+    readonly hasFreeEvents: boolean,
     /** Null if the clocks of all nodes are correct. */
     readonly nodeClocks: NodeClocks | null,
   ) {}
@@ -31,7 +37,21 @@ export class Clock {
     const { duration, step } = exploration;
     if (duration === null) return null;
     const own = step ?? Math.ceil(duration / 10);
-    return new Clock(duration, finer ?? own, own, system.timing, interner, isRead, NodeClocks.of(system, exploration));
+    const hasFreeEvents =
+      exploration.calls.length + budgetsOf(system, exploration).length + (system.timing.gst ?? 0) > 0 ||
+      codeOf(system, exploration).some(drawsTimes);
+    const clock = new Clock(
+      duration,
+      finer ?? own,
+      own,
+      system.timing,
+      interner,
+      isRead,
+      hasFreeEvents,
+      NodeClocks.of(system, exploration),
+    );
+    clock.keepsLateTimers = exploration.liveness;
+    return clock;
   }
 
   timeOf(moment: number): number {
@@ -60,6 +80,11 @@ export class Clock {
   get finerStep(): number | null {
     const { delay, model } = this.timing;
     return model === 'asynchronous' || delay === null || delay <= 0 || delay >= this.step ? null : delay;
+  }
+
+  /** The longest time between two stops of the clock. */
+  get spacing(): number {
+    return this.isRead ? Math.ceil(this.step / 2) : this.step;
   }
 
   /** The latest time that a run has reached. */

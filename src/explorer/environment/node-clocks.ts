@@ -1,5 +1,4 @@
 import { enumerated, formatDuration, formatRatio } from '../../base/units.ts';
-import { largestDrift } from '../../facts/drift.ts';
 import type { Exploration } from '../../model/exploration.ts';
 import type { System } from '../../model/system.ts';
 import { budgetsOf, builtinsReadBy, codeOf, membersOf } from './explored-code.ts';
@@ -15,6 +14,11 @@ export interface NodeClock {
 }
 
 export const trueClock: NodeClock = { drift: 0, offset: 0, isCorrected: false };
+
+/** The declared bound on the drift of a node's clock. */
+export function driftOf({ groups, nodes }: System, node: number): number {
+  return groups[nodes[node]?.group ?? -1]?.attributes.drift ?? 0;
+}
 
 export function nodeClockKey(clock: NodeClock): string {
   return clock === trueClock ? '' : ` ${clock.drift} ${clock.offset} ${clock.isCorrected}`;
@@ -38,7 +42,7 @@ export class NodeClocks {
       const skews = budgets.flatMap((each) =>
         each.kind === 'timing' && each.count > 0 && each.nodes.includes(node) ? (each.skew ?? []) : [],
       );
-      this.drifts[node] = largestDrift(system, [node]);
+      this.drifts[node] = driftOf(system, node);
       this.skews[node] = [...new Set(skews)];
     }
   }

@@ -32,6 +32,11 @@ export function drawsThatMatterInTime(code: Code): readonly Expression[] {
   });
 }
 
+/** Whether the code draws a time. With a clock, only some of its values are tried. */
+export function drawsTimes(code: Code): boolean {
+  return drawsOf(code).some(({ draw }) => draw.type.kind === 'Duration');
+}
+
 /** Whether real numbers are drawn anywhere but in the delay of a timer. */
 export function drawsBesidesDelays(code: Code): boolean {
   const uses = new Uses(code);

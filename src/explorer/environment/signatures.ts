@@ -5,12 +5,12 @@ import type { List } from '../../compiler/runtime/list.ts';
 import type { AnyMap } from '../../compiler/runtime/maps.ts';
 import type { AnySet } from '../../compiler/runtime/sets.ts';
 import type { Signed } from '../../compiler/runtime/values.ts';
-import { mentioned } from '../../facts/mentions.ts';
 import type { Exploration } from '../../model/exploration.ts';
 import type { System } from '../../model/system.ts';
 import { typeText } from '../../model/text/type-text.ts';
 import { shortName } from '../../model/text/value-text.ts';
 import type { FieldType, Type } from '../../model/types.ts';
+import { walkStatements } from '../../model/walk.ts';
 import { budgetsOf, protocolsOf } from './explored-code.ts';
 
 /** A signed value inside another value. */
@@ -30,7 +30,16 @@ export function forgesSignedMessages(system: System, exploration: Exploration): 
   const hasByzantine = budgetsOf(system, exploration).some((budget) => budget.kind === 'byzantine' && budget.count > 0);
   if (!hasByzantine || exploration.adversary !== 'any') return false;
   const protocols = protocolsOf(system);
-  const signs = protocols.some(({ handlers, functions }) => mentioned([handlers, functions], 'intrinsic').has('sign'));
+  let signs = false;
+  for (const { body } of protocols.flatMap(({ handlers, functions }) => [...handlers, ...functions])) {
+    walkStatements(
+      body,
+      () => {},
+      (expression) => {
+        signs ||= expression.kind === 'intrinsic' && expression.name === 'sign';
+      },
+    );
+  }
   const kinds: readonly Type['kind'][] = signs ? ['Signed', 'Data'] : ['Signed'];
   return protocols.some(({ messages }) => messages.some(({ fields }) => fields.some(({ type }) => contains(system, type, kinds))));
 }

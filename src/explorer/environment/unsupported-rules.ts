@@ -17,6 +17,7 @@ export function refusedRules({ rules, duration, liveness, timeouts }: Exploratio
       "`instant` can't be combined with a `duration`",
       'With a `duration`, the `timing` says how long messages take.',
     ],
+    [isTimed, rules.fairness, "`fairness` can't be combined with a `duration`", 'There, the `timing` says by when messages arrive.'],
     [isTimed, rules.timeouts, "a timer can't have a budget in an exploration with a `duration`", 'There, timers fire when they are due.'],
     [!liveness, rules.fairness, '`fairness` has no effect without `liveness: true`', 'Add `liveness: true`, or remove this line.'],
     [

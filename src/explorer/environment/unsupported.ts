@@ -45,6 +45,11 @@ export function unsupportedFeatures(system: System, exploration: Exploration): F
         const message = "`retries` can't be explored together with a `pause` yet";
         return [{ span: call.span, message, why, help: 'Make the call twice instead, or explore under a fault model without `pause`.' }];
       }
+      if (isRetried && exploration.liveness) {
+        const why = 'A client may leave out its retries in an exploration, so a deadline could seem to be missed.';
+        const message = "with a `duration`, `retries` can't be explored together with `liveness` yet";
+        return [{ span: call.span, message, why, help: 'Remove the `retries` or the `duration`.' }];
+      }
       const checksHistory = expectations.some(({ expect }) => expect.kind === 'history');
       if (isRetried && checksHistory) {
         const why = 'It would matter which answer the client hears, and when.';
@@ -74,7 +79,6 @@ export function unsupportedFeatures(system: System, exploration: Exploration): F
         },
       ];
     }),
-    ...refusedLiveness(exploration),
   ].map((refusal) => ({ code: 'DS1090', severity: 'error', ...refusal }));
 }
 
@@ -108,14 +112,6 @@ function refusedBudget(budget: Budget): Refusal[] {
     return [{ span: budget.span, message, why, help }];
   }
   return [];
-}
-
-/** Liveness is a property of infinite runs, so it can't be combined with a `duration`. */
-function refusedLiveness({ liveness, duration, nameSpan }: Exploration): Refusal[] {
-  if (!liveness || duration === null) return [];
-  const why = 'Liveness is a property of infinite runs, and a `duration` ends every run.';
-  const help = 'Remove the `duration`. Or write `always … after`, which says from when on something holds.';
-  return [{ span: nameSpan, message: "`liveness` can't be explored together with a `duration`", why, help }];
 }
 
 /** `adversary: written` needs an adversary. */

@@ -13,7 +13,7 @@ import { FairCycles } from './fair-cycles.ts';
 import { Fairness } from './fairness.ts';
 import { StateGraph, Stopped } from './state-graph.ts';
 
-const isCutOff = 'a constraint cuts off a run that is still waiting for it';
+export const isCutOff = 'a constraint cuts off a run that is still waiting for it';
 const needsTimeouts = 'some runs need more `timeouts`';
 
 export class LivenessCheck {

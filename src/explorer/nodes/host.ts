@@ -142,8 +142,9 @@ export class StepHost extends HonestHost implements Host {
   setTimer(_node: number, timer: number, delay: number): void {
     const due = this.clock === null ? 0 : this.dueAfter(this.clock.now, Math.max(0, Math.floor(delay + 0.5)));
     // A timer that is due after the end of the run never fires.
-    if (this.clock !== null && due > this.clock.end) this.effects.cancelTimer(this.firstTimer + timer);
-    else this.effects.setTimer(this.firstTimer + timer, due);
+    if (this.clock === null || due <= this.clock.end) this.effects.setTimer(this.firstTimer + timer, due);
+    else if (this.clock.keepsLateTimers) this.effects.setTimer(this.firstTimer + timer, this.clock.end + 1);
+    else this.effects.cancelTimer(this.firstTimer + timer);
   }
   /** The true time at which `length` ns have passed on the node's clock. */
   private dueAfter(now: number, length: number): number {

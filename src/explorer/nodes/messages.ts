@@ -4,6 +4,7 @@ import type { Links } from '../../simulator/network/links.ts';
 import type { AllowedFaults } from '../environment/allowed-faults.ts';
 import type { Clock } from '../environment/clock.ts';
 import { type DeliveryDeadlines, deliveryDeadlines, hopCounts } from '../environment/delivery-times.ts';
+import { MinimumLatencies } from '../environment/minimum-latencies.ts';
 import type { Interner } from '../states/interner.ts';
 
 /** The delivery conditions that distinguish messages with the same content. */
@@ -13,6 +14,8 @@ interface Delivery {
   readonly isCut: boolean;
   /** It was sent at the current moment. Every message takes some time, however little, so timers that are due now fire first. */
   readonly isFresh: boolean;
+  /** The time in ns before which it can't arrive. It is 0 once that time has come. */
+  readonly earliest: number;
   /** A duplicate is not duplicated again. */
   readonly isDuplicate: boolean;
   /** The number of messages ahead of it on its FIFO channel. */
@@ -59,7 +62,9 @@ export class MessageTable {
   readonly mayBeLost: boolean[] = [];
   readonly isCut: boolean[] = [];
   readonly isFresh: boolean[] = [];
+  readonly earliest: number[] = [];
   readonly deadlinesOf: DeliveryDeadlines;
+  readonly minimumLatencies: MinimumLatencies | null;
   /** True during a trial delivery that may never happen in a run. The messages that it sends are not interned. */
   isProbing = false;
 
@@ -90,6 +95,7 @@ export class MessageTable {
   ) {
     this.hops = hopCounts(system, links);
     this.deadlinesOf = deliveryDeadlines(this.hops, clock, faults);
+    this.minimumLatencies = MinimumLatencies.of(system, links, clock, faults.hasPartitions);
   }
 
   get count(): number {
@@ -163,18 +169,21 @@ export class MessageTable {
     const values = program.fieldsOf(kind, payload);
     const sentAt = clock?.now ?? 0;
     const { onTime, latest } = this.deadlinesOf(from, to, sentAt);
+    const first = this.minimumLatencies?.earliest(from, to, sentAt, onTime) ?? 0;
+    const earliest = first > sentAt ? first : 0;
     let key = `${deployment} ${from} ${to} ${kind}`;
     for (let i = 0; i < values.length; i++) key += `;${program.canonical(values[i], (fields[i] as (typeof fields)[number]).type)}`;
     const content = this.ids.get(key);
-    if (content !== undefined && this.latest[content] === latest && this.onTime[content] === onTime) return content;
-    const timedKey = `${latest} ${onTime} ${key}`;
+    if (content !== undefined && this.latest[content] === latest && this.onTime[content] === onTime && this.earliest[content] === earliest)
+      return content;
+    const timedKey = `${latest} ${onTime} ${earliest} ${key}`;
     const known = this.ids.get(timedKey);
     if (known !== undefined) return known;
     const receiver = nodes.indexOf(to);
     const channel = faults.isFifo(from, to) ? this.channelBetween(from, receiver) : -1;
     const id = this.add(
       { receiver, sender: from, kind, deployment, payload, latest, onTime, sentAt: Math.max(sentAt, clock?.gst ?? 0), channel, content },
-      { mayBeLost: faults.mayBeLost(from, to), isCut: false, isFresh: clock !== null, isDuplicate: false, position: 0 },
+      { mayBeLost: faults.mayBeLost(from, to), isCut: false, isFresh: clock !== null, earliest, isDuplicate: false, position: 0 },
     );
     this.ids.set(content === undefined ? key : timedKey, id);
     return id;
@@ -213,9 +222,10 @@ export class MessageTable {
     return this.duplicates[message] as number;
   }
 
-  /** The same message after time has passed. */
-  aged(message: number): number {
-    if ((this.ageds[message] as number) < 0) this.ageds[message] = this.variant(message, { isFresh: false });
+  /** The same message after time has passed until `time` (ns). */
+  aged(message: number, time: number): number {
+    if ((this.earliest[message] as number) > time) return this.isFresh[message] ? this.variant(message, { isFresh: false }) : message;
+    if ((this.ageds[message] as number) < 0) this.ageds[message] = this.variant(message, { isFresh: false, earliest: 0 });
     return this.ageds[message] as number;
   }
 
@@ -244,6 +254,7 @@ export class MessageTable {
       mayBeLost: this.mayBeLost[message] as boolean,
       isCut: this.isCut[message] as boolean,
       isFresh: this.isFresh[message] as boolean,
+      earliest: this.earliest[message] as number,
       isDuplicate: this.isDuplicate[message] as boolean,
       position: this.position[message] as number,
     };
@@ -283,6 +294,7 @@ export class MessageTable {
     this.mayBeLost.push(delivery.mayBeLost);
     this.isCut.push(delivery.isCut);
     this.isFresh.push(delivery.isFresh);
+    this.earliest.push(delivery.earliest);
     this.isDuplicate.push(delivery.isDuplicate);
     for (const memo of [this.duplicates, this.losables, this.cutOffs, this.ageds]) memo.push(-1);
     this.representatives.push(this.findRepresentative(id));
@@ -291,6 +303,10 @@ export class MessageTable {
   }
 }
 
-function keyOf(content: number, { latest, onTime }: Envelope, { mayBeLost, isCut, isFresh, isDuplicate, position }: Delivery): string {
-  return `${content} ${latest} ${onTime} ${mayBeLost} ${isCut} ${isFresh} ${isDuplicate} ${position}`;
+function keyOf(
+  content: number,
+  { latest, onTime }: Envelope,
+  { mayBeLost, isCut, isFresh, earliest, isDuplicate, position }: Delivery,
+): string {
+  return `${content} ${latest} ${onTime} ${mayBeLost} ${isCut} ${isFresh} ${earliest} ${isDuplicate} ${position}`;
 }

@@ -4,7 +4,6 @@
  * simulates each one.
  */
 import type { Program } from '../../compiler/program.ts';
-import { largestDrift } from '../../facts/drift.ts';
 import { type GivenAction, withDefaultArguments } from '../../model/builtins/fault-actions.ts';
 import type { Exploration } from '../../model/exploration.ts';
 import type { FaultAction, Scenario, ScenarioCall } from '../../model/scenario.ts';
@@ -12,7 +11,7 @@ import type { Loss } from '../../model/system.ts';
 import { givenArguments } from '../../simulator/clients/call-log.ts';
 import { namesArrivals } from '../../simulator/network/scripted-order.ts';
 import type { ExploredCall } from '../environment/explored-calls.ts';
-import type { NodeClock } from '../environment/node-clocks.ts';
+import { driftOf, type NodeClock } from '../environment/node-clocks.ts';
 import { NodeStatus } from '../environment/node-status.ts';
 import type { ExplorationResult } from '../explore.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
@@ -261,7 +260,7 @@ function initialClocks(cache: StepCache, path: Counterexample['path']): readonly
     const nodes = [cache.nodeOf(outcome)];
     const { drift, offset } = cache.nodeStates.nodeClock[cache.outcomes.nextOf(outcome)] as NodeClock;
     return [
-      ...(largestDrift(cache.system, nodes) > 0 ? [{ kind: 'drift', nodes, rate: drift } as const] : []),
+      ...(driftOf(cache.system, cache.nodeOf(outcome)) > 0 ? [{ kind: 'drift', nodes, rate: drift } as const] : []),
       ...(offset === 0 ? [] : [{ kind: 'skew', nodes, offset } as const]),
     ];
   });

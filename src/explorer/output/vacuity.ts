@@ -4,7 +4,6 @@
  */
 import { enumerated, formatDuration } from '../../base/units.ts';
 import { isRefusable } from '../../model/answers.ts';
-import { infimum } from '../../model/distributions.ts';
 import type { Exploration } from '../../model/exploration.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import { protocolsOf, statementsOf } from '../environment/explored-code.ts';
@@ -25,7 +24,7 @@ const maxNames = 8;
 
 export function vacuityOf(system: System, exploration: Exploration, explored: ExplorationResult, isBroken: boolean): Vacuity {
   const { cache, ending, limits, properties, undecided } = explored;
-  const latencies = ignoredLatencies(system, explored);
+  const latencies = earlyArrivals(explored);
   // Only a search that has tried every run knows what never happens.
   const coverage = ending === 'all' && !isBroken ? new Coverage(cache, limits.timeouts !== 0, exploration.rules?.timeouts) : null;
   const unjudged = properties.map((property, at) =>
@@ -49,6 +48,7 @@ export function vacuityOf(system: System, exploration: Exploration, explored: Ex
     ...(coverage
       ? [
           ...unreachedTime(explored),
+          ...lateDeadlines(explored),
           ...unansweredCalls(system, explored, coverage),
           ...idleHandlers(system, coverage),
           ...explored.untriedMessages,
@@ -101,9 +101,16 @@ function skippedProperties({ liveness }: Exploration, { cache, clock, properties
     const live = [...eventualities, ...responses].filter(({ within }) => !liveness || within !== null).map(({ name }) => `\`${name}\``);
     if (live.length === 0) return late;
     const names = enumerated(live, maxNames);
-    if (liveness) return [...late, `the \`within\` of ${names}, because \`liveness\` ignores time`];
-    return [...late, `${names}, because \`eventually\` needs \`liveness: true\`${clock ? ' and no `duration`' : ''}`];
+    if (liveness && clock) return late;
+    if (liveness) return [...late, `the \`within\` of ${names}, because \`liveness\` ignores time without a \`duration\``];
+    return [...late, `${names}, because \`eventually\` needs \`liveness: true\``];
   });
+}
+
+function lateDeadlines({ clock, lateDeadlines: late, properties, undecided }: ExplorationResult): readonly string[] {
+  const names = properties.flatMap(({ text }, at) => (late.has(at) && undecided[at] === undefined ? [`\`${text}\``] : []));
+  if (!clock || names.length === 0) return [];
+  return [`deadlines of ${enumerated([...new Set(names)], maxNames)} after ${formatDuration(clock.end)}, because the runs end there`];
 }
 
 function unreachedTime({ clock }: ExplorationResult): readonly string[] {
@@ -140,18 +147,30 @@ function deploymentText({ deployments, nodes }: System, { called, members }: Dep
   return `\`${called}\`${isAmbiguous ? ` on ${enumerated(names)}` : ''}`;
 }
 
-/**
- * With a clock, a message may arrive as soon as it is sent. That only adds runs, so a proof is unaffected, but a run that was found may be
- * impossible on the declared links.
- */
-function ignoredLatencies({ network }: System, { cache, clock, found }: ExplorationResult): readonly string[] {
-  const hasArrival = found.some(({ path }) =>
-    path.some(({ outcome }) => (cache.outcomes.action[outcome] as number) >= cache.actions.firstMessage),
-  );
-  if (!clock || !hasArrival) return [];
-  const least = Math.max(0, ...network.classes.map(({ latency, span }) => (span === null ? 0 : infimum(latency))));
-  if (least === 0) return [];
+/** A run can be slightly faster than its links (`MinimumLatencies.earliest`). That only adds runs, so a proof is unaffected. */
+function earlyArrivals({ cache: { actions, messages, outcomes }, clock, found }: ExplorationResult): readonly string[] {
+  const { minimumLatencies } = messages;
+  if (!clock || !minimumLatencies) return [];
+  let most = 0;
+  for (const { path } of found) {
+    const inFlight: { readonly content: number; readonly sentAt: number }[] = [];
+    for (const { outcome, leavesCopy } of path) {
+      const now = clock.timeOf(outcomes.moment[outcome] as number);
+      const message = (outcomes.action[outcome] as number) - actions.firstMessage;
+      const at = inFlight.findIndex(({ content }) => content === message);
+      const sent = inFlight[at];
+      if (sent) {
+        most = Math.max(
+          most,
+          sent.sentAt + minimumLatencies.between(messages.sender[message] as number, messages.receiverNode(message)) - now,
+        );
+        if (!leavesCopy) inFlight.splice(at, 1);
+      }
+      for (const each of outcomes.emitted[outcome] ?? []) inFlight.push({ content: messages.contentOf(each), sentAt: now });
+    }
+  }
+  if (most === 0) return [];
   return [
-    `whether the run that was found can happen on your links, because link latencies are ignored: a message may arrive at once, even on a link that takes at least ${formatDuration(least)}`,
+    `whether the run that was found can happen on your links, because a message arrives ${formatDuration(most)} sooner than its link allows, to cover sends between two steps; a shorter \`step\` is more exact`,
   ];
 }

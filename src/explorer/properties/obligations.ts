@@ -9,7 +9,13 @@ export interface Obligation {
   /** The values of the variables, in words. It is empty for an `eventually`. */
   readonly text: string;
   readonly isFulfilled: (states: ArrayLike<number>) => boolean;
+  /** It identifies the property and the binding. */
+  readonly key: string;
+  /** With a clock and a `within`, the time in ns by which it must be fulfilled. It is infinite if that is after the end of the run. */
+  readonly deadline: number | null;
 }
+
+type Condition = Omit<Obligation, 'deadline'>;
 
 /**
  * Tracks the open obligations of a run. Each set of them is interned, and its id is a slot of the state vector. That makes the state space
@@ -20,10 +26,14 @@ export class Obligations {
   private readonly obligations: Obligation[] = [];
   private readonly sets: (readonly number[])[] = [];
   private readonly setIds = new Map<string, number>();
-  private readonly successors = new Map<number, number>();
+  /** By time in ns, the memoized results of `after`, and the set that has every `eventually`. */
+  private readonly successors = new Map<number, Map<number, number>>();
+  private readonly initial = new Map<number, number>();
+  private readonly eventualities: { readonly condition: Condition; readonly within: number | null }[] = [];
   private readonly responses: { readonly property: number; readonly program: Program; readonly compiled: CompiledResponse }[] = [];
-  /** The set at the start of a run and after each fault, which has every `eventually`. */
-  readonly initial: number;
+  /** The properties that had a deadline within a run, and those that were still waiting for a later one at the end of a run. */
+  readonly withDeadline = new Set<number>();
+  readonly withLateDeadline = new Set<number>();
   /** For each `eventually` whose condition ended in a run-time error: the first such error. */
   readonly errors = new Map<string, string>();
 
@@ -31,7 +41,6 @@ export class Obligations {
     private readonly cache: StepCache,
     private readonly properties: Properties,
   ) {
-    const due: number[] = [];
     for (const [property, { kind, text, deployment }] of properties.all.entries()) {
       const program = cache.programs[deployment];
       if (kind === 'leads_to') {
@@ -39,10 +48,27 @@ export class Obligations {
         if (program && compiled) this.responses.push({ property, program, compiled });
       }
       const compiled = kind === 'eventually' ? program?.eventualities.find(({ name }) => name === text) : undefined;
-      if (program && compiled)
-        due.push(this.add(`${property}`, { property, text: '', isFulfilled: (states) => this.holds(program, compiled, states) }));
+      if (!program || !compiled) continue;
+      const isFulfilled = (states: ArrayLike<number>): boolean => this.holds(program, compiled, states);
+      this.eventualities.push({ condition: { property, key: `${property}`, text: '', isFulfilled }, within: compiled.within });
     }
-    this.initial = this.intern(due);
+  }
+
+  /** The set at the start of a run, at GST and after each fault. Every `eventually` must hold again, and all deadlines count from `now`. */
+  initialAt(now: number): number {
+    const initial =
+      this.initial.get(now) ??
+      this.intern(
+        this.isBeforeGst(now)
+          ? []
+          : this.eventualities.map(({ condition, within }) => this.add(condition, within, now)).sort((a, b) => a - b),
+      );
+    this.initial.set(now, initial);
+    return initial;
+  }
+
+  private isBeforeGst(now: number): boolean {
+    return now < (this.cache.clock?.gst ?? 0);
   }
 
   of(setId: number): readonly Obligation[] {
@@ -54,33 +80,35 @@ export class Obligations {
   }
 
   /** The set after the nodes reach these states. Fulfilled obligations are removed, and triggered ones are added. */
-  after(before: number, states: ArrayLike<number>): number {
+  after(before: number, states: ArrayLike<number>, now: number): number {
+    if (this.isBeforeGst(now)) return before;
+    const successors = this.successors.get(now) ?? new Map<number, number>();
+    this.successors.set(now, successors);
     const key = before * 0x400_0000 + this.properties.viewOf(this.cache, states, 0);
-    const known = this.successors.get(key);
+    const known = successors.get(key);
     if (known !== undefined) return known;
     const left = new Set(this.idsOf(before).filter((id) => !this.obligations[id]?.isFulfilled(states)));
+    const waiting = new Set([...left].map((id) => this.obligations[id]?.key));
     for (const { property, program, compiled } of this.responses) {
       const { instances, members, correct } = this.properties.observe(this.cache, states, program.deployment);
       withoutErrors(compiled, () =>
         compiled.scan(instances, members, correct, -1, {
           holds: () => {},
           wait: (binding, values, text) => {
-            left.add(
-              this.add(`${property} ${binding}`, {
-                property,
-                text: text(),
-                isFulfilled: (later) => {
-                  const seen = this.properties.observe(this.cache, later, program.deployment);
-                  return withoutErrors(compiled, () => compiled.met(seen.instances, seen.members, seen.correct, values));
-                },
-              }),
-            );
+            const own = `${property} ${binding}`;
+            // A binding that is already waiting keeps its earlier deadline.
+            if (waiting.has(own)) return;
+            const isFulfilled = (later: ArrayLike<number>): boolean => {
+              const seen = this.properties.observe(this.cache, later, program.deployment);
+              return withoutErrors(compiled, () => compiled.met(seen.instances, seen.members, seen.correct, values));
+            };
+            left.add(this.add({ property, key: own, text: text(), isFulfilled }, compiled.within, now));
           },
         }),
       );
     }
     const setId = this.intern([...left].sort((a, b) => a - b));
-    this.successors.set(key, setId);
+    successors.set(key, setId);
     return setId;
   }
 
@@ -92,11 +120,15 @@ export class Obligations {
     return false;
   }
 
-  private add(key: string, obligation: Obligation): number {
+  private add(condition: Condition, within: number | null, now: number): number {
+    const { clock } = this.cache;
+    const deadline = !clock || within === null ? null : now + within > clock.end ? Number.POSITIVE_INFINITY : now + within;
+    if (Number.isFinite(deadline)) this.withDeadline.add(condition.property);
+    const key = `${condition.key} ${deadline}`;
     const known = this.known.get(key);
     if (known !== undefined) return known;
     this.known.set(key, this.obligations.length);
-    this.obligations.push(obligation);
+    this.obligations.push({ ...condition, deadline });
     return this.obligations.length - 1;
   }
 

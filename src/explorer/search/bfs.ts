@@ -7,6 +7,7 @@
  * the result, because batches depend only on the number of states, and every state gets the id that it would get on one worker.
  */
 
+import { DeadlineCheck } from '../liveness/deadline-check.ts';
 import { LivenessCheck } from '../liveness/liveness-check.ts';
 import { StepCacheFull } from '../nodes/step-cache.ts';
 import { Shard, type ShardedSearch } from '../parallel/shard.ts';
@@ -84,7 +85,7 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
   private shard: Shard | null = null;
   private buffer: SuccessorBuffer;
   private readonly safety: SafetyCheck;
-  private readonly liveness: LivenessCheck | null;
+  private readonly liveness: LivenessCheck | DeadlineCheck | null;
   private readonly checksHistory: boolean;
   private unpacked = new Int32Array(256);
   /** True while replaying states only to intern their values, so that ids match those of the first worker or of a checkpoint. */
@@ -108,7 +109,9 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
     this.safety = new SafetyCheck(model, reductions.symmetry, this.violations);
     this.liveness =
       model.obligations &&
-      new LivenessCheck(model, model.obligations, (state, ...rest) => this.violations.report(this.stateOf(state), ...rest));
+      (model.clock
+        ? new DeadlineCheck(model, model.obligations, model.clock, (state, ...rest) => this.violations.report(this.stateOf(state), ...rest))
+        : new LivenessCheck(model, model.obligations, (state, ...rest) => this.violations.report(this.stateOf(state), ...rest)));
     this.buffer = new SuccessorBuffer(model.layout, this.safety, 1);
     this.checksHistory = model.properties.checksHistory;
   }

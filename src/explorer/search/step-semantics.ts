@@ -2,6 +2,7 @@ import type { Exploration } from '../../model/exploration.ts';
 import type { System } from '../../model/system.ts';
 import { Links } from '../../simulator/network/links.ts';
 import { adversariesOf, budgetsOf, codeOf, membersOf, pauseBudgetsIn, protocolsOf, statementsOf } from '../environment/explored-code.ts';
+import { linkMinimums } from '../environment/minimum-latencies.ts';
 import { hasRelays } from '../environment/relays.ts';
 import { forgesSignedMessages } from '../environment/signatures.ts';
 import { recordValues } from '../environment/small-records.ts';
@@ -77,6 +78,10 @@ export const stepChanges: readonly StepChange[] = [
     affects: (system, exploration) =>
       recovers(system, exploration) &&
       budgetsOf(system, exploration).some((budget) => 'loses' in budget && budget.loses && !budget.recovers),
+  },
+  {
+    reason: 'messages take at least the minimum latency of their links',
+    affects: (system, { duration }) => duration !== null && linkMinimums(system).some((least) => least > 0),
   },
 ];
 

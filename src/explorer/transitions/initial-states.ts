@@ -121,6 +121,7 @@ export class InitialStates {
     const { state } = this;
     const { budgets, cache, layout, networkFaults } = this.model;
     const sent = Int32Array.from(starts.flatMap((start) => [...cache.outcomes.sentOf(start)])).sort();
+    state.moment = 0;
     state.faultState = faultState;
     state.reserve(layout.head);
     const next = state.next.fill(0, 0, layout.head);

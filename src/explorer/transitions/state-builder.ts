@@ -143,8 +143,8 @@ export class StateBuilder {
   updateObligations(resets: boolean, length: number): void {
     const { layout, obligations, rules } = this.model;
     if (!obligations) return;
-    const before = resets ? obligations.initial : (this.current[layout.obligations] as number);
-    this.next[layout.obligations] = rules?.dueIn(this.next, length) ? before : obligations.after(before, this.next);
+    const before = resets ? obligations.initialAt(this.now) : (this.current[layout.obligations] as number);
+    this.next[layout.obligations] = rules?.dueIn(this.next, length) ? before : obligations.after(before, this.next, this.now);
   }
 
   /** Whether a message's deadline has passed. It then waits at a node that is or was paused. */

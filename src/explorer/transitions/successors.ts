@@ -207,6 +207,8 @@ export class SuccessorGenerator {
       for (let to = 0; to < nodeCount; to++) {
         const receiverState = this.stateOf(to);
         if (!this.isListening(to) || nodeStates.isByzantine(receiverState)) continue;
+        if (this.state.now < (this.messages.minimumLatencies?.between(cache.nodes[from] as number, cache.nodes[to] as number) ?? 0))
+          continue;
         const isFiltered = forged.signatures !== null && !dependsOnContext;
         for (const message of isFiltered ? forged.effectiveFor(receiverState, from, seen) : forged.between(from, to, seen)) {
           if (dependsOnContext || isFiltered || !cache.ignores(receiverState, message))

@@ -47,8 +47,9 @@ export class TimeSteps {
     return this.blocked[nodeIndex] === Blocked.paused;
   }
 
-  /** Whether another message must be delivered first, because it was already waiting at the paused node when this one was sent. */
+  /** Whether a message is still on its link, or must follow one that was already waiting at the paused node when this one was sent. */
   mustWait(message: number): boolean {
+    if (this.model.cache.messages.earliest[message] !== 0) return true;
     if (!this.hasPauses || !this.state.isOverdue(message)) return false;
     const { cache, layout } = this.model;
     const { current, length } = this.state;
@@ -85,10 +86,11 @@ export class TimeSteps {
 
   /**
    * The pauses that can begin or end now. A pause has no effect until its node has something to do, so it begins only at such a moment
-   * and ends only once something is overdue. If a property counts from the last fault, an earlier pause matters too.
+   * and ends only once something is overdue. If a property counts from the last fault, an earlier pause matters too, and with
+   * liveness any pause does, because it restarts the deadlines.
    */
   pauseTransitions(networkFaults: NetworkFaults): readonly FaultTransition[] {
-    const { cache, clock, properties } = this.model;
+    const { cache, clock, obligations, properties } = this.model;
     const { current, faultState, now } = this.state;
     const transitions: FaultTransition[] = [];
     if (clock === null) return transitions;
@@ -97,8 +99,9 @@ export class TimeSteps {
       const node = cache.nodes[nodeIndex] as number;
       const deadline = this.nextDeadlineOf(nodeIndex);
       if (this.isPaused(nodeIndex)) {
-        if (deadline < now) transitions.push({ event: { kind: 'wake', node }, next: networkFaults.resumed(faultState, node) });
-      } else if (deadline === now || (deadline > now && properties.countsFromFaults)) {
+        if (deadline < now || obligations)
+          transitions.push({ event: { kind: 'wake', node }, next: networkFaults.resumed(faultState, node) });
+      } else if (deadline === now || (deadline > now && (properties.countsFromFaults || obligations))) {
         const pauses = networkFaults.pauseTransitions(faultState, node, now, clock.end);
         transitions.push(...pauses.filter(({ next }) => allowsClocks(this.model, current, next)));
       }
@@ -167,12 +170,14 @@ export class TimeSteps {
   advance(clock: Clock): number {
     const { state } = this;
     const { current, next, length, now } = state;
-    const { cache, layout, networkFaults } = this.model;
+    const { cache, layout, networkFaults, obligations } = this.model;
     const { messages, nodeStates } = cache;
     const { head } = layout;
     const faultEnd = networkFaults?.nextDeadline(state.faultState) ?? Number.POSITIVE_INFINITY;
     if (faultEnd <= now) return -1;
     let time = Math.min(clock.nextStep(now), this.nextTimer(), faultEnd);
+    // Liveness counts from GST.
+    if (obligations && now < clock.gst) time = Math.min(time, clock.gst);
     let end = head;
     for (let i = head; i < length; i++) {
       const message = current[i] as number;
@@ -180,18 +185,25 @@ export class TimeSteps {
       const receiver = messages.receiver[message] as number;
       if (!this.isPaused(receiver)) {
         if (latest <= now) {
-          if (nodeStates.isUp(current[receiver] as number) && !messages.mayBeLost[message]) return -1;
+          if (nodeStates.isUp(current[receiver] as number) && !messages.mayBeLost[message]) {
+            time = now;
+            break;
+          }
           continue;
         }
         const onTime = messages.onTime[message] as number;
         time = Math.min(time, onTime > now ? onTime : latest);
       }
-      next[end++] = messages.aged(message);
+      time = Math.min(time, messages.earliest[message] || time);
+      next[end++] = message;
     }
+    // Ids are assigned in order of first use, so messages are aged even if time turns out not to pass.
+    for (let i = head; i < end; i++) next[i] = messages.aged(next[i] as number, time);
     if (time <= now || time > clock.end) return -1;
     next.subarray(head, end).sort();
     for (let i = 0; i < head; i++) next[i] = current[i] as number;
     next[layout.moment] = clock.momentOf(time);
+    if (obligations && now < clock.gst) next[layout.obligations] = obligations.after(obligations.initialAt(time), next, time);
     return state.hasChannels ? state.compactChannels(-1, end) : end;
   }
 }
