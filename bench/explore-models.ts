@@ -1,0 +1,58 @@
+// Exploring well-known models from the command line, in CPU time with one worker. References: SPIN on the same model, and for the models
+// with symmetric nodes, a search with only the reductions that 5fc7739b had.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { explore } from '../src/explorer/explore.ts';
+import { ringElection, twoPhaseCommit } from '../test/explorer/known-models.ts';
+import { prepare } from './dsys.ts';
+import { cpuTimeOf, ewd840InPromela, ewd998InPromela, hasSpin, ringInPromela, spin } from './promela.ts';
+import { report } from './report.ts';
+
+const cli = join(import.meta.dirname, '../cli/dsys.cjs');
+const example = (name: string): string => readFileSync(join(import.meta.dirname, `../../examples/${name}.dsys`), 'utf8');
+
+if (!hasSpin) process.stdout.write('No comparison with SPIN, because `spin` or `cc` is not installed (apt-get install spin gcc).\n');
+for (const { name, text, options, promela, maxRatio } of [
+  { name: 'ring election, 40 nodes', text: ringElection(40), options: '', promela: ringInPromela(40), maxRatio: 1 },
+  { name: 'EWD840, 8 nodes', text: example('ewd840'), options: 'Safe --set size=8', promela: ewd840InPromela(8), maxRatio: 3 },
+  { name: 'EWD998, counters up to 3', text: example('ewd998'), options: 'Safe --set most=3', promela: ewd998InPromela(3, 3), maxRatio: 3 },
+]) {
+  const { output, seconds } = cpuTimeOf(`"${process.execPath}" "${cli}" explore model.dsys ${options} --jobs 1`, 'model.dsys', text);
+  const states = Number(/\(([\d,]+) states/.exec(output)?.[1]?.replaceAll(',', ''));
+  const peer = hasSpin ? spin(promela) : undefined;
+  report({ name, value: seconds, unit: 'CPU-s', reference: peer && { name: 'SPIN', value: peer.seconds }, maxRatio: peer && maxRatio });
+  report({ name: `${name}, states`, value: states, unit: 'states', reference: peer && { name: 'SPIN', value: peer.states } });
+}
+
+const raft = (members: number, timeouts: number, calls: string): string => `import Raft from "dsys/consensus/raft"
+system Cluster {
+  node replica[${members}]
+  node client
+  timing partially_synchronous(delay: 10ms, gst: 0s)
+  run Raft on replica
+  explore EveryRun (timeouts: ${timeouts}) { ${calls} }
+}`;
+
+/** `keepsFirstReductions` is how a saved exploration of 5fc7739b continues. */
+function explored(text: string, keepsFirstReductions: boolean): { readonly states: number; readonly seconds: number } {
+  const { system, programs } = prepare(text);
+  const [exploration] = system.explorations;
+  if (!exploration) throw new Error('no exploration');
+  const checkpoints = { begin: () => null, write: () => {}, writes: false, minStates: Number.POSITIVE_INFINITY, keepsFirstReductions };
+  const before = process.cpuUsage();
+  const { ending, states } = explore(system, programs, exploration, { checkpoints });
+  const { user, system: kernel } = process.cpuUsage(before);
+  if (ending !== 'all') throw new Error(`the search ended with "${ending}"`);
+  return { states, seconds: (user + kernel) / 1e6 };
+}
+
+for (const { name, text, maxRatio } of [
+  { name: 'Raft, 3 members, 2 timeouts, 1 call', text: raft(3, 2, 'call Submit(command: "a") from client to any(replica)'), maxRatio: 1.2 },
+  { name: 'two-phase commit, 10 participants', text: twoPhaseCommit(10), maxRatio: 0.5 },
+]) {
+  // Today's search goes first, so the reference profits from the code that V8 has compiled by then.
+  const [now, earlier] = [explored(text, false), explored(text, true)];
+  const reference = 'reductions of 5fc7739b';
+  report({ name, value: now.seconds, unit: 'CPU-s', reference: { name: reference, value: earlier.seconds }, maxRatio });
+  report({ name: `${name}, states`, value: now.states, unit: 'states', reference: { name: reference, value: earlier.states } });
+}
