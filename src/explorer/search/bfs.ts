@@ -221,6 +221,8 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
     const { buffer } = this;
     const { head, history } = this.model.layout;
     const { sleepSets, symmetry } = this.reductions;
+    // Spontaneous actions often change nothing, and this comparison is much cheaper than a lookup.
+    if (this.successors.state.isCurrent(vector, length)) return;
     symmetry?.canonicalize(vector, length, head);
     if (this.isReplaying) return;
     if (length - head > this.maxInFlight) this.maxInFlight = length - head;

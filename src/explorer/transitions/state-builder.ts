@@ -66,6 +66,14 @@ export class StateBuilder {
     this.kept = new Int32Array(this.next.length);
   }
 
+  /** Whether a successor equals the state that is being expanded. */
+  isCurrent(vector: Int32Array, length: number): boolean {
+    const { current } = this;
+    if (length !== this.length) return false;
+    for (let i = 0; i < length; i++) if (vector[i] !== current[i]) return false;
+    return true;
+  }
+
   /** Starts a successor as a copy of the current state. */
   copy(): Int32Array {
     const { current, next, length } = this;
