@@ -13,10 +13,10 @@ const scalars: readonly Type['kind'][] = ['Bool', 'Int', 'Real', 'String', 'Dura
 const isScalar = ({ kind }: Type): boolean => scalars.includes(kind);
 
 export function arePropertiesSymmetric(system: System, properties: readonly Property[]): boolean {
-  return properties.every(({ kind, text, deployment, span }) => {
+  return properties.every(({ kind, text, deployment, span, isExploredOnly }) => {
     if (kind === 'history' || kind === 'assert') return true;
     const code = system.protocols[system.deployments[deployment]?.protocol ?? -1];
-    if (!code) return false;
+    if (!code || isExploredOnly) return false;
     if (kind === 'reachable') {
       const expect = system.explorations.flatMap(({ expectations }) => expectations).find((each) => each.span === span)?.expect;
       return expect?.kind === 'reachable' && isSymmetric(expect.condition, code, false, []);
