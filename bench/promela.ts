@@ -100,7 +100,9 @@ export function ewd998InPromela(size: number, most: number): string {
       : `holder == ${i} && !busy[${i}] -> holder--; sum = sum + counter[${i}]; dark = dark || black[${i}]; black[${i}] = 0`,
   ]);
   const isOver = forAll(size, (i) => `!busy[${i}] && pending[${i}] == 0`);
-  const isCounted = `${nodesOf(size).map((i) => `counter[${i}] - pending[${i}]`).join(' + ')} == 0`;
+  const isCounted = `${nodesOf(size)
+    .map((i) => `counter[${i}] - pending[${i}]`)
+    .join(' + ')} == 0`;
   return actionsInPromela(
     size,
     `short counter[${size}], pending[${size}], sum`,

@@ -33,7 +33,7 @@ function viewText(cache: StepCache, state: number): string {
 function searched(text: string, maxUnreducedStates: number) {
   const shown = new Set<string>();
   const texts: string[] = [];
-  const effects = { postponed: 0, interchangeable: 0 };
+  const effects = { usesPersistentSets: false, postponed: 0, interchangeable: 0 };
   const { run } = BreadthFirstSearch.prototype;
   const { checkNodes, checkHistory } = Properties.prototype;
   const { checkOrbit } = Symmetry.prototype;
@@ -44,7 +44,7 @@ function searched(text: string, maxUnreducedStates: number) {
   // Plain replacements, because a spy would record millions of calls.
   BreadthFirstSearch.prototype.run = function () {
     shown.clear();
-    Object.assign(effects, { postponed: 0, interchangeable: 0 });
+    Object.assign(effects, { usesPersistentSets: false, postponed: 0, interchangeable: 0 });
     return run.call(this);
   };
   Properties.prototype.checkNodes = function (cache, states, ...rest) {
@@ -63,6 +63,7 @@ function searched(text: string, maxUnreducedStates: number) {
   };
   PersistentSets.prototype.select = function (...state) {
     const nodes = select.apply(this, state);
+    effects.usesPersistentSets = true;
     // They are tested even where they save too little to be used.
     if (nodes) this.reduced = Number.POSITIVE_INFINITY;
     if (nodes) effects.postponed += 1;
@@ -97,7 +98,7 @@ function compared(text: string, maxUnreducedStates: number) {
   expect(unrepeatedIn(plain), text).toEqual(expect.arrayContaining(unrepeatedIn(reduced)));
   if (plain.explored.ending === 'all') {
     const { isShortest } = reduced.explored;
-    expect(isShortest || reduced.postponed > 0, text).toBe(true);
+    expect(isShortest || reduced.usesPersistentSets, text).toBe(true);
     expect(brokenIn(reduced, isShortest), text).toEqual(brokenIn(plain, isShortest));
     expect(reduced.shown, text).toEqual(plain.shown);
     expect(outcomeOf(reduced.explored).covered, text).toEqual(outcomeOf(plain.explored).covered);

@@ -105,7 +105,8 @@ class Passes {
     const sets = PersistentSets.of(this.model, null);
     if (!sets) return false;
     this.runPass(new Reductions(this.model, null, null, sets), { maxStates: trial.states, coordinator: null, checkpoints: null });
-    return sets.reduced > trial.minShare * sets.expanded;
+    // Each refutation adds a pair of nodes that communicate, so this ends.
+    return sets.reduced > trial.minShare * sets.expanded && (!sets.isRefuted || this.havePersistentSetsEffect());
   }
 
   /** Repeats the search until its reductions hold. If none does within the limits, the result is the best of the passes. */
@@ -132,6 +133,7 @@ class Passes {
       const isBetter = result.found.length > best.found.length || result.depth > best.depth;
       if (!symmetry?.refutedSwap && (isBetter || isAborted)) best = { ...result, ending: isAborted ? result.ending : 'states' };
       if (isAborted) return best;
+      if (!symmetry?.refutedSwap && reductions.persistentSets?.isRefuted && !this.havePersistentSetsEffect()) return best;
       if (!symmetry?.refutedSwap) continue;
       // The cache now has steps of permuted states that may be unreachable, so it is filled again.
       refutedSwaps.push(symmetry.refutedSwap);
