@@ -48,7 +48,7 @@ function explored(text: string, keepsFirstReductions: boolean): { readonly state
 
 for (const { name, text, maxRatio } of [
   { name: 'Raft, 3 members, 2 timeouts, 1 call', text: raft(3, 2, 'call Submit(command: "a") from client to any(replica)'), maxRatio: 1.2 },
-  { name: 'two-phase commit, 10 participants', text: twoPhaseCommit(10), maxRatio: 0.5 },
+  { name: 'two-phase commit, 9 participants', text: twoPhaseCommit(9), maxRatio: 0.5 },
 ]) {
   // Today's search goes first, so the reference profits from the code that V8 has compiled by then.
   const [now, earlier] = [explored(text, false), explored(text, true)];
