@@ -9,7 +9,6 @@ export const unexplored: Readonly<Record<string, string>> = {
   R1: 'five elections in a row have too many states',
   R4: 'three elections and two changes among five servers have too many states',
   R10: 'elections fail for ever only if all messages take equally long',
-  R13: 'clocks must run unequally fast',
 };
 
 /** Those that an exploration finds, though it can't prove that the correct protocol is free of them. */
@@ -20,4 +19,4 @@ export const unproved: Readonly<Record<string, string>> = {
 };
 
 /** Those that take a second or more: only DSYS_TEST_ALL explores them. */
-export const large: ReadonlySet<string> = new Set(['B2', 'M6', 'R5', 'R8']);
+export const large: ReadonlySet<string> = new Set(['B2', 'M6', 'R5', 'R8', 'R13']);
