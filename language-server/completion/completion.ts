@@ -4,7 +4,7 @@ import { contains } from '../../src/base/source.ts';
 import type { CheckedFile } from '../../src/language/check-file.ts';
 import type { Declaration, DeclarationKind } from '../../src/language/elaborate/context.ts';
 import { inFlightDeclaration } from '../../src/language/elaborate/exploration-rules.ts';
-import { sentDeclaration } from '../../src/language/elaborate/lemmas.ts';
+import { endpointFields, sentDeclaration } from '../../src/language/elaborate/lemmas.ts';
 import { methodDeclaration, methodsOf } from '../../src/language/elaborate/methods.ts';
 import type { Setting } from '../../src/language/elaborate/scope.ts';
 import { baseScope, byzantineInAdversary } from '../../src/language/elaborate/symbols.ts';
@@ -428,5 +428,8 @@ function fieldsOf(declarations: readonly Declaration[], at: NamesAt, type: Type)
   const name = type.name.split('.').at(-1);
   const owner = declarations.find((declaration) => declaration.name === name && fielded.has(declaration.kind));
   const fields = owner ? at.within(owner, 'field').map(item) : [];
+  // An element of `sent(…)` or `in_flight(…)`.
+  if (type.kind === 'Record' && owner?.kind === 'message')
+    return [...endpointFields.map(({ declaration }) => item(declaration)), ...fields];
   return type.kind === 'Event' && owner?.kind === 'operation' ? [...answerItems(), ...fields] : fields;
 }

@@ -50,7 +50,7 @@ const ofExpressions = /\.operator$|^(?:Primary|Carried|Lambda|Binding)\b/;
 
 /** Matches the grammar slots that declare a new name. */
 const declaring =
-  /^(?!Run\.|Workload\.|ScenarioCall\.|WorkloadCall\.|Primary\.|ZoneUse\.|OutcomeUse\.|Type\.|Argument\.|Attribute\.|Vary\.|SendWord\.|ImportedName\.)[A-Za-z]+\.(name|alias)$|^Domain\.noun$|^Run\.name$|^Workload\.name$/;
+  /^(?!Run\.|Workload\.|ScenarioCall\.|WorkloadCall\.|Primary\.|ZoneUse\.|OutcomeUse\.|Type\.|Argument\.|Attribute\.|Vary\.|StepName\.|SendWord\.|ImportedName\.)[A-Za-z]+\.(name|alias)$|^Domain\.noun$|^Run\.name$|^Workload\.name$/;
 
 const nodeParts = new Set([
   'Domain.nodes',

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { runExplorations } from '../../src/pipeline/explore.ts';
 import { isFullSuite } from '../support/tries.ts';
 import { checked, exploredText, reportOf } from './kit.ts';
 
@@ -46,6 +47,14 @@ describe('a constraint', () => {
     const { passed, explored } = within(0);
     expect(passed).toBe(false);
     expect(explored?.claims).toContain('Not decided: Sane: every initial state violates the constraint `Low`');
+  });
+
+  test('follows a constant that is overridden', () => {
+    const text = `const most = 1\n${system(counter, '{ timeouts tick: unlimited  constraint Low { members.all(m => m.count <= most) } }')}`;
+    const { code } = checked(text).systems[0]!;
+    const statesWith = (constants: Record<string, number>) =>
+      runExplorations({ code, constants, scenarios: [] }).results[0]?.explored?.states;
+    expect([statesWith({}), statesWith({ most: 2 })]).toEqual([8, 15]);
   });
 
   test('neither proves nor refutes liveness by a cut', () => {
@@ -143,7 +152,10 @@ describe('the examples', () => {
 
   test.runIf(isFullSuite)('EWD998 passes, and fails if receivers stay white', () => {
     const text = read('examples/ewd998.dsys');
-    expect(reportOf(text).results.map(({ passed }) => passed)).toEqual([true, true]);
+    const { results } = reportOf(text);
+    expect(results.map(({ passed }) => passed)).toEqual([true, true]);
+    // A direct enumeration of the TLA+ specification's states, including those just outside the constraint, gives this number.
+    expect(results[0]?.explored?.states).toBe(50_733);
     expect(exploredText(text.replace('blackens = true', 'blackens = false')).explored.found).toHaveLength(1);
   });
 });

@@ -5,6 +5,7 @@ import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';
 import { elaborateAttributes } from './attributes.ts';
 import { elaborateExpectation } from './expectation.ts';
 import { isRule, RulesElaborator } from './exploration-rules.ts';
+import { namesIn } from './fault-states.ts';
 import { faultsOf } from './scenario.ts';
 import type { SystemContext } from './system-context.ts';
 import { elaborateScenarioCall } from './workload.ts';
@@ -20,7 +21,9 @@ export function elaborateExploration(node: Exploration, system: SystemContext): 
   // Expectations are elaborated after the calls, because consistency criteria need to know all of them.
   const expectations = node.members.flatMap((member) => {
     if (member.$type !== 'Expect') return [];
-    const expectation = rules.violation(member) ?? elaborateExpectation(member, system, rules.inFlight);
+    // Other explorations keep the code that earlier releases gave them, which their saved states depend on.
+    const usesRules = node.members.some(isRule) || (member.condition && namesIn(member.condition).includes('in_flight'));
+    const expectation = rules.violation(member) ?? elaborateExpectation(member, system, usesRules ? rules.inFlight : undefined);
     if (expectation?.expect.kind !== 'metric') return expectation ? [expectation] : [];
     refuse(
       member,

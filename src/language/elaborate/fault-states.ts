@@ -39,8 +39,9 @@ function stateScope({ protocol }: ElaboratedRun, system: SystemContext, extra?: 
   const body = new Body({ kind: 'nothing', because: 'nothing is handled here' }, null, protocol.declaration);
   const scope = protocol.scope.child('property', body);
   for (const name of ['nodes', ...system.groups.keys(), ...system.zones.keys(), ...system.constants.keys()]) {
-    const symbol = protocol.scope.find(name) ? null : system.scope.find(name);
-    if (symbol) scope.declare(symbol);
+    const [own, symbol] = [protocol.scope.find(name), system.scope.find(name)];
+    // A protocol has the file's constants inlined, so only the system's symbol for one follows `--set`.
+    if (symbol && (!own || (extra && own.declaration === symbol.declaration))) scope.declare(symbol);
   }
   if (extra && !protocol.scope.find(extra.name, true)?.callable) scope.declare(extra);
   return scope.child();
