@@ -46,11 +46,12 @@ function explored(text: string, keepsFirstReductions: boolean): { readonly state
   return { states, seconds: (user + kernel) / 1e6 };
 }
 
+// Otherwise the first search would also pay for V8's compilation of the explorer.
+explored(raft(3, 3, ''), false);
 for (const { name, text, maxRatio } of [
   { name: 'Raft, 3 members, 2 timeouts, 1 call', text: raft(3, 2, 'call Submit(command: "a") from client to any(replica)'), maxRatio: 1.2 },
   { name: 'two-phase commit, 9 participants', text: twoPhaseCommit(9), maxRatio: 0.5 },
 ]) {
-  // Today's search goes first, so the reference profits from the code that V8 has compiled by then.
   const [now, earlier] = [explored(text, false), explored(text, true)];
   const reference = 'reductions of 5fc7739b';
   report({ name, value: now.seconds, unit: 'CPU-s', reference: { name: reference, value: earlier.seconds }, maxRatio });
