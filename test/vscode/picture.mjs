@@ -15,6 +15,9 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 const root = path.resolve(here, '../..');
 const images = path.join(root, 'docs/images');
 
+// The walkthrough shows a picture in half of the window, so its text is only readable if the picture is small.
+const walkthroughSize = { width: 760, height: 560 };
+
 const installed = await ensureInstalled();
 const folder = await mkdtemp(path.join(tmpdir(), 'dsys-picture-'));
 const workspace = path.join(folder, 'bank');
@@ -58,8 +61,7 @@ async function walkthrough() {
   await writeFile(path.join(workspace, 'shop.dsys'), shop);
   await writeFile(path.join(workspace, 'fixed.dsys'), shop.replace('[a, a, b]', '[a, c, b]'));
 
-  // The walkthrough shows a picture in half of the window, so its text is only readable if the picture is small.
-  const { page, workbench } = await open({ width: 760, height: 560 }, folder);
+  const { page, workbench } = await open(walkthroughSize, folder);
   await workbench.openFile('shop.dsys');
   await page.keyboard.press('Control+B');
   await workbench.command('View: Toggle Minimap');
@@ -68,9 +70,9 @@ async function walkthrough() {
     .locator('.view-line span', { hasText: /^Checkout$/ })
     .first()
     .hover();
-  await page.locator('.monaco-hover:not(.hidden)', { hasText: 'Quick Fix', hasNotText: /Loading|Checking for/ }).waitFor();
-  // It fades in.
-  await page.waitForTimeout(700);
+  await page.locator('.monaco-hover:not(.hidden)', { hasText: 'stops if' }).waitFor();
+  // It fades in, and its second part arrives later.
+  await page.waitForTimeout(4_000);
   await workbench.screenshot('check');
   await page.keyboard.press('Escape');
   await workbench.command('dsys: Fix Problem…');
@@ -80,14 +82,26 @@ async function walkthrough() {
 
   await workbench.command('dsys: Show Topology');
   await (await workbench.webview()).locator('.what-if').waitFor();
-  await workbench.command('View: Close Other Editors in Group');
+  await showOnlyPanel(page, workbench);
   await workbench.screenshot('topology');
 
-  await workbench.command('View: Close All Editors');
+  await page.close();
+  await simulation(folder);
+}
+
+async function simulation(folder) {
+  const { page, workbench } = await open(walkthroughSize, folder);
   await workbench.openFile('fixed.dsys');
-  await page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();
+  if (await page.locator('.part.sidebar').isVisible()) await page.keyboard.press('Control+B');
+  await page.locator('.codelens-decoration a', { hasText: 'Simulate' }).first().click();
   await (await workbench.webview()).locator('.badge').waitFor();
   await page.locator('.notification-toast').waitFor({ state: 'detached' });
-  await workbench.command('View: Close Other Editors in Group');
+  await showOnlyPanel(page, workbench);
   await workbench.screenshot('run');
+}
+
+async function showOnlyPanel(page, workbench) {
+  await workbench.command('View: Focus First Editor Group');
+  await workbench.command('View: Close All Editors in Group');
+  await page.waitForTimeout(1_500);
 }
