@@ -69,6 +69,7 @@ export async function run(
     runs: params.seed === undefined ? (params.runs ?? null) : 1,
     trace: true,
     summary: true,
+    after: params.after,
     constants: {},
     limits: defaultLimits,
     // By default, don't shrink if the user asked for a specific seed, because they want to see that exact run.
@@ -100,7 +101,8 @@ export async function run(
   if (!result) throw refuse(report.findings[0]?.message ?? 'the run gave no result');
   const sweep = sweepSummary(report.results) ?? undefined;
   // Don't let a single seed overwrite the result of a run with many seeds.
-  if (params.seed === undefined || !session.runOf(params.uri, checked.code.name, scenario)) {
+  // A search from a chosen state is not the result of the exploration as it is written.
+  if (!params.after?.length && (params.seed === undefined || !session.runOf(params.uri, checked.code.name, scenario))) {
     session.rememberRun(file, checked.code.name, scenario, {
       passed: report.results.every(({ passed }) => passed),
       seeds: result.seeds.count,

@@ -154,6 +154,8 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
           .argument('<file>', 'a .dsys file, or - for standard input')
           .argument('[name]', 'exploration to run (default: all)')
           .option('--system <name>', 'explore only this system, if the file has several')
+          .option('--hunt', 'try only some runs, but long ones: finds deep bugs, and proves nothing')
+          .option('--seed <n>', 'seed of a hunt (default: set by the exploration, or 1)', integer(0, maxSeed))
           .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
           .option('--queue <url>', 'distribute long explorations over the machines where `dsys worker` runs')
           .option('--memory <mb>', memoryHelp, integer(1))

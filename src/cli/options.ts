@@ -96,6 +96,9 @@ export interface ExploreOptions extends CommonOptions {
   /** The folder for the exploration's checkpoints. */
   readonly resume?: string;
   readonly system?: string;
+  readonly hunt?: boolean;
+  /** The seed of a hunt. */
+  readonly seed?: number;
 }
 
 export interface ProveOptions {

@@ -118,12 +118,23 @@ export async function exploreAll(
   code: SystemCode,
   exploration: string,
   constants: SimulateOptions['constants'],
-  { statesMb = defaultLimits.statesMb, saved }: { readonly statesMb?: number | undefined; readonly saved?: SavedProgress } = {},
+  {
+    statesMb = defaultLimits.statesMb,
+    saved,
+    hunt,
+    seed = null,
+  }: Partial<Pick<RunRequest, 'hunt' | 'seed'>> & { readonly statesMb?: number | undefined; readonly saved?: SavedProgress } = {},
 ): Promise<TimedReport> {
   const begun = performance.now();
   const update = (states: number): void =>
-    terminal.progress.update(`${code.name}.${exploration}: trying every run, ${counted(states, 'state')} so far`);
-  const request = { ...requestOf(code, exploration, { constants, trace: false }), limits: { ...defaultLimits, statesMb }, saved };
+    terminal.progress.update(`${code.name}.${exploration}: exploring, ${counted(states, 'state')} so far`);
+  const request = {
+    ...requestOf(code, exploration, { constants, trace: false }),
+    limits: { ...defaultLimits, statesMb },
+    saved,
+    hunt,
+    seed,
+  };
   const report = await pool.explore(request, { signal: terminal.signal }, update, (reason) =>
     terminal.complain(`dsys: can't save the exploration any more: ${reason}\n`),
   );

@@ -67,6 +67,8 @@ export interface RunParams {
   readonly seed?: number;
   /** Under `vary`, the value to show, as `RunView.variant` has it. The default is the first that fails, or else the first. */
   readonly variant?: string;
+  /** For an exploration: start from the state that these steps of `dsys/steps` lead to. */
+  readonly after?: readonly string[];
   /** The number of seeds to try. The default is the scenario's own setting. */
   readonly runs?: number;
   /** Whether to shrink a failing run, which takes time. The default is true unless a seed is given. */

@@ -62,6 +62,8 @@ export type FromPanelBody =
   | { readonly type: 'rerun'; readonly origin: Origin }
   /** Requests the state that the steps of `origin.path` lead to. */
   | { readonly type: 'walk'; readonly origin: Origin }
+  /** Explores from the state that the steps of `origin.path` lead to. */
+  | { readonly type: 'exploreFrom'; readonly origin: Origin }
   /** Adds the path that is shown to the file, as a scenario. */
   | { readonly type: 'addScenario' }
   /** Saves an SVG picture of the panel to a file. */

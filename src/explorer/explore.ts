@@ -9,17 +9,25 @@ import type { ExplorationRules } from '../model/exploration-rules.ts';
 import type { System } from '../model/system.ts';
 import type { Clock } from './environment/clock.ts';
 import type { ExploredCall } from './environment/explored-calls.ts';
+import { hunt } from './hunt/hunt.ts';
+import { type MiddleResult, type Prefix, searchFromMiddle } from './hunt/middle.ts';
+import { pathOfScenario } from './hunt/scripted-start.ts';
 import type { StepCache } from './nodes/step-cache.ts';
 import type { WorkerCoordinator } from './parallel/worker-group.ts';
 import { constraintsText } from './properties/constraints.ts';
-import type { Property } from './properties/properties.ts';
+import { Properties, type Property } from './properties/properties.ts';
 import type { CheckpointStore } from './search/checkpoint.ts';
 import { gapsOf } from './search/gaps.ts';
-import { defaultUnreducedStates, followUpStates, type SearchResult, searchWithReductions } from './search/refinement.ts';
+import { defaultUnreducedStates, followUpStates, searchWithReductions } from './search/refinement.ts';
 import { setUp } from './search/setup.ts';
 import { maxListBytes } from './states/packed-list.ts';
+import type { TransitionSystem } from './transitions/transition-system.ts';
 
-export interface ExplorationResult extends SearchResult {
+export interface ExplorationResult extends MiddleResult {
+  /** The seed if this was a hunt, which proves nothing. */
+  readonly huntSeed: number | null;
+  /** Names the state at the end of `prefix`, as in "the end of `Halfway`". */
+  readonly startText: string | null;
   readonly properties: readonly Property[];
   /** By property, the reason why it could not be decided. It is undefined if the property has a counterexample. */
   readonly undecided: readonly (string | undefined)[];
@@ -78,6 +86,8 @@ export interface ExploreOptions {
   readonly minParallelStates?: number;
   /** Saves the search, so that it can resume after an interruption. */
   readonly checkpoints?: CheckpointStore | null;
+  /** Chooses the first steps of all runs, in place of the exploration's `from`. */
+  readonly prefixIn?: ((model: TransitionSystem) => Prefix) | undefined;
 }
 
 const defaultBytes = 2_000_000_000;
@@ -149,7 +159,7 @@ function exploreInSteps(
   const model = setUp(system, programs, exploration, finerStep);
   const { cache, calls, clock, faults, properties, timeouts, networkFaults } = model;
   const states = Math.min(exploration.states, options.maxStates ?? Number.POSITIVE_INFINITY);
-  const searched = searchWithReductions(model, {
+  const limits = {
     maxStates: states,
     maxCacheSize: Math.min(maxCacheLimit, Math.max(minCacheLimit, states)),
     maxBytes: Math.min(options.maxBytes ?? defaultBytes, maxListBytes),
@@ -158,9 +168,22 @@ function exploreInSteps(
     coordinator: options.coordinator ?? null,
     checkpoints: options.checkpoints ?? null,
     ...(options.minParallelStates === undefined ? {} : { minParallelStates: options.minParallelStates }),
-  });
+  };
+  const huntSeed = exploration.hunt ? (exploration.seed ?? 1) : null;
+  // A hunt never recruits the other workers, so they wait here until it is over.
+  if (exploration.hunt) options.coordinator?.begin(false);
+  const { from } = exploration;
+  const first = options.prefixIn?.(model) ?? (from && { path: pathOfScenario(model, from), time: 0 });
+  const waypoints = properties.all.flatMap(({ kind }, at) => (exploration.waypoints && kind === 'reachable' ? [at] : []));
+  const searched = searchFromMiddle(model, first, waypoints, (part, more) =>
+    huntSeed === null
+      ? searchWithReductions(part, { ...limits, ...more })
+      : hunt(part, Properties.reads(programs, clock, exploration), huntSeed, { ...limits, ...more }),
+  );
+  const scripted = from && !options.prefixIn ? `the end of \`${from.name}\`` : 'the chosen state';
+  const startText = searched.reached > 0 ? `the state that was found for waypoint ${searched.reached}` : first && scripted;
   const isAnswered = properties.areAllWitnessedBy(searched.found) && searched.ending !== 'stopped';
-  const isCutShort = isAnswered && searched.ending !== 'all';
+  const isCutShort = isAnswered && huntSeed === null && searched.ending !== 'all';
   const unreachedErrors = [...properties.initialErrors].flatMap(([at, error]) =>
     error === null || searched.found.some(({ property }) => property === at)
       ? []
@@ -169,6 +192,8 @@ function exploreInSteps(
   const cutBy = model.constraints?.cutting ?? [];
   if (model.constraints?.excludeEverything)
     for (const at of properties.all.keys()) properties.undecided[at] = `every initial state violates ${constraintsText(cutBy, 'or')}`;
+  const undecided = [...properties.undecided];
+  for (const later of waypoints.slice(searched.reached + 1)) undecided[later] = 'an earlier waypoint was not reached';
   return {
     ...searched,
     rules: exploration.rules,
@@ -176,7 +201,12 @@ function exploreInSteps(
     // A shorter run may leave a constraint, and the search doesn't count instant deliveries as steps.
     isShortest: searched.isShortest && cutBy.length === 0 && !model.rules?.hasInstant,
     ending: isAnswered ? 'settled' : searched.ending,
+    huntSeed,
+    startText,
     gaps: [
+      ...(startText ? [`runs that don't pass through ${startText}`] : []),
+      ...(huntSeed === null ? [] : ['the runs that the hunt did not try']),
+      ...(huntSeed !== null && exploration.liveness && !isAnswered ? ['runs that loop forever, which a hunt does not look for'] : []),
       ...(isCutShort
         ? [
             `handler errors in runs of more than ${counted(searched.depth, 'step')}, because the search ended after it found every expected run`,
@@ -185,7 +215,7 @@ function exploreInSteps(
       ...(isAnswered ? [] : gapsOf(system, exploration, model)),
     ],
     properties: properties.all,
-    undecided: properties.undecided.map((reason, at) => (searched.found.some(({ property }) => property === at) ? undefined : reason)),
+    undecided: undecided.map((reason, at) => (searched.found.some(({ property }) => property === at) ? undefined : reason)),
     handlerRuns: cache.runner.runs,
     nodeStates: cache.nodeStates.count,
     messages: cache.messages.count,

@@ -53,7 +53,7 @@ export class RunPanel implements vscode.Disposable {
   onAddScenario: (steps: StepsView) => void = () => undefined;
 
   /** Called when the user asks in the panel for the same run again, or for another seed. */
-  onRerun: (origin: Origin) => void = () => undefined;
+  onRerun: (origin: Origin, after?: readonly string[]) => void = () => undefined;
 
   onSystemRequest: (request: SystemRequest) => void = () => undefined;
 
@@ -215,6 +215,9 @@ export class RunPanel implements vscode.Disposable {
         break;
       case 'rerun':
         this.onRerun(message.origin);
+        break;
+      case 'exploreFrom':
+        this.onRerun(message.origin, message.origin.path);
         break;
       case 'walk':
         this.onWalk(message.origin);

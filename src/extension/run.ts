@@ -19,6 +19,7 @@ export interface RunChoice {
   readonly seed?: number;
   readonly variant?: string;
   readonly shrinks?: boolean;
+  readonly after?: readonly string[];
 }
 
 /** The result of all seeds of a scenario, or of an exploration. */
@@ -49,12 +50,18 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
       keepsEvents: true,
     });
     // A single seed says nothing about the scenario as a whole.
-    if (result && chosen.seed === undefined) onResult({ uri, result });
+    if (result && chosen.seed === undefined && !chosen.after) onResult({ uri, result });
     if (result) await panel.showRun(uri, result);
     return result;
   };
-  panel.onRerun = ({ uri, system, scenario, seed, variant }) => {
-    void run(uri, { system, ...(scenario ? { scenario } : {}), ...(seed === undefined ? {} : { seed }), ...(variant ? { variant } : {}) });
+  panel.onRerun = ({ uri, system, scenario, seed, variant }, after) => {
+    void run(uri, {
+      system,
+      ...(scenario ? { scenario } : {}),
+      ...(seed === undefined ? {} : { seed }),
+      ...(variant ? { variant } : {}),
+      ...(after ? { after } : {}),
+    });
   };
   return vscode.commands.registerCommand('dsys.run', (file?: unknown, choice?: RunChoice) => run(file, choice));
 }

@@ -12,4 +12,6 @@ export interface Exploration
     Pick<Scenario, 'name' | 'span' | 'nameSpan' | 'faults' | 'calls' | 'expectations'> {
   /** Absent if there are none. */
   readonly rules?: ExplorationRules;
+  /** The scenario whose end all runs pass through. Its calls come first in `calls`, and the limits include what it uses. */
+  readonly from: Scenario | null;
 }

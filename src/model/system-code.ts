@@ -247,6 +247,8 @@ export interface ScenarioCode extends Declared {
 export type ExplorationCode = Pick<ScenarioCode, 'name' | 'faults' | 'attributes' | 'calls' | 'expectations' | 'span' | 'nameSpan'> & {
   /** Absent if there are none. */
   readonly rules?: ExplorationRules<Expression>;
+  /** The name of the scenario at whose end it starts. */
+  readonly from?: string;
 };
 
 /** A node-set argument of a fault action. */

@@ -91,6 +91,7 @@ function show(subject: PanelSubject, origin: Origin): void {
     showSteps(root, subject.steps, {
       reveal: (place, keepsFocus) => post({ type: 'reveal', place, keepsFocus }),
       walk: (path) => post({ type: 'walk', origin: { ...origin, path } }),
+      explore: (path) => post({ type: 'exploreFrom', origin: { ...origin, path } }),
       addScenario: () => post({ type: 'addScenario' }),
     });
     post({ type: 'drawn', arrows: 0 });

@@ -100,6 +100,10 @@ export interface RunRequest {
   /** Whether to check only safety properties, which don't depend on timing (`src/simulator/verdicts/safety-only.ts`). */
   readonly safetyOnly?: boolean | undefined;
   readonly limits: RunLimits;
+  /** Makes every exploration a hunt (`--hunt`). */
+  readonly hunt?: boolean | undefined;
+  /** The keys of the steps, as in the panel, to the state from which an exploration starts. */
+  readonly after?: readonly string[] | undefined;
   /** The checkpoint of an exploration: where it is saved, and its progress so far. */
   readonly saved?: SavedProgress | undefined;
   /** With more seeds than this, a result lists only this many, plus the first failing ones. Default: all. */

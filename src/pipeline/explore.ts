@@ -3,6 +3,7 @@ import { CannotExplore } from '../explorer/environment/cannot-explore.ts';
 import { unsupportedFeatures } from '../explorer/environment/unsupported.ts';
 import { explore } from '../explorer/explore.ts';
 import { resultOf } from '../explorer/output/result.ts';
+import { startingAfter } from '../explorer/output/step-through.ts';
 import type { WorkerCoordinator } from '../explorer/parallel/worker-group.ts';
 import type { CheckpointStore } from '../explorer/search/checkpoint.ts';
 import { excessiveFanOut } from '../explorer/search/fan-out.ts';
@@ -10,7 +11,9 @@ import type { ScenarioResult } from '../simulator/result.ts';
 import { defaultLimits, type RunLimits, type RunReport, type RunRequest } from './api.ts';
 import { PreparedSystem } from './prepared-system.ts';
 
-export type ExploreRequest = Pick<RunRequest, 'code' | 'constants' | 'scenarios'> & {
+export type ExploreRequest = Pick<RunRequest, 'code' | 'constants' | 'scenarios' | 'hunt' | 'after'> & {
+  /** Replaces the seed of a hunt. */
+  readonly seed?: number | null;
   readonly trace?: boolean;
   readonly maxStates?: number;
   readonly limits?: Pick<RunLimits, 'statesMb'>;
@@ -21,13 +24,16 @@ export type ExploreRequest = Pick<RunRequest, 'code' | 'constants' | 'scenarios'
 
 /** Model-checks the explorations that a request names, in the calling thread. */
 export function runExplorations(
-  { code, constants, scenarios, trace = false, maxStates, coordinator = null, checkpoints = null, limits = defaultLimits }: ExploreRequest,
+  request: ExploreRequest,
   shouldStop: (states: number) => boolean = () => false,
-  prepared: PreparedSystem = new PreparedSystem({ code }, constants),
+  prepared: PreparedSystem = new PreparedSystem({ code: request.code }, request.constants),
 ): RunReport {
+  const { scenarios, trace = false, maxStates, coordinator = null, checkpoints = null, limits = defaultLimits, after = [] } = request;
   const { system, findings, programs } = prepared;
   if (!system || 'code' in programs) return { results: [], findings: 'code' in programs ? [programs] : findings, stopped: 'no' };
-  const wanted = system.explorations.filter(({ name }) => scenarios.length === 0 || scenarios.includes(name));
+  const wanted = system.explorations
+    .filter(({ name }) => scenarios.length === 0 || scenarios.includes(name))
+    .map((each) => ({ ...each, hunt: request.hunt || each.hunt, seed: request.seed ?? each.seed }));
   const refused = wanted.flatMap((exploration) => unsupportedFeatures(system, exploration));
   if (refused.length > 0) return { results: [], findings: refused, stopped: 'no' };
   const results: ScenarioResult[] = [];
@@ -37,14 +43,10 @@ export function runExplorations(
       const tooLarge = excessiveFanOut(system, programs, exploration);
       unsupported.push(...tooLarge);
       if (tooLarge.length > 0) continue;
-      results.push(
-        resultOf(
-          system,
-          exploration,
-          explore(system, programs, exploration, { shouldStop, maxStates, coordinator, checkpoints, maxBytes: limits.statesMb * 1e6 }),
-          trace,
-        ),
-      );
+      const { exploration: searched, prefixIn } =
+        after.length > 0 ? startingAfter(system, programs, exploration, after) : { exploration, prefixIn: undefined };
+      const options = { shouldStop, maxStates, coordinator, checkpoints, maxBytes: limits.statesMb * 1e6, prefixIn };
+      results.push(resultOf(system, searched, explore(system, programs, searched, options), trace));
     } catch (error) {
       if (!(error instanceof CannotExplore)) throw error;
       const message = `\`${exploration.name}\` can't be explored: ${error.message}`;

@@ -30,7 +30,8 @@ export function outcomeOf({ scenario, explored, passed, stopped, verdicts }: Sce
     claims: explored.claims,
     brief: explored.brief,
     notChecked: explored.notChecked,
-    deployments: [...new Set(verdicts.flatMap(({ deployment }) => deployment ?? []))],
+    // The hover of a deployment lists these under "Every run tried".
+    deployments: explored.hunt || explored.start ? [] : [...new Set(verdicts.flatMap(({ deployment }) => deployment ?? []))],
   };
 }
 
@@ -57,7 +58,7 @@ export function exploredCard(code: SystemCode, constants: ExploreRequest['consta
 function rowOf(result: ScenarioResult): CardRow[] {
   const outcome = outcomeOf(result);
   if (!outcome) return [];
-  const isTooLarge = (result.explored?.states ?? 0) > smallStates;
+  const isTooLarge = !result.explored?.hunt && (result.explored?.states ?? 0) > smallStates;
   const brief = `more than ${formatCount(smallStates)} states`;
   const data = isTooLarge
     ? { ...outcome, claims: [`More than ${formatCount(smallStates)} states: explore it to try every run`], brief }

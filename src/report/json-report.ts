@@ -239,6 +239,10 @@ export interface Exploration extends Numbers<'states' | 'transitions' | 'depth'>
     readonly scenario: { readonly name: string; readonly text: string; readonly adversaries: string } | null;
   }[];
   readonly growth: readonly string[];
+  /** Set for a hunt, which tries only some runs. */
+  readonly hunt?: { readonly seed: number };
+  /** Set if the result covers only the runs that begin with these steps. */
+  readonly start?: { readonly steps: readonly string[] };
 }
 
 export interface Coverage extends Numbers<'runs' | 'changes' | 'states'> {

@@ -163,6 +163,10 @@ export interface ExplorationReport {
   }[];
   /** Advice on how to cover more runs or, if a limit ended the search, on what made the state space large and how to bound it. */
   readonly growth: readonly string[];
+  /** Set if only some runs were tried, in a hunt. Then nothing is proved, and the runs that were found may not be the shortest. */
+  readonly hunt?: { readonly seed: number };
+  /** Set if the search started in the middle. It covers only runs that begin with these steps, and shorter ones may exist. */
+  readonly start?: { readonly steps: readonly string[] };
 }
 
 /** One expectation, or one property that no expectation names, over all seeds. */

@@ -48,16 +48,27 @@ async function exploreChosen(
     throw new UsageError('an exploration can be saved only on one machine: use --resume without --queue');
   }
   const chosen = explorationsOf(systems, name, options.system, path);
+  const hunts = chosen.filter(
+    ({ system, exploration }) => options.hunt || system?.explorations.find((each) => each.name === exploration)?.hunt,
+  );
+  if (options.seed !== undefined && hunts.length === 0) throw new UsageError('only a hunt has a seed: add --hunt, or remove --seed');
+  if (options.resume !== undefined && hunts[0]) {
+    throw new UsageError(
+      `\`${hunts[0].exploration}\` is a hunt, which can't be saved: remove --resume, and hunt again with another --seed`,
+    );
+  }
   output.ran(uri);
   const pool = await openPool();
   for (const { code, system, exploration } of chosen) {
     if (terminal.signal.aborted) break;
-    terminal.progress.update(`${code.name}.${exploration}: trying every run`);
+    terminal.progress.update(`${code.name}.${exploration}: exploring`);
     const { resume, wait } = options;
     const wanted = system && { checker, code, system, exploration, settings: options.set, constants };
     const kept = resume === undefined || !wanted ? null : await retrying(terminal, wait, () => saved(resume, wanted, terminal.signal));
     const report = await exploreAll(terminal, pool, code, exploration, constants, {
       statesMb: options.memory,
+      hunt: options.hunt,
+      seed: options.seed ?? null,
       ...(kept ? { saved: kept.saved } : {}),
     });
     kept?.close(report.stopped === 'no' && report.results.length > 0, report.resumeRefusal);

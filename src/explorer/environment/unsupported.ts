@@ -18,6 +18,7 @@ import {
   statementsOf,
 } from './explored-code.ts';
 import { drawsThatMatter, drawsThatMatterInTime } from './random-draws.ts';
+import { refusedStart } from './refused-start.ts';
 import { refusedRules } from './unsupported-rules.ts';
 
 type Refusal = Pick<Finding, 'span' | 'message' | 'why' | 'help' | 'labels'>;
@@ -33,6 +34,7 @@ export function unsupportedFeatures(system: System, exploration: Exploration): F
   return [
     ...refusedSize(system, exploration),
     ...refusedRules(exploration),
+    ...refusedStart(system, exploration),
     ...budgets.flatMap((budget) => refusedBudget(budget)),
     ...system.deployments.flatMap((deployment) => refusedProtocol(system, deployment, exploration, budgets)),
     ...adversariesOf(system, exploration).flatMap((adversary) => refusedAdversary(system, adversary, exploration, budgets)),

@@ -36,5 +36,9 @@ export function growthOf({ cache, maxInFlight, limits, calls, ending }: Explorat
     'fewer nodes',
   ];
   const more = ending === 'memory' ? 'give it more memory with `--memory`' : 'raise `states`';
-  return [...grown, `to bound it, allow ${fewer.join(' or ')}, or ${more}`];
+  return [
+    ...grown,
+    `to bound it, allow ${fewer.join(' or ')}, or ${more}`,
+    'to look for bugs in longer runs without a proof, hunt with `--hunt` or `hunt: true`',
+  ];
 }

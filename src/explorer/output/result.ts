@@ -8,6 +8,7 @@ import { causeOf } from '../../simulator/cause/find-cause.ts';
 import type { ExplorationReport, ScenarioResult, Verdict } from '../../simulator/result.ts';
 import { summarize } from '../../simulator/summary/summarize.ts';
 import type { ExplorationResult } from '../explore.ts';
+import { openingStates } from '../hunt/hunt.ts';
 import type { Property } from '../properties/properties.ts';
 import type { Counterexample } from '../search/violations.ts';
 import { boundsAssumed, boundsReached } from './bounds-reached.ts';
@@ -32,7 +33,9 @@ export function resultOf(system: System, exploration: Exploration, explored: Exp
   const isUndecided = explored.undecided.some((reason) => reason !== undefined);
   const replay = replays.find((each) => each !== null);
   const shown = replay ? { ...replay.run, trace: trace ? replay.run.trace : null } : null;
-  const isStopped = !isComplete || (findings.length === 0 && isUndecided);
+  // Like a simulation, a hunt passes if it breaks nothing. But it can't tell that an expected run doesn't exist.
+  const isAnswered = isComplete || (isHuntOver(explored) && verdicts.every(({ passed }) => passed));
+  const isStopped = !isAnswered || (findings.length === 0 && isUndecided);
   const result: ScenarioResult = {
     system: system.name,
     scenario: exploration.name,
@@ -56,6 +59,8 @@ export function resultOf(system: System, exploration: Exploration, explored: Exp
   if (summary?.picture?.kind === 'history') return { ...result, summary };
   return result.cause && summary ? { ...result, summary: { ...summary, picture: null } } : result;
 }
+
+const isHuntOver = ({ huntSeed, ending }: ExplorationResult): boolean => huntSeed !== null && (ending === 'states' || ending === 'memory');
 
 /** The claim that an exploration proves if it finishes without a violation. */
 export function claimOf(explored: ExplorationResult): string {
@@ -87,7 +92,9 @@ function reportOf(
   { notChecked, unjudged }: Vacuity,
   isBroken: boolean,
 ): ExplorationReport {
-  const { ending, properties, found, states, transitions, depth, undecided } = explored;
+  const { ending, properties, found, states, transitions, undecided, huntSeed, prefix } = explored;
+  const start = prefix && stepTexts(explored, prefix.path);
+  const depth = explored.depth + (start?.length ?? 0);
   const withLimits = limitsText(explored);
   const claims: string[] = [];
   const shown = found.map(({ property, failure, path }, at) => {
@@ -104,7 +111,9 @@ function reportOf(
   const breaks = breaksText(kept, explored, unjudged);
   if (ending === 'all') claims.push(`No run${withLimits} ${breaks}`);
   claims.push(...idleConstraints(explored));
-  if (!isComplete && depth === 0 && ending !== 'stopped') {
+  if (!isComplete && huntSeed !== null) {
+    claims.push(`Not found, but not proved: of the runs${withLimits} that a hunt with seed ${huntSeed} tried, none ${breaks}`);
+  } else if (!isComplete && depth === 0 && ending !== 'stopped') {
     const starts = `the different ways to start${transitions === 0 ? '' : ' and their first steps'}`;
     claims.push(
       `Not proved: ${starts} already use up ${ending === 'memory' ? 'the memory' : 'the limit of states'}, so no run${withLimits} was followed`,
@@ -119,8 +128,8 @@ function reportOf(
       found.length > 0
         ? (claims[0] ?? '')
         : isComplete
-          ? `no run${withinText(explored)} ${breaks}`
-          : `not proved: ${counted(states, 'state')} tried`,
+          ? `no run${throughText(explored)}${withinText(explored)} ${breaks}`
+          : `${huntSeed === null ? '' : 'not found, but '}not proved: ${counted(states, 'state')} tried`,
     ),
     isProof:
       ending === 'all' &&
@@ -138,10 +147,12 @@ function reportOf(
     transitions,
     depth,
     found: shown,
+    ...(huntSeed === null ? {} : { hunt: { seed: huntSeed } }),
+    ...(start ? { start: { steps: start } } : {}),
     growth: [
       ...furtherRuns(system, explored, kept),
       ...(ending === 'all' && kept.length > 0 && found.length === 0 ? boundsReached(system, exploration, explored) : []),
-      ...(isComplete || ending === 'stopped' ? [] : growthOf(explored)),
+      ...(isComplete || ending === 'stopped' ? [] : huntSeed === null ? growthOf(explored) : [huntAdvice(explored, exploration)]),
     ],
   };
 }
@@ -181,6 +192,15 @@ function furtherRuns(
   ];
 }
 
+function huntAdvice({ ending, states }: ExplorationResult, exploration: Exploration): string {
+  if (ending === 'memory')
+    return 'the hunt ended early, because it had seen too many different node states: to try other runs, change the `seed`';
+  if (states < Math.min(exploration.states, openingStates)) return 'the state space is small enough to explore without hunting';
+  return 'to try other runs, change the `seed` or raise `states`';
+}
+
+const throughText = ({ startText }: ExplorationResult): string => (startText ? ` through ${startText}` : '');
+
 const uncapitalized = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
 /** ` with 1 crash, 1 timeout and these 2 calls` */
@@ -205,7 +225,7 @@ function limitsText(explored: ExplorationResult): string {
     timeouts === 0 && cache.programs.some(({ timers }) => timers.some((timer) => !rules?.timeouts.some(({ name }) => name === timer)));
   const quiet = parts.length === 0 ? ' without timeouts' : ` and without ${rules?.timeouts.length ? 'other ' : ''}timeouts`;
   const length = clock ? ` of ${formatDuration(clock.end)} in steps of ${formatDuration(clock.step)}` : '';
-  return `${length}${withinText(explored)}${parts.length === 0 ? '' : ` with ${joined(parts, 'and')}`}${isQuiet ? quiet : ''}`;
+  return `${length}${throughText(explored)}${withinText(explored)}${parts.length === 0 ? '' : ` with ${joined(parts, 'and')}`}${isQuiet ? quiet : ''}`;
 }
 
 const either = (names: readonly string[]): string => joined(names, 'or');
@@ -231,17 +251,19 @@ function verdictOf(
       ? `not decided: ${reason}`
       : isProved
         ? isReached
-          ? `no run${withinText(explored)} reaches it`
+          ? `no run${throughText(explored)}${withinText(explored)} reaches it`
           : `holds in every run${withinText(explored)}${explored.hasUntriedMessages || explored.gaps.length > 0 ? ' that was tried' : ''}`
         : isReached
           ? 'not reached so far'
-          : 'not proved';
+          : explored.huntSeed === null
+            ? 'not proved'
+            : 'no violation found, but not proved';
   return {
     text: isReached ? `reachable(${text})` : kind === 'history' ? `${shouldBreak ? 'not ' : ''}${text}` : `${kind} ${text}`,
     span,
     kind: kind === 'history' || kind === 'reachable' || kind === 'assert' ? 'expectation' : kind,
     ...(deployment >= 0 ? { deployment } : {}),
-    passed: shouldBreak ? broken !== undefined : isProved,
+    passed: shouldBreak ? broken !== undefined : isProved || (isHuntOver(explored) && !broken && reason === undefined),
     notChecked: unjudged ?? reason,
     detail: unjudged === undefined ? detail : `not checked: ${unjudged}`,
     seed: null,
@@ -304,7 +326,11 @@ function missingFinding({ name, expectations }: Exploration, explored: Explorati
   const span = expectations[expectation]?.span ?? property.span;
   const [wanted, does] = kind === 'reachable' ? [`to reach \`${text}\``, 'reaches it'] : [`\`${text}\` to break`, 'breaks it'];
   const message = `\`${name}\` expects ${wanted}, but no run${limitsText(explored)} ${does}`;
-  return [{ code: 'DS5007', severity: 'error', span, message, help: 'Allow more faults, timeouts or calls, or remove the expectation.' }];
+  const help =
+    explored.reached > 0
+      ? 'Another run to the last waypoint may get there. Make that waypoint more specific, or allow more faults, timeouts or calls.'
+      : 'Allow more faults, timeouts or calls, or remove the expectation.';
+  return [{ code: 'DS5007', severity: 'error', span, message, help }];
 }
 
 /** A finding is placed at its own line if that is in the user's file, and otherwise at the `run` of its protocol. */

@@ -9,8 +9,10 @@ import type { Exploration } from '../../model/exploration.ts';
 import type { System } from '../../model/system.ts';
 import { scenarioText } from '../../model/text/scenario-text.ts';
 import { nameFor } from '../../simulator/shrink/shrink.ts';
+import { CannotExplore } from '../environment/cannot-explore.ts';
 import { NodeStatus } from '../environment/node-status.ts';
 import { withAllTimeouts } from '../explore.ts';
+import type { Prefix } from '../hunt/middle.ts';
 import { setUp } from '../search/setup.ts';
 import { dueIn, timeIn } from '../transitions/time-steps.ts';
 import { startStep, stepOf, type TransitionSystem } from '../transitions/transition-system.ts';
@@ -40,19 +42,41 @@ export function stepViewAfter(
   path: readonly string[],
   stopsBefore: boolean,
 ): StepThroughView {
-  const walk = new Walk(system, programs, exploration, null, stopsBefore);
+  const modelOf = (step: number | null): TransitionSystem => setUp(system, programs, withAllTimeouts(exploration), step);
+  const walk = new Walk(modelOf(null), exploration, stopsBefore);
   const view = walk.along(path);
   const step = exploration.step === null && walk.reached < path.length ? walk.finerStep : null;
   if (step === null) return view;
-  const finer = new Walk(system, programs, exploration, step, stopsBefore);
+  const finer = new Walk(modelOf(step), exploration, stopsBefore);
   const other = finer.along(path);
   return finer.reached > walk.reached ? other : view;
+}
+
+/** The exploration and the option of `explore` with which all runs begin with the steps of a path. */
+export function startingAfter(
+  system: System,
+  programs: readonly Program[],
+  written: Exploration,
+  path: readonly string[],
+): { readonly exploration: Exploration; readonly prefixIn: (model: TransitionSystem) => Prefix } {
+  const whole = { ...withAllTimeouts(written), waypoints: false };
+  const coarse = new Walk(setUp(system, programs, whole), whole, false);
+  const exploration = coarse.prefixAlong(path) ? whole : { ...whole, step: whole.step ?? coarse.finerStep };
+  const prefixIn = (model: TransitionSystem): Prefix => {
+    const prefix = new Walk(model, exploration, false).prefixAlong(path);
+    if (!prefix) throw new CannotExplore('the chosen steps are no longer possible');
+    return prefix;
+  };
+  return { exploration, prefixIn };
 }
 
 class Walk {
   /** The number of the path's steps that were possible. */
   reached = 0;
-  private readonly model: TransitionSystem;
+  private readonly system: System;
+  private readonly programs: readonly Program[];
+  /** The last state that was reached. */
+  private end: Successor | null = null;
   private readonly stepper: Stepper;
   private readonly lanes: readonly number[];
   private readonly taken: Taken[] = [];
@@ -61,23 +85,28 @@ class Walk {
   private readonly into: (Instance | undefined)[][];
 
   constructor(
-    private readonly system: System,
-    private readonly programs: readonly Program[],
+    private readonly model: TransitionSystem,
     private readonly exploration: Exploration,
-    finerStep: number | null,
     /** Whether to stop before the last step of the path. */
     private readonly stopsBefore: boolean,
   ) {
-    this.model = setUp(system, programs, withAllTimeouts(exploration), finerStep);
+    ({ system: this.system, programs: this.programs } = model.cache);
     this.stepper = new Stepper(this.model);
     const { calls, cache } = this.model;
     const clients = [...new Set(calls.map(({ handle }) => handle.client))].filter((client) => !cache.nodes.includes(client));
     this.lanes = [...clients, ...cache.nodes];
-    this.into = programs.map(() => []);
+    this.into = this.programs.map(() => []);
   }
 
   get finerStep(): number | null {
     return this.model.clock?.finerStep ?? null;
+  }
+
+  /** Null unless all steps of the path are possible. */
+  prefixAlong(path: readonly string[]): Prefix | null {
+    const { taken } = this.along(path);
+    const wanted = path.length - (taken[0]?.kind === 'start' && taken[0].key === path[0] ? 1 : 0);
+    return this.end && this.reached === wanted ? this.prefixTo(this.end) : null;
   }
 
   along(path: readonly string[]): StepThroughView {
@@ -115,6 +144,7 @@ class Walk {
       at = chosen.successor;
       next = this.stepsFrom(at);
     }
+    this.end = at;
     return this.view(at, next);
   }
 
@@ -340,18 +370,21 @@ class Walk {
     };
   }
 
+  private prefixTo({ vector }: Successor): Prefix {
+    const { taken } = this;
+    const steps = taken.flatMap(({ successor }) => (successor.label === 0 ? [] : [stepOf(successor.label)]));
+    const starts = (taken[0]?.successor.starts.length ? taken[0].successor : this.stepper.initialStates()[0])?.starts ?? [];
+    return { path: [...starts.map(startStep), ...steps], time: timeIn(this.model, vector) };
+  }
+
   private scenario(at: Successor | null): StepThroughView['scenario'] {
     const { system, exploration, taken, model } = this;
     if (!at || taken.length === 0) return null;
-    const steps = taken.flatMap(({ successor }) => (successor.label === 0 ? [] : [stepOf(successor.label)]));
     const name = nameFor(
       [...system.scenarios, ...system.explorations].map((each) => each.name),
       `${exploration.name}_Path`,
     );
-    const time = timeIn(model, at.vector);
-    const starts = (taken[0]?.successor.starts.length ? taken[0].successor : this.stepper.initialStates()[0])?.starts ?? [];
-    const path = [...starts.map(startStep), ...steps];
-    const found = { property: -1, failure: null, detail: '', path, time };
+    const found = { property: -1, failure: null, detail: '', ...this.prefixTo(at) };
     const scenario = scenarioOf(exploration, { ...model, properties: [] }, found, name, [], {
       splits: true,
       waits: this.inFlight.length > 0,

@@ -46,7 +46,7 @@ export class PersistentSets {
   static of(model: TransitionSystem, symmetry: Symmetry | null): PersistentSets | null {
     const { cache, clock, faults, networkFaults, obligations } = model;
     const isCoupled = clock || networkFaults || faults.maxByzantine > 0 || cache.runner.dispatcher.isUsed || cache.readsRefusing;
-    return isCoupled || obligations || model.rules ? null : new PersistentSets(model, symmetry);
+    return isCoupled || obligations || model.rules || model.start ? null : new PersistentSets(model, symmetry);
   }
 
   /** Checks that the new steps of the cache send only to the expected nodes. */

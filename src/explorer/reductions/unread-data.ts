@@ -13,8 +13,8 @@ import type { TraceStep, TransitionSystem } from '../transitions/transition-syst
 const maxCounterLiteral = 1_000_000;
 
 /** Null if everything is read. Written adversaries, forged messages and fairness can depend on data that the protocol doesn't read. */
-export function unreadDataOf({ cache, faults, networkFaults, obligations, rules }: TransitionSystem): UnreadData | null {
-  if (faults.maxByzantine > 0) return null;
+export function unreadDataOf({ cache, faults, networkFaults, obligations, rules, start }: TransitionSystem): UnreadData | null {
+  if (faults.maxByzantine > 0 || start) return null;
   const protocols = protocolsOf(cache.system);
   const read = new Set(protocols.flatMap(variablesReadBy));
   const variables = cache.programs.map(({ state, deployment }) =>

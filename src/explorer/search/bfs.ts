@@ -32,7 +32,7 @@ import {
 } from './checkpoint.ts';
 import { Frontier } from './frontier.ts';
 import { SafetyCheck } from './safety-check.ts';
-import { ViolationLog } from './violations.ts';
+import { type Counterexample, ViolationLog } from './violations.ts';
 
 export interface SearchLimits {
   readonly maxStates: number;
@@ -47,6 +47,10 @@ export interface SearchLimits {
   /** Below this number of states, the search stays on one worker and expands one state at a time. */
   readonly minParallelStates?: number;
   readonly checkpoints?: CheckpointStore | null;
+  /** The violations that were found before the start of this search. */
+  readonly earlier?: readonly Counterexample[];
+  /** A property whose violation ends the search, even if it is expected. */
+  readonly goal?: number | undefined;
 }
 
 /**
@@ -146,6 +150,7 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
     while (frontier.next < this.states) {
       if (frontier.advanceLevel(this.states) && !reductions.isRefuted) this.soundDepth = frontier.depth;
       if (this.isBroken || (properties.areAllWitnessedBy(violations.found) && this.states > maxErrorStates)) return 'settled';
+      if (limits.goal !== undefined && violations.has(limits.goal)) return 'settled';
       if (this.states > limits.maxStates || this.states > this.refutedAt + limits.maxStatesAfterRefutation) return 'states';
       if (signals & Signal.full) return 'memory';
       if (signals & Signal.stop) return 'stopped';
@@ -178,6 +183,14 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
 
   private addInitialStates(): void {
     const { initialStates } = this.successors;
+    this.violations.found.push(...(this.limits.earlier ?? []));
+    const vectors = this.model.start?.vectors;
+    if (vectors) {
+      for (const vector of vectors) this.onSuccessor(vector.slice(), vector.length, 0, true);
+      this.flush(-1);
+      this.safety.reportPending();
+      return;
+    }
     initialStates.forEachStartup({
       isDone: () => this.visited.count > this.limits.maxStates || this.isFull,
       onStep: (prefix) => this.safety.checkStartup(prefix),

@@ -120,8 +120,8 @@ class Passes {
     let best = unreduced;
     let symmetry: Symmetry | null = null;
     for (let pass = 0; this.visited < maxVisited; pass++) {
-      // Obligations name particular nodes, so liveness rules out symmetry reduction.
-      if ((pass === 0 || symmetry?.refutedSwap) && !model.obligations && !model.rules?.restrictsOrder)
+      // Obligations name particular nodes, so liveness rules out symmetry reduction. So does a start in the middle of a run.
+      if ((pass === 0 || symmetry?.refutedSwap) && !model.obligations && !model.start && !model.rules?.restrictsOrder)
         symmetry = Symmetry.find(model, refutedSwaps, maxPermutations);
       deadMessages.begin();
       const reductions = new Reductions(model, symmetry, deadMessages, usesPersistentSets ? PersistentSets.of(model, symmetry) : null);

@@ -47,12 +47,15 @@ export class TraceBuilder implements SuccessorSink {
     this.matches = new Map();
     this.wantedFailure = null;
     this.target = chain[0] as Int32Array;
-    initialStates.forEachStartup({
-      onStartup: (startup) => {
-        this.steps = startup.map(startStep);
-        initialStates.build(startup);
-      },
-    });
+    const { start } = this.model;
+    if (start?.vectors) this.matches.set('', { vector: this.target, steps: start.path });
+    else
+      initialStates.forEachStartup({
+        onStartup: (startup) => {
+          this.steps = startup.map(startStep);
+          initialStates.build(startup);
+        },
+      });
     for (const target of chain.slice(1)) {
       this.target = target;
       this.expandMatches();

@@ -44,6 +44,8 @@ export interface TransitionSystem {
   readonly byzantineActions: readonly number[];
   /** Null if Byzantine nodes are silent or follow written adversaries. */
   readonly byzantineMessages: ByzantineMessages | null;
+  /** Set for a search that is one part of a longer run. The steps of `path` lead to `vectors`, which replace the initial states. */
+  readonly start?: { readonly path: readonly TraceStep[]; readonly vectors: readonly Int32Array[] | null };
 }
 
 /** Whether a step changes only its node, the budgets, the history and an unordered set of messages. Such models take a fast path. */

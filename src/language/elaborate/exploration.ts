@@ -1,6 +1,7 @@
 import { explorationAttributes } from '../../model/builtins/attributes.ts';
 import type { ExplorationCode, ScenarioCallCode } from '../../model/system-code.ts';
 import type { Exploration, ScenarioMember, TimedAction } from '../generated/ast.ts';
+import { didYouMean, nearest } from '../suggestions.ts';
 import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';
 import { elaborateAttributes } from './attributes.ts';
 import { elaborateExpectation } from './expectation.ts';
@@ -15,6 +16,7 @@ export function elaborateExploration(node: Exploration, system: SystemContext): 
   const declaration = system.declare('exploration', 'scenario', node, system.scenarios, `explore ${node.name}`);
   const attributes = elaborateAttributes(node.attributes, explorationAttributes, 'an exploration', nameSpanOf(node), scope, context);
   const faults = faultsOf(node, system);
+  const from = startOf(node, system);
   const calls = node.members.filter((member) => isCall(member)).map((member, at) => elaborateCall(member, at === 0, system));
   const rules = new RulesElaborator(system);
   for (const member of node.members) if (isRule(member)) rules.add(member);
@@ -42,8 +44,32 @@ export function elaborateExploration(node: Exploration, system: SystemContext): 
   }
   if (!declaration) return null;
   const made = calls.filter((call) => call !== null);
-  const code = { name: node.name, faults, attributes, calls: made, expectations, span: spanOf(node), nameSpan: nameSpanOf(node) };
+  const code = {
+    name: node.name,
+    ...(from ? { from } : {}),
+    faults,
+    attributes,
+    calls: made,
+    expectations,
+    span: spanOf(node),
+    nameSpan: nameSpanOf(node),
+  };
   return rules.code ? { ...code, rules: rules.code } : code;
+}
+
+/** The scenario after `from`. */
+function startOf(node: Exploration, system: SystemContext): string | null {
+  if (!node.start) return null;
+  const span = spanOfProperty(node, 'start');
+  const names = [...system.scenarios].flatMap(([name, { kind }]) => (kind === 'scenario' ? [name] : []));
+  const declaration = names.includes(node.start) && system.scenarios.get(node.start);
+  if (declaration) {
+    system.context.use(span, declaration);
+    return node.start;
+  }
+  const advice = didYouMean(nearest(node.start, names), span, 'An exploration can start at the end of a `scenario` of its system.');
+  system.context.error('DS1090', span, `there is no scenario \`${node.start}\` to start from`, advice);
+  return null;
 }
 
 function isCall(member: ScenarioMember): member is TimedAction {

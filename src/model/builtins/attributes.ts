@@ -429,6 +429,20 @@ export const explorationAttributes = {
     summary: 'The maximum number of states to visit. If there are more, the exploration ends without a proof.',
     example: '10000000',
   },
+  hunt: {
+    takes: 'Bool',
+    default: false,
+    summary: 'Whether to try only some runs, but long ones, until `states` is used up. A hunt finds deep bugs, and proves nothing.',
+    example: 'true',
+  },
+  seed: { takes: 'Int', allowed: bounds.count, summary: 'The seed of a hunt.', otherwise: '1', example: '7' },
+  waypoints: {
+    takes: 'Bool',
+    default: false,
+    summary:
+      'Whether the `expect reachable` lines are reached in order. The search starts again from the first state that it finds for each.',
+    example: 'true',
+  },
 } as const satisfies AttributeWords;
 
 export const scenarioAttributes = {

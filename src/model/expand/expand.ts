@@ -80,7 +80,7 @@ export function expand(code: SystemCode, overrides: Overrides = {}): Expansion {
     dependencies,
     workloads,
     scenarios,
-    explorations: expandExplorations(context, faultModels, deployments),
+    explorations: expandExplorations(context, faultModels, deployments, scenarios),
     expectedFindings: code.expectedFindings,
   };
   return { system, findings: context.findings };

@@ -98,15 +98,27 @@ export function expandExplorations(
   context: ExpandContext,
   faultModels: readonly FaultModel[],
   deployments: readonly Deployment[],
+  scenarios: readonly Scenario[],
 ): Exploration[] {
   return context.code.explorations.map((code) => {
-    const { timeouts, duration, step, crashes, partitions, pauses, duplicates, adversary, liveness, states, ...unread } = new Attributes(
-      context,
-      explorationAttributes,
-      code.attributes,
-    ).values();
+    const {
+      timeouts,
+      duration,
+      step,
+      crashes,
+      partitions,
+      pauses,
+      duplicates,
+      adversary,
+      liveness,
+      states,
+      hunt,
+      seed,
+      waypoints,
+      ...unread
+    } = new Attributes(context, explorationAttributes, code.attributes).values();
     allRead(unread);
-    return {
+    const exploration: Exploration = {
       name: code.name,
       span: code.span,
       nameSpan: code.nameSpan,
@@ -121,6 +133,10 @@ export function expandExplorations(
       adversary,
       liveness,
       states,
+      hunt,
+      seed,
+      waypoints,
+      from: null,
       calls: code.calls.flatMap((written) => {
         const call = expandScenarioCall(context, written, deployments);
         return call && written.follows ? { ...call, follows: true } : (call ?? []);
@@ -128,7 +144,30 @@ export function expandExplorations(
       expectations: code.expectations.flatMap((expectation) => expandExpectation(context, expectation, deployments) ?? []),
       ...(code.rules && { rules: expandRules(context, code.rules, deployments) }),
     };
+    const from = scenarios.find(({ name }) => name === code.from);
+    return from ? startingFrom(from, exploration) : exploration;
   });
+}
+
+/** The written calls and limits of an exploration apply after the scenario, so they are added to those of the scenario. */
+function startingFrom(scenario: Scenario, exploration: Exploration): Exploration {
+  const actions = scenario.actions.filter(({ at }) => at < scenario.duration);
+  const calls = scenario.calls.filter(({ at }) => at < scenario.duration);
+  const { timeouts, crashes, duplicates, rules } = exploration;
+  const fired = actions.flatMap(({ action }) => (action.kind === 'fire' ? action.nodes.map(() => action.timer) : []));
+  const others = fired.filter((timer) => !rules?.timeouts.some(({ name }) => name === timer)).length;
+  const perTimer = rules?.timeouts.map((each) =>
+    each.count === null ? each : { ...each, count: each.count + fired.filter((timer) => timer === each.name).length },
+  );
+  return {
+    ...exploration,
+    from: { ...scenario, actions, calls },
+    calls: [...calls, ...exploration.calls],
+    timeouts: others === 0 ? timeouts : (timeouts ?? 0) + others,
+    ...(rules && perTimer && { rules: { ...rules, timeouts: perTimer } }),
+    crashes: crashes === null ? null : crashes + actions.flatMap(({ action }) => (action.kind === 'crash' ? action.nodes : [])).length,
+    duplicates: duplicates + actions.filter(({ action }) => action.kind === 'deliver' && action.again).length,
+  };
 }
 
 function faultsOf({ faults }: Pick<ScenarioCode, 'faults'>, faultModels: readonly FaultModel[]): number | null {

@@ -8,11 +8,13 @@ export interface SteppingActions {
   readonly reveal: (place: SourcePlace, keepsFocus: boolean) => void;
   /** Moves to the state that these steps lead to. */
   readonly walk: (path: readonly string[]) => void;
+  /** Explores from the state that these steps lead to. */
+  readonly explore: (path: readonly string[]) => void;
   readonly addScenario: () => void;
 }
 
 /** Replaces the page with the stepping view. */
-export function showSteps(root: HTMLElement, given: StepsView, { reveal, walk, addScenario }: SteppingActions): void {
+export function showSteps(root: HTMLElement, given: StepsView, { reveal, walk, explore, addScenario }: SteppingActions): void {
   const steps = { ...given, next: inOrder(given.next) };
   const { taken, next, scenario, system, exploration, faultModel } = steps;
   const path = taken.map(({ key }) => key);
@@ -66,6 +68,12 @@ export function showSteps(root: HTMLElement, given: StepsView, { reveal, walk, a
         addScenario,
         scenario === null,
         scenario ? 'Adds this path to the file' : 'First let a message arrive or a timer fire',
+      ),
+      action(
+        'Explore from here',
+        () => explore(path),
+        taken.length === 0 || next.length === 0,
+        'Tries every run that begins with these steps',
       ),
     ),
     h(

@@ -33,7 +33,7 @@ export function notCheckedIn(result: ScenarioResult, isJudgedElsewhere: (verdict
   const { verdicts, explored, stopped } = result;
   if (explored) {
     // Its own list covers the verdicts.
-    if (explored.ending === 'all' || explored.ending === 'settled') return [...explored.notChecked];
+    if (explored.hunt || explored.ending === 'all' || explored.ending === 'settled') return [...explored.notChecked];
     const runs = explored.depth === 0 ? 'any run' : `runs of more than ${counted(explored.depth, 'step')}`;
     return [`${runs}, because the search didn't finish`, ...explored.notChecked];
   }

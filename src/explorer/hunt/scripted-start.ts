@@ -1,0 +1,182 @@
+/*
+ * Translates a scripted scenario into steps of the explorer, which is the inverse of `output/counterexample.ts`. Each action must match
+ * exactly one step. Otherwise the exploration is refused, because it would start from a state that the scenario doesn't reach.
+ */
+import { formatDuration } from '../../base/units.ts';
+import type { PlainAction } from '../../model/builtins/fault-actions.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { CannotExplore } from '../environment/cannot-explore.ts';
+import { NodeStatus } from '../environment/node-status.ts';
+import type { TraceStep, TransitionSystem } from '../transitions/transition-system.ts';
+import { labelsOf, pathOf, type Run, Runs } from './runs.ts';
+
+/** `startup` gives up after this many initial states. */
+const maxInitialStates = 100_000;
+
+/** The steps of a scenario that `refusedStart` accepts. Its calls are the first ones of the model. */
+export function pathOfScenario(model: TransitionSystem, scenario: Scenario): readonly TraceStep[] {
+  return new Script(model, scenario).follow();
+}
+
+class Script {
+  private readonly runs: Runs;
+  /** The runs that match the actions so far. They all have the same steps. */
+  private current: readonly Run[] = [];
+  /** The messages in flight, in the order in which they were sent. */
+  private readonly inFlight: number[] = [];
+  /** By node, the outcome that `decide` has chosen for its next step. */
+  private readonly decided = new Map<number, number>();
+  private at = 0;
+
+  constructor(
+    private readonly model: TransitionSystem,
+    private readonly scenario: Scenario,
+  ) {
+    this.runs = new Runs(model);
+  }
+
+  follow(): readonly TraceStep[] {
+    const { calls, cache } = this.model;
+    const { actions } = this.scenario;
+    const callCount = this.scenario.calls.flatMap(({ clients }) => clients).length;
+    const early = actions.filter(({ at, action }) => at === 0 && action.kind !== 'deliver' && action.kind !== 'fire');
+    this.startup(early.map(({ action }) => action));
+    // At one instant, a scenario's actions come before its calls.
+    const events = [
+      ...actions.filter((each) => !early.includes(each)).map(({ at, action }) => ({ at, take: () => this.inject(action) })),
+      ...calls.slice(0, callCount).map(({ call: { at, operation, targets }, handle }) => ({
+        at,
+        take: () =>
+          this.step(targets[0] as number, cache.actions.firstCall + handle.id, `the call of \`${operation}\``, 'its node is down'),
+      })),
+    ];
+    for (const { at, take } of events.sort((a, b) => a.at - b.at)) {
+      this.at = at;
+      take();
+    }
+    return pathOf(this.current[0] as Run);
+  }
+
+  /** Starts the nodes. The actions at 0s come before that. */
+  private startup(early: readonly PlainAction[]): void {
+    const { actions, nodes, outcomes } = this.model.cache;
+    const first = nodes.map(() => actions.start);
+    for (const action of early) {
+      for (const node of 'nodes' in action ? (action.nodes ?? []) : []) {
+        if (action.kind === 'decide') this.decided.set(node, action.outcome);
+        else first[nodes.indexOf(node)] = this.actionOf(action);
+      }
+    }
+    const matching = this.runs.initial(maxInitialStates).filter(({ origin: { path } }) =>
+      nodes.every((node, at) => {
+        const { outcome } = path[at] as TraceStep;
+        return outcomes.action[outcome] === first[at] && !outcomes.midStepCrashes.has(outcome) && this.isDecided(node, [outcome]);
+      }),
+    );
+    const starts = (run: Run): readonly number[] => run.origin.path.slice(0, nodes.length).map(({ outcome }) => outcome);
+    // The choice of the nodes that omit messages is not part of a scenario.
+    if (new Set(matching.map(({ origin }) => origin.path[nodes.length]?.outcome)).size > 1) {
+      this.refuse('the start', "a scenario can't say which nodes have an `omission` fault");
+    }
+    const all = matching.flatMap((run) => this.drained(run));
+    this.choose(all, (run) => [...starts(run), ...labelsOf(run).map((label) => label >>> 1)], 'the start', this.faultHelp);
+    this.decided.clear();
+  }
+
+  private get faultHelp(): string {
+    return "the exploration doesn't allow that fault there: check its `under`, `crashes` and `adversary`";
+  }
+
+  private actionOf(action: PlainAction): number {
+    const { actions } = this.model.cache;
+    if (action.kind === 'byzantine' && action.behavior.kind === 'adversary') return actions.byzantine + 1 + action.behavior.adversary;
+    if (action.kind !== 'crash') return actions.recover;
+    return (
+      actions.crash + (action.loses === null ? NodeStatus.crashed : action.loses === 'all' ? NodeStatus.lostDisk : NodeStatus.lostUnsynced)
+    );
+  }
+
+  private inject(action: PlainAction): void {
+    const { actions, messages, programs } = this.model.cache;
+    if (action.kind === 'deliver') {
+      const { from, to, message: name, nth, again } = action;
+      const places = [...this.inFlight.keys()].filter((at) => {
+        const each = this.inFlight[at] as number;
+        return (
+          messages.typeOf(each).name === name && from.includes(messages.sender[each] as number) && to.includes(messages.receiverNode(each))
+        );
+      });
+      const what = `the delivery of \`${name}\``;
+      const [message] = this.inFlight.splice(places[nth - 1] ?? this.refuse(what, 'no such message is in flight'), 1) as [number];
+      if (again) this.inFlight.push(message);
+      const why = `its receiver is down, or its link doesn't allow ${again ? 'a duplicate or ' : ''}this order`;
+      this.step(messages.receiverNode(message), actions.firstMessage + message, what, why, again);
+      return;
+    }
+    for (const node of 'nodes' in action ? (action.nodes ?? []) : []) {
+      if (action.kind === 'decide') this.decided.set(node, action.outcome);
+      else if (action.kind !== 'fire') this.step(node, this.actionOf(action), `\`${action.kind}\``, this.faultHelp);
+      else {
+        const timers = programs.flatMap((program) => program.timers);
+        const { nodes, nodeStates } = this.model.cache;
+        const armed = nodeStates.timers[(this.current[0] as Run).vector[nodes.indexOf(node)] ?? -1] ?? [];
+        const [timeout, ...others] = new Set(armed.map((each) => actions.timeoutOf(each)).filter((each) => timers[each] === action.timer));
+        const what = `the timeout \`${action.timer}\``;
+        if (others.length > 0) this.refuse(what, 'several protocols on its node have set a timer of that name');
+        this.step(node, timeout ?? this.refuse(what, 'the timer is not set'), what, "the exploration's limits don't allow it");
+      }
+    }
+  }
+
+  /** Takes a step of a node, and the local steps that it causes. */
+  private step(node: number, action: number, what: string, whyNot: string, leavesCopy = false): void {
+    const { cache } = this.model;
+    const { outcomes } = cache;
+    const before = labelsOf(this.current[0] as Run).length;
+    const outcomesOf = (run: Run): readonly number[] => labelsOf(run).flatMap((label, at) => (at < before ? [] : [label >>> 1]));
+    const isWanted = (label: number): boolean =>
+      outcomes.action[label >>> 1] === action && cache.nodeOf(label >>> 1) === node && (label & 1) === Number(leavesCopy);
+    const taken = this.current.flatMap((run) => this.runs.successorsOf(run, isWanted)).flatMap((run) => this.drained(run));
+    const whole = taken.filter((run) => !outcomesOf(run).some((outcome) => outcomes.midStepCrashes.has(outcome)));
+    const matching = whole.filter((run) => this.isDecided(node, outcomesOf(run)));
+    this.choose(matching, outcomesOf, what, whole.length > 0 ? 'the outcome of its `decide` is not among those that are explored' : whyNot);
+    this.decided.delete(node);
+  }
+
+  /** The runs in which the nodes have handled their local events. */
+  private drained(run: Run): readonly Run[] {
+    const isBusy = this.model.cache.nodeStates.busyIn(run.vector) >= 0 && !this.runs.hasEnded(run);
+    if (!isBusy) return [run];
+    const { midStepCrashes } = this.model.cache.outcomes;
+    return this.runs.successorsOf(run, (label) => !midStepCrashes.has(label >>> 1)).flatMap((next) => this.drained(next));
+  }
+
+  private isDecided(node: number, taken: readonly number[]): boolean {
+    let left = this.decided.get(node);
+    for (const outcome of taken) {
+      const draws = this.model.cache.outcomes.draws[outcome];
+      if (left === undefined || !draws) continue;
+      if (left % draws.ways !== draws.outcome) return false;
+      left = Math.floor(left / draws.ways);
+    }
+    return true;
+  }
+
+  private choose(matching: readonly Run[], outcomesOf: (run: Run) => readonly number[], what: string, whyNot: string): void {
+    const { messages, outcomes } = this.model.cache;
+    const [first = this.refuse(what, whyNot)] = matching;
+    if (matching.some((run) => outcomesOf(run).join() !== outcomesOf(first).join())) {
+      this.refuse(what, 'it has several outcomes: say with `decide` how its random choices come out');
+    }
+    this.current = matching;
+    for (const outcome of outcomesOf(first)) {
+      for (const message of outcomes.emitted[outcome] as Int32Array) this.inFlight.push(messages.contentOf(message));
+    }
+    if (this.runs.hasEnded(first)) this.refuse(what, 'it ends in an error, which `dsys run` shows');
+  }
+
+  private refuse(what: string, why: string): never {
+    const rules = this.model.rules ? ', or a `constraint` or `instant` line of the exploration rules it out' : '';
+    throw new CannotExplore(`${what} at ${formatDuration(this.at)} in \`${this.scenario.name}\` can't be repeated, because ${why}${rules}`);
+  }
+}
