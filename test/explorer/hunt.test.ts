@@ -59,7 +59,7 @@ describe('a hunt', () => {
   });
 
   test('respects a constraint', () => {
-    const text = ladder(`explore E (timeouts: 3, states: 5000, hunt: true) { ${begin}  constraint C { forall m in n: m.rung < 9 } }`);
+    const text = ladder(`explore E (timeouts: 3, states: 5000, hunt: true) { ${begin}  constraint C { forall m in members: m.rung < 9 } }`);
     expect(resultOf(text).explored?.found).toEqual([]);
   });
 });
@@ -73,7 +73,7 @@ describe('a start in the middle', () => {
   }`;
 
   test('gives the whole run as a counterexample', () => {
-    const { explored } = resultOf(ladder(`${climbed} explore E from Half { constraint C { forall m in n: m.noise.size < 2 } }`));
+    const { explored } = resultOf(ladder(`${climbed} explore E from Half { constraint C { forall m in members: m.noise.size < 2 } }`));
     expect(explored?.start?.steps).toHaveLength(4);
     expect(explored?.found[0]?.steps.slice(0, 4)).toEqual(explored?.start?.steps);
     expect(explored?.found[0]?.steps).toHaveLength(14);
@@ -110,7 +110,7 @@ describe('a start in the middle', () => {
   });
 
   const through = (...rungs: string[]) =>
-    `explore E (timeouts: 1, waypoints: true) { ${begin} ${rungs.map((rung) => `expect reachable(exists m in n: ${rung})`).join(' ')} }`;
+    `explore E (timeouts: 1, waypoints: true) { ${begin} ${rungs.map((rung) => `expect reachable(exists m in members: ${rung})`).join(' ')} }`;
 
   test('follows waypoints in their order', () => {
     const { explored } = resultOf(ladder(through('m.rung == 5', 'm.noise.size == 1')));

@@ -32,7 +32,15 @@ describe.each(small.map((bug) => [`${bug.id}: ${bug.title}`, bug] as const))('%s
     expect(found.find(({ what }) => what === broken)?.scenario).not.toBeNull();
   });
 
-  it.runIf(isTried)('is proved not to be in the twin', ({ skip }) => {
+  const isHunted = bug.text.includes('hunt: true');
+
+  it.runIf(isTried && isHunted)('is not found in the twin by a short hunt', () => {
+    const { found, isProof } = explored(bug, bug.twinText, 10_000);
+    expect(found.filter(({ does }) => does !== 'reaches')).toEqual([]);
+    expect(isProof).toBe(false);
+  });
+
+  it.runIf(isTried && !isHunted)('is proved not to be in the twin', ({ skip }) => {
     const isWhole = isFullSuite && !(bug.id in unproved);
     const { found, ending, claims } = explored(bug, bug.twinText, isWhole ? undefined : 5_000);
     expect(found).toEqual([]);

@@ -1,12 +1,7 @@
 /** Planted bugs that no exploration finds: what they need, or how large it would have to be. */
 export const unexplored: Readonly<Record<string, string>> = {
-  B1: 'a view change of PBFT behind a committed request takes far too many messages',
-  B10: 'two more rounds of Tendermint among four validators have too many states',
-  B14: 'two kinds of echoes among four members take too many messages',
   B17: 'the bug shows in a number, not in a property',
   O3: 'the bug shows in a share of thousands of blocks',
-  P2: 'three ballots among three acceptors have too many states',
-  R1: 'five elections in a row have too many states',
   R4: 'three elections and two changes among five servers have too many states',
   R10: 'elections fail for ever only if all messages take equally long',
 };
@@ -19,4 +14,4 @@ export const unproved: Readonly<Record<string, string>> = {
 };
 
 /** Those that take a second or more: only DSYS_TEST_ALL explores them. */
-export const large: ReadonlySet<string> = new Set(['B2', 'M6', 'R5', 'R8', 'R13']);
+export const large: ReadonlySet<string> = new Set(['B1', 'B2', 'B10', 'B14', 'M6', 'P2', 'R1', 'R5', 'R8', 'R13']);

@@ -1,4 +1,5 @@
 /* Follows single runs through a transition system, without reductions, and checks the states on the way. */
+import { DeadlineCheck } from '../liveness/deadline-check.ts';
 import { Fairness } from '../liveness/fairness.ts';
 import { failureKey, failuresIn, type StepFailure } from '../nodes/host.ts';
 import type { Violation } from '../properties/properties.ts';
@@ -106,7 +107,7 @@ export class Runs implements SuccessorSink {
   /** What the last step of a run and its last state violate. */
   violationsOf({ vector, trail }: Run): readonly RunViolation[] {
     const { model } = this;
-    const { cache, histories, layout, networkFaults, obligations, properties } = model;
+    const { cache, clock, histories, layout, networkFaults, obligations, properties } = model;
     const found: RunViolation[] = failuresIn(cache.outcomes.failures[(trail?.label ?? 0) >>> 1]).map((failure) =>
       violationOf(properties.expecting(failure), failure),
     );
@@ -115,6 +116,11 @@ export class Runs implements SuccessorSink {
     if (networkFaults && networkFaults.failingZoneIn(vector[layout.faultState] as number) >= 0) return found;
     properties.checkNodes(cache, vector, dueIn(model, vector)).forEach(add);
     if (properties.checksHistory) properties.checkHistory(histories, vector[layout.history] as number).forEach(add);
+    if (obligations && clock) {
+      const report = (_: number, property: number, detail: string): number => add({ property, detail });
+      new DeadlineCheck(model, obligations, clock, report).checkQuiescence(0, vector, vector.length);
+      return found;
+    }
     const open = obligations?.of(vector[layout.obligations] as number) ?? [];
     if (open.length > 0 && this.fairness.isQuiescent(vector, vector.length))
       for (const { property, text } of open) add({ property, detail: text });
