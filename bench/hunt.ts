@@ -3,10 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explore } from '../src/explorer/explore.ts';
 import { prepare } from './dsys.ts';
-import { root } from './process.ts';
 import { percentile, report } from './report.ts';
 
-const raft = readFileSync(join(root, 'library/consensus/raft.dsys'), 'utf8');
+const raft = readFileSync(join(import.meta.dirname, '../../library/consensus/raft.dsys'), 'utf8');
 const commitRule = ' and log[index - 1].term == term';
 if (!raft.includes(commitRule)) throw new Error('Raft has no commit rule to remove');
 const { system, programs } = prepare(`${raft.replace(commitRule, '')}

@@ -124,7 +124,7 @@ describe('a start in the middle', () => {
   });
 });
 
-test.each(numbersOf(30))('a hunt and a scripted start agree with the full search of random protocol %i', (number) => {
+test.each(numbersOf(30, 4))('a hunt and a scripted start agree with the full search of random protocol %i', (number) => {
   const protocol = randomProtocol(new Random(number, 'hunt'), false);
   const name = /protocol (\w+)/.exec(protocol)?.[1];
   const asked = 'expect violated(One) expect violated(Two) expect violated(Up)';
