@@ -12,15 +12,15 @@ const cli = join(import.meta.dirname, '../cli/dsys.cjs');
 const example = (name: string): string => readFileSync(join(import.meta.dirname, `../../examples/${name}.dsys`), 'utf8');
 
 if (!hasSpin) process.stdout.write('No comparison with SPIN, because `spin` or `cc` is not installed (apt-get install spin gcc).\n');
-for (const { name, text, options, promela, maxRatio } of [
-  { name: 'ring election, 40 nodes', text: ringElection(40), options: '', promela: ringInPromela(40), maxRatio: 1 },
-  { name: 'EWD840, 8 nodes', text: example('ewd840'), options: 'Safe --set size=8', promela: ewd840InPromela(8), maxRatio: 3 },
-  { name: 'EWD998, counters up to 3', text: example('ewd998'), options: 'Safe --set most=3', promela: ewd998InPromela(3, 3), maxRatio: 3 },
+for (const { name, text, options, promela } of [
+  { name: 'ring election, 40 nodes', text: ringElection(40), options: '', promela: ringInPromela(40) },
+  { name: 'EWD840, 8 nodes', text: example('ewd840'), options: 'Safe --set size=8', promela: ewd840InPromela(8) },
+  { name: 'EWD998, counters up to 3', text: example('ewd998'), options: 'Safe --set most=3', promela: ewd998InPromela(3, 3) },
 ]) {
   const { output, seconds } = cpuTimeOf(`"${process.execPath}" "${cli}" explore model.dsys ${options} --jobs 1`, 'model.dsys', text);
   const states = Number(/\(([\d,]+) states/.exec(output)?.[1]?.replaceAll(',', ''));
   const peer = hasSpin ? spin(promela) : undefined;
-  report({ name, value: seconds, unit: 'CPU-s', reference: peer && { name: 'SPIN', value: peer.seconds }, maxRatio: peer && maxRatio });
+  report({ name, value: seconds, unit: 'CPU-s', reference: peer && { name: 'SPIN', value: peer.seconds }, maxRatio: peer && 1 });
   report({ name: `${name}, states`, value: states, unit: 'states', reference: peer && { name: 'SPIN', value: peer.states } });
 }
 
