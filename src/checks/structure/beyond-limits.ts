@@ -49,7 +49,7 @@ export function uncoveredFault(system: System, scenario: Scenario, model: FaultM
   }
   return (
     lateMessages(system, scenario, model, timed) ??
-    lostData(action, model, reaching) ??
+    lostData(action, model, reaching, () => comesBack(system, scenario, timed)) ??
     longPartition(scenario, model, timed) ??
     unbudgetedChoice(system, model, timed)
   );
@@ -83,11 +83,22 @@ function lateMessages(
 
 const lossRank = (loss: Loss | null | undefined): number => (loss === 'all' ? 2 : loss === 'unsynced' ? 1 : 0);
 
-function lostData(action: PlainAction, { name }: FaultModel, reaching: readonly Budget[]): UncoveredFault | null {
+/** Whether the scenario restarts a node that this action takes down: by the action's own `for`, or by a later action. */
+function comesBack(system: System, { actions }: Scenario, down: FaultAction): boolean {
+  const nodes = targetedNodes(down.action, system);
+  return actions.some(({ action, at, when }) => {
+    const restarts =
+      ['recover', 'join'].includes(action.kind) || ((action.kind === 'crash' || action.kind === 'outage') && action.for !== null);
+    const isLater = Boolean(when ?? down.when) || at + (('for' in action && action.for) || 0) >= down.at;
+    return restarts && isLater && targetedNodes(action, system).some((node) => nodes.includes(node));
+  });
+}
+
+function lostData(action: PlainAction, { name }: FaultModel, reaching: readonly Budget[], returns: () => boolean): UncoveredFault | null {
   if (action.kind !== 'crash' && action.kind !== 'outage') return null;
   const crashes = reaching.flatMap((budget) => (budget.kind === 'crash' || budget.kind === 'outage' ? [budget] : []));
   const losing = crashes.filter(({ loses }) => lossRank(loses) >= lossRank(action.loses));
-  if (action.loses && action.for !== null && losing.length > 0 && !losing.some(({ recovers }) => recovers)) {
+  if (action.loses && losing.length > 0 && !losing.some(({ recovers }) => recovers) && returns()) {
     return {
       reason: 'a node that loses data never comes back under it',
       change: `Add \`recovers: true\` to the budget with \`loses\` in \`${name}\``,
