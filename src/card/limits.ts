@@ -59,11 +59,11 @@ function endRow(subject: CardSubject, sources: Set<string>): CardRow[] {
   const words = {
     synchronous: 'can be guaranteed: message delay has a limit',
     partially_synchronous: 'can be guaranteed once message delay has a limit (GST), not before',
-    asynchronous: 'not ruled out: no member fails for good, or the protocol uses randomness',
+    asynchronous: 'not ruled out: no member fails permanently, or the protocol uses randomness',
   } as const;
   const value =
     without === null
       ? words[system.timing.model]
-      : "can't be guaranteed in every run: message delay has no limit, and a member can fail for good";
+      : "can't be guaranteed in every run: message delay has no limit, and a member can fail permanently";
   return [{ label: 'termination', value, data: { timing: system.timing.model, excluded: without !== null } }];
 }

@@ -25,7 +25,7 @@ function fileBlocks(file: AnalyzedFile, sources: Sources, verbose: boolean): str
   const blocks = [`# ${markdownCode(sources.pathOf(file.uri))}`];
   if (file.errors > 0) blocks.push(`**This file has ${counted(file.errors, 'error')}.**`);
   if (file.cards.length + file.services.length + file.overviews.length === 0)
-    blocks.push('Nothing to analyze: no system without errors runs a protocol.');
+    blocks.push('There is nothing to analyze. This requires a system that runs a protocol and has no errors.');
   return [
     ...blocks,
     ...byVerdict(file.overviews).flatMap((overview) =>

@@ -28,6 +28,8 @@ export type Result = 'holds' | 'breaks' | 'not-checked';
 export interface Summary extends Readonly<Record<Severity, number>> {
   readonly scenariosPassed: number;
   readonly scenariosFailed: number;
+  /** How many of the passed scenarios have a warning. */
+  readonly scenariosWarned: number;
   readonly notChecked: number;
 }
 

@@ -6,7 +6,7 @@ import { sentenceText } from '../simulator/cause/cause.ts';
 import type { ScenarioResult } from '../simulator/result.ts';
 import { resultOfScenario, resultOfVerdict } from '../simulator/verdicts/not-checked.ts';
 import type * as json from './json-report.ts';
-import { allFindings, countFindings, type Report } from './report.ts';
+import { allFindings, countFindings, countWarnedScenarios, type Report } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { countNotChecked, statementsOf } from './statements.ts';
 
@@ -25,6 +25,7 @@ export function renderJson(report: Report, places: SourceLocator): string {
       ...countFindings(findings.map(({ finding }) => finding)),
       scenariosPassed: report.scenarios.filter(({ result }) => result.passed).length,
       scenariosFailed: report.scenarios.filter(({ result }) => !result.passed).length,
+      scenariosWarned: countWarnedScenarios(report),
       notChecked: countNotChecked(statements),
     },
     statements: statements.map((statement) => statementJson(statement, places)),

@@ -19,7 +19,7 @@ const verdictSigns: Readonly<Record<Headline['verdict'], string>> = {
   breaks: '❌',
   'at-risk': '⚠️',
   'not-checked': '❔',
-  accepted: '☑️',
+  accepted: '⚠️',
   holds: '✅',
 };
 

@@ -101,6 +101,11 @@ export function countScenarios({ scenarios }: Report): Readonly<Record<Result['k
   return counts;
 }
 
+/** The number of scenarios that passed with a warning. */
+export function countWarnedScenarios({ scenarios }: Report): number {
+  return scenarios.filter(({ result }) => resultOfScenario(result) === 'holds' && result.summary?.isWarning).length;
+}
+
 /** `Bank.LeaderCrash [n = 4]` */
 export function scenarioName(result: ScenarioResult): string {
   const { system, scenario, variant, schedule } = result;

@@ -98,7 +98,9 @@ export function renderScenarioBriefly({ result, searched, seconds }: ScenarioRep
   const { count, first } = result.seeds;
   const runs = `${count > 1 && first === 1 ? counted(count, 'seed') : seedsOf(result)}${searched ? `, plus ${searched} ${adversarial}` : ''}`;
   const lines = [`${scenarioMark(result, style)} ${printable(scenarioName(result))} ${style.dim(runs)}`];
-  if (summary) lines.push(`  ${printableLine(summary.sentence)}${count > 1 ? style.dim(` (seed ${result.shown?.seed})`) : ''}`);
+  const seed = `seed ${result.shown?.seed}`;
+  const origin = count > 1 && !summary?.sentence.includes(`${seed};`) ? style.dim(` (${seed})`) : '';
+  if (summary) lines.push(`  ${printableLine(summary.sentence)}${origin}`);
   if (summary?.isWarning && summary.detail) lines.push(`  ${printableLine(summary.detail)}`);
   for (const verdict of count === 0 ? [] : result.verdicts.filter(({ kind }) => kind === 'expectation')) {
     const sign = resultMark(isOpen(verdict) ? 'not-checked' : 'holds', style);

@@ -3,7 +3,7 @@ import { printable, printableLine } from '../base/printable.ts';
 import { type ByKind, failsStrict } from '../base/statement.ts';
 import { counted } from '../base/units.ts';
 import { codeFrame } from './code-frame.ts';
-import { allFindings, type Counts, countFindings, countScenarios, type FileReport, type Report } from './report.ts';
+import { allFindings, type Counts, countFindings, countScenarios, countWarnedScenarios, type FileReport, type Report } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { compactLines, foldedStatements, type StatementLine, statementLines } from './statement-lines.ts';
 import { failureOf, statementsOf, strictFailure } from './statements.ts';
@@ -66,8 +66,10 @@ export function renderSummary(report: Report, options: TextOptions): string {
   if (report.scenarios.length > 0) {
     const { holds: passed, breaks: failed, 'not-checked': open } = countScenarios(report);
     const noun = report.scenarios.every(({ result }) => result.explored) ? 'exploration' : 'scenario';
-    const text = `${counted(passed, noun)} passed, ${failed} failed${open > 0 ? `, ${open} without a result` : ''}`;
-    lines.push(failed > 0 ? style.red(text) : open > 0 ? style.yellow(text) : style.green(text));
+    const warned = countWarnedScenarios(report);
+    const warnings = warned > 0 ? ` (${warned} with a warning)` : '';
+    const text = `${counted(passed, noun)} passed${warnings}, ${failed} failed${open > 0 ? `, ${open} without a result` : ''}`;
+    lines.push(failed > 0 ? style.red(text) : open + warned > 0 ? style.yellow(text) : style.green(text));
   }
   const statements = statementsOf(report);
   const risks = statements.filter(({ kind }) => kind === 'risk').length;

@@ -3,8 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { defaultLimits } from '../../src/pipeline/api.ts';
 import { withRunWarnings } from '../../src/pipeline/mapped-overview.ts';
 import { overviewOfCode } from '../../src/pipeline/overview.ts';
+import { systemMarkdown } from '../../src/report/overview-markdown.ts';
+import { shortLimits } from '../../src/report/overview-parts.ts';
 import { renderScenarioBriefly } from '../../src/report/scenario-text.ts';
+import { summarizeWorst } from '../../src/simulator/summary/summarize.ts';
 import { sweepSummary } from '../../src/simulator/summary/sweep.ts';
+import { places } from '../report/made-up-report.ts';
 import { checkedFile } from '../support/library.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
 
@@ -29,11 +33,11 @@ system S {
   ${lines.includes('eventually') ? '' : lines}
   scenario X (duration: 10s, seeds: 1) { ${scenario} }
 }`;
-  const { code, runnable } = checkedFile('harm.dsys', text).systems[0]!;
+  const { code, system, runnable } = checkedFile('harm.dsys', text).systems[0]!;
   expect(runnable).toBe(true);
   const request = { code, scenarios: [], seed: null, runs: null, trace: false, summary: true, constants: {}, limits: defaultLimits };
   const { results } = runScenarios(request);
-  return { code, results, result: results[0]!, summary: results[0]!.summary! };
+  return { code, system: system!, results, result: results[0]!, summary: results[0]!.summary! };
 }
 
 const workload = 'workload w on client { call Write(v: unique) to n with (rate: 10/s, timeout: 100ms) }';
@@ -77,6 +81,22 @@ describe('a scenario that passes because nothing judged the harm', () => {
     expect(run('at 5s crash(web, for: 1s)  expect downtime(Api) <= 3s', workload).summary.isWarning).toBeUndefined();
   });
 
+  it.each([
+    ['web', 'Api'],
+    ['n', 'Write'],
+  ])('warns if the run ends during an outage of %s, so that downtime(%s) is not checked', (nodes, subject) => {
+    const { result } = run(`at 9s crash(${nodes})  expect downtime(${subject}) <= 5s`, workload);
+    expect(renderScenarioBriefly({ result, repeat: '' }, picocolors.createColors(false))).toMatch(/^warn S\.X.*wasn't checked/s);
+  });
+
+  it('names the measured seed once, and says that no other seed failed', () => {
+    const { system, result } = run('at 5s crash(n[0])');
+    const both = { ...result, seeds: { ...result.seeds, count: 2, last: 2 } };
+    const summary = summarizeWorst(system, [], both, { worst: { result: result.shown! }, measured: [1] });
+    const text = renderScenarioBriefly({ result: { ...both, summary }, repeat: '' }, picocolors.createColors(false));
+    expect(text).toMatch(/\(measured in seed 1; no seed failed\)\.\n/);
+  });
+
   it('warns if calls still fail at the end', () => {
     expect(run('at 5s crash(n)', workload).summary).toMatchObject({ isWarning: true, detail: expect.stringContaining('no `expect` line') });
   });
@@ -91,4 +111,10 @@ it('a liveness property that breaks during an outage leads with the outage', () 
   const { summary } = run('at 0s crash(n[0..1])', 'eventually Written within 5s { exists m in correct: m.value == 1 }');
   expect(summary).toMatchObject({ result: 'breaks', sentence: expect.stringMatching(/^Api was down/) });
   expect(summary.detail).toBe('This breaks Written, which was due by 5s.');
+});
+
+it('an accepted outage opens a Markdown overview with a warning sign', () => {
+  const overview = overviewOfCode(run('').code);
+  const accepted = { ...overview, headline: { ...overview.headline, verdict: 'accepted' as const } };
+  expect(systemMarkdown(accepted, places, shortLimits)[1]).toMatch(/^⚠️ /);
 });

@@ -112,7 +112,7 @@ export function summarizeWorst(
     const to = measured.findLast((later, index) => later - from === index - at);
     return measured[at - 1] === from - 1 ? [] : [to === from ? `${from}` : `${from} to ${to}`];
   });
-  const covered = measured.length === 1 ? `seed ${seed} only` : `the worst of seeds ${enumerated(ranges, 8)}`;
+  const covered = measured.length === 1 ? `measured in seed ${seed}; no seed failed` : `the worst of seeds ${enumerated(ranges, 8)}`;
   const scope = `This is seed ${seed}. Only ${measured.length} of ${count} seeds were compared, so another may be worse.${trace}`;
   return { ...summary, sentence: `${summary.sentence.slice(0, -1)} (${covered}).`, scope };
 }
@@ -172,7 +172,7 @@ function withUnjudgedHarm(run: ObservedRun, judged: readonly Judged[], watched: 
     const details = [...(hasCalls || !hasNoGoal ? [told.sentence] : []), ...beyond, `${unmeasured} of this outage: ${advice}.`];
     return { sentence: inferredSentence(run, outage), details, outage, isWarning: true };
   }
-  if (!hasNoGoal) return told;
+  if (!hasNoGoal) return uncheckedOutage(run, judged) ?? told;
   if (!hasCalls && run.exceedsModels)
     return { ...told, details: [...beyond, `${unmeasured}: add a workload and an \`expect\` line.`], isWarning: true };
   const isStuck = run.operations.some(
@@ -180,6 +180,20 @@ function withUnjudgedHarm(run: ObservedRun, judged: readonly Judged[], watched: 
       (calls.length > 0 && latencies.length === 0) || (hasOutage && longestWait.isUnfinished),
   );
   return isStuck ? { ...told, details: [...told.details, 'It passes only because it has no `expect` line.'], isWarning: true } : told;
+}
+
+/** An outage whose `downtime` expectation could not be checked, for example because the run ended during it. */
+function uncheckedOutage(run: ObservedRun, judged: readonly Judged[]): Told | null {
+  const metrics = judged.flatMap(({ expectation: { expect }, verdict }) =>
+    verdict && isOpen(verdict) && expect.kind === 'metric' ? metricsOf(expect.condition) : [],
+  );
+  for (const metric of metrics) {
+    const service = run.services.find(({ name }) => 'service' in metric && metric.name === name);
+    if (service?.outages.length) return { ...serviceSentences(run, service, null), isWarning: true };
+    const operation = run.operations.find((each) => metric.kind === 'downtime' && isAbout(metric, each));
+    if (operation?.hasOutage && operation.longestWait.isUnfinished) return { ...outageSentences(run, operation, null), isWarning: true };
+  }
+  return null;
 }
 
 function historyTold(run: ObservedRun, { calls, criterion, total }: Conflict, more: readonly string[]): Told {
