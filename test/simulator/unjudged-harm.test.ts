@@ -85,7 +85,7 @@ describe('a scenario that passes because nothing judged the harm', () => {
     ['web', 'Api'],
     ['n', 'Write'],
   ])('warns if the run ends during an outage of %s, so that downtime(%s) is not checked', (nodes, subject) => {
-    const { result } = run(`at 9s crash(${nodes})  expect downtime(${subject}) <= 5s`, workload);
+    const { result } = run(`at 9s crash(${nodes})  expect downtime(${subject}) <= 5s  expect messages >= 0`, workload);
     expect(renderScenarioBriefly({ result, repeat: '' }, picocolors.createColors(false))).toMatch(/^warn S\.X.*wasn't checked/s);
   });
 
