@@ -130,7 +130,7 @@ export class TransitionSystem {
     const lost = approximations.slice(known).find(({ isFixed }) => !isFixed);
     if (lost && !this.values.nodes)
       throw new Untranslatable(
-        `this part of ${claim.kind} \`${claim.name}\` can't be translated to logic. Use comparisons, \`forall\`, \`exists\` and declared quorums in place of sizes, sums and quorum expressions`,
+        `this part of ${claim.kind} \`${claim.name}\` can't be translated to logic. Use comparisons, \`forall\`, \`exists\` and declared quorums in place of sizes, sums, positions and quorum expressions`,
         lost.span,
       );
     return { formula: and(formula, ...(frame.checks ?? [])), reads };

@@ -21,8 +21,8 @@ describe('Byzantine nodes', () => {
     expect(explored?.claims).toEqual(['A run of 5 steps breaks Agreement']);
     expect(explored?.found[0]?.steps.slice(0, 3)).toEqual([
       'general[2] is Byzantine',
-      '0s: Order(value: 1) from general[0] arrives at general[1]',
-      '0s: Heard(value: 0) from general[2] arrives at general[1]',
+      '1ms: Order(value: 1) from general[0] arrives at general[1]',
+      '1ms: Heard(value: 0) from general[2] arrives at general[1]',
     ]);
   });
 

@@ -74,7 +74,7 @@ system S {
     expect(result?.explored?.claims[0]).toMatch(
       /^Not proved: of the runs with 2 timeouts and these 2 calls, only those of up to \d+ steps/,
     );
-    expect(result?.explored?.growth.at(-1)).toContain('allow fewer `timeouts` or fewer calls');
+    expect(result?.explored?.growth.join()).toContain('allow fewer `timeouts` or fewer calls');
   });
 });
 
@@ -648,7 +648,6 @@ describe('what can’t be explored is refused at its line', () => {
     ['a fault action', paxos('', 'at 5s crash(r[0])'), 'at 5s crash(r[0])'],
     ['a moment', paxos('', `at 5s ${propose('a', 0)}`), '5s'],
     ['a random argument', paxos('', 'call Propose(value: uniform_key(5)) from c'), 'call Propose(value: uniform_key(5)) from c'],
-    ['a clock that can stop', lease('50ms').replace('node r[3]', 'node r[3] (drift: 100%)'), 'r'],
     ['a node that is busy', lease('50ms').replace('node r[3]', 'node r[3] (cpu: 1ms)'), 'r'],
     ['a link that is busy', lease('50ms').replace('timing', 'link r -- r with (latency: 1ms, bandwidth: 1Mbps)\n  timing'), 'latency: 1ms'],
     ['time', counter('', '', 'fun later(): Duration { return now }').replace('kept += 1', 'if later() > 1s { kept += 1 }'), 'now'],

@@ -45,7 +45,7 @@ system S {
   node r[${members}] in [west, ${members === 2 ? '' : 'east, '}east]
   node c in [west]
   timing ${hasClock ? 'synchronous(delay: 1ms)' : 'asynchronous'}
-  link nodes -- nodes with (latency: 1ms, fifo: ${fifo})
+  link nodes -- nodes with (latency: uniform(0ms, 1ms), fifo: ${fifo})
   faults F { ${faults.join('  ')} }
   run Talk on r
   explore Q under F (${attributes}states: ${maxStates}) {

@@ -452,3 +452,28 @@ test('a node comes back without its disk only if one budget allows both', () => 
   expect(resultOf(text('loses: all')).passed).toBe(true);
   expect(resultOf(text('loses: all, recovers: true')).passed).toBe(false);
 });
+
+test('a pass that starts with a full step cache proves nothing', () => {
+  const text = `protocol Noise {
+    message Z
+    var a = 0
+    var k = 0
+    on start { send Z to self }
+    on m: Z { a = a * 110 + choose(0..110)  k += 1  if k < 2 { send Z to self } }
+  }
+  protocol Bug {
+    message W(i: Int)
+    var bad = false
+    on start { send W(0) to self }
+    on m: W { if m.i < 4 { send W(m.i + 1) to self } else { bad = true } }
+    invariant Ok { forall m in members: not m.bad }
+  }
+  system S {
+    node n[1]
+    node x
+    run Noise on x
+    run Bug on n
+    explore E (states: 60000) { }
+  }`;
+  expect(resultOf(text).findings.map(({ code }) => code)).toEqual(['DS5002']);
+});

@@ -145,7 +145,6 @@ function refusedTimes(system: System, { nameSpan }: Exploration): Refusal[] {
   const runs = system.groups.filter((_, group) => system.nodes.some((node, at) => node.group === group && members.has(at)));
   const narrow = system.network.classes.find(({ bandwidth }) => bandwidth !== null);
   return [
-    ...runs.flatMap(({ attributes, nameSpan: span }) => ((attributes.drift ?? 0) >= 1 ? [refused(span, 'a `drift` of 100%')] : [])),
     ...runs.flatMap(({ attributes, nameSpan: span }) => (attributes.cpu ? [refused(span, 'how long nodes are busy (`cpu`)')] : [])),
     ...(narrow ? [refused(narrow.span ?? nameSpan, 'how long links are busy (`bandwidth`)')] : []),
   ];

@@ -147,6 +147,8 @@ export class BreadthFirstSearch implements SuccessorSink, ShardedSearch {
     this.resume();
     const { frontier } = this;
     let signals = this.pollSignals();
+    // A cache that an earlier pass has filled stops the search before its first state, which must not count as an exhausted state space.
+    if (this.states === 0 && signals & Signal.full && !this.isBroken) return 'memory';
     while (frontier.next < this.states) {
       if (frontier.advanceLevel(this.states) && !reductions.isRefuted) this.soundDepth = frontier.depth;
       if (this.isBroken || (properties.areAllWitnessedBy(violations.found) && this.states > maxErrorStates)) return 'settled';
