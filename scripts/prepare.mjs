@@ -15,8 +15,9 @@ run('run', '--silent', 'build');
 const bundle = `dist/shared/${readdirSync('dist/shared').find((name) => /^dsys-\w+\.js$/.test(name))}`;
 // The bundle takes seconds, and its name changes with its content.
 const { library } = JSON.parse(readFileSync('dist/web/texts.json', 'utf8'));
-const products = Object.entries(library).filter(([path]) => path.startsWith('products/'));
-writeFileSync('dist/products.json', JSON.stringify(Object.fromEntries(products)));
-const others = ['dist/report/report.js', 'dist/report/report.css', 'dist/checks.md', 'dist/langium/grammar.json', 'dist/products.json'];
+const ignored = readFileSync('.npmignore', 'utf8').match(/^\/library\/\S+/gm);
+const packed = Object.entries(library).filter(([path]) => ignored.some((prefix) => `/library/${path}.dsys`.startsWith(prefix)));
+writeFileSync('dist/library.json', JSON.stringify(Object.fromEntries(packed)));
+const others = ['dist/report/report.js', 'dist/report/report.css', 'dist/checks.md', 'dist/langium/grammar.json', 'dist/library.json'];
 const files = [...(existsSync(`${bundle}.br`) ? [] : [bundle]), ...others];
 for (const file of files) writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file)));

@@ -19,14 +19,13 @@ export function nodeLibrary(from: string): Library {
   if (texts) return bundledLibrary(texts);
   let paths: readonly string[] | undefined;
   const known = new Map<string, string | undefined>();
-  let products: ReadonlyMap<string, string> | undefined;
+  let files: ReadonlyMap<string, string> | undefined;
   const packed = (): ReadonlyMap<string, string> => {
-    products ??= packedProducts(root);
-    return products;
+    files ??= packedFiles(root);
+    return files;
   };
   const read = (path: string): string | undefined =>
-    (path.startsWith('products/') ? packed().get(path) : undefined) ??
-    (folder && /^[\w-]+(\/[\w-]+)*$/.test(path) ? readIfThere(join(folder, `${path}.dsys`)) : undefined);
+    (folder && /^[\w-]+(\/[\w-]+)*$/.test(path) ? readIfThere(join(folder, `${path}.dsys`)) : undefined) ?? packed().get(path);
   return {
     list: () => {
       paths ??= folder ? [...new Set([...listFiles(folder, folder), ...packed().keys()])].sort() : [];
@@ -39,20 +38,20 @@ export function nodeLibrary(from: string): Library {
   };
 }
 
-/** The products by their library paths, in the npm package, which ships them as one compressed file. Empty elsewhere. */
-function packedProducts(root: string | undefined): ReadonlyMap<string, string> {
+/** The library files that the npm package ships in one compressed file, such as the products, by path. Empty elsewhere. */
+function packedFiles(root: string | undefined): ReadonlyMap<string, string> {
   // A checkout that was packed has that file too, but its sources may have changed since.
-  if (!root || existsSync(join(root, 'src')) || !existsSync(join(root, 'dist/products.json.br'))) return new Map();
-  return new Map(Object.entries(JSON.parse(readPacked(join(root, 'dist/products.json')).toString()) as Record<string, string>));
+  if (!root || existsSync(join(root, 'src')) || !existsSync(join(root, 'dist/library.json.br'))) return new Map();
+  return new Map(Object.entries(JSON.parse(readPacked(join(root, 'dist/library.json')).toString()) as Record<string, string>));
 }
 
 /**
- * Returns a folder that has the whole library as files, for editors to open. It unpacks the products of the npm package, into
+ * Returns a folder that has the whole library as files, for editors to open. It unpacks the npm package's compressed files, into
  * a temporary copy of the library if the package is read-only.
  */
 export function unpackedLibrary(root: string): string {
   const folder = join(root, 'library');
-  const missing = [...packedProducts(root)].filter(([path]) => !existsSync(join(folder, `${path}.dsys`)));
+  const missing = [...packedFiles(root)].filter(([path]) => !existsSync(join(folder, `${path}.dsys`)));
   const unpackInto = (target: string): string => {
     for (const [path, text] of missing) {
       mkdirSync(join(target, dirname(path)), { recursive: true });
@@ -71,7 +70,7 @@ export function unpackedLibrary(root: string): string {
     cpSync(folder, copy, { recursive: true });
     return unpackInto(copy);
   } catch {
-    // Checks don't need the files, so an editor that can't write anywhere only loses "Go to Definition" for products.
+    // Checks don't need the files, so an editor that can't write anywhere only loses "Go to Definition" for them.
     return folder;
   }
 }

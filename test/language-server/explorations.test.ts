@@ -160,7 +160,16 @@ describe('completion', () => {
 
   test('offers what an exploration can have, and nothing that only scenarios can', async () => {
     expect(await offered('explore Raised (|) { }')).toEqual(Object.keys(explorationAttributes).sort());
-    expect(await offered('explore Raised { | }')).toEqual(['call', 'expect']);
+    expect(await offered('explore Raised { | }')).toEqual([
+      'call',
+      'expect',
+      'then call',
+      'constraint',
+      'invariant',
+      'instant',
+      'timeouts',
+      'fairness',
+    ]);
     expect(await offered('explore Raised { call | }')).toEqual(['Raise']);
     const expectations = await offered('explore Raised {\n    expect |\n  }');
     expect(expectations.slice(0, 2)).toEqual(['violated', 'linearizable']);

@@ -68,7 +68,7 @@ describe("Jepsen's models", () => {
     expect(judged('register', read(0), { initial: '0' }).verdict).toBe('holds');
     expect(judged('multi-register', ok('txn', '[[:r :x 0]]'))).toMatchObject({
       verdict: 'holds',
-      assumed: [expect.stringContaining('as 0')],
+      assumed: [expect.stringContaining('starts at 0')],
     });
     expect(judged('multi-register', ok('txn', '[[:r :x 0]]'), { initial: 'nil' }).verdict).toBe('broken');
     expect(judged('bank', read('{0 10, 1 -1}'), { total: 9, negativeBalances: true }).verdict).toBe('holds');

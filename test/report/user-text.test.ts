@@ -107,7 +107,7 @@ describe.each(samples)('%j', (sample) => {
       'a hover',
       (text: string) => {
         const problem = { verdict: 'breaks', text, cause: text, fix: { title: text } };
-        const overview = { columns: [{ title: text, faultModels: [] }], row: { name: text, cells: [{ text }] }, problem };
+        const overview = { columns: [{ title: text, faultModels: [] }], row: { name: text, cells: [{ status: 'stops', text }] }, problem };
         const models = [{ verdict: { survives: false, summary: text }, card: undefined }] as never;
         return [...deploymentMarkdown(overview as never, models), ...deploymentMarkdown(null, models)].join('\n\n');
       },
