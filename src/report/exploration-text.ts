@@ -14,7 +14,7 @@ export function explorationLines(report: ExplorationReport, seconds: number | un
   for (const { what, does, steps, scenario } of found) {
     if (!scenario) continue;
     lines.push(
-      `  ${report.hunt || report.start ? 'a' : 'the shortest'} run that ${does}${does === 'fails' ? '' : ` ${style.bold(printable(what))}`}, ${counted(steps.length, 'step')}, as a scenario:`,
+      `  ${report.hunt || report.start || report.mayBeLonger ? 'a' : 'the shortest'} run that ${does}${does === 'fails' ? '' : ` ${style.bold(printable(what))}`}, ${counted(steps.length, 'step')}, as a scenario:`,
     );
     if (scenario.adversaries !== '') lines.push(...scenario.adversaries.split('\n').map((line) => `    ${printable(line)}`), '');
     lines.push(...scenario.text.split('\n').map((line) => `  ${printable(line)}`));

@@ -241,6 +241,8 @@ export interface Exploration extends Numbers<'states' | 'transitions' | 'depth'>
     readonly scenario: { readonly name: string; readonly text: string; readonly adversaries: string } | null;
   }[];
   readonly growth: readonly string[];
+  /** Set if a shorter run than those in `found` may exist. */
+  readonly mayBeLonger?: true;
   /** Set for a hunt, which tries only some runs. */
   readonly hunt?: { readonly seed: number };
   /** Set if the result covers only the runs that begin with these steps. */

@@ -163,6 +163,8 @@ export interface ExplorationReport {
   }[];
   /** Advice on how to cover more runs or, if a limit ended the search, on what made the state space large and how to bound it. */
   readonly growth: readonly string[];
+  /** Set if a shorter run than those in `found` may exist. */
+  readonly mayBeLonger?: true;
   /** Set if only some runs were tried, in a hunt. Then nothing is proved, and the runs that were found may not be the shortest. */
   readonly hunt?: { readonly seed: number };
   /** Set if the search started in the middle. It covers only runs that begin with these steps, and shorter ones may exist. */

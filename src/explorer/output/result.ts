@@ -147,6 +147,7 @@ function reportOf(
     transitions,
     depth,
     found: shown,
+    ...(found.length > 0 && !explored.isShortest ? { mayBeLonger: true } : {}),
     ...(huntSeed === null ? {} : { hunt: { seed: huntSeed } }),
     ...(start ? { start: { steps: start } } : {}),
     growth: [

@@ -124,6 +124,8 @@ function reportIdle(context: ExpandContext, code: ActionCode, action: PlainActio
   if (classes.length === 0) {
     const [first, second] = [from[0] as number, to[0] as number];
     if (from.length === 1 && to.length === 1 && first === second) {
+      // A node's messages to itself need no link, but a scripted run still has to deliver them.
+      if (action.kind === 'deliver') return;
       idle(`This action has no effect: \`${context.nodes[first]?.name ?? ''}\` has no link to itself.`, 'Name two different nodes.');
     } else {
       idle(
