@@ -33,8 +33,15 @@ export default async function lateFixes(workbench) {
   await problem('2 of 4 members').waitFor();
 
   await word(/run\s+Keep/, /Keep/).click();
-  await page.keyboard.press('Control+.');
   const fix = page.locator('.action-widget .monaco-list-row', { hasText: /from 4 to 7 nodes/ }).first();
+  // VS Code drops a request for fixes if the problems change meanwhile, and then says that there are none.
+  const none = page.locator('.monaco-editor-overlaymessage', { hasText: 'No code actions available' });
+  for (let attempt = 0; attempt < 5 && !(await fix.isVisible()); attempt++) {
+    await page.keyboard.press('Escape');
+    await none.waitFor({ state: 'hidden' });
+    await page.keyboard.press('Control+.');
+    await fix.or(none).first().waitFor();
+  }
   await fix.waitFor();
   await workbench.picture('late-fixes');
   await fix.click({ force: true });
