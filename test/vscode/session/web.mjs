@@ -38,7 +38,7 @@ export default async function web(workbench) {
   await page.locator('.squiggly-error').first().waitFor();
   const deployed = page.locator('.view-line', { hasText: /run\s+Raft/ }).locator('span', { hasText: /^Raft$/ });
   // What is wrong is shown first, before the language server is asked for anything: hovers, then fixes.
-  await workbench.hover(deployed.last(), /stops if .* crash[\s\S]*keeps the same log/);
+  await workbench.hover(deployed.last(), /stops if .* crash[\s\S]*replicates a log/);
   await workbench.picture('web-hover');
   await deployed.last().click();
   await page.keyboard.press('Control+.');
