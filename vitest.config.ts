@@ -17,7 +17,7 @@ const longest = [
   'test/library/',
 ];
 
-/** Slow files that take turns: `npm test` runs a quarter of them, and the full suite runs all. */
+/** Slow files that take turns: `npm test` runs a tenth of them, and the full suite runs all. */
 const takingTurns = [
   'test/explorer/simulation.test.ts',
   'test/language/mutations.test.ts',
@@ -55,9 +55,17 @@ const takingTurns = [
   'test/simulator/chaos.test.ts',
   'test/cli/queue-server.test.ts',
   'test/compiler/library.test.ts',
+  'test/simulator/random-scenarios.test.ts',
+  'test/language/edited.property.test.ts',
+  'test/pipeline/caches.test.ts',
+  'test/library/product-limits.test.ts',
+  'test/library/pauses.test.ts',
+  'test/services/simulation.test.ts',
+  'test/explorer/large-searches.test.ts',
+  'test/cli/start.test.ts',
 ];
 const isQuickSuite = Boolean(process.env.DSYS_TEST_BUNDLES) && !isFullSuite;
-const waiting = isQuickSuite ? takingTurns.filter((_, at) => at % 4 !== tenth % 4) : [];
+const waiting = isQuickSuite ? takingTurns.filter((_, at) => at % 10 !== tenth) : [];
 
 function place({ moduleId }: TestSpecification): number {
   const at = longest.findIndex((name) => moduleId.includes(`/${name}`));
