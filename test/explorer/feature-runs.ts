@@ -173,7 +173,9 @@ export function featureRuns(wanted: ReadonlySet<Feature>, trap: Trap | null, see
       if (!simulation.isWithin) continue;
       for (const name of simulation.broken) if (![...broken, ...undecided].includes(name)) report(`breaks ${name}`);
       const last = simulation.seen.at(-1) ?? '';
-      if (wanted.has('explore liveness') && isWatched && !resting.has(last)) report(`ends in ${last}`);
+      // With a clock, a run ends at its `duration`, whether or not it has come to rest.
+      const mustRest = wanted.has('explore liveness') && explored.clock === null;
+      if (mustRest && isWatched && !resting.has(last)) report(`ends in ${last}`);
     }
   }
   return outcome('fully');
