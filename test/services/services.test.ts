@@ -14,7 +14,9 @@ import { Unavailability } from '../../src/services/unavailability.ts';
 import { checkedFile } from '../support/library.ts';
 import { largeArchitecture } from './large.ts';
 
-const manual = readFileSync(new URL('../../docs/services.md', import.meta.url), 'utf8');
+const manual = ['services', 'restarts', 'partitions']
+  .map((page) => readFileSync(new URL(`../../docs/${page}.md`, import.meta.url), 'utf8'))
+  .join('');
 const examples = [...manual.matchAll(/```dsys\n(.*?)```/gs)].map(([, text]) => text as string);
 const shop = examples[0] as string;
 const brokenShop = shop.replace('node etcd[3]   in [a, b, c]', 'node etcd[3]   in [a, a, b]');
@@ -96,10 +98,10 @@ describe('the shop', () => {
   });
 });
 
-test('the other examples of the manual say what it says', () => {
-  expect(checkText(examples[1] as string).said).toEqual([]);
-  const [cycle] = checkText((examples[2] as string).replace(/expect finding.*/, '')).findings;
-  expect(manual.replaceAll('\n', ' ')).toContain(cycle?.message);
+test.each(examples.map((text, at) => [at + 1, text] as const))('example %i of the manual gets the findings that it quotes', (_, text) => {
+  const { findings } = checkText(text.replace(/expect finding.*/, ''));
+  expect(findings).toHaveLength(text.includes('expect finding') ? 1 : 0);
+  for (const { message } of findings) expect(manual.replaceAll('\n', ' ')).toContain(message);
 });
 
 const reliable = '(mtbf: 30d, mttr: 10min)';
