@@ -202,8 +202,19 @@ function reasonOf(facts: ViolationFacts): string {
       return `: ${teller} told both, but its message to ${unaware} came too late`;
     case 'never sent before a crash':
       return `: ${teller} told ${told}, and crashed before it told ${unaware}`;
-    default:
-      return `: ${news.lies ? `${teller}, which is Byzantine,` : teller} sent ${nameAt(trace, news.row)} to ${told}, but not to ${unaware}`;
+    default: {
+      // The other node may have got a message of the same type, so the contents tell the two apart.
+      const name = nameAt(trace, news.row);
+      const isAmbiguous = trace.kind.some(
+        (kind, row) =>
+          kind === EventKind.send &&
+          sender(row) === teller &&
+          trace.peer[row] === holdings[1 - news.side]?.node &&
+          nameAt(trace, row) === name,
+      );
+      const message = isAmbiguous ? `${name}(${short(detailAt(trace, news.row))})` : name;
+      return `: ${news.lies ? `${teller}, which is Byzantine,` : teller} sent ${message} to ${told}, but not to ${unaware}`;
+    }
   }
 }
 
