@@ -27,8 +27,8 @@ export interface RecordedCall {
   readonly when?: string;
   /** Whether the call ended with an `error`. It is `open`, unless it also has a result. */
   readonly hasError?: boolean;
-  /** The keys of a JSON record that weren't read. */
-  readonly ignored?: readonly string[];
+  /** The entries of a JSON record that weren't read. */
+  readonly ignored?: ReadonlyMap<string, Datum>;
 }
 
 /** A recording that can't be read, or doesn't fit its specification. */

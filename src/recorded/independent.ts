@@ -1,3 +1,4 @@
+import { groupBy } from '../base/group-by.ts';
 import type { RecordedCall } from './calls.ts';
 import { type Datum, fullText, isPair } from './datum.ts';
 
@@ -25,6 +26,18 @@ export function byKey(
     else found.set(name, [own]);
   }
   return found;
+}
+
+/** Splits a JSON history in which every call has a `key` entry, and the keys differ. Returns null for other recordings. */
+export function byKeyEntry(calls: readonly RecordedCall[]): ReadonlyMap<string, readonly RecordedCall[]> | null {
+  if (!calls.every(({ ignored }) => ignored?.has('key'))) return null;
+  const withoutKey = (call: RecordedCall): RecordedCall => ({
+    ...call,
+    ignored: new Map([...(call.ignored ?? [])].filter(([name]) => name !== 'key')),
+  });
+  const parts = [...groupBy(calls, ({ ignored }) => fullText(ignored?.get('key') ?? null))];
+  // If no key repeats, the keys are probably request IDs.
+  return parts.length > 1 && parts.length < calls.length ? new Map(parts.map(([key, part]) => [key, part.map(withoutKey)])) : null;
 }
 
 type Pair = readonly [Datum, Datum];

@@ -2,6 +2,7 @@ import { counted, enumerated, listed } from '../base/units.ts';
 import { type RecordedCall, RecordingError } from './calls.ts';
 import { type Datum, datumText, type Entries, fullText, NumberText, nameOf } from './datum.ts';
 import { jsonRecords } from './json.ts';
+import type { Judgement } from './judgement.ts';
 import { Timestamps } from './timestamps.ts';
 
 const known = ['client', 'op', 'args', 'start', 'end', 'result'];
@@ -36,7 +37,8 @@ function callOf(record: Entries, line: number, moments: Timestamps): () => Recor
   const isError = error instanceof NumberText ? Number(error.text) !== 0 : Boolean(error);
   const hasError = isError && to !== null;
   const isOpen = to === null || (hasError && record.get('result') === undefined);
-  const ignored = record.pairs.map(([key]) => nameOf(key) ?? '').filter((key) => key !== 'error' && !known.includes(key));
+  const ignored = new Map(record.pairs.map(([key, value]) => [nameOf(key) ?? '', value]));
+  for (const key of [...known, 'error']) ignored.delete(key);
   const [called, answered] = [moments.add(from), to === null ? null : moments.add(to)];
   return () => {
     const first = moments.rank(called);
@@ -80,22 +82,44 @@ export function withoutNullPlaceholders(
   );
 }
 
-/** How the keys that may describe the outcome of a call were interpreted. */
-export function keyAssumptions(calls: readonly RecordedCall[]): string[] {
-  const errors = (outcome: RecordedCall['outcome'], reading: string): string[] => {
-    const lines = calls.filter((call) => call.hasError && call.outcome === outcome).map(({ line }) => String(line));
+/** The operations of Jepsen's models that return nothing. A client that records `false` for one of them was refused. */
+const update = /^(write|add|enqueue|release|transfer)$/i;
+
+export function withRefusals(calls: readonly RecordedCall[]): readonly RecordedCall[] {
+  const isRefused = ({ form, operation, given, answer, outcome }: RecordedCall): boolean =>
+    form === 'json' && outcome === 'answered' && answer === false && given !== false && update.test(operation);
+  return calls.map((call): RecordedCall => (isRefused(call) ? { ...call, outcome: 'failed' } : call));
+}
+
+/** Names that suggest a call's outcome, its end or the object that it acts on. */
+const significant = /^(ok|succe\w+|fail\w*|status|outcome|key|(end(ed)?|finish(ed)?|stop(ped)?|done|completed?)_?(at|time)?)$/i;
+
+/**
+ * How the keys that dsys doesn't read, and the keys that describe a failure, were interpreted. An ignored key is a gap if it looks
+ * significant and its value varies, because the history then probably means something else than what was checked.
+ */
+export function keyStatements(calls: readonly RecordedCall[]): Required<Pick<Judgement, 'assumed' | 'notChecked'>> {
+  const about = (isMeant: (call: RecordedCall) => boolean | undefined, feature: string, reading: string): string[] => {
+    const lines = calls.filter(isMeant).map(({ line }) => String(line));
     const distinct = [...new Set(lines)];
     const place = `${distinct.length > 1 ? 'lines' : 'line'} ${enumerated(distinct)}`;
-    return lines.length > 0 ? [`${counted(lines.length, 'call')} with an \`error\` (${place}) ${reading}`] : [];
+    return lines.length > 0 ? [`${counted(lines.length, 'call')} with ${feature} (${place}) ${reading}`] : [];
   };
-  const ignored = [...new Set(calls.flatMap((call) => call.ignored ?? []))];
-  return [
-    ...errors('open', 'may or may not have taken effect'),
-    ...errors('answered', 'really returned the recorded `result`, where null means "no value"; omit `result` if the outcome is unknown'),
-    ...(ignored.length > 0
-      ? [
-          `the ${ignored.length > 1 ? 'keys' : 'key'} ${listed(ignored, 10)} can be ignored, so a call with a \`result\` counts as successful`,
-        ]
-      : []),
-  ];
+  const errors = (outcome: RecordedCall['outcome'], reading: string): string[] =>
+    about((call) => call.hasError && call.outcome === outcome, 'an `error`', reading);
+  const varies = (key: string): boolean => new Set(calls.map(({ ignored }) => fullText(ignored?.get(key) ?? null))).size > 1;
+  const ignored = [...new Set(calls.flatMap((call) => [...(call.ignored?.keys() ?? [])]))];
+  const gaps = ignored.filter((key) => significant.test(key) && varies(key));
+  const others = ignored.filter((key) => !gaps.includes(key));
+  const keys = (names: readonly string[]): string => `the ${names.length > 1 ? 'keys' : 'key'} ${listed(names, 10)}`;
+  return {
+    assumed: [
+      ...errors('open', 'may or may not have taken effect'),
+      ...errors('answered', 'really returned the recorded `result`, where null means "no value"; omit `result` if the outcome is unknown'),
+      ...about(({ form, outcome }) => form === 'json' && outcome === 'failed', 'the result false', 'had no effect'),
+      ...(others.length > 0 ? [`${keys(others)} can be ignored`] : []),
+    ],
+    notChecked:
+      gaps.length > 0 ? [`${keys(gaps)}, which may change what the calls mean; dsys reads only ${known.join(', ')} and error`] : [],
+  };
 }

@@ -6,8 +6,8 @@ import type { SpecificationCode } from '../model/code.ts';
 import { judgeByCriterion } from './by-criterion.ts';
 import { isReadName, type RecordedCall, RecordingError } from './calls.ts';
 import { historyOf, operationOf } from './history.ts';
-import { byKey } from './independent.ts';
-import { keyAssumptions, withoutNullPlaceholders } from './json-calls.ts';
+import { byKey, byKeyEntry } from './independent.ts';
+import { keyStatements, withoutNullPlaceholders, withRefusals } from './json-calls.ts';
 import { combined, type Judgement } from './judgement.ts';
 import { type JepsenModel, jepsenModels, modelNamed } from './models/index.ts';
 import type { ModelOptions } from './models/model.ts';
@@ -58,19 +58,20 @@ export function judge(
   const calls = recorded.map(
     (call): RecordedCall => (call.outcome === 'declined' && settings.failedCas !== 'mismatch' ? { ...call, outcome: 'failed' } : call),
   );
-  const byModel = (model: JepsenModel): Judgement =>
-    judgeEachKey(withoutNullPlaceholders(calls, returnsData), model.showsKey, (part) =>
+  const byModel = (model: JepsenModel): Judgement => {
+    const read = withRefusals(withoutNullPlaceholders(calls, returnsData));
+    return judgeEachKey(read, (model.spansKeys ? null : byKeyEntry(read)) ?? byKey(read, model.showsKey), (part) =>
       model.judge(part, { ...settings, criterion: criterion ?? model.criteria[0], effort }),
     );
+  };
   if ('criteria' in subject) return byModel(subject);
   const chosen = criterion !== undefined && isCriterion(criterion) ? criterion : 'linearizable';
   try {
     const showsKey = (call: RecordedCall): boolean => operationOf(call, subject).fields.length === 0;
     const canReturnNull = (call: RecordedCall): boolean =>
       ['Optional', 'List', 'Set', 'Map'].includes(operationOf(call, subject).result.kind);
-    return judgeEachKey(withoutNullPlaceholders(calls, canReturnNull), showsKey, (part) =>
-      judgeByCriterion(historyOf(part, subject), chosen, effort),
-    );
+    const read = withoutNullPlaceholders(calls, canReturnNull);
+    return judgeEachKey(read, byKey(read, showsKey), (part) => judgeByCriterion(historyOf(part, subject), chosen, effort));
   } catch (error) {
     if (!(error instanceof RecordingError) || calls[0]?.form !== 'jepsen') throw error;
     const model = modelNamed(transactionModelOf(calls)) ?? settings.standIn;
@@ -86,13 +87,16 @@ function returnsData({ operation }: RecordedCall): boolean {
   return isReadName(operation) || /^(dequeue|drain)$/i.test(operation);
 }
 
+/** @param parts the calls of each key, or null if the history is about one object. */
 function judgeEachKey(
   calls: readonly RecordedCall[],
-  showsKey: (call: RecordedCall) => boolean,
+  parts: ReadonlyMap<string, readonly RecordedCall[]> | null,
   judgeObject: (calls: readonly RecordedCall[]) => Judgement,
 ): Judgement {
-  const parts = byKey(calls, showsKey);
   const judgement = parts ? combined([...parts].map(([key, part]) => [key, judgeObject(part)])) : judgeObject(calls);
-  const assumed = keyAssumptions(calls);
-  return assumed.length > 0 ? { ...judgement, assumed: [...assumed, ...(judgement.assumed ?? [])] } : judgement;
+  const stated = keyStatements(parts ? [...parts.values()].flat() : calls);
+  const isSplit = parts !== null && calls[0]?.form === 'json';
+  const assumed = [...(isSplit ? ['each value of `key` names a separate object'] : []), ...stated.assumed, ...(judgement.assumed ?? [])];
+  const notChecked = [...stated.notChecked, ...(judgement.notChecked ?? [])];
+  return { ...judgement, ...(assumed.length > 0 && { assumed }), ...(notChecked.length > 0 && { notChecked }) };
 }

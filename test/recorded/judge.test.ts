@@ -326,8 +326,8 @@ it.each([
     { client: 'a', op: 'Write', args: 2, start: 1, end: 2, ...keys },
     { client: 'a', op: 'Read', start: 3, end: 4, result: null },
   ];
-  const { verdict, assumed = [] } = judge(readCalls(JSON.stringify(calls)), register, 'linearizable', 1);
-  expect([verdict, assumed]).toEqual([expected, assumptions.map((text) => expect.stringContaining(text))]);
+  const { verdict, assumed = [], notChecked = [] } = judge(readCalls(JSON.stringify(calls)), register, 'linearizable', 1);
+  expect([verdict, [...assumed, ...notChecked]]).toEqual([expected, assumptions.map((text) => expect.stringContaining(text))]);
 });
 
 describe.each([register, casRegister])('with $name', (subject) => {

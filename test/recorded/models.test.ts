@@ -232,3 +232,50 @@ it('a result shows the calls that explain it', () => {
   const stale = judged('rw-register', ok('txn', '[[:w 1 1]]') + ok('txn', '[[:w 1 2]]') + ok('txn', '[[:r 1 1]]'));
   expect(stale.shown.map(({ line }) => line)).toEqual([1, 3, 5]);
 });
+
+describe('JSON histories', () => {
+  const history = (...calls: object[]) =>
+    calls.map((call, at) => JSON.stringify({ client: `c${at}`, start: 2 * at, end: 2 * at + 1, ...call })).join('\n');
+  const write = (args: unknown, more: object = {}) => ({ op: 'write', args, ...more });
+  const reading = (result: unknown, more: object = {}) => ({ op: 'read', result, ...more });
+
+  it.each([
+    ['register', [write(1), write(2, { result: false }), reading(1)], 'holds'],
+    ['register', [write(1), write(2, { result: false }), reading(2)], 'broken'],
+    ['set', [{ op: 'add', args: 1, result: false }, reading([])], 'holds'],
+    ['mutex', [{ op: 'acquire' }, { op: 'release', result: false }], 'holds'],
+    ['mutex', [{ op: 'acquire' }, { op: 'release', result: false }, { op: 'acquire' }], 'broken'],
+  ])('an update of a %s that returned false had no effect: %j', (model, calls, verdict) => {
+    expect(judged(model, history(...calls))).toMatchObject({ verdict, assumed: [expect.stringContaining('had no effect')] });
+  });
+
+  it('a write that echoes the value false took effect', () => {
+    expect(judged('register', history(write(false, { result: false }), reading(false))).verdict).toBe('holds');
+  });
+
+  it.each([
+    [1, 'holds'],
+    [2, 'broken'],
+  ])('each `key` is a register of its own, from which a read of %i %s', (value, verdict) => {
+    const judgement = judged('register', history(write(1, { key: 'x' }), write(2, { key: 'y' }), reading(value, { key: 'x' })));
+    expect(judgement).toMatchObject({ verdict, assumed: ['each value of `key` names a separate object'] });
+    expect(judgement.notChecked).toBeUndefined();
+  });
+
+  it.each([
+    ['finish', [write(1, { end: undefined, finish: 1 }), write(2, { end: undefined, finish: 3 }), reading(1)]],
+    ['ok', [write(1, { ok: true }), write(2, { ok: false }), reading(2, { ok: true })]],
+    ['key', [write(1, { key: 'x' }), reading(1, { key: 'y' })]],
+  ])('a pass that ignores `%s` is incomplete', (key, calls) => {
+    expect(judged('register', history(...calls))).toMatchObject({
+      verdict: 'holds',
+      notChecked: [expect.stringContaining(`key \`${key}\``)],
+    });
+  });
+
+  it('other keys, and keys that never vary, are only assumptions', () => {
+    const judgement = judged('register', history(write(1, { ok: true, endpoint: 'a' }), reading(1, { ok: true, endpoint: 'b' })));
+    expect(judgement.assumed).toEqual(['the keys `ok` and `endpoint` can be ignored']);
+    expect(judgement.notChecked).toBeUndefined();
+  });
+});

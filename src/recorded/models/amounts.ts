@@ -28,6 +28,7 @@ export const bank: JepsenModel = {
   criteria: ['valid'],
   options: ['total', 'negativeBalances'],
   showsKey: isRead,
+  spansKeys: true,
   judge: judgeBank,
 };
 

@@ -24,6 +24,8 @@ export interface JepsenModel {
   readonly options: readonly (keyof ModelOptions)[];
   /** Whether a call whose value is a pair shows that the test has independent keys. */
   readonly showsKey: (call: RecordedCall) => boolean;
+  /** Whether one call can touch several keys, so that a `key` entry beside its arguments can't split the history. */
+  readonly spansKeys?: true;
   /** Checks the calls of one key. Throws RecordingError if they don't fit the model. */
   readonly judge: (calls: readonly RecordedCall[], request: ModelRequest) => Judgement;
 }

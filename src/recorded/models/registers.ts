@@ -53,6 +53,7 @@ export const multiRegister: JepsenModel = {
   name: 'multi-register',
   criteria: allCriteria,
   options: ['initial'],
+  spansKeys: true,
   showsKey: ({ given }) => isPair(given) && !isList(given[0]),
   judge(calls, request) {
     const from = (initial: string): Judgement => judgeMultiRegister(calls, initial, request);

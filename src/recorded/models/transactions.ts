@@ -43,6 +43,7 @@ function transactionModel(name: string, type: DataType, level: IsolationLevel): 
     name,
     criteria: [level, ...levelNames.filter((each) => each !== level), ...Object.keys(synonyms)],
     options: [],
+    spansKeys: true,
     showsKey: () => false,
     judge(recorded, request) {
       const calls = [...recorded].sort((a, b) => a.start - b.start);

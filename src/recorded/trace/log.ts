@@ -45,9 +45,10 @@ export function readLog(file: string, text: string, onSkipped?: (line: number) =
 function isStep(record: Entries): boolean {
   const has = (name: string): boolean => record.get(name) !== undefined;
   const event = nameOf(record.get('event'));
-  if (!has('node')) return events.some((each) => isSameName(event, each));
+  const hasState = record.get('state') instanceof Entries;
+  if (!has('node')) return events.some((each) => isSameName(event, each)) || (hasState && ['from', 'timer', 'op'].some(has));
   const isMessage = ['level', 'msg', 'message'].some(has) && !['fields', 'timer', 'args'].some(has);
-  return event !== undefined || !isMessage || record.get('state') instanceof Entries;
+  return event !== undefined || !isMessage || hasState;
 }
 
 function lineOf(file: string, entry: Entries, line: number): LogLine {
