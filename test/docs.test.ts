@@ -58,6 +58,12 @@ test('examples/README.md lists every example under exactly one topic', () => {
 describe('docs/first-simulation.md', () => {
   const [bank, scenario] = blocksOf('docs/first-simulation.md') as [string, string];
 
+  test('its scenarios fit the checkout', () => {
+    const scenarios = [...read('docs/first-simulation.md').matchAll(/```text\n((?:scenario|workload) .*?)```/gs)].map(([, text]) => text);
+    expect(scenarios).toHaveLength(2);
+    expect(codesOf(read('examples/checkout.dsys').replace(/}\s*$/, `${scenarios.join('')}}`))).toEqual([]);
+  });
+
   test('the protocol example fails as the text says, and the third zone fixes it', () => {
     expect(codesOf(bank)).toEqual(['DS3004']);
     const fixed = bank
