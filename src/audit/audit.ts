@@ -9,6 +9,7 @@ import { checkPlaces } from './places.ts';
 import { type Cluster, InputError, type InputFile, type Reader, type Reading } from './reader.ts';
 import { readers } from './readers.ts';
 import { sizeFindings, withSpare } from './size.ts';
+import type { Plan } from './terraform/plan.ts';
 import { inWords, survivedPlaces } from './words.ts';
 
 /*
@@ -24,6 +25,7 @@ export interface Audit {
   readonly foreign: readonly string[];
   readonly clusters: readonly Cluster[];
   readonly assessed: readonly AuditedCluster[];
+  readonly plans: readonly Plan[];
 }
 
 export interface AuditedCluster {
@@ -55,6 +57,7 @@ export function audit(files: readonly InputFile[], library: Library, judge: Judg
     statements: statements.map((each) => (each.kind === 'not-checked' ? { ...each, lacksVerdict: true } : each)),
     errors: all.flatMap(({ errors = [] }) => errors),
     foreign: all.flatMap(({ foreign = [] }) => foreign),
+    plans: all.flatMap(({ plans = [] }) => plans),
     clusters,
     assessed: assessed.map(({ cluster, survived = [] }) => ({ cluster, survived })),
   };

@@ -1,5 +1,5 @@
 import { LineIndex, type Span } from '../base/source.ts';
-import { InputError, type InputFile } from './reader.ts';
+import { InputError, type InputFile } from './input.ts';
 
 /*
  * Parses JSON, and objects as MongoDB's shells print them: with bare keys, single quotes and calls such as `Long('1')`. It stops at the

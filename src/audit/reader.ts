@@ -1,21 +1,18 @@
 import type { Finding } from '../base/finding.ts';
 import type { Statement } from '../base/statement.ts';
 import type { Cluster } from './cluster.ts';
+import type { InputError, InputFile } from './input.ts';
 import type { Judge } from './judge.ts';
+import type { Plan } from './terraform/plan.ts';
 
 export type * from './cluster.ts';
+export * from './input.ts';
 
 /*
  * The interface between the readers of `dsys audit` and its shared part. A reader turns files of one format into clusters. The shared
  * part turns each cluster into a system with the library's product (system-text.ts), and lets the ordinary checks decide what the loss
  * of some members does (judge.ts).
  */
-
-export interface InputFile {
-  readonly uri: string;
-  /** Decoded, with `\n` as the line ending. */
-  readonly text: string;
-}
 
 export interface Reader {
   /** The format in a list of alternatives, such as ``the output of `nodetool status` ``. */
@@ -36,15 +33,6 @@ export interface Reading {
   readonly errors?: readonly InputError[];
   /** The URIs of files that turned out to hold nothing of this format. */
   readonly foreign?: readonly string[];
-}
-
-/** Input that can't be read. `line` starts at 1. */
-export class InputError extends Error {
-  constructor(
-    message: string,
-    readonly uri: string,
-    readonly line: number,
-  ) {
-    super(message);
-  }
+  /** The Terraform plans and states, whose resources `dsys diff` compares. */
+  readonly plans?: readonly Plan[];
 }

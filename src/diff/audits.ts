@@ -84,7 +84,12 @@ export function auditChanges(
     ),
   ];
   const objects = objectChanges(files, changes);
-  const resources = resourceChanges(files, changes);
+  const resources = resourceChanges(
+    inBoth(audits, ({ plans }) => plans),
+    paths,
+    changes,
+    deleted,
+  );
   const edited = paired(files, [({ text }) => text]);
   const values = edited.added.filter(({ path }) => /values[^/]*\.ya?ml$/i.test(path));
   // A problem also disappears with the file or the workload that had it, and when it is accepted.

@@ -94,3 +94,33 @@ it.each<[readonly (readonly [string, object])[], RegExp]>([
   const state = { format_version: '1.0', terraform_version: '1.11.4', values: { root_module: { resources } } };
   expect(audited(JSON.stringify(state)).text).toMatch(expected);
 });
+
+const tags = { 'dsys-accept': 'data_loss: we have migrated it' };
+const planWith = (...changes: readonly (readonly [type: string, change: object])[]) =>
+  JSON.stringify({
+    format_version: '1.0',
+    terraform_version: '1.11.4',
+    resource_changes: changes.map(([type, change], index) => ({ address: `${type}.r${index}`, type, change })),
+  });
+
+it.each([
+  [{ actions: ['delete'], before: { tags } }, /^accepted: .* destroys `aws_s3_bucket.r0`.*Reason: "we have migrated it"$/],
+  [{ actions: ['delete', 'create'], before: {}, after: { tags } }, /^accepted: .* replaces [^\n]*$/],
+  [{ actions: ['delete', 'create'], before: { tags }, after: {} }, /^warning DS6011/],
+  [{ actions: ['delete'], before: { tags_all: tags } }, /^warning DS6011/],
+  [{ actions: ['delete'], before: { tags: { 'dsys-accept': 'data_loss:' } } }, /^warning DS6011/],
+  [{ actions: ['delete'], before: { tags: { 'dsys-accept': 'stops: it is idle' } } }, /^warning DS6011/],
+])('lets a tag accept the deletion %j', (change, expected) => {
+  expect(audited(planWith(['aws_s3_bucket', change])).text).toMatch(expected);
+});
+
+it('accepts only the resources that have the tag', () => {
+  const { text } = audited(
+    planWith(
+      ['aws_rds_cluster', { actions: ['delete', 'create'], after: { tags } }],
+      ['aws_rds_cluster_instance', { actions: ['delete', 'create'], after: { tags: { 'dsys-accept': 'stops: it is idle' } } }],
+      ['aws_rds_cluster', { actions: ['delete'] }],
+    ),
+  );
+  expect(text).toMatch(/^warning DS6011: .*\.r2`.*\naccepted: .*\.r0`.*\naccepted: not checking .*\.r1`.*$/);
+});

@@ -119,6 +119,24 @@ describe('Terraform plans and the details of listings', () => {
     expect(linesOf([old], [now])).toMatch(expected);
   });
 
+  it('tells apart resources with the same address in different plans', () => {
+    const table = plan({}, [], 'aws_dynamodb_table');
+    const lines = linesOf([table, table], [plan({}, ['delete'], 'aws_dynamodb_table'), plan()]);
+    expect(lines).toContain('Applying this plan destroys `aws_dynamodb_table.x`');
+    expect(lines).toContain('`aws_dynamodb_table.x`, which keeps data, is gone');
+  });
+
+  it('knows that the parts of a new resource were checked', () => {
+    const domain = plan({ cluster_config: [{ dedicated_master_enabled: true }] }, ['create'], 'aws_opensearch_domain');
+    expect(auditChanges({ old: [], now: filesOf('now', [domain]) }, library).uncompared).toEqual([]);
+  });
+
+  it('shows an accepted deletion once, and as worse', () => {
+    const tagged = (text: string): string => text.replace('"before":{', '$&"tags":{"dsys-accept":"data_loss: unused"},');
+    const lines = linesOf([plan({}, [], 'aws_s3_bucket')], [tagged(plan({}, ['delete'], 'aws_s3_bucket'))]);
+    expect(lines).toMatch(/^worse: Newly accepted: .*destroys `aws_s3_bucket.x`.*$/);
+  });
+
   it.each([
     [plan(), plan({ engine_version: '16', multi_az: false, tags: { a: 'b' } }), 'engine_version'],
     [

@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { Span } from '../../base/source.ts';
+import type { InputFile } from '../input.ts';
 import { type Fields, isFields, ObjectText, objectsIn } from '../object-text.ts';
-import type { InputFile } from '../reader.ts';
 
 /* The resources in the output of `terraform show -json`, for a plan or a state. */
 
@@ -15,9 +15,12 @@ export class Plan {
   /** The entries of `resource_changes`, which a state lacks. */
   readonly changes: readonly Fields[];
   readonly source: ObjectText;
+  readonly uri: string;
+  private entries: readonly Fields[] | undefined;
   private readonly byType: ReadonlyMap<string, readonly Resource[]>;
 
   constructor(file: InputFile) {
+    this.uri = file.uri;
     this.source = new ObjectText(file);
     const start = file.text.search(planStart);
     const root = this.source.objectAt(start);
@@ -36,6 +39,13 @@ export class Plan {
     ];
     this.resources = resourcesIn(valueAt(root.planned_values ?? root.values, ['root_module']));
     this.byType = groupBy(this.resources, ({ type }) => type);
+  }
+
+  /** The address of the resource or planned change whose entry contains an offset. */
+  addressAt(offset: number): unknown {
+    const startOf = (entry: Fields): number => this.source.at(entry).start;
+    this.entries ??= [...this.resources.map(({ entry }) => entry), ...this.changes].sort((a, b) => startOf(a) - startOf(b));
+    return this.entries.findLast((entry) => startOf(entry) <= offset)?.address;
   }
 
   ofType(type: string): readonly Resource[] {

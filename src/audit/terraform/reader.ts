@@ -2,9 +2,11 @@ import type { Finding } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Statement, StatementKind } from '../../base/statement.ts';
 import { listed } from '../../base/units.ts';
+import { reasonSuffix } from '../../checks/summary/accepted-gaps.ts';
 import { stopsOf } from '../catalogue.ts';
 import type { Cluster } from '../cluster.ts';
 import { exactly, type Judge } from '../judge.ts';
+import { acceptancesIn } from '../kubernetes/annotations.ts';
 import { InputError, type InputFile, type Reader, type Reading } from '../reader.ts';
 import { consequence, neededText } from '../words.ts';
 import { clusterOf, type Deployment, deployments, otherStores, retentionKeys, storesData } from './aws.ts';
@@ -14,8 +16,10 @@ export const terraformReader: Reader = {
   format: 'the output of `terraform show -json`',
   detects: ({ text }) => planStart.test(text),
   read(files, judge) {
-    const readings = files.flatMap((file) => readingsOf(file, judge));
+    const plans: Plan[] = [];
+    const readings = files.flatMap((file) => readingsOf(file, judge, plans));
     return {
+      plans,
       clusters: readings.flatMap(({ clusters }) => clusters),
       findings: readings.flatMap(({ findings = [] }) => findings),
       statements: readings.flatMap(({ statements = [] }) => statements),
@@ -24,14 +28,17 @@ export const terraformReader: Reader = {
   },
 };
 
-function readingsOf(file: InputFile, judge: Judge): readonly Reading[] {
+/** Adds the file's plan to `plans`, even if one of its resources turns out to be invalid. */
+function readingsOf(file: InputFile, judge: Judge, plans: Plan[]): readonly Reading[] {
   try {
     const plan = new Plan(file);
+    plans.push(plan);
     const steps = stepsOf(plan);
     const readings = plan.resources.flatMap((resource) => readingOf(resource, judge));
     if (readings.length > 0) return [steps, ...readings];
     const text = "Terraform's resources, because none of them is a database or broker that dsys knows";
-    if (steps.findings?.length && plan.resources.length === 0) return [steps];
+    const deletesData = steps.findings?.length || steps.statements?.some(({ kind }) => kind === 'accepted');
+    if (deletesData && plan.resources.length === 0) return [steps];
     return [steps, { clusters: [], statements: [{ kind: 'not-checked', text, subject: null, span: { uri: file.uri, start: 0, end: 0 } }] }];
   } catch (error) {
     if (error instanceof InputError) return [{ clusters: [], errors: [error] }];
@@ -51,23 +58,33 @@ function stepsOf({ changes, source }: Plan): Reading {
       statements.push({ kind, text, subject: null, span: source.at(entry, 'address') });
     const actions = [get('actions')].flat();
     const isReplaced = actions.includes('create');
+    // A destroyed resource has no configuration left, so its tag must have been applied earlier. `tags_all` would include the provider's
+    // default tags, which aren't about one resource.
+    const accepted = acceptancesIn(String(get(isReplaced ? 'after' : 'before', 'tags', 'dsys-accept')));
     if (!actions.includes('delete')) {
       if (retentionKeys.some((key) => get('before', key) && get('after', key) === 0))
         note('risk', `the plan turns off the automated backups of \`${name}\``);
-    } else if (storesData(type, get('before')))
-      findings.push({
-        code: 'DS6011',
-        severity: 'warning',
-        span: source.at(entry, 'address'),
-        message: `Applying this plan ${isReplaced ? 'replaces' : 'destroys'} \`${name}\`, which deletes its data.`,
-        deployment: name,
-        outcome: 'data_loss',
-        outcomes: ['data_loss', 'stops'],
-        help: `${isReplaced ? 'Undo the change that forces the replacement' : 'If you only renamed it, add a `moved` block'}. Otherwise, back up or migrate the data first.`,
-      });
-    else if (isReplaced && type.endsWith('_cluster_instance'))
-      note('not-checked', `whether the cluster of \`${name}\` stays up while the plan replaces this instance`);
-    else others.push(name);
+    } else if (storesData(type, get('before'))) {
+      const effect = `this plan ${isReplaced ? 'replaces' : 'destroys'} \`${name}\`, which deletes its data`;
+      const reason = accepted?.get('data_loss');
+      if (reason) note('accepted', `applying ${effect}${reasonSuffix(reason)}`);
+      else
+        findings.push({
+          code: 'DS6011',
+          severity: 'warning',
+          span: source.at(entry, 'address'),
+          message: `Applying ${effect}.`,
+          deployment: name,
+          outcome: 'data_loss',
+          outcomes: ['data_loss', 'stops'],
+          help: `${isReplaced ? 'Undo the change that forces the replacement' : 'If you only renamed it, add a `moved` block'}. Otherwise, back up or migrate the data first, and accept the loss with the tag \`dsys-accept = "data_loss: REASON"\`.`,
+        });
+    } else if (isReplaced && type.endsWith('_cluster_instance')) {
+      const question = `whether the cluster of \`${name}\` stays up while the plan replaces this instance`;
+      const reason = accepted?.get('stops');
+      if (reason) note('accepted', `not checking ${question}${reasonSuffix(reason)}`);
+      else note('not-checked', question);
+    } else others.push(name);
   }
   if (changes[0] && others.length > 0) {
     const text = `no data or service depends on ${listed(others, others.length)}, which the plan destroys or replaces`;
