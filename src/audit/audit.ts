@@ -109,7 +109,7 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
     holds ? ` with the current placement of its ${possible ? 'pods' : 'members'}` : null;
   const survived = [
     ...(possible?.survives ?? (places.machine === null ? ['the loss of any one member'] : [])),
-    ...survivedPlaces(condition(places.machine), condition(places.zone)),
+    ...survivedPlaces(condition(places.machine && !possible?.mayShareMachine), condition(places.zone)),
   ];
   // A claim with a condition gets a sentence of its own.
   const conditional = survived.filter((each) => / (if|provided that) /.test(each));

@@ -64,6 +64,8 @@ export interface CatalogueEntry {
     readonly keys: readonly string[];
     /** Keys with their number, which apply if there is no list. They are in lower case with `_`, and take no prefix. */
     readonly countKeys?: readonly string[];
+    /** Keys with a member's own entry in the list, which must differ between members. */
+    readonly addressKeys?: readonly string[];
     readonly called: string;
     readonly each?: string;
     /** Whether it only applies when the cluster first starts. */

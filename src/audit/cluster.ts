@@ -35,8 +35,9 @@ export interface Cluster {
   /**
    * Set by a reader that works out the possible placements itself, with `Judge.lose`. `survives` has phrases such as `drains`. The
    * shared part then only checks the members' actual places, and leaves it to the reader to say which places are unknown.
+   * `mayShareMachine` means that the reader has reported DS6003, which overrides a claim about the members' actual machines.
    */
-  readonly possible?: { readonly survives: readonly string[] };
+  readonly possible?: { readonly survives: readonly string[]; readonly mayShareMachine?: boolean };
 }
 
 /** For a product that the library lacks: `needs` of the members must be up, or `needs` of the `copies` that any of them can hold. */

@@ -37,7 +37,7 @@ export function checkPlaces(cluster: Cluster, judge: Judge): PlacesChecked {
     machines.length > 0
       ? machines.map((fatal) => placeFinding(cluster, 'machine', fatal, isCertain(cluster, fatal.verdict), judge))
       : zoneFindings(cluster, zones, judge);
-  return { findings, machine: survives('machine', machines), zone: survives('zone', zones), isStopped: false };
+  return { findings, machine: survives('machine', machines), zone: survives('zone', zones) && machines.length === 0, isStopped: false };
 }
 
 export function fatalPlaces(cluster: Cluster, kind: PlaceKind, judge: Judge): readonly FatalPlace[] {

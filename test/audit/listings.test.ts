@@ -214,3 +214,15 @@ it.each([
     { message: expect.stringContaining('no remaining member has a priority above 0'), help: expect.stringContaining(where) },
   ]);
 });
+
+it('does not trust an etcd listing in which two members have one peer URL', () => {
+  const rows = [...'aab'].map((host, id) => `${id}, started, m${id}, http://${host}.db.svc:2380, http://${host}.db.svc:2379, false`);
+  expect(audited(rows.join('\n')).text).toMatch(/^not-checked: .*two members have the peer URL `http:\/\/a.db.svc:2380`/);
+});
+
+it('does not claim to survive a zone if a machine with members of several zones is fatal', () => {
+  const members = ['a:1', 'a:2', 'b:1'].map((host, _id) => ({ _id, host, tags: { zone: `z${_id}` } }));
+  const { text } = audited(JSON.stringify({ _id: 'rs', version: 1, members }));
+  expect(text).toContain('DS6001: Losing machine `a`');
+  expect(text).not.toContain('holds:');
+});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { audited } from './audited.ts';
-import { apart, budget, findingsIn, fixed, set, together } from './manifests.ts';
+import { apart, budget, cluster, findingsIn, fixed, imported, set, together } from './manifests.ts';
 
 const object = (kind: string, spec: object, apiVersion = 'apps/v1') => JSON.stringify({ apiVersion, kind, metadata: { name: 'db' }, spec });
 const term = (app: string) => ({ topologyKey: 'topology.kubernetes.io/zone', labelSelector: { matchLabels: { app } } });
@@ -147,4 +147,63 @@ it.each([
   [peers('a=http://db-0:1,a=http://db-1:1,b=http://db-2:1,c=http://db-3:1'), /not-checked: .*the name `a` to two pods/],
 ])('tells effective volumes, probes and peers from ineffective ones (%#)', (parts, expected) => {
   expect(audited(manifest(parts)).text).toMatch(expected);
+});
+
+const withArgs = (path: string, container: object, source?: object) => {
+  const parts = nested(path, source);
+  return { ...parts, container: { ...parts.container, ...container } };
+};
+
+it.each([
+  [withArgs('/data/logs', { image: 'example/kafka', args: [] }), /not-checked: .*`\/data\/logs`/],
+  [
+    withArgs('/data/logs', { image: 'example/zookeeper', args: ['/start.sh'] }, { hostPath: { path: '/x' } }),
+    /^not-checked: .*`\/data\/logs`/,
+  ],
+  [withArgs('/data/logs', { envFrom: [{ secretRef: { name: 'db' } }] }), /^not-checked: .*`\/data\/logs`/],
+  [nested('/data/logs'), /^holds: .*assumed: `db` keeps no data in `\/data\/logs`/s],
+  [nested('/data/cache'), /^holds: .*assumed: `db` keeps no data in `\/data\/cache`/s],
+  [nested('/data/conf', { configMap: { name: 'db' } }), /^holds: (?!.*keeps no data)/s],
+])('never takes a volume for scratch space without saying so (%#)', (parts, expected) => {
+  expect(audited(manifest(parts)).text).toMatch(expected);
+});
+
+const required = 'requiredDuringSchedulingIgnoredDuringExecution';
+const [hostKey, zoneKey] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'];
+const over = (topologyKey: string) => ({ [required]: [{ ...term('db'), topologyKey }] });
+const within = (key: string, ...values: string[]) => ({
+  [required]: { nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values }] }] },
+});
+const spreadOver = (topologyKey: string) => [{ ...term('db'), topologyKey, maxSkew: 1 }];
+
+it.each([
+  [{ affinity: { podAntiAffinity: over(zoneKey), nodeAffinity: within(hostKey, 'a', 'b') } }, 'one machine', 'drains'],
+  [{ affinity: { podAffinity: over(hostKey) }, topologySpreadConstraints: spreadOver(zoneKey) }, 'one machine', 'drains'],
+  [
+    { affinity: { podAffinity: over(zoneKey), podAntiAffinity: over(hostKey) }, topologySpreadConstraints: spreadOver(zoneKey) },
+    'one zone',
+    'drains and the loss of any one machine',
+  ],
+])('does not claim to survive a loss that it reports (%#)', (pod, lost, survived) => {
+  const { text } = audited(manifest({ pod }));
+  expect(text).toContain(`DS6001: Losing ${lost} stops`);
+  expect(/^holds: .*? survives (.*)/m.exec(text)?.[1]).toBe(survived);
+});
+
+it('does not claim that running pods survive the loss of a machine if they may share one', () => {
+  const { text } = audited(together(set(), budget('maxUnavailable: 1')), cluster(['m1/a', 'm2/b', 'm3/c']));
+  expect(text).toContain('DS6003');
+  expect(text).toContain('survives drains and the loss of any one zone with the current placement');
+});
+
+it.each([
+  ['http://db-0:2380', /^not-checked: .*all its pods advertise the same address, `http:\/\/db-0:2380`/],
+  ['http://$(POD_NAME).db:2380', /^holds/],
+])('checks the advertised peer URL %s', (url, expected) => {
+  const args = ['--data-dir=/data', '--initial-cluster=a=http://a,b=http://b,c=http://c', `--initial-advertise-peer-urls=${url}`];
+  expect(audited(manifest({ container: { args } })).text).toMatch(expected);
+});
+
+it('says that an imported system has no zones', () => {
+  expect(imported([manifest()])).toContain("// The loss of a zone isn't checked");
 });

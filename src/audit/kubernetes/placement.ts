@@ -122,52 +122,50 @@ export class Placement {
   }
 
   /** Reports pods that are restricted to so few machines or zones that one of them must hold too many. */
-  bound(): readonly Finding[] {
+  bound(kind: PlaceKind): readonly Finding[] {
     const { cluster, judge, scheduler } = this;
     const { workloads, slots } = this.service;
     const members = cluster.members.length;
     const membersOf = (chosen: readonly Workload[]): readonly number[] => chosen.flatMap((workload) => slots.get(workload) ?? []);
-    for (const kind of ['machine', 'zone'] as const) {
-      const report = (lost: string, where: string, loss: Loss, verdict: Verdict, help: string): readonly Finding[] => {
-        const isSure = isCertain(cluster, verdict) || sizeOf(loss) === members;
-        return [
-          {
-            code: 'DS6001',
-            severity: isSure && cluster.product !== null ? 'error' : 'warning',
-            span: cluster.at,
-            message: `Losing ${lost} ${isSure ? 'stops' : 'can stop'} ${stoppedText(cluster, verdict)}: ${where}, and ${neededText(cluster, verdict, judge)}.`,
-            ...consequence(cluster, verdict),
-            help,
-            numbers: { members, lost: sizeOf(loss), needs: numbersOf(cluster, verdict, judge).needs },
-          },
-        ];
-      };
-      const bounds = workloads.map((workload) => scheduler.boundTo(workload, kind));
-      const names = [...new Set(bounds.flatMap((each) => [...(each ?? [])]))].sort();
-      const zones = kind === 'zone' && !bounds.includes(null) ? names.length : null;
-      const isByVolumes = workloads.some((workload) => scheduler.volumesIn(workload, kind) !== null);
-      const help = `Let ${isByVolumes ? 'the StorageClass and the node affinity' : '`nodeSelector` and `nodeAffinity`'} choose at least 3 ${kind}s.`;
-      for (const name of names) {
-        const loss = exactly(membersOf(workloads.filter((_, at) => bounds[at]?.size === 1 && bounds[at].has(name))));
-        const verdict = this.lose(loss, zones);
-        const who = sizeOf(loss) === members ? 'its pods' : `${sizeOf(loss)} of its ${members} members`;
-        const where = `${who} may only ${isByVolumes ? 'have their volumes' : 'run'} there`;
-        if (sizeOf(loss) > 0 && verdict.stops) return report(`${kind} \`${name}\``, where, loss, verdict, help);
-      }
-      if (!bounds.includes(null) && bounds.some((each) => (each?.size ?? 0) > 1)) {
-        const loss = anyOf(Math.ceil(members / names.length), cluster);
-        const verdict = this.lose(loss, zones);
-        const where = `its pods may only run in ${listed(names)}, so one of these holds at least ${sizeOf(loss)} of its ${members} members`;
-        if (verdict.stops) return report(`one ${kind}`, where, loss, verdict, help);
-      }
-      for (const workload of workloads.filter((each) => scheduler.isGathered(each, kind))) {
-        const loss = exactly(membersOf([workload]));
-        const verdict = judge.lose(cluster, loss);
-        const where = `a required \`podAffinity\` keeps all pods of \`${workload.name}\` together`;
-        if (verdict.stops) return report(`one ${kind}`, where, loss, verdict, 'Use `podAntiAffinity` to keep them apart.');
-      }
+    const report = (lost: string, where: string, loss: Loss, verdict: Verdict, help: string): readonly Finding[] => {
+      const isSure = isCertain(cluster, verdict) || sizeOf(loss) === members;
+      return [
+        {
+          code: 'DS6001',
+          severity: isSure && cluster.product !== null ? 'error' : 'warning',
+          span: cluster.at,
+          message: `Losing ${lost} ${isSure ? 'stops' : 'can stop'} ${stoppedText(cluster, verdict)}: ${where}, and ${neededText(cluster, verdict, judge)}.`,
+          ...consequence(cluster, verdict),
+          help,
+          numbers: { members, lost: sizeOf(loss), needs: numbersOf(cluster, verdict, judge).needs },
+        },
+      ];
+    };
+    const bounds = workloads.map((workload) => scheduler.boundTo(workload, kind));
+    const names = [...new Set(bounds.flatMap((each) => [...(each ?? [])]))].sort();
+    const zones = kind === 'zone' && !bounds.includes(null) ? names.length : null;
+    const isByVolumes = workloads.some((workload) => scheduler.volumesIn(workload, kind) !== null);
+    const help = `Let ${isByVolumes ? 'the StorageClass and the node affinity' : '`nodeSelector` and `nodeAffinity`'} choose at least 3 ${kind}s.`;
+    for (const name of names) {
+      const loss = exactly(membersOf(workloads.filter((_, at) => bounds[at]?.size === 1 && bounds[at].has(name))));
+      const verdict = this.lose(loss, zones);
+      const who = sizeOf(loss) === members ? 'its pods' : `${sizeOf(loss)} of its ${members} members`;
+      const where = `${who} may only ${isByVolumes ? 'have their volumes' : 'run'} there`;
+      if (sizeOf(loss) > 0 && verdict.stops) return report(`${kind} \`${name}\``, where, loss, verdict, help);
     }
-    return this.racks();
+    if (!bounds.includes(null) && bounds.some((each) => (each?.size ?? 0) > 1)) {
+      const loss = anyOf(Math.ceil(members / names.length), cluster);
+      const verdict = this.lose(loss, zones);
+      const where = `its pods may only run in ${listed(names)}, so one of these holds at least ${sizeOf(loss)} of its ${members} members`;
+      if (verdict.stops) return report(`one ${kind}`, where, loss, verdict, help);
+    }
+    for (const workload of workloads.filter((each) => scheduler.isGathered(each, kind))) {
+      const loss = exactly(membersOf([workload]));
+      const verdict = judge.lose(cluster, loss);
+      const where = `a required \`podAffinity\` keeps all pods of \`${workload.name}\` together`;
+      if (verdict.stops) return report(`one ${kind}`, where, loss, verdict, 'Use `podAntiAffinity` to keep them apart.');
+    }
+    return kind === 'zone' ? this.racks() : [];
   }
 
   /** Reports racks that are too few, or that aren't in different zones. */

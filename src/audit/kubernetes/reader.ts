@@ -87,13 +87,17 @@ function check(whole: Service, { budgets, scheduler }: Manifests, judge: Judge):
   const isListed = members.some(({ machine }) => machine !== undefined);
   const isByOperator = service.workloads.some(({ operated }) => operated?.isPlacedByOperator);
   const waiting = isListed ? [] : placement.unschedulable();
-  const bound = isListed || waiting.length > 0 || judge.tolerance(service.cluster) < 1 ? [] : placement.bound();
+  const mayBeBound = !isListed && waiting.length === 0 && judge.tolerance(service.cluster) > 0;
+  const pinned = mayBeBound ? placement.bound('machine') : [];
+  const bound = mayBeBound && pinned.length === 0 ? placement.bound('zone') : pinned;
   // Static pods stay where they are. For a running workload without a quorum, its actual placement says enough.
   const isSettled = service.workloads.some(({ kind }) => kind === 'Node') || (isListed && product === null);
   const isOnOneMachine = service.workloads.every((workload) => scheduler.boundTo(workload, 'machine')?.size === 1);
   const shared = isSettled || isByOperator || (isOnOneMachine && bound.length > 0) ? [] : placement.sharedMachine();
-  const isOpen = !isListed && product !== null && waiting.length === 0 && !(isOnOneMachine && bound.length > 0);
-  const [machine = null, zone = null] = isOpen ? [placement.survives('machine'), placement.survives('zone')] : [];
+  const isOpen = !isListed && product !== null && waiting.length === 0;
+  // A finding overrides the claim about the same loss. A fatal machine makes its zone fatal too.
+  const machine = isOpen && pinned.length + shared.length === 0 ? placement.survives('machine') : null;
+  const zone = isOpen && bound.length + shared.length === 0 ? placement.survives('zone') : null;
   const unaware = zone ? placement.withoutRacks() : [];
   const survives = [
     ...(drains.survives && waiting.length === 0 ? ['drains'] : []),
@@ -116,7 +120,7 @@ function check(whole: Service, { budgets, scheduler }: Manifests, judge: Judge):
     .flatMap((each) => unknownFields(each?.get()).map(({ text }) => text));
   return {
     service: { ...whole, assumptions: [...whole.assumptions, ...namespaces], unread: [...new Set([...whole.unread, ...around])] },
-    cluster: { ...whole.cluster, possible: { survives }, forgetsData: whole.erased.size > 0 },
+    cluster: { ...whole.cluster, possible: { survives, mayShareMachine: shared.length > 0 }, forgetsData: whole.erased.size > 0 },
     findings: [...whole.findings, ...drains.findings, ...waiting, ...bound, ...unaware, ...shared],
     open: product === null ? null : isListed ? (hasZones ? null : 'unlabelled') : unlisted,
   };

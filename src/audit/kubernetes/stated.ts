@@ -34,7 +34,7 @@ export function compareSettings(
   const isUnclustered = isGroup && parts.every((part) => runsAlone(part, entry));
   if (isUnclustered) doubts.add('nothing in its settings makes its pods form one cluster');
   const unshown = new Set<Premise>();
-  const undeclared = new Set<string>();
+  const guesses = new Set<string>();
   for (const part of parts) {
     const { workload, configuration } = part;
     for (const doubt of workload.operated?.doubts ?? []) doubts.add(doubt);
@@ -46,7 +46,11 @@ export function compareSettings(
     // The voters of a product keep their data where its other members do, unless their entry says otherwise.
     const storage = holdsData ? storageOf(part, entry.dataDirectory || entry.directories ? entry : (part.entry ?? entry)) : undefined;
     for (const doubt of storage?.doubts ?? []) doubts.add(doubt);
-    for (const path of storage?.undeclared ?? []) undeclared.add(path);
+    for (const path of storage?.undeclared ?? [])
+      guesses.add(
+        `the image of \`${name}\` declares no \`VOLUME ${path}\`; otherwise, its data would bypass the persistent volume that is mounted at a parent directory`,
+      );
+    for (const path of storage?.scratch ?? []) guesses.add(`\`${name}\` keeps no data in \`${path}\`, which isn't on a persistent volume`);
     if (storage?.erasure) erased.set(workload, storage.erasure);
     const lacksDirectory = !erased.has(workload) && !configuration.lookUp(entry?.dataDirectory ?? []);
     if (lacksDirectory && isGroup && !isUnclustered && entry?.imagesWithoutDataDirectory && !mayHide(part, entry, /data.dir/)) {
@@ -65,6 +69,9 @@ export function compareSettings(
     const hosts = Number(last) - Number(first) + 1;
     if (isGroup && hosts > members.length) doubts.add(`its settings name ${hosts} servers, but the input has ${members.length}`);
     const list = entry?.voters;
+    // The settings of a single pod have its own address, but those of a template need a variable.
+    const address = workload.replicas > 1 && workload.resource.kind === 'StatefulSet' && configuration.lookUp(list?.addressKeys ?? []);
+    if (address && /^\w+:\/\/[\w.:,/-]+$/.test(address.value)) doubts.add(`all its pods advertise the same address, \`${address.value}\``);
     const listed = list && !(list.isInitial && isRunning) ? configuration.lookUp(list.keys) : undefined;
     const stated =
       listed ?? list?.countKeys?.map((key) => configuration.lookUp([key])).find((each) => each && list.countKeys?.includes(each.key));
@@ -95,11 +102,7 @@ export function compareSettings(
     });
   }
   const assumed = isGroup && doubts.size === 0 ? assumptionOf(name, entry, unshown) : [];
-  const images = [...undeclared].map(
-    (path) =>
-      `the image of \`${name}\` declares no \`VOLUME ${path}\`; otherwise, its data would bypass the persistent volume that is mounted at a parent directory`,
-  );
-  return { doubts: [...doubts], assumed: [...assumed, ...images], findings, erased };
+  return { doubts: [...doubts], assumed: [...assumed, ...guesses], findings, erased };
 }
 
 /** What a list of voters repeats, as a predicate. In etcd, one name may have several URLs, but not those of two pods. */

@@ -24,6 +24,8 @@ export interface Storage {
   readonly doubts: readonly string[];
   /** What has to be assumed, if the input doesn't show where the data is. */
   readonly premise?: 'volume' | 'unseen volume';
+  /** The mounts inside a data directory that don't outlast the pod, and that are assumed to hold no data because of their names. */
+  readonly scratch?: readonly string[];
   /** The directories at which an unknown image is assumed to declare no `VOLUME`. */
   readonly undeclared?: readonly string[];
 }
@@ -129,9 +131,18 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
     if (lasts && (!volume || dig(volume, 'persistentVolumeClaim'))) roots.push(path);
   }
   // A mount below a data directory hides that part of the persistent volume.
+  const scratch: string[] = [];
   for (const { name, path } of serverMounts) {
-    if (scratchPath.test(resolved(path)) || !roots.some((root) => isInside(path, root) && !isInside(root, path))) continue;
+    if (!roots.some((root) => isInside(path, root) && !isInside(root, path))) continue;
     const volume = itemsOf(specs[0]?.get('volumes')).find((each) => dig(each, 'name') === name);
+    if (scratchPath.test(resolved(path))) {
+      if (!isTemporary(volume) && !dig(volume, 'hostPath')) continue;
+      // Kafka's partitions and ZooKeeper's transactions are also called logs, so only the settings can rule out that they are here.
+      if (resolved(path).endsWith('/logs/') && (isHidden || !isShown))
+        doubts.push(`dsys can't tell whether it keeps data in \`${path}\`, which isn't on a persistent volume`);
+      else scratch.push(path);
+      continue;
+    }
     volumes.push(volume);
     if (!isTemporary(volume)) continue;
     const because = `the temporary volume \`${name}\` is mounted at \`${path}\`, where it hides a part of the persistent volume`;
@@ -167,7 +178,7 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
   return {
     erasure,
     doubts,
-    ...(!erasure && { undeclared }),
+    ...(!erasure && { undeclared, scratch }),
     ...(!erasure && !isShown && { premise: hasLasting ? 'volume' : 'unseen volume' }),
   };
 }

@@ -85,7 +85,9 @@ function systemText(
     ...(members.length > 1
       ? [`  faults MachineLoss { ${machines.size > 0 ? outage(machines) : `crash 1 of ${node}`} }${isApart ? '' : mayShare}`]
       : []),
-    ...(zones.size > 0 ? [`  faults ZoneLoss { ${outage(zones)} }`] : []),
+    ...(zones.size > 0
+      ? [`  faults ZoneLoss { ${outage(zones)} }`]
+      : ["  // The loss of a zone isn't checked, because the input doesn't say in which zone each pod runs."]),
     ...(drains.length > 0 ? [`  faults Drain { ${drains.join('  ')} }`] : []),
     '',
     ...[runLine(protocol, isOwn ? { members } : cluster, roles, node, outside), ...usedLines(cluster, roles, node, outside)].map(

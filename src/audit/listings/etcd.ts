@@ -6,6 +6,7 @@ import { colorCodes, incomplete, type Line, type Listing, linesOf, machineOf, na
 
 interface Entry extends Member {
   readonly isLearner: boolean;
+  readonly peer: string;
 }
 
 const json = /\{\s*"header"\s*:\s*\{\s*"cluster_id"[^{}]*\}\s*,\s*"members"/g;
@@ -25,6 +26,10 @@ export const etcdListing: Listing = {
       at: (entries[0] as Entry).at,
       product: 'Etcd',
       members: entries.filter(({ isLearner }) => !isLearner),
+      doubts: entries
+        .filter(({ peer }, at) => entries.findIndex((other) => other.peer === peer) < at)
+        .slice(0, 1)
+        .map(({ peer }) => `two members have the peer URL \`${peer}\``),
       help: { down: 'Start the member that was added, or remove it with `etcdctl member remove`.' },
     }));
     const statements = clusters.flatMap(({ name: own, at }, index) => {
@@ -56,8 +61,8 @@ function fromLines(lines: readonly Line[]): readonly Entry[] {
   return rows.map(({ cells, line }) => {
     const [id = '', status, name, peers = '', , learner = ''] = cells;
     if (cells.length < 5 || (hasLearners && !/^(true|false)$/.test(learner))) throw incomplete(line, "this member's line");
-    const machine = machineOf(peers.split(',')[0] ?? '');
-    return { name: name || id, at: line.at, machine, isDown: status === 'unstarted', isLearner: learner === 'true' };
+    const [peer = ''] = peers.split(',');
+    return { name: name || id, at: line.at, peer, machine: machineOf(peer), isDown: status === 'unstarted', isLearner: learner === 'true' };
   });
 }
 
@@ -82,7 +87,7 @@ function fromJson({ uri, text: colored }: InputFile): readonly (readonly Entry[]
       if (typeof peer !== 'string') throw source.errorAt(source.at(member).start, 'this member has no `peerURLs`');
       const name = typeof member.name === 'string' ? member.name : '';
       const at = source.at(member, name ? 'name' : 'peerURLs');
-      return { name: name || peer, at, machine: machineOf(peer), isDown: name === '', isLearner: member.isLearner === true };
+      return { name: name || peer, at, peer, machine: machineOf(peer), isDown: name === '', isLearner: member.isLearner === true };
     });
   });
 }
