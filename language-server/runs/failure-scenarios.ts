@@ -66,8 +66,7 @@ export class FailureScenarios {
     // The user may have added expectations since saving it.
     const isExtended = isSaved && result.verdicts.some(({ kind, text }) => kind === 'expectation' && !text.startsWith('downtime('));
     // The summary counts lost writes where it can, but only in the run that it describes.
-    const isCounted = /\blost (none|\S+ acknowledged write)/.test(`${result.summary?.sentence} ${result.summary?.detail}`);
-    const harm = isCounted
+    const harm = result.summary?.countsLostWrites
       ? 'stale reads, and lost writes in other runs or operations than the one described'
       : 'lost writes and stale reads';
     const unmeasured = [

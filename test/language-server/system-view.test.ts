@@ -108,5 +108,6 @@ test.runIf(isFullSuite)('a generated scenario that counts lost writes lists only
   const { scenario } = await client.request<FailureScenarioResult>(requests.failureScenario, params);
   const run = await client.request<RunView>(requests.run, { uri: store, system: 'S', scenario });
   expect(run.summary?.sentence).toContain('lost none');
+  expect(run.summary?.countsLostWrites).toBe(true);
   expect(run.notChecked?.filter((each) => each.includes('lost writes'))).toEqual([expect.stringContaining('in other runs or operations')]);
 });

@@ -16,6 +16,7 @@ export interface Sentences {
   readonly sentence: string;
   readonly details: readonly string[];
   readonly links?: RunSummary['links'];
+  readonly countsLostWrites?: boolean;
 }
 
 export interface ObservedRun extends Observations {
@@ -33,13 +34,15 @@ export function outageSentences(run: ObservedRun, operation: ObservedOperation, 
   const stopped = operation.isWrite ? 'took no writes' : `answered no ${operation.operation} calls`;
   const lost = lostWrites === null ? '' : `, and lost ${lostWrites === 0 ? 'none' : counted(lostWrites, 'acknowledged write')}`;
   const sentence = `${calledOf(run, operation)} ${stopped} for ${length}${afterFault(run, wait)}${lost}.`;
-  if (wait.isUnfinished) return { sentence, details: ['Calls were still failing when the run ended.'] };
+  const countsLostWrites = lostWrites !== null;
+  if (wait.isUnfinished) return { sentence, countsLostWrites, details: ['Calls were still failing when the run ended.'] };
   const event = run.events.findLast(({ time, deployment: of }) => of === deployment && time > wait.from && time <= wait.to);
   const healed = run.faults.findLast(({ to }) => to > wait.from && to <= wait.to && to > (event?.time ?? 0));
   const since = healed ? ', after the fault had ended' : event ? `, after ${event.name} at ${event.node}` : '';
   const setting = event && !healed ? decisiveSetting(run.system, deployment, wait.to - wait.from) : null;
   return {
     sentence,
+    countsLostWrites,
     details: [
       `It answered again at ${momentText(wait.to)}${since}.`,
       ...(setting ? [`Its failover time depends on ${setting.text}.`] : []),
@@ -117,6 +120,7 @@ export function lossSentences(run: ObservedRun, operation: ObservedOperation): S
   const faults = run.faults.length === 0 ? '' : ` in a run in which ${faultsText(run)}`;
   return {
     sentence: `${calledOf(run, operation)} lost ${counted(operation.lostWrites ?? 0, 'acknowledged write')}${faults}.`,
+    countsLostWrites: true,
     details: [],
   };
 }

@@ -88,6 +88,7 @@ export function summarize(
     ...(kind === 'holds' && told.isWarning && { isWarning: true }),
     sentence: told.sentence,
     ...(outage && { isInferred: true }),
+    ...(told.countsLostWrites && { countsLostWrites: true }),
     detail: [...told.details, ...open].filter(Boolean).join(' '),
     scope: [told.scope ?? '', count > 1 ? seeds : ''].filter(Boolean).join(' '),
     links: told.links ?? [],
@@ -190,7 +191,7 @@ function withUnjudgedHarm(run: ObservedRun, judged: readonly Judged[], watched: 
   if (outage) {
     const advice = outage.isService ? `add an \`expect\` line for \`downtime(${outage.name})\`` : 'add a workload and an `expect` line';
     const details = [...(hasCalls || !hasNoGoal ? [told.sentence] : []), ...beyond, `${unmeasured} of this outage: ${advice}.`];
-    return { sentence: inferredSentence(run, outage), details, outage, isWarning: true };
+    return { sentence: inferredSentence(run, outage), details, outage, isWarning: true, countsLostWrites: told.countsLostWrites };
   }
   if (!hasNoGoal) return uncheckedOutage(run, judged) ?? told;
   if (!hasCalls && run.exceedsModels)
@@ -262,7 +263,7 @@ function failureTold(run: ObservedRun, { expectation, verdict, outcome }: Judged
   const isUpper = !limit.operator.startsWith('>') && value >= limit.value;
   const measured = roundedText(value, limit.unit, limit.value);
   const expecting = (told: Sentences, subject = ''): Told => ({
-    sentence: told.sentence,
+    ...told,
     details: [...told.details, `You expect ${wanted.text}${subject}.`, isOfAllRuns ? '' : worstText(verdict, seed)],
     links: [...(told.links ?? []), wanted],
   });
