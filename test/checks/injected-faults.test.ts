@@ -51,3 +51,10 @@ test('a service claims nothing under a fault whose pause is unknown', () => {
   expect(service.claim).toBe('Shop stays up under `F`');
   expect(gaps).toContain('the downtime goal of `Shop`: the pause of `KafkaControllers` is unknown');
 });
+
+test('a fault covers only the budgets that include its node', () => {
+  const gapsAfter = (node: string) =>
+    check('omission 1 of n[0] with (side: receive)', `at 10s omit(${node}, side: receive) ${measured}`, 'F').gaps;
+  expect(gapsAfter('n[1]')).toContain("can't receive disrupts");
+  expect(gapsAfter('n[0]')).not.toContain("can't receive disrupts");
+});

@@ -165,3 +165,24 @@ test.each([
   rmSync(cwd, { recursive: true });
   expect(stdout.includes('under the `crash` faults of `F`, which no scenario injects')).toBe(isListed);
 });
+
+const noCrash = 'under the `crash` faults of `F`, which no scenario injects into';
+const oneCrash = 'under 2 simultaneous `crash` faults of `F`, because no scenario injects more than 1 into';
+
+test.each([
+  ['at 1s crash(other)', noCrash],
+  ['at 1s outage(a)', noCrash],
+  ['at 1s crash(n[0] + other)', oneCrash],
+  ['at 1s crash(any(n))', oneCrash],
+  ['at 1s crash(n[0], for: 1s)  at 3s crash(n[1])', oneCrash],
+  ['at 1s crash(n[0])  at 3s crash(n[1])', null],
+  ['at 1s crash(n)', null],
+])('a budget of two crashes counts as tested only if two of its nodes are down at once: %s', async (actions, gap) => {
+  const more = 'zone a  node other in a  faults F { crash 2 of n }';
+  const cwd = folderWith({ 'main.dsys': late('invariant I { forall m in members: not m.done }', actions, more) });
+  const { stdout } = await dsys.runNext(['check', 'main.dsys'], cwd);
+  rmSync(cwd, { recursive: true });
+  expect(stdout).not.toContain('error[');
+  if (gap === null) expect(stdout).not.toContain('no scenario injects');
+  else expect(stdout).toContain(gap);
+});

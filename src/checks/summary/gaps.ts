@@ -2,7 +2,6 @@ import { groupBy } from '../../base/group-by.ts';
 import { LIBRARY_SCHEME } from '../../base/source.ts';
 import { listed } from '../../base/units.ts';
 import { isDomain, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../model/domains.ts';
-import { budgetOf } from '../../model/fault-targets.ts';
 import type { Deployment, System, Zone } from '../../model/system.ts';
 import { zoneNames } from '../../model/text/node-names.ts';
 import type { ResilienceCard } from '../resilience.ts';
@@ -11,7 +10,7 @@ import { attributeGaps } from './attribute-gaps.ts';
 import { cutOffWorkloads } from './cut-off-clients.ts';
 import { hasRequirement, lacksSafetyRequirement, protocolsBehind, reaches, requirementsCoverSkew, targetsOf } from './fault-coverage.ts';
 import type { Gap } from './gap.ts';
-import { clockSkew, deafness, type Fault, faultsOf, outlastsTimers, runCoverage } from './injected-faults.ts';
+import { clockSkew, deafness, type Fault, faultsOf, injectedAtOnce, outlastsTimers, runCoverage } from './injected-faults.ts';
 import { groupsAndNodes, shortName } from './names.ts';
 import { productGaps } from './product-gaps.ts';
 import { isBudgetCovered, isDeafnessOpen } from './wider-faults.ts';
@@ -150,26 +149,26 @@ function untestedProperties(system: System, deployment: Deployment): string[] {
   );
   const tried = new Set([...injected, ...explorations.map(({ faults }) => faults)]);
   const untried = faultModels.filter(({ budgets }, index) => budgets.length > 0 && !tried.has(index)).map(({ name }) => name);
-  const partly = faultModels.flatMap(({ name }, index) => {
-    const kinds = tried.has(index) ? uninjectedKinds(system, index) : [];
-    return kinds.length === 0 ? [] : [`${properties} under the ${listed(kinds)} faults of \`${name}\`, which no scenario injects`];
+  const partly = faultModels.flatMap(({ name, budgets }, index) => {
+    const own = scenarios.filter(({ faults }) => (faults ?? index) === index);
+    const hasChaos = own.some(({ faults, actions }) => faults === index && actions.some(({ action }) => action.kind === 'chaos'));
+    // Chaos and explorations try every budget.
+    if (!tried.has(index) || hasChaos || explorations.some(({ faults }) => faults === index)) return [];
+    return budgets.flatMap((budget) => {
+      const { most, allowed } = injectedAtOnce(system, deployment, budget, own);
+      if (most >= allowed) return [];
+      const faults = `\`${budget.kind}\` faults of \`${name}\``;
+      const targets = targetsOf(system, budget);
+      const where = targets && budget.kind !== 'outage' ? ` into ${groupsAndNodes(system, targets)}` : '';
+      return most === 0
+        ? `${properties} under the ${faults}, which no scenario injects${where}`
+        : `${properties} under ${allowed} simultaneous ${faults}, because no scenario injects more than ${most}${where}`;
+    });
   });
   return [
     ...(untried.length === 0 ? [] : [`${properties} under ${listed(untried)}, whose faults no scenario or exploration injects`]),
     ...partly,
   ];
-}
-
-/** The kinds of fault that a fault model allows and that none of its scenarios injects. Chaos and explorations try every kind. */
-function uninjectedKinds({ explorations, faultModels, scenarios }: System, model: number): readonly string[] {
-  const actions = scenarios.flatMap(({ faults, actions: own }) => ((faults ?? model) === model ? own.map(({ action }) => action) : []));
-  if (explorations.some(({ faults }) => faults === model) || actions.some(({ kind }) => kind === 'chaos')) return [];
-  const injected = new Set<string | null>(actions.map(budgetOf));
-  // An outage crashes the nodes of its zone.
-  if (injected.has('outage')) injected.add('crash');
-  const budgets =
-    faultModels[model]?.budgets.filter((budget) => !('probability' in budget) && !('count' in budget && budget.count === 0)) ?? [];
-  return [...new Set(budgets.map(({ kind }) => kind))].filter((kind) => !injected.has(kind));
 }
 
 /** The requirements that exceeded a work limit or have no value. Each is listed once for all fault models. */

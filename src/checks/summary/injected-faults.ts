@@ -95,6 +95,45 @@ export function runCoverage(system: System, deployment: Deployment, fault: Fault
   return { isCovered, shortfall: isCovered ? null : (shortfalls[0] ?? null) };
 }
 
+/**
+ * How many of a budget's nodes or zones may fail at once, and the most that the actions of one of these scenarios affect at once.
+ * If the budget includes members of the deployment, only they count. A fault of the whole network counts as one.
+ */
+export function injectedAtOnce(
+  system: System,
+  deployment: Deployment,
+  budget: Budget,
+  scenarios: readonly Scenario[],
+): { readonly most: number; readonly allowed: number } {
+  // An outage crashes the nodes of its zone.
+  const injects = ({ action }: FaultAction): boolean =>
+    budgetOf(action) === budget.kind || (action.kind === 'outage' && budget.kind === 'crash');
+  if (!('count' in budget))
+    return { most: Number(scenarios.some(({ actions }) => actions.some(injects))), allowed: Number(budget.kind === 'partition') };
+  const { count, zones } = budget.kind === 'outage' ? budget : (budget.whole ?? { count: budget.count, zones: null });
+  const targets = new Set(targetsOf(system, budget));
+  const members = new Set(deploymentsBehind(system, deployment).flatMap((each) => each.members.filter((node) => targets.has(node))));
+  const relevant = members.size > 0 ? members : targets;
+  const units = (zones?.map((zone) => system.zones[zone]?.nodes ?? []) ?? [...targets].map((node) => [node]))
+    .map((nodes) => nodes.filter((node) => relevant.has(node)))
+    .filter(({ length }) => length > 0);
+  const affected = (actions: readonly FaultAction[]): number => {
+    const hit = new Set(actions.flatMap(({ action }) => targetedNodes(action, system)));
+    return units.filter((nodes) => nodes.every((node) => hit.has(node))).length;
+  };
+  let most = 0;
+  for (const scenario of scenarios) {
+    const own = scenario.actions.filter((each) => injects(each) || (each.action.kind === 'crash' && 'coversCrashes' in budget));
+    for (const { at } of own) {
+      const active = own.filter((each) => each.at <= at && at < each.at + lengthOf(scenario, each));
+      // An action that selects its nodes during the run may select only one.
+      const picked = active.filter((each) => each.choices?.length && affected([each]) > 0);
+      most = Math.max(most, Math.min(affected(active), picked.length + affected(active.filter(({ choices }) => !choices?.length))));
+    }
+  }
+  return { most, allowed: Math.min(count, units.length) };
+}
+
 /** Whether a scenario runs long enough for the timers of a deployment to fire. */
 export function outlastsTimers(system: System, deployment: Deployment, { duration }: Scenario): boolean {
   return duration >= reactionTime(system, deployment);
@@ -130,7 +169,8 @@ function allows(other: Budget, { budget, inBudget }: Fault): boolean {
 /** What the scenario's own actions lack; null if nothing, and undefined if none of them injects the fault. */
 function scriptedShortfall(system: System, deployment: Deployment, fault: Fault, scenario: Scenario): string | null | undefined {
   const { budget, inAction, inBudget, format } = fault;
-  const members = new Set(deployment.members);
+  const targets = new Set(targetsOf(system, budget) ?? deployment.members);
+  const members = new Set(deployment.members.filter((node) => targets.has(node)));
   const touched = ({ action }: FaultAction): readonly number[] => {
     const links = targetedLinks(action);
     const nodes = links ? [...links.from, ...links.to] : action.kind === 'partition' ? deployment.members : targetedNodes(action, system);
@@ -151,7 +191,7 @@ function scriptedShortfall(system: System, deployment: Deployment, fault: Fault,
     return `injects the fault for only ${formatDuration(most)}, and it must last ${formatDuration(needed)}`;
   }
   if (!('count' in budget) || budget.kind === 'outage' || budget.whole) return null;
-  const wanted = Math.min(budget.count, targetsOf(system, budget)?.filter((node) => members.has(node)).length ?? 0);
+  const wanted = Math.min(budget.count, members.size);
   const picked = long.filter(({ choices }) => choices?.some(({ one }) => one));
   const hit = picked.length + new Set(long.filter((each) => !picked.includes(each)).flatMap(touched)).size;
   return hit >= wanted ? null : `injects the fault into only ${counted(hit, 'member')} of the allowed ${wanted}`;
@@ -197,7 +237,7 @@ function neededLength(system: System, deployment: Deployment, { noun, budget }: 
 }
 
 /** The longest timer or stated pause of a deployment and of those that it uses, and at least a few round trips. */
-function reactionTime(system: System, deployment: Deployment): number {
+export function reactionTime(system: System, deployment: Deployment): number {
   const times = deploymentsBehind(system, deployment).flatMap((each) => {
     const protocol = system.protocols[each.protocol];
     const delays = new Set(protocol ? effectsOf(protocol).flatMap(({ sets }) => sets.map(({ delay }) => delay)) : []);
