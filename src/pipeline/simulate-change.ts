@@ -1,5 +1,5 @@
 import { getOrInsert } from '../base/get-or-insert.ts';
-import { listed } from '../base/units.ts';
+import { formatDuration, listed } from '../base/units.ts';
 import { type CheckedChange, checkChange } from '../checks/changes/index.ts';
 import { changesMembers, maxFaultSets, simulatedModels, type Trial, trialsOf } from '../checks/changes/trials.ts';
 import { faultPhrase } from '../checks/words.ts';
@@ -52,9 +52,14 @@ export function simulateStep({ migration, assessor, steps }: Plan, index: number
   const results = trials.flatMap((trial) => {
     const { deployments } = trial.system;
     const programs = getOrInsert(compiled, deployments, () => deployments.map((each) => compileDeployment(trial.system, each.index)));
-    return Array.from({ length: seeds }, (_, at) =>
-      judged(trial, runWithSample(trial.system, programs, trial.scenario, at + 1, { trace: false })),
-    );
+    return Array.from({ length: seeds }, (_, at) => {
+      const run = (duration: number): Judged =>
+        judged(trial, runWithSample(trial.system, programs, { ...trial.scenario, duration }, at + 1, { trace: false }));
+      const first = run(trial.scenario.duration);
+      const second = first.isCutShort ? run(trial.extended) : first;
+      // A longer run may probe at another interval and take another course. It then says nothing about the first run's outage.
+      return second.failure !== null || second.pause >= first.pause ? second : first;
+    });
   });
   const outcomes = reviewed.exposures.flatMap((exposure) => exposure.outcomes);
   const isPredicted = ({ isStop }: Judged): boolean => outcomes.some((outcome) => (outcome === 'stops') === isStop);
@@ -74,12 +79,14 @@ export function simulateStep({ migration, assessor, steps }: Plan, index: number
 interface Judged {
   readonly failure: string | null;
   readonly isStop: boolean;
+  /** Whether the run ended during an outage that may still be a failover. */
+  readonly isCutShort?: boolean;
   readonly pause: number;
   readonly doubt: string | null;
 }
 
 function judged(
-  { system, scenario, faults, metrics, lasting, answers }: Trial,
+  { system, scenario, faults, metrics, limits, answers }: Trial,
   { result, sample }: ReturnType<typeof runWithSample>,
 ): Judged {
   const fine: Judged = { failure: null, isStop: false, pause: 0, doubt: null };
@@ -88,8 +95,18 @@ function judged(
   const broken = result.violations.find(({ kind }) => kind === 'invariant' || kind === 'assert');
   if (broken) return { ...fine, failure: `\`${broken.property}\` is violated ${when}` };
   const outages = metrics.map((metric) => ({ name: metric.name, value: null, doubt: null, ...sample.estimates?.get(estimateKey(metric)) }));
-  const stopped = outages.findLast(({ value }) => value !== null && value >= lasting);
+  const pause = Math.max(...outages.map(({ value }) => value ?? 0));
+  const unfinished = outages.flatMap(({ name, outages: periods }, at) => {
+    const last = periods?.find(({ to }) => to >= result.end);
+    return last ? { name, length: last.to - last.from, limit: limits[at] as number } : [];
+  });
+  const stopped = unfinished.findLast(({ length, limit }) => length >= limit);
   if (stopped) return { ...fine, isStop: true, failure: `\`${stopped.name}\` stays down ${when}` };
+  if (unfinished[0]) {
+    const { name, length } = unfinished[0];
+    const doubt = `a run ended after \`${name}\` had been down for ${formatDuration(length)}, and it is not checked whether it recovers ${when}`;
+    return { ...fine, isCutShort: true, pause, doubt };
+  }
   const operations = new Set(scenario.calls.map(({ operation }) => operation));
   const answered = result.metrics.operations.reduce(
     (sum, { operation, succeeded }) => sum + (operations.has(operation) ? succeeded : 0),
@@ -99,7 +116,7 @@ function judged(
   const unmeasured = outages.find(({ value, doubt }) => value === null || doubt !== null);
   return {
     ...fine,
-    pause: Math.max(...outages.map(({ value }) => value ?? 0)),
+    pause,
     doubt: unmeasured ? (unmeasured.doubt ?? 'nothing was measured') : null,
   };
 }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { notSimulated, simulateStep } from '../../src/pipeline/simulate-change.ts';
 import { isFullSuite } from '../support/tries.ts';
 import { cluster, crash, zoneLoss } from './cases.ts';
@@ -49,4 +49,39 @@ test('it says what the runs leave out', () => {
   expect(notSimulated(planned(three('ZooKeeper', `${crash}  loss 1%`, replace))).join()).toMatch(
     /transition in `add` and `remove`.*budgets for `loss`/,
   );
+});
+
+describe('a service that also needs a deployment with a slow failover', () => {
+  /** The standby answers from `takeover` after the start of the run, which is long after the crash of the primary. */
+  const simulated = (takeover: string, promise: string) => {
+    const store = `protocol Store {
+      var ready = false
+      timer retry
+      operation Write(v: Int): Bool
+      on start { ready = self == members.first  set retry after 1s }
+      on timeout retry { ready = ready or now > ${takeover}  set retry after 1s }
+      on op: Write { reply ready }
+      requires liveness available(atleast(1, members))
+      ${promise}
+    }`;
+    const more = 'node r[2]  run Store on r  service Web { needs Etcd, Store }';
+    return simulateStep(
+      planned(three('Etcd', 'crash 1 of r[0]', 'restart s[0]', more).replace('change C', 'change C of Etcd') + store),
+      0,
+      1,
+    );
+  };
+  const deadline = 'eventually Ready within 20s { correct.any(m => m.ready) }';
+
+  test('gets the time that the deployment allows itself', () => {
+    expect(simulated('50s', deadline)).toMatchObject({ agreement: 'agrees', failure: null, longestPause: expect.closeTo(31e9, -10) });
+  });
+
+  test('stays down if it takes several times as long', () => {
+    expect(simulated('1h', deadline)).toMatchObject({ agreement: 'contradicts', failure: expect.stringContaining('`Web` stays down') });
+  });
+
+  test('is not checked if the deployment states no limit', () => {
+    expect(simulated('1h', '')).toMatchObject({ agreement: 'undecided', failure: null, doubt: expect.stringContaining('not checked') });
+  });
 });

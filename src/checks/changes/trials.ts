@@ -1,3 +1,5 @@
+import { OutOfWork, orOutOfWork } from '../../base/work.ts';
+import { pausesOf } from '../../facts/pauses.ts';
 import { pauseBound } from '../../facts/worst-pause.ts';
 import { type GivenAction, withDefaultArguments } from '../../model/builtins/fault-actions.ts';
 import type { Expression, ServiceMetric } from '../../model/code.ts';
@@ -5,7 +7,11 @@ import type { Configuration } from '../../model/expand/change-states.ts';
 import type { FaultAction, Scenario, ScenarioCall } from '../../model/scenario.ts';
 import type { Service } from '../../model/service.ts';
 import type { Deployment, FaultModel, System } from '../../model/system.ts';
+import { componentAt, neededBy } from '../../services/graph.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
+import { serviceGraphOf } from '../services/service-graph.ts';
+import { reactionTime } from '../summary/injected-faults.ts';
+import { durationRange } from '../timing/timer-durations.ts';
 import type { Assessor } from './exposure.ts';
 import type { Migration } from './migration.ts';
 import type { ReviewedStep } from './review.ts';
@@ -19,8 +25,10 @@ export interface Trial {
   readonly faults: FaultSet;
   /** The outages of the deployment itself and of the services that need it. */
   readonly metrics: readonly ServiceMetric[];
-  /** An outage of this length, in ns, is no failover: it has lasted for as long as the faults. */
-  readonly lasting: number;
+  /** For each metric, the time in ns after which an outage can no longer be a failover. It is infinite if that is unknown. */
+  readonly limits: readonly number[];
+  /** The duration of a run, in ns, that outlasts all known limits. Only a run that ends during an outage is repeated with it. */
+  readonly extended: number;
   /** The number of membership operations that must be answered. */
   readonly answers: number;
 }
@@ -164,12 +172,16 @@ function trialOf(
   const metrics = [itself.index, ...assessor.services].map(
     (service): ServiceMetric => ({ kind: 'downtime', service, name: system.services[service]?.name ?? '' }),
   );
-  const lasting = 0.9 * slot;
+  const needed = metrics.map(({ service }) => deploymentsNeededBy(system, service));
+  const limits = needed.map((all) => Math.max(0.9 * slot, ...all.map((each) => recoveryLimit(system, each))));
+  // A fault may take effect only when a timer fires, such as that of a lease.
+  const duration = injectedAt + Math.ceil(Math.max(slot, ...needed.flat().map((each) => 2 * reactionTime(system, each))));
+  const extended = duration + Math.ceil(Math.max(0, ...limits.filter(Number.isFinite)));
   const expectations = metrics.map((metric) => {
     const type = { kind: 'Duration' } as const;
     const [left, right]: Expression[] = [
       { kind: 'metric', metric, type, span },
-      { kind: 'literal', value: lasting, type, span },
+      { kind: 'literal', value: slot, type, span },
     ];
     const condition = { kind: 'binary', operator: '<', left, right, type: { kind: 'Bool' }, span } as Expression;
     return { span, text: `downtime(${metric.name})`, expect: { kind: 'metric', condition } as const };
@@ -183,6 +195,26 @@ function trialOf(
     delays: 'drawn',
     schedule: { kind: 'latency' },
   } as const;
-  const scenario = { name: change.name, span, nameSpan, ...settings, duration: injectedAt + slot, actions, calls, expectations };
-  return { system, scenario, faults, metrics, lasting, answers: isRace ? calls.length - 1 : calls.length };
+  const scenario = { name: change.name, span, nameSpan, ...settings, duration, actions, calls, expectations };
+  return { system, scenario, faults, metrics, limits, extended, answers: isRace ? calls.length - 1 : calls.length };
+}
+
+function deploymentsNeededBy(system: System, service: number): readonly Deployment[] {
+  const graph = orOutOfWork(() => serviceGraphOf(system));
+  if (graph instanceof OutOfWork) return system.deployments;
+  const needed = neededBy(graph, service).map((component) => componentAt(graph, component));
+  return needed.flatMap(({ kind, index }) => (kind === 'deployment' ? (system.deployments[index] ?? []) : []));
+}
+
+/**
+ * The time that a deployment gets to recover, in ns. Its pauses are only 99th percentiles, which leave out rare retries, such as the
+ * one after a split vote. The deadlines of its liveness properties include them, and the factor allows for several in a row.
+ */
+function recoveryLimit(system: System, deployment: Deployment): number {
+  const { eventualities = [], responses = [] } = system.protocols[deployment.protocol] ?? {};
+  const deadlines = [...eventualities, ...responses].flatMap(
+    ({ within }) => (within && durationRange(system, deployment, within)?.longest) ?? [],
+  );
+  const isKnown = deadlines.length > 0 || pausesOf(system, deployment).unknown === null;
+  return isKnown ? 3 * Math.max(pauseBound(system, deployment), ...deadlines) : Number.POSITIVE_INFINITY;
 }
