@@ -85,3 +85,8 @@ describe('a service that also needs a deployment with a slow failover', () => {
     expect(simulated('1h', '')).toMatchObject({ agreement: 'undecided', failure: null, doubt: expect.stringContaining('not checked') });
   });
 });
+
+test('the runs show a fault that comes before a change is committed', () => {
+  const plan = planned(cluster('Etcd', 'a, b, c, d', 'crash 1 of s[0]', 'down s[3]  remove s[3]'));
+  expect(simulateStep(plan, 0, 1)).toMatchObject({ agreement: 'agrees', failure: expect.stringContaining('stays down') });
+});

@@ -234,6 +234,19 @@ describe('a membership change needs a majority', () => {
     expect(messages(kafka(removal)).join()).not.toContain('needs a majority');
   });
 
+  test('that a fault can take away before the step is committed', () => {
+    const removing = (zones: string, line: string) => checked(cluster('Etcd', zones, crash, `down s[3]  ${line}`));
+    expect(removing('a, b, c, d', 'remove s[3]').verdict).toMatchObject({
+      isSafe: false,
+      headline: expect.stringMatching(/^During step 1 .* stops if `s\[0\]` crashes while `s\[3\]` is down/),
+    });
+    expect(removing('a, b, c, d', 'goal s[0..2]').findings).toMatchObject([{ code: 'DS3952' }]);
+    const accepted = removing('a, b, c, d', 'remove s[3] accept stops because "Brief."');
+    expect(accepted.findings).toMatchObject([{ severity: 'information' }]);
+    expect(accepted.verdict.assumed.join()).not.toContain('you repair');
+    expect(removing('a, b, c, d, e', 'remove s[3]').verdict.isSafe).toBe(true);
+  });
+
   test('in which an arbiter counts', () => {
     const text = three('MongoDB on data: s, arbiter: k', crash, removal, 'node k in d');
     expect(checked(text).steps).toEqual(['remove s[2]']);

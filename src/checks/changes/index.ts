@@ -16,7 +16,7 @@ import { Assessor } from './exposure.ts';
 import { lostTolerance } from './lost-tolerance.ts';
 import { ImpossibleChange, Migration } from './migration.ts';
 import { orderFix, orderText, remedyFor } from './remedies.ts';
-import { acceptedBecause, exposureText, type ReviewedStep, review, stepFindings } from './review.ts';
+import { acceptedBecause, exposuresAfter, exposureText, type ReviewedStep, review, stepFindings } from './review.ts';
 import { findOrder, type SearchResult } from './search.ts';
 import { sharedNodes } from './shared-nodes.ts';
 import { downIn, instructionsOf, type Step, stepText, writtenSteps } from './steps.ts';
@@ -310,7 +310,7 @@ class ChangeCheck {
     const steps = reviewed.map(({ step }) => step);
     const last = reviewed.at(-1);
     // If the final state stops, it misses its goals for a reason that has been reported, unless an `accept` silences that report.
-    const isFinalExposed = last?.exposures.some(({ phase }) => phase.absent === null);
+    const isFinalExposed = last && exposuresAfter(last).length > 0;
     const isFinalAccepted = last && isFinalExposed && acceptedBecause(last) !== null;
     const down = isFinalAccepted ? downIn(migration, last.step.after) : [];
     const goals = last && (!isFinalExposed || isFinalAccepted) ? this.finalGoals(last.step.after) : { missed: [], open: [] };

@@ -85,13 +85,17 @@ export function exposureText(migration: Migration, { step, number, exposures }: 
   ]);
   const condition = cause !== null ? ` if ${cause}` : model !== null ? ` under \`${model.name}\`` : '';
   const when = `${condition}${meanwhile && ` while ${meanwhile}`}` || (worst.outcomes.join() === 'stops' ? ' even with no faults' : '');
-  const head = `${phase.absent === null ? 'After' : 'During'} step ${number} (\`${stepText(migration, step)}\`)`;
+  const head = `${phase === step.phases.at(-1) ? 'After' : 'During'} step ${number} (\`${stepText(migration, step)}\`)`;
   return `${head}, ${kind === 'service' ? subject : `\`${subject}\``} ${predicate}${when}${detail && `: ${detail}`}`;
 }
 
 const outcomesOf = (steps: readonly ReviewedStep[]): OutcomeName[] => [
   ...new Set(steps.flatMap(({ exposures }) => exposures.flatMap(({ outcomes }) => outcomes))),
 ];
+
+/** The exposures that remain once the step is complete. */
+export const exposuresAfter = ({ step, exposures }: ReviewedStep): StepExposure[] =>
+  exposures.filter(({ phase }) => phase === step.phases.at(-1));
 
 const hasDowntime = ({ exposures }: ReviewedStep): boolean => exposures.some(isDowntime);
 
@@ -128,9 +132,9 @@ export function stepFindings(migration: Migration, reviewed: readonly ReviewedSt
         : []),
       ...(affected.length > 0 ? [`This step puts ${joined(affected.map((name) => `\`${name}\``))} at risk too.`] : []),
     ];
-    const final = steps.find(({ number }) => number === reviewed.length)?.exposures.filter(({ phase }) => phase.absent === null);
+    const final = steps.filter(({ number }) => number === reviewed.length).flatMap(exposuresAfter);
     const labels = migration.code.acceptances
-      .filter((line) => final?.some((each) => !isDowntime(each) && isAbout(line, each)))
+      .filter((line) => final.some((each) => !isDowntime(each) && isAbout(line, each)))
       .map(({ span }) => ({ span, message: 'this accepts the risk in the final state' }));
     const finding: Finding = {
       code: 'DS3950',

@@ -24,7 +24,7 @@ export interface Action {
 /** A period of a step in which nothing changes. */
 export interface Phase {
   readonly configuration: Configuration;
-  /** A member that doesn't answer because of the step. Null once the step is complete. */
+  /** A member that doesn't answer because of the step. Null before the step is committed and once it is complete. */
   readonly absent: number | null;
 }
 
@@ -65,7 +65,10 @@ export function stepOf(migration: Migration, before: Configuration, action: Acti
   const isAbsent = kind === 'restart' || kind === 'upgrade' || (kind === 'add' && !allowed.caughtUp);
   // While a setting is rolled out, some members have the old value and some have the new one.
   const restarting = kind === 'set' && allowed.restarts ? before.voters.filter((each) => !migration.down.includes(each)) : [];
+  // A fault can also come before the step is committed. Unless members are down at the start, another check covers that state.
+  const isUnchecked = migration.down.length > 0 && before === migration.states.start && after !== before;
   const phases = [
+    ...(isUnchecked ? [{ configuration: before, absent: null }] : []),
     ...(isAbsent ? [{ configuration: after, absent: node }] : []),
     ...[before, after].flatMap((configuration) => restarting.map((absent) => ({ configuration, absent }))),
     { configuration: after, absent: null },

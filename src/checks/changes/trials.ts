@@ -61,7 +61,11 @@ export function trialsOf(migration: Migration, assessor: Assessor, { step, expos
     const allowed = simulatedModels(migration, assessor).flatMap((model) => faultSetsOf(migration, model, phase));
     const sets = [...new Map([...found, ...allowed].map((set) => [`${set.outages} ${set.crashed}`, set])).values()];
     // A fault that races with the membership change meets the old members or the new ones, so both must be safe.
-    const races = changesMembers(migration, step) && !wasExposed && exposures.length === 0 && phase === step.phases[0];
+    const races =
+      changesMembers(migration, step) &&
+      !wasExposed &&
+      exposures.length === 0 &&
+      phase === step.phases.find(({ configuration }) => configuration === step.after);
     return (sets.length > 0 ? sets : [noFaults]).flatMap((faults) =>
       (races ? [false, true] : [false]).map((isRace) => trialOf(migration, assessor, step, phase, system, faults, isRace)),
     );
@@ -108,7 +112,7 @@ function faultSetsOf(migration: Migration, { budgets }: FaultModel, { configurat
 /** With real membership changes, every node of the step runs the protocol, but only the voters before it start as members. */
 function startOf(migration: Migration, step: Step, phase: Phase): Configuration {
   const { before, node, allowed } = step;
-  if (!changesMembers(migration, step)) return phase.configuration;
+  if (!changesMembers(migration, step) || phase.configuration !== step.after) return phase.configuration;
   return {
     voters: [...new Set([...before.voters, ...before.learners, node])].sort((a, b) => a - b),
     learners: [],
@@ -128,7 +132,7 @@ function trialOf(
   const { change, down } = migration;
   const { before, node, allowed } = step;
   const { span, nameSpan } = change;
-  const isReal = changesMembers(migration, step);
+  const isReal = changesMembers(migration, step) && phase.configuration === step.after;
   const deployment = built.deployments[change.run] as Deployment;
   // Long enough for the first election and for the time that a product wants its members to have been healthy.
   const slot = Math.ceil(Math.max(10e9, ...built.deployments.map((each) => 4 * pauseBound(built, each)).filter(Number.isFinite)));
