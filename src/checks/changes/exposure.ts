@@ -130,7 +130,7 @@ export class Assessor {
       .map(({ key }) => key);
   }
 
-  private isAccepted(exposure: Exposure): boolean {
+  isAccepted(exposure: Exposure): boolean {
     const lines = this.migration.code.acceptances.filter((line) => isAbout(line, exposure));
     return exposure.outcomes.every((outcome) => lines.some((line) => line.outcome === outcome));
   }

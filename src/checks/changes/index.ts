@@ -15,6 +15,7 @@ import { assumptionsOf, faultGapsOf } from './coverage.ts';
 import { Assessor } from './exposure.ts';
 import { lostTolerance } from './lost-tolerance.ts';
 import { ImpossibleChange, Migration } from './migration.ts';
+import { otherFaultModels } from './other-fault-models.ts';
 import { orderFix, orderText, remedyFor } from './remedies.ts';
 import { acceptedBecause, exposuresAfter, exposureText, type ReviewedStep, review, stepFindings } from './review.ts';
 import { findOrder, type SearchResult } from './search.ts';
@@ -274,7 +275,7 @@ class ChangeCheck {
     const [missed, open]: [Finding[], string[]] = [[], []];
     if (this.assessor.services.length === 0 || last === migration.states.start) return { missed, open };
     const verdictsAt = (configuration: Configuration): ReturnType<typeof checkServices> => {
-      const system = { ...(migration.systemAt(configuration) as System), faultModels: migration.models };
+      const system = { ...(migration.systemAt(configuration) as System), faultModels: migration.allModels };
       return checkServices({ ...checked, system, ...reportingTo([]) }, []);
     };
     const goalsOf = (verdict?: ServiceVerdict): [goal: string, holds: Verdict | undefined, code: string][] => [
@@ -313,14 +314,16 @@ class ChangeCheck {
     const isFinalExposed = last && exposuresAfter(last).length > 0;
     const isFinalAccepted = last && isFinalExposed && acceptedBecause(last) !== null;
     const down = isFinalAccepted ? downIn(migration, last.step.after) : [];
-    const goals = last && (!isFinalExposed || isFinalAccepted) ? this.finalGoals(last.step.after) : { missed: [], open: [] };
+    assessor.work = this.work();
+    const others = last && (!isFinalExposed || isFinalAccepted) ? otherFaultModels(migration, assessor, last.step.after) : null;
+    const goals = last && others?.missed.length === 0 ? this.finalGoals(last.step.after) : { missed: [], open: [] };
     assessor.work = this.work();
     const shared = sharedNodes(migration, assessor, steps);
-    const findings = [...ofSteps, ...goals.missed, ...shared.findings];
+    const findings = [...ofSteps, ...(others?.missed ?? []), ...goals.missed, ...shared.findings];
     const undecided = [...new Set(reviewed.flatMap(({ open }) => open))].map((text) => `whether ${text} during every step`);
     if (undecided.length > 0) this.checked.leaveOpen();
     undecided.push(...faultGapsOf(migration, steps));
-    const notChecked = [...undecided, ...goals.open, ...shared.gaps];
+    const notChecked = [...undecided, ...(others?.open ?? []), ...goals.open, ...shared.gaps];
     const exposed = reviewed.filter(({ exposures }) => exposures.length > 0);
     const error = findings.find(({ severity }) => severity === 'error');
     const subjects = joined([

@@ -53,6 +53,8 @@ export class Migration {
   readonly down: readonly number[];
   /** The nodes that aren't members at the start, but that the change declares or names. */
   readonly joining: readonly number[];
+  /** The fault models that the final state must survive, and those of them that apply to every step. */
+  readonly allModels: readonly FaultModel[];
   readonly models: readonly FaultModel[];
   private readonly systems = new Map<string, System | string>();
   private readonly allowed = new Map<string, readonly AllowedStep[]>();
@@ -86,9 +88,8 @@ export class Migration {
       const { nameSpan = change.nameSpan } = system.groups[system.nodes[homeless]?.group ?? -1] ?? {};
       throw new ImpossibleChange(`${this.quote(homeless)} is in no zone, so no outage could affect it`, nameSpan, 'Add `in` and its zone.');
     }
-    this.models = system.faultModels
-      .filter(({ name }) => name === (change.faults ?? name))
-      .map((model) => coveringNewNodes(system, model, voters, this.joining));
+    this.allModels = system.faultModels.map((model) => coveringNewNodes(system, model, voters, this.joining));
+    this.models = this.allModels.filter(({ name }) => name === (change.faults ?? name));
   }
 
   /** The name of the deployment, in backticks. */
