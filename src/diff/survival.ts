@@ -4,7 +4,7 @@
  */
 import { lastWhere } from '../base/bisect.ts';
 import { groupBy } from '../base/group-by.ts';
-import { outcomes } from '../base/outcomes.ts';
+import { type OutcomeName, outcomes } from '../base/outcomes.ts';
 import { counted } from '../base/units.ts';
 import { pluralOf, sharedNoun, zoneNoun } from '../model/domains.ts';
 import type { Budget, FaultModel, System } from '../model/system.ts';
@@ -28,6 +28,8 @@ export class SurvivalComparison {
   private readonly changes: SubjectChange[] = [];
   private readonly guarantees: Versions<Guarantee>[];
   private isUndecided = false;
+  /** The harms that one failed node can cause in only one of the versions. The value is true if that is the old version. */
+  readonly shifted: Map<OutcomeName, boolean> = new Map();
 
   constructor(
     private readonly match: SystemMatch,
@@ -35,7 +37,16 @@ export class SurvivalComparison {
     private readonly subject: Versions<Subject>,
   ) {
     const { old, now } = inBoth(subject, ({ guarantees }) => guarantees);
+    for (const [key, { outcome }] of now) {
+      if (key !== outcome || outcome === 'stops' || outcome === 'stays_down') continue;
+      const [before, after] = (['old', 'now'] as const).map((side) =>
+        subject[side].guarantees.get(key)?.holds(subjects[side].model([nodeBudget(match.systems[side], 'crash', subject[side].nodes, 1)])),
+      );
+      if (typeof after === 'boolean' && before === !after) this.shifted.set(outcome, after);
+    }
     this.guarantees = [...now].flatMap(([key, after]) => {
+      // If a harm now takes more or fewer failures, other requirements apply to it, so it is only compared as a whole.
+      if (key !== after.outcome && this.shifted.has(after.outcome as OutcomeName)) return [];
       // An outcome that the old protocol didn't have could never happen.
       const before = old.get(key) ?? (key === after.outcome ? { ...after, holds: () => true } : undefined);
       return before ? [{ old: before, now: after }] : [];

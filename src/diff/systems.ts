@@ -1,4 +1,5 @@
 import type { Finding } from '../base/finding.ts';
+import { predicateOf } from '../base/outcomes.ts';
 import { contains } from '../base/source.ts';
 import type { Statement } from '../base/statement.ts';
 import { inBoth, type LocalChange, type Versions } from './change.ts';
@@ -52,19 +53,29 @@ export function systemChanges(versions: Versions<CheckedVersion>, effort: number
   const isAccepting = reported.some(({ kind, effect }) => kind === 'accepted' && effect === 'worse');
   // A problem also disappears if the line that revealed it is deleted.
   const mayBeHidden = declared.some(({ effect }) => effect === 'worse');
+  const { changes, outweighed } = behaviorChanges(match, effort);
+  const isNeutral = ({ effect, text }: LocalChange): boolean =>
+    (mayBeHidden && effect === 'better') || outweighed.some((start) => text.startsWith(start));
   return [
-    ...behaviorChanges(match, effort),
-    ...reported.map((change): LocalChange => (mayBeHidden && change.effect === 'better' ? { ...change, effect: 'neutral' } : change)),
+    ...changes,
+    ...reported.map((change): LocalChange => (isNeutral(change) ? { ...change, effect: 'neutral' } : change)),
     ...(isAccepting ? [] : acceptanceChanges(match)),
     ...declared,
   ];
 }
 
-function behaviorChanges(match: SystemMatch, effort: number): LocalChange[] {
+/** A risk that begins like one of `outweighed` is neither better nor worse, because the other version has its harm for certain. */
+function behaviorChanges(match: SystemMatch, effort: number): { changes: LocalChange[]; outweighed: string[] } {
+  const outweighed: string[] = [];
   const subjects = subjectsOf(match, effort);
   const figures = new FigureComparison(match, subjects);
   const all = commonSubjects(match, subjects).flatMap((subject) => {
-    const survival = new SurvivalComparison(match, subjects, subject).all();
+    const comparison = new SurvivalComparison(match, subjects, subject);
+    const survival = comparison.all();
+    for (const [outcome, isEased] of comparison.shifted) {
+      const harm = `${subject.now.name} ${predicateOf([outcome])}`;
+      outweighed.push(isEased ? `New risk: ${harm}:` : `No longer a risk: ${harm}`);
+    }
     // A pause also goes away if it turns into an outage.
     const stopsMore = survival.some(({ effect }) => effect === 'worse');
     return [...survival, ...figures.of(subject).filter(({ kind, effect }) => !(stopsMore && kind === 'pause' && effect === 'better'))];
@@ -77,7 +88,7 @@ function behaviorChanges(match: SystemMatch, effort: number): LocalChange[] {
     (effect === 'worse'
       ? all.some((other) => other.subject.deployment === null && other.kind === kind && other.effect === effect)
       : match.systems.now.services.length > 0);
-  return folded(all.filter((change) => !isRepeated(change)));
+  return { changes: folded(all.filter((change) => !isRepeated(change))), outweighed };
 }
 
 export function vocabularyOf({ system }: SystemVersion): Vocabulary {

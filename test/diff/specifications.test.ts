@@ -199,3 +199,27 @@ it('a lowered threshold is listed for the reviewer', () => {
     'Checkout now counts as up with only 2 of its nodes and dependencies, instead of 4',
   );
 });
+
+describe('a harm that both versions allow', () => {
+  const mysql = (settings: string): string => `import MySQLReplication from "dsys/products"
+system Shop {
+  zone a, b, c
+  node mysql[4] in [a, b]
+  node orc[3] in [a, b, c]
+  faults Site { outage 1 of [a, b, c] }
+  run MySQLReplication${settings} as db on mysql: mysql, orchestrator: orc
+}`;
+  const [async, semiSync] = [mysql(''), mysql('(semi_sync_source_enabled: true)')];
+
+  it("isn't worse if it now takes more failures", () => {
+    expect(linesOf(async, semiSync)).toEqual([expect.stringMatching(/^neutral: New risk: `db` can lose writes/)]);
+  });
+  it('is worse if it now takes fewer failures', () => {
+    const lines = linesOf(semiSync, async).filter((line) => !line.startsWith('neutral'));
+    expect(lines).toEqual(['worse: `db` can now lose writes with 1 failed node']);
+  });
+  it('is worse if it has a further cause', () => {
+    const careful = mysql('(semi_sync_source_enabled: true, delay_master_promotion: true)');
+    expect(linesOf(careful, semiSync).join()).toContain('worse: New risk');
+  });
+});
