@@ -124,3 +124,15 @@ it('accepts only the resources that have the tag', () => {
   );
   expect(text).toMatch(/^warning DS6011: .*\.r2`.*\naccepted: .*\.r0`.*\naccepted: not checking .*\.r1`.*$/);
 });
+
+it.each([
+  [{}, ['risk']],
+  [{ tags: { 'dsys-accept': 'data_loss: it is rebuilt every night' } }, ['accepted']],
+  [{ replicate_source_db: 'primary' }, []],
+  [{ backup_retention_period: 1 }, []],
+])('reports a database without backups, with %j', (more, kinds) => {
+  const values = { multi_az: true, backup_retention_period: 0, ...more };
+  const root_module = { resources: [{ address: 'aws_db_instance.d', type: 'aws_db_instance', values }] };
+  const { statements } = audited(JSON.stringify({ format_version: '1.2', terraform_version: '1.9.0', planned_values: { root_module } }));
+  expect(statements.filter((each) => each.text.includes('no automated backups')).map(({ kind }) => kind)).toEqual(kinds);
+});

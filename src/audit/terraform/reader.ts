@@ -46,11 +46,12 @@ function readingsOf(file: InputFile, judge: Judge, plans: Plan[]): readonly Read
   }
 }
 
-/** What applying the plan destroys. The planned values alone look the same whether a database is kept or replaced. */
-function stepsOf({ changes, source }: Plan): Reading {
+/** What applying the plan destroys, or leaves without backups. The planned values alone look the same whether a database is kept or replaced. */
+function stepsOf({ changes, resources, source }: Plan): Reading {
   const findings: Finding[] = [];
   const statements: Statement[] = [];
   const others: string[] = [];
+  const turnedOff = new Set<string>();
   for (const entry of changes) {
     const [name, type] = [String(entry.address), String(entry.type)];
     const get = (...keys: string[]): unknown => valueAt(entry.change, keys);
@@ -62,8 +63,10 @@ function stepsOf({ changes, source }: Plan): Reading {
     // default tags, which aren't about one resource.
     const accepted = acceptancesIn(String(get(isReplaced ? 'after' : 'before', 'tags', 'dsys-accept')));
     if (!actions.includes('delete')) {
-      if (retentionKeys.some((key) => get('before', key) && get('after', key) === 0))
+      if (retentionKeys.some((key) => get('before', key) && get('after', key) === 0)) {
+        turnedOff.add(name);
         note('risk', `the plan turns off the automated backups of \`${name}\``);
+      }
     } else if (storesData(type, get('before'))) {
       const effect = `this plan ${isReplaced ? 'replaces' : 'destroys'} \`${name}\`, which deletes its data`;
       const reason = accepted?.get('data_loss');
@@ -85,6 +88,14 @@ function stepsOf({ changes, source }: Plan): Reading {
       if (reason) note('accepted', `not checking ${question}${reasonSuffix(reason)}`);
       else note('not-checked', question);
     } else others.push(name);
+  }
+  for (const resource of resources) {
+    const { address, type, entry } = resource;
+    // ElastiCache's `snapshot_retention_limit` doesn't count here, because a cache usually has no snapshots.
+    if (resource.known('backup_retention_period') !== 0 || turnedOff.has(address) || !storesData(type, entry.values)) continue;
+    const text = `\`${address}\` has no automated backups, because \`backup_retention_period\` is 0`;
+    const reason = acceptancesIn(String(resource.known('tags.dsys-accept')))?.get('data_loss');
+    statements.push(reason ? say(resource, 'accepted', text + reasonSuffix(reason)) : say(resource, 'risk', text));
   }
   if (changes[0] && others.length > 0) {
     const text = `no data or service depends on ${listed(others, others.length)}, which the plan destroys or replaces`;
