@@ -3,14 +3,16 @@ import { groupBy, uniqueBy } from '../base/group-by.ts';
 import { type OutcomeName, predicateOf } from '../base/outcomes.ts';
 import type { Statement, StatementKind } from '../base/statement.ts';
 import { reasonSuffix } from '../checks/summary/accepted-gaps.ts';
+import { maxBriefStop } from '../checks/temporary-stops.ts';
 import type { Library } from '../language/library.ts';
+import { timingOf, withDefaultTiming } from './catalogue.ts';
 import { anyOf, Judge } from './judge.ts';
 import { checkPlaces } from './places.ts';
 import { type Cluster, InputError, type InputFile, type Reader, type Reading } from './reader.ts';
 import { readers } from './readers.ts';
 import { sizeFindings, withSpare } from './size.ts';
 import type { Plan } from './terraform/plan.ts';
-import { inWords, survivedPlaces } from './words.ts';
+import { inWords, pauseText, survivedPlaces } from './words.ts';
 
 /*
  * The entry point of `dsys audit`. Readers turn files into clusters (reader.ts). Each cluster is then checked for its size (size.ts) and
@@ -104,6 +106,12 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
       ? say('not-checked', `whether \`${name}\` ${predicateOf(outcomes)}, because the search for the worst case reached its limit`)
       : risk(outcomes, `\`${name}\` ${predicateOf(outcomes)}${reason === null ? ' when a member fails' : `: ${reason}`}`),
   );
+  const pause = hasSpare && timingOf(whole) ? judge.pause(whole) : 0;
+  // Popular charts raise timeouts a little, so a failover is only mentioned if it takes more than twice as long as by default.
+  if (pause > 0 && pause > 2 * judge.pause(withDefaultTiming(whole))) {
+    const text = `\`${name}\` can stop ${pauseText(pause)}, because of its timeouts`;
+    risks.push(pause > maxBriefStop ? risk(['stops'], text) : say('assumed', `it is acceptable that ${text}`));
+  }
   const isPlaced = members.some(({ machine, zone }) => machine !== undefined || zone !== undefined);
   const condition = (holds: boolean | null): string | null =>
     holds ? ` with the current placement of its ${possible ? 'pods' : 'members'}` : null;

@@ -33,6 +33,10 @@ export interface CatalogueEntry {
   /** The role of all members, if it isn't the usual one. */
   readonly role?: string;
   readonly settings?: readonly SettingSource[];
+  /** The keys of each timing setting. Only keys whose values are plain numbers of milliseconds belong here. */
+  readonly milliseconds?: Readonly<Record<string, readonly string[]>>;
+  /** A pattern for the whole name, in lower case, of a setting whose value must differ between members. */
+  readonly memberId?: string;
   /** Parts of the data with their own settings. One with `onlyWith` is only checked if one of these keys is set. */
   readonly replicaSets?: readonly {
     readonly name: string;
@@ -140,6 +144,16 @@ export function stopsOf(cluster: Cluster): string {
 export function settingFor(meaning: 'copies' | 'needs' | 'assignment', cluster: Cluster, set?: ReplicaSet): Setting | undefined {
   const name = entryOf(cluster)?.[meaning];
   return name === undefined ? undefined : (set?.settings?.[name] ?? cluster.settings?.[name]);
+}
+
+/** The cluster with the product's default timing. */
+export function withDefaultTiming(cluster: Cluster): Cluster {
+  return { ...cluster, settings: Object.fromEntries(Object.entries(cluster.settings ?? {}).filter(([, each]) => !each.isDuration)) };
+}
+
+/** The first timing setting that the input states. */
+export function timingOf({ settings = {} }: Cluster): Setting | undefined {
+  return Object.values(settings).find((each) => each.isDuration);
 }
 
 /** The members that vote or hold data. */

@@ -71,6 +71,8 @@ export interface ReplicaSet {
   readonly members?: readonly number[];
   /** Members that are up, but whose copy is out of sync. */
   readonly stale?: readonly number[];
+  /** The part that has no leader, such as `partition 1`, if there is one. */
+  readonly leaderless?: string | undefined;
 }
 
 /** By the names that the product declares. */
@@ -78,6 +80,8 @@ export type Settings = Readonly<Record<string, Setting>>;
 
 export interface Setting {
   readonly value: SettingValue;
+  /** Whether the value is a duration in milliseconds. */
+  readonly isDuration?: boolean;
   /** Where the value is written, if it is. Fixes replace this span with a new value. */
   readonly at?: Span;
   /** The setting's name in the input, such as `min.insync.replicas`. */

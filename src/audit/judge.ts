@@ -4,6 +4,7 @@ import type { OutcomeName, Outcomes } from '../base/outcomes.ts';
 import { evaluateRequirement } from '../checks/requirements/evaluate.ts';
 import { headlineOf } from '../checks/requirements/headline.ts';
 import { Facts } from '../facts/facts.ts';
+import { pauseBound } from '../facts/worst-pause.ts';
 import { type Library, PRODUCTS_PATH, productFiles } from '../language/library.ts';
 import { Workspace } from '../language/workspace.ts';
 import type { Budget } from '../model/budget.ts';
@@ -132,6 +133,12 @@ export class Judge {
       }
       return survived;
     });
+  }
+
+  /** The longest pause of a failover, in ns. It is 0 if the product's model states none. */
+  pause(cluster: Cluster): number {
+    const system = this.partsOf(cluster)[0]?.model.system;
+    return typeof system === 'object' ? pauseBound(system, system.deployments[0] as Deployment) : 0;
   }
 
   /** Why some questions about a cluster, or about a variant of it, had no answer. Their verdicts then prove nothing. */

@@ -116,13 +116,14 @@ function degradedFinding(cluster: Cluster, judge: Judge): Finding | null {
   const now = judge.lose(cluster, [], 'now');
   const verdict = now.stops || cluster.product === null ? now : judge.lose(cluster, anyOf(1, cluster), 'now');
   if (!verdict.stops) return null;
-  const set = verdict.affected.find((each) => each.stale?.length);
+  const set = verdict.affected.find((each) => each.leaderless) ?? verdict.affected.find((each) => each.stale?.length);
   const current = (set?.members ?? []).flatMap((index) => (set?.stale?.includes(index) ? [] : (members[index]?.name ?? [])));
+  const leaderless = set?.leaderless && `${set.leaderless} of ${set.name} has no leader`;
   const state =
     down.length > 0
-      ? `${members.length - down.length} of its ${counted(members.length, 'member')} ${members.length - down.length === 1 ? 'is' : 'are'} up (not ${listed(down.map((member) => member.name))})`
+      ? `${leaderless ? `${leaderless}, ` : ''}${members.length - down.length} of its ${counted(members.length, 'member')} ${members.length - down.length === 1 ? 'is' : 'are'} up (not ${listed(down.map((member) => member.name))})`
       : set?.members
-        ? `a part of ${set.name} is in sync ${current.length > 0 ? `only on ${listed(current)}` : 'on no member'}`
+        ? (leaderless ?? `a part of ${set.name} is in sync only on ${listed(current)}`)
         : 'some copies are out of sync';
   const { needs } = numbersOf(cluster, verdict, judge);
   const needed =
@@ -133,7 +134,7 @@ function degradedFinding(cluster: Cluster, judge: Judge): Finding | null {
   return {
     code: 'DS6001',
     severity: isCertain(cluster, verdict) && cluster.product !== null ? 'error' : 'warning',
-    span: down[0]?.at ?? verdict.affected[0]?.at ?? cluster.at,
+    span: down[0]?.at ?? set?.at ?? verdict.affected[0]?.at ?? cluster.at,
     message: `${now.stops ? `Too few members of \`${name}\` are up` : `\`${name}\` can't lose any other machine now`}: ${state}${cluster.product === null ? '' : `, and ${needed}`}.`,
     ...consequence(cluster, verdict),
     help: help?.down ?? 'Bring the missing members back before you restart or remove another one.',

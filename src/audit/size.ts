@@ -1,7 +1,7 @@
 import type { Finding, Fix } from '../base/finding.ts';
 import { groupBy } from '../base/group-by.ts';
 import { counted } from '../base/units.ts';
-import { copiesOf, entryOf, settingFor, stopsOf, votersOf } from './catalogue.ts';
+import { copiesOf, entryOf, settingFor, stopsOf, timingOf, votersOf, withDefaultTiming } from './catalogue.ts';
 import type { Cluster, ReplicaSet } from './cluster.ts';
 import { anyOf, type Judge, type Verdict } from './judge.ts';
 import { consequence, neededText, numbersOf, stoppedText } from './words.ts';
@@ -44,6 +44,11 @@ function tooFew(cluster: Cluster, verdict: Verdict, judge: Judge): Finding {
     ...consequence(cluster, verdict),
     numbers: { members: members.length, ...numbersOf(cluster, verdict, judge) },
   };
+  const timing = always.stops && !judge.lose(withDefaultTiming(cluster), []).stops ? timingOf(cluster) : undefined;
+  if (timing) {
+    const message = `\`${cluster.name}\` can stop even with no faults: ${always.reason ?? 'its timeouts are too short'}.`;
+    return { ...common, span: timing.at ?? at, code: 'DS6001', severity: 'error', message, help: 'Change its timeouts.' };
+  }
   if (always.stops && members.length > 1) {
     const message = `\`${cluster.name}\` can stop even with all ${members.length} members up: ${always.reason ?? 'they are too few for its settings'}.`;
     return { ...common, code: 'DS6001', severity: 'error', message, help: 'Run more members, or change its settings.' };

@@ -54,7 +54,7 @@ export function nodesText(group: string, indices: readonly number[], size: numbe
 }
 
 function argumentsText(settings: Settings): string {
-  const written = Object.entries(settings).map(([name, { value }]) => `${name}: ${valueText(value)}`);
+  const written = Object.entries(settings).map(([name, { value, isDuration }]) => `${name}: ${valueText(value)}${isDuration ? 'ms' : ''}`);
   return written.length === 0 ? '' : `(${written.join(', ')})`;
 }
 

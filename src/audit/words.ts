@@ -1,6 +1,6 @@
 import type { Finding } from '../base/finding.ts';
 import type { Statement } from '../base/statement.ts';
-import { enumerated } from '../base/units.ts';
+import { enumerated, formatDuration } from '../base/units.ts';
 import { copiesOf, entryOf, settingFor, stopsOf, votersOf } from './catalogue.ts';
 import type { Cluster, Member } from './cluster.ts';
 import type { Judge, Verdict } from './judge.ts';
@@ -72,6 +72,11 @@ export function unreadText(name: string, unread: readonly string[]): string {
 export function withFewUnread(statement: Statement): Statement {
   const items = statement.text.startsWith(unreadStart) ? statement.text.split(/, | and /) : [];
   return items.length > 6 ? { ...statement, text: `${enumerated(items)} (\`--verbose\` lists all)` } : statement;
+}
+
+/** The pause of a failover, which is an estimate. */
+export function pauseText(time: number): string {
+  return `for up to ${formatDuration(Number(time.toPrecision(3)))} after a failure`;
 }
 
 /** The faults that a cluster survives, as a list. */

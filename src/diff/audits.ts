@@ -1,14 +1,17 @@
 import { type AuditedCluster, audit } from '../audit/audit.ts';
+import { timingOf } from '../audit/catalogue.ts';
 import type { Cluster } from '../audit/cluster.ts';
 import { anyOf, Judge } from '../audit/judge.ts';
 import { fatalPlaces, type PlaceKind } from '../audit/places.ts';
 import type { InputError, InputFile } from '../audit/reader.ts';
+import { pauseText } from '../audit/words.ts';
 import { lastWhere } from '../base/bisect.ts';
 import type { Finding } from '../base/finding.ts';
 import { counted, enumerated } from '../base/units.ts';
 import type { Library } from '../language/library.ts';
 import { type Change, type Effect, inBoth, type LocalChange, paired, type Uncompared, type Versions } from './change.ts';
 import { changedFields } from './fields.ts';
+import { effectOf, leastDifference } from './figures.ts';
 import { findingChanges, type Growth, type KnownFinding } from './findings.ts';
 import { objectChanges } from './objects.ts';
 import { eitherOf, sentenceOf, type Vocabulary } from './sentences.ts';
@@ -172,7 +175,10 @@ function clusterChanges(pair: Versions<AuditedCluster>, judge: Judge): LocalChan
   // To stay up by no longer waiting for copies is no improvement.
   const isLessSafe = clusters.now.losesWrites !== undefined && clusters.old.losesWrites === undefined;
   const tolerance = toleranceChanges(clusters, judge).filter(([effect]) => effect === 'worse' || !isLessSafe);
+  const pauses = inBoth(clusters, (cluster) => (timingOf(clusters.old) || timingOf(clusters.now) ? judge.pause(cluster) : 0));
+  const slower = pauses.old > 0 && effectOf(pauses, leastDifference.pause) === 'worse';
   return [
+    ...(slower ? [say('worse', `now pauses ${pauseText(pauses.now)}, which is longer than before`)] : []),
     ...places.map(({ change }) => change),
     ...(lost.length > 0 ? [say('worse', `is no longer known to survive ${eitherOf(lost)}`)] : []),
     ...harder.map(([failure, needed]) =>

@@ -20,13 +20,13 @@ import type { Side, SystemMatch } from './system-match.ts';
 
 /** A figure has changed if it differs by more than this share, and by more than the least difference of its kind, in ns. */
 const tolerance = 0.05;
-const leastDifference = { downtime: 10e9, pause: 50e6 } as const;
+export const leastDifference = { downtime: 10e9, pause: 50e6 } as const;
 
 export function isMateriallyMore(old: number, now: number, least: number): boolean {
   return now > old * (1 + tolerance) && now - old > least;
 }
 
-function effectOf({ old, now }: Versions<number>, least: number): Effect | null {
+export function effectOf({ old, now }: Versions<number>, least: number): Effect | null {
   return isMateriallyMore(old, now, least) ? 'worse' : isMateriallyMore(now, old, least) ? 'better' : null;
 }
 

@@ -226,3 +226,23 @@ it('does not claim to survive a zone if a machine with members of several zones 
   expect(text).toContain('DS6001: Losing machine `a`');
   expect(text).not.toContain('holds:');
 });
+
+describe('listings of clusters that are changing or slow to fail over', () => {
+  it.each(['UL', 'UM'])("doesn't vouch for a ring with a node in state %s", (state) => {
+    const { text } = audited(ring('dc1', 'UN 100.0% a', 'UN 100.0% b', `${state} 100.0% c`));
+    expect(text).toMatch(/not-checked: .*`10.0.3.2` is (leaving|moving)/);
+    expect(text).not.toContain('holds:');
+  });
+  it('names a reassignment that removes replicas', () => {
+    expect(audited(orders.replace('\tElr', '\tRemoving Replicas: 3\tElr')).text).toContain('after the reassignment of `orders`');
+  });
+  it('names a partition without a leader', () => {
+    expect(audited(topic('orders', 'min.insync.replicas=2', '1,2,3 1', '1,2,3 ')).text).toContain(
+      'partition 1 of topic `orders` has no leader',
+    );
+  });
+  it("reads MongoDB's election timeout", () => {
+    const slow = mongosh(...inZones('a b c')).replace('settings: {', 'settings: { electionTimeoutMillis: 3600000,');
+    expect(audited(slow).text).toMatch(/risk: `rs0` can stop for up to .*because of its timeouts/);
+  });
+});

@@ -114,6 +114,7 @@ describe('Terraform plans and the details of listings', () => {
     [plan({}, [], 'aws_dynamodb_table'), plan(), /worse: .*which keeps data, is gone/],
     [plan(), plan({}, [], undefined, { address: 'y', previous_address: 'aws_db_instance.x' }), /^$/],
     [topic(''), topic('', 'p'), /worse: `kafka` no longer has topic `o`/],
+    [mongo(), mongo({ settings: { electionTimeoutMillis: 15_000 } }), /worse: `rs` now pauses for up to/],
     [mongo(), mongo({ writeConcernMajorityJournalDefault: false }), /worse: .*wait for the journal/],
   ])('finds lost data (%#)', (old, now, expected) => {
     expect(linesOf([old], [now])).toMatch(expected);

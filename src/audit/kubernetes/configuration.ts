@@ -48,6 +48,12 @@ export function settingValueOf(text: string | undefined): number | boolean | und
   return word === 'true' || word === 'false' ? word === 'true' : wholeOf(word);
 }
 
+/** A number of milliseconds. It comes last in `sentinel down-after-milliseconds NAME 5000`. */
+export function millisecondsOf(text: string = ''): number | undefined {
+  const digits = /(?:^|[ "'])(\d{1,9})["',]*$/.exec(text)?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
 export function configurationOf(workload: Workload, inventory: Inventory): Configuration {
   const containers = containersOf(workload);
   const maps = once(() => mapNames(workload).map((name) => inventory.named('ConfigMap', name, workload.resource.namespace)));

@@ -4,7 +4,7 @@ import { reasonSuffix } from '../../checks/summary/accepted-gaps.ts';
 import { type CatalogueEntry, entryNamed, type SettingSource, stopsText, withRacks } from '../catalogue.ts';
 import type { Cluster, Member, ReplicaSet, Setting, Settings } from '../reader.ts';
 import { acceptancesIn, isQuorum } from './annotations.ts';
-import { type Configuration, settingValueOf } from './configuration.ts';
+import { type Configuration, millisecondsOf, settingValueOf } from './configuration.ts';
 import { type Candidate, commonName, lastWord, zoneSuffix } from './grouping.ts';
 import { isTopicOf, type Topic } from './operators.ts';
 import { dig, itemsOf, textOf, wholeOf } from './schema.ts';
@@ -12,7 +12,7 @@ import { antiAffinityOf } from './spread.ts';
 import { type Comparison, compareSettings } from './stated.ts';
 import { unreadOf } from './unread.ts';
 import { unreadFieldsOf } from './workload-fields.ts';
-import { replicasOf, type Workload } from './workloads.ts';
+import { replicasOf, type Unread, type Workload } from './workloads.ts';
 
 /** A cluster with the workloads that run its members. */
 export interface Service extends Pick<Comparison, 'findings' | 'erased'> {
@@ -27,6 +27,8 @@ export interface Service extends Pick<Comparison, 'findings' | 'erased'> {
   readonly assumptions: readonly string[];
   /** The fields, settings and files that dsys didn't read, and that its verdict takes to be harmless. */
   readonly unread: readonly string[];
+  /** All fields, settings and files that may matter and aren't in the model, even if the service has only one member. */
+  dropped(): readonly Unread[];
   readonly topics: readonly Topic[];
 }
 
@@ -139,9 +141,15 @@ function serviceOf(
   const { doubts, assumed, findings, erased } = compareSettings(name, entry, parts, members);
   const accepted = new Map(group.flatMap((each) => [...(acceptancesIn(each.workload.resource.annotations['dsys-accept'] ?? '') ?? [])]));
   const hasRule = quorum !== undefined && isQuorum(quorum);
-  const unread = (members.length > 1 ? parts : []).flatMap((part) =>
-    hasRule ? unreadFieldsOf(part.workload) : entry?.product ? [...unreadFieldsOf(part.workload), ...unreadOf(part, entry)] : [],
-  );
+  const dropped = (): readonly Unread[] =>
+    parts.flatMap((part) =>
+      hasRule
+        ? unreadFieldsOf(part.workload)
+        : entry?.product
+          ? [...unreadFieldsOf(part.workload), ...unreadOf(part, entry, configuration)]
+          : [],
+    );
+  const unread = members.length > 1 ? dropped() : [];
   const textsOf = (isDecisive: boolean): readonly string[] => [
     ...new Set(unread.filter((each) => each.isDecisive === isDecisive).map(({ text }) => text)),
   ];
@@ -163,7 +171,16 @@ function serviceOf(
     waived,
   };
   const isZoneAware = annotationOf(group, 'dsys-copies') === 'zones' || workloads.every(({ operated }) => operated?.isZoneAware);
-  const service = { workloads, slots, isZoneAware: isZoneAware && !hasRacks, isTool: entry?.product === null, topics, findings, erased };
+  const service = {
+    workloads,
+    slots,
+    isZoneAware: isZoneAware && !hasRacks,
+    isTool: entry?.product === null,
+    topics,
+    findings,
+    erased,
+    dropped,
+  };
   if (hasRule) {
     const cluster: Cluster = { ...base, doubts: unreadDoubts, product: { needs: quorum === 'majority' ? quorum : Number(quorum) } };
     return [
@@ -171,7 +188,8 @@ function serviceOf(
     ];
   }
   const settingsOf = (sources: readonly SettingSource[] = []): Settings => settingsFrom(sources, configuration, members.length);
-  const settings = { ...settingsOf(entry?.settings), ...prioritiesOf(workload) };
+  const timing = timingFrom(entry, configuration);
+  const settings = { ...settingsOf(entry?.settings), ...timing, ...prioritiesOf(workload) };
   const sets = (entry?.replicaSets ?? [])
     .filter(({ onlyWith }) => !onlyWith || configuration.lookUp(onlyWith))
     .map((set): ReplicaSet => ({ name: set.name, at: workload.nameAt, settings: settingsOf(set.settings) }));
@@ -193,7 +211,7 @@ function serviceOf(
     doubts: [...doubts, ...unreadDoubts],
     losesWrites: workload.operated?.losesWrites,
     ...productOf(entry, settings, workload, members.length),
-    ...(sets.length > 0 && { settings: sets[0]?.settings ?? {}, replicaSets: [...sets, ...topics.map(topicSet)] }),
+    ...(sets.length > 0 && { settings: { ...sets[0]?.settings, ...timing }, replicaSets: [...sets, ...topics.map(topicSet)] }),
   };
   const known = hasRacks ? members.map(({ rack }) => rack) : isZoneAware ? members.map(({ zone }) => zone) : [];
   if (known.some((rack) => rack !== undefined)) cluster = withRacks(cluster, known);
@@ -237,12 +255,12 @@ function rackOf({ workload, configuration }: Candidate, entry: CatalogueEntry | 
 }
 
 function membersOf(
-  { name, replicas, pods, nameAt, countAt }: Workload,
+  { name, replicas, pods, nameAt, countAt, resource }: Workload,
   role: Pick<Member, 'roles'>,
   rack: string | undefined,
 ): readonly Member[] {
   const taken = new Set(pods?.map((listed) => listed?.pod?.name));
-  let ordinal = 0;
+  let ordinal = wholeOf(resource.get('spec', 'ordinals', 'start')) ?? 0;
   return Array.from({ length: replicas }, (_, index): Member => {
     const listed = pods?.[index];
     if (listed?.pod) {
@@ -279,6 +297,16 @@ function settingsFrom(sources: readonly SettingSource[], configuration: Configur
       if (small && members < small.below) return [[name, { value: small.value, ...spelled }]];
       if (otherwise === undefined) return [];
       return [[name, { value: isCapped && typeof otherwise === 'number' ? Math.min(otherwise, members) : otherwise, ...spelled }]];
+    }),
+  );
+}
+
+function timingFrom(entry: CatalogueEntry | undefined, configuration: Configuration): Settings {
+  return Object.fromEntries(
+    Object.entries(entry?.milliseconds ?? {}).flatMap(([name, keys]) => {
+      const stated = configuration.lookUp(keys);
+      const [value, at] = [millisecondsOf(stated?.value), stated?.at()];
+      return value === undefined ? [] : [[name, { value, isDuration: true, ...(at && { at }) }]];
     }),
   );
 }

@@ -6,6 +6,7 @@ import { commandOf } from './configuration.ts';
 import { type Candidate, lastWord } from './grouping.ts';
 import { dig, itemsOf, textOf } from './schema.ts';
 import { type Erasure, isAbridged, storageOf } from './storage.ts';
+import { hasScript, settingsOf } from './unread.ts';
 import { containersOf, type Workload } from './workloads.ts';
 
 /* Compares what a product's own settings say about its members and its storage with the pods and volumes of its workloads. */
@@ -33,6 +34,8 @@ export function compareSettings(
   const isGroup = members.length > 1 && Boolean(entry?.product);
   const isUnclustered = isGroup && parts.every((part) => runsAlone(part, entry));
   if (isUnclustered) doubts.add('nothing in its settings makes its pods form one cluster');
+  const shared = isGroup && repeated(parts.flatMap(memberIdsOf));
+  if (shared) doubts.add(`several of its pods have the same identity, \`${shared}\``);
   const unshown = new Set<Premise>();
   const guesses = new Set<string>();
   for (const part of parts) {
@@ -78,8 +81,8 @@ export function compareSettings(
     if (!stated?.value && !workload.operated) unshown.add('cluster');
     if (!list || !stated?.value) continue;
     const voters = listed && list.each ? new Set(stated.value.match(new RegExp(list.each, 'g'))).size : Number.parseInt(stated.value, 10);
-    const repeated = listed && repeatedPeer(stated.value);
-    if (repeated) doubts.add(`${list.called} ${repeated}`);
+    const mistake = listed && (repeatedPeer(stated.value) ?? (voters === members.length && missingPeer(stated.value, workload, members)));
+    if (mistake) doubts.add(`${list.called} ${mistake}`);
     if (voters === members.length) continue;
     if (!voters || /[$`]|\{\{/.test(stated.value)) {
       doubts.add(`dsys can't count the voters in ${list.called}`);
@@ -105,9 +108,33 @@ export function compareSettings(
   return { doubts: [...doubts], assumed: [...assumed, ...guesses], findings, erased };
 }
 
+function repeated(items: readonly string[]): string | undefined {
+  return items.find((item, at) => items.indexOf(item) < at);
+}
+
+/** The constant identities that a StatefulSet gives its pods. An identity occurs twice if several pods get it. */
+function memberIdsOf({ workload, configuration, entry }: Candidate): readonly string[] {
+  if (!entry?.memberId || workload.resource.kind !== 'StatefulSet') return [];
+  const pattern = new RegExp(`^(${entry.memberId})=["']?\\w[\\w.-]*["']?$`, 'i');
+  // Start scripts often replace a placeholder in a configuration file.
+  const own = hasScript(workload) ? { ...configuration, files: () => [] } : configuration;
+  const id = settingsOf({ workload, configuration: own })
+    .map(({ name, value }) => `${name}=${value}`)
+    .find((each) => pattern.test(each));
+  return id === undefined ? [] : workload.replicas > 1 ? [id, id] : [id];
+}
+
+/** Which pod a list of voters names although it doesn't exist, as a predicate. Other hosts may be Services, so they aren't compared. */
+function missingPeer(list: string, { name, resource }: Workload, members: readonly Member[]): string | undefined {
+  const missing = [...list.matchAll(/(?<![\w.-])(([\w-]{1,63})-\d+)(?:\.([\w-]+)|(?=[:,]|$))/g)].find(
+    ([, pod, stem, domain = '']) =>
+      (stem === name || domain === resource.get('spec', 'serviceName')) && !members.some((member) => member.name === pod),
+  );
+  return missing && `names \`${missing[1]}\`, which isn't one of its pods`;
+}
+
 /** What a list of voters repeats, as a predicate. In etcd, one name may have several URLs, but not those of two pods. */
 function repeatedPeer(list: string): string | undefined {
-  const repeated = (items: readonly string[]): string | undefined => items.find((item, at) => items.indexOf(item) < at);
   const address = repeated(list.match(/(?<=:\/\/|@)[^\s,"']+/g) ?? []);
   if (address) return `has the address \`${address}\` twice`;
   const pods = new Map([...list.matchAll(/([\w.-]{1,253})=\w+:\/\/([a-z][\w-]*-\d+)[.:]/g)].map(([, name = '', pod]) => [pod, name]));

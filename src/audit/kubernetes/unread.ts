@@ -1,7 +1,7 @@
 import lists from '../../../library/audit-settings.json' with { type: 'json' };
 import { once } from '../../base/once.ts';
 import type { CatalogueEntry } from '../catalogue.ts';
-import { commandOf, isSpellingOf, settingValueOf } from './configuration.ts';
+import { type Configuration, commandOf, isSpellingOf, millisecondsOf, settingValueOf } from './configuration.ts';
 import type { Field, Path } from './documents.ts';
 import type { Candidate } from './grouping.ts';
 import { dig, entriesOf, itemsOf, textOf } from './schema.ts';
@@ -120,8 +120,22 @@ export function settingsOf({ workload, configuration }: Pick<Candidate, 'workloa
   ];
 }
 
-/** What dsys didn't read about a workload that plays the role `entry` of its product. */
-export function unreadOf({ workload, configuration, entry: own }: Candidate, entry: CatalogueEntry): readonly Unread[] {
+/** Whether a script or an init container may change the settings before the product starts. */
+export function hasScript(workload: Workload): boolean {
+  return (
+    ownContainers(workload)
+      .map(commandOf)
+      .some((command) => isScript(command) || /\.sh\b/.test(command)) ||
+    workload.specs.some((spec) => itemsOf(spec.get('initContainers')).length > 0)
+  );
+}
+
+/** What dsys didn't read about a workload that plays the role `entry` of its product. The model takes its timing from `modeled`. */
+export function unreadOf(
+  { workload, configuration, entry: own }: Candidate,
+  entry: CatalogueEntry,
+  modeled: Configuration,
+): readonly Unread[] {
   const entries = own ? [entry, own] : [entry];
   const texts = entries.flatMap(({ voters, split, dataDirectory, directories = [], rackKeys, identity, doubts = [] }) =>
     [voters?.keys, voters?.countKeys, split?.keys, split?.dataKeys, split?.voterKeys, dataDirectory, rackKeys, identity]
@@ -131,17 +145,18 @@ export function unreadOf({ workload, configuration, entry: own }: Candidate, ent
   const numbers = entries
     .flatMap(({ settings = [], replicaSets = [] }) => [...settings, ...replicaSets.flatMap((set) => set.settings)])
     .flatMap(({ keys = [] }) => keys);
+  // If a timeout is set twice, the value that the model doesn't use is unread.
   const isRead = ({ key, value }: NamedValue): boolean =>
+    Object.values(entry.milliseconds ?? {}).some(
+      (keys) =>
+        keys.some((each) => isSpellingOf(key, each)) && (millisecondsOf(value) ?? -1) === millisecondsOf(modeled.lookUp(keys)?.value),
+    ) ||
     (value !== '$' && texts.some((each) => isSpellingOf(key, each))) ||
     numbers.some((each) => isSpellingOf(key, each) && settingValueOf(configuration.lookUp([each])?.value) !== undefined);
   const containers = ownContainers(workload);
-  const commands = containers.map(commandOf);
   // storage.ts compares these with the volumes.
   const isCompared = (setting: NamedValue): boolean => !workload.operated && !entry.isStateless && namesDirectory(setting);
   const settings = settingsOf({ workload, configuration }).filter((setting) => !isCompared(setting));
-  const hasScript =
-    commands.some((command) => isScript(command) || /\.sh\b/.test(command)) ||
-    workload.specs.some((spec) => itemsOf(spec.get('initContainers')).length > 0);
   const secrets = [
     ...containers.flatMap((container) => itemsOf(container.get('envFrom'))).map((source) => dig(source, 'secretRef', 'name')),
     ...workload.specs.flatMap((spec) => itemsOf(spec.get('volumes'))).map((volume) => dig(volume, 'secret', 'secretName')),
@@ -149,7 +164,7 @@ export function unreadOf({ workload, configuration, entry: own }: Candidate, ent
   const unseen = [
     ...configuration.missingMaps().map((name) => `the ConfigMap \`${name}\``),
     ...secrets.map((name) => `the Secret \`${textOf(name)}\``),
-    ...(hasScript ? ['its start scripts'] : []),
+    ...(hasScript(workload) ? ['its start scripts'] : []),
   ];
   return [
     ...unseen.map((text) => ({ text, isDecisive: false })),

@@ -1,5 +1,5 @@
 import { commentText } from '../../base/source-text.ts';
-import { counted } from '../../base/units.ts';
+import { counted, enumerated } from '../../base/units.ts';
 import { Identifiers } from '../../import/identifiers.ts';
 import { PRODUCTS_PATH } from '../../language/library.ts';
 import { stopsOf } from '../catalogue.ts';
@@ -25,6 +25,10 @@ export function writeSystems(manifests: Manifests, from: string, judge: Judge): 
     ...services.flatMap(({ cluster: { name, doubts = [] } }) =>
       doubts.map((doubt) => `// ${commentText(`The model of ${name} may be wrong, because ${doubt}.`)}`),
     ),
+    ...services.flatMap(({ cluster: { name, replicaSets = [] }, dropped }) => {
+      const items = new Set([...dropped().map(({ text }) => text), ...replicaSets.slice(1).map((set) => set.name)]);
+      return items.size > 0 ? `// ${commentText(`The model of ${name} leaves out ${enumerated([...items], items.size)}.`)}` : [];
+    }),
     ...[...products].map((name) => `import ${name} from "${PRODUCTS_PATH}"`),
     '',
     services.map((service) => systemText(service, manifests, names, products, judge)).join('\n'),

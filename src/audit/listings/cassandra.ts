@@ -13,7 +13,8 @@ interface RingNode {
   readonly heading: Line;
   readonly rack: string;
   readonly isDown: boolean;
-  readonly isJoining: boolean;
+  /** Whether it is normal (N), leaving (L), joining (J) or moving (M). */
+  readonly mode: string | undefined;
   /** The share of the keyspace that it stores, in percent. It is NaN if nodetool doesn't show the effective ownership. */
   readonly owns: number;
 }
@@ -25,7 +26,7 @@ export const cassandraListing: Listing = {
   command: 'nodetool status',
   pattern: /^[ \t]*(Datacenter: .*\n\s*=+\s*\n\s*Status=Up|--\s+Address\s+Load\b)/m,
   read([file]) {
-    const nodes = nodesOf(file).filter(({ isJoining }) => !isJoining);
+    const nodes = nodesOf(file).filter(({ mode }) => mode !== 'J');
     const last = nodes.at(-1);
     if (!last) throw errorAt(linesOf(file)[0] as Line, 'no node has joined the ring');
     if (copiesIn(nodes) === 'fraction') throw errorAt(last.line, "the nodes' shares don't add up to whole copies; is the output cut off?");
@@ -84,6 +85,9 @@ function ringOf(name: string, nodes: readonly RingNode[], isRackAware: boolean):
       rack: isRackAware && hasRacks ? rack : undefined,
       isDown,
     })),
+    doubts: nodes.flatMap(({ id, mode }) =>
+      mode === 'L' || mode === 'M' ? `\`${id}\` is ${mode === 'L' ? 'leaving' : 'moving'}, which changes where the copies are` : [],
+    ),
     help: { zone: `Use at least ${Math.max(3, copies)} racks, each in a zone of its own.`, racks: 'Use `NetworkTopologyStrategy`.' },
   };
   const assumed = (text: string): Statement => statementAt(at, 'assumed', text);
@@ -144,5 +148,5 @@ function nodeOf(line: Line, heading: Line, columns: string): RingNode {
   const share = columns.includes('(effective)') ? /^(\d+(?:[.,]\d+)?)%$/.exec(cells[hostId - 1] ?? '')?.[1] : undefined;
   const datacenter = heading.text.slice('Datacenter:'.length).trim();
   const owns = Number(share?.replace(',', '.'));
-  return { id, line, datacenter, heading, rack, isDown: state[0] !== 'U', isJoining: state[1] === 'J', owns };
+  return { id, line, datacenter, heading, rack, isDown: state[0] !== 'U', mode: state[1], owns };
 }

@@ -76,6 +76,9 @@ function statementsOf({ at, members }: Cluster, topics: readonly Topic[], broker
   }
   if (members.some(({ zone }) => zone !== undefined)) statements.push(statementAt(at, 'assumed', `each rack of \`${name}\` is a zone`));
   if (unset.length > 0) statements.push(statementAt(at, 'assumed', `\`min.insync.replicas\` has its default of 1 for ${listed(unset)}`));
+  const moving = namesOf(({ partitions }) => partitions.some(({ line }) => /Removing Replicas: \d/.test(line.text)));
+  if (moving.length > 0)
+    statements.push(statementAt(at, 'not-checked', `what \`${name}\` survives after the reassignment of ${listed(moving)}`));
   if (lagging.length > 0) statements.push(statementAt(at, 'risk', `some replicas of ${listed(lagging)} are out of sync`));
   return statements;
 }
@@ -111,7 +114,8 @@ function replicaSetsOf(topic: Topic, positions: ReadonlyMap<number, number>): re
       unclean_leader_election_enable: { value: topic.isUnclean },
     };
     const stale = indices(replicas.filter((id) => !inSync.includes(id)));
-    return { name: `topic \`${topic.name}\``, at: line.at, settings, members: indices(replicas), stale };
+    const leaderless = inSync.length === 0 ? `partition ${/\sPartition: ?(\d*)/.exec(line.text)?.[1]}` : undefined;
+    return { name: `topic \`${topic.name}\``, at: line.at, settings, members: indices(replicas), stale, leaderless };
   });
 }
 

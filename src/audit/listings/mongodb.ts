@@ -62,12 +62,16 @@ function replicaSetOf(config: Fields, source: ObjectText): Reading {
   // Priorities may be fractions, and only their order matters.
   const priorities = data.map((entry) => numberOf(entry, 'priority', numberOf(entry, 'votes', 1)));
   const ranks = [...new Set([0, ...priorities])].sort((a, b) => a - b);
+  const timeout = numberOf(isFields(config.settings) ? config.settings : {}, 'electionTimeoutMillis', 10_000);
   const cluster: Cluster = {
     name,
     at,
     product: 'MongoDB',
     members,
-    settings: { priority: { value: priorities.map((priority) => ranks.indexOf(priority)) } },
+    settings: {
+      priority: { value: priorities.map((priority) => ranks.indexOf(priority)) },
+      election_timeout: { value: timeout, isDuration: true },
+    },
     details: { ...config, version: null, term: null, members: entries.map((entry) => ({ ...entry, name: entry.host })) },
     losesWrites:
       config.writeConcernMajorityJournalDefault === false
