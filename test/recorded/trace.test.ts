@@ -128,6 +128,45 @@ describe('an election', () => {
     expect(answered(false, 2).assumed).toHaveLength(2);
   });
 
+  it('infers a step whose `send` lines are missing too, in any order of the nodes', () => {
+    const asked = asks('s0', ['s1', 's2']);
+    const counted: Line = ['s0', 'receive', { message: 'Vote', from: 's1', fields: { term: 1, granted: true }, state: { leads: true } }];
+    const timedOut = 's0 timed out `patience`';
+    const received = 's1 received RequestVote(term: 1) from s0';
+    const cases: [Line[], string[]][] = [
+      [[...vote('s1', 's0', true)], [timedOut]],
+      [[...vote('s1', 's0', true), counted], [timedOut]],
+      [[...asked, counted], [received]],
+      [[...asked, ...vote('s1', 's0', true).slice(1), counted], [received]],
+      [[counted], [timedOut, received]],
+    ];
+    for (const [lines, steps] of cases) {
+      for (const order of ['s0 s1 s2', 's1 s0 s2', 's2 s1 s0']) {
+        const log = order.split(' ').flatMap((name) => [...starts, ...lines].filter(([node]) => node === name));
+        expect(judged(log, { hidden: 1 })).toMatchObject({
+          verdict: 'behaviour',
+          assumed: steps.map((step) => expect.stringContaining(step)),
+        });
+      }
+    }
+  });
+
+  it('does not combine missing steps that exclude each other', () => {
+    const granted = (node: string): Line => [node, 'receive', { message: 'Vote', from: 's1', fields: { term: 1, granted: true } }];
+    const twice = [...voted.slice(0, -2), ['s1', 'crash'] as const, granted('s0'), granted('s2')];
+    for (const hidden of [1, 2]) {
+      expect(judged(twice.slice(0, -1), { hidden }).verdict).toBe('behaviour');
+      expect(judged(twice, { hidden })).toMatchObject({ verdict: 'undecided', why: expect.stringContaining('nor rule them out') });
+    }
+  });
+
+  it('infers no step of a node that is down', () => {
+    const lines: Line[] = [...starts, ['s1', 'crash'], ...asks('s0', ['s1', 's2']), ['s1', 'recover', { state: { term: 7 } }]];
+    expect(judged(lines, { hidden: 1 })).toMatchObject({ verdict: 'refused', at: { line: 8 } });
+    const early: Line[] = [...asks('s0', ['s1', 's2']), ['s1', 'start', { state: { votedFor: 's0' } }]];
+    expect(judged([['s0', 'start'], ['s2', 'start'], ...early], { hidden: 1 }).verdict).toBe('refused');
+  });
+
   it('refuses a message that is never sent, and a timer that is not set', () => {
     expect(judged([...starts, ...asks('s0', ['s1']), ['s0', 'crash']]).verdict).toBe('behaviour');
     expect(judged([...starts, ...asks('s0', ['s1']), ['s0', 'timeout', { timer: 'patience' }]]).why).toMatch(

@@ -9,7 +9,14 @@ export interface Candidate {
   readonly overtaken: number;
   /** The `sync` statements of the last step that the process didn't live to execute. */
   readonly missedSyncs: number;
+  /** Descriptions of the inferred steps, which the log lacks. */
   readonly assumed: readonly string[];
+  /** How many steps were inferred since the node's last line. */
+  readonly gap: number;
+  /** Whether the last step was inferred, in which case its `send` lines may be missing too. */
+  readonly isInferred: boolean;
+  /** Messages that were sent without a `send` line, and that other nodes can't receive until this candidate is chosen. */
+  readonly unlogged: readonly string[];
   /** By state variable, the line that last changed it. */
   readonly changed: ReadonlyMap<number, number>;
 }

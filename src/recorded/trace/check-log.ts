@@ -7,9 +7,10 @@ import { compileDeployment } from '../../compiler/compile.ts';
 import type { ProtocolCode } from '../../model/code.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import { walkStatements } from '../../model/walk.ts';
+import { GapReplay } from './gap-replay.ts';
 import type { LogLine } from './log.ts';
 import { lastStepsBeforeCrashes, withSortedFiles } from './log-order.ts';
-import { LogTranslator } from './log-translator.ts';
+import { LogTranslator, type Mail } from './log-translator.ts';
 import { atLine, Replay } from './replay.ts';
 import type { ReplayInput, ReplayResult } from './replay-types.ts';
 import { strayState } from './stray-state.ts';
@@ -35,9 +36,7 @@ export function checkLog(
     log.every(({ event, id }) => event !== 'call' || /^(0|[1-9]\d{0,8})$/.test(id)),
   );
   for (const line of log) atLine(line, () => terms.validate(line));
-  // An unlogged step can only receive a message whose sending has been replayed, so the given order may be the one that matches.
-  const ordered = hidden > 0 ? log : withSortedFiles(log);
-  const result = replayWithCrashes({ system, deployment, program, terms, log: ordered, hidden }, syncs(protocol));
+  const result = replayWithGaps({ system, deployment, program, terms, log: withSortedFiles(log), hidden }, syncs(protocol));
   if (result.verdict === 'behaviour') {
     const variables = program.state.map(({ name }) => name);
     const logged = new Map(log.flatMap(({ state }) => state?.pairs ?? []));
@@ -53,9 +52,44 @@ export function checkLog(
   return undecided(result, `the handler of line ${anonymous.line} depends on its caller; log that node of the system as \`from\``);
 }
 
+/** A relaxed replay that still finds new messages after this many rounds proves nothing. */
+const maxRounds = 6;
+
+/** A log with gaps matches only if a search finds the missing steps, and is rejected only if the relaxed replay rules them out. */
+function replayWithGaps(input: ReplayInput, protocolSyncs: boolean): ReplayResult {
+  const { deployment, terms, log, hidden } = input;
+  const replay = (more: Partial<ReplayInput>): ReplayResult => replayWithCrashes({ ...input, ...more }, protocolSyncs);
+  const complete = replay({});
+  if (hidden === 0 || complete.verdict === 'behaviour') return complete;
+  let found = replay({ search: 'narrow' });
+  let doubt = 'dsys could neither find missing steps that explain this nor rule them out';
+  if (found.verdict !== 'behaviour') {
+    const mail = new Map<string, Mail>();
+    for (const line of log) if (line.event === 'send') mail.set(terms.keyOf(line), terms.messageOf(line));
+    // A missing step can receive any message from a member without a log, so nothing can be ruled out then.
+    const rounds = new Set(log.map(({ node }) => node)).size < deployment.members.length ? 0 : maxRounds;
+    for (let round = 0; round < rounds; round++) {
+      const known = mail.size;
+      const relaxed = replay({ search: 'relaxed', mail });
+      if (relaxed.verdict === 'undecided') doubt += `, because ${relaxed.why}`;
+      if (relaxed.verdict !== 'refused') break;
+      if (mail.size === known) return relaxed;
+    }
+    const wide = replay({ search: 'wide' });
+    if (wide.verdict === 'behaviour') found = wide;
+  }
+  if (found.verdict === 'behaviour') {
+    if (found.assumed.length > 0) return found;
+    // The search skipped an invariant that the log violates as it stands.
+    found = complete;
+  }
+  return found.verdict === 'refused' ? undecided(found, doubt) : found;
+}
+
 function replayWithCrashes(input: ReplayInput, protocolSyncs: boolean): ReplayResult {
   const { deployment, terms, log } = input;
-  const plain = new Replay(input, { refusing: [], losesUnsynced: false });
+  const Kind = input.search ? GapReplay : Replay;
+  const plain = new Kind(input, { refusing: [], losesUnsynced: false });
   const first = plain.run();
   if (first.verdict !== 'refused') return first;
 
@@ -63,7 +97,7 @@ function replayWithCrashes(input: ReplayInput, protocolSyncs: boolean): ReplayRe
   const crashed = deployment.members.filter((member) => crashes.some(({ node }) => terms.nodeOf(node) === member));
   const losesUnsynced = protocolSyncs && crashed.length > 0;
   if (!losesUnsynced && !plain.host.hasReadRefusing) return first;
-  const logged = new Replay(input, { refusing: crashed, losesUnsynced });
+  const logged = new Kind(input, { refusing: crashed, losesUnsynced });
   const second = logged.run();
   if (second.verdict === 'behaviour' && plain.invariants.isBroken && logged.invariants.isSkipped) {
     return undecided(first, 'that depends on the effects of a crash; log more of the `state`');
@@ -71,7 +105,7 @@ function replayWithCrashes(input: ReplayInput, protocolSyncs: boolean): ReplayRe
   if (second.verdict !== 'refused' || !logged.host.hasReadRefusing) return second;
 
   // A process that is killed and never restarted leaves no line in the log.
-  const killed = new Replay(input, { refusing: deployment.members, losesUnsynced });
+  const killed = new Kind(input, { refusing: deployment.members, losesUnsynced });
   const third = killed.run();
   if (third.verdict === 'refused') return third;
   return undecided(second, 'a node may have been in `refusing`; if one was killed, add its `crash` to the log');

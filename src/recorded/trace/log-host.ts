@@ -63,8 +63,11 @@ export class LogHost extends HonestHost implements Host {
     super(members);
   }
 
-  /** @param crashesNext whether the node crashes before its next step, and so perhaps in the middle of this one. */
-  begin(timers: Iterable<number>, line: LogLine, crashesNext: boolean): void {
+  /**
+   * @param line null for a step that is missing from the log.
+   * @param crashesNext whether the node may crash before its next step, and so perhaps in the middle of this one.
+   */
+  begin(timers: Iterable<number>, line: LogLine | null, crashesNext: boolean): void {
     this.fuel = maxReplaySteps;
     this.sent = [];
     this.replies = [];

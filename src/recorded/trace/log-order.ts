@@ -1,15 +1,15 @@
 import type { LogLine } from './log.ts';
 
-/** Merges the nodes' lines, each node's in its own order. The earliest line that `isReady` comes next, or else the earliest of all. */
-export function* inCausalOrder(log: readonly LogLine[], isReady: (line: LogLine) => boolean): Generator<LogLine> {
+/**
+ * Merges the nodes' lines, each node's in its own order. `replayOne` gets the next line of every node, earliest first, and returns
+ * the line that it has replayed.
+ */
+export function mergeLines(log: readonly LogLine[], replayOne: (next: readonly LogLine[]) => LogLine): void {
   const positions = new Map<string, number[]>(log.map(({ node }) => [node, []]));
   for (let at = log.length - 1; at >= 0; at--) positions.get((log[at] as LogLine).node)?.push(at);
-  const head = (stack: readonly number[]): number => stack.at(-1) as number;
-  for (;;) {
-    const open = [...positions.values()].filter(({ length }) => length > 0).sort((a, b) => head(a) - head(b));
-    const next = open.find((stack) => isReady(log[head(stack)] as LogLine)) ?? open[0];
-    if (next === undefined) return;
-    yield log[next.pop() as number] as LogLine;
+  for (const _ of log) {
+    const heads = [...positions.values()].flatMap((stack) => stack.at(-1) ?? []).sort((a, b) => a - b);
+    positions.get(replayOne(heads.map((at) => log[at] as LogLine)).node)?.pop();
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Program } from '../../compiler/program.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import type { LogLine } from './log.ts';
-import type { LogTranslator } from './log-translator.ts';
+import type { LogTranslator, Mail } from './log-translator.ts';
 
 export interface ReplayInput {
   readonly system: System;
@@ -11,6 +11,10 @@ export interface ReplayInput {
   readonly log: readonly LogLine[];
   /** How many steps the log may lack before a line. */
   readonly hidden: number;
+  /** How to infer missing steps, as `gap-replay.ts` explains. By default, none are inferred. */
+  readonly search?: 'narrow' | 'wide' | 'relaxed';
+  /** The messages that were sent, by key. Relaxed replays share this map. */
+  readonly mail?: Map<string, Mail>;
 }
 
 /** The result of validating a log against a protocol. */

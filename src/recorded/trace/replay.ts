@@ -8,17 +8,17 @@ import { RecordingError } from '../calls.ts';
 import { MismatchError } from '../value-converter.ts';
 import { type Candidate, maxCandidates } from './candidate.ts';
 import type { LogLine } from './log.ts';
-import { type CrashEffects, LogHost, type SentMessage } from './log-host.ts';
+import { type CrashEffects, LogHost } from './log-host.ts';
 import { LogInvariants } from './log-invariants.ts';
-import { inCausalOrder, lastStepsBeforeCrashes } from './log-order.ts';
-import type { LogTranslator } from './log-translator.ts';
+import { lastStepsBeforeCrashes, mergeLines } from './log-order.ts';
+import type { LogTranslator, Mail } from './log-translator.ts';
 import type { ReplayInput, ReplayResult } from './replay-types.ts';
 import { differenceText, gapTexts, verbs } from './replay-words.ts';
 
 /** The log contradicts the protocol at a line. */
-class Contradiction extends Error {}
+export class Contradiction extends Error {}
 /** The log lacks a value that a handler needs. */
-class MissingFromLog extends Error {}
+export class MissingFromLog extends Error {}
 
 /** Reports a name or value that the protocol doesn't have as an error in this line of the log. */
 export function atLine({ file, line }: LogLine, read: () => void): void {
@@ -37,9 +37,12 @@ export function atLine({ file, line }: LogLine, read: () => void): void {
 export class Replay {
   private readonly choices = new Choices();
   readonly host: LogHost;
-  private readonly instances: (Instance | undefined)[] = [];
-  private readonly candidates = new Map<number, readonly Candidate[]>();
-  private readonly mail = new Map<string, SentMessage & { readonly from: number }>();
+  protected readonly instances: (Instance | undefined)[] = [];
+  protected candidates = new Map<number, readonly Candidate[]>();
+  /** The messages that can be received, by key. */
+  protected readonly mail: Map<string, Mail>;
+  /** The messages that any candidate has sent, by key. */
+  protected readonly owedMail = new Map<string, Mail>();
   private readonly logged: ReadonlySet<string>;
   /** Nodes whose log shows the messages that they send. */
   private readonly senders: ReadonlySet<string>;
@@ -48,17 +51,22 @@ export class Replay {
   /** By answer, the line of the step that gave it. */
   private readonly answers = new Map<string, { readonly line: LogLine; readonly id: string }>();
   /** The status of each node that has taken a step. */
-  private readonly lives = new Map<number, 'up' | 'down'>();
+  protected readonly lives = new Map<number, 'up' | 'down'>();
   /** The nodes that have started. A node that is down from the beginning starts later rather than recovering. */
   private readonly started = new Set<number>();
   private steps = 0;
+  /** A measure of the time spent, in runs of a handler. */
+  protected work = 0;
+  /** The line that is being replayed. */
+  protected current: LogLine | null = null;
 
   readonly invariants: LogInvariants;
-  private readonly members: readonly number[];
-  private readonly program: Program;
-  private readonly terms: LogTranslator;
-  private readonly hidden: number;
-  private readonly log: readonly LogLine[];
+  protected readonly members: readonly number[];
+  protected readonly program: Program;
+  protected readonly terms: LogTranslator;
+  protected readonly hidden: number;
+  protected readonly search: ReplayInput['search'];
+  protected readonly log: readonly LogLine[];
   private readonly lastBeforeCrash: ReadonlySet<LogLine>;
 
   constructor(input: ReplayInput, crashes: CrashEffects) {
@@ -69,6 +77,8 @@ export class Replay {
     this.program = program;
     this.terms = terms;
     this.hidden = hidden;
+    this.search = input.search;
+    this.mail = input.mail ?? new Map();
     this.log = log;
     this.lastBeforeCrash = lastStepsBeforeCrashes(log);
     this.host = new LogHost(this.members, linksOf(system), this.choices, crashes, reals);
@@ -78,7 +88,19 @@ export class Replay {
       const instance = program.instantiate(node, this.host);
       this.instances[node] = instance;
       this.candidates.set(node, [
-        { state: instance.save(), timers: [], owed: [], replies: [], overtaken: 0, missedSyncs: 0, assumed: [], changed: new Map() },
+        {
+          state: instance.save(),
+          timers: [],
+          owed: [],
+          replies: [],
+          overtaken: 0,
+          missedSyncs: 0,
+          assumed: [],
+          gap: 0,
+          isInferred: false,
+          unlogged: [],
+          changed: new Map(),
+        },
       ]);
     }
     const { instances, lives, logged } = this;
@@ -87,17 +109,14 @@ export class Replay {
 
   run(): ReplayResult {
     const result = { lines: this.log.length, at: null, why: null, notChecked: [] };
-    for (const line of inCausalOrder(this.log, (each) => this.isReady(each))) {
-      try {
-        atLine(line, () => this.follow(line));
-      } catch (error) {
-        const { steps } = this;
-        const failed = { ...result, steps, at: line, why: (error as Error).message, assumed: [] };
-        if (error instanceof Contradiction) return { ...failed, verdict: 'refused' };
-        if (error instanceof MissingFromLog) return { ...failed, verdict: 'undecided' };
-        if (error instanceof CannotExplore) return { ...failed, verdict: 'undecided', why: `${error.message}; log them as \`random\`` };
-        throw error;
-      }
+    try {
+      mergeLines(this.log, (next) => this.followOne(next));
+    } catch (error) {
+      const failed = { ...result, steps: this.steps, at: this.current, why: (error as Error).message, assumed: [] };
+      if (error instanceof Contradiction) return { ...failed, verdict: 'refused' };
+      if (error instanceof MissingFromLog) return { ...failed, verdict: 'undecided' };
+      if (error instanceof CannotExplore) return { ...failed, verdict: 'undecided', why: `${error.message}; log them as \`random\`` };
+      throw error;
     }
     for (const node of this.candidates.keys()) {
       const unshown = this.unshownReply(node);
@@ -106,7 +125,15 @@ export class Replay {
     const violation = this.invariants.checkOtherOrders();
     if (violation) return { ...result, steps: this.steps, assumed: [], ...violation };
     const assumed = [...this.candidates.values()].flatMap(([first]) => first?.assumed ?? []);
+    this.invariants.isSkipped ||= assumed.length > 0 && this.program.invariants.length > 0;
     return { ...result, verdict: 'behaviour', steps: this.steps, assumed, notChecked: this.gaps() };
+  }
+
+  /** Replays the earliest line that is ready, or else the earliest of all. */
+  protected followOne(next: readonly LogLine[]): LogLine {
+    const line = next.find((each) => this.isReady(each)) ?? (next[0] as LogLine);
+    atLine(line, () => this.follow(line));
+    return line;
   }
 
   /** The parts of a run that a matching log doesn't show, so that the replay had to take them on trust. */
@@ -120,11 +147,12 @@ export class Replay {
     }).concat(this.invariants.gaps());
   }
 
-  private isReady(line: LogLine): boolean {
+  protected isReady(line: LogLine): boolean {
     return line.event !== 'receive' || !this.logged.has(line.peer) || this.mail.has(this.terms.keyOf(line));
   }
 
   private follow(line: LogLine): void {
+    this.current = line;
     const node = this.terms.nodeOf(line.node);
     const life = this.lives.get(node);
     const isStep = line.event !== 'send' && line.event !== 'reply';
@@ -147,7 +175,7 @@ export class Replay {
       if (line.event === 'receive' && !this.logged.has(line.peer))
         this.invariants.hasUnknownState ||= this.candidates.has(this.terms.nodeOf(line.peer));
     }
-    if (!isStep && before === this.onlyStateOf(node)) return;
+    if (this.search === 'relaxed' || (!isStep && before === this.onlyStateOf(node))) return;
     const violation = this.invariants.checkStep(node, line);
     if (violation) throw new Contradiction(violation);
   }
@@ -157,14 +185,19 @@ export class Replay {
     return second ? undefined : first?.state;
   }
 
-  private take(node: number, after: readonly Candidate[]): void {
+  protected take(node: number, after: readonly Candidate[]): void {
     if (after.length > maxCandidates)
       throw new MissingFromLog(`${this.terms.nameOf(node)} can be in too many states; log more of its \`state\``);
     this.candidates.set(node, after);
   }
 
-  private statesOf(node: number): readonly Candidate[] {
+  protected statesOf(node: number): readonly Candidate[] {
     return this.candidates.get(node) as readonly Candidate[];
+  }
+
+  /** The states that a node can be in just before a line. */
+  protected statesBefore(node: number, _line: LogLine): readonly Candidate[] {
+    return this.statesOf(node);
   }
 
   /** Keeps the candidates that match the `state` of a `send` or `reply` line. */
@@ -176,29 +209,13 @@ export class Replay {
   }
 
   /** A message to a node that doesn't run the protocol has no effect, so the log may leave it out. */
-  private mustSend({ owed }: Candidate): readonly string[] {
-    return owed.filter((key) => this.candidates.has(this.owedMail.get(key)?.to ?? -1));
+  protected mustSend({ owed, isInferred }: Candidate): readonly string[] {
+    return isInferred ? [] : owed.filter((key) => this.candidates.has(this.owedMail.get(key)?.to ?? -1));
   }
 
-  /** Applies a `send` or `reply` line. If the last logged step doesn't explain the line, an unlogged step may. */
+  /** Applies a line to every state that the node can be in before it. */
   private matching(line: LogLine, node: number, apply: (candidate: Candidate) => readonly Candidate[]): readonly Candidate[] {
-    let after = this.statesOf(node).flatMap(apply);
-    let from: readonly Candidate[] = this.statesOf(node).filter((candidate) => this.mustSend(candidate).length === 0);
-    for (let depth = 0; after.length === 0 && depth < this.hidden && from.length <= maxCandidates; depth++) {
-      const next = from.flatMap((candidate) => this.unlogged(line, node, candidate));
-      after = next.flatMap(apply);
-      if (after.length === 0) from = this.withSendsUnlogged(next);
-    }
-    return distinct(after, (candidate) => this.keyOf(candidate));
-  }
-
-  /** Puts the messages of unlogged steps in flight. */
-  private withSendsUnlogged(candidates: readonly Candidate[]): readonly Candidate[] {
-    for (const key of candidates.flatMap(({ owed }) => owed)) this.mail.set(key, this.owedMail.get(key) as SentMessage & { from: number });
-    return distinct(
-      candidates.map((candidate) => ({ ...candidate, owed: [] })),
-      (candidate) => this.keyOf(candidate),
-    );
+    return this.distinct(this.statesBefore(node, line).flatMap(apply));
   }
 
   /** The log shows a message that the last step sent. */
@@ -255,28 +272,25 @@ export class Replay {
     };
   }
 
-  /** The candidates after a handler has run, possibly preceded by unlogged steps. Those with the fewest unlogged steps come first. */
+  /** The candidates after a handler has run. */
   private stepped(line: LogLine, node: number): readonly Candidate[] {
-    const before = this.statesOf(node);
-    let from: readonly Candidate[] = before.filter(
-      (candidate) => this.mustSend(candidate).length === 0 || line.event === 'crash' || !this.senders.has(line.node),
-    );
-    if (from.length === 0) {
-      const missing = this.mustSend(before[0] as Candidate)
-        .map((each) => this.terms.text(each, 'to'))
-        .join(' and ');
-      throw new Contradiction(`before this line, ${line.node} must send ${missing}, and the log doesn't show it`);
-    }
     const why: string[] = [];
-    const after: Candidate[] = [];
-    // A candidate that matches now may be refuted later, so also keep the candidates that assume unlogged steps.
-    for (let depth = 0; ; depth++) {
-      after.push(...from.flatMap((candidate) => this.outcomes(line, node, candidate, why)));
-      if (depth >= this.hidden || from.length > maxCandidates) break;
-      from = this.withSendsUnlogged(from.flatMap((candidate) => this.unlogged(line, node, candidate)));
-    }
-    if (after.length === 0) throw new Contradiction(why[0] ?? `${line.node} can't do this`);
-    return distinct(after, (candidate) => this.keyOf(candidate));
+    const after = this.matching(line, node, (candidate) =>
+      line.event === 'crash' || this.isIdle(candidate) ? this.outcomes(line, node, candidate, why) : [],
+    );
+    if (after.length > 0) return after;
+    const missing = this.mustSend(this.statesOf(node)[0] as Candidate)
+      .map((each) => this.terms.text(each, 'to'))
+      .join(' and ');
+    throw new Contradiction(
+      why[0] ??
+        (missing ? `before this line, ${line.node} must send ${missing}, and the log doesn't show it` : `${line.node} can't do this`),
+    );
+  }
+
+  /** Whether the last step is complete, so that the node can take another one. */
+  protected isIdle(candidate: Candidate): boolean {
+    return candidate.missedSyncs === 0 && this.mustSend(candidate).length === 0;
   }
 
   /** The successors of a candidate that are consistent with a line. */
@@ -303,39 +317,31 @@ export class Replay {
     return fitting;
   }
 
-  /** The successors of a candidate by one unlogged step: delivering a message in flight to the node, or firing one of its timers. */
-  private unlogged(line: LogLine, node: number, candidate: Candidate): readonly Candidate[] {
-    const messages = [...this.mail].filter(([, { to }]) => to === node);
-    const assume = (what: string, act: () => void): readonly Candidate[] =>
-      this.results(line, node, candidate, act, []).map((result) => ({
-        ...result,
-        assumed: [...result.assumed, `${line.node} ${what} before line ${line.line}`],
-      }));
-    return [
-      ...messages.flatMap(([key, { from, message, payload }]) =>
-        assume(`received ${this.terms.text(key, 'from')}`, () => this.instances[node]?.message(message, payload, from)),
-      ),
-      ...candidate.timers.flatMap((timer) =>
-        assume(`timed out \`${this.program.timers[timer]}\``, () => {
-          this.host.timers.delete(timer);
-          this.instances[node]?.timeout(timer);
-        }),
-      ),
-    ];
-  }
-
-  private readonly owedMail = new Map<string, SentMessage & { readonly from: number }>();
-
-  /** Runs a step for every combination of random choices. Failures are only collected, since another combination may match the log. */
-  private results(line: LogLine, node: number, candidate: Candidate, act: () => void, failures: string[]): readonly Candidate[] {
+  /**
+   * Runs a step for every combination of random choices. Failures are only collected, since another combination may match the log.
+   * @param isInferred whether this is a missing step before `line`, rather than the step of that line.
+   */
+  protected results(
+    line: LogLine,
+    node: number,
+    candidate: Candidate,
+    act: () => void,
+    failures: string[],
+    isInferred = false,
+  ): readonly Candidate[] {
+    const logsSends = this.senders.has(this.terms.nameOf(node));
+    const crashes = !isInferred && line.event === 'crash';
+    const isUnlogged = isInferred || !logsSends;
+    const isTentative = isUnlogged && (this.search === 'narrow' || this.search === 'wide');
     const instance = this.instances[node] as Instance;
     const results: Candidate[] = [];
     this.steps += 1;
     this.choices.reset();
     do {
+      this.work += 1;
       this.choices.begin();
       instance.restore(candidate.state);
-      this.host.begin(candidate.timers, line, this.lastBeforeCrash.has(line));
+      this.host.begin(candidate.timers, isInferred ? null : line, isInferred || this.lastBeforeCrash.has(line));
       try {
         act();
       } catch (error) {
@@ -355,10 +361,8 @@ export class Replay {
         const key = this.terms.keyOfMessage(node, message);
         this.invariants.noteSent(node, key);
         this.owedMail.set(key, { ...message, from: node });
-        if (!this.senders.has(line.node)) {
-          this.mail.set(key, { ...message, from: node });
-          if (this.candidates.has(message.to)) this.silentSenders.add(node);
-        }
+        if (isUnlogged && !isTentative) this.mail.set(key, { ...message, from: node });
+        if (!logsSends && !isInferred && this.candidates.has(message.to)) this.silentSenders.add(node);
         return key;
       });
       const answers = replies.map(({ call, value }) => this.terms.replyKey(this.terms.idOf(call), value));
@@ -366,12 +370,15 @@ export class Replay {
       results.push({
         state: instance.save(),
         timers: [...timers].sort((a, b) => a - b),
-        owed: this.senders.has(line.node) ? owed : [],
+        owed: logsSends ? owed : [],
         // A node that crashes never sends its pending replies.
-        replies: line.event === 'crash' ? [] : [...candidate.replies, ...answers],
-        overtaken: line.event === 'crash' ? 0 : candidate.overtaken,
+        replies: crashes ? [] : [...candidate.replies, ...answers],
+        overtaken: crashes ? 0 : candidate.overtaken,
         missedSyncs,
         assumed: candidate.assumed,
+        gap: candidate.gap + 1,
+        isInferred,
+        unlogged: isTentative ? [...candidate.unlogged, ...owed] : candidate.unlogged,
         changed: this.changes(candidate, instance, line),
       });
     } while (this.choices.next());
@@ -427,15 +434,19 @@ export class Replay {
     return changed;
   }
 
-  private keyOf({ state, timers, owed, replies, missedSyncs }: Candidate): string {
+  protected keyOf({ state, timers, owed, replies, missedSyncs, isInferred }: Candidate): string {
     const values = this.program.state.map(({ type }, index) => this.program.canonical(state[index], type));
-    return [...values, timers, owed, replies, missedSyncs].join(';');
+    return [...values, timers, owed, replies, missedSyncs, isInferred && owed.length > 0].join(';');
   }
-}
 
-function distinct<T>(items: readonly T[], keyOf: (item: T) => string): readonly T[] {
-  if (items.length < 2) return items;
-  const found = new Map<string, T>();
-  for (const item of items) if (!found.has(keyOf(item))) found.set(keyOf(item), item);
-  return [...found.values()];
+  /** Keeps the first of each group of equivalent candidates. */
+  protected distinct(candidates: readonly Candidate[]): readonly Candidate[] {
+    if (candidates.length < 2) return candidates;
+    const found = new Map<string, Candidate>();
+    for (const candidate of candidates) {
+      const key = this.keyOf(candidate);
+      if (!found.has(key)) found.set(key, candidate);
+    }
+    return [...found.values()];
+  }
 }
