@@ -152,6 +152,9 @@ class Designer {
         ...(this.arePresentDisjoint()
           ? ["read and write quorums must intersect; your current ones don't, so a read can miss a write"]
           : []),
+        ...(found ? this.losses.unmet([found.reads, found.writes], this.work.again()) : []).map(
+          (name) => `the command line overrides the file's stricter fault model \`${name}\`, which these quorums may not survive`,
+        ),
       ],
       quorums: found,
     };

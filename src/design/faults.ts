@@ -1,5 +1,5 @@
 import { counted, listed } from '../base/units.ts';
-import type { Work } from '../base/work.ts';
+import { ifDecided, type Work } from '../base/work.ts';
 import type { Budget, FaultModel, System } from '../model/system.ts';
 import { zoneNames } from '../model/text/node-names.ts';
 import { isAvailable } from '../theory/quorums/availability.ts';
@@ -12,6 +12,8 @@ export interface ToleratedFaults {
   /** A description of the faults that can follow the word "survives". */
   readonly text: string;
   readonly survives: (formula: Formula, work: Work) => boolean;
+  /** The names of the file's fault models that the request overrides, and that these quorums aren't known to survive. */
+  readonly unmet: (formulas: readonly Formula[], work: Work) => string[];
 }
 
 /** The faults named in the request. The default is the file's fault models, or the loss of any one node if it has none. */
@@ -36,9 +38,9 @@ export function toleratedFaultsOf(system: System, nodes: readonly number[], { su
     const isNested = zones.some((zone) => (system.zones[zone]?.parent ?? -1) >= 0);
     parts.push(`any ${isNested ? `${asked.zones} of ${listed(zoneNames(system, zones))}` : counted(asked.zones, 'zone')} failing`);
   }
-  const byzantineModel = models.find(({ budgets }) =>
-    budgets.some((budget) => budget.kind === 'byzantine' && affects(system, budget, nodes)),
-  );
+  const isByzantine = ({ budgets }: FaultModel): boolean =>
+    budgets.some((budget) => budget.kind === 'byzantine' && affects(system, budget, nodes));
+  const byzantineModel = models.find(isByzantine);
   if (byzantineModel !== undefined) {
     throw new DesignError(
       `\`${byzantineModel.name}\` has Byzantine nodes, and these quorums are only for nodes that stop; say what to survive with --survive`,
@@ -48,6 +50,14 @@ export function toleratedFaultsOf(system: System, nodes: readonly number[], { su
   return {
     text: parts.length === 0 ? 'no failure' : parts.length === 1 ? (parts[0] as string) : `${parts.join(', or ')}, but not both at once`,
     survives: (formula, work) => families.every((family) => isAvailable(family, formula, work).verdict === 'holds'),
+    unmet: (formulas, work) =>
+      (asked === null ? [] : byFile)
+        .filter(
+          (model) =>
+            isByzantine(model) ||
+            !formulas.every((formula) => ifDecided(() => isAvailable(new FaultFamily(system, model), formula, work).verdict) === 'holds'),
+        )
+        .map(({ name }) => name),
   };
 }
 
