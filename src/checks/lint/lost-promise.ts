@@ -11,8 +11,9 @@ import { statementsReached } from './reached.ts';
 
 /**
  * DS4009: replies depend on a `var`, which a crash resets. A handler sets the variable from received data and then
- * replies, and a later reply to the same audience (peers or clients) contains it or depends on comparing it with
- * received data. State that a node sets and announces at its start counts too, unless `on recover` sets it again.
+ * replies, and a later reply to the same audience (peers or clients) contains it, depends on comparing it with
+ * received data, or is guarded by a test-and-set of it. State that a node sets and announces at its start counts too,
+ * unless `on recover` sets it again.
  *
  * Only protocols that expect recovery are checked, which means that they have `on recover` or durable state. A variable
  * is exempt if `on recover` rebuilds it from durable state, the members or the clock, or if it belongs to an

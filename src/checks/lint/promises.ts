@@ -2,6 +2,7 @@ import { WeakMemo } from '../../base/memo.ts';
 import type { Span } from '../../base/source.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../model/code.ts';
 import { blocksOf, childrenOf, expressionsOf } from '../../model/walk.ts';
+import { subexpressions } from '../expressions.ts';
 import { contentsOf } from './contents.ts';
 import { statementsReached } from './reached.ts';
 import { alwaysReturns } from './unreachable.ts';
@@ -23,7 +24,7 @@ export type Audience = 'peer' | 'client';
 export interface AnswerEffects {
   /** State that is set from received data (or at the start) before a reply or announcement, with the spans of both. */
   readonly promised: readonly { readonly state: string; readonly audience: Audience; readonly assigned: Span; readonly answered: Span }[];
-  /** State that a reply contains, or that determines the reply through a comparison with received data or the clock. */
+  /** State that a reply contains, or that determines the reply through a test-and-set or a comparison with received data or the clock. */
   readonly deciding: readonly { readonly state: string; readonly audience: Audience; readonly answered: Span }[];
 }
 
@@ -90,6 +91,8 @@ class TaintAnalysis {
   readonly promised: AnswerEffects['promised'][number][] = [];
   readonly deciding: AnswerEffects['deciding'][number][] = [];
   private readonly active: string[] = [];
+  /** The state that the handler's own conditions have read so far. A flag that only its functions test is usually a mode, not a vote. */
+  private readonly tested = new Set<string>();
   /** Whether this is `on start`. State that is set there is treated like received data, because it is produced only once. */
   private readonly starts: boolean;
   private steps = 0;
@@ -122,9 +125,15 @@ class TaintAnalysis {
         if (root.kind === 'local') path.locals.set(root.name, join(path.locals.get(root.name) ?? nothing, value));
         else if (value.received || path.enclosing.received || this.starts)
           path.assigned = new Map(path.assigned).set(root.name, statement.span);
+        // A test-and-set, such as `if votedFor == none { votedFor = p  reply Vote }`, decides the replies that follow it in the block.
+        const raisesFlag = statement.value.kind === 'literal' && statement.value.value === true && this.tested.has(root.name);
+        if (statement.operator === 'set' && (value.received || raisesFlag) && path.control.states.has(root.name))
+          path.control = join(path.control, { ...nothing, compared: new Set([root.name]) });
         break;
       }
       case 'if':
+        for (const part of subexpressions(statement.condition))
+          if (part.kind === 'state' && this.active.length === 0) this.tested.add(part.name);
         this.branches(this.origin(statement.condition, path), [statement.then, statement.otherwise], path);
         break;
       case 'match':
