@@ -49,6 +49,6 @@ const maxLabelLength = 100;
 /** The headline without its subject and its reason, which the finding has. */
 function labelOf({ name, headline, holds }: ServiceVerdict): string {
   const [said = ''] = (headline.startsWith(`${name} `) ? headline.slice(name.length + 1) : headline).replaceAll('`', '').split(': ');
-  const label = `${said}${holds === 'undecided' ? ' · not fully checked' : ''}`;
+  const label = `${said.replaceAll('. It ', ' · ')}${holds === 'undecided' ? ' · not fully checked' : ''}`;
   return label.length > maxLabelLength ? `${label.slice(0, maxLabelLength - 1)}…` : label;
 }

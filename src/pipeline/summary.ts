@@ -62,7 +62,7 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
     ...(errors > 0
       ? [say('breaks', `\`${code.name}\` has ${counted(errors, 'error')}`)]
       : survivedSentences(system, cards, checked.findings, risks, hasUndecidedService(checked)).map((claim) =>
-          say('holds', `${claim.text}${reservations(report, findings, isOwn, claim)}`),
+          say('holds', `${claim.text}${reservations(report, findings, isOwn, claim)}${claim.pause && `. ${claim.pause}`}`),
         )),
     ...(errors > 0 ? [] : serviceClaims(checked.services)).map((text) => say('holds', text)),
     ...(errors > 0 ? [] : (checked.changes ?? [])).flatMap(({ claim }) => (claim === null ? [] : say('holds', claim))),

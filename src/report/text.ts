@@ -75,10 +75,11 @@ export function renderSummary(report: Report, options: TextOptions): string {
   const risks = statements.filter(({ kind }) => kind === 'risk').length;
   if ((report.command !== 'run' && report.command !== 'explore') || report.files.length > 0) {
     const failure = failureOf(report);
+    const passedWithWarning = warned > 0 ? `${counted(warned, noun)} passed with a warning` : '';
     const problems = [
       failure?.kind === 'unread' ? failure.text : '',
       describeCounts(counts),
-      warned > 0 ? `${counted(warned, noun)} with a warning` : '',
+      passedWithWarning,
       risks > 0 ? counted(risks, 'risk') : '',
       accepted.length > 0 ? counted(accepted.length, 'accepted problem') : '',
     ]
@@ -89,7 +90,9 @@ export function renderSummary(report: Report, options: TextOptions): string {
     const verdict =
       open > 0
         ? `${problems || 'no findings'}, but ${counted(open, `${noun} has`, `${noun}s have`)} no result`
-        : problems || (isIncomplete ? 'no findings, but the check is incomplete' : 'no problems');
+        : warned > 0 && problems === passedWithWarning
+          ? `no findings, but ${problems}`
+          : problems || (isIncomplete ? 'no findings, but the check is incomplete' : 'no problems');
     const text = `${counted(report.files.length, 'file')} checked: ${verdict}`;
     lines.push(
       counts.error > 0 || failure?.kind === 'unread'

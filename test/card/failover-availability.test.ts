@@ -42,19 +42,19 @@ describe('the availability of a deployment', () => {
 });
 
 it.each([
-  ['pauses "x" when one of members fails with (mean: 1s, p99: 2810ms)', '', ', with a pause of up to 2.9s (99th percentile)'],
+  ['pauses "x" when one of members fails with (mean: 1s, p99: 2810ms)', '', '. Failover takes up to 2.9s (99th percentile)'],
   [
     'pauses "x" when one of members fails with (mean: 1s, p99: 2s)',
     'faults G { partition with (heals: 1h) }',
-    ', with a pause of up to 2s after a crash (99th percentile)',
+    '. Failover after a crash takes up to 2s (99th percentile)',
   ],
-  ['pauses never', '', ', without a pause'],
+  ['pauses never', '', '. There is no failover pause'],
   ['', '', undefined],
 ])('the summary for `%s`, a crash and `%s` ends with "%s"', (line, faults, ending) => {
   const report = checkText(`protocol P { requires safety byzantine == 0  requires liveness available(majority(members))  ${line} }
     system S { node r[5]  faults F { crash 1 of r }  ${faults}  run P on r }`);
   const text = summaryOf(report, { scenarios: 'run' }).find(({ kind }) => kind === 'holds')?.text ?? 'no pause, because nothing holds';
-  expect(/, with(out)? a pause.*|no pause.*/.exec(text)?.[0]).toBe(ending);
+  expect(/\. (Failover|There is no failover).*|no pause.*/.exec(text)?.[0]).toBe(ending);
 });
 
 /*

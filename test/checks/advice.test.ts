@@ -52,7 +52,7 @@ describe('advice', () => {
   it('attributes an accepted problem to its own deployment', () => {
     const body = 'node a[3]  node b[2]  faults F { crash 1 of nodes }  run Vote as big on a  run Vote as small on b';
     const { summary } = check(vote(''), `${body}  accept stops of small because "A test cluster."`);
-    expect(summary[0]).toBe("In `S`, `big` survives 1 crash (dsys doesn't know how long a failover takes)");
+    expect(summary[0]).toBe("In `S`, `big` survives 1 crash. dsys doesn't know how long a failover takes");
   });
 
   it('names pauses, and vouches for no clock skew that no requirement reads', () => {

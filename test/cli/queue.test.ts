@@ -232,7 +232,7 @@ system Table {
       });
       isOver = true;
       expect(together.code).toBe(0);
-      expect(together.stdout).toContain('No run of 3ms in time steps of 3ms breaks Small (293,778 states');
+      expect(together.stdout).toContain('No run breaks Small. Bounds: the first 3ms in time steps of 3ms (293,778 states');
       said = together.stderr;
       for (const worker of workers.splice(0)) worker.kill('SIGKILL');
     }

@@ -55,7 +55,7 @@ it.runIf(isFullSuite)('continues where it was killed, with another number of wor
   const resumed = await dsys.run(explore('--jobs', '2', '--resume', 'saved'), { cwd: folder });
   const timeless = (text: string) => text.replace(/[\d.]+ (milli)?seconds/, 'some time');
   expect({ ...resumed, stdout: timeless(resumed.stdout) }).toEqual({ ...whole, stdout: timeless(whole.stdout) });
-  expect(resumed.stdout).toMatch(/No run .* breaks Small \([\d,]+ states/);
+  expect(resumed.stdout).toMatch(/No run breaks Small\. Bounds: .* \([\d,]+ states/);
   expect(existsSync(saved)).toBe(false);
 });
 

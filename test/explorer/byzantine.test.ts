@@ -30,7 +30,7 @@ describe('Byzantine nodes', () => {
     expect(reportOf(generals(4)).results[0]).toMatchObject({
       passed: true,
       explored: {
-        claims: ['No run of 120ms in time steps of 60ms with 1 Byzantine node breaks Agreement'],
+        claims: ['No run breaks Agreement. Bounds: the first 120ms in time steps of 60ms, at most 1 Byzantine node'],
         growth: ['Messages take up to 20ms here, so `step: 20ms` would try more runs', otherLies],
       },
     });

@@ -28,7 +28,7 @@ system S {
   test('drift breaks a margin of less than 2d / (1 + d)', () => {
     expect(brokenIn(handover('82ms', 'now', '(drift: 10%)'))).toEqual(['One']);
     expect(resultOf(handover('81ms', 'now', '(drift: 10%)')).explored).toMatchObject({
-      claims: ['No run of 140ms in time steps of 70ms with clock rates of 90%, 100% or 110% breaks One'],
+      claims: ['No run breaks One. Bounds: the first 140ms in time steps of 70ms, clock rates of 90%, 100% or 110%'],
       assumed: expect.arrayContaining([expect.stringContaining('each clock runs at a constant rate')]),
     });
   });
@@ -37,7 +37,7 @@ system S {
     expect(brokenIn(handover('81ms', 'now', '', skew))).toEqual(['One']);
     expect(brokenIn(handover('99ms', 'monotonic + now - now', '', skew))).toEqual([]);
     expect(resultOf(handover('79ms', 'now', '', skew)).explored?.claims).toEqual([
-      'No run of 140ms in time steps of 70ms with clock jumps of ±20ms breaks One',
+      'No run breaks One. Bounds: the first 140ms in time steps of 70ms, clock jumps of ±20ms',
     ]);
   });
 

@@ -62,7 +62,7 @@ system S {
     expect(stopped).toBe('no');
     expect(results[0]).toMatchObject({ passed: true, findings: [] });
     expect(results[0]?.explored?.claims).toEqual([
-      'No run with 1 crash and this call and without timeouts breaks Agreement or linearizable(ConsensusObject)',
+      'No run breaks Agreement or linearizable(ConsensusObject). Bounds: at most 1 crash, the listed call, no timeouts',
     ]);
   });
 
@@ -72,7 +72,7 @@ system S {
     const [result] = results;
     expect(result).toMatchObject({ passed: false, stopped: 'limit', findings: [] });
     expect(result?.explored?.claims[0]).toMatch(
-      /^Not proved: the search only reached runs of \d+ steps\. Up to that length, no run with 2 timeouts and these 2 calls breaks/,
+      /^Not proved: the search only reached runs of \d+ steps\. Up to that length, no run breaks .*\. Bounds: at most 2 timeouts, the 2 listed calls$/,
     );
     expect(result?.explored?.growth.join()).toContain('use fewer `timeouts` or fewer calls');
   });
@@ -145,7 +145,7 @@ system S {
     expect(judged?.passed).toBe(true);
     const scenario = judged?.explored?.found.find(({ what }) => what === 'linearizable(Sum)')?.scenario?.text;
     expect(scenario).toContain('disconnect(server, client, one_way: true, for: 1ms)');
-    expect(reportOf(text(0, '')).results[0]?.explored?.claims).toEqual(['No run with this call breaks Once']);
+    expect(reportOf(text(0, '')).results[0]?.explored?.claims).toEqual(['No run breaks Once. Bounds: the listed call']);
   });
 
   test('a call that is made again may arrive long after the first one was answered', () => {
@@ -193,7 +193,7 @@ system S {
     const [missed] = reportOf(text('forall m in r: m.sum == 10')).results;
     expect(missed?.passed).toBe(false);
     expect(missed?.findings.map(({ message }) => message)).toEqual([
-      '`Raised` expects to reach `forall m in r: m.sum == 10`, but no run with 1 timeout reaches it',
+      '`Raised` expects to reach `forall m in r: m.sum == 10`, but no run reaches it. Bounds: at most 1 timeout',
     ]);
     // A search that was cut short says nothing of it.
     const [cut] = reportOf(text('forall m in r: m.sum == 10').replace('timeouts: 1', 'timeouts: 1, states: 1')).results;
@@ -217,7 +217,7 @@ system S {
     expect(found?.explored?.found[0]?.scenario?.text).toContain('outage(a)');
     expect(found?.shown?.violations.map(({ property }) => property)).toEqual(['Mine']);
     expect(reportOf(text('correct.size != 2')).results[0]?.explored?.claims).toEqual([
-      'No run with 1 outage and this call and without timeouts breaks Mine',
+      'No run breaks Mine. Bounds: at most 1 outage, the listed call, no timeouts',
     ]);
   });
 
@@ -255,7 +255,9 @@ system S {
       'Copy(x: 1) from r[0] arrives at r[1], which crashes after sending 1 message and loses its unsynced writes',
     );
     expect(early?.shown?.violations.map(({ property }) => property)).toEqual(['Kept']);
-    expect(reportOf(text('sync  reply Ack(m.x)')).results[0]?.explored?.claims).toEqual(['No run with 1 crash and this call breaks Kept']);
+    expect(reportOf(text('sync  reply Ack(m.x)')).results[0]?.explored?.claims).toEqual([
+      'No run breaks Kept. Bounds: at most 1 crash, the listed call',
+    ]);
   });
 
   test('handlers can read `refusing`', () => {
@@ -276,10 +278,12 @@ system S {
     const [result] = reportOf(text('crash 1 of r')).results;
     expect(result?.explored?.found[0]?.steps).toEqual(['r[2] crashes', '`look` fires at r[0]']);
     expect(result?.shown?.violations.map(({ property }) => property)).toEqual(['Present']);
-    expect(reportOf(text('crash 1 of r[0..1]')).results[0]?.explored?.claims).toEqual(['No run with 1 crash and 1 timeout breaks Present']);
+    expect(reportOf(text('crash 1 of r[0..1]')).results[0]?.explored?.claims).toEqual([
+      'No run breaks Present. Bounds: at most 1 crash, at most 1 timeout',
+    ]);
     // One that restarts is up again.
     const back = text('crash 1 of r with (recovers: true)').replace(/on timeout look .*/, 'on recover { gone = self in refusing }');
-    expect(reportOf(back).results[0]?.explored?.claims).toEqual(['No run with 1 crash and 1 timeout breaks Present']);
+    expect(reportOf(back).results[0]?.explored?.claims).toEqual(['No run breaks Present. Bounds: at most 1 crash, at most 1 timeout']);
     const outage = text('crash 1 of r  outage 1 of [z]').replace('node r[3]', 'zone z  node r[3] in [z]');
     const [refused] = checked(outage).findings.filter(({ code }) => code === 'DS1090');
     expect(refused?.message).toBe("`Watch` reads `refusing`, which can't be explored together with `outage` yet");
@@ -303,7 +307,9 @@ system S {
   run Watch on r
   explore Q under F (timeouts: 2) { }
 }`;
-    expect(reportOf(text('crash 1 of r')).results[0]?.explored?.claims).toEqual(['No run with 1 crash and 2 timeouts breaks Gone']);
+    expect(reportOf(text('crash 1 of r')).results[0]?.explored?.claims).toEqual([
+      'No run breaks Gone. Bounds: at most 1 crash, at most 2 timeouts',
+    ]);
     const [split] = reportOf(text('crash 1 of r  partition')).results;
     expect(split?.explored?.found[0]?.steps).toEqual(['r[2] crashes', '`look` fires at r[0]', '`again` fires at r[0]']);
     expect(split?.shown?.violations.map(({ property }) => property)).toEqual(['Gone']);
@@ -330,7 +336,7 @@ system S {
   explore E under F (timeouts: 3) { }
 }`;
     const claims = (model: string) => reportOf(text(model)).results[0]?.explored?.claims;
-    expect(claims('crash 1 of r[0]')).toEqual(['No run with 1 crash and 3 timeouts breaks NoGap']);
+    expect(claims('crash 1 of r[0]')).toEqual(['No run breaks NoGap. Bounds: at most 1 crash, at most 3 timeouts']);
     // What it sends once it is back comes behind what got lost, as after a partition.
     expect(claims('crash 1 of r[0] with (recovers: true)')).toEqual(['A run of 5 steps breaks NoGap']);
     expect(claims('partition')).toEqual(['A run of 3 steps breaks NoGap']);
@@ -341,7 +347,7 @@ system S {
     const text = (model: string): string =>
       counter(`under ${model}`, 'call Raise() from client to r[0]', kept).replace(/ {2}invariant Small.*\n/, '');
     expect(reportOf(text('Crash')).results[0]?.explored?.claims).toEqual([
-      'No run with 1 crash, 1 duplicate (never of a client call) and this call and without timeouts breaks Kept',
+      'No run breaks Kept. Bounds: at most 1 crash, at most 1 duplicate (never of a client call), the listed call, no timeouts',
     ]);
     const steps = reportOf(text('Wipe')).results[0]?.explored?.found[0]?.steps;
     expect(steps).toHaveLength(3);
@@ -390,14 +396,14 @@ system S {
 describe('with a duration, clocks run', () => {
   test('a protocol that reads its clock is explored up to that time', () => {
     expect(reportOf(lease('50ms')).results[0]?.explored?.claims).toContain(
-      'No run of 150ms in time steps of 50ms with 1 crash breaks Quick',
+      'No run breaks Quick. Bounds: the first 150ms in time steps of 50ms, at most 1 crash',
     );
   });
 
   test.runIf(isFullSuite)('a proof in long steps says which step would find more, and without a given step that one is tried', () => {
     const explored = (times: string) => reportOf(twoLeaders(times)).results[0]?.explored;
     const long = explored('duration: 500ms, step: 50ms');
-    expect(long?.claims).toEqual(['No run of 500ms in time steps of 50ms with 1 partition breaks OneLeader']);
+    expect(long?.claims).toEqual(['No run breaks OneLeader. Bounds: the first 500ms in time steps of 50ms, at most 1 partition']);
     expect(long?.growth).toEqual(['Messages take up to 10ms here, so `step: 10ms` would try more runs']);
     expect(explored('duration: 500ms')?.claims).toEqual(['A run of 9 steps breaks OneLeader']);
   });
@@ -419,11 +425,11 @@ system S {
 }`;
     const found = 'A run of 1 step breaks Missed';
     const [all] = reportOf(text('')).results;
-    expect(all?.explored?.claims).toEqual([found, 'No run of 200ms in time steps of 7ms with this call breaks Sane']);
+    expect(all?.explored?.claims).toEqual([found, 'No run breaks Sane. Bounds: the first 200ms in time steps of 7ms, the listed call']);
     expect(all?.passed).toBe(true);
     // Where these take too many states, what the long ones proved still counts.
     const [few] = reportOf(text(', states: 150')).results;
-    expect(few?.explored?.claims).toEqual([found, 'No run of 200ms in time steps of 20ms with this call breaks Sane']);
+    expect(few?.explored?.claims).toEqual([found, 'No run breaks Sane. Bounds: the first 200ms in time steps of 20ms, the listed call']);
     expect(few?.passed).toBe(true);
   });
 
@@ -475,7 +481,7 @@ system S {
   explore Q under F (duration: 30ms, step: 10ms) { }
 }`;
     expect(reportOf(text('partition with (heals: 10ms)')).results[0]?.explored).toMatchObject({
-      claims: ['No run of 30ms in time steps of 10ms with 1 partition breaks Alive'],
+      claims: ['No run breaks Alive. Bounds: the first 30ms in time steps of 10ms, at most 1 partition'],
       growth: ['Messages take up to 5ms here, so `step: 5ms` would try more runs'],
     });
     const [broken] = reportOf(text('partition')).results;
@@ -552,7 +558,7 @@ system S {
 
   test('takes what it is given before anything else happens', () => {
     expect(reportOf(text('', 'expect linearizable(Puts)')).results[0]?.explored?.claims).toEqual([
-      'No run with 1 crash and these 2 calls breaks Between or linearizable(Puts)',
+      'No run breaks Between or linearizable(Puts). Bounds: at most 1 crash, the 2 listed calls',
     ]);
   });
 

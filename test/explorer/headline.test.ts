@@ -36,7 +36,7 @@ test('the scenarios of two waypoints have different names', () => {
 
 test('a shared limit on timeouts says which timers it counts', () => {
   const { explored } = resultFor('invariant I { members.all(m => m.x < 9) }', 'explore E (timeouts: 1) { timeouts t: 2 }');
-  expect(explored?.claims[0]).toBe('No run with 2 timeouts of `t` and 1 timeout of other timers breaks I');
+  expect(explored?.claims[0]).toBe('No run breaks I. Bounds: at most 2 timeouts of `t`, at most 1 timeout of other timers');
   expect(explored?.assumed).toContain('a run has at most 1 timeout of timers other than `t`');
 });
 

@@ -51,7 +51,7 @@ describe('a hunt', () => {
   test.each([0, 3])('passes without a proof if it finds nothing, with %i timeouts', (timeouts) => {
     const result = resultOf(ladder(`explore E (timeouts: ${timeouts}, states: 2000, hunt: true, seed: 5) { ${begin} }`, 13));
     expect(result).toMatchObject({ passed: true, stopped: 'no', explored: { isProof: false, hunt: { seed: 5 } } });
-    expect(result.explored?.claims[0]).toMatch(/^Not found, but not proved/);
+    expect(result.explored?.claims[0]).toMatch(/^Not proved: a hunt tries only some runs\. With seed \d+, it found no run /);
     expect(notCheckedIn(result)).toEqual(['the runs that the hunt did not try']);
   });
 
@@ -85,7 +85,7 @@ describe('a start in the middle', () => {
   test('is named in a pass, which is no proof', () => {
     const result = resultOf(ladder(`${climbed} explore E from Half { }`, 13));
     expect(result).toMatchObject({ passed: true, explored: { isProof: false, ending: 'all' } });
-    expect(result.explored?.claims).toEqual(['No run through the end of `Half` with 1 timeout and this call breaks Low']);
+    expect(result.explored?.claims).toEqual(['No run through the end of `Half` breaks Low. Bounds: at most 1 timeout, the listed call']);
     expect(notCheckedIn(result)).toContain("runs that don't pass through the end of `Half`");
   });
 

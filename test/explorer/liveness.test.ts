@@ -32,7 +32,9 @@ const outcome = (text: string) => {
 
 describe('what must happen in the end', () => {
   test('happens in every run if everything arrives', () => {
-    expect(outcome(system(flood, 'call Tell() from c')).claims).toEqual(['No run with this call and without timeouts breaks Some or All']);
+    expect(outcome(system(flood, 'call Tell() from c')).claims).toEqual([
+      'No run breaks Some or All. Bounds: the listed call, no timeouts',
+    ]);
   });
 
   test('never happens in a run that comes to rest before', () => {
@@ -72,7 +74,7 @@ describe('what must happen in the end', () => {
       .replace('on m: News', 'on timeout again { broadcast News() }\n  on m: News');
     expect(outcome(system(retry, 'call Tell() from c')).claims).toContain('Not decided: All: some runs need more `timeouts`');
     expect(outcome(system(retry, 'call Tell() from c', '(liveness: true, timeouts: 1)')).claims).toEqual([
-      'No run with 1 timeout and this call breaks Some or All',
+      'No run breaks Some or All. Bounds: at most 1 timeout, the listed call',
     ]);
   });
 
@@ -132,7 +134,7 @@ system S {
     expect(lossy.result?.explored?.found[0]?.scenario?.text).toContain('schedule: written');
     expect(lossy.result?.shown?.violations.map(({ property }) => property)).toEqual(['All']);
     expect(outcome(system(stubborn, 'call Tell() from c')).claims).toEqual([
-      'No run with this call and without timeouts breaks Some or All',
+      'No run breaks Some or All. Bounds: the listed call, no timeouts',
     ]);
   });
 
@@ -151,7 +153,9 @@ system S {
     expect(crash.result?.explored?.found[0]?.scenario?.text).toContain('schedule: written');
     expect(crash.result?.shown?.violations.map(({ property }) => property)).toEqual(['All']);
     const relayed = all.replace('{ has = true }\n', '{ if not has { has = true  broadcast News() } }\n');
-    expect(under('crash 1 of r', relayed).claims).toEqual(['No run with 1 crash, 1 timeout and this call breaks All']);
+    expect(under('crash 1 of r', relayed).claims).toEqual([
+      'No run breaks All. Bounds: at most 1 crash, at most 1 timeout, the listed call',
+    ]);
     // What was lost in a partition nobody sends again.
     expect(under('partition with (heals: 1s)', relayed).claims).toEqual(['A run of 3 steps breaks All']);
   });

@@ -52,8 +52,8 @@ system Shop {
     ['a fencing token', true, '200ms'],
     ['a pause that is over before the next one has the lock', false, '50ms'],
   ])('can do no harm with %s', (_, fenced, pause) => {
-    const limits = `of 300ms in time steps of 10ms with 1 pause of up to ${pause}`;
-    expect(explored(lock(fenced, pause)).claims).toContain(`No run ${limits} breaks NoLateWrite`);
+    const limits = `the first 300ms in time steps of 10ms, at most 1 pause of up to ${pause}`;
+    expect(explored(lock(fenced, pause)).claims).toContain(`No run breaks NoLateWrite. Bounds: ${limits}`);
   });
 });
 
@@ -76,7 +76,7 @@ system S {
   explore Q under F (duration: 10ms) { }
 }`;
   expect(explored(text('r[0]')).shown).toBe('InTime');
-  expect(explored(text('r[1]')).claims).toEqual(['No run of 10ms in time steps of 1ms with 1 slow node breaks InTime']);
+  expect(explored(text('r[1]')).claims).toEqual(['No run breaks InTime. Bounds: the first 10ms in time steps of 1ms, at most 1 slow node']);
 });
 
 test.each([
@@ -140,7 +140,9 @@ system S {
       'forall m in members: m.heard < 2 or m.last == 2 or m.checked <= 7ms',
     ],
   ])('%s', (_, invariant) => {
-    expect(explored(text(invariant)).claims).toEqual(['No run of 12ms in time steps of 1ms with 1 pause of up to 5ms breaks Holds']);
+    expect(explored(text(invariant)).claims).toEqual([
+      'No run breaks Holds. Bounds: the first 12ms in time steps of 1ms, at most 1 pause of up to 5ms',
+    ]);
   });
 
   test.each([
@@ -156,11 +158,15 @@ system S {
     const more = text('forall m in members: not m.after_all', faults)
       .replace('var heard = 0', 'var heard = 0  var after_all = false  var back = 0ms')
       .replace('on m: Say {', late);
-    expect(explored(more).claims).toEqual(['No run of 12ms in time steps of 1ms with 1 crash and 1 pause of up to 5ms breaks Holds']);
+    expect(explored(more).claims).toEqual([
+      'No run breaks Holds. Bounds: the first 12ms in time steps of 1ms, at most 1 crash, at most 1 pause of up to 5ms',
+    ]);
   });
 
   test('may stand still again, once it has caught up', () => {
     const twice = text('forall m in members: m.checked <= 9ms').replace('duration: 12ms', 'pauses: 2, duration: 12ms');
-    expect(explored(twice).claims).toEqual(['No run of 12ms in time steps of 1ms with 2 pauses of up to 5ms breaks Holds']);
+    expect(explored(twice).claims).toEqual([
+      'No run breaks Holds. Bounds: the first 12ms in time steps of 1ms, at most 2 pauses of up to 5ms',
+    ]);
   });
 });

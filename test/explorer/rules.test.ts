@@ -34,7 +34,7 @@ describe('a constraint', () => {
     const { passed, explored } = within(3);
     expect(passed).toBe(true);
     expect(explored).toMatchObject({ isProof: false, assumed: ['runs stay within the constraint `Low`'] });
-    expect(explored?.claims).toEqual(['No run within the constraint `Low` with unlimited timeouts (`tick`) breaks Sane']);
+    expect(explored?.claims).toEqual(['No run within the constraint `Low` breaks Sane. Bounds: unlimited timeouts (`tick`)']);
   });
 
   test('that cuts nothing leaves a proof', () => {

@@ -46,7 +46,7 @@ describe('calls', () => {
       'the result of `Get`, because no run answers that call',
       'a handler of `P` that never ran: `on timeout election`',
     ]);
-    expect(explored?.claims).toEqual([expect.stringMatching(/ breaks Calm$/)]);
+    expect(explored?.claims).toEqual([expect.stringMatching(/^No run breaks Calm\. Bounds: /)]);
     expect({ passed, isProof: explored?.isProof }).toEqual({ passed: true, isProof: false });
     expect(verdicts.map((verdict) => resultOfVerdict(verdict, result))).toEqual(['holds', 'not-checked']);
     expect(notCheckedIn(result)).toEqual(explored?.notChecked);

@@ -92,7 +92,7 @@ describe('a small exploration runs while one types', () => {
     const uri = await open(counting(2, 4));
     await resultBehindLine(uri);
     const hover = await client.request<Hover>('textDocument/hover', { textDocument: { uri }, position: { line: 11, character: 7 } });
-    expect(JSON.stringify(hover.contents)).toContain('Every run tried**\\n- ✓ Raised: No run with these 2 calls breaks Small');
+    expect(JSON.stringify(hover.contents)).toContain('Every run tried**\\n- ✓ Raised: No run breaks Small. Bounds: the 2 listed calls');
   });
 });
 
@@ -115,7 +115,7 @@ describe('Explore', () => {
     const { passed, explored, digest } = await run(await open(counting(2, 4)));
     expect({ passed, explored, digest }).toMatchObject({
       passed: true,
-      explored: { claims: ['No run with these 2 calls breaks Small'], isOpen: false },
+      explored: { claims: ['No run breaks Small. Bounds: the 2 listed calls'], isOpen: false },
       digest: '',
     });
   });

@@ -72,7 +72,7 @@ describe('code lenses', () => {
     expect(await click('survives')).toEqual([
       {
         type: 3,
-        message: expect.stringMatching(/^no problems in Bank\n`Bank` survives 1 crash, with a pause of up to \d+ms .*\.\nAssumed: .*$/),
+        message: expect.stringMatching(/^no problems in Bank\n`Bank` survives 1 crash\. Failover takes up to \d+ms .*\.\nAssumed: .*$/),
       },
     ]);
     expect(await click('Topology')).toEqual([{ type: 3, message: 'Bank\neu: `replica[0]` and `replica[2]`\nus: `replica[1]`' }]);

@@ -145,7 +145,7 @@ describe('pauses', () => {
   test('that runs lack keep `downtime` from passing', () => {
     const { system, said } = checked(`${crash(4)}  run CephErasurePool on d  service Pool { needs CephErasurePool }
       scenario One (duration: 2s) { at 1s crash(d[0])  expect downtime(Pool) <= 1s }`);
-    expect(said('holds')).toContain('with a pause of up to 29s');
+    expect(said('holds')).toContain('Failover takes up to 29s');
     const setUp = { system: system!, programs: [compileDeployment(system!, 0)], scenario: system!.scenarios[0]! };
     const { verdicts } = runScenario({ ...setUp, variant: null, firstSeed: 1, seeds: 1, trace: false });
     expect(JSON.stringify(verdicts[0])).toContain("runs don't show the wait for a failed OSD");

@@ -135,18 +135,18 @@ describe('a guarantee that a protocol gives up', () => {
 
   it('replaces "survives" only where its condition is true', () => {
     expect(summary(text)).toContain(
-      `\`Bank\` stays available through 1 crash (dsys doesn't know how long a failover takes), although it can return stale reads.\nRisk: ${risk}.\n`,
+      `\`Bank\` stays available through 1 crash, although it can return stale reads. dsys doesn't know how long a failover takes.\nRisk: ${risk}.\n`,
     );
     expect(summary(bank(`${restart}  run Vote on db`, store))).toBe(
-      "`Bank` survives 1 crash (dsys doesn't know how long a failover takes).\n",
+      "`Bank` survives 1 crash. dsys doesn't know how long a failover takes.\n",
     );
   });
 
   it('limits only the claim about the fault model under which it applies', () => {
     const said = summary(bank(`${restart}  faults G { outage 1 of [a, b, c] }  run Vote on db`, store));
-    expect(said).toContain("`Bank` survives 1 crash (dsys doesn't know how long a failover takes).");
+    expect(said).toContain("`Bank` survives 1 crash. dsys doesn't know how long a failover takes.");
     expect(said).toContain(
-      "the outage of any 1 of 3 zones (dsys doesn't know how long a failover takes), although it can lose writes and can lose stored data.",
+      "the outage of any 1 of 3 zones, although it can lose writes and can lose stored data. dsys doesn't know how long a failover takes.",
     );
   });
 
@@ -183,7 +183,7 @@ describe('a guarantee that a protocol gives up', () => {
 describe('what a check says that it covers', () => {
   it('names the faults of each model, and that the models are checked apart', () => {
     expect(summary(bank('faults Z { outage 1 of [a, b, c] }  faults N { crash 1 of db }  run Vote on db'))).toBe(
-      "`Bank` survives the outage of any 1 of 3 zones, and 1 crash (dsys doesn't know how long a failover takes).\nAssumed: `Z` and `N` never happen at the same time.\n",
+      "`Bank` survives the outage of any 1 of 3 zones, and 1 crash. dsys doesn't know how long a failover takes.\nAssumed: `Z` and `N` never happen at the same time.\n",
     );
   });
 
@@ -216,7 +216,7 @@ describe('what a check says that it covers', () => {
     expect(summary(bank('faults F { crash 3 of db }  run P on db', 'protocol P { requires liveness n > 1 }'))).not.toMatch(/` survives/);
     expect(summary(bank(`${withArbiter}  faults F { crash 1 of arbiter }  run Vote on db`))).not.toMatch(/` survives/);
     expect(summary(bank('faults F { crash 1 of db  loss 90% }  run Vote on db'))).toMatch(
-      /^`Bank` survives 1 crash \(dsys doesn't know how long a failover takes\)\.\n/,
+      /^`Bank` survives 1 crash\. dsys doesn't know how long a failover takes\.\n/,
     );
   });
 
@@ -225,14 +225,14 @@ describe('what a check says that it covers', () => {
       /^`Bank` meets its requirements, but has 1 warning/,
     );
     expect(summary(bank('faults F { crash 1 of db }  run Vote on db  quorum Each = atleast(3, db)'))).toMatch(
-      /^In `Bank`, `Vote` survives 1 crash \(dsys doesn't know how long a failover takes\), but/,
+      /^In `Bank`, `Vote` survives 1 crash, but has 1 warning\. dsys doesn't know how long a failover takes/,
     );
   });
 
   it('lists accepted findings, and claims only the deployments that survive', () => {
     const text = bank('faults F { crash 1 of db }  run Vote as big on db  run Vote as small on db[0]');
     const expected = summary(text.replace(/}$/, 'accept stops of small because "It is a cache."\n}'));
-    expect(expected).toMatch(/^In `Bank`, `big` survives 1 crash \(dsys doesn't know how long a failover takes\)\.\n/);
+    expect(expected).toMatch(/^In `Bank`, `big` survives 1 crash\. dsys doesn't know how long a failover takes\.\n/);
     expect(expected).toMatch(/^Accepted: .* \[DS3004\]\. Reason: "It is a cache"\.$/m);
     expect(summary(text, { severities: { DS3004: 'off' } })).toMatch(/^Accepted: .* \[DS3004\], which dsys.json turns off\.$/m);
     expect(summary(text, { severities: { DS3004: 'warning' } })).toMatch(/^Accepted: .* which dsys.json lowers to warning\.$/m);

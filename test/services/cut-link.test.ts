@@ -42,3 +42,18 @@ test.each([
   });
   expect(`${results[0]?.summary?.sentence} ${results[0]?.summary?.detail}`).toMatch(expected);
 });
+
+test("a product's liveness failure opens with the guarantee that it missed", () => {
+  const text = fileOf(`node client  run Etcd on etcd  scenario Cut (duration: 15s, seeds: 1) {
+    at 0s disconnect(etcd[0], etcd[1..2])  at 1s call Get(key: "k") from client to etcd[0] }`);
+  const { code } = checkedFile('cut.dsys', text).systems[0]!;
+  const request = { code, scenarios: [], seed: null, runs: null, trace: true, summary: true, constants: {}, limits: defaultLimits };
+  const { summary, findings } = runScenarios(request).results[0]!;
+  expect(summary?.sentence).toBe(
+    'Etcd failed to ensure that every member answers reads: the link etcd[0] – {etcd[1], etcd[2]} is still cut.',
+  );
+  expect(summary?.detail).toMatch(
+    /^This breaks ReadAnswered\. At 11\S* etcd\[0\] still has asking = 1: .* was lost\. Its deadline passed\./,
+  );
+  expect(findings[0]?.message).toMatch(/^`Etcd` failed to ensure that every member answers reads\. `ReadAnswered` hadn't happened by /);
+});

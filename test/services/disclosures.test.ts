@@ -30,7 +30,7 @@ test.each([
 ])('the claim about a downtime goal accounts for `external P %s`', (rates, exception) => {
   const { verdict } = check(`node w[2]  external P ${rates}  faults F { crash 1 of w }
     service S { needs atleast(1, w), P  requires downtime <= 1min }`);
-  expect(verdict?.claim).toBe(`S stays up under \`F\` and recovers within its goal of 1min${exception}, but goes down with \`P\``);
+  expect(verdict?.claim).toBe(`S stays up under \`F\`, but goes down with \`P\`. It recovers within its goal of 1min${exception}`);
 });
 
 test.each([
@@ -113,7 +113,7 @@ test('a service that needs all nodes of a deployment is advised to name the depl
 
 test.each(['', 'service T { needs Etcd }'])('a claim names the failovers that it leaves out %s', (other) => {
   const { verdict, summary } = check(`${etcd}  service S { needs majority(etcd)  requires downtime <= 100ms }  ${other}`);
-  expect(verdict?.claim).toContain('recovers within its goal of 100ms, not counting the failovers of `Etcd`');
+  expect(verdict?.claim).toContain("recovers within its goal of 100ms. This doesn't count the failovers of `Etcd`");
   expect(summary).toContain('the failovers of `Etcd` in services');
 });
 

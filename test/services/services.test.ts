@@ -62,7 +62,9 @@ describe('the shop', () => {
 
   test('says what a failure does, and is less available than each of its needs', () => {
     const { system, summary, verdicts } = checkText(shop);
-    expect(summary).toMatch(/Checkout stays up under `ZoneLoss`, is down .* a year .* and recovers within its goal of 1min/);
+    expect(summary).toMatch(
+      /Checkout stays up under `ZoneLoss`\. It is down .* a year .*, which meets its availability goal\. It recovers within its goal of 1min/,
+    );
     const graph = serviceGraphOf(system);
     const nodes = (...names: string[]) => names.map((name) => system.nodes.findIndex((node) => node.name === name));
     const [degraded] = whatIf(system, { nodes: nodes('redis[0]', 'redis[1]') });

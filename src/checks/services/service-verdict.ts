@@ -1,6 +1,5 @@
 import { formatDuration, listed } from '../../base/units.ts';
 import type { Interval } from '../../services/unavailability.ts';
-import { joined } from '../words.ts';
 import { yearlyText } from './goal-findings.ts';
 
 export type Verdict = boolean | 'undecided';
@@ -10,7 +9,7 @@ export interface ServiceVerdict {
   /** Index in System.services. */
   readonly service: number;
   readonly name: string;
-  /** The worst thing that is true of the service, or else what it survives, as a sentence without a full stop. */
+  /** The worst thing that is true of the service, or else what it survives, without the final full stop. */
   readonly headline: string;
   /** What has been established, in the same form. Null if nothing has. */
   readonly claim: string | null;
@@ -36,7 +35,7 @@ export function allHold(verdicts: readonly Verdict[]): Verdict {
 }
 
 /**
- * "Checkout stays up under `ZoneLoss`, is down 8 min a year (99.998%) and recovers within its goal of 1min"
+ * "Checkout stays up under `ZoneLoss`. It recovers within its goal of 1min"
  * @param exceptions what can exceed the downtime goal, as phrases.
  * @param bypassed the deployments whose failovers the figures leave out.
  */
@@ -49,15 +48,15 @@ export function claimOf(
   const survived = faultModels.flatMap((model) => (model.survives === true && model.name !== null ? [model.name] : []));
   const exception = briefStop === undefined ? '' : ` (apart from stops of up to ${formatDuration(briefStop)})`;
   const external = exceptions.length === 0 ? '' : ` (except from ${exceptions.join(', and from ')})`;
-  const parts = [
+  const [first, ...others] = [
     ...(survived.length > 0 ? [`stays up under ${listed(survived)}${exception}`] : []),
-    ...(availability?.holds === true ? [`is ${yearlyText(availability.down, true)}`] : []),
+    ...(availability?.holds === true ? [`is ${yearlyText(availability.down, true)}, which meets its availability goal`] : []),
     ...(downtime?.holds === true ? [`recovers within its goal of ${formatDuration(downtime.goal)}${external}`] : []),
     ...(servesCutOff === true ? ['meets its `serves … when cut off` goals'] : []),
   ];
   const but = externals ? `, but goes down with ${anyOf(externals)}` : '';
-  const ignoring = bypassed.length > 0 ? `, not counting the failovers of ${listed(bypassed)}` : '';
-  if (parts.length > 0) return `${name} ${joined(parts)}${ignoring}${but}`;
+  const ignoring = bypassed.length > 0 ? `. This doesn't count the failovers of ${listed(bypassed)}` : '';
+  if (first) return `${[`${name} ${first}${but}`, ...others].join('. It ')}${ignoring}`;
   return faultModels.every((model) => model.survives === true) ? `${name} is up when nothing fails${but}` : null;
 }
 

@@ -13,11 +13,8 @@ export interface Survived {
   readonly deployments: readonly Deployment[];
 }
 
-/**
- * Continues a sentence about surviving faults with ", with a pause of up to 2.9s (99th percentile)". It is empty if no crash or
- * outage reaches the deployments.
- */
-export function pausePhrase(system: System, survived: readonly Survived[]): string {
+/** "Failover takes up to 2.9s (99th percentile)", without a full stop. It is empty if no crash or outage reaches the deployments. */
+export function pauseSentence(system: System, survived: readonly Survived[]): string {
   const deployments = [...new Set(survived.flatMap((each) => each.deployments))];
   const members = new Set(deployments.flatMap((deployment) => deployment.members));
   const budgets = survived.flatMap(({ model }) => model.budgets).filter((budget) => reaches(system, budget, members));
@@ -27,12 +24,12 @@ export function pausePhrase(system: System, survived: readonly Survived[]): stri
   ];
   if (kinds.length === 0) return '';
   const time = ifDecided(() => Math.max(...survived.map((each) => worstPause(system, each.deployments, crashesOf(each.model)).time)));
-  if (time === null) return ', with a pause that takes too long to compute';
+  if (time === null) return 'The failover time takes too long to compute';
   const unknown = unknownPauses(system, deployments).map(({ deployment }) => shortName(system, deployment));
   const after = budgets.every(({ kind }) => kind === 'crash' || kind === 'outage') ? '' : ` after ${kinds.join(' or ')}`;
-  if (time === 0) return unknown.length === 0 ? `, without a pause${after}` : " (dsys doesn't know how long a failover takes)";
-  const uncounted = unknown.length === 0 ? '' : `; failovers of ${joined(unknown)} not counted`;
-  return `, with a pause of up to ${formatDuration(roundedUp(time))}${after} (99th percentile${uncounted})`;
+  if (time === 0) return unknown.length === 0 ? `There is no failover pause${after}` : "dsys doesn't know how long a failover takes";
+  const uncounted = unknown.length === 0 ? '' : `, not counting the failovers of ${joined(unknown)}`;
+  return `Failover${after} takes up to ${formatDuration(roundedUp(time))} (99th percentile)${uncounted}`;
 }
 
 /** Rounds up to two significant digits, because the figure is an estimate. */

@@ -13,7 +13,7 @@ import { mayStopWithDependencies } from '../services/stopped-deployments.ts';
 import { joined } from '../words.ts';
 import { deploymentsBehind, lacksSafetyRequirement, protocolsBehind, reaches, requirementsCoverSkew, targetsOf } from './fault-coverage.ts';
 import { groupsAndNodes, shortName } from './names.ts';
-import { pausePhrase } from './pauses.ts';
+import { pauseSentence } from './pauses.ts';
 import { risksBehind, type TakenRisk } from './risks.ts';
 import { isBudgetCovered, isDeafnessOpen } from './wider-faults.ts';
 
@@ -26,6 +26,8 @@ const verbs: Readonly<Record<Verb, readonly [singular: string, plural: string]>>
 
 export interface Claim {
   readonly text: string;
+  /** A second sentence on how long a failover takes, or ''. */
+  readonly pause: string;
   /** The names of the deployments that it is about. */
   readonly deployments: readonly string[];
 }
@@ -72,8 +74,12 @@ export function survivedSentences(
   if (claims.length > 0) {
     return [...groupBy(claims, ({ opening, ending }) => `${opening}${ending}`).values()].map((same) => {
       const [last, ...others] = [...new Set(same.map(({ faults }) => faults))].reverse();
-      const text = `${same[0]?.opening} ${others.length === 0 ? last : `${others.reverse().join(', ')}, and ${last}`}${pausePhrase(system, same)}${same[0]?.ending}`;
-      return { text, deployments: same.flatMap(({ deployments }) => deployments.map(({ called }) => called)) };
+      const text = `${same[0]?.opening} ${others.length === 0 ? last : `${others.reverse().join(', ')}, and ${last}`}${same[0]?.ending}`;
+      return {
+        text,
+        pause: pauseSentence(system, same),
+        deployments: same.flatMap(({ deployments }) => deployments.map(({ called }) => called)),
+      };
     });
   }
   const met = system.deployments.filter(({ index }) => {
@@ -89,6 +95,7 @@ export function survivedSentences(
     : [
         {
           text: `${openingOf(met, ['meets its', 'meet their'])} requirements${system.faultModels.length === 0 ? ' when nothing fails' : ''}${ending}`,
+          pause: '',
           deployments: met.map(({ called }) => called),
         },
       ];

@@ -15,7 +15,7 @@ import { growthOf } from './growth.ts';
 import { withHeadline } from './headline.ts';
 import { repeatedTimer } from './repeated-timer.ts';
 import { type CounterexampleReplay, replayOf } from './replay.ts';
-import { idleConstraints, ruleLimits, rulesAssumed, withinText } from './rules-text.ts';
+import { atMost, idleConstraints, ruleLimits, rulesAssumed, withinText } from './rules-text.ts';
 import { slowTexts, stepTexts, timedTexts } from './steps-text.ts';
 import { hasAsserts, type Vacuity, vacuityOf } from './vacuity.ts';
 
@@ -58,10 +58,10 @@ const isHuntOver = ({ huntSeed, ending }: ExplorationResult): boolean => huntSee
 
 /** The claim that an exploration proves if it finishes without a violation. */
 export function claimOf(explored: ExplorationResult): string {
-  return `No run${limitsText(explored)} ${breaksText(
+  return `No run${whichRuns(explored)} ${breaksText(
     explored.properties.filter(({ shouldBreak }) => !shouldBreak),
     explored,
-  )}`;
+  )}${boundsText(explored)}`;
 }
 
 /** The name of a property in a sentence. */
@@ -89,7 +89,7 @@ function reportOf(
   const { ending, properties, found, states, transitions, undecided, huntSeed, prefix } = explored;
   const start = prefix && stepTexts(explored, prefix.path);
   const depth = explored.depth + (start?.length ?? 0);
-  const withLimits = limitsText(explored);
+  const [which, bounds] = [whichRuns(explored), boundsText(explored)];
   const claims: string[] = [];
   const shown = found.map(({ property, failure, path, late }, at) => {
     const steps = timedTexts(explored, path);
@@ -109,17 +109,19 @@ function reportOf(
   const isComplete = ending === 'all' || ending === 'settled';
   const kept = properties.filter((_, at) => !found.some(({ property }) => property === at) && !undecided[at] && !unjudged[at]);
   const breaks = breaksText(kept, explored, unjudged);
-  if (ending === 'all') claims.push(`No run${withLimits} ${breaks}`);
+  if (ending === 'all') claims.push(`No run${which} ${breaks}${bounds}`);
   claims.push(...idleConstraints(explored));
   if (!isComplete && huntSeed !== null) {
-    claims.push(`Not found, but not proved: a hunt with seed ${huntSeed} saw no run${withLimits} that ${breaks}`);
+    claims.push(`Not proved: a hunt tries only some runs. With seed ${huntSeed}, it found no run${which} that ${breaks}${bounds}`);
   } else if (!isComplete && depth === 0 && ending !== 'stopped') {
     const starts = `the initial states${transitions === 0 ? '' : ' and their successors'}`;
     claims.push(
-      `Not proved: ${starts} already exceed the ${ending === 'memory' ? 'memory' : '`states`'} limit, so no run${withLimits} was explored`,
+      `Not proved: ${starts} already exceed the ${ending === 'memory' ? 'memory' : '`states`'} limit, so no run${which} was explored${bounds}`,
     );
   } else if (!isComplete) {
-    claims.push(`Not proved: the search only reached runs of ${counted(depth, 'step')}. Up to that length, no run${withLimits} ${breaks}`);
+    claims.push(
+      `Not proved: the search only reached runs of ${counted(depth, 'step')}. Up to that length, no run${which} ${breaks}${bounds}`,
+    );
   }
   const open = undecided.flatMap((reason, at) => (reason ? [`Not decided: ${properties[at]?.text}: ${reason}`] : []));
   // If no property was decided, that matters more than the absence of errors.
@@ -130,7 +132,7 @@ function reportOf(
       found.length > 0
         ? (claims[0] ?? '')
         : isComplete
-          ? `no run${throughText(explored)}${withinText(explored)} ${breaks}`
+          ? `no run${which} ${breaks}`
           : `${huntSeed === null ? '' : 'not found, but '}not proved: ${counted(states, 'state')} tried`,
     ),
     isProof:
@@ -217,38 +219,37 @@ function huntAdvice({ ending, states }: ExplorationResult, exploration: Explorat
   return 'to try other runs, change the `seed` or raise `states`';
 }
 
-const throughText = ({ startText }: ExplorationResult): string => (startText ? ` through ${startText}` : '');
+/** Follows "no run": the state that all runs pass through, and the constraints that they stay within. */
+const whichRuns = (explored: ExplorationResult): string =>
+  `${explored.startText ? ` through ${explored.startText}` : ''}${withinText(explored)}`;
 
 const uncapitalized = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
-/** ` with 1 crash, 1 timeout and these 2 calls` */
-function limitsText(explored: ExplorationResult): string {
+/** Follows a claim: `. Bounds: at most 1 crash, the 2 listed calls, no timeouts`. It is empty if nothing limits the runs. */
+function boundsText(explored: ExplorationResult): string {
   const { limits, calls, cache, clock, rules } = explored;
   const { crashes, timeouts, duplicates, byzantine, omitting, partitions, outages, slow, pauses, longestPause } = limits;
-  const parts: string[] = [];
-  if (byzantine > 0) parts.push(counted(byzantine, 'Byzantine node'));
-  if (omitting > 0) parts.push(`${counted(omitting, 'node')} that ${omitting === 1 ? 'loses' : 'lose'} messages`);
-  if (crashes > 0) parts.push(counted(crashes, 'crash', 'crashes'));
-  if (outages > 0) parts.push(counted(outages, 'outage'));
-  if (partitions > 0) parts.push(counted(partitions, 'partition'));
-  if (slow > 0) parts.push(counted(slow, 'slow node'));
-  if (pauses > 0) parts.push(`${counted(pauses, 'pause')} of up to ${formatDuration(longestPause)}`);
+  const parts: string[] = clock ? [`the first ${formatDuration(clock.end)} in time steps of ${formatDuration(clock.step)}`] : [];
+  if (byzantine > 0) parts.push(atMost(byzantine, 'Byzantine node'));
+  if (omitting > 0) parts.push(`${atMost(omitting, 'node')} that ${omitting === 1 ? 'loses' : 'lose'} messages`);
+  if (crashes > 0) parts.push(atMost(crashes, 'crash', 'crashes'));
+  if (outages > 0) parts.push(atMost(outages, 'outage'));
+  if (partitions > 0) parts.push(atMost(partitions, 'partition'));
+  if (slow > 0) parts.push(atMost(slow, 'slow node'));
+  if (pauses > 0) parts.push(`${atMost(pauses, 'pause')} of up to ${formatDuration(longestPause)}`);
   parts.push(...(clock?.nodeClocks?.tried ?? []));
   parts.push(...ruleLimits(explored));
-  if (duplicates > 0) parts.push(`${counted(duplicates, 'duplicate')}${calls.length > 0 ? ' (never of a client call)' : ''}`);
+  if (duplicates > 0) parts.push(`${atMost(duplicates, 'duplicate')}${calls.length > 0 ? ' (never of a client call)' : ''}`);
   const order = calls.some(({ after }) => after.length > 0) ? ' in the given order' : '';
-  if (calls.length > 0) parts.push(calls.length === 1 ? 'this call' : `these ${formatCount(calls.length)} calls${order}`);
+  if (calls.length > 0) parts.push(calls.length === 1 ? 'the listed call' : `the ${formatCount(calls.length)} listed calls${order}`);
   const isQuiet =
     timeouts === 0 && cache.programs.some(({ timers }) => timers.some((timer) => !rules?.timeouts.some(({ name }) => name === timer)));
-  const quiet = parts.length === 0 ? ' without timeouts' : ` and without ${rules?.timeouts.length ? 'other ' : ''}timeouts`;
-  const length = clock ? ` of ${formatDuration(clock.end)} in time steps of ${formatDuration(clock.step)}` : '';
-  return `${length}${throughText(explored)}${withinText(explored)}${parts.length === 0 ? '' : ` with ${joined(parts, 'and')}`}${isQuiet ? quiet : ''}`;
+  if (isQuiet) parts.push(`no ${rules?.timeouts.length ? 'other ' : ''}timeouts`);
+  return parts.length === 0 ? '' : `. Bounds: ${parts.join(', ')}`;
 }
 
-const either = (names: readonly string[]): string => joined(names, 'or');
-
-function joined(parts: readonly string[], word: string): string {
-  return parts.length <= 1 ? (parts[0] ?? '') : `${parts.slice(0, -1).join(', ')} ${word} ${parts.at(-1)}`;
+function either(parts: readonly string[]): string {
+  return parts.length <= 1 ? (parts[0] ?? '') : `${parts.slice(0, -1).join(', ')} or ${parts.at(-1)}`;
 }
 
 function verdictOf(
@@ -268,7 +269,7 @@ function verdictOf(
       ? `not decided: ${reason}`
       : isProved
         ? isReached
-          ? `no run${throughText(explored)}${withinText(explored)} reaches it`
+          ? `no run${whichRuns(explored)} reaches it`
           : `holds in every run${withinText(explored)}${explored.hasUntriedMessages || explored.gaps.length > 0 ? ' that was tried' : ''}`
         : isReached
           ? 'not reached so far'
@@ -354,7 +355,7 @@ function missingFinding({ name, expectations }: Exploration, explored: Explorati
   if (!shouldBreak || explored.undecided[at] !== undefined || explored.found.some(({ property: broken }) => broken === at)) return [];
   const span = expectations[expectation]?.span ?? property.span;
   const [wanted, does] = kind === 'reachable' ? [`to reach \`${text}\``, 'reaches it'] : [`\`${text}\` to break`, 'breaks it'];
-  const message = `\`${name}\` expects ${wanted}, but no run${limitsText(explored)} ${does}`;
+  const message = `\`${name}\` expects ${wanted}, but no run${whichRuns(explored)} ${does}${boundsText(explored)}`;
   const help =
     explored.reached > 0
       ? 'A different run through the last waypoint may still succeed. Make that waypoint more specific, or allow more faults, timeouts or calls.'

@@ -9,19 +9,23 @@ const namesOf = (named: readonly { readonly name: string | null }[]): string =>
     Number.POSITIVE_INFINITY,
   );
 
+export function atMost(count: number, noun: string, plural?: string): string {
+  return `at most ${counted(count, noun, plural)}`;
+}
+
 /** The limit of the `timeouts` option, which doesn't count the timers that have a budget of their own. */
 export function sharedTimeouts({ limits, rules }: ExplorationResult): string {
   return `${counted(limits.timeouts ?? 0, 'timeout')} ${rules?.timeouts.length ? `of timers other than ${namesOf(rules.timeouts)}` : 'in total'}`;
 }
 
-/** The parts of "No run with …" that concern timeouts and instant messages. */
+/** The bounds of an exploration that concern timeouts and instant messages. */
 export function ruleLimits({ limits, rules }: ExplorationResult): readonly string[] {
-  const shared = limits.timeouts ? [`${counted(limits.timeouts, 'timeout')}${rules?.timeouts.length ? ' of other timers' : ''}`] : [];
+  const shared = limits.timeouts ? [`${atMost(limits.timeouts, 'timeout')}${rules?.timeouts.length ? ' of other timers' : ''}`] : [];
   if (!rules) return shared;
   const unlimited = rules.timeouts.filter(({ count }) => count === null);
   const codeList = (named: readonly { readonly name: string }[]): string => named.map(({ name }) => `\`${name}\``).join(', ');
   return [
-    ...rules.timeouts.flatMap(({ name, count }) => (count === null ? [] : [`${counted(count, 'timeout')} of \`${name}\``])),
+    ...rules.timeouts.flatMap(({ name, count }) => (count === null ? [] : [`${atMost(count, 'timeout')} of \`${name}\``])),
     ...(unlimited.length > 0 ? [`unlimited timeouts (${codeList(unlimited)})`] : []),
     ...shared,
     ...(rules.instant.length > 0 ? [`instant messages (${codeList(rules.instant)})`] : []),

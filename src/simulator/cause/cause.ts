@@ -4,7 +4,7 @@ import type { Span } from '../../base/source.ts';
 export interface Cause {
   /** What happened, in one sentence. */
   readonly sentence: readonly SentencePart[];
-  /** A second sentence, if the first doesn't name the step after which the property was false: that step, or that it is unknown. */
+  /** What the sentence leaves out: the nodes' state, and the step after which the property was false or that it is unknown. */
   readonly step: string;
   readonly property: string;
   /** The property's declaration and its doc comment, which is '' if it has none. */

@@ -11,8 +11,8 @@ import type { Cause, CauseSide, Fork } from './cause.ts';
 import { type ForkStep, findFork } from './fork.ts';
 import { findNews } from './news.ts';
 import { type CausalHistory, historyOf } from './past.ts';
-import { type BrokenProperty, brokenProperty, type Witness } from './property.ts';
-import { type NodeValues, sentenceOf, sideValues, stepSentence } from './sentence.ts';
+import { type BrokenProperty, brokenProperty, missedGuarantee, type Witness } from './property.ts';
+import { explanationOf, type NodeValues, sideValues } from './sentence.ts';
 import { isSameVote, type Votes, votesFor } from './votes.ts';
 
 /** Only the latest messages of each side are shown, because they are closest to the violation. */
@@ -78,8 +78,7 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
     members.filter((node) => !byzantine.includes(node)).map((node) => holdingOf(history, { node, variables: property.variables }));
   const facts = { byzantine, memberValues, history, violation, step, holdings, values, forked, votes, onBothSides, news, fork, ending };
   return {
-    sentence: sentenceOf(facts),
-    step: stepSentence(facts, property.hasDeadline),
+    ...explanationOf({ ...facts, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
     property: violation.property,
     span: property.span,
     documentation: property.documentation,

@@ -1,7 +1,7 @@
 // Finds the state variables that a violated property reads, and the nodes that its counterexample names.
 
-import type { Span } from '../../base/source.ts';
-import type { Expression, ProtocolCode } from '../../model/code.ts';
+import { LIBRARY_SCHEME, type Span } from '../../base/source.ts';
+import type { Expression, Property, ProtocolCode } from '../../model/code.ts';
 import type { System } from '../../model/system.ts';
 import { walkExpression, walkStatements } from '../../model/walk.ts';
 import type { Violation } from '../result.ts';
@@ -24,8 +24,7 @@ export interface Witness {
 
 export function brokenProperty(system: System, nodeNames: readonly string[], violation: Violation): BrokenProperty {
   const protocol = system.protocols[system.deployments[violation.deployment]?.protocol ?? -1];
-  const written =
-    protocol && propertiesOf(protocol).find(({ name, span }) => name === violation.property && span.start === violation.span.start);
+  const written = protocol && declarationOf(protocol, violation);
   if (!written) return brokenAssert(protocol, nodeNames, violation);
   const { condition, nameSpan: span, documentation } = written;
   const read = stateRead(condition, protocol);
@@ -37,6 +36,26 @@ export function brokenProperty(system: System, nodeNames: readonly string[], vio
   const variables = [...new Set([...read.values()].flatMap((names) => [...names]))];
   const hasDeadline = 'within' in written && written.within !== null;
   return { span, documentation, hasDeadline, variables, witnesses: distinct.sort((a, b) => a.node - b.node) };
+}
+
+function declarationOf(protocol: ProtocolCode, violation: Violation): Property | undefined {
+  return propertiesOf(protocol).find(({ name, span }) => name === violation.property && span.start === violation.span.start);
+}
+
+/**
+ * "Etcd failed to ensure that a leader is elected", from the first sentence of the property's doc comment. Users don't know the
+ * properties and variables of the library, so its liveness failures open with this. Null for any other violation.
+ * @param quote what to put around the deployment's name.
+ */
+export function missedGuarantee(system: System, violation: Violation, quote = ''): string | null {
+  const deployment = system.deployments[violation.deployment];
+  const protocol = system.protocols[deployment?.protocol ?? -1];
+  if (!protocol || violation.kind === 'invariant' || !violation.span.uri.startsWith(LIBRARY_SCHEME)) return null;
+  const [text] =
+    declarationOf(protocol, violation)
+      ?.documentation.replace(/\s+/g, ' ')
+      .split(/[.:](?: |$)| \(/) ?? [];
+  return text ? `${quote}${deployment?.called}${quote} failed to ensure that ${text.charAt(0).toLowerCase()}${text.slice(1)}` : null;
 }
 
 /** For an assert, only the text of the violation is available: `granted.size <= 1 at replica[0]`. */

@@ -1,11 +1,11 @@
 // Describes a violation in one sentence, using only facts that the trace shows.
 
 import { groupBy } from '../../base/group-by.ts';
-import { counted, formatDuration } from '../../base/units.ts';
+import { counted, enumerated, formatDuration } from '../../base/units.ts';
 import type { Violation } from '../result.ts';
 import { EventKind } from '../trace/trace.ts';
 import { detailAt, nameAt } from '../trace/trace-steps.ts';
-import type { Fork, SentencePart } from './cause.ts';
+import { type Cause, type Fork, type SentencePart, sentenceText } from './cause.ts';
 import { differingWords, wordsOf } from './differing-words.ts';
 import type { ForkStep } from './fork.ts';
 import type { OneSidedMessage } from './news.ts';
@@ -42,6 +42,8 @@ export interface ViolationFacts {
   readonly fork: Fork | null;
   /** For a run of an untimed exploration, whose times mean nothing: a sentence on why a liveness property stays unmet. */
   readonly ending: string | undefined;
+  /** See `missedGuarantee`. */
+  readonly guarantee: string | null;
 }
 
 /** Longer values are cut down to where they differ. */
@@ -71,7 +73,17 @@ function keyWord(stretches: ReturnType<typeof differingWords>[0]): string {
   return '';
 }
 
-export function sentenceOf(facts: ViolationFacts): readonly SentencePart[] {
+/** A missed guarantee comes first, with the faults that still last, and the state of the nodes follows it. */
+export function explanationOf(facts: ViolationFacts, hasDeadline: boolean): Pick<Cause, 'sentence' | 'step'> {
+  const [sentence, step] = [sentenceOf(facts), stepSentence(facts, hasDeadline)];
+  if (!facts.guarantee) return { sentence, step };
+  const faults = isLate(facts)
+    ? clausesOf(nodesWere(facts, downAt(facts.history), 'down'), nodesWere(facts, facts.byzantine, 'Byzantine'), cutText(facts))
+    : '';
+  return { sentence: [{ text: `${facts.guarantee}${faults}.` }], step: `${sentenceText(sentence)} ${step}`.trim() };
+}
+
+function sentenceOf(facts: ViolationFacts): readonly SentencePart[] {
   if (facts.forked) return told(facts, facts.forked);
   if (isLate(facts)) return missing(facts);
   if (facts.holdings.length === 2) return apart(facts);
@@ -79,7 +91,7 @@ export function sentenceOf(facts: ViolationFacts): readonly SentencePart[] {
 }
 
 /** What `sentenceOf` leaves unsaid about the step that broke the property, or ''. */
-export function stepSentence(facts: ViolationFacts, hasDeadline: boolean): string {
+function stepSentence(facts: ViolationFacts, hasDeadline: boolean): string {
   const { history, step, forked, holdings, violation } = facts;
   if (isLate(facts)) {
     const hint =
@@ -87,7 +99,7 @@ export function stepSentence(facts: ViolationFacts, hasDeadline: boolean): strin
         ? !forked && facts.byzantine.length + downAt(history).length > 0
           ? ', possibly because of the faulty nodes.'
           : ', and dsys could not identify the cause.'
-        : ". A member that can't reach a peer may be unable to serve its clients, even while the other members keep the service up. To test the recovery instead, end the fault with `for:`.";
+        : '. The other members may still keep the service up. To test the recovery instead, end the fault with `for:`.';
     return facts.ending ?? `${hasDeadline ? 'Its deadline passed' : 'It was still unmet when the run ended'}${hint}`;
   }
   if (violation.kind === 'always' && violation.event < 0 && violation.time > 0)
@@ -231,10 +243,11 @@ function missing(facts: ViolationFacts): readonly SentencePart[] {
   const { holdings, history, violation } = facts;
   const at = facts.ending ? 'the end of the run' : formatDuration(violation.time);
   const cut = cutText(facts);
-  const reasons = [nodesWere(facts, downAt(history), 'down') || lossText(facts), nodesWere(facts, facts.byzantine, 'Byzantine')]
-    .filter(Boolean)
-    .join(', and ');
-  const why = (reasons && `: ${reasons}`) + (cut === null ? '' : `, and ${cut}`);
+  const down = nodesWere(facts, downAt(history), 'down');
+  const lost = down ? '' : lossText(facts);
+  const why = facts.guarantee
+    ? clausesOf(lost)
+    : clausesOf(down, lost, nodesWere(facts, facts.byzantine, 'Byzantine')) + (cut === null ? '' : `, and ${cut}`);
   // The node whose state changed least recently is the one that is waiting.
   const [waiting, other] = [...holdings].sort((a, b) => a.decision - b.decision);
   if (!waiting) return [{ text: `${violation.property} hadn't come true by ${at}${why}.` }];
@@ -242,6 +255,11 @@ function missing(facts: ViolationFacts): readonly SentencePart[] {
   return [
     { text: `At ${at}${facts.ending ? ',' : ''} ${nameOf(facts, waiting.node)} still has ${heldText(waiting.values)}${rest}${why}.` },
   ];
+}
+
+function clausesOf(...clauses: readonly (string | null)[]): string {
+  const text = clauses.filter(Boolean).join(', and ');
+  return text && `: ${text}`;
 }
 
 function nodesWere(facts: ViolationFacts, nodes: readonly number[], condition: string): string {
@@ -357,5 +375,5 @@ function short(value: string): string {
 
 function names(all: readonly string[]): string {
   if (all.length > 4) return counted(all.length, 'node');
-  return all.length < 2 ? (all[0] ?? 'nobody') : `${all.slice(0, -1).join(', ')} and ${all.at(-1)}`;
+  return all.length === 0 ? 'nobody' : enumerated(all);
 }

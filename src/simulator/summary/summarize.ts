@@ -71,13 +71,8 @@ export function summarize(
     verdict.kind === 'expectation' && isOpen(verdict) && !result.explored ? [`${verdict.text.replace(/\s+/g, ' ')} wasn't checked.`] : [],
   );
   const { count, failing } = result.seeds;
-  const others =
-    failing === 0
-      ? `${count} seeds ran`
-      : failing === count
-        ? `all ${count} seeds fail`
-        : `${failing} of ${count} seeds ${failing === 1 ? 'fails' : 'fail'}`;
-  const seeds = `This is seed ${shown.seed}; ${others}.`;
+  const failed = failing === 0 ? '' : ` ${failing === count ? 'All' : failing} of them failed.`;
+  const seeds = `This summary describes one of ${count} runs (seed ${shown.seed}).${failed}`;
   const kind = resultOfScenario(result);
   const { outage } = told;
   const isDrawn = outage && !run.services.some(({ name }) => name === outage.name);

@@ -3,6 +3,7 @@ import type { Span } from '../../base/source.ts';
 import { counted, formatDuration } from '../../base/units.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { System } from '../../model/system.ts';
+import { missedGuarantee } from '../cause/property.ts';
 import type { RunError, Violation } from '../result.ts';
 import { conditionError } from '../result.ts';
 import { seedsOf, type TalliedOutcome } from './tally.ts';
@@ -88,11 +89,12 @@ const ofProperty = {
 function propertyFinding(system: System, scenario: Scenario, { violation, seed, seeds }: BrokenProperty, runs: number): Finding {
   const { span, labels } = place(system, scenario, violation.span, violation.deployment);
   const { code, why } = ofProperty[violation.kind];
+  const guarantee = missedGuarantee(system, violation, '`');
   return {
     code,
     severity: 'error',
     span,
-    message: propertyMessage(scenario, violation, seed),
+    message: `${guarantee ? `${guarantee}. ` : ''}${propertyMessage(scenario, violation, seed)}`,
     why,
     help: `Run seed ${seed} again to see what happened. If the property should break here, add \`expect violated(${violation.property})\`.`,
     notes: [failsWith(seeds, runs)],

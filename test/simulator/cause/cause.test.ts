@@ -82,7 +82,10 @@ describe('without a liar', () => {
 
   test('what never came names the nodes that were down', () => {
     const { cause } = run('examples/etcd-two-zones.dsys', 1, 'EtcdInTwoZones');
-    expect(sentenceText(cause?.sentence ?? [])).toBe("LeaderElected hadn't come true by 20s: etcd[0], etcd[2] and client[0] were down.");
+    expect(sentenceText(cause?.sentence ?? [])).toBe(
+      'Etcd failed to ensure that a leader is elected: etcd[0], etcd[2] and client[0] were down.',
+    );
+    expect(cause?.step).toBe("LeaderElected hadn't come true by 20s. Its deadline passed, possibly because of the faulty nodes.");
     expect(cause?.sides).toEqual([]);
     // The story begins with the outage.
     expect(cause?.from).toBe(10e9);

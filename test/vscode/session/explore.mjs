@@ -18,7 +18,7 @@ export default async function explore(workbench) {
   // A proof is a sentence; the one of the command line.
   await lens('Explore', 0).click();
   let panel = await workbench.webview();
-  await panel.getByRole('heading', { name: 'No run with 1 crash and this call breaks OneLeader.' }).waitFor();
+  await panel.getByRole('heading', { name: 'No run breaks OneLeader. Bounds: at most 1 crash, the listed call.' }).waitFor();
   await workbench.picture('explore-proved');
   await expectAccessible(panel, 'proved');
 
