@@ -60,7 +60,7 @@ function stopFinding(system: System, quorum: NamedQuorum, model: FaultModel, los
     why: 'A `quorum` of the system says which nodes it needs, and the fault model can take too many of them away.',
   } as const;
   if (loss.verdict === 'no-quorum') {
-    const message = `\`${quorum.name}\` is never available: not even all nodes together form a quorum (\`${model.name}\`).`;
+    const message = `\`${quorum.name}\` is never available: not even all nodes together form a quorum (fault model \`${model.name}\`).`;
     return { ...common, message, help: 'Add nodes, or correct its thresholds.' };
   }
   const { faults, how, left, sides } = loss;
@@ -71,7 +71,7 @@ function stopFinding(system: System, quorum: NamedQuorum, model: FaultModel, los
   const isTooFew = how === 'too-few';
   return {
     ...common,
-    message: `\`${quorum.name}\` ${verb} ${when}${isTooFew ? '' : ": the nodes that it needs can't reach each other"} (\`${model.name}\`).`,
+    message: `\`${quorum.name}\` ${verb} ${when}${isTooFew ? '' : ": the nodes that it needs can't reach each other"} (fault model \`${model.name}\`).`,
     help:
       how === 'apart'
         ? 'Add links between the nodes that it needs.'

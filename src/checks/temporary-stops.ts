@@ -177,7 +177,7 @@ export function reportStop({ system, assumed }: SystemUnderCheck, subject: Subje
       severity: 'warning',
       span: subject.span,
       ...(subject.deployment && consequence(subject.deployment, ['stops'], model)),
-      message: `${subject.name} stops ${duration} if ${causeOf(system, stop)}: ${missing} (\`${model.name}\`).`,
+      message: `${subject.name} stops ${duration} if ${causeOf(system, stop)}: ${missing} (fault model \`${model.name}\`).`,
       why: `Operations that need a quorum wait until the ${causes.length === 0 ? 'nodes are connected again' : loss.how === 'partition' ? 'partition heals' : 'pause ends'}.`,
       help: helpOf(stop),
       labels: causes.map(({ span }) => ({ span, message: 'allows these faults' })),

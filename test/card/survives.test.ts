@@ -82,7 +82,7 @@ describe('what a deployment survives', () => {
 
   test('what the fault model admits already breaks it', () => {
     expect(linesOf(survives(raft('node replica[3] faults Two { crash 2 of replica }')))).toMatchInlineSnapshot(`
-      "[can stop under Two: 1 of 3 members is left, not enough for \`Majority\`]
+      "[can stop under Two: 1 of 3 members is left, not enough for the quorum \`Majority\`]
       safety: \`byzantine == 0\`: holds: 0 == 0
       safety: \`intersect(Majority)\`: holds: any two quorums always share a member
       safety: \`wiped == 0\`: holds: 0 == 0

@@ -59,7 +59,9 @@ describe('the faults that break a requirement', () => {
   it('stop a deployment for sure only if nobody can answer after all', () => {
     const message = (budget: string): string | undefined =>
       check('liveness available(Q)', `node a[3]\nfaults F { ${budget} 2 of a }\nrun P on a`).finding?.message;
-    expect(message('crash')).toContain(' stops if `a[0]` and `a[1]` crash: 1 of 3 members is left, not enough for `Q` (`F`)');
+    expect(message('crash')).toContain(
+      ' stops if `a[0]` and `a[1]` crash: 1 of 3 members is left, not enough for the quorum `Q` (fault model `F`)',
+    );
     expect(message('byzantine')).toContain(' can stop if `a[0]` and `a[1]` are Byzantine: ');
     expect(message('omission')).toContain(' can stop if `a[0]` and `a[1]` drop messages: ');
   });

@@ -98,7 +98,7 @@ describe('five replicas, two crashes and the outage of a zone', () => {
     const { findings } = analyze(bank());
     expect(findings.map((finding) => finding.code)).toEqual(['DS3004']);
     expect(findings[0]?.message).toBe(
-      '`Log` on `replica` stops if zone `eu1` fails and `replica[2]` crashes: 2 of 5 members are left, not enough for `Majority` (`Production`).',
+      '`Log` on `replica` stops if zone `eu1` fails and `replica[2]` crashes: 2 of 5 members are left, not enough for the quorum `Majority` (fault model `Production`).',
     );
     expect(findings[0]?.labels?.map((label) => label.message)).toEqual([
       'required for liveness',

@@ -32,7 +32,8 @@ export function wronglyHidden({ code, system, findings }: CheckedSystem): string
     const acceptances = [{ outcome, deployment: run.called, faultModel, because: 'a test', span: run.span }];
     const after = applyAcceptances({ ...code, acceptances }, system, raw);
     return raw.flatMap(({ span, message, outcomes: possible }, index) => {
-      const isUnder = faultModel === null || message.includes(`(\`${faultModel}\`)`) || message.includes(`under \`${faultModel}\``);
+      const isUnder =
+        faultModel === null || message.includes(`(fault model \`${faultModel}\`)`) || message.includes(`under \`${faultModel}\``);
       const isMeant = contains(run.span, span) && possible?.join() === outcome && isUnder;
       const isHidden = after[index]?.severity !== 'error';
       return isHidden === isMeant ? [] : [`${outcome} of ${run.called} under ${faultModel} ${isHidden ? 'hides' : 'misses'}: ${message}`];

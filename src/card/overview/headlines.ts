@@ -159,7 +159,7 @@ function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Head
   const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0] ?? null;
   return {
     verdict: severity === 'error' ? 'breaks' : 'at-risk',
-    ...split(faultModel === undefined ? message : message.replace(` (\`${faultModel}\`).`, '.')),
+    ...split(faultModel === undefined ? message : message.replace(` (fault model \`${faultModel}\`).`, '.')),
     ...(finding.lead !== undefined && { text: finding.lead, cause: onOneLine(message).replace(/\.$/, '') }),
     fix,
     help: fix === null ? help : null,

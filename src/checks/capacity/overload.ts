@@ -114,7 +114,7 @@ function overloadedAfter(
       code: 'DS3602',
       severity: 'warning',
       span: place.span,
-      message: `${nodeName(system, worst.node)} is overloaded if ${faultPhrase(system, outage.faults)}: it gets about ${percent(worst.utilisation)} of the work that it can do, instead of ${percent(now)} (\`${model.name}\`).`,
+      message: `${nodeName(system, worst.node)} is overloaded if ${faultPhrase(system, outage.faults)}: it gets about ${percent(worst.utilisation)} of the work that it can do, instead of ${percent(now)} (fault model \`${model.name}\`).`,
       why: `${arithmetic(worst, left)}. The nodes that are left carry the whole load. If f of n nodes are down, a load of ρ each becomes ρ·n/(n − f). From 100% on, the queue grows until calls time out.`,
       source: `${queueSource}; capacity for n − f`,
       help: helpOf(fixes, worst, place.call),
@@ -149,7 +149,7 @@ function saturatedLines(
     const link = `${nodeName(system, line.from)} → ${nodeName(system, line.to)}`;
     const now = after?.before.lines().find(({ from, to }) => from === line.from && to === line.to)?.utilisation ?? 0;
     const when = after ? ` if ${faultPhrase(system, after.outage.faults)}` : '';
-    const then = after ? `, instead of ${percent(now)} (\`${after.model.name}\`)` : ', and its queue grows without limit';
+    const then = after ? `, instead of ${percent(now)} (fault model \`${after.model.name}\`)` : ', and its queue grows without limit';
     return {
       code: 'DS3603',
       severity: 'warning',

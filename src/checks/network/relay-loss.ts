@@ -111,7 +111,7 @@ function findingOf(
     code: 'DS3301',
     severity: 'warning',
     span: deployment.nameSpan,
-    message: `${name} splits if ${what}: no path is left between ${side(one.slice(0, 1))} and ${side(two.slice(0, 1))} (\`${model.name}\`).`,
+    message: `${name} splits if ${what}: no path is left between ${side(one.slice(0, 1))} and ${side(two.slice(0, 1))} (fault model \`${model.name}\`).`,
     why:
       `All messages between these members pass through ${worst.relays.length === 1 ? 'this relay' : 'these relays'}. No requirement covers that, because ` +
       '`crashed` and `faulty` count only members.',

@@ -41,7 +41,7 @@ export function headlineOf(requirement: Requirement, failure: RequirementFailure
   const predicate = predicateOf(requirement.outcomes);
   const text =
     phrase !== null && model !== null
-      ? `${name} ${isCertain ? 'stops' : predicate} if ${phrase}: ${detail} (\`${model.name}\`)`
+      ? `${name} ${isCertain ? 'stops' : predicate} if ${phrase}: ${detail} (fault model \`${model.name}\`)`
       : `${name} ${predicate} ${model ? `under \`${model.name}\`` : alwaysPhrase(requirement.outcomes)}: ${detail}`;
   return { text, detail, quotesReason: reason !== '', displaced: own === null ? null : builtIn };
 }
@@ -248,12 +248,12 @@ function causeText({ cause }: RequirementFailure, facts: Facts): string | null {
 /** Whether a quorum system is referred to by name, rather than written out as a formula. */
 const isName = (quorum: string): boolean => !/[\s(]/.test(quorum);
 
-/** What a fault set leaves of a quorum system: "1 of 3 members is left, not enough for `Majority`". */
+/** What a fault set leaves of a quorum system: "1 of 3 members is left, not enough for the quorum `Majority`". */
 function lossText(
   { loss, quorum, nodes, isPart, isWeighted }: RequirementFailure['cause'] & { readonly kind: 'available' },
   facts: Facts,
 ): string {
-  const [name, ofIt] = isName(quorum) ? [`\`${quorum}\``, ` of \`${quorum}\``] : ['a quorum', ''];
+  const [name, ofIt] = isName(quorum) ? [`the quorum \`${quorum}\``, ` of \`${quorum}\``] : ['a quorum', ''];
   if (loss.how === 'apart') return `the members that can still reach each other are too few for ${name}`;
   if (loss.how === 'partition') return `neither side has a quorum${ofIt}`;
   // Quorums may be of other nodes too: those that members move to.

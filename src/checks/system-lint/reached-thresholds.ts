@@ -109,7 +109,7 @@ function unreached(threshold: Threshold, size: number, left: number, when: strin
     code: 'DS3804',
     severity: isAll ? 'information' : 'warning',
     span: deployment.nameSpan,
-    message: `${deploymentName(system, deployment)} can wait forever${when}: \`${asWritten(threshold.comparison)}\` needs ${counted(size, 'node')}, and ${left} ${left === 1 ? 'is' : 'are'} left${model === null ? '' : ` (\`${model.name}\`)`}.`,
+    message: `${deploymentName(system, deployment)} can wait forever${when}: \`${asWritten(threshold.comparison)}\` needs ${counted(size, 'node')}, and ${left} ${left === 1 ? 'is' : 'are'} left${model === null ? '' : ` (fault model \`${model.name}\`)`}.`,
     why: 'A faulty node may never answer. A wait for all members ends only while none is faulty.',
     help: 'Add members, or give up after a timeout. A lower threshold is only safe if any two groups that reach it still overlap.',
     labels: labelsOf(threshold),

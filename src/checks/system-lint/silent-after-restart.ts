@@ -20,7 +20,7 @@ export function silentAfterRestart({ system }: SystemUnderCheck): Finding[] {
           code: 'DS4016',
           severity: 'warning',
           span: deployment.nameSpan,
-          message: `After a restart, nothing sets ${names} of ${deploymentName(system, { ...deployment, members })} again: there is no \`on recover\` (\`${model.name}\`).`,
+          message: `After a restart, nothing sets ${names} of ${deploymentName(system, { ...deployment, members })} again: there is no \`on recover\` (fault model \`${model.name}\`).`,
           why: whyTimersStop,
           help: `Set ${timers.length === 1 ? 'it' : 'them'} in \`on recover { … }\`.`,
           labels: [{ span: start.headSpan, message: 'runs only once' }],
