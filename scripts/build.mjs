@@ -46,11 +46,16 @@ const lighterCommander = {
   },
 };
 
-/** The MCP SDK needs its JSON Schema validator only for elicitation, which dsys doesn't use. Zod validates the tools' arguments. */
+/**
+ * The MCP SDK needs its JSON Schema validator only for elicitation, and OpenTelemetry only with the option `openTelemetry`. dsys uses
+ * neither. Zod validates the tools' arguments.
+ */
 const lighterMcp = {
   name: 'lighter-mcp',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^@modelcontextprotocol\/server\/_shims$/ }, ({ path }) => ({ path, namespace: 'mcp-shims' }));
+    onResolve({ filter: /^@opentelemetry\/api$/ }, ({ path }) => ({ path, namespace: 'mcp-telemetry' }));
+    onLoad({ filter: /./, namespace: 'mcp-telemetry' }, () => ({ contents: 'module.exports = {};' }));
     onLoad({ filter: /./, namespace: 'mcp-shims' }, () => ({
       resolveDir: root,
       contents: `export class DefaultJsonSchemaValidator { getValidator() { throw new Error('scripts/build.mjs leaves this validator out'); } }

@@ -19,7 +19,8 @@ writeFileSync('dist/library.json', JSON.stringify(Object.fromEntries(packed)));
 
 // These files have much text in common, so they are smaller in one archive: a line of JSON with their sizes, then their contents.
 const bundle = `shared/${readdirSync('dist/shared').find((name) => /^dsys-\w+\.js$/.test(name))}`;
-const names = [bundle, 'report/report.js', 'report/report.css', 'langium/grammar.json', 'checks.md', 'library.json'];
+// Brotli does better if the prose comes before the code.
+const names = ['library.json', 'checks.md', bundle, 'report/report.js', 'report/report.css', 'langium/grammar.json'];
 const contents = names.map((name) => readFileSync(`dist/${name}`));
 const sizes = JSON.stringify(Object.fromEntries(names.map((name, at) => [name, contents[at].length])));
 compress('dist/archive.br', Buffer.concat([Buffer.from(`${sizes}\n`), ...contents]));
