@@ -1,6 +1,6 @@
 import { groupBy } from '../base/group-by.ts';
-import type { RecordedCall } from './calls.ts';
-import { type Datum, fullText, isPair } from './datum.ts';
+import { type RecordedCall, RecordingError } from './calls.ts';
+import { type Datum, fullText, isPair, nameOf } from './datum.ts';
 
 /**
  * Splits a Jepsen test with independent keys into one history per key. Such a test pairs every value with its key, as
@@ -28,16 +28,19 @@ export function byKey(
   return found;
 }
 
-/** Splits a JSON history in which every call has a `key` entry, and the keys differ. Returns null for other recordings. */
+/** Splits a JSON history by the `key` entries of its calls. Returns null if there are none. */
 export function byKeyEntry(calls: readonly RecordedCall[]): ReadonlyMap<string, readonly RecordedCall[]> | null {
-  if (!calls.every(({ ignored }) => ignored?.has('key'))) return null;
+  const keyOf = ({ ignored }: RecordedCall): Datum => ignored?.get('key') ?? null;
+  if (calls.every((call) => keyOf(call) === null)) return null;
+  const keyless = calls.find((call) => keyOf(call) === null);
+  if (keyless) throw new RecordingError('the call has no `key`, although other calls have one', keyless.line);
   const withoutKey = (call: RecordedCall): RecordedCall => ({
     ...call,
     ignored: new Map([...(call.ignored ?? [])].filter(([name]) => name !== 'key')),
   });
-  const parts = [...groupBy(calls, ({ ignored }) => fullText(ignored?.get('key') ?? null))];
-  // If no key repeats, the keys are probably request IDs.
-  return parts.length > 1 && parts.length < calls.length ? new Map(parts.map(([key, part]) => [key, part.map(withoutKey)])) : null;
+  // Clients in different languages may write the same key as 1 and as "1".
+  const parts = groupBy(calls, (call) => nameOf(keyOf(call)) ?? fullText(keyOf(call)));
+  return new Map([...parts].map(([key, part]) => [key, part.map(withoutKey)]));
 }
 
 type Pair = readonly [Datum, Datum];

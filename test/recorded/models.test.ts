@@ -265,12 +265,30 @@ describe('JSON histories', () => {
   it.each([
     ['finish', [write(1, { end: undefined, finish: 1 }), write(2, { end: undefined, finish: 3 }), reading(1)]],
     ['ok', [write(1, { ok: true }), write(2, { ok: false }), reading(2, { ok: true })]],
-    ['key', [write(1, { key: 'x' }), reading(1, { key: 'y' })]],
   ])('a pass that ignores `%s` is incomplete', (key, calls) => {
     expect(judged('register', history(...calls))).toMatchObject({
       verdict: 'holds',
       notChecked: [expect.stringContaining(`key \`${key}\``)],
     });
+  });
+
+  it.each([
+    ['register', [write(1, { key: 'x' }), reading(1, { key: 'y' })], 'broken'],
+    ['register', [write(1, { key: 1 }), reading(null, { key: '1' })], 'broken'],
+    [
+      'mutex',
+      [
+        { op: 'acquire', key: 'x' },
+        { op: 'acquire', key: 'y' },
+      ],
+      'holds',
+    ],
+  ])('keys need neither repeat nor have the same type: %s %j', (model, calls, verdict) => {
+    expect(judged(model, history(...calls)).verdict).toBe(verdict);
+  });
+
+  it('a call without a `key` among calls with one is an error', () => {
+    expect(() => judged('register', history(write(1, { key: 'x' }), reading(1)))).toThrow('has no `key`');
   });
 
   it('other keys, and keys that never vary, are only assumptions', () => {

@@ -111,3 +111,17 @@ it.each([
   const { notChecked } = checkLog(system, system.deployments[0]!, new Map([['a', 0]]), log);
   expect(notChecked).toEqual(["whose steps aren't in the log", ...expected].map((text) => expect.stringContaining(text)));
 });
+
+it.each([
+  ["{'node': 'a', 'event': 'receive', 'message': 'Vote'}"],
+  ["{ node: 'a', event: 'receive', message: 'Vote' }"],
+  ['{node=a, event=receive, message=Vote}'],
+  ['map[event:receive message:Vote node:a]'],
+  [JSON.stringify({ level: 'INFO', body: start(0) })],
+])('a step in another notation is an error rather than other output: %s', (row) => {
+  expect(() => replayed(start(0), row)).toThrow(/looks like a step|unknown event/);
+});
+
+it('a step whose `node` and `event` have other names is an error', () => {
+  expect(() => replayed(start(0), '{"server":"a","type":"receive","from":"b","state":{"currentTerm":1}}')).toThrow('has no `event`');
+});

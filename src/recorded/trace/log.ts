@@ -1,3 +1,4 @@
+import { once } from '../../base/once.ts';
 import { RecordingError } from '../calls.ts';
 import { type Datum, datumText, Entries, isSameName, NumberText, nameOf } from '../datum.ts';
 import { logRecords } from './log-records.ts';
@@ -32,10 +33,16 @@ export interface LogLine {
 
 const nothing = new Entries([]);
 
+/** The keys of a step in any notation, such as that of a Python dict or a Go map. */
+const stepKeys = [/\bnode[\\"']*\s*[:=]/i, new RegExp(`\\bevent[\\\\"']*\\s*[:=]>?[\\s\\\\"']*(${events.join('|')})\\b`, 'i')];
+
 /** The steps of a log. `onSkipped` gets the number of each line that is other output of the application. */
 export function readLog(file: string, text: string, onSkipped?: (line: number) => void): readonly LogLine[] {
+  const rows = once(() => text.split('\n'));
   return logRecords(text).flatMap(({ datum, line }) => {
     if (datum && isStep(datum)) return [lineOf(file, datum, line)];
+    if (stepKeys.every((key) => key.test(rows()[line - 1] ?? '')))
+      throw new RecordingError("this line looks like a step, but dsys can't read its format; log each step as a JSON object", line);
     onSkipped?.(line);
     return [];
   });
