@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { whatIf } from '../../src/checks/services/what-if.ts';
 import type { System } from '../../src/model/system.ts';
+import { systemOverview } from '../../src/pipeline/overview.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';
 
@@ -12,6 +13,11 @@ function check(products: string, body: string) {
     summary: summary.join('\n'),
     verdict: report.systems[0]?.services.find(({ name }) => name === 'S'),
     system: report.systems[0]?.system as System,
+    /** The verdict that the overview shows beside the claim about `S`. */
+    mark: () => {
+      const { headline, others } = systemOverview(report, report.systems[0]!);
+      return [headline, ...others].find(({ text }) => text.startsWith('S stays up'))?.verdict;
+    },
   };
 }
 
@@ -99,6 +105,26 @@ test('claims about MySQL mention what can last longer', () => {
      run MySQLReplication as db on mysql: my, orchestrator: orc  service S { needs db }`,
   );
   expect(split.summary).toContain('`db` stops that long if the network splits, or longer if that starts a failover');
+});
+
+test.each([
+  ['downtime <= 10min', 'downtime', 'the downtime goal of `S` during the stops that are listed as risks of `db`'],
+  ['availability >= 99%', 'availability', 'how the availability of `S` is affected by the stops that are listed as risks of `db`'],
+] as const)('a risk of stopping leaves the goal `%s` open, even if it is accepted', (goal, kind, gap) => {
+  const checked = (more: string) =>
+    check(
+      'MySQLReplication',
+      `node my[3] (mtbf: 90d, mttr: 1h)  node orc[3] (mtbf: 90d, mttr: 1h)  faults F { crash 1 of nodes with (recovers: true) }
+       run MySQLReplication(super_read_only: true) as db on mysql: my, orchestrator: orc
+       accept stops of db because "known"  accept lost_writes of db because "known"  service S { needs db  requires ${goal} }  ${more}`,
+    );
+  const open = checked('');
+  expect(open.verdict).toMatchObject({ holds: 'undecided', [kind]: { holds: 'undecided' } });
+  expect(open.summary).toContain(`\n${gap}`);
+  expect(open.mark()).toBe('not-checked');
+  const accepted = checked(`accept unchecked "${gap}" because "known"`);
+  expect(accepted.summary).toContain(`not checking ${gap}`);
+  expect(accepted.mark()).toBe('accepted');
 });
 
 test('Kafka needs controllers that the system runs separately, and misses nothing without them', () => {

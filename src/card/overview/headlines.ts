@@ -1,6 +1,7 @@
 import type { Finding } from '../../base/finding.ts';
 import type { OutcomeName } from '../../base/outcomes.ts';
 import type { Statement } from '../../base/statement.ts';
+import { riskedStopsOf } from '../../checks/services/downtime-exceptions.ts';
 import { onOneLine } from '../../checks/words.ts';
 import type { FailureColumn, Headline, OverviewRow } from './system-overview.ts';
 
@@ -46,10 +47,23 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
     return isRisk ? [{ ...plainHeadline, ...split(text.replace(/\. Reason: .*/s, '')), verdict: 'accepted', span, row: row.id }] : [];
   });
   const placeOf = (text: string): number => rows.findIndex(({ kind, name }) => kind === 'service' && text.startsWith(`${name} `)) >>> 0;
+  const riskGaps = statements.filter(({ kind, text }) => kind !== 'holds' && text.includes(riskedStopsOf));
   const claims = statements
     .filter(({ kind }) => kind === 'holds')
     .toSorted((a, b) => placeOf(a.text) - placeOf(b.text))
-    .map(({ text, span }): Headline => ({ ...plainHeadline, verdict: 'holds', text, span, row: rows[placeOf(text)]?.id ?? null }));
+    .map(({ text, span }): Headline => {
+      const row = rows[placeOf(text)];
+      // A service gets no tick if a risk leaves one of its goals open, even if the system accepts that gap.
+      const gap =
+        riskGaps.find((each) => row && each.text.includes(`\`${row.name}\``)) ?? (text.includes(riskedStopsOf) ? riskGaps[0] : undefined);
+      return {
+        ...plainHeadline,
+        verdict: gap ? (gap.kind === 'accepted' ? 'accepted' : 'not-checked') : 'holds',
+        text,
+        span,
+        row: row?.id ?? null,
+      };
+    });
   // An accepted problem of an optional part says less about the system than what its services survive.
   const isMinor = ({ row }: Headline): boolean => rows.some(({ id, isOptional }) => id === row && isOptional);
   const known = [...accepted, ...acceptedRisks];

@@ -3,29 +3,33 @@ import { listed } from '../../base/units.ts';
 import { Facts } from '../../facts/facts.ts';
 import type { Deployment, System } from '../../model/system.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
+import { modelsOf } from '../fixes/harm.ts';
 import { applies } from '../summary/risks.ts';
 import { componentOf } from './service-graph.ts';
 import { awaitedBy } from './start-waits.ts';
 
-/** What can keep a service down for longer than its downtime goal, although the goal holds under the fault models. */
+export const riskedStopsOf: string = 'the stops that are listed as risks of';
+
+/** The outages that the figures for a service's goals leave out. Each method returns one phrase, or none. */
 export class DowntimeExceptions {
   constructor(
     private readonly system: System,
     private readonly graph: ServiceGraph,
   ) {}
 
-  /** Phrases to follow "except from". The goal is in ns. */
-  of(service: number, goal: number): string[] {
-    const { system } = this;
-    const slow = system.services.filter(({ external }) => external !== null && (external.mttr ?? Infinity) > goal);
-    if (slow.length + this.risky().length === 0) return [];
-    const awaited = new Set(awaitedBy(this.graph, service));
-    const externals = slow.filter(({ index }) => awaited.has(index)).map(({ name }) => name);
-    const deployments = this.risky().flatMap((deployment) => (awaited.has(componentOf(system, deployment)) ? [deployment.called] : []));
-    return [
-      ...(externals.length > 0 ? [`outages of ${listed(externals)}`] : []),
-      ...(deployments.length > 0 ? [`the stops that are listed as risks of ${listed(deployments)}`] : []),
-    ];
+  /** The outages of external services that can last longer than a downtime goal, which is in ns. */
+  externalOutages(service: number, goal: number): string[] {
+    const slow = this.system.services.filter(({ external }) => external !== null && (external.mttr ?? Infinity) > goal);
+    const awaited = slow.length === 0 ? [] : awaitedBy(this.graph, service);
+    const names = slow.filter(({ index }) => awaited.includes(index)).map(({ name }) => name);
+    return names.length > 0 ? [`outages of ${listed(names)}`] : [];
+  }
+
+  /** The stops that the deployments behind a service declare as risks, whether or not the system accepts them. */
+  riskedStops(service: number): string[] {
+    const awaited = this.risky().length === 0 ? [] : awaitedBy(this.graph, service);
+    const names = this.risky().flatMap((deployment) => (awaited.includes(componentOf(this.system, deployment)) ? [deployment.called] : []));
+    return names.length > 0 ? [`${riskedStopsOf} ${listed(names)}`] : [];
   }
 
   /** The deployments with a `risks stops` line that applies. Such a line doesn't say how long the stop lasts. */
@@ -33,8 +37,7 @@ export class DowntimeExceptions {
     const { system } = this;
     return system.deployments.filter((deployment) =>
       system.protocols[deployment.protocol]?.risks.some(
-        (risk) =>
-          risk.outcomes.includes('stops') && system.faultModels.some((model) => applies(risk, new Facts(system, deployment, model))),
+        (risk) => risk.outcomes.includes('stops') && modelsOf(system).some((model) => applies(risk, new Facts(system, deployment, model))),
       ),
     );
   });

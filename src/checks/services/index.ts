@@ -147,10 +147,11 @@ class ServiceCheck {
     }));
     const { availability: slo, downtime: rto } = service.goals;
     const availability = slo && this.checkAvailability(service, slo, cases);
-    const downtime = rto && {
-      goal: rto.limit,
-      holds: allHold([comesBack, ...cases.map((each) => this.checkDowntime(service, rto, each))]),
-    };
+    const recovers = rto && allHold([comesBack, ...cases.map((each) => this.checkDowntime(service, rto, each))]);
+    const risked = recovers ? this.exceptions.riskedStops(service.index) : [];
+    for (const stops of risked)
+      this.report(service, (names) => `the downtime goal of ${names} during ${stops}, because dsys doesn't know how long they last`);
+    const downtime = rto && { goal: rto.limit, holds: allHold([recovers ?? true, risked.length === 0 || 'undecided']) };
     const servesCutOff = service.partitionGoals?.length ? this.partitionGoals.of(service) : null;
     const holds = allHold([
       servesCutOff ?? true,
@@ -161,10 +162,10 @@ class ServiceCheck {
     ]);
     const briefStop = this.briefStops.get(service);
     const { index, name } = service;
-    const exceptions = downtime?.holds === true ? this.exceptions.of(index, downtime.goal) : [];
+    const exceptions = rto && recovers === true ? [...this.exceptions.externalOutages(index, rto.limit), ...risked] : null;
     const needed = externalFailures(this.survivals.graph).flatMap(({ external, stopped }) => (stopped.has(index) ? [external.name] : []));
     const externals = needed.length > 0 && { externals: needed };
-    const hasFigure = availability?.holds === true || downtime?.holds === true;
+    const hasFigure = availability?.holds === true || recovers === true;
     const bypassed = hasFigure ? bypassedBy(this.survivals.graph, index) : [];
     const claim = claimOf({ name, faultModels, availability, downtime, servesCutOff, ...externals }, briefStop, exceptions, bypassed);
     const own = this.findings.slice(first);
@@ -317,7 +318,7 @@ class ServiceCheck {
     const most = figure.high > allowed ? null : yearly.mostWithWaits(service.index, ({ high }) => isLarge && high <= allowed);
     const isBounded = most !== null && most <= allowed;
     const down = isBounded ? { low: figure.low, high: Math.max(figure.high, most) } : figure;
-    const omissions = isBounded ? [] : yearly.omissions(service.index);
+    const omissions = [...(isBounded ? [] : yearly.omissions(service.index)), ...this.exceptions.riskedStops(service.index)];
     const missing = yearly.missingDomains(service.index);
     for (const domain of yearly.perfectDomains(service.index)) if (!missing.includes(domain)) this.perfect.add(domain);
     const isComplete = omissions.length === 0;

@@ -36,22 +36,22 @@ export function allHold(verdicts: readonly Verdict[]): Verdict {
 
 /**
  * "Checkout stays up under `ZoneLoss`. It recovers within its goal of 1min"
- * @param exceptions what can exceed the downtime goal, as phrases.
+ * @param exceptions the only outages that can exceed the downtime goal, as phrases. Null if others may exceed it too.
  * @param bypassed the deployments whose failovers the figures leave out.
  */
 export function claimOf(
   { name, faultModels, availability, downtime, servesCutOff, externals }: Omit<ServiceVerdict, 'headline' | 'claim' | 'service' | 'holds'>,
   briefStop: number | undefined,
-  exceptions: readonly string[],
+  exceptions: readonly string[] | null,
   bypassed: readonly string[],
 ): string | null {
   const survived = faultModels.flatMap((model) => (model.survives === true && model.name !== null ? [model.name] : []));
   const exception = briefStop === undefined ? '' : ` (apart from stops of up to ${formatDuration(briefStop)})`;
-  const external = exceptions.length === 0 ? '' : ` (except from ${exceptions.join(', and from ')})`;
+  const external = exceptions?.length ? ` (except from ${exceptions.join(', and from ')})` : '';
   const [first, ...others] = [
     ...(survived.length > 0 ? [`stays up under ${listed(survived)}${exception}`] : []),
     ...(availability?.holds === true ? [`is ${yearlyText(availability.down, true)}, which meets its availability goal`] : []),
-    ...(downtime?.holds === true ? [`recovers within its goal of ${formatDuration(downtime.goal)}${external}`] : []),
+    ...(downtime && exceptions ? [`recovers within its goal of ${formatDuration(downtime.goal)}${external}`] : []),
     ...(servesCutOff === true ? ['meets its `serves … when cut off` goals'] : []),
   ];
   const but = externals ? `, but goes down with ${anyOf(externals)}` : '';
