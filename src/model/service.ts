@@ -10,11 +10,11 @@ export type Need =
   | { readonly kind: 'service'; readonly service: number }
   | { readonly kind: 'atleast'; readonly count: number; readonly of: readonly Need[] };
 
-/** A need before its expressions are evaluated. */
+/** A need before its expressions are evaluated. `atleast` and `majority` have a `span`, whereas `and` and `or` don't. */
 export type NeedCode =
   | { readonly kind: 'nodes'; readonly value: Expression }
   | Extract<Need, { readonly kind: 'deployment' | 'service' }>
-  | { readonly kind: 'atleast'; readonly count: Expression | number; readonly of: readonly NeedCode[] };
+  | { readonly kind: 'atleast'; readonly count: Expression | number; readonly of: readonly NeedCode[]; readonly span?: Span };
 
 export interface Needs<Item> {
   /** It is down without any one of these. */

@@ -77,8 +77,14 @@ function withoutSelfSupport(of: Architecture): Architecture {
 
 export const architectures = uncheckedArchitectures.map(withoutSelfSupport);
 
+/** A list must not repeat an item, so a repetition is wrapped in thresholds that don't change its meaning. */
+const disguised = (text: string, at: number, all: string[]): string =>
+  all.indexOf(text) === at ? text : `${'atleast(1, ['.repeat(at)}${text}${'])'.repeat(at)}`;
+
 const itemText = (item: Item): string =>
-  'name' in item ? item.name : `atleast(${item.count}, ${'group' in item ? item.group : `[${item.of.map(itemText).join(', ')}]`})`;
+  'name' in item
+    ? item.name
+    : `atleast(${item.count}, ${'group' in item ? item.group : `[${item.of.map(itemText).map(disguised).join(', ')}]`})`;
 
 /** The chance that each group, zone and external service is down. */
 const downOf = ({ downs }: Architecture, name: string) => (downs[[...groups, ...zones, 'r', 'E'].indexOf(name)] as number) / 100;

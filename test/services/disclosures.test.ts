@@ -11,11 +11,31 @@ function check(body: string) {
   return { findings: report.findings, summary: summary.join('\n'), verdict: report.systems[0]?.services.find(({ name }) => name === 'S') };
 }
 
-test('an alternative that is listed twice gets a warning', () => {
-  const { findings } = check('node a  node b  service P { needs a }  service Q { needs b }  service S { needs atleast(2, [P, Q, P]) }');
+const parts = 'node a[3]  node b  service P { needs a }  service Q { needs b }  run Etcd as db on a';
+
+test.each([
+  ['needs atleast(2, [P, Q, P])', '`P`'],
+  ['needs majority([db, Etcd, Q])', 'Item 2 of this list'],
+  ['needs atleast(2, [P, b, b])', '`b`'],
+  ['needs atleast(2, [a[0], a[0], b, b])', '`a[0]`'],
+  ['needs atleast(2, [b, b])', '`b`'],
+  ['needs a[2] + majority([a, b, a])', 'Item 3 of this list'],
+  ['needs P  starts_after atleast(2, [P or Q, P or Q])', 'Item 2 of this list'],
+])('an item that is listed twice is an error, and nothing is claimed: %s', (line, item) => {
+  const { findings, verdict } = check(`${parts}  service S { ${line} }`);
   expect(findings.filter(({ code }) => code === 'DS1270')).toMatchObject([
-    { severity: 'warning', message: expect.stringContaining('`P` is listed twice') },
+    { severity: 'error', message: expect.stringContaining(`${item} is listed twice`) },
   ]);
+  expect(verdict).toBeUndefined();
+});
+
+test.each(['a * a[0]', 'a[0] + b + a[0]', 'P and Q and P', 'atleast(2, [a, a[0], b])'])('`needs %s` counts nothing twice', (need) => {
+  expect(check(`${parts}  service S { needs ${need} }`).findings.map(({ code }) => code)).not.toContain('DS1270');
+});
+
+test('a system does not "survive" a long partition that stops its service', () => {
+  const { summary } = check('node a[3]  node b  faults F { partition with (heals: 10min) }  run Etcd on a  service S { needs b, Etcd }');
+  expect(summary).toMatch(/^In `H`, `Etcd` survives a partition that heals within 10min/);
 });
 
 test('`dependencies of` a single node says what to write instead', () => {

@@ -190,30 +190,15 @@ class NeedReader {
   private need(node: ast.Expression, owner: Owner): NeedCode {
     const { scope, context } = this.system;
     const parts = this.partsOf(node);
-    if (parts !== null && node.$type === 'NameUse') this.reportRepeated(parts.of);
     if (node.$type === 'NameUse' && !node.arguments && this.isBeyondNodes(node)) return this.named(node, owner);
     if (parts === null || !this.isBeyondNodes(node)) return { kind: 'nodes', value: elaborateExpression(node, QUORUM, scope, context) };
     const count = typeof parts.count === 'number' ? parts.count : elaborateExpression(parts.count, INT, scope, context);
-    return { kind: 'atleast', count, of: parts.of.map((part) => this.need(part, owner)) };
-  }
-
-  /** An item that is listed twice counts twice, which looks like redundancy but is none. */
-  private reportRepeated(items: readonly ast.Expression[]): void {
-    const seen = new Map<string, Span>();
-    for (const item of items) {
-      if (item.$type !== 'NameUse' || item.arguments || !this.isBeyondNodes(item)) continue;
-      const first = seen.get(item.name);
-      seen.set(item.name, first ?? spanOf(item));
-      if (first === undefined) continue;
-      this.system.context.report({
-        code: 'DS1270',
-        severity: 'warning',
-        span: spanOf(item),
-        message: `\`${item.name}\` is listed twice, so it counts as two alternatives although it is only one`,
-        help: 'Remove it, or name the alternative that you meant.',
-        labels: [{ span: first, message: 'first listed here' }],
-      });
-    }
+    return {
+      kind: 'atleast',
+      count,
+      of: parts.of.map((part) => this.need(part, owner)),
+      ...(node.$type === 'NameUse' && { span: spanOf(node) }),
+    };
   }
 
   /** Whether an item is more than a quorum system over nodes. */

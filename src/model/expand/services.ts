@@ -1,3 +1,4 @@
+import type { Span } from '../../base/source.ts';
 import { Attributes, allRead, checked } from '../attributes.ts';
 import { type Bounds, bounds } from '../bounds.ts';
 import { externalAttributes } from '../builtins/services.ts';
@@ -80,6 +81,21 @@ function emptinessOf(quorum: QuorumSystem, isPart = false): Problem | null {
   return quorum.kind === 'atleast' ? quorum.of.reduce<Problem | null>((found, part) => found ?? emptinessOf(part, true), null) : null;
 }
 
+/** Reports an item that a threshold would count twice, which looks like redundancy but is none. Returns whether there is one. */
+function reportRepeated(context: ExpandContext, items: readonly (Need | QuorumSystem)[], span: Span): boolean {
+  const seen = new Set<string>();
+  const repeated = items.find((item) => seen.size === seen.add(JSON.stringify(item)).size);
+  // The items that have errors of their own all look the same.
+  if (repeated === undefined || context.broken) return false;
+  const item = repeated.kind === 'nodes' ? repeated.quorum : repeated;
+  const named = item.kind === 'node' ? context.nodes[item.node] : item.kind === 'service' ? context.code.services[item.service] : undefined;
+  const name = named ? `\`${named.name}\`` : `Item ${items.lastIndexOf(repeated) + 1} of this list`;
+  context.report('DS1270', 'error', span, `${name} is listed twice, so it would count as two alternatives although it is only one.`, {
+    help: 'Remove it, or name the alternative that you meant.',
+  });
+  return true;
+}
+
 function expandNeed(context: ExpandContext, code: NeedCode): Need {
   const broken = (): Need => {
     context.broken = true;
@@ -88,19 +104,29 @@ function expandNeed(context: ExpandContext, code: NeedCode): Need {
   if (code.kind === 'service' || code.kind === 'deployment') return code;
   if (code.kind === 'atleast') {
     const of = code.of.map((part) => expandNeed(context, part));
-    if (typeof code.count === 'number') return { kind: 'atleast', count: code.count, of };
-    const count = context.number(code.count);
-    if (count === undefined || !checked(context, 'atleast', count, bounds.count, code.count.span)) return broken();
-    if (count > 0) return { kind: 'atleast', count, of };
-    context.report('DS2001', 'error', code.count.span, ...asksForNothing);
-    return broken();
+    const count = typeof code.count === 'number' ? code.count : context.number(code.count);
+    if (count === undefined) return broken();
+    if (typeof code.count !== 'number') {
+      if (!checked(context, 'atleast', count, bounds.count, code.count.span)) return broken();
+      if (count === 0) {
+        context.report('DS2001', 'error', code.count.span, ...asksForNothing);
+        return broken();
+      }
+    }
+    return code.span && reportRepeated(context, of, code.span) ? broken() : { kind: 'atleast', count, of };
   }
   const value = context.evaluate(code.value);
   if (value === undefined) return broken();
   try {
     const quorum = toPart(value);
     const problem = emptinessOf(quorum);
-    if (problem === null) return { kind: 'nodes', quorum };
+    const isRepeated = (part: QuorumSystem): boolean => {
+      if (part.kind !== 'atleast') return false;
+      // Operators such as `*` and `+` may join overlapping sets, which is harmless if all parts are needed, or only one.
+      const isThreshold = part.count > 1 && (part.count < part.of.length || (part === quorum && code.value.kind === 'intrinsic'));
+      return (isThreshold && reportRepeated(context, part.of, code.value.span)) || part.of.some(isRepeated);
+    };
+    if (problem === null) return isRepeated(quorum) ? broken() : { kind: 'nodes', quorum };
     context.report('DS2001', 'error', code.value.span, ...problem);
     return broken();
   } catch (error) {
