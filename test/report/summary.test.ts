@@ -229,6 +229,13 @@ describe('what a check says that it covers', () => {
     );
   });
 
+  it('does not say that several deployments "has" a warning', () => {
+    const runs = 'run Vote as a on db  run Vote as b on db';
+    expect(summary(bank(`faults F { crash 1 of db }  ${runs}  quorum Each = atleast(3, db)`))).toMatch(
+      /^In `Bank`, `a` and `b` survive 1 crash\. The check also found 1 warning/,
+    );
+  });
+
   it('lists accepted findings, and claims only the deployments that survive', () => {
     const text = bank('faults F { crash 1 of db }  run Vote as big on db  run Vote as small on db[0]');
     const expected = summary(text.replace(/}$/, 'accept stops of small because "It is a cache."\n}'));
@@ -269,6 +276,28 @@ protocol P {
       runs: true,
     });
   const said = (...given: Parameters<typeof tested>) => renderStatements(tested(...given), places, options);
+
+  it.each([
+    ['at 1s crash(db[0])', "crash(db[0])`: it never happened, because it isn't due until 1s and the run ends at 1s"],
+    ['at 2s call Get() from c to db[0]', 'to db[0]`: it never happened'],
+    ['when db[0].x == 0 after 2s crash(db[0])', 'crash(db[0])`: it never happened'],
+  ])('an action after the end of the run: %s', (action, gap) => {
+    expect(said(`scenario A (duration: 1s) { ${action} }`)).toContain(gap);
+    expect(said(`scenario A (duration: 3s) { ${action} }`)).not.toContain('never happened');
+  });
+
+  it("a property of the library that was never triggered, unless the scenario's own expectations were checked", () => {
+    const gap = '`leads_to ReadAnswered`: its condition never held once the faults were over and the network was stable';
+    const etcd = (expectation: string, more = '') =>
+      summary(
+        `import Etcd from "dsys/products"
+        system S { node s[3]  run Etcd as kv on s  service W { needs kv }  scenario A (duration: 15s) { ${expectation} }  ${more} }`,
+        { runs: true },
+      );
+    expect(etcd('')).toContain(`Not checked in \`S.A\`: ${gap}; the library declares this property for \`kv\``);
+    expect(etcd('', `accept unchecked "${gap}" in A because "No reads."`)).toContain(`not checking ${gap}`);
+    expect(etcd('expect downtime(W) <= 1s')).not.toContain('ReadAnswered');
+  });
 
   it('expectations about calls that were never made or answered', () => {
     expect(said('scenario A (duration: 1s) { expect throughput(Get) <= 5/s }')).toContain('`Get` was never called');

@@ -1,9 +1,13 @@
+import { isLibraryUri } from '../../base/source.ts';
 import type { Result } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../result.ts';
 
 /** What stored seeds leave unchecked if they are not known to have run the current code. Only running them again helps. */
 export const staleResults: string = 'the current specification, because these are stored results of an earlier run';
+
+/** Why the runs say nothing about a `leads_to` property. `accept unchecked` lines quote it, so it must not change. */
+export const neverTriggered: string = 'its condition never held once the faults were over and the network was stable';
 
 /** Whether an expectation or a property holds, breaks, or was not checked, whatever that does to the exit code. */
 export function resultOfVerdict({ passed, notChecked }: Verdict, { explored, stopped }: ScenarioResult): Result['kind'] {
@@ -39,8 +43,13 @@ export function notCheckedIn(result: ScenarioResult, isJudgedElsewhere: (verdict
   }
   if (result.seeds.count === 0 && stopped === 'no') return ['the whole scenario, because no seed ran'];
   if (result.isStale) return [staleResults];
+  // A scenario that answers the user's own questions needn't also trigger every property of the library's protocols.
+  const expectations = verdicts.filter(({ kind }) => kind === 'expectation');
+  const isAnswered = expectations.length > 0 && expectations.every(({ notChecked }) => notChecked === undefined);
   const sentences = verdicts.flatMap((verdict) =>
-    verdict.notChecked === undefined || isJudgedElsewhere(verdict)
+    verdict.notChecked === undefined ||
+    isJudgedElsewhere(verdict) ||
+    (isAnswered && isLibraryUri(verdict.span.uri) && verdict.notChecked.startsWith(neverTriggered))
       ? []
       : [`\`${verdict.text.replace(/\s+/g, ' ')}\`: ${verdict.notChecked}`],
   );

@@ -1,10 +1,11 @@
-import { counted, formatDuration } from '../../base/units.ts';
+import { isLibraryUri } from '../../base/source.ts';
+import { counted, formatDuration, listed } from '../../base/units.ts';
 import { metrics } from '../../model/builtins/metrics.ts';
-import type { SpecificationCode } from '../../model/code.ts';
+import type { Property, SpecificationCode } from '../../model/code.ts';
 import { asksForOneRun, type Expectation, type Scenario } from '../../model/scenario.ts';
 import { spanKey } from '../../model/span-key.ts';
 import type { Deployment, System } from '../../model/system.ts';
-import { actionText } from '../../model/text/action-text.ts';
+import { actionText, callText } from '../../model/text/action-text.ts';
 import { metricText } from '../../model/text/metric-text.ts';
 import type { EarlyViolation } from '../monitors/property-monitor.ts';
 import { isOpenEnded } from '../network/scripted-order.ts';
@@ -15,6 +16,7 @@ import { limitOf } from '../summary/limit.ts';
 import { describe, growsWorse, judgeValues, type Measured, metricsOf, spansRuns } from './expectations.ts';
 import { isExpected } from './expected-violations.ts';
 import { frequency } from './frequency.ts';
+import { neverTriggered } from './not-checked.ts';
 import { seedsOf, type Tallied, type TalliedOutcome } from './tally.ts';
 
 export interface ScenarioVerdicts {
@@ -65,6 +67,7 @@ export function verdictsOf(system: System, scenario: Scenario, tallied: Tallied)
     verdicts: [
       ...expectations.map(({ verdict }, at) => ({ ...verdict, limit: limitOf(system, scenario.expectations[at] as Expectation)?.limit })),
       ...properties,
+      ...lateVerdicts(system, scenario),
       ...unmetVerdicts(scenario, outcomes),
       ...missedVerdicts(system, scenario, outcomes),
       ...relayVerdict(scenario, outcomes),
@@ -285,7 +288,12 @@ function propertyVerdicts(system: System, scenario: Scenario, outcomes: readonly
           kind,
           deployment: deployment.index,
           passed: violated.length === 0,
-          notChecked: violated.length > 0 ? undefined : isAborted ? aborted : unexercised(open, idle, seeds, scenario),
+          notChecked:
+            violated.length > 0
+              ? undefined
+              : isAborted
+                ? aborted
+                : unexercised(open, idle && neverTriggered + ownersOf(system, property), seeds, scenario),
           early,
           detail: violation ? brokenDetail(violation, violated, outcomes) : held,
           seed: first?.result.seed ?? null,
@@ -343,14 +351,33 @@ function whyOpen(scenario: Scenario): string {
 }
 
 /** Why no run has put a property to the test; undefined if one has. */
-function unexercised(open: number, idle: boolean, seeds: number, scenario: Scenario): string | undefined {
+function unexercised(open: number, whyIdle: string | false, seeds: number, scenario: Scenario): string | undefined {
   if (seeds === 0) return 'no run finished';
   if (open === seeds) return whyOpen(scenario);
-  return idle ? neverTriggered : undefined;
+  return whyIdle || undefined;
+}
+
+/**
+ * Says where a property comes from if the user didn't write it. `accept unchecked` ignores the text after a semicolon, and needs
+ * a single sentence for properties with the same name, so this lists every deployment that has one.
+ */
+function ownersOf({ deployments, protocols }: System, { name, nameSpan }: Pick<Property, 'name' | 'nameSpan'>): string {
+  const owners = deployments.filter(({ protocol }) => protocols[protocol]?.responses.some((each) => each.name === name));
+  return isLibraryUri(nameSpan.uri) ? `; the library declares this property for ${listed(owners.map(({ called }) => called))}` : '';
 }
 
 const aborted = 'every run ended in an error';
-const neverTriggered = 'its condition never held once the faults were over and the network was stable';
+
+/** A verdict for each action or call that is planned for a time that no run reaches. */
+function lateVerdicts(system: System, { actions, calls, duration }: Scenario): Verdict[] {
+  return [...actions, ...calls].flatMap((planned): Verdict[] => {
+    const earliest = planned.at + (planned.when?.after ?? 0);
+    if (earliest < duration) return [];
+    const text = 'action' in planned ? actionText(planned, system) : callText(planned, system);
+    const detail = `it never happened, because it isn't due until ${formatDuration(earliest)} and the run ends at ${formatDuration(duration)}`;
+    return [{ text, span: planned.span, kind: 'when', passed: true, notChecked: detail, detail, seed: null }];
+  });
+}
 
 /** A verdict for each `when` that never came true. Its action was not tested, which is reported but is not a failure. */
 function unmetVerdicts({ actions, calls }: Scenario, outcomes: readonly TalliedOutcome[]): Verdict[] {
