@@ -138,8 +138,10 @@ function reservations(report: CheckReport, all: readonly Finding[], isOwn: (find
   const accepted = lowered.length + findings.filter(({ expected, severity }) => expected && severity !== 'hint').length;
   const parts = [...(warnings > 0 ? [counted(warnings, 'warning')] : []), ...(accepted > 0 ? [counted(accepted, 'accepted problem')] : [])];
   if (parts.length === 0) return '';
-  // A sentence that already has a reservation can't take a second one.
-  return /, (?:although|but) /.test(claim.text) ? `. The check also found ${joined(parts)}` : `, but has ${joined(parts)}`;
+  // A sentence that already has a reservation can't take a second one, and "has" doesn't fit a sentence about several deployments.
+  return /, (?:although|but) |^In .* (?:survive|stay|meet) /.test(claim.text)
+    ? `. The check also found ${joined(parts)}`
+    : `, but has ${joined(parts)}`;
 }
 
 function notRun({ code, runnable, findings }: CheckedSystem, runs: boolean): string[] {

@@ -29,6 +29,7 @@ describe('a step is exposed', () => {
           three('Etcd', 'crash 0 of s', 'set election_timeout = 200ms'),
           /`Etcd` can stop even with no faults: .*(refuses to start|election timeout)/,
         ],
+        [three('Etcd', crash, 'set election_timeout = 50s'), /`Etcd` can stop: after the leader fails/],
         [three('ZooKeeper', 'crash 0 of s', 'set force_sync = false'), /`ZooKeeper` can lose writes: `force_sync` is off/],
         [
           three('Etcd', zoneLoss, replace, 'service Shop { needs Etcd }'),

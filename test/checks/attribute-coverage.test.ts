@@ -172,7 +172,7 @@ system S {
     expect(patroni('', 'pause: 60s').report.findings.map(({ help }) => help)).toEqual([expect.stringMatching(/^Set `ttl` to 150s/)]);
     // With a size that is no literal, no fix can add servers, and no longer `retry_timeout` fits into `ttl`.
     expect(patroni('synchronous_mode: true', 'slowdown: 5000', '1 + 1', 2).report.findings.map(({ help }) => help)).toEqual([
-      'To meet this requirement, raise `retry_timeout`. However, dsys found no value that meets all the others too.',
+      'To meet this requirement, raise `retry_timeout`. However, dsys found no value that solves this problem without causing another one.',
     ]);
   });
 });

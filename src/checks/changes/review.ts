@@ -84,7 +84,10 @@ export function exposureText(migration: Migration, { step, number, exposures }: 
     ...(down.length === 0 ? [] : [`${migration.quote(...down)} ${down.length === 1 ? 'is' : 'are'} down`]),
   ]);
   const condition = cause !== null ? ` if ${cause}` : model !== null ? ` under \`${model.name}\`` : '';
-  const when = `${condition}${meanwhile && ` while ${meanwhile}`}` || (worst.outcomes.join() === 'stops' ? ' even with no faults' : '');
+  // A risk can apply whatever the fault model says, and still take a fault to come true.
+  const when =
+    `${condition}${meanwhile && ` while ${meanwhile}`}` ||
+    (kind !== 'risk' && worst.outcomes.join() === 'stops' ? ' even with no faults' : '');
   const head = `${phase === step.phases.at(-1) ? 'After' : 'During'} step ${number} (\`${stepText(migration, step)}\`)`;
   return `${head}, ${kind === 'service' ? subject : `\`${subject}\``} ${predicate}${when}${detail && `: ${detail}`}`;
 }

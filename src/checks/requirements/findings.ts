@@ -168,7 +168,7 @@ function settingsHelp(requirement: Requirement, part: RequirementFailure['part']
     : [];
   const changes = helpfulSettings(requirement, named, facts);
   if (changes.length > 0)
-    return `To meet this requirement, ${changes.join(', or ')}. However, dsys found no value that meets all the others too.`;
+    return `To meet this requirement, ${changes.join(', or ')}. However, dsys found no value that solves this problem without causing another one.`;
   if (named.length > 0)
     return `The requirement depends on ${listed(named)}. You may have to change several settings, or the nodes, together.`;
   const [, fault] = /^(\w+) == 0s?$/.exec(asWritten(part)) ?? [];

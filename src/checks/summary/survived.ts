@@ -51,7 +51,7 @@ export function survivedSentences(
   // If a service may stop, or a quorum of the system itself can be lost, only its deployments can be said to survive.
   const isWhole =
     !hasUndecidedService &&
-    !findings.some(({ code, deployment }) => ['DS3012', 'DS3013', 'DS3901', 'DS3905'].includes(code) && deployment === undefined);
+    !findings.some(({ code, deployment }) => ['DS3012', 'DS3013', 'DS3901', 'DS3902', 'DS3905'].includes(code) && deployment === undefined);
   const openingOf = (deployments: readonly Deployment[], [singular, plural]: readonly [string, string]): string => {
     if (isWhole && deployments.length === system.deployments.length) return `\`${system.name}\` ${singular}`;
     const names = joined(deployments.map((deployment) => shortName(system, deployment)));
