@@ -163,7 +163,7 @@ export function reportStop({ system, assumed }: SystemUnderCheck, subject: Subje
     const name = subject.deployment ? shortName(system, subject.deployment) : subject.name;
     const failover = longerFailover(subject.deployment ? pauseBound(system, subject.deployment) : 0, length);
     assumed(
-      `a stop of up to ${formatDuration(length)} is acceptable: ${name} stops that long if ${causeOf(system, stop)}${failover}`,
+      `you can tolerate short outages (${name} stops for up to ${formatDuration(length)} if ${causeOf(system, stop)}${failover})`,
       subject.deployment,
     );
     return [];

@@ -116,7 +116,7 @@ system S { node db[${size}]  faults F { partition with (heals: 24h) }  run P on 
 test('a short partition without a quorum is an assumption', () => {
   const text = (size: number) => `protocol P { requires liveness available(majority(members)) }
 system S { node db[${size}]  faults F { partition with (heals: 30s) }  run P on db }`;
-  expect(said(text(4), 'assumed')).toContain('a stop of up to 30s is acceptable: `P` stops that long if the network splits');
+  expect(said(text(4), 'assumed')).toContain('you can tolerate short outages (`P` stops for up to 30s if the network splits)');
   expect(said(text(5), 'assumed')).not.toContain('a stop');
 });
 

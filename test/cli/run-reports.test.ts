@@ -85,14 +85,16 @@ test('the complete examples of docs/simulation.md behave as the page says', asyn
   expect(stdout).toMatch(/pass +count\(Copied\)/);
   expect(stdout).toMatch(/expected linearizable\(Register\), but that fails in seed \d+: .*Read\(\) +returned/s);
   expect(code).toBe(1);
+  const shrunk = /```text\n(scenario Chaos_.*?)```/s.exec(page)?.[1];
+  expect((await run(cache.replace(/}\s*$/, `${shrunk}}`), 'Chaos_Seed3')).stdout).toMatch(/FAIL +linearizable\(Register\)/);
 });
 
 test.runIf(isFullSuite)('the zone outage of docs/first-simulation.md is described as the page says', async () => {
   const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
-  const [scenario, sentence] = [...read('docs/first-simulation.md').matchAll(/```text\n(.*?)```/gs)].map(([, text]) => text);
+  const [scenario, verdict] = [...read('docs/first-simulation.md').matchAll(/```text\n(.*?)```/gs)].map(([, text]) => text);
   const cwd = folderWith({ 'main.dsys': read('examples/checkout.dsys').replace(/}\s*$/, `${scenario}}`) });
   const { code, stdout } = await dsys.runNext(['test', 'main.dsys'], cwd).finally(() => rmSync(cwd, { recursive: true }));
-  expect(stdout).toContain(sentence);
+  expect(stdout).toContain(verdict);
   expect(code).toBe(0);
 });
 

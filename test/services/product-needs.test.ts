@@ -104,7 +104,7 @@ test('claims about MySQL mention what can last longer', () => {
     `node my[3] in [a, b, c]  node orc[3] in [a, b, c]  faults F { partition with (heals: 43s) }
      run MySQLReplication as db on mysql: my, orchestrator: orc  service S { needs db }`,
   );
-  expect(split.summary).toContain('`db` stops that long if the network splits, or longer if that starts a failover');
+  expect(split.summary).toContain('`db` stops for up to 43s if the network splits, or longer if that starts a failover');
 });
 
 test.each([
