@@ -107,6 +107,7 @@ function isProperty({ kind, deployment }: Verdict): boolean {
   return kind !== 'expectation' && deployment !== undefined;
 }
 
-function keyOf({ uri, system }: ScenarioResult, { kind, text }: Verdict): string {
-  return `${uri} ${system} ${kind} ${text}`;
+/** Two protocols can have properties with the same name, so the key includes the place of the declaration. */
+function keyOf({ uri, system }: ScenarioResult, { kind, text, span }: Verdict): string {
+  return `${uri} ${system} ${kind} ${text} ${span.uri} ${span.start}`;
 }

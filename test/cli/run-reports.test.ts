@@ -188,3 +188,14 @@ test.each([
   if (gap === null) expect(stdout).not.toContain('no scenario injects');
   else expect(stdout).toContain(gap);
 });
+
+test("a property that holds doesn't cover one with the same name in another protocol", async () => {
+  const protocol = (name: string, body: string) => `protocol ${name} {
+  var waits = false  timer t every 10ms  on timeout t { ${body} }
+  eventually Served within 1s { forall m in members: m.waits leads_to not m.waits }
+}`;
+  const system = 'system S { node a[2]  node b[2]  run A on a  run B on b  scenario X (duration: 3s, seeds: 1) { } }';
+  const { code, stdout } = await run([protocol('A', 'waits = not waits'), protocol('B', ''), system].join('\n'), '--strict');
+  expect(stdout).toContain('Not checked in `S.X`: `leads_to Served`');
+  expect(code).toBe(1);
+});
