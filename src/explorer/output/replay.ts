@@ -48,7 +48,7 @@ export function replayOf(
   const wanted = property?.kind === 'history' ? 'History' : property?.kind === 'reachable' ? 'Reached' : (property?.text ?? 'Error');
   const name = nameFor(taken, `${exploration.name}_${wanted}`);
   const { cache } = explored;
-  const byzantineNodes = byzantineNodesIn(cache, found.path, `${name}_Liar`);
+  const byzantineNodes = byzantineNodesIn(cache, found.path, `${name}_Adversary`);
   if (!byzantineNodes) return null;
   const { system: extended, programs } =
     byzantineNodes.length > 0 ? withAdversaries(cache, byzantineNodes) : { system, programs: cache.programs };
