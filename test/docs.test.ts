@@ -85,13 +85,13 @@ test.each(someOf(filesIn('examples'), 12))('examples/%s has no errors that it do
   expect([...findings.flatMap(headlineProblems), ...systems.flatMap(wronglyHidden)]).toEqual([]);
 });
 
-test('docs/tutorial.md shows what dsys says of its file at each step', async () => {
+test.each(['docs/tutorial.md', 'docs/quorums.md'])('%s shows what dsys says at each step', async (path) => {
   const dsys = new Package();
   const folder = folderWith({});
   try {
-    const page = read('docs/tutorial.md');
+    const page = read(path);
     const actual = await replayTutorial(page, folder, (session, within) => dsys.replay(session, within));
-    if (process.env.UPDATE) writeFileSync(fileURLToPath(new URL('../docs/tutorial.md', import.meta.url)), actual);
+    if (process.env.UPDATE) writeFileSync(fileURLToPath(new URL(`../${path}`, import.meta.url)), actual);
     else expect(actual).toBe(page);
   } finally {
     dsys.remove();
@@ -138,6 +138,15 @@ test.each(['docs/simulation.md', 'docs/trace.md'])('the opening example of %s ha
   expect(codesOf(blocksOf(page)[0] as string)).toEqual([]);
 });
 
+test.each([
+  ['docs/exploring-byzantine.md', 'message Certificate', 'quorum Enough = majority(members)  var decided = 0'],
+  ['docs/simulation.md', 'message Ack', 'operation Write(v: Int)  message Store(v: Int)  event Copied(v: Int)  var value = 0'],
+  ['docs/simulation.md', 'stores', 'operation Write(v: Int)  var value = 0  on op: Write { value = op.v  reply }'],
+])('the lines of %s that start with `%s` fit into a protocol', (page, start, context) => {
+  const [, lines] = new RegExp(`\`\`\`text\\n(${start}.*?)\`\`\``, 's').exec(read(page)) ?? [];
+  expect(problemsOf(`protocol P {\n${context}\n${lines}}`).filter(({ severity }) => severity === 'error')).toEqual([]);
+});
+
 describe('the library and its products', () => {
   test.each(['docs/library/README.md', 'docs/products.md'])('the example of %s has no findings', (page) => {
     const examples = blocksOf(page);
@@ -167,6 +176,10 @@ describe('links', () => {
       readdirSync(fileURLToPath(new URL(`../${folder}`, import.meta.url))).map((name) => `${folder}/${name}`),
     ),
   ];
+
+  test('no code fence has text after it, which would keep its block open', () => {
+    expect(pages.filter((page) => page.endsWith('.md') && /^ *``` +\S/m.test(read(page)))).toEqual([]);
+  });
 
   test.each(pages.filter((page) => page.endsWith('.md')))('those of %s lead to files and headings that exist', (page) => {
     const targets = [...read(page).matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map((match) => match[1] as string);

@@ -330,7 +330,7 @@ function theory(code: string, { cause, used }: RequirementFailure, facts: Facts)
         source: 'Gifford 1979; Thomas 1979',
       };
     case 'DS3004':
-      return { why: 'Without a quorum, operations that need one wait forever. A slow member can still be part of a quorum.' };
+      return { why: 'Without a quorum, operations that need one wait forever.' };
     case 'DS3005':
       return networkTheory(used);
     case 'DS3006':
