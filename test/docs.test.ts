@@ -139,9 +139,9 @@ test.each(['docs/simulation.md', 'docs/trace.md'])('the opening example of %s ha
 });
 
 test.each([
-  ['docs/exploring-byzantine.md', 'message Certificate', 'quorum Enough = majority(members)  var decided = 0'],
+  ['docs/exploring-byzantine.md', 'quorum Enough', 'var decided = 0'],
   ['docs/simulation.md', 'message Ack', 'operation Write(v: Int)  message Store(v: Int)  event Copied(v: Int)  var value = 0'],
-  ['docs/simulation.md', 'stores', 'operation Write(v: Int)  var value = 0  on op: Write { value = op.v  reply }'],
+  ['docs/scenario-reference.md', 'stores', 'operation Write(v: Int)  var value = 0  on op: Write { value = op.v  reply }'],
 ])('the lines of %s that start with `%s` fit into a protocol', (page, start, context) => {
   const [, lines] = new RegExp(`\`\`\`text\\n(${start}.*?)\`\`\``, 's').exec(read(page)) ?? [];
   expect(problemsOf(`protocol P {\n${context}\n${lines}}`).filter(({ severity }) => severity === 'error')).toEqual([]);
