@@ -123,3 +123,60 @@ it('says that nothing measured a failover, unless an expectation does', () => {
   expect(run('at 5s crash(n[0])').summary.detail).toContain('Nothing measured what clients see of a failover');
   expect(run('at 5s crash(n[0])  expect downtime(Api) <= 5s').summary.detail).not.toContain('Nothing measured');
 });
+
+describe('a metric that leaves out calls', () => {
+  const calling = (options: string): string => `workload w on client { call Write(v: unique) to n[0] with (${options}) }`;
+
+  it.each([
+    ['think: 10ms', 'success(Write) >= 99%'],
+    ['think: 10ms', 'p99(latency(Write)) <= 200ms'],
+    ['think: 10ms, timeout: 1min', 'success(Write) >= 99%'],
+  ])('is not checked if a client with (%s) is stuck: %s', (options, goal) => {
+    const { result, summary } = run(`at 2s crash(n[0])  expect ${goal}  expect messages >= 0`, calling(options));
+    expect(result.passed).toBe(true);
+    expect(result.verdicts[0]?.notChecked).toContain('a client stopped calling Write');
+    expect(summary).toMatchObject({ isWarning: true, detail: expect.stringContaining('a client stopped calling Write') });
+  });
+
+  it('still fails if the calls that were made miss the goal', () => {
+    expect(run('at 2s crash(n[0])  expect success(Write) == 100%', calling('think: 10ms')).result.passed).toBe(false);
+  });
+
+  it('is checked if the client keeps calling', () => {
+    const { result, summary } = run('at 2s crash(n[1])  expect success(Write) >= 99%', calling('think: 0s'));
+    expect([result.verdicts[0]?.notChecked, summary.isWarning]).toEqual([undefined, undefined]);
+  });
+
+  it('is not checked if the calls that are waiting at the end could change the result', () => {
+    const verdictOf = (goal: string) =>
+      run(`at 8s crash(n[0])  expect success(Write) >= ${goal}`, calling('rate: 10/s, timeout: 5s')).result.verdicts[0];
+    expect(verdictOf('95%')?.notChecked).toContain('the run ended during an outage');
+    expect(verdictOf('75%')).toMatchObject({ passed: true, notChecked: undefined });
+  });
+
+  it('warns of an outage that only a latency covers', () => {
+    const summaryOf = (more: string) =>
+      run(`at 2s crash(n[0], for: 3s)  expect p99(latency(Write)) <= 200ms  ${more}`, calling('rate: 10/s, timeout: 1s')).summary;
+    expect(summaryOf('')).toMatchObject({ isWarning: true, detail: expect.stringContaining('`latency` leaves out unanswered calls') });
+    expect(summaryOf('expect downtime(Write) <= 5s').isWarning).toBeUndefined();
+  });
+
+  it("doesn't say that an outage ended if the run did", () => {
+    const { summary } = run('at 9.6s crash(n[0])  expect messages >= 0', calling('rate: 100/s, timeout: 1s'));
+    expect(summary.detail).toBe('Calls were still failing when the run ended.');
+  });
+
+  it("doesn't say that all calls were answered if some are overdue", () => {
+    const { summary } = run('at 9.95s crash(n[0])  expect messages >= 0', calling('rate: 100/s, timeout: 1s'));
+    expect(summary.sentence).toMatch(/^\d of 967 Write calls still had no answer at the end of a run in which n\[0\] crashed\.$/);
+  });
+});
+
+it('gives the length of an outage that is too short for its start and end to differ', () => {
+  expect(run('at 5s crash(n[0..1], for: 300us)').summary.sentence).toMatch(/^Api was down for 300\Ss at 5s/);
+});
+
+it('says that a node crashed while sending only if that is certain', () => {
+  expect(run('at 5s crash(n[0], after_sends: 1, within: 1s)').summary.sentence).toContain('n[0] crashed');
+  expect(run('at 5s crash(n[0], after_sends: 1)').summary.sentence).toContain('n[0] was scheduled to crash after sending 1 more message');
+});

@@ -204,6 +204,11 @@ export class Calls {
     return call.state === 'lost' || (call.state === 'open' && call.epoch !== this.kernel.status.epoch[call.client]);
   }
 
+  /** Whether the call belongs to a closed-loop workload, whose client makes no other call while it waits. */
+  blocksClient({ caller }: Call): boolean {
+    return caller instanceof Stream && caller.call.rate === null;
+  }
+
   nextOrder(): number {
     this.orders += 1;
     return this.orders;

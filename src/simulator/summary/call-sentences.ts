@@ -125,13 +125,19 @@ export function lossSentences(run: ObservedRun, operation: ObservedOperation): S
   };
 }
 
-/** For operations whose calls were all answered. */
+/** For operations of which no call has failed. */
 export function answeredSentences(run: ObservedRun, operations: readonly ObservedOperation[]): Sentences {
   const latencies = Float64Array.from(operations.flatMap((each) => [...each.latencies])).sort();
   const slowest = timeText(latencies.at(-1) ?? 0);
   const name = operations.length === 1 ? `${operations[0]?.name} ` : '';
   const subject = latencies.length === 1 ? `The only ${name}call was` : `All ${formatCount(latencies.length)} ${name}calls were`;
+  const overdue = operations.reduce((sum, each) => sum + each.overdue, 0);
   const usual = latencies.length < 10 ? [] : [`Half of them took at most ${timeText(statistic(latencies, 'p50') ?? 0)}.`];
+  if (overdue > 0) {
+    const share = `${formatCount(overdue)} of ${counted(latencies.length + overdue, `${name}call`)}`;
+    const faults = run.faults.length === 0 ? '' : ` in which ${faultsText(run)}`;
+    return { sentence: `${share} still had no answer at the end of ${faults ? 'a' : 'the'} run${faults}.`, details: usual };
+  }
   return {
     sentence: `${subject} answered${latencies.length === 1 ? ' in' : ', the slowest in'} ${slowest}${despiteFaults(run)}.`,
     details: usual,

@@ -32,14 +32,15 @@ export function faultPeriods(system: System, applied: readonly FaultAction[], en
       });
     }
     if (!band) continue;
-    const words = wordsOf(system, action);
+    const words = wordsOf(system, action, end - at);
     open.push({ index: periods.length, action, waiting: new Set(words.nodes) });
     periods.push({ from: at, to: 'for' in action && action.for !== null ? Math.min(end, at + action.for) : end, ...words });
   }
   return periods;
 }
 
-function wordsOf(system: System, action: PlainAction): Omit<InjectedFault, 'from' | 'to'> {
+/** `left` is the time from the action to the end of the run. */
+function wordsOf(system: System, action: PlainAction, left: number): Omit<InjectedFault, 'from' | 'to'> {
   const named = (nodes: readonly number[]): string =>
     nodes.length > 3 ? counted(nodes.length, 'node') : enumerated(nodes.map((node) => system.nodes[node]?.name ?? ''));
   const of = (nodes: readonly number[], condition: string, verb?: string, name?: string): Omit<InjectedFault, 'from' | 'to'> => {
@@ -56,7 +57,13 @@ function wordsOf(system: System, action: PlainAction): Omit<InjectedFault, 'from
   };
   switch (action.kind) {
     case 'crash':
-      if (action.after_sends !== null) return of(action.nodes, 'down', 'was set to crash while sending');
+      // A crash that waits for messages is only certain to have happened once its `within` has passed.
+      if (action.after_sends !== null && (action.within ?? Infinity) >= left)
+        return of(
+          action.nodes,
+          'down',
+          `${action.nodes.length === 1 ? 'was' : 'were'} scheduled to crash after sending ${counted(action.after_sends, 'more message')}`,
+        );
       return zoneOf(action.nodes) ? of(action.nodes, 'down', 'failed', zoneOf(action.nodes)) : of(action.nodes, 'down', 'crashed');
     case 'leave':
       return of(action.nodes, 'gone', 'left');

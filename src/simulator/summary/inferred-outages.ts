@@ -98,5 +98,6 @@ function causeOf(graph: ServiceGraph, chain: readonly Link[]): Pick<InferredOuta
 /** `from 5s to the end of the run` */
 export function periodOfOutage({ from, to, isUnfinished }: InferredOutage): string {
   const moment = (time: number): string => formatDuration(Number(time.toPrecision(3)));
+  if (!isUnfinished && moment(from) === moment(to)) return `for ${moment(to - from)} at ${moment(from)}`;
   return `from ${moment(from)} to ${isUnfinished ? 'the end of the run' : moment(to)}`;
 }

@@ -7,7 +7,7 @@ import type { FaultModel } from '../../model/system.ts';
 import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { longestOutage } from '../verdicts/downtime.ts';
-import { estimateKey, type RunSample, statistic } from '../verdicts/metrics.ts';
+import { estimateKey, type RunSample, sampleKey, statistic } from '../verdicts/metrics.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
 import type { Conflict } from './history.ts';
 import type { InferredOutage } from './inferred-outages.ts';
@@ -37,6 +37,9 @@ export interface ObservedOperation {
   readonly calls: readonly { readonly invokedAt: number; readonly answeredAt: number; readonly target: number }[];
   /** The latencies of the answered calls, ascending. */
   readonly latencies: Float64Array;
+  /** The number of calls that don't count because the run ended first, although they had waited longer than any answered call. */
+  readonly overdue: number;
+  readonly isStuck: boolean;
   /** The period that `downtime` measures. */
   readonly longestWait: Period & { readonly isUnfinished: boolean };
   /** Whether that wait stands out from the time that calls take anyway. */
@@ -74,7 +77,7 @@ export function observe(
     outages: changesMembers(calls, applied) ? [] : (kernel.outageLog?.outages() ?? []),
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
     operations: [...byOperation.values()]
-      .map((made) => observedOperation(calls, made, targets, firstFault))
+      .map((made) => observedOperation(calls, sample, made, targets, firstFault))
       .sort((a, b) => a.deployment - b.deployment),
     services: [...(sample.estimates ?? [])].flatMap(([key, { outages, cause, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
@@ -107,7 +110,13 @@ function changesMembers({ kernel: { system }, records }: Calls, applied: readonl
   );
 }
 
-function observedOperation(calls: Calls, made: readonly Call[], targets: ReadonlyMap<Call, number>, firstFault: number): ObservedOperation {
+function observedOperation(
+  calls: Calls,
+  sample: RunSample,
+  made: readonly Call[],
+  targets: ReadonlyMap<Call, number>,
+  firstFault: number,
+): ObservedOperation {
   const { kernel } = calls;
   const { deployment, operation: index } = made[0] as Call;
   const host = kernel.hosts[deployment] as DeploymentHost;
@@ -118,7 +127,9 @@ function observedOperation(calls: Calls, made: readonly Call[], targets: Readonl
   ).sort();
   const awaited = made.filter((call) => !calls.isForgotten(call));
   const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.now, firstFault, calls.grace);
-  const wait = { from: endedAt - longest, to: endedAt, isUnfinished };
+  const slowest = latencies.at(-1) ?? 0;
+  const due = awaited.filter((call) => calls.counts(call) || kernel.now - call.invokedAt > slowest);
+  const wait = { from: endedAt - longest, to: endedAt, isUnfinished: isUnfinished || endedAt === kernel.now };
   const lost = kernel.error ? undefined : host.trackers?.find(({ store }) => store.operation === index)?.lostAmong(made);
   return {
     deployment,
@@ -127,8 +138,10 @@ function observedOperation(calls: Calls, made: readonly Call[], targets: Readonl
     isWrite: host.program.stores.some((store) => store.operation === index),
     calls: counting.map((call) => ({ invokedAt: call.invokedAt, answeredAt: call.answeredAt, target: targets.get(call) ?? -1 })),
     latencies,
+    overdue: due.length - counting.length,
+    isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
     longestWait: wait,
-    hasOutage: longest >= Math.max(shortestOutage, outageFactor * (statistic(latencies, 'p50') ?? 0)) && !isChance(counting, wait),
+    hasOutage: longest >= Math.max(shortestOutage, outageFactor * (statistic(latencies, 'p50') ?? 0)) && !isChance(due, wait),
     lostWrites: typeof lost === 'number' ? lost : null,
   };
 }

@@ -6,7 +6,7 @@ import type { System } from '../../model/system.ts';
 import { metricText } from '../../model/text/metric-text.ts';
 import { sentenceText } from '../cause/cause.ts';
 import { isOpen, type RunResult, type ScenarioResult, type Verdict } from '../result.ts';
-import { metricsOf, spansRuns } from '../verdicts/expectations.ts';
+import { metricsOf, spansRuns, stuckAdvice, stuckText } from '../verdicts/expectations.ts';
 import { resultOfScenario } from '../verdicts/not-checked.ts';
 import {
   answeredSentences,
@@ -188,19 +188,43 @@ function withUnjudgedHarm(run: ObservedRun, judged: readonly Judged[], watched: 
     const details = [...(hasCalls || !hasNoGoal ? [told.sentence] : []), ...beyond, `${unmeasured} of this outage: ${advice}.`];
     return { sentence: inferredSentence(run, outage), details, outage, isWarning: true, countsLostWrites: told.countsLostWrites };
   }
-  if (!hasNoGoal) return uncheckedOutage(run, judged) ?? told;
+  const stuck = run.operations.find(({ isStuck }) => isStuck);
+  if (stuck && !isDeliberate) {
+    const details = [`In this run, ${stuckText(stuck.name)}. To keep it calling, ${stuckAdvice}.`];
+    return { ...failureSentences(run, stuck), details, isWarning: true };
+  }
+  if (!hasNoGoal) return uncheckedOutage(run, judged) ?? (isDeliberate ? null : omittedOutage(run, watched)) ?? told;
   if (!hasCalls && run.exceedsModels)
     return { ...told, details: [...beyond, `${unmeasured}: add a workload and an \`expect\` line.`], isWarning: true };
   if (!hasCalls && run.faults.length > 0 && run.system.services?.length)
     return { ...told, details: [...told.details, `${unmeasured} of a failover: add an \`expect\` line for \`downtime\`.`] };
-  const isStuck = run.operations.some(
+  const isFailing = run.operations.some(
     ({ calls, latencies, hasOutage, longestWait }) =>
       (calls.length > 0 && latencies.length === 0) || (hasOutage && longestWait.isUnfinished),
   );
-  return isStuck ? { ...told, details: [...told.details, 'It passes only because it has no `expect` line.'], isWarning: true } : told;
+  return isFailing ? { ...told, details: [...told.details, 'It passes only because it has no `expect` line.'], isWarning: true } : told;
 }
 
-/** An outage whose `downtime` expectation could not be checked, for example because the run ended during it. */
+/** An outage whose calls were never answered, if the expectations about them only measure answered calls. */
+function omittedOutage(run: ObservedRun, watched: readonly Watched[]): Told | null {
+  const operation = run.operations.find((each) => {
+    const { hasOutage, longestWait, calls } = each;
+    const kinds = watched.flatMap(({ metric }) => (isAbout(metric, each) ? [metric.kind] : []));
+    return (
+      hasOutage &&
+      (longestWait.isUnfinished ||
+        calls.some(({ invokedAt, answeredAt }) => answeredAt < 0 && invokedAt >= longestWait.from && invokedAt < longestWait.to)) &&
+      kinds.includes('latency') &&
+      !kinds.some((kind) => kind === 'success' || kind === 'downtime' || kind === 'throughput') &&
+      run.services.length === 0
+    );
+  });
+  if (!operation) return null;
+  const advice = `\`latency\` leaves out unanswered calls: add an \`expect\` line for \`downtime(${operation.name})\` or \`success(${operation.name})\`.`;
+  return { ...outageSentences(run, operation, null), details: [advice], isWarning: true };
+}
+
+/** An outage whose `downtime` or `success` expectation could not be checked, for example because the run ended during it. */
 function uncheckedOutage(run: ObservedRun, judged: readonly Judged[]): Told | null {
   const metrics = judged.flatMap(({ expectation: { expect }, verdict }) =>
     verdict && isOpen(verdict) && expect.kind === 'metric' ? metricsOf(expect.condition) : [],
@@ -208,7 +232,7 @@ function uncheckedOutage(run: ObservedRun, judged: readonly Judged[]): Told | nu
   for (const metric of metrics) {
     const service = run.services.find(({ name }) => 'service' in metric && metric.name === name);
     if (service?.outages.length) return { ...serviceSentences(run, service, null), isWarning: true };
-    const operation = run.operations.find((each) => metric.kind === 'downtime' && isAbout(metric, each));
+    const operation = run.operations.find((each) => (metric.kind === 'downtime' || metric.kind === 'success') && isAbout(metric, each));
     if (operation?.hasOutage && operation.longestWait.isUnfinished) return { ...outageSentences(run, operation, null), isWarning: true };
   }
   return null;

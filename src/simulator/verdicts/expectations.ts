@@ -6,7 +6,7 @@ import { type Environment, EvaluationError, evaluate } from '../../model/evaluat
 import type { System } from '../../model/system.ts';
 import { metricText } from '../../model/text/metric-text.ts';
 import { walkExpression } from '../../model/walk.ts';
-import { estimateIn, overRuns, type RunSample, spreadsOverRuns, valueIn } from './metrics.ts';
+import { estimateIn, overRuns, type RunSample, sampleKey, spreadsOverRuns, valueIn } from './metrics.ts';
 
 /** A metric as it was measured; null where there was nothing to measure. */
 export interface Measured {
@@ -25,6 +25,8 @@ export interface Judgement {
   readonly problem: string | null;
   /** Whether the condition needed a value that couldn't be measured. */
   readonly isMissing: boolean;
+  /** Set if the condition holds only because calls are missing from its metrics. It says why they are missing. */
+  readonly gap?: string;
 }
 
 /**
@@ -39,7 +41,8 @@ export function judge(condition: Expression, samples: readonly RunSample[], syst
 
 /**
  * Like `judge` for one run, but it also says whether the run decides the condition. It doesn't if the condition needs an
- * unknown value, or if its result would change once an unfinished outage has lasted long enough.
+ * unknown value, if its result would change once an unfinished outage has lasted long enough, or if it holds only because
+ * calls are missing from its metrics.
  */
 export function judgeRun(condition: Expression, run: RunSample, system: System): Judgement & { readonly decided: boolean } {
   const judgement = judge(condition, [run], system);
@@ -47,12 +50,34 @@ export function judgeRun(condition: Expression, run: RunSample, system: System):
     const { doubt = null, cause } = estimateIn(each.metric, run) ?? {};
     return { ...each, doubt, cause };
   });
+  const gaps = measured.map(({ metric }) => gapIn(metric, run));
+  const gap = judgement.held && !spansRuns(condition) && gaps.find(Boolean)?.text;
+  if (gap) {
+    const worst = measured.map(({ value }, at) => Float64Array.from(value === null ? [] : [gaps[at]?.worst ?? value]));
+    if (!judgeValues(condition, worst, system).held) return { ...judgement, measured, gap, decided: false };
+  }
   if (measured.every(({ doubt }) => doubt === null)) return { ...judgement, measured, decided: true };
   const longest = measured.map(({ value, doubt }) => Float64Array.from(value === null ? [] : [doubt === null ? value : aeon]));
   const isUnknown = judgement.isMissing && measured.some(({ value, doubt }) => value === null && doubt !== null);
   const decided = !spansRuns(condition) && !isUnknown && judgeValues(condition, longest, system).held === judgement.held;
   return { ...judgement, measured, decided };
 }
+
+/** Why calls are missing from a metric, and the value that it would have if none of them were ever answered. */
+function gapIn(metric: Metric, run: RunSample): { readonly text: string; readonly worst: number } | undefined {
+  if (metric.kind !== 'success' && metric.kind !== 'latency') return undefined;
+  const { calls = 0, succeeded = 0, pending, isStuck } = run.operations.get(sampleKey(metric.deployment, metric.operation)) ?? {};
+  if (isStuck) return { text: `${stuckText(metric.operation)}; ${stuckAdvice}`, worst: metric.kind === 'success' ? 0 : aeon };
+  if (!pending || metric.kind === 'latency') return undefined;
+  const text = "the run ended during an outage, whose calls don't count until they time out; raise `duration`";
+  return { text, worst: succeeded / (calls + pending) };
+}
+
+export function stuckText(operation: string): string {
+  return `a client stopped calling ${operation}, because its last call was never answered`;
+}
+
+export const stuckAdvice: string = 'give the call a `timeout` that expires during the run';
 
 /** About 50 days in ns: longer than any run, and still exact in arithmetic. */
 const aeon = 2 ** 52;
@@ -102,7 +127,8 @@ export function isAboutAllCalls(condition: Expression): boolean {
 }
 
 /** The measured values as text: `p99(latency(Submit)) = 312ms, messages = 40`. */
-export function describe({ measured, problem }: Judgement): string {
+export function describe({ measured, problem, gap }: Judgement): string {
+  if (gap) return gap;
   const values = [...new Set(measured.map(describeMetric))].join(', ');
   if (problem === null) return values || 'it measures nothing of a run';
   return `it can't be computed: ${problem}${values && `, with ${values}`}`;

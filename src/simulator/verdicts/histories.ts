@@ -67,7 +67,23 @@ export function checkHistory(
     return { held: false, decided: false, detail: `${reason}${then}`, ...(at === undefined ? {} : { at }) };
   }
   const calls = verdicts.reduce((sum, { history }) => sum + history.length, 0);
-  return { held: !negated, decided: true, detail: `${counted(calls, 'call')} checked` };
+  const hasUpdates = code.operations.some(({ name }) => model.kind?.(name) !== 'read');
+  const isTrivial = hasUpdates && verdicts.every(({ history }) => keepsInitialState(history, model));
+  return { held: !negated, decided: true, detail: `${counted(calls, 'call')} checked${isTrivial ? `, but ${noUpdate}` : ''}` };
+}
+
+/** Stale and lost updates can't show in a history whose calls all leave the specification in its initial state. */
+export const noUpdate: string = 'no call changed the state of the specification';
+
+function keepsInitialState(history: readonly HistoryOperation[], model: SequentialModel): boolean {
+  try {
+    const initial = model.initial();
+    const key = model.stateKey(initial);
+    return history.every(({ operation, args }) => model.stateKey(model.apply(initial, operation, args).state) === key);
+  } catch (failure) {
+    if (failure instanceof RuntimeFailure) return false;
+    throw failure;
+  }
 }
 
 /** Undecided if the specification itself fails. */

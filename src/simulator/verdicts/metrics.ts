@@ -11,7 +11,7 @@ import {
   statistics,
 } from '../../model/builtins/metrics.ts';
 import type { Metric } from '../../model/code.ts';
-import type { Calls } from '../clients/calls.ts';
+import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 import type { OperationMetrics, RunMetrics } from '../result.ts';
@@ -25,6 +25,10 @@ export interface OperationSample {
   latencies: Float64Array;
   /** Message delays of each answered call, ascending. */
   rounds: Float64Array;
+  /** The number of calls that are left out because the run ended during an outage, before their timeouts had expired. */
+  pending?: number;
+  /** Whether a closed-loop client was stuck in a call, so that the calls which it would have made next are missing. */
+  isStuck?: boolean;
 }
 
 /** An event in a run. */
@@ -117,6 +121,8 @@ function operationsOf(kernel: Kernel, calls: Calls): Map<string, OperationSample
   const rounds = new Map<string, number[]>();
   const samples = new Map<string, OperationSample>();
   const none = new Float64Array(0);
+  const open: [OperationSample, Call][] = [];
+  const answering = new Set<OperationSample>();
   for (const host of kernel.hosts) {
     for (const operation of host.program.operations) {
       const key = sampleKey(host.index, operation.name);
@@ -129,16 +135,27 @@ function operationsOf(kernel: Kernel, calls: Calls): Map<string, OperationSample
     const name = kernel.hosts[call.deployment]?.program.operations[call.operation]?.name ?? '';
     const key = sampleKey(call.deployment, name);
     const sample = samples.get(key) as OperationSample;
+    if (call.state === 'open' && !calls.isForgotten(call)) open.push([sample, call]);
     if (!calls.counts(call)) continue;
     sample.calls += 1;
     if (call.answeredAt < 0) continue;
     sample.succeeded += 1;
+    if (call.answeredAt > kernel.end - calls.grace) answering.add(sample);
     (latencies.get(key) as number[]).push(call.answeredAt - call.invokedAt);
     (rounds.get(key) as number[]).push(call.rounds);
   }
   for (const [key, sample] of samples) {
     sample.latencies = Float64Array.from(latencies.get(key) as number[]).sort();
     sample.rounds = Float64Array.from(rounds.get(key) as number[]).sort();
+  }
+  for (const [sample, call] of open) {
+    // A call that has waited no longer than calls usually do is merely in flight, unless an earlier call has shown an outage.
+    const isOverdue = kernel.end - call.invokedAt >= Math.max(calls.grace, 2 * (statistic(sample.latencies, 'p90') ?? 0));
+    const isLeftOut = !answering.has(sample) && !calls.counts(call);
+    if (isLeftOut && (isOverdue || sample.pending)) sample.pending = (sample.pending ?? 0) + 1;
+    // A timeout frees the client, unless it is so long that no call has failed by the end of the run.
+    const isEndless = call.caller.call.timeout === null || (isLeftOut && sample.calls === sample.succeeded);
+    sample.isStuck ||= isOverdue && isEndless && calls.blocksClient(call);
   }
   return samples;
 }

@@ -16,6 +16,7 @@ import { limitOf } from '../summary/limit.ts';
 import { describe, growsWorse, judgeValues, type Measured, metricsOf, spansRuns } from './expectations.ts';
 import { isExpected } from './expected-violations.ts';
 import { frequency } from './frequency.ts';
+import { noUpdate } from './histories.ts';
 import { neverTriggered } from './not-checked.ts';
 import { seedsOf, type Tallied, type TalliedOutcome } from './tally.ts';
 
@@ -161,7 +162,8 @@ function expectationVerdict(
       ? undefined
       : undecided
         ? 'a history was too hard to decide'
-        : unanswered(system.specifications[expect.specification], outcomes);
+        : (unanswered(system.specifications[expect.specification], outcomes) ??
+          (outcomes.every((outcome) => of(outcome).detail.endsWith(noUpdate)) ? `${noUpdate} in seed ${told.result.seed}` : undefined));
     const detail = (!undecided && notChecked) || `${words} ${told.result.seed}: ${of(told).detail}`;
     return {
       verdict: { ...base, passed: !failing && !undecided, notChecked, detail, seed, rate },
@@ -205,14 +207,14 @@ function expectationVerdict(
   }
 }
 
-/** A history in which no call returned a value satisfies every criterion. Undefined unless missing answers are the cause. */
+/** A history in which no call returned a value satisfies every criterion. Undefined unless missing calls or answers are the cause. */
 function unanswered(code: SpecificationCode | undefined, outcomes: readonly TalliedOutcome[]): string | undefined {
   const called = outcomes.flatMap(({ result }) => result.metrics.operations);
-  const reads = called.filter(({ operation }) =>
-    code?.operations.some(({ name, result }) => name === operation.split(' ', 1)[0] && result.kind !== 'Unit'),
-  );
+  const readers = code?.operations.filter(({ result }) => result.kind !== 'Unit') ?? [];
+  const reads = called.filter(({ operation }) => readers.some(({ name }) => name === operation.split(' ', 1)[0]));
+  const read = reads[0]?.operation ?? readers[0]?.name;
   const isSilent = (some: typeof called): boolean => some.every(({ succeeded }) => succeeded === 0);
-  const call = isSilent(called) ? 'call' : reads[0] && isSilent(reads) ? `\`${reads[0].operation}\` call` : undefined;
+  const call = isSilent(called) ? 'call' : read && isSilent(reads) ? `\`${read}\` call` : undefined;
   return call && `no ${call} was answered in seed ${outcomes[0]?.result.seed}`;
 }
 
