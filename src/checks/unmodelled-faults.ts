@@ -34,7 +34,7 @@ export const unmodelledFaults: SystemCheck = ({ system, notChecked, assumed }) =
       notChecked(`the loss of unsynced writes in ${listed(names)}, whose model has none; if your servers answer first, use \`loses: all\``);
     else
       notChecked(
-        `the loss of unsynced writes in ${listed(names)}, whose members write to disk before they answer; if yours answer first, use \`loses: all\``,
+        `the loss of unsynced writes in ${listed(names)}, whose members write to disk before they answer; if yours answer first, put \`sync\` after the answer, or use \`loses: all\``,
       );
   }
   for (const deployment of system.deployments) {

@@ -145,7 +145,7 @@ export function describeCounts(counts: Counts): string {
   return [
     counts.error > 0 ? counted(counts.error, 'error') : '',
     counts.warning > 0 ? counted(counts.warning, 'warning') : '',
-    counts.information > 0 ? counted(counts.information, 'info', 'infos') : '',
+    counts.information > 0 ? counted(counts.information, 'informational finding') : '',
   ]
     .filter((text) => text !== '')
     .join(', ');

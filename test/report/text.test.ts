@@ -173,7 +173,7 @@ it('the summary counts findings and scenarios', () => {
   expect(renderSummary(report, { style: plain, verbose: false, brief: false, quiet: false })).toMatchInlineSnapshot(`
     "To learn more, run: dsys explain DS3004
     1 scenario passed, 1 failed
-    1 file checked: 2 errors, 1 warning, 1 info
+    1 file checked: 2 errors, 1 warning, 1 informational finding
     "
   `);
 });

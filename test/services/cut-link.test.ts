@@ -53,7 +53,7 @@ test("a product's liveness failure opens with the guarantee that it missed", () 
     'Etcd failed to ensure that every member answers reads: the link etcd[0] – {etcd[1], etcd[2]} is still cut.',
   );
   expect(summary?.detail).toMatch(
-    /^This breaks ReadAnswered\. At 11\S* etcd\[0\] still has asking = 1: .* was lost\. Its deadline passed\./,
+    /^This breaks ReadAnswered\. At 11\S* etcd\[0\] has had asking = 1 since 1\.001s: .* was lost\. Its deadline passed\./,
   );
   expect(findings[0]?.message).toMatch(/^`Etcd` failed to ensure that every member answers reads\. `ReadAnswered` hadn't happened by /);
 });

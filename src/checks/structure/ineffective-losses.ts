@@ -13,16 +13,19 @@ export function ineffectiveLosses({ faultModels, deployments, protocols, zones }
       const running = [...new Set(affected.flatMap(({ protocol }) => protocols[protocol] ?? []))];
       if (running.length === 0 || running.some(usesSync)) return [];
       const names = listed(running.map(({ name, product }) => product?.name ?? name));
+      const isProduct = running.some(({ product }) => product);
       return [
         {
           code: 'DS2014',
           severity: 'warning',
           span: budget.span,
           // The real server may well have a setting that delays its writes, which its model only reports as a risk.
-          message: running.some(({ product }) => product)
+          message: isProduct
             ? `\`loses: unsynced\` has no effect, because the model of ${names} doesn't distinguish synced from unsynced writes.`
             : `\`loses: unsynced\` has no effect: in ${names}, everything is on disk before a node answers.`,
-          help: 'If your servers answer first, as some databases and queues do, say `loses: all`.',
+          help: isProduct
+            ? 'If your servers answer first, as some databases and queues do, say `loses: all`.'
+            : "If your servers answer first, put `sync` after the `send` or `reply`. If you can't change the protocol, say `loses: all`.",
         },
       ];
     }),

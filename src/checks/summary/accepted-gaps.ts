@@ -15,7 +15,8 @@ function itemOf(sentence: string): string {
 
 /** The sentences that a line quotes, in full or without their explanation, which a later release may have reworded. */
 export function quotedBy({ item }: Pick<AcceptedGap, 'item'>, sentences: readonly string[]): string[] {
-  const quote = normalized(item);
+  // These two items may be quoted without their first word.
+  const quote = normalized(item).replace(/^(\S+ exercises the protocol|relays drop messages):/, 'whether $&');
   const whole = sentences.filter((sentence) => normalized(sentence) === quote);
   return [...new Set(whole.length > 0 ? whole : sentences.filter((sentence) => itemOf(sentence) === itemOf(quote)))];
 }

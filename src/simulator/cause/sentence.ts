@@ -202,7 +202,7 @@ function reasonOf(facts: ViolationFacts): string {
   }
   if (one && other && isSameVote(one, other) && one.sent.length > 0 && other.sent.length > 0) {
     const [some, others] = [one, other].map(({ sent }) => names(sent.map(sender)));
-    return `: ${nameOf(facts, one.node)} received ${one.message} from ${some}, while ${nameOf(facts, other.node)} received it from ${others}`;
+    return `: ${nameOf(facts, one.node)} received ${one.message} from ${some}, while ${nameOf(facts, other.node)} received ${other.sent.length === 1 ? `another ${one.message}` : `other ${one.message} messages`} from ${others}`;
   }
   if (!news) return '';
   const [told, unaware] = [holdings[news.side], holdings[1 - news.side]].map((holding) => nameOf(facts, holding?.node ?? -1));
@@ -252,9 +252,10 @@ function missing(facts: ViolationFacts): readonly SentencePart[] {
   const [waiting, other] = [...holdings].sort((a, b) => a.decision - b.decision);
   if (!waiting) return [{ text: `${violation.property} hadn't come true by ${at}${why}.` }];
   const rest = other ? `, while ${nameOf(facts, other.node)} has ${heldText(other.values)}` : '';
-  return [
-    { text: `At ${at}${facts.ending ? ',' : ''} ${nameOf(facts, waiting.node)} still has ${heldText(waiting.values)}${rest}${why}.` },
-  ];
+  const held = heldText(waiting.values);
+  const state =
+    waiting.decision < 0 ? `still has ${held}` : `has had ${held} since ${formatDuration(history.trace.time[waiting.decision] as number)}`;
+  return [{ text: `At ${at}${facts.ending ? ',' : ''} ${nameOf(facts, waiting.node)} ${state}${rest}${why}.` }];
 }
 
 function clausesOf(...clauses: readonly (string | null)[]): string {

@@ -6,6 +6,7 @@ import type { System } from '../../model/system.ts';
 import { missedGuarantee } from '../cause/property.ts';
 import type { RunError, Violation } from '../result.ts';
 import { conditionError } from '../result.ts';
+import { metricsOf } from './expectations.ts';
 import { seedsOf, type TalliedOutcome } from './tally.ts';
 import type { BrokenProperty, FailedExpectation, ScenarioVerdicts } from './verdicts.ts';
 
@@ -135,11 +136,14 @@ function expectationFinding(scenario: Scenario, { index, detail, seed, at }: Fai
           : 'Use a longer run or harsher faults, or remove the expectation.',
     };
   }
+  // If the expectation compares one metric with a limit, the message doesn't name that metric twice.
+  const [, metric, value] = /^(\S+) (?:=|is(?= at least)) ((?:at least )?\d.*)/s.exec(detail) ?? [];
+  const isOnlyMetric = expect.kind === 'metric' && metricsOf(expect.condition).length === 1 && text.split(/ [<>=]/, 1)[0] === metric;
   return {
     code: 'DS5005',
     severity: 'error',
     span,
-    message: `expected ${text}, but ${detail.replace(/^seed \d+:/, 'that fails in $&')}`,
+    message: `expected ${text}, but ${isOnlyMetric ? `measured ${value}` : detail.replace(/^seed \d+:/, 'that fails in $&')}`,
     help: seed === null ? undefined : `Run seed ${seed} again to see what happened.`,
     witness: seed === null ? undefined : { kind: 'run', scenario: scenario.name, seed, time: at },
   };

@@ -43,6 +43,8 @@ export function notCheckedIn(result: ScenarioResult, isJudgedElsewhere: (verdict
   }
   if (result.seeds.count === 0 && stopped === 'no') return ['the whole scenario, because no seed ran'];
   if (result.isStale) return [staleResults];
+  // The text of a verdict about the run is dsys's own, so it isn't quoted like the user's code.
+  const subjectOf = ({ kind, text }: Verdict): string => (kind === 'run' ? `whether ${text}` : `\`${text.replace(/\s+/g, ' ')}\``);
   // A scenario that answers the user's own questions needn't also trigger every property of the library's protocols.
   const expectations = verdicts.filter(({ kind }) => kind === 'expectation');
   const isAnswered = expectations.length > 0 && expectations.every(({ notChecked }) => notChecked === undefined);
@@ -51,7 +53,7 @@ export function notCheckedIn(result: ScenarioResult, isJudgedElsewhere: (verdict
     isJudgedElsewhere(verdict) ||
     (isAnswered && isLibraryUri(verdict.span.uri) && verdict.notChecked.startsWith(neverTriggered))
       ? []
-      : [`\`${verdict.text.replace(/\s+/g, ' ')}\`: ${verdict.notChecked}`],
+      : [`${subjectOf(verdict)}: ${verdict.notChecked}`],
   );
   for (const { text, early } of verdicts) if (early) sentences.push(`\`${text}\` before the last fault; ${early}`);
   const cause = stopped === 'limit' ? 'a limit stopped it' : 'not all of its seeds have run';

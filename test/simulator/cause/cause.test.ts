@@ -69,7 +69,7 @@ describe('without a liar', () => {
     const [system] = checkedFile('test/vscode/workspace/explore.dsys').systems;
     const { results } = runExplorations({ code: system?.code as SystemCode, constants: {}, scenarios: ['TwoCandidates'], trace: true });
     expect(sentenceText(results[0]?.cause?.sentence ?? [])).toBe(
-      'replica[0] and replica[1] (after Grant from replica[0]) both have votes = 2: replica[0] received Grant from replica[1], while replica[1] received it from replica[0].',
+      'replica[0] and replica[1] (after Grant from replica[0]) both have votes = 2: replica[0] received Grant from replica[1], while replica[1] received another Grant from replica[0].',
     );
   });
 
