@@ -127,7 +127,8 @@ it('accepts only the resources that have the tag', () => {
 
 it.each([
   [{}, ['risk']],
-  [{ tags: { 'dsys-accept': 'data_loss: it is rebuilt every night' } }, ['accepted']],
+  [{ tags: { 'dsys-accept': 'setting backup_retention_period: it is rebuilt every night' } }, ['accepted']],
+  [{ tags: { 'dsys-accept': 'data_loss: we have migrated it' } }, ['risk']],
   [{ replicate_source_db: 'primary' }, []],
   [{ backup_retention_period: 1 }, []],
 ])('reports a database without backups, with %j', (more, kinds) => {

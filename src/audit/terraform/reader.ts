@@ -94,7 +94,7 @@ function stepsOf({ changes, resources, source }: Plan): Reading {
     // ElastiCache's `snapshot_retention_limit` doesn't count here, because a cache usually has no snapshots.
     if (resource.known('backup_retention_period') !== 0 || turnedOff.has(address) || !storesData(type, entry.values)) continue;
     const text = `\`${address}\` has no automated backups, because \`backup_retention_period\` is 0`;
-    const reason = acceptancesIn(String(resource.known('tags.dsys-accept')))?.get('data_loss');
+    const reason = acceptancesIn(String(resource.known('tags.dsys-accept')))?.get('setting backup_retention_period');
     statements.push(reason ? say(resource, 'accepted', text + reasonSuffix(reason)) : say(resource, 'risk', text));
   }
   if (changes[0] && others.length > 0) {
