@@ -43,7 +43,7 @@ export function assumptionsOf(migration: Migration, steps: readonly Step[]): str
   ];
 }
 
-/** The faults that the check of these steps leaves out. While there are any, nothing is claimed about the change. */
+/** The faults and needs that the check of these steps leaves out. While there are any, nothing is claimed about the change. */
 export function faultGapsOf(migration: Migration, steps: readonly Step[]): string[] {
   const { system, states, models, subject } = migration;
   const { voters } = states.start;
@@ -51,6 +51,7 @@ export function faultGapsOf(migration: Migration, steps: readonly Step[]): strin
   const canFail = models.some(({ budgets }) => budgets.some((budget) => voters.some((node) => canStrike(system, budget, node))));
   return [
     ...(canFail ? [] : [`any failure of a member of ${subject}, because no fault model of the change allows one`]),
+    ...(states.needsNewNodes ? ['the needs and goals that name the zone or group of a new node'] : []),
     ...models.flatMap(({ name, budgets, cuts }) => {
       const general = budgets.filter((budget) => voters.every((node) => canStrike(system, budget, node)));
       const spared = joined.filter((node) => general.some((budget) => !canStrike(system, budget, node)));

@@ -4,6 +4,7 @@ import { Cancelled, OutOfWork, Work } from '../../base/work.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import type { Configuration } from '../../model/expand/change-states.ts';
 import { displayName } from '../../model/product.ts';
+import type { PartitionGoal } from '../../model/service.ts';
 import type { System } from '../../model/system.ts';
 import type { ChangeCode } from '../../model/system-code.ts';
 import { reportingTo } from '../caveats.ts';
@@ -274,20 +275,28 @@ class ChangeCheck {
     const { migration, checked } = this;
     const [missed, open]: [Finding[], string[]] = [[], []];
     if (this.assessor.services.length === 0 || last === migration.states.start) return { missed, open };
-    const verdictsAt = (configuration: Configuration): ReturnType<typeof checkServices> => {
-      const system = { ...(migration.systemAt(configuration) as System), faultModels: migration.allModels };
-      return checkServices({ ...checked, system, ...reportingTo([]) }, []);
+    const verdictsAt = (system: System): ReturnType<typeof checkServices> => checkServices({ ...checked, system, ...reportingTo([]) }, []);
+    const final = { ...(migration.systemAt(last) as System), faultModels: migration.allModels };
+    const { voters } = migration.states.start;
+    // If a side of a partition loses a member and a new one is on neither side, the goal may no longer mean what its author intended.
+    const isOutdated = ({ side, from }: PartitionGoal<readonly number[]>): boolean => {
+      const named = [...side, ...(from ?? final.nodes.keys())];
+      return (
+        voters.some((node) => named.includes(node) && !last.voters.includes(node)) &&
+        last.voters.some((node) => !named.includes(node) && !voters.includes(node))
+      );
     };
     const goalsOf = (verdict?: ServiceVerdict): [goal: string, holds: Verdict | undefined, code: string][] => [
       ['availability goal', verdict?.availability?.holds, 'DS3903'],
       ['downtime goal', verdict?.downtime?.holds, 'DS3904'],
       ['`requires serves` goal', verdict?.servesCutOff ?? undefined, 'DS3911'],
     ];
-    const before = verdictsAt(migration.states.start).services;
-    const { services: after, findings } = verdictsAt(last);
+    const before = verdictsAt(checked.system).services;
+    const { services: after, findings } = verdictsAt(final);
     before.forEach((verdict, at) => {
       goalsOf(verdict).forEach(([goal, held, code], index) => {
-        const holds = goalsOf(after[at])[index]?.[1];
+        let holds = goalsOf(after[at])[index]?.[1];
+        if (holds && code === 'DS3911' && final.services[at]?.partitionGoals?.some(isOutdated)) holds = 'undecided';
         if (held === undefined || held === false || holds === true || holds === held) return;
         const { name, nameSpan: span } = migration.change;
         const reason = findings.find((each) => each.code === code && each.service === verdict.name)?.message;

@@ -4,13 +4,14 @@ import type { Expression, ProtocolCode } from '../code.ts';
 import { isDomain } from '../domains.ts';
 import { deploymentEnvironment, systemEnvironment } from '../environment.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
+import { fingerprintOf } from '../fingerprint.ts';
 import type { Budget, Deployment, FaultModel, System } from '../system.ts';
 import type { ChangeCode, GroupCode, RunCode, SystemCode } from '../system-code.ts';
 import type { Type } from '../types.ts';
 import { nodesOf } from '../value-operations.ts';
 import type { Value } from '../values.ts';
 import { walkExpression } from '../walk.ts';
-import { argumentKey, expand, type Overrides } from './expand.ts';
+import { argumentKey, type Expansion, expand, type Overrides } from './expand.ts';
 
 /*
  * Builds the system as it is at one point of a change. The nodes that the change declares come after all others, so every node and
@@ -40,6 +41,10 @@ export class ChangeStates {
   readonly start: Configuration;
   /** For each group that the change declares, the system's group that it resembles. */
   readonly templates: ReadonlyMap<string, string>;
+  /** Whether the new nodes would alter a need or invalidate a goal. Every state keeps the original needs, since they may not run yet. */
+  readonly needsNewNodes: boolean;
+  /** The original services, except that the sides of their partitions include the new nodes. */
+  private readonly services: System['services'];
   private readonly code: SystemCode;
   private readonly constants: Overrides['constants'];
 
@@ -75,20 +80,19 @@ export class ChangeStates {
       scenarios: [],
       explorations: [],
     };
+    const { quorums, services, dependencies } = code;
+    const { system, findings } = this.expandAt(this.start, { ...this.code, ...widen({ quorums, services, dependencies }) });
+    this.services = original.services.map((each) => ({ ...each, partitionGoals: system?.services[each.index]?.partitionGoals ?? [] }));
+    this.needsNewNodes =
+      change.groups.length > 0 &&
+      (findings.some(({ severity }) => severity === 'error') ||
+        fingerprintOf([system?.services, system?.dependencies]) !== fingerprintOf([this.services, original.dependencies]));
   }
 
   /** The system in a configuration, or the error that prevents it. */
   systemAt(configuration: Configuration, { isForRuns = false } = {}): System | Finding {
-    const { original, change } = this;
-    const settings = Object.entries({ ...this.listsPerMember(configuration.voters), ...configuration.settings });
-    const { system, findings } = expand(
-      { ...this.code, runs: this.code.runs.map((run, index) => this.runAt(run, index, configuration.voters)) },
-      {
-        constants: this.constants,
-        arguments: Object.fromEntries(settings.map(([name, value]) => [argumentKey(change.run, name), value])),
-        isForRuns,
-      },
-    );
+    const { original } = this;
+    const { system, findings } = this.expandAt(configuration, this.code, isForRuns);
     const error = findings.find(({ severity }) => severity === 'error');
     if (error !== undefined || system === null) return error as Finding;
     const inherited = [...this.templates].flatMap(([group, template]) =>
@@ -96,11 +100,23 @@ export class ChangeStates {
         block.of.kind === 'group' && block.of.group === template ? [{ ...block, of: { ...block.of, group } }] : [],
       ),
     );
-    return { ...system, services: original.services, dependencies: [...original.dependencies, ...inherited] };
+    return { ...system, services: this.services, dependencies: [...original.dependencies, ...inherited] };
   }
 
   nodesOfRole(role: string): readonly number[] {
     return nodesOf(this.deployment.arguments.find(({ name }) => name === role)?.value ?? null) ?? [];
+  }
+
+  private expandAt(configuration: Configuration, code: SystemCode, isForRuns = false): Expansion {
+    const settings = Object.entries({ ...this.listsPerMember(configuration.voters), ...configuration.settings });
+    return expand(
+      { ...code, runs: code.runs.map((run, index) => this.runAt(run, index, configuration.voters)) },
+      {
+        constants: this.constants,
+        arguments: Object.fromEntries(settings.map(([name, value]) => [argumentKey(this.change.run, name), value])),
+        isForRuns,
+      },
+    );
   }
 
   /** The group of a member in the same zone, or else of the first member. */
@@ -166,7 +182,7 @@ function withNewNodes<T>(code: T, templates: ReadonlyMap<string, string>): T {
   if (Array.isArray(code)) return code.map((item) => withNewNodes(item, templates)) as T;
   const expression = code as unknown as Expression;
   const group = expression.kind === 'convert' ? expression.value : expression;
-  if (group.kind !== 'group' || expression.type.kind !== 'Set') {
+  if (group.kind !== 'group' || expression.type?.kind !== 'Set') {
     return Object.fromEntries(Object.entries(code).map(([key, value]) => [key, withNewNodes(value, templates)])) as T;
   }
   const common = { type: nodesType, span: expression.span };
