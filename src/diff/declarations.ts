@@ -6,8 +6,9 @@ import { shortName } from '../checks/summary/names.ts';
 import { isLibraryUri } from '../language/library.ts';
 import type { Expression, ProtocolCode } from '../model/code.ts';
 import type { Need, PartitionGoal, Service } from '../model/service.ts';
-import type { NodeGroup, System } from '../model/system.ts';
+import type { Deployment, NodeGroup, System } from '../model/system.ts';
 import type { Acceptance } from '../model/system-code.ts';
+import { valueText } from '../model/text/value-text.ts';
 import type { QuorumSystem } from '../model/values.ts';
 import { componentsIn, leavesOf } from '../services/graph.ts';
 import { inBoth, type LocalChange, paired, type Versions } from './change.ts';
@@ -16,7 +17,7 @@ import type { SystemMatch } from './system-match.ts';
 
 const worse = (text: string, span: LocalChange['span']): LocalChange => ({ effect: 'worse', kind: 'declaration', text, span });
 
-/** Deleted services and deployments, weakened goals, changed needs, and deleted properties of the protocols that they run. */
+/** Deleted services and deployments, weakened goals, changed needs and settings, and deleted properties of the protocols that they run. */
 export function declarationChanges(match: SystemMatch): LocalChange[] {
   const { old, now } = match.systems;
   const services = old.services.flatMap((before) => {
@@ -30,9 +31,25 @@ export function declarationChanges(match: SystemMatch): LocalChange[] {
     const after = now.deployments[match.partner('old', 'deployments', before.index) ?? -1];
     if (!after) return [worse(`The deployment ${shortName(old, before)} was deleted, so it is no longer checked`, now.nameSpan)];
     const protocols = { old: old.protocols[before.protocol] as ProtocolCode, now: now.protocols[after.protocol] as ProtocolCode };
-    return isLibraryUri(protocols.now.uri) ? [] : propertyChanges(protocols);
+    return [...changedSettings(match, { old: before, now: after }), ...(isLibraryUri(protocols.now.uri) ? [] : propertyChanges(protocols))];
   });
   return [...services, ...deployments, ...droppedDependencies(match)];
+}
+
+/** A setting can matter in ways that no check measures, so each one that either `run` line writes is named if its value differs. */
+function changedSettings({ systems, renames }: SystemMatch, deployment: Versions<Deployment>): LocalChange[] {
+  const written = [...deployment.old.arguments, ...deployment.now.arguments].flatMap(({ name, span }) => (span ? name : []));
+  return [...new Set(written)].flatMap((name): LocalChange | [] => {
+    const [before = '', after] = (['old', 'now'] as const).map((side) => {
+      const { protocol, arguments: given } = deployment[side];
+      const at = given.findIndex((each) => each.name === name);
+      const parameter = systems[side].protocols[protocol]?.parameters[at];
+      return parameter ? valueText(given[at]?.value ?? null, parameter.type, systems[side]) : 'none';
+    });
+    if (before === after || before.replace(/\w+/g, (word) => [...(renames.get(word) ?? [word])].join()) === after) return [];
+    const text = `The setting \`${name}\` of ${shortName(systems.now, deployment.now)} changed from \`${before}\` to \`${after}\``;
+    return { effect: 'neutral', kind: 'declaration', text, span: deployment.now.nameSpan };
+  });
 }
 
 function droppedDependencies({ systems: { old, now }, versions }: SystemMatch): LocalChange[] {
@@ -95,7 +112,7 @@ function changedNeeds(match: SystemMatch, service: Versions<Service>): LocalChan
   const changes = [...say('no longer needs', before, after), ...say('now needs', after, before)];
   const least = inBoth(service, ({ needs }) => fewestItems({ kind: 'atleast', count: needs.length, of: needs }));
   if (changes.length > 0 || least.now >= least.old) return changes;
-  const text = `${service.now.name} now counts as up with only ${least.now} of its nodes and dependencies, instead of ${least.old}`;
+  const text = `${service.now.name} has a lower threshold in its \`needs\`: the number of nodes or dependencies that must be up fell by ${least.old - least.now}`;
   return [{ effect: 'neutral', kind: 'declaration', text, span: service.now.nameSpan }];
 }
 

@@ -1,6 +1,6 @@
 import type { Finding } from '../base/finding.ts';
 import { predicateOf } from '../base/outcomes.ts';
-import { contains } from '../base/source.ts';
+import { contains, type Span } from '../base/source.ts';
 import type { Statement } from '../base/statement.ts';
 import { inBoth, type LocalChange, type Versions } from './change.ts';
 import { acceptanceChanges, declarationChanges } from './declarations.ts';
@@ -8,7 +8,7 @@ import { faultModelChanges } from './fault-models.ts';
 import { FigureComparison } from './figures.ts';
 import { specificationGrowth } from './finding-growth.ts';
 import { findingChanges, type KnownFinding, type LeveledFinding } from './findings.ts';
-import { migrationChanges } from './migrations.ts';
+import { migrationChanges, pairedMigrations } from './migrations.ts';
 import { scenarioChanges } from './scenarios.ts';
 import { sentenceOf, type Vocabulary } from './sentences.ts';
 import { statementChanges } from './statements.ts';
@@ -27,18 +27,24 @@ export interface CheckedVersion extends SystemVersion {
 export function systemChanges(versions: Versions<CheckedVersion>, effort: number): LocalChange[] {
   const match = new SystemMatch(versions);
   const vocabularies = inBoth(versions, vocabularyOf);
+  const { deleted } = pairedMigrations(match);
+  // The findings and gaps of a deleted migration disappear with it, which is no improvement.
+  const remains = (place: Span | null, text: string): boolean =>
+    !deleted.some(({ name, span }) => (place && contains(span, place)) || text.includes(`in change \`${name}\``));
   const known = (side: Side): KnownFinding[] =>
-    versions[side].findings.map((each) => ({
-      ...each,
-      ...identityOf(match, side, each.finding),
-      sentence: sentenceOf(each.finding.message, vocabularies[side]),
-    }));
+    versions[side].findings
+      .filter(({ finding }) => side === 'now' || remains(finding.span, ''))
+      .map((each) => ({
+        ...each,
+        ...identityOf(match, side, each.finding),
+        sentence: sentenceOf(each.finding.message, vocabularies[side]),
+      }));
   const isSame = (old: string, now: string): boolean => match.renames.get(old)?.has(now) ?? old === now;
   const findings = findingChanges({ old: known('old'), now: known('now') }, specificationGrowth);
   const reported = [
     ...findings,
     ...statementChanges(
-      inBoth(versions, ({ statements }) => statements),
+      { old: versions.old.statements.filter(({ span, text }) => remains(span, text)), now: versions.now.statements },
       vocabularies,
       isSame,
       findings,

@@ -196,7 +196,7 @@ describe('renamed workloads', () => {
 
 it('a lowered threshold is listed for the reviewer', () => {
   expect(linesOf(shop, shop.replace('atleast(3, api)', 'atleast(1, api)')).join('\n')).toContain(
-    'Checkout now counts as up with only 2 of its nodes and dependencies, instead of 4',
+    'Checkout has a lower threshold in its `needs`: the number of nodes or dependencies that must be up fell by 2',
   );
 });
 
@@ -212,7 +212,10 @@ system Shop {
   const [async, semiSync] = [mysql(''), mysql('(semi_sync_source_enabled: true)')];
 
   it("isn't worse if it now takes more failures", () => {
-    expect(linesOf(async, semiSync)).toEqual([expect.stringMatching(/^neutral: New risk: `db` can lose writes/)]);
+    expect(linesOf(async, semiSync)).toEqual([
+      expect.stringMatching(/^neutral: New risk: `db` can lose writes/),
+      'neutral: The setting `semi_sync_source_enabled` of `db` changed from `false` to `true`',
+    ]);
   });
   it('is worse if it now takes fewer failures', () => {
     const lines = linesOf(semiSync, async).filter((line) => !line.startsWith('neutral'));
