@@ -18,7 +18,11 @@ export function init(terminal: Terminal, name: string | undefined, { out = `${na
     return;
   }
   const template = templateNamed(name);
-  if (!template) throw new UsageError(`unknown template \`${name}\`${suggestion(name, [...Object.keys(templates), ...otherProducts()])}`);
+  if (!template) {
+    const names = [...Object.keys(templates), ...otherProducts()];
+    const containing = names.filter((each) => each.includes(name.toLowerCase()));
+    throw new UsageError(`unknown template \`${name}\`${suggestion(name, containing.length > 0 ? containing : names)}`);
+  }
   try {
     writeFileSync(out, template.text, { flag: 'wx' });
   } catch (error) {
