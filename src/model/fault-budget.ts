@@ -27,6 +27,8 @@ export interface BudgetExcess {
   /** The active faults after the action that no budget covers. `all` includes the covered ones too. */
   readonly faults: readonly ActiveFault[];
   readonly all: readonly ActiveFault[];
+  /** The zones whose outage a budget covers. Their nodes aren't part of `all`. */
+  readonly coveredZones: readonly number[];
   /** The kind of budget that the action needs and the model lacks, if any. */
   readonly missing: BudgetKind | null;
 }
@@ -51,11 +53,11 @@ export function excessOf(system: System, model: FaultModel, actions: readonly Fa
       ongoing.filter(({ until }) => until > action.at),
       action,
     );
-    const { faults, all } = uncoveredFaults(system, model, ongoing);
-    if (faults.length > uncoveredBefore) found.push({ action, faults, all, missing: null });
+    const { faults, ...active } = uncoveredFaults(system, model, ongoing);
+    if (faults.length > uncoveredBefore) found.push({ action, faults, ...active, missing: null });
     else {
       const missing = missingBudget(action, model);
-      if (missing && !isWithinCuts(system, model, actions, action)) found.push({ action, faults: [], all, missing });
+      if (missing && !isWithinCuts(system, model, actions, action)) found.push({ action, faults: [], ...active, missing });
     }
     uncoveredBefore = faults.length;
   }
@@ -89,7 +91,7 @@ function countedAs(action: PlainAction): CountedKind | null {
 }
 
 /** Computes a maximum matching of the active faults to the model's budgets, and returns the faults that remain unmatched. */
-function uncoveredFaults(system: System, model: FaultModel, ongoing: readonly Ongoing[]): Pick<BudgetExcess, 'faults' | 'all'> {
+function uncoveredFaults(system: System, model: FaultModel, ongoing: readonly Ongoing[]): Omit<BudgetExcess, 'action' | 'missing'> {
   const failing = { crash: new Set<number>(), byzantine: new Set<number>(), timing: new Set<number>(), omission: new Set<number>() };
   const pauses = new Map<number, number>();
   const zones = new Set<number>();
@@ -108,7 +110,8 @@ function uncoveredFaults(system: System, model: FaultModel, ongoing: readonly On
   );
   // An outage that no outage budget covers counts as a crash of each node in the zone.
   for (const { target } of outages.uncovered) for (const node of system.zones[target]?.nodes ?? []) crashed.add(node);
-  const down = new Set(outages.payers.flat().flatMap(({ target }) => system.zones[target]?.nodes ?? []));
+  const coveredZones = outages.payers.flat().map(({ target }) => target);
+  const down = new Set(coveredZones.flatMap((zone) => system.zones[zone]?.nodes ?? []));
   const due: ActiveFault[] = [];
   for (const node of byzantine) due.push({ kind: 'byzantine', target: node });
   for (const node of crashed) if (!down.has(node) && !byzantine.has(node)) due.push({ kind: 'crash', target: node });
@@ -118,7 +121,7 @@ function uncoveredFaults(system: System, model: FaultModel, ongoing: readonly On
     due.push({ kind: 'timing', target: node, ...(pause !== undefined && { pause }) });
   }
   for (const node of omitting) if (!down.has(node) && !byzantine.has(node)) due.push({ kind: 'omission', target: node });
-  return { faults: fewestUncovered(due, system, withoutPaid(system, model.budgets, outages.payers)), all: due };
+  return { faults: fewestUncovered(due, system, withoutPaid(system, model.budgets, outages.payers)), all: due, coveredZones };
 }
 
 /** The budgets that are left for node faults. An outage budget that covers crashes becomes one that counts whole domains. */

@@ -262,9 +262,11 @@ class ServiceCheck {
         this.briefStops.set(service, Math.max(length, this.briefStops.get(service) ?? 0));
         const [when] = breachText(survivals, service.index, breach, model).split(':');
         const stop = `\`${service.name}\` stops for up to ${formatDuration(length)} ${when}`;
-        this.checked.assumed(
-          `you can tolerate short outages (${stop}${longerFailover(this.goals.boundsOfPauses()[service.index] ?? 0, length)})`,
-        );
+        // An outage that exceeds the downtime goal is known to be intolerable, and the check of that goal reports it.
+        if (length <= (service.goals.downtime?.limit ?? length))
+          this.checked.assumed(
+            `you can tolerate short outages (${stop}${longerFailover(this.goals.boundsOfPauses()[service.index] ?? 0, length)})`,
+          );
       }
       return length <= maxBriefStop;
     }

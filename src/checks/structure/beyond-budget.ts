@@ -1,6 +1,7 @@
 import type { Finding, Fix } from '../../base/finding.ts';
 import { counted, formatDuration } from '../../base/units.ts';
 import { isWithinCuts, linksCutBy } from '../../model/cut-links.ts';
+import { zonesPhrase } from '../../model/domains.ts';
 import { type ActiveFault, type BudgetExcess, budgetCovers, excessOf } from '../../model/fault-budget.ts';
 import type { FaultAction, Scenario } from '../../model/scenario.ts';
 import type { FaultModel, System } from '../../model/system.ts';
@@ -89,7 +90,7 @@ function raisedBudget(system: System, model: FaultModel, unpaid: readonly Active
 
 function describe(
   system: System,
-  { faults, all }: BudgetExcess,
+  { faults, all, coveredZones }: BudgetExcess,
 ): { readonly kind: string; readonly nodes: string[]; readonly count: number } {
   const worst = (faults[0] as ActiveFault).kind;
   const alike = all.filter((fault) => fault.kind === worst);
@@ -102,8 +103,9 @@ function describe(
     outage: 'down',
   } as const;
   const affected = alike.map((fault) => fault.target).sort((a, b) => a - b);
+  const outages = coveredZones.length > 0 ? ` in addition to the outage of ${zonesPhrase(system, coveredZones)}` : '';
   return {
-    kind: `${counted(affected.length, 'node is', 'nodes are')} ${words[worst]}${affected.length > 1 ? ' at once' : ''} (${listedNodes(system, affected)})`,
+    kind: `${counted(affected.length, 'node is', 'nodes are')} ${words[worst]}${affected.length > 1 ? ' at once' : ''} (${listedNodes(system, affected)})${outages}`,
     nodes: nodeNames(system, affected),
     count: affected.length,
   };
