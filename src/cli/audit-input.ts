@@ -1,4 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
+import { listingReader } from '../audit/listings/reader.ts';
 import type { InputError, InputFile } from '../audit/reader.ts';
 import { readers } from '../audit/readers.ts';
 import type { Sources } from '../report/sources.ts';
@@ -12,7 +13,7 @@ export class AuditInput {
   private readonly named = new Set<string>();
   private readonly texts = new Map<string, string>();
 
-  constructor(paths: readonly string[]) {
+  constructor(private readonly paths: readonly string[]) {
     for (const path of new Set(collectData(paths, /\.(ya?ml|json)$/i, 'files with manifests'))) {
       const { uri, text } = readData(path);
       if (path === '-' && text.trim() === '') throw new UsageError('standard input is empty');
@@ -21,6 +22,20 @@ export class AuditInput {
     }
     this.files = [...this.texts].map(([uri, text]) => ({ uri, text }));
     if (this.files.every(({ text }) => text.trim() === '')) throw new UsageError(`no manifests found: \`${paths.join(', ')}\` is empty`);
+  }
+
+  /** The URIs of the text files in the folders that look like listings. They may be outdated, so only named listings are audited. */
+  skippedListings(): string[] {
+    return [...new Set(collectData(this.paths, /\.(ya?ml|json|txt|out)$/i, ''))].flatMap((path) => {
+      try {
+        if (this.paths.includes(path) || !/(?<!readme)\.(txt|out)$/i.test(path)) return [];
+        const file = readData(path);
+        return !this.texts.has(file.uri) && listingReader.detects(file) ? file.uri : [];
+      } catch {
+        // Nobody asked for this file, so it must not fail the audit if it is too large or unreadable.
+        return [];
+      }
+    });
   }
 
   isNamed(uri: string): boolean {

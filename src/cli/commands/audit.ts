@@ -51,9 +51,16 @@ export async function audit(terminal: Terminal, paths: readonly string[], option
     );
   });
   for (const { uri } of input.files) {
-    const text = `\`${displayPath(uri)}\`, which ${unread.get(uri)}`;
-    const skipped: Statement[] = isSilent(uri) ? [{ kind: 'not-checked', text, subject: null, span: { uri, start: 0, end: 0 } }] : [];
-    output.file({ uri, findings: (findingsIn.get(uri) ?? []).sort(byPlace), statements: statementsIn.get(uri) ?? skipped, cards: [] });
+    const gap = (file: string, predicate?: string): Statement => ({
+      kind: 'not-checked',
+      text: `\`${displayPath(file)}\`, which ${predicate}`,
+      subject: null,
+      span: { uri, start: 0, end: 0 },
+    });
+    const own = isSilent(uri) ? [gap(uri, unread.get(uri))] : (statementsIn.get(uri) ?? []);
+    const listings = uri === input.files[0]?.uri ? input.skippedListings() : [];
+    const skipped = listings.map((file) => gap(file, 'looks like a listing; name it on the command line to audit it'));
+    output.file({ uri, findings: (findingsIn.get(uri) ?? []).sort(byPlace), statements: [...own, ...skipped], cards: [] });
   }
   process.exitCode = await output.finish(refusals.length);
 }
