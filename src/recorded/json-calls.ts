@@ -1,10 +1,12 @@
 import { counted, enumerated, listed } from '../base/units.ts';
 import { type RecordedCall, RecordingError } from './calls.ts';
-import { type Datum, datumText, type Entries, fullText, NumberText, nameOf } from './datum.ts';
+import { type Datum, datumText, type Entries, fullText, isSameName, NumberText, nameOf } from './datum.ts';
 import { jsonRecords } from './json.ts';
 import type { Judgement } from './judgement.ts';
 import { Timestamps } from './timestamps.ts';
 
+/** What programs write for the error of a successful call, such as Go's `fmt.Sprint(err)`. */
+const noError = /^(<nil>|nil|null|none|\{\}|\[\])$/i;
 const known = ['client', 'op', 'args', 'start', 'end', 'result'];
 
 /**
@@ -34,11 +36,12 @@ function callOf(record: Entries, line: number, moments: Timestamps): () => Recor
   // Without a time, the answer would count as unknown.
   if (to === null && (record.get('result') ?? null) !== null) throw new RecordingError('the call has a `result`, but no `end` time', line);
   const error = record.get('error');
-  const isError = error instanceof NumberText ? Number(error.text) !== 0 : Boolean(error);
+  const isError =
+    error instanceof NumberText ? Number(error.text) !== 0 : Boolean(error) && !noError.test(nameOf(error) ?? fullText(error ?? null));
   const hasError = isError && to !== null;
   const isOpen = to === null || (hasError && record.get('result') === undefined);
-  const ignored = new Map(record.pairs.map(([key, value]) => [nameOf(key) ?? '', value]));
-  for (const key of [...known, 'error']) ignored.delete(key);
+  const isRead = (key: string): boolean => [...known, 'error'].some((each) => isSameName(key, each));
+  const ignored = new Map(record.pairs.map(([key, value]) => [nameOf(key) ?? '', value] as const).filter(([key]) => !isRead(key)));
   const [called, answered] = [moments.add(from), to === null ? null : moments.add(to)];
   return () => {
     const first = moments.rank(called);
@@ -82,13 +85,19 @@ export function withoutNullPlaceholders(
   );
 }
 
-/** The operations of Jepsen's models that return nothing. A client that records `false` for one of them was refused. */
-const update = /^(write|add|enqueue|release|transfer)$/i;
-
-export function withRefusals(calls: readonly RecordedCall[]): readonly RecordedCall[] {
-  const isRefused = ({ form, operation, given, answer, outcome }: RecordedCall): boolean =>
-    form === 'json' && outcome === 'answered' && answer === false && given !== false && update.test(operation);
-  return calls.map((call): RecordedCall => (isRefused(call) ? { ...call, outcome: 'failed' } : call));
+/**
+ * Interprets the results of operations that return nothing. `false` means that the call was refused. A result that may describe a
+ * failure, such as "timeout", counts as an ignored entry, so that the verdict mentions it.
+ */
+export function withRefusals(calls: readonly RecordedCall[], returnsNothing: (call: RecordedCall) => boolean): readonly RecordedCall[] {
+  return calls.map((call): RecordedCall => {
+    const { form, given = null, answer = null, outcome, ignored = [] } = call;
+    if (form !== 'json' || outcome !== 'answered' || !returnsNothing(call) || fullText(answer) === fullText(given)) return call;
+    if (answer === false) return { ...call, outcome: 'failed' };
+    const isSuccess =
+      answer === null || answer === true || answer instanceof NumberText || /^(ok|done|success)$/i.test(nameOf(answer) ?? '');
+    return isSuccess ? call : { ...call, ignored: new Map([...ignored, ['result', answer]]) };
+  });
 }
 
 /** Names that suggest a call's outcome, its end or the object that it acts on. */
@@ -108,7 +117,7 @@ export function keyStatements(calls: readonly RecordedCall[]): Required<Pick<Jud
   const errors = (outcome: RecordedCall['outcome'], reading: string): string[] =>
     about((call) => call.hasError && call.outcome === outcome, 'an `error`', reading);
   const varies = (key: string): boolean => new Set(calls.map(({ ignored }) => fullText(ignored?.get(key) ?? null))).size > 1;
-  const ignored = [...new Set(calls.flatMap((call) => [...(call.ignored?.keys() ?? [])]))];
+  const ignored = [...new Set(calls.flatMap((call) => [...(call.ignored?.keys() ?? [])]))].filter((key) => key !== 'result');
   const gaps = ignored.filter((key) => significant.test(key) && varies(key));
   const others = ignored.filter((key) => !gaps.includes(key));
   const keys = (names: readonly string[]): string => `the ${names.length > 1 ? 'keys' : 'key'} ${listed(names, 10)}`;
@@ -119,7 +128,11 @@ export function keyStatements(calls: readonly RecordedCall[]): Required<Pick<Jud
       ...about(({ form, outcome }) => form === 'json' && outcome === 'failed', 'the result false', 'had no effect'),
       ...(others.length > 0 ? [`${keys(others)} can be ignored`] : []),
     ],
-    notChecked:
-      gaps.length > 0 ? [`${keys(gaps)}, which may change what the calls mean; dsys reads only ${known.join(', ')} and error`] : [],
+    notChecked: [
+      ...about(({ ignored: own }) => own?.has('result'), 'an unexpected `result`', 'succeeded; record a failure as `error`').map(
+        (text) => `whether ${text}`,
+      ),
+      ...(gaps.length > 0 ? [`${keys(gaps)}, which may change what the calls mean; dsys reads only ${known.join(', ')} and error`] : []),
+    ],
   };
 }

@@ -59,7 +59,9 @@ export function judge(
     (call): RecordedCall => (call.outcome === 'declined' && settings.failedCas !== 'mismatch' ? { ...call, outcome: 'failed' } : call),
   );
   const byModel = (model: JepsenModel): Judgement => {
-    const read = withRefusals(withoutNullPlaceholders(calls, returnsData));
+    const read = withRefusals(withoutNullPlaceholders(calls, returnsData), ({ operation }) =>
+      /^(write|add|enqueue|release|transfer)$/i.test(operation),
+    );
     return judgeEachKey(read, (model.spansKeys ? null : byKeyEntry(read)) ?? byKey(read, model.showsKey), (part) =>
       model.judge(part, { ...settings, criterion: criterion ?? model.criteria[0], effort }),
     );
@@ -70,7 +72,7 @@ export function judge(
     const showsKey = (call: RecordedCall): boolean => operationOf(call, subject).fields.length === 0;
     const canReturnNull = (call: RecordedCall): boolean =>
       ['Optional', 'List', 'Set', 'Map'].includes(operationOf(call, subject).result.kind);
-    const read = withoutNullPlaceholders(calls, canReturnNull);
+    const read = withRefusals(withoutNullPlaceholders(calls, canReturnNull), (call) => operationOf(call, subject).result.kind === 'Unit');
     return judgeEachKey(read, byKey(read, showsKey), (part) => judgeByCriterion(historyOf(part, subject), chosen, effort));
   } catch (error) {
     if (!(error instanceof RecordingError) || calls[0]?.form !== 'jepsen') throw error;

@@ -265,7 +265,7 @@ describe('figure 8 of the Raft paper', () => {
   };
 
   test('is found in few states from step 10', () => {
-    const result = resultOf(recipe('NoNewTerm').replace('from Unreplicated', 'from Unreplicated (timeouts: 2)'));
+    const result = resultOf(recipe('Onwards').replace('from Unreplicated', 'from Unreplicated (timeouts: 2)'));
     expectFound(result);
     expect(result.explored?.start?.steps).toHaveLength(10);
     expect(result.explored!.states + result.explored!.otherStates!).toBeLessThan(50_000);

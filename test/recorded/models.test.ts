@@ -249,6 +249,28 @@ describe('JSON histories', () => {
     expect(judged(model, history(...calls))).toMatchObject({ verdict, assumed: [expect.stringContaining('had no effect')] });
   });
 
+  it.each(['fail', 'false', { error: 'rejected' }])('a write that returns %j leaves the pass incomplete', (result) => {
+    expect(judged('register', history(write(1, { result }), reading(1))).notChecked).toEqual([
+      'whether 1 call with an unexpected `result` (line 1) succeeded; record a failure as `error`',
+    ]);
+  });
+
+  it('an operation of a specification that returns nothing can be refused too', () => {
+    const register = specification(
+      'specification R { var value = 0  operation Write(v: Int) { value = v }  operation Read(): Int { reply value } }',
+    );
+    expect(judge(readCalls(history(write(1, { result: false }), reading(1))), register, undefined, 1).verdict).toBe('broken');
+  });
+
+  it.each(['<nil>', 'None', {}])('the error %j is none, so a stale read is found', (error) => {
+    expect(judged('register', history(write(1, { error }), reading(null))).verdict).toBe('broken');
+  });
+
+  it('a key in another letter case is read, not ignored', () => {
+    const judgement = judged('register', history(write(1, { end: undefined, End: 1 }), reading(null)));
+    expect([judgement.verdict, judgement.notChecked]).toEqual(['broken', undefined]);
+  });
+
   it('a write that echoes the value false took effect', () => {
     expect(judged('register', history(write(false, { result: false }), reading(false))).verdict).toBe('holds');
   });
