@@ -15,12 +15,13 @@ run('run', '--silent', 'build');
 const { library } = JSON.parse(readFileSync('dist/web/texts.json', 'utf8'));
 const ignored = readFileSync('.npmignore', 'utf8').match(/^\/library\/\S+/gm);
 const packed = Object.entries(library).filter(([path]) => ignored.some((prefix) => `/library/${path}.dsys`.startsWith(prefix)));
-writeFileSync('dist/library.json', JSON.stringify(Object.fromEntries(packed)));
+// Unlike JSON, this leaves the texts unescaped, so they compress together with the examples in `checks.md`.
+writeFileSync('dist/library.txt', packed.map(([path, text]) => `${path}\0${text}\0`).join(''));
 
 // These files have much text in common, so they are smaller in one archive: a line of JSON with their sizes, then their contents.
 const bundle = `shared/${readdirSync('dist/shared').find((name) => /^dsys-\w+\.js$/.test(name))}`;
 // Brotli does better if the prose comes before the code.
-const names = ['library.json', 'checks.md', bundle, 'report/report.js', 'report/report.css', 'langium/grammar.json'];
+const names = ['library.txt', 'checks.md', bundle, 'report/report.js', 'report/report.css', 'langium/grammar.json'];
 const contents = names.map((name) => readFileSync(`dist/${name}`));
 const sizes = JSON.stringify(Object.fromEntries(names.map((name, at) => [name, contents[at].length])));
 compress('dist/archive.br', Buffer.concat([Buffer.from(`${sizes}\n`), ...contents]));

@@ -42,7 +42,10 @@ export function nodeLibrary(from: string): Library {
 function packedFiles(root: string | undefined): ReadonlyMap<string, string> {
   // A checkout that was packed has that file too, but its sources may have changed since.
   if (!root || existsSync(join(root, 'src')) || !existsSync(join(root, 'dist/archive.br'))) return new Map();
-  return new Map(Object.entries(JSON.parse(readPacked(join(root, 'dist/library.json')).toString()) as Record<string, string>));
+  const entries = readPacked(join(root, 'dist/library.txt'))
+    .toString()
+    .matchAll(/([^\0]+)\0([^\0]*)\0/g);
+  return new Map([...entries].map(([, path = '', text = '']) => [path, text]));
 }
 
 /**

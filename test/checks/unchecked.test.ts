@@ -242,3 +242,17 @@ system S {
   expect(summary('receive')).toContain("sends but can't receive disrupts `Raft`");
   expect(summary('send')).not.toContain('disrupts');
 });
+
+test.each([
+  ['a', true],
+  ['b', false],
+])('a downtime that a client in zone %s measures during the outage of zone a is a gap: %s', (zone, isGap) => {
+  const text = `protocol P { operation Put()  on op: Put { reply } }
+system S {
+  zone a, b  node db[2] in [a, b]  node app in ${zone}  run P on db
+  workload w on app { call Put() to any(db) with (rate: 5/s, timeout: 1s) }
+  scenario Lost (duration: 30s) { at 10s outage(a)  expect downtime(Put) <= 5s }
+}`;
+  const gap = "what clients see of a scenario's fault, because nobody calls `Put` during this fault: its only client, `app`, is down too";
+  expect(said(text, 'not-checked').includes(gap)).toBe(isGap);
+});

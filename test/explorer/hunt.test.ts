@@ -250,7 +250,7 @@ test.runIf(isFullSuite).each(Object.entries(leaderChanges))('a hunt reaches %s, 
 const page = readFileSync(new URL('../../docs/hunting.md', import.meta.url), 'utf8');
 
 describe('figure 8 of the Raft paper', () => {
-  const [, rule] = /delete `(.*?)`/.exec(page)!;
+  const [, rule] = /delete\s`(.*?)`/.exec(page)!;
   const raft = readFileSync(new URL('../../library/consensus/raft.dsys', import.meta.url), 'utf8');
   /** The page's example with this exploration, after Raft without its commit rule. */
   const recipe = (name: string) =>

@@ -10,8 +10,8 @@ it.skipIf(process.platform === 'win32')('a read-only install is unpacked into a 
   const folders = ['', 'dist', 'library', 'library/consensus'].map((folder) => join(root, folder));
   for (const folder of folders) mkdirSync(folder, { recursive: true });
   writeFileSync(join(root, 'library/consensus/raft.dsys'), 'plain');
-  const packed = '{"products/etcd": "product", "consensus/zab": "packed"}';
-  writeFileSync(join(root, 'dist/archive.br'), brotliCompressSync(`{"library.json": ${packed.length}}\n${packed}`));
+  const packed = 'products/etcd\0product\0consensus/zab\0packed\0';
+  writeFileSync(join(root, 'dist/archive.br'), brotliCompressSync(`{"library.txt": ${packed.length}}\n${packed}`));
   for (const folder of folders) chmodSync(folder, 0o555);
   const files = readdirSync(root, { recursive: true });
   // Permissions don't apply to root.

@@ -39,7 +39,7 @@ export function silencedClients(system: System): Finding[] {
   });
 }
 
-const aboutAnswers: ReadonlySet<string> = new Set(['success', 'latency', 'throughput']);
+const aboutAnswers: ReadonlySet<string> = new Set(['success', 'latency', 'throughput', 'downtime']);
 
 type OfCalls = Extract<Metric, { readonly operation: string }>;
 

@@ -5,6 +5,7 @@ import { isDomain, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../model/
 import type { Deployment, System, Zone } from '../../model/system.ts';
 import { zoneNames } from '../../model/text/node-names.ts';
 import type { ResilienceCard } from '../resilience.ts';
+import { silencedClients } from '../structure/silenced-clients.ts';
 import { joined, onOneLine } from '../words.ts';
 import { attributeGaps } from './attribute-gaps.ts';
 import { cutOffWorkloads } from './cut-off-clients.ts';
@@ -40,6 +41,10 @@ export function gapsOf(system: System, cards: readonly ResilienceCard[], runs: b
     ),
     ...attributeGaps(system),
     ...cutOffWorkloads(system, cards),
+    ...silencedClients(system).map(({ message, span }) => ({
+      text: `what clients see of a scenario's fault, because ${message.replace(/^N(.*)\.$/, 'n$1')}`,
+      span,
+    })),
   ];
 }
 
