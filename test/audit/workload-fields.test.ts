@@ -85,6 +85,53 @@ it.each([
   expect(/harmless to `db`: (.*)/.exec(text)?.[1]).toBe(unread);
 });
 
+const claimed = (...accessModes: string[]) => ({
+  pod: { volumes: [{ name: 'shared', persistentVolumeClaim: { claimName: 'db' } }] },
+  more: [{ kind: 'PersistentVolumeClaim', spec: { accessModes } }],
+});
+const scaled = (kind: string, minimum: object) => ({
+  more: [{ kind, spec: { scaleTargetRef: { kind: 'StatefulSet', name: 'db' }, ...minimum } }],
+});
+
+it.each([
+  [claimed('ReadWriteOnce'), /not-checked: .*share the claim `db`/],
+  [claimed('ReadWriteOncePod'), /not-checked: .*share the claim `db`/],
+  [claimed('ReadWriteOnce', 'ReadWriteMany'), undefined],
+  [scaled('HorizontalPodAutoscaler', { minReplicas: 2 }), /not-checked: .*autoscaler's minimum/],
+  [scaled('ScaledObject', { minReplicaCount: 1 }), /not-checked: .*autoscaler's minimum/],
+  [scaled('HorizontalPodAutoscaler', { minReplicas: 3 }), undefined],
+])('%j raises the doubt %s, with or without `dsys-quorum`', (change, doubt) => {
+  const plain = manifest(change);
+  for (const input of [plain, plain.replace('"metadata":{', '$&"annotations":{"dsys-quorum":"2"},')]) {
+    const { text } = audited(input);
+    expect(text).toMatch(doubt ?? 'survives drains');
+    expect(text).not.toContain(doubt ? 'survives drains' : 'not-checked');
+  }
+});
+
+it("doesn't take the extra pod of an update for a replica above the autoscaler's minimum", () => {
+  const text = manifest(scaled('HorizontalPodAutoscaler', { minReplicas: 3 }));
+  expect(audited(text, cluster(['a/x', 'b/y', 'c/z', 'd/w'])).text).not.toContain("autoscaler's minimum");
+});
+
+it.each([
+  ['http://127.0.0.1:2380', true],
+  ['https://localhost:2380,https://[::1]:2380', true],
+  ['http://0.0.0.0:2380', false],
+  ['http://127.0.0.1:2380,http://$(POD_IP):2380', false],
+  ['http://$(POD_IP):2380,http://127.0.0.1:2380', false],
+])('doubts an etcd that listens for peers on %s: %s', (value, isLoopback) => {
+  const inputs = [
+    manifest().replace('"--data-dir', (next) => `"--listen-peer-urls=${value}",${next}`),
+    manifest({ container: { env: [{ name: 'ETCD_LISTEN_PEER_URLS', value }] } }),
+  ];
+  for (const input of inputs) {
+    const { text } = audited(input);
+    expect(/not-checked: .*listens for peers only/.test(text)).toBe(isLoopback);
+    expect(text.includes('survives drains')).toBe(!isLoopback);
+  }
+});
+
 it("reads Rook's failure domain, and calls an audit without zones incomplete", () => {
   expect(audited(pool({ failureDomain: 'zone' })).text).toContain('any one machine or zone');
   expect(audited(pool({ failureDomain: 'host' })).statements.at(-1)).toMatchObject({

@@ -155,8 +155,15 @@ function serviceOf(
   ];
   const reasonFor = (text: string): string | undefined => accepted.get(`setting ${text.split('`')[1]}`);
   const decisive = textsOf(true).filter((text) => reasonFor(text) === undefined);
-  const unreadDoubts =
+  const workloadDoubts: string[] =
     decisive.length > 0 ? [`dsys doesn't read ${enumerated(decisive, decisive.length)}, which can change the answer`] : [];
+  for (const { resource, replicas, scaled, exclusiveClaim } of workloads) {
+    if (exclusiveClaim && replicas > 1)
+      workloadDoubts.push(`its pods share the claim \`${exclusiveClaim}\`, which only one machine can mount`);
+    // The extra pods of a rolling update don't count as being above the minimum.
+    if (scaled && scaled.fewest < Math.min(replicas, wholeOf(resource.get('spec', 'replicas')) ?? 0))
+      workloadDoubts.push("its autoscaler's minimum is below `replicas`; remove `replicas` to check the minimum");
+  }
   const waived = textsOf(true).flatMap((text) =>
     decisive.includes(text) ? [] : [`not reading ${text} of \`${name}\`${reasonSuffix(reasonFor(text) ?? '')}`],
   );
@@ -182,7 +189,7 @@ function serviceOf(
     dropped,
   };
   if (hasRule) {
-    const cluster: Cluster = { ...base, doubts: unreadDoubts, product: { needs: quorum === 'majority' ? quorum : Number(quorum) } };
+    const cluster: Cluster = { ...base, doubts: workloadDoubts, product: { needs: quorum === 'majority' ? quorum : Number(quorum) } };
     return [
       { ...service, cluster, isZoneAware: false, findings: [], unread: textsOf(false), assumptions: workloads.flatMap(assumedNamespace) },
     ];
@@ -208,7 +215,7 @@ function serviceOf(
     ...(workload.operated?.elections.length && {
       help: { ...help, size: 'Run 3 voting members, of which at least 2 have a priority above 0.' },
     }),
-    doubts: [...doubts, ...unreadDoubts],
+    doubts: [...doubts, ...workloadDoubts],
     losesWrites: workload.operated?.losesWrites,
     ...productOf(entry, settings, workload, members.length),
     ...(sets.length > 0 && { settings: { ...sets[0]?.settings, ...timing }, replicaSets: [...sets, ...topics.map(topicSet)] }),

@@ -13,6 +13,8 @@ export interface Workload {
   readonly replicas: number;
   /** The range in which an autoscaler keeps the number of replicas. */
   readonly scaled?: { readonly fewest: number; readonly most: number } | undefined;
+  /** The name of a claim that its pods share, although only one machine or pod can mount it. */
+  readonly exclusiveClaim?: string | undefined;
   /** The labels of its pods. */
   readonly labels: Labels;
   /** The pod's spec. An operator's resource can have its parts in several places. */
@@ -126,6 +128,14 @@ export function controlledWorkloads(inventory: Inventory): readonly Workload[] {
         kind,
         replicas: scaled && stated !== 0 ? Math.min(scaled.most, Math.max(scaled.fewest, stated ?? 1)) : (stated ?? 1),
         scaled,
+        exclusiveClaim: itemsOf(resource.get('spec', 'template', 'spec', 'volumes'))
+          .map((volume) => textOf(dig(volume, 'persistentVolumeClaim', 'claimName')))
+          .find((claim) => {
+            const modes: readonly unknown[] = itemsOf(
+              inventory.named('PersistentVolumeClaim', claim, namespace)?.get('spec', 'accessModes'),
+            );
+            return modes.length > 0 && modes.every((mode) => /Once/.test(textOf(mode)));
+          }),
         labels: labelsOf(resource.get('spec', 'template', 'metadata', 'labels')),
         specs: [below(resource, 'spec', 'template', 'spec')],
         nameAt: resource.at('metadata', 'name'),
