@@ -83,11 +83,11 @@ function withReversedDeclarations(code: SystemCode): SystemCode {
 }
 
 /** Whether the system itself refers to nodes by position, with an index, a shape or a grid. Their order then has a meaning. */
-function isPositional({ links, channels, faultModels, quorums, runs, workloads, constants, protocols }: SystemCode): boolean {
+function isPositional({ links, channels, faultModels, quorums, runs, workloads, constants, protocols, changes }: SystemCode): boolean {
   // Redis Cluster makes its first members the masters.
   if (protocols.some(({ name }) => name === 'RedisShards')) return true;
   return /"kind":"(index|shape)"|"name":"grid"|"method":"(first|last|take|drop)"/.test(
-    JSON.stringify([links, channels, faultModels, quorums, runs, workloads, constants]),
+    JSON.stringify([links, channels, faultModels, quorums, runs, workloads, constants, changes]),
   );
 }
 

@@ -254,5 +254,7 @@ system S {
   scenario Lost (duration: 30s) { at 10s outage(a)  expect downtime(Put) <= 5s }
 }`;
   const gap = "what clients see of a scenario's fault, because nobody calls `Put` during this fault: its only client, `app`, is down too";
-  expect(said(text, 'not-checked').includes(gap)).toBe(isGap);
+  workspace.setText(uri, text);
+  const summary = summaryOf(checkFile(workspace, uri), { scenarios: 'run' });
+  expect(summary.some((each) => each.kind === 'not-checked' && each.text === gap)).toBe(isGap);
 });
