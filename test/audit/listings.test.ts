@@ -241,6 +241,17 @@ describe('listings of clusters that are changing or slow to fail over', () => {
       'partition 1 of topic `orders` has no leader',
     );
   });
+  it.each([
+    ['1', false],
+    ["'majority'", false],
+    ['3', true],
+  ])("leaves MongoDB unchecked if its default write concern isn't modeled: %s", (w, isOpen) => {
+    const config = mongosh(...inZones('a b c')).replace(
+      /settings: \{(\s*getLastErrorDefaults: \{[^}]*\},?)?/,
+      `settings: { getLastErrorDefaults: { w: ${w} },`,
+    );
+    expect(/not-checked: .*getLastErrorDefaults/.test(audited(config).text)).toBe(isOpen);
+  });
   it("reads MongoDB's election timeout", () => {
     const slow = mongosh(...inZones('a b c')).replace('settings: {', 'settings: { electionTimeoutMillis: 3600000,');
     expect(audited(slow).text).toMatch(/risk: `rs0` can stop for up to .*because of its timeouts/);

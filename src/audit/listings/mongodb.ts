@@ -62,7 +62,10 @@ function replicaSetOf(config: Fields, source: ObjectText): Reading {
   // Priorities may be fractions, and only their order matters.
   const priorities = data.map((entry) => numberOf(entry, 'priority', numberOf(entry, 'votes', 1)));
   const ranks = [...new Set([0, ...priorities])].sort((a, b) => a - b);
-  const timeout = numberOf(isFields(config.settings) ? config.settings : {}, 'electionTimeoutMillis', 10_000);
+  const settings = isFields(config.settings) ? config.settings : {};
+  const timeout = numberOf(settings, 'electionTimeoutMillis', 10_000);
+  const { w = 1 } = isFields(settings.getLastErrorDefaults) ? settings.getLastErrorDefaults : {};
+  const concern = String(isFields(w) ? Object.values(w)[0] : w);
   const cluster: Cluster = {
     name,
     at,
@@ -72,6 +75,7 @@ function replicaSetOf(config: Fields, source: ObjectText): Reading {
       priority: { value: priorities.map((priority) => ranks.indexOf(priority)) },
       election_timeout: { value: timeout, isDuration: true },
     },
+    doubts: /^(1|majority)$/.test(concern) ? [] : [`its \`getLastErrorDefaults\` has the write concern \`${concern}\``],
     details: { ...config, version: null, term: null, members: entries.map((entry) => ({ ...entry, name: entry.host })) },
     losesWrites:
       config.writeConcernMajorityJournalDefault === false
