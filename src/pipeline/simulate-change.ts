@@ -2,7 +2,7 @@ import { getOrInsert } from '../base/get-or-insert.ts';
 import { formatDuration, listed } from '../base/units.ts';
 import { type CheckedChange, checkChange } from '../checks/changes/index.ts';
 import { changesMembers, maxFaultSets, simulatedModels, type Trial, trialsOf } from '../checks/changes/trials.ts';
-import { faultPhrase } from '../checks/words.ts';
+import { faultPhrase, hasFaults } from '../checks/words.ts';
 import { compileDeployment } from '../compiler/compile.ts';
 import type { Program } from '../compiler/program.ts';
 import { expand } from '../model/expand/expand.ts';
@@ -86,14 +86,15 @@ interface Judged {
 }
 
 function judged(
-  { system, scenario, faults, metrics, limits, answers }: Trial,
+  { system, scenario, faults, absences, metrics, limits, answers }: Trial,
   { result, sample }: ReturnType<typeof runWithSample>,
 ): Judged {
   const fine: Judged = { failure: null, isStop: false, pause: 0, doubt: null };
-  const when = `when ${faultPhrase(system, faults)} (seed ${result.seed})`;
+  const isPlanned = absences !== '' && !hasFaults(faults);
+  const when = `${isPlanned ? '' : ` when ${faultPhrase(system, faults)}`}${absences && ` while ${absences}`} (seed ${result.seed})`;
   if (result.error) return { ...fine, doubt: `a run ended with an error: ${result.error.message}` };
   const broken = result.violations.find(({ kind }) => kind === 'invariant' || kind === 'assert');
-  if (broken) return { ...fine, failure: `\`${broken.property}\` is violated ${when}` };
+  if (broken) return { ...fine, failure: `\`${broken.property}\` is violated${when}` };
   const outages = metrics.map((metric) => ({ name: metric.name, value: null, doubt: null, ...sample.estimates?.get(estimateKey(metric)) }));
   const pause = Math.max(...outages.map(({ value }) => value ?? 0));
   const unfinished = outages.flatMap(({ name, outages: periods }, at) => {
@@ -101,10 +102,10 @@ function judged(
     return last ? { name, length: last.to - last.from, limit: limits[at] as number } : [];
   });
   const stopped = unfinished.findLast(({ length, limit }) => length >= limit);
-  if (stopped) return { ...fine, isStop: true, failure: `\`${stopped.name}\` stays down ${when}` };
+  if (stopped) return { ...fine, isStop: true, failure: `\`${stopped.name}\` ${isPlanned ? 'is' : 'stays'} down${when}` };
   if (unfinished[0]) {
     const { name, length } = unfinished[0];
-    const doubt = `a run ended after \`${name}\` had been down for ${formatDuration(length)}, and it is not checked whether it recovers ${when}`;
+    const doubt = `a run ended after \`${name}\` had been down for ${formatDuration(length)}, and it is not checked whether it recovers${when}`;
     return { ...fine, isCutShort: true, pause, doubt };
   }
   const operations = new Set(scenario.calls.map(({ operation }) => operation));
@@ -132,6 +133,9 @@ export function notSimulated({ migration, assessor, steps }: Plan): string[] {
   return [
     ...(names.length > 0 ? [`the transition in ${listed(names, 6)} steps, because their runs start in the resulting configuration`] : []),
     ...(steps.some(({ step }) => step.kind === 'upgrade') ? ['differences between versions'] : []),
+    ...(steps.some(({ step }) => step.phases.some(({ absent }) => absent !== null))
+      ? ['the return of a member that restarts or catches up']
+      : []),
     ...(migration.states.deployment.sharding ? ['all partitions but one; the others count as down while they lack replicas'] : []),
     ...(others.length > 0 ? [`the budgets for ${listed(others, 8)}`] : []),
     ...(skipped.length > 0 ? [`${listed(skipped)}, under which the system accepts a stop`] : []),

@@ -1,11 +1,12 @@
 import { type Outcomes, predicateOf } from '../../base/outcomes.ts';
+import { listed } from '../../base/units.ts';
 import type { Work } from '../../base/work.ts';
 import { Facts, type FactsOptions } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import type { Configuration } from '../../model/expand/change-states.ts';
 import type { Budget, Deployment, FaultModel, System } from '../../model/system.ts';
 import type { Acceptance } from '../../model/system-code.ts';
-import { neededBy } from '../../services/graph.ts';
+import { componentAt, leavesOf, neededBy } from '../../services/graph.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
 import { breakingPhrase, breakWords, fewestBreakingFaults } from '../requirements/breaking-faults.ts';
 import { evaluateRequirement } from '../requirements/evaluate.ts';
@@ -130,6 +131,35 @@ export class Assessor {
       .map(({ key }) => key);
   }
 
+  /**
+   * What may be unable to start in a phase, as phrases that can follow "whether". The other checks assume that everything comes back.
+   * Throws OutOfWork.
+   * @param starting the node that restarts or joins, if there is one.
+   */
+  waitsIn({ configuration, absent }: Phase, starting: number | null, isExposed: boolean): string[] {
+    const { migration } = this;
+    const system = migration.systemAt(configuration);
+    if (typeof system === 'string' || system.dependencies.length + this.services.length === 0) return [];
+    const survivals = new Survivals(system, this.options);
+    const { graph } = survivals;
+    const group = graph.nodes[starting ?? -1]?.component ?? -1;
+    const changed = componentOf(system, { index: migration.change.run });
+    const parts = [...(group < 0 ? [] : [group]), ...(isExposed ? [changed, ...this.services] : [])];
+    const state = new StateCheck(system, [...migration.down, ...(absent === null ? [] : [absent])], this.options);
+    const models = [null, ...migration.models].map((model) => state.withAbsent(model));
+    return parts.flatMap((part) => {
+      const { name, startsAfter } = componentAt(graph, part);
+      const mustStart = (model: FaultModel | null): unknown => part === group || (part === changed && survivals.breachOf(part, model));
+      if (models.some((model) => mustStart(model) && survivals.blockedStartOf(part, model))) {
+        const { nodes, components } = leavesOf(startsAfter);
+        const names = [...components.map((each) => componentAt(graph, each).name), ...nodes.map((node) => migration.nameOf(node))];
+        return `\`${name}\` can start, because its startup dependencies (${listed(names)}) can be down during a step`;
+      }
+      const isStranded = part !== group && models.some((model) => survivals.strandingOf(part, model));
+      return isStranded ? `\`${name}\` comes back after an outage during a step, because it depends on a restart cycle` : [];
+    });
+  }
+
   isAccepted(exposure: Exposure): boolean {
     const lines = this.migration.code.acceptances.filter((line) => isAbout(line, exposure));
     return exposure.outcomes.every((outcome) => lines.some((line) => line.outcome === outcome));
@@ -178,7 +208,7 @@ class StateCheck {
   }
 
   /** The absent nodes get a budget of their own, so that they don't use up any of the model's. */
-  private withAbsent(model: FaultModel | null): FaultModel | null {
+  withAbsent(model: FaultModel | null): FaultModel | null {
     const { absent: nodes, system } = this;
     if (nodes.length === 0) return model;
     const { span } = system;

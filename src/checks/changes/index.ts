@@ -18,7 +18,7 @@ import { lostTolerance } from './lost-tolerance.ts';
 import { ImpossibleChange, Migration } from './migration.ts';
 import { otherFaultModels } from './other-fault-models.ts';
 import { orderFix, orderText, remedyFor } from './remedies.ts';
-import { acceptedBecause, exposuresAfter, exposureText, type ReviewedStep, review, stepFindings } from './review.ts';
+import { acceptedBecause, exposuresAfter, exposureText, oldProblemHelp, type ReviewedStep, review, stepFindings } from './review.ts';
 import { findOrder, type SearchResult } from './search.ts';
 import { sharedNodes } from './shared-nodes.ts';
 import { downIn, instructionsOf, type Step, stepText, writtenSteps } from './steps.ts';
@@ -146,6 +146,10 @@ class ChangeCheck {
       Boolean(this.assessor.assessAlike({ configuration, absent: null })?.exposures.length);
     this.assessor.work = this.work();
     if (isExposed(final)) {
+      const old = this.assessor
+        .assessAlike({ configuration: final, absent: null })
+        ?.exposures.find(({ key }) => this.assessor.exposedAtStart.has(key));
+      if (old) return { help: oldProblemHelp(old), fixes: [] };
       const down = downIn(migration, final);
       const advice = down.length > 0 ? `repair or replace ${migration.quote(...down)} first` : 'choose other members or zones for it';
       return { help: `The final state is itself exposed to a fault, so ${advice}.`, fixes: [] };
@@ -193,7 +197,7 @@ class ChangeCheck {
     try {
       const steps = writtenSteps(this.migration, this.work(), lines.toSpliced(at, 2, next.line, exposed.line));
       if (keyOf(steps.at(-1)?.after ?? final) !== keyOf(final)) return null;
-      if (this.review(steps).some(({ exposures, open }) => exposures.length + open.length > 0)) return null;
+      if (this.review(steps).some(({ exposures, open, waits }) => exposures.length + open.length + waits.length > 0)) return null;
       return `Swap two lines, so that ${orderText(this.migration, [next])} comes before ${orderText(this.migration, [exposed])}.`;
     } catch (error) {
       if (error instanceof ImpossibleChange || error instanceof OutOfWork) return null;
@@ -239,7 +243,7 @@ class ChangeCheck {
     const count = counted(reviewed.length, 'step');
     if (found.kind === 'safe') {
       const fix = { ...orderFix(migration, `Write out the ${count}`, found.steps), preferred: true };
-      const isOpen = reviewed.some(({ open }) => open.length > 0) || faultGapsOf(migration, found.steps).length > 0;
+      const isOpen = reviewed.some(({ open, waits }) => open.length + waits.length > 0) || faultGapsOf(migration, found.steps).length > 0;
       const message = `The shortest ${isOpen ? 'order without a known exposure' : 'safe order'} for \`${name}\` has ${count}: ${orderText(migration, found.steps)}.`;
       return this.result(reviewed, [{ code: 'DS3951', severity: 'information', span, message, fixes: [fix] }]);
     }
@@ -254,10 +258,13 @@ class ChangeCheck {
       return failed(migration.change, { ...finding, message: `${head}.`, notes, help, fixes });
     }
     const exposed = reviewed.flatMap((each) => exposureText(migration, each) ?? []);
+    const isOld = exposuresAfter(reviewed.at(-1) as ReviewedStep).some((each) => each.isOld);
     return this.result(reviewed, [
       {
         ...finding,
-        message: `${head}; even in the best order, ${exposed.length} of ${count} ${exposed.length === 1 ? 'is' : 'are'} exposed to a fault.`,
+        message: isOld
+          ? `${head}, because the system already has a problem before the change.`
+          : `${head}; even in the best order, ${exposed.length} of ${count} ${exposed.length === 1 ? 'is' : 'are'} exposed to a fault.`,
         notes: [`The least exposed order: ${list.join(', ')}.`, ...exposed.slice(0, 3).map((text) => `${text}.`)],
         help,
         fixes: [...fixes, orderFix(migration, 'Write out the least exposed order', found.steps)],
@@ -331,7 +338,7 @@ class ChangeCheck {
     const findings = [...ofSteps, ...(others?.missed ?? []), ...goals.missed, ...shared.findings];
     const undecided = [...new Set(reviewed.flatMap(({ open }) => open))].map((text) => `whether ${text} during every step`);
     if (undecided.length > 0) this.checked.leaveOpen();
-    undecided.push(...faultGapsOf(migration, steps));
+    undecided.push(...new Set(reviewed.flatMap(({ waits }) => waits.map((text) => `whether ${text}`))), ...faultGapsOf(migration, steps));
     const notChecked = [...undecided, ...(others?.open ?? []), ...goals.open, ...shared.gaps];
     const exposed = reviewed.filter(({ exposures }) => exposures.length > 0);
     const error = findings.find(({ severity }) => severity === 'error');

@@ -1,6 +1,6 @@
 import type { Finding } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { OutcomeName, Outcomes } from '../../base/outcomes.ts';
+import { type OutcomeName, type Outcomes, predicateOf } from '../../base/outcomes.ts';
 import { spanAfter } from '../../base/source.ts';
 import { stringLiteral } from '../../base/source-text.ts';
 import type { StepCode } from '../../model/system-code.ts';
@@ -27,6 +27,8 @@ export interface ReviewedStep {
   /** The worst first. */
   readonly exposures: readonly StepExposure[];
   readonly open: readonly string[];
+  /** What may be unable to start, as phrases that can follow "whether". An `accept` on the step doesn't cover it. */
+  readonly waits: readonly string[];
 }
 
 /**
@@ -62,15 +64,34 @@ export function review(assessor: Assessor, steps: readonly Step[]): ReviewedStep
         isPermanent: remaining.includes(exposure),
       })),
     );
+    // A new node starts before the membership changes. Among the phases, those with an absent member explain a wait best.
+    const joins = ['add', 'add_learner', 'move'].includes(step.kind);
     return {
       step,
       number: steps.length - at,
       exposures: exposures.sort((a, b) => rankOf(a) - rankOf(b)),
       open: assessed.flatMap(({ open = [] }) => open),
+      waits: [
+        ...(joins ? assessor.waitsIn({ configuration: step.before, absent: null }, step.target ?? step.node, false) : []),
+        ...assessed.toReversed().flatMap(({ phase, exposures }) => assessor.waitsIn(phase, phase.absent, Boolean(exposures?.length))),
+      ],
     };
   });
   return reviewed.reverse();
 }
+
+/** The members that are missing in a phase, as a clause that can follow "while". It is empty if there are none. */
+export function absencesText(migration: Migration, step: Step, phase: Phase): string {
+  const down = downIn(migration, phase.configuration);
+  return joined([
+    ...(phase.absent === null ? [] : [`${migration.quote(phase.absent)} ${step.kind === 'add' ? 'catches up' : 'restarts'}`]),
+    ...(down.length === 0 ? [] : [`${migration.quote(...down)} ${down.length === 1 ? 'is' : 'are'} down`]),
+  ]);
+}
+
+/** The advice for a problem that the system has both before and after the change. */
+export const oldProblemHelp = ({ subject, outcomes }: Exposure): string =>
+  `\`${subject}\` ${predicateOf(outcomes)} even before the change, so first fix or accept that problem in the system itself.`;
 
 /** "During step 2 (`add fresh`), `Etcd` stops if `etcd[0]` crashes while `fresh` catches up: 2 of its 4 members are left" */
 export function exposureText(migration: Migration, { step, number, exposures }: ReviewedStep): string | null {
@@ -78,11 +99,7 @@ export function exposureText(migration: Migration, { step, number, exposures }: 
   if (worst === undefined) return null;
   const { kind, subject, model, phase } = worst;
   const { predicate, cause, detail } = worst.describe();
-  const down = downIn(migration, phase.configuration);
-  const meanwhile = joined([
-    ...(phase.absent === null ? [] : [`${migration.quote(phase.absent)} ${step.kind === 'add' ? 'catches up' : 'restarts'}`]),
-    ...(down.length === 0 ? [] : [`${migration.quote(...down)} ${down.length === 1 ? 'is' : 'are'} down`]),
-  ]);
+  const meanwhile = absencesText(migration, step, phase);
   const condition = cause !== null ? ` if ${cause}` : model !== null ? ` under \`${model.name}\`` : '';
   // A risk can apply whatever the fault model says, and still take a fault to come true.
   const when =
@@ -165,6 +182,8 @@ export function stepFindings(migration: Migration, reviewed: readonly ReviewedSt
         ...(isPlaceholderReason(because) ? [{ code: 'DS2093', severity: 'warning', span: acceptance.span, message } as const] : []),
       ];
     }
+    const old = exposuresAfter(reviewed.at(-1) as ReviewedStep).find((each) => each.isOld && each.key === key);
+    if (old) return [{ ...finding, help: oldProblemHelp(old) }];
     const isCertain = exposed.some(hasDowntime);
     const head = `accept ${outcomes.map((each) => (isCertain && each === 'stops' ? 'downtime' : each)).join(', ')} because`;
     const accepting = {

@@ -14,7 +14,7 @@ import { reactionTime } from '../summary/injected-faults.ts';
 import { durationRange } from '../timing/timer-durations.ts';
 import type { Assessor } from './exposure.ts';
 import type { Migration } from './migration.ts';
-import type { ReviewedStep } from './review.ts';
+import { absencesText, type ReviewedStep } from './review.ts';
 import type { Phase, Step } from './steps.ts';
 import { directlyNeeded } from './symmetry.ts';
 
@@ -23,6 +23,8 @@ export interface Trial {
   readonly system: System;
   readonly scenario: Scenario;
   readonly faults: FaultSet;
+  /** The members that the step or `down` takes away, as a clause that can follow "while". They never return in a run. */
+  readonly absences: string;
   /** The outages of the deployment itself and of the services that need it. */
   readonly metrics: readonly ServiceMetric[];
   /** For each metric, the time in ns after which an outage can no longer be a failover. It is infinite if that is unknown. */
@@ -200,7 +202,8 @@ function trialOf(
     schedule: { kind: 'latency' },
   } as const;
   const scenario = { name: change.name, span, nameSpan, ...settings, duration, actions, calls, expectations };
-  return { system, scenario, faults, metrics, limits, extended, answers: isRace ? calls.length - 1 : calls.length };
+  const absences = absencesText(migration, step, phase);
+  return { system, scenario, faults, absences, metrics, limits, extended, answers: isRace ? calls.length - 1 : calls.length };
 }
 
 function deploymentsNeededBy(system: System, service: number): readonly Deployment[] {
