@@ -9,6 +9,7 @@ import { build } from 'esbuild';
 import { grammarJson } from './compile-grammar.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { digestOf } from './digest.mjs';
+import { pruneInitializers } from './prune-initializers.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const into = resolve(root, process.argv.includes('--into') ? process.argv[process.argv.indexOf('--into') + 1] : 'dist');
@@ -129,7 +130,7 @@ async function buildShared() {
     plugins: [lighterCommander, lighterMcp, lighterYaml, lighterCompletion, bothPlatforms],
   });
   // One character beyond ASCII makes V8 store the whole script with two bytes each. esbuild leaves them in regular expressions.
-  const script = (await minifiedAgain(outputFiles[0].text)).replace(
+  const script = (await minifiedAgain(common.minify ? pruneInitializers(outputFiles[0].text) : outputFiles[0].text)).replace(
     /[\u0080-\uffff]/g,
     (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
