@@ -95,6 +95,17 @@ export interface CatalogueEntry {
   /** A pattern for the settings without which each pod runs alone, and the server's program. Any other command may be a script.
    * `help` says how to turn a single server into a cluster. */
   readonly clustering?: { readonly signs: string; readonly program?: string; readonly help?: string };
+  /** For a product that opens its ports before it has rejoined. In the images of `imagesWithoutDataDirectory`, it listens on `localhost` by default. */
+  readonly listens?: {
+    /** The keys of the URLs that it listens on. */
+    readonly peers: string;
+    readonly clients: readonly string[];
+    readonly metrics: string;
+    /** A pattern for the paths that its metrics port answers without a quorum. */
+    readonly earlyPaths: string;
+    /** Which readiness probe to use instead. */
+    readonly help: string;
+  };
   /** Keys, or a pattern in the settings, with which dsys can't say what several members survive. */
   readonly doubts?: readonly { readonly keys?: readonly string[]; readonly configured?: string; readonly because: string }[];
   /** What dsys assumes about every such cluster. `{name}` stands for the cluster. */

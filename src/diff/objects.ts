@@ -1,8 +1,8 @@
 /* Compares Kubernetes objects field by field. A change is clearly worse, covered by the audit, known to be harmless, or "not compared". */
 import { canMeet, labelsOf, type Resource } from '../audit/kubernetes/documents.ts';
-import { alwaysSucceeds } from '../audit/kubernetes/drains.ts';
 import { type Manifests, manifestsOf } from '../audit/kubernetes/manifests.ts';
 import { objectsOf } from '../audit/kubernetes/objects.ts';
+import { alwaysSucceeds } from '../audit/kubernetes/probes.ts';
 import { dig, entriesOf, itemsOf, textOf } from '../audit/kubernetes/schema.ts';
 import { selects } from '../audit/kubernetes/selector.ts';
 import { ownerOf, type Workload } from '../audit/kubernetes/workloads.ts';

@@ -4,7 +4,7 @@ import { apart, budget, hiddenSettings, set, together } from './manifests.ts';
 
 const claimed = (image: string, more: string) =>
   together(
-    `${set({ image, spec: apart }).replace('" }]', `", volumeMounts: [{ name: data, mountPath: /data }], readinessProbe: { tcpSocket: { port: 1 } }, ${more} }]`)}  volumeClaimTemplates: [{ metadata: { name: data } }]\n`,
+    `${set({ image, spec: apart }).replace('" }]', `", volumeMounts: [{ name: data, mountPath: /data }], readinessProbe: { exec: { command: [check] } }, ${more} }]`)}  volumeClaimTemplates: [{ metadata: { name: data } }]\n`,
     budget('maxUnavailable: 1'),
   );
 const env = (name: string, value: string) => `env: [{ name: ${name}, value: '${value}' }]`;

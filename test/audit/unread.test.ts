@@ -35,7 +35,7 @@ const product =
       image,
       args: [...base, ...args],
       env: variables,
-      readinessProbe: { tcpSocket: { port: 1 } },
+      readinessProbe: { exec: { command: ['check'] } },
       volumeMounts: [{ name: 'data', mountPath }],
     };
     const volumes = [...(file ? [{ name: 'conf', configMap: { name: 'db' } }] : []), ...(volume ? [{ name: 'data', ...volume }] : [])];

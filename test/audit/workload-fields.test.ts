@@ -10,7 +10,7 @@ const init = (command: string) => ({ pod: { initContainers: [{ name: 'init', com
 
 function manifest({ set = {}, pod = {}, container = {}, budget = {}, more = [] as object[] } = {}) {
   const args = ['--data-dir=/data', '--initial-cluster=a=http://a,b=http://b,c=http://c'];
-  const containers = [{ name: 'db', image: 'etcd', args, readinessProbe: { tcpSocket: { port: 1 } }, ...mounts(), ...container }];
+  const containers = [{ name: 'db', image: 'etcd', args, readinessProbe: { exec: { command: ['check'] } }, ...mounts(), ...container }];
   const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term('db')] } };
   const template = { metadata: { labels: { app: 'db' } }, spec: { affinity, containers, ...pod } };
   const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: { storageClassName: 'db' } }];

@@ -1,13 +1,14 @@
 import type { Finding, Fix } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import { counted, listed } from '../../base/units.ts';
-import { stopsOf } from '../catalogue.ts';
+import { entryOf, stopsOf } from '../catalogue.ts';
 import type { Judge, Loss, Share, Verdict } from '../judge.ts';
 import { consequence, neededText, numbersOf, stoppedText } from '../words.ts';
 import { budgetFix } from './blocked-drains.ts';
 import type { Budget, Budgets } from './budgets.ts';
 import { labelsOf } from './documents.ts';
-import { dig, entriesOf, itemsOf, textOf } from './schema.ts';
+import { alwaysSucceeds } from './probes.ts';
+import { entriesOf, itemsOf, textOf } from './schema.ts';
 import { isSelectable } from './selector.ts';
 import type { Service } from './services.ts';
 import { isAbridged } from './storage.ts';
@@ -70,31 +71,30 @@ export function checkDrains(
   };
 }
 
-/** Whether a probe only runs a command such as `true`, or discards the result of its only command. */
-export function alwaysSucceeds(probe: unknown): boolean {
-  const command = itemsOf(dig(probe, 'exec', 'command'))
-    .map(textOf)
-    .join(' ');
-  const script = command.replace(/^\S*sh +-\w*c /, '').trim();
-  return /^((?!exec )[^;\n]*\|\| *)?((\/usr)?\/bin\/)?(true|:|exit 0|(echo|sleep)\b[\w '"]*);?$/.test(script);
-}
-
 /** A budget counts the pods that are ready. Unlike an update, it doesn't wait for `minReadySeconds`. */
-function readyTooSoon({ cluster }: Service, workload: Workload): readonly Finding[] {
+function readyTooSoon({ cluster, early }: Service, workload: Workload): readonly Finding[] {
   const probes = ownContainers(workload).flatMap((each) => [each.get('readinessProbe'), each.get('startupProbe')]);
+  const isEarly = early.has(workload);
   const isProbed =
-    probes.some((probe) => entriesOf(probe).length > 0 && !alwaysSucceeds(probe)) ||
+    (!isEarly && probes.some((probe) => entriesOf(probe).length > 0 && !alwaysSucceeds(probe))) ||
     itemsOf(workload.specs[0]?.get('readinessGates')).length > 0;
   if (isProbed || workload.operated || isAbridged(workload)) return [];
+  const flaw = isEarly
+    ? 'a probe that only shows that the process is running'
+    : probes.some(alwaysSucceeds)
+      ? 'a probe that always succeeds'
+      : 'no readiness probe';
   return [
     {
       code: 'DS6002',
       severity: 'warning',
       span: workload.nameAt,
-      message: `Drains can stop ${stopsOf(cluster)}: the pods of \`${workload.name}\` have ${probes.some(alwaysSucceeds) ? 'a probe that always succeeds' : 'no readiness probe'}, so the next member can be evicted while the last one is still joining.`,
+      message: `Drains can stop ${stopsOf(cluster)}: the pods of \`${workload.name}\` have ${flaw}, so the next member can be evicted while the last one is still joining.`,
       ...consequence(cluster, { outcomes: [] }),
-      why: 'Without a real probe, a pod counts as ready as soon as it starts. `minReadySeconds` slows down updates, but not drains.',
-      help: 'Add a `readinessProbe` that only succeeds once the member has rejoined.',
+      why: isEarly
+        ? 'A member opens its ports before it has rejoined, so its pod counts as ready too soon. A rolling update can stop it in the same way.'
+        : 'Without a real probe, a pod counts as ready as soon as it starts. `minReadySeconds` slows down updates, but not drains.',
+      help: (isEarly && entryOf(cluster)?.listens?.help) || 'Add a `readinessProbe` that only succeeds once the member has rejoined.',
     },
   ];
 }

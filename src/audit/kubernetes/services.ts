@@ -15,7 +15,7 @@ import { unreadFieldsOf } from './workload-fields.ts';
 import { replicasOf, type Unread, type Workload } from './workloads.ts';
 
 /** A cluster with the workloads that run its members. */
-export interface Service extends Pick<Comparison, 'findings' | 'erased'> {
+export interface Service extends Pick<Comparison, 'findings' | 'erased' | 'early'> {
   readonly cluster: Cluster;
   readonly workloads: readonly Workload[];
   /** The indices of each workload's members in the cluster. */
@@ -138,7 +138,7 @@ function serviceOf(
   const quorum = annotationOf(group, 'dsys-quorum');
   const assumptions = entry?.assumes && members.length > 1 ? [entry.assumes.replace('{name}', () => `\`${name}\``)] : [];
   assumptions.push(...new Set(workloads.flatMap(assumedNamespace)));
-  const { doubts, assumed, findings, erased } = compareSettings(name, entry, parts, members);
+  const { doubts, assumed, findings, erased, early } = compareSettings(name, entry, parts, members);
   const accepted = new Map(group.flatMap((each) => [...(acceptancesIn(each.workload.resource.annotations['dsys-accept'] ?? '') ?? [])]));
   const hasRule = quorum !== undefined && isQuorum(quorum);
   const dropped = (): readonly Unread[] =>
@@ -186,6 +186,7 @@ function serviceOf(
     topics,
     findings,
     erased,
+    early,
     dropped,
   };
   if (hasRule) {

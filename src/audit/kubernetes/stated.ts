@@ -4,6 +4,7 @@ import { type CatalogueEntry, stopsText } from '../catalogue.ts';
 import type { Member } from '../cluster.ts';
 import { commandOf } from './configuration.ts';
 import { type Candidate, lastWord } from './grouping.ts';
+import { compareProbes } from './probes.ts';
 import { dig, itemsOf, textOf } from './schema.ts';
 import { type Erasure, isAbridged, storageOf } from './storage.ts';
 import { hasScript, settingsOf } from './unread.ts';
@@ -19,6 +20,8 @@ export interface Comparison {
   readonly findings: readonly Finding[];
   /** The workloads whose members lose their data when they are evicted. */
   readonly erased: ReadonlyMap<Workload, Erasure>;
+  /** The workloads whose probes succeed before a member has rejoined. */
+  readonly early: ReadonlySet<Workload>;
 }
 
 export function compareSettings(
@@ -30,6 +33,7 @@ export function compareSettings(
   const doubts = new Set<string>();
   const findings: Finding[] = [];
   const erased = new Map<Workload, Erasure>();
+  const early = new Set<Workload>();
   const isRunning = members.some(({ machine }) => machine !== undefined);
   const isGroup = members.length > 1 && Boolean(entry?.product);
   const isUnclustered = isGroup && parts.every((part) => runsAlone(part, entry));
@@ -55,17 +59,24 @@ export function compareSettings(
       );
     for (const path of storage?.scratch ?? []) guesses.add(`\`${name}\` keeps no data in \`${path}\`, which isn't on a persistent volume`);
     if (storage?.erasure) erased.set(workload, storage.erasure);
+    const images = entry?.imagesWithoutDataDirectory;
+    const official = containersOf(workload).filter((each) => images && new RegExp(images).test(textOf(each.get('image'))));
     const lacksDirectory = !erased.has(workload) && !configuration.lookUp(entry?.dataDirectory ?? []);
-    if (lacksDirectory && isGroup && !isUnclustered && entry?.imagesWithoutDataDirectory && !mayHide(part, entry, /data.dir/)) {
-      const images = new RegExp(entry.imagesWithoutDataDirectory);
-      const containers = containersOf(workload);
-      const isKnown = containers.some((each) => images.test(textOf(each.get('image'))) && !each.get('workingDir'));
-      if (isKnown)
+    if (lacksDirectory && isGroup && !isUnclustered && images && !mayHide(part, entry, /data.dir/)) {
+      if (official.some((each) => !each.get('workingDir')))
         erased.set(workload, {
           at: workload.nameAt,
           because: `it sets no \`--${entry.dataDirectory?.[0]}\`, so its data directory isn't on a persistent volume`,
         });
       else doubts.add(`it sets no \`--${entry.dataDirectory?.[0]}\`, and dsys can't tell where its image keeps the data`);
+    }
+    if (entry && isGroup && !isUnclustered) {
+      // Another image may set its own defaults.
+      const isShown = official.length > 0 && !mayHide(part, entry, /listen/);
+      const probing = compareProbes(part, entry, isShown);
+      for (const doubt of probing.doubts) doubts.add(doubt);
+      for (const guess of probing.assumed) guesses.add(guess);
+      if (probing.isEarly) early.add(workload);
     }
     if (storage?.premise && !erased.has(workload)) unshown.add(storage.premise);
     const [, first, last] = (entry?.hostRange && new RegExp(entry.hostRange).exec(configuration.own())) || [];
@@ -105,7 +116,7 @@ export function compareSettings(
     });
   }
   const assumed = isGroup && doubts.size === 0 ? assumptionOf(name, entry, unshown) : [];
-  return { doubts: [...doubts], assumed: [...assumed, ...guesses], findings, erased };
+  return { doubts: [...doubts], assumed: [...assumed, ...guesses], findings, erased, early };
 }
 
 function repeated(items: readonly string[]): string | undefined {

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import { audited } from './audited.ts';
+
+const [peerUrls, clientUrls] = ['--listen-peer-urls=http://0.0.0.0:2380', '--listen-client-urls=http://0.0.0.0:2379'];
+const metricsUrls = '--listen-metrics-urls=http://0.0.0.0:2381';
+const http = (port: number | string, path = '/readyz', more = {}) => ({ readinessProbe: { httpGet: { path, port, ...more } } });
+const tcp = { readinessProbe: { tcpSocket: { port: 2379 } } };
+
+/** An etcd that passes `--strict`, unless one of its parts is replaced. */
+function etcd({
+  listen = [peerUrls, clientUrls],
+  domain = '.db',
+  container = {},
+  sidecars = [] as object[],
+  spec = {},
+  metadata = {},
+  term = {},
+  more = [] as object[],
+} = {}): string {
+  const peers = [0, 1, 2].map((at) => `db-${at}=http://db-${at}${domain}:2380`);
+  const args = ['--data-dir=/data', `--initial-cluster=${peers}`, ...listen];
+  const volumeMounts = [{ name: 'data', mountPath: '/data' }];
+  const main = { name: 'db', image: 'quay.io/coreos/etcd:v3.5.17', args, volumeMounts, ...http(2379), ...container };
+  const apart = { topologyKey: 'topology.kubernetes.io/zone', labelSelector: { matchLabels: { app: 'db' } }, ...term };
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } };
+  const template = { metadata: { labels: { app: 'db' } }, spec: { affinity, containers: [main, ...sidecars] } };
+  const volumeClaimTemplates = [{ metadata: { name: 'data' } }];
+  return [
+    { apiVersion: 'apps/v1', kind: 'StatefulSet', spec: { replicas: 3, serviceName: 'db', template, volumeClaimTemplates, ...spec } },
+    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', spec: { maxUnavailable: 1, selector: {} } },
+    ...more,
+  ]
+    .map((each) => JSON.stringify({ metadata: { name: 'db', ...metadata }, ...each }))
+    .join('\n---\n');
+}
+
+/** Nothing but the claim and the assumption that every audit makes. */
+const clean = /^holds: .*survives drains and the loss of any one machine or zone\nassumed: a pod that is ready[^\n]*$/;
+const assumes = (text: string) => new RegExp(`^holds: .*survives drains and .*zone(\nassumed: .*)*\nassumed: .*${text}.*(\nassumed: .*)*$`);
+const doubts = (text: string) => new RegExp(`^not-checked: whether \`db\` survives a failure, because .*${text}`);
+const early = /^warning DS6002: Drains can stop writes to `db`: .*only shows that the process is running/;
+
+it.each([
+  [{}, clean],
+  [{ container: tcp }, early],
+  [{ container: { ...tcp, livenessProbe: http(2379).readinessProbe } }, early],
+  [{ container: { ...tcp, startupProbe: http(2379).readinessProbe } }, clean],
+  [{ listen: [peerUrls, clientUrls, metricsUrls], container: http(2381, '/livez') }, early],
+  [{ listen: [peerUrls, clientUrls, metricsUrls], container: http(2381, '/health?serializable=true') }, early],
+  [{ listen: [peerUrls, clientUrls, metricsUrls], container: http(2381, '/health') }, clean],
+  [{ container: { ...tcp, image: 'example/rabbitmq', args: [] } }, assumes('only opens its port once it has rejoined')],
+  [{ container: http(9999) }, doubts('`readinessProbe` can never succeed: nothing listens on port 9999')],
+  [{ container: { livenessProbe: { grpc: { port: 237 } } } }, doubts('`livenessProbe` can never succeed')],
+  [{ listen: [peerUrls] }, doubts('nothing listens on port 2379')],
+  [{ listen: [peerUrls, '--listen-client-urls=http://127.0.0.1:2379'] }, doubts('nothing listens on port 2379')],
+  [{ listen: [peerUrls, '--listen-client-urls=http://127.0.0.1:2379,http://$(POD_IP):2379'] }, clean],
+  [{ listen: [peerUrls, '--listen-client-urls=http://127.0.0.1:2379'], container: http(2379, '/readyz', { host: '127.0.0.1' }) }, clean],
+  [{ container: http('client') }, doubts('no port named `client`')],
+  [{ container: { ...http('client'), ports: [{ name: 'client', containerPort: 2379 }] } }, clean],
+  [{ listen: [peerUrls, '--listen-client-urls=http://0.0.0.0:$(PORT)'] }, assumes('listen on port 2379')],
+  [{ container: http(9999), sidecars: [{ name: 'health', image: 'own' }] }, assumes('listen on port 9999')],
+  [{ container: { ...http(9999), image: 'example/etcd' } }, assumes('listen on port 9999')],
+  [{ container: { ...http(9999), envFrom: [{ secretRef: { name: 'more' } }] } }, assumes('listen on port 9999')],
+])('compares the probes with what the product listens on (%#)', (parts, expected) => {
+  expect(audited(etcd(parts)).text).toMatch(expected);
+});
