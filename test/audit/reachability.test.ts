@@ -64,3 +64,26 @@ it.each([
 ])('compares the probes with what the product listens on (%#)', (parts, expected) => {
   expect(audited(etcd(parts)).text).toMatch(expected);
 });
+
+const prod = { namespace: 'prod' };
+
+it.each([
+  [{ listen: [clientUrls] }, doubts('without `--listen-peer-urls`')],
+  [{ listen: [clientUrls], container: { env: [{ name: 'ETCD_LISTEN_PEER_URLS', value: 'http://0.0.0.0:2380' }] } }, clean],
+  [{ listen: [clientUrls], container: { image: 'example/etcd' } }, assumes('form one cluster')],
+  [{ listen: [clientUrls], container: { command: ['/start.sh'] } }, assumes('form one cluster')],
+  [{ domain: '.other' }, doubts('`db-0.other`.* has `serviceName: db`')],
+  [{ domain: '.other.prod.svc.cluster.local' }, doubts('has `serviceName: db`')],
+  [{ domain: '.other.$(NAMESPACE).svc' }, doubts('has `serviceName: db`')],
+  [{ domain: '.other.prod', metadata: prod }, doubts('has `serviceName: db`')],
+  [{ spec: { serviceName: undefined } }, doubts('has no `serviceName`')],
+  [{ domain: '.db.test.svc', metadata: prod }, doubts('is in the namespace `prod`')],
+  [{ domain: '.db.prod.svc.cluster.local', metadata: prod }, clean],
+  [{ domain: '.db.$(NAMESPACE).svc', metadata: prod }, clean],
+  [{ domain: '.prod', metadata: prod }, clean],
+  [{ domain: '.prod', more: [{ apiVersion: 'v1', kind: 'Service', metadata: { name: 'db-0' } }] }, clean],
+  [{ domain: '.prod.svc.cluster.local' }, clean],
+  [{ domain: '.example.com' }, clean],
+])('checks that the members can reach each other (%#)', (parts, expected) => {
+  expect(audited(etcd(parts)).text).toMatch(expected);
+});

@@ -4,7 +4,7 @@ import { apart, budget, imported, set, together } from './manifests.ts';
 
 const workload = (image: string, more: string): string =>
   together(
-    `${set({ image, spec: apart }).replace('" }]', `", volumeMounts: [{ name: data, mountPath: /data }], readinessProbe: { exec: { command: [check] } }, ${more} }]`)}  volumeClaimTemplates: [{ metadata: { name: data } }]\n`,
+    `${set({ image, spec: apart }).replace('" }]', `", volumeMounts: [{ name: data, mountPath: /data }], readinessProbe: { exec: { command: [check] } }, ${more} }]`)}  serviceName: db\n  volumeClaimTemplates: [{ metadata: { name: data } }]\n`,
     budget('maxUnavailable: 1'),
   );
 const peers: string = [0, 1, 2].map((at) => `db-${at}=http://db-${at}.db:2380`).join();

@@ -3,6 +3,7 @@ import { counted } from '../../base/units.ts';
 import { type CatalogueEntry, stopsText } from '../catalogue.ts';
 import type { Member } from '../cluster.ts';
 import { commandOf } from './configuration.ts';
+import { canMeet } from './documents.ts';
 import { type Candidate, lastWord } from './grouping.ts';
 import { compareProbes } from './probes.ts';
 import { dig, itemsOf, textOf } from './schema.ts';
@@ -73,6 +74,11 @@ export function compareSettings(
     if (entry && isGroup && !isUnclustered) {
       // Another image may set its own defaults.
       const isShown = official.length > 0 && !mayHide(part, entry, /listen/);
+      if (entry.listens && !configuration.lookUp([entry.listens.peers])) {
+        if (isShown)
+          doubts.add(`its pods can't reach each other: without \`--${entry.listens.peers}\`, it listens for peers only on \`localhost\``);
+        else if (!workload.operated) unshown.add('cluster');
+      }
       const probing = compareProbes(part, entry, isShown);
       for (const doubt of probing.doubts) doubts.add(doubt);
       for (const guess of probing.assumed) guesses.add(guess);
@@ -92,7 +98,10 @@ export function compareSettings(
     if (!stated?.value && !workload.operated) unshown.add('cluster');
     if (!list || !stated?.value) continue;
     const voters = listed && list.each ? new Set(stated.value.match(new RegExp(list.each, 'g'))).size : Number.parseInt(stated.value, 10);
-    const mistake = listed && (repeatedPeer(stated.value) ?? (voters === members.length && missingPeer(stated.value, workload, members)));
+    const mistake =
+      listed &&
+      (repeatedPeer(stated.value) ??
+        (voters === members.length && (missingPeer(stated.value, workload, members) ?? unresolvedPeer(stated.value, workload))));
     if (mistake) doubts.add(`${list.called} ${mistake}`);
     if (voters === members.length) continue;
     if (!voters || /[$`]|\{\{/.test(stated.value)) {
@@ -142,6 +151,23 @@ function missingPeer(list: string, { name, resource }: Workload, members: readon
       (stem === name || domain === resource.get('spec', 'serviceName')) && !members.some((member) => member.name === pod),
   );
   return missing && `names \`${missing[1]}\`, which isn't one of its pods`;
+}
+
+/** Which of its pods a list of voters names in a domain that isn't theirs, as a predicate. Their DNS names are `POD.SERVICE.NAMESPACE.svc`. */
+function unresolvedPeer(list: string, { name, resource, hasPodServices }: Workload): string | undefined {
+  if (resource.kind !== 'StatefulSet') return undefined;
+  const own = textOf(resource.get('spec', 'serviceName'));
+  const hosts = /(?<![\w.-])([\w-]{1,63})-\d+\.([\w-]+)(?:\.([\w$(){}-]+)(\.svc[\w.-]*)?)?(?=[:,]|$)/g;
+  for (const [host, stem, service, namespace, suffix] of list.matchAll(hosts)) {
+    // `POD.NAMESPACE` is a Service for one pod, and other domains may be outside Kubernetes.
+    const isPodName = namespace ? suffix || namespace === resource.namespace : !hasPodServices && service !== resource.namespace;
+    if (stem !== name || !isPodName) continue;
+    const start = `names \`${host}\`, which doesn't resolve to its pod: the StatefulSet`;
+    if (service !== own) return `${start} ${own ? `has \`serviceName: ${own}\`` : 'has no `serviceName`'}`;
+    if (namespace && !namespace.includes('$') && !canMeet(namespace, resource.namespace))
+      return `${start} is in the namespace \`${resource.namespace}\``;
+  }
+  return undefined;
 }
 
 /** What a list of voters repeats, as a predicate. In etcd, one name may have several URLs, but not those of two pods. */

@@ -15,6 +15,8 @@ export interface Workload {
   readonly scaled?: { readonly fewest: number; readonly most: number } | undefined;
   /** The name of a claim that its pods share, although only one machine or pod can mount it. */
   readonly exclusiveClaim?: string | undefined;
+  /** Whether the input has a Service that is named after its first pod. */
+  readonly hasPodServices?: boolean;
   /** The labels of its pods. */
   readonly labels: Labels;
   /** The pod's spec. An operator's resource can have its parts in several places. */
@@ -136,6 +138,7 @@ export function controlledWorkloads(inventory: Inventory): readonly Workload[] {
             );
             return modes.length > 0 && modes.every((mode) => /Once/.test(textOf(mode)));
           }),
+        hasPodServices: inventory.named('Service', `${name}-0`, namespace) !== undefined,
         labels: labelsOf(resource.get('spec', 'template', 'metadata', 'labels')),
         specs: [below(resource, 'spec', 'template', 'spec')],
         nameAt: resource.at('metadata', 'name'),
