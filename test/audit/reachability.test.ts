@@ -87,3 +87,13 @@ it.each([
 ])('checks that the members can reach each other (%#)', (parts, expected) => {
   expect(audited(etcd(parts)).text).toMatch(expected);
 });
+
+it.each([
+  [{ term: { namespaces: ['other'] } }, doubts('only counts pods in `other`, and it has no `metadata.namespace`')],
+  [{ term: { namespaces: ['other'] }, metadata: prod }, /^warning DS6003/],
+  [{ term: { namespaces: ['other', 'prod'] }, metadata: prod }, clean],
+  [{ term: { namespaces: ['other'], namespaceSelector: {} } }, clean],
+  [{ term: { namespaces: ['default'] } }, assumes('is applied to a namespace that its `podAntiAffinity` lists')],
+])("only relies on anti-affinity that covers the pods' own namespace (%#)", (parts, expected) => {
+  expect(audited(etcd(parts)).text).toMatch(expected);
+});

@@ -8,7 +8,8 @@ import { type Configuration, millisecondsOf, settingValueOf } from './configurat
 import { type Candidate, commonName, lastWord, zoneSuffix } from './grouping.ts';
 import { isTopicOf, type Topic } from './operators.ts';
 import { dig, itemsOf, textOf, wholeOf } from './schema.ts';
-import { antiAffinityOf } from './spread.ts';
+import { selects } from './selector.ts';
+import { antiAffinityOf, termCounts } from './spread.ts';
 import { type Comparison, compareSettings } from './stated.ts';
 import { unreadOf } from './unread.ts';
 import { unreadFieldsOf } from './workload-fields.ts';
@@ -137,7 +138,8 @@ function serviceOf(
   const topics = entry?.replicaSets ? allTopics.filter((topic) => isTopicOf(topic, workload)) : [];
   const quorum = annotationOf(group, 'dsys-quorum');
   const assumptions = entry?.assumes && members.length > 1 ? [entry.assumes.replace('{name}', () => `\`${name}\``)] : [];
-  assumptions.push(...new Set(workloads.flatMap(assumedNamespace)));
+  const namespaces = [...new Set(workloads.flatMap((each) => assumedNamespace(each, workloads)))];
+  assumptions.push(...namespaces);
   const { doubts, assumed, findings, erased, early } = compareSettings(name, entry, parts, members);
   const accepted = new Map(group.flatMap((each) => [...(acceptancesIn(each.workload.resource.annotations['dsys-accept'] ?? '') ?? [])]));
   const hasRule = quorum !== undefined && isQuorum(quorum);
@@ -163,6 +165,14 @@ function serviceOf(
     // The extra pods of a rolling update don't count as being above the minimum.
     if (scaled && scaled.fewest < Math.min(replicas, wholeOf(resource.get('spec', 'replicas')) ?? 0))
       workloadDoubts.push("its autoscaler's minimum is below `replicas`; remove `replicas` to check the minimum");
+  }
+  for (const each of members.length > 1 ? workloads : []) {
+    const home = each.pods?.[0]?.pod?.namespace ?? 'default';
+    const names = neededNamespaces(each, workloads).find((listed) => !listed.includes(home));
+    if (names)
+      workloadDoubts.push(
+        `its pods may share a machine or zone: its \`podAntiAffinity\` only counts pods in ${quoted(names)}, and it has no \`metadata.namespace\` to show that it runs there`,
+      );
   }
   const waived = textsOf(true).flatMap((text) =>
     decisive.includes(text) ? [] : [`not reading ${text} of \`${name}\`${reasonSuffix(reasonFor(text) ?? '')}`],
@@ -191,9 +201,7 @@ function serviceOf(
   };
   if (hasRule) {
     const cluster: Cluster = { ...base, doubts: workloadDoubts, product: { needs: quorum === 'majority' ? quorum : Number(quorum) } };
-    return [
-      { ...service, cluster, isZoneAware: false, findings: [], unread: textsOf(false), assumptions: workloads.flatMap(assumedNamespace) },
-    ];
+    return [{ ...service, cluster, isZoneAware: false, findings: [], unread: textsOf(false), assumptions: namespaces }];
   }
   const settingsOf = (sources: readonly SettingSource[] = []): Settings => settingsFrom(sources, configuration, members.length);
   const timing = timingFrom(entry, configuration);
@@ -232,10 +240,17 @@ function prioritiesOf({ operated, replicas }: Workload): Settings {
   return value.includes(0) ? { priority: { value } } : {};
 }
 
-/** An anti-affinity that lists namespaces only keeps the pods apart if they are in one of these. */
-function assumedNamespace(workload: Workload): readonly string[] {
+/** The namespaces of the anti-affinity terms that only keep the pods apart in these, if the manifest doesn't name its own. */
+function neededNamespaces(workload: Workload, all: readonly Workload[]): readonly (readonly string[])[] {
   if (workload.resource.namespace !== null) return [];
-  const names = new Set(antiAffinityOf(workload, 'required').flatMap((term) => itemsOf(dig(term, 'namespaces')).map(textOf)));
+  return antiAffinityOf(workload, 'required')
+    .filter((term) => all.some((other) => termCounts(term, workload, other)) && !selects(dig(term, 'namespaceSelector'), {}))
+    .map((term) => itemsOf(dig(term, 'namespaces')).map(textOf))
+    .filter((names) => names.length > 0);
+}
+
+function assumedNamespace(workload: Workload, all: readonly Workload[]): readonly string[] {
+  const names = new Set(neededNamespaces(workload, all).flat());
   if (names.size === 0) return [];
   return [`\`${workload.name}\` is applied to a namespace that its \`podAntiAffinity\` lists (${quoted([...names])})`];
 }
