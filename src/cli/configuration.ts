@@ -19,6 +19,11 @@ export function severitiesFor(uri: string): Severities | undefined {
   return uri.startsWith('file:') ? configIn(dirname(fileURLToPath(uri)))?.severity : undefined;
 }
 
+/** The reason for each sentence about a listing that `dsys.json` accepts. */
+export function acceptedInListings(): Readonly<Record<string, string>> {
+  return configIn(process.cwd())?.acceptInListings ?? {};
+}
+
 /** Applies the options and paths from `dsys.json` as defaults for a command. */
 export function configure(command: Command): void {
   const config = configIn(process.cwd());

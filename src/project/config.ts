@@ -14,6 +14,7 @@ export interface Config {
   readonly severity?: Severities;
   readonly format?: string;
   readonly strict?: boolean;
+  readonly acceptInListings?: Readonly<Record<string, string>>;
   readonly limits?: Readonly<Record<string, number>>;
 }
 

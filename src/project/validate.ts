@@ -4,6 +4,7 @@ import { nearest } from '../language/suggestions.ts';
 export interface Schema {
   readonly type?: string;
   readonly properties?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: Schema | boolean;
   readonly items?: Schema;
   readonly enum?: readonly string[];
   readonly minimum?: number;
@@ -46,11 +47,15 @@ export function firstViolation(value: unknown, schema: Schema, keys: readonly st
   }
 }
 
-function mistakeInObject(value: object, { properties = {} }: Schema, keys: readonly string[]): SchemaViolation | null {
+function mistakeInObject(
+  value: object,
+  { properties = {}, additionalProperties }: Schema,
+  keys: readonly string[],
+): SchemaViolation | null {
   return firstOf(
     Object.entries(value).map(([key, inner]) => {
-      const schema = Object.hasOwn(properties, key) ? properties[key] : undefined;
-      if (schema) return firstViolation(inner, schema, [...keys, key]);
+      const schema = Object.hasOwn(properties, key) ? properties[key] : additionalProperties;
+      if (typeof schema === 'object') return firstViolation(inner, schema, [...keys, key]);
       const names = Object.keys(properties).filter((name) => !name.startsWith('$'));
       const near = nearest(key, names);
       const choice = names.length > 8 ? '' : `; choose from ${listOf(names)}`;

@@ -4,7 +4,7 @@ import type { AcceptedGap } from '../../model/system-code.ts';
 import { onOneLine } from '../words.ts';
 
 /** Backticks, line breaks and a final full stop make no difference when a sentence is quoted. */
-function normalized(text: string): string {
+export function normalized(text: string): string {
   return text.replaceAll('`', '').replace(/\s+/g, ' ').trim().replace(/\.$/, '');
 }
 

@@ -3,6 +3,7 @@ import { Judge } from '../../audit/judge.ts';
 import { withFewUnread } from '../../audit/words.ts';
 import type { Finding } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { printableLine } from '../../base/printable.ts';
 import type { Statement } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { nodeLibrary } from '../../language/node-library.ts';
@@ -11,6 +12,7 @@ import { AuditInput } from '../audit-input.ts';
 import { ExitCode } from '../exit-code.ts';
 import { displayPath } from '../files.ts';
 import { installed } from '../installation.ts';
+import { withListingAcceptances } from '../listing-acceptances.ts';
 import type { CommonOptions } from '../options.ts';
 import { Output } from '../output.ts';
 import type { Terminal } from '../terminal.ts';
@@ -21,7 +23,8 @@ export async function audit(terminal: Terminal, paths: readonly string[], option
   const library = nodeLibrary(installed('package.json'));
   const judge = new Judge(library);
   const audited = auditFiles(input.files, library, judge);
-  const { findings, statements, errors, foreign } = audited;
+  const { findings, errors, foreign } = audited;
+  const { statements, hint } = withListingAcceptances(audited.statements, input.files);
   const refusals = input.refusals(errors, foreign);
   for (const refusal of refusals) terminal.complain(`dsys: ${refusal}\n`);
   const findingsIn = groupBy(options.strict ? findings.map(strictly) : findings, ({ span }) => span.uri);
@@ -63,6 +66,7 @@ export async function audit(terminal: Terminal, paths: readonly string[], option
     output.file({ uri, findings: (findingsIn.get(uri) ?? []).sort(byPlace), statements: [...own, ...skipped], cards: [] });
   }
   process.exitCode = await output.finish(refusals.length);
+  if (hint && options.strict && options.format === 'text') terminal.complain(`${printableLine(hint)}\n`);
 }
 
 /** With `--strict`, a warning that a service can stop or lose data is an error, so that every format shows the failure. */
