@@ -50,7 +50,10 @@ it.each([
     ),
     /not-checked: what an update does/,
   ],
-  [set({ spec: apart.replace('{ topologyKey', '{ namespaces: [other], topologyKey') }), /assumed: .*namespace .*`other`/],
+  [
+    set({ spec: apart.replace('{ topologyKey', '{ namespaces: [other], topologyKey') }),
+    /not-checked: .*only counts pods in `other`.*assumed: .*namespace .*`other`/s,
+  ],
   ['{"kind": "Service"}\n---\n{"kind": "StatefulSet", "metadata": {"name": "db"}}', /^not-checked: .*StatefulSet `db`/],
 ])('reports what the settings change (%#)', (text, expected) => {
   expect(audited(text).text).toMatch(expected);
