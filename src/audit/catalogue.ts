@@ -108,6 +108,8 @@ export interface CatalogueEntry {
   };
   /** Keys, or a pattern in the settings, with which dsys can't say what several members survive. */
   readonly doubts?: readonly { readonly keys?: readonly string[]; readonly configured?: string; readonly because: string }[];
+  /** The calls of an imported system's workload, without which no run tests the product's `leads_to` properties. */
+  readonly calls?: readonly string[];
   /** What dsys assumes about every such cluster. `{name}` stands for the cluster. */
   readonly assumes?: string;
 }

@@ -2,7 +2,7 @@ import { commentText } from '../../base/source-text.ts';
 import { counted, enumerated } from '../../base/units.ts';
 import { Identifiers } from '../../import/identifiers.ts';
 import { PRODUCTS_PATH } from '../../language/library.ts';
-import { stopsOf } from '../catalogue.ts';
+import { entryOf, stopsOf } from '../catalogue.ts';
 import type { Judge } from '../judge.ts';
 import type { PlaceKind } from '../places.ts';
 import { nodeLine, nodesText, ruleProtocol, runLine, usedLines } from '../system-text.ts';
@@ -77,6 +77,8 @@ function systemText(
   const isOwn = typeof product !== 'string';
   const protocol = isOwn ? `${system}Members` : product;
   const roles = judge.rolesOf(product);
+  const calls = drains.length > 0 ? (entryOf(cluster)?.calls ?? []) : [];
+  const client = calls.length > 0 ? names.unique(`${node}_client`, 'client') : '';
   const outside = cluster.externalRoles?.length ? names.unique(`${node}_outside`, 'outside') : '';
   return [
     ...(isOwn && product ? [...ruleProtocol(protocol, product, members, `fewer stop ${stopsOf(cluster).replaceAll('`', '')}`), ''] : []),
@@ -84,6 +86,7 @@ function systemText(
     ...(zones.size > 0 ? zoneLines : [...machines].map(([machine, name]) => `  zone ${name}${called(machine, name)}`)),
     `  ${nodeLine(cluster, node, places)}`,
     ...(outside ? [`  node ${outside}  // stands for ${cluster.externalRoles?.join(' and ')}, and is assumed to stay up`] : []),
+    ...(client ? [`  node ${client}`] : []),
     '  timing partially_synchronous(delay: 100ms, gst: 0s)',
     '',
     ...(members.length > 1
@@ -97,6 +100,14 @@ function systemText(
     ...[runLine(protocol, isOwn ? { members } : cluster, roles, node, outside), ...usedLines(cluster, roles, node, outside)].map(
       (line) => `  ${line}`,
     ),
+    ...(client
+      ? [
+          '',
+          `  workload requests on ${client} {`,
+          ...calls.map((call) => `    call ${call} to any(${node}) with (rate: 1/s, timeout: 5s)`),
+          '  }',
+        ]
+      : []),
     ...(isOwn || drains.length === 0
       ? []
       : [
