@@ -145,3 +145,26 @@ test('a restart cycle is not offered more nodes, which would leave the cycle', (
   );
   expect(errors.filter(({ code }) => code === 'DS3905').map(({ fixes }) => fixes)).toEqual([undefined]);
 });
+
+describe('a claim that a service stays up', () => {
+  const summary = (services: string) =>
+    check(
+      'MySQLReplication',
+      `node my[3]  node orc[3]  node web[2]  faults F { crash 1 of nodes with (recovers: true) }
+       run MySQLReplication(super_read_only: true) as db on mysql: my, orchestrator: orc
+       accept stops of db because "known"  accept lost_writes of db because "known"  ${services}`,
+    ).summary;
+  const exception = '(apart from the stops that are listed as risks of `db`)';
+
+  test('leaves out the risks of the deployments that it needs, directly or not', () => {
+    const lines = summary('service S { needs db }  service T { needs S }  service Web { needs atleast(1, web) }').split('\n');
+    expect(lines).toEqual(
+      expect.arrayContaining([`S stays up under \`F\` ${exception}`, `T stays up under \`F\` ${exception}`, 'Web stays up under `F`']),
+    );
+  });
+
+  test('leaves them out if many services share one sentence', () => {
+    const many = Array.from({ length: 11 }, (_, at) => `service S${at} { needs db }`).join('  ');
+    expect(summary(many)).toContain(`stay up under every fault model ${exception}`);
+  });
+});

@@ -1,7 +1,7 @@
 import { once } from '../../base/once.ts';
 import { listed } from '../../base/units.ts';
 import { Facts } from '../../facts/facts.ts';
-import type { Deployment, System } from '../../model/system.ts';
+import type { Deployment, FaultModel, System } from '../../model/system.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import { modelsOf } from '../fixes/harm.ts';
 import { applies } from '../summary/risks.ts';
@@ -10,7 +10,7 @@ import { awaitedBy } from './start-waits.ts';
 
 export const riskedStopsOf: string = 'the stops that are listed as risks of';
 
-/** The outages that the figures for a service's goals leave out. Each method returns one phrase, or none. */
+/** The outages that the claims about a service leave out. `externalOutages` and `riskedStops` return one phrase, or none. */
 export class DowntimeExceptions {
   constructor(
     private readonly system: System,
@@ -27,18 +27,27 @@ export class DowntimeExceptions {
 
   /** The stops that the deployments behind a service declare as risks, whether or not the system accepts them. */
   riskedStops(service: number): string[] {
-    const awaited = this.risky().length === 0 ? [] : awaitedBy(this.graph, service);
-    const names = this.risky().flatMap((deployment) => (awaited.includes(componentOf(this.system, deployment)) ? [deployment.called] : []));
+    const names = this.riskyBehind(service, modelsOf(this.system));
     return names.length > 0 ? [`${riskedStopsOf} ${listed(names)}`] : [];
   }
 
-  /** The deployments with a `risks stops` line that applies. Such a line doesn't say how long the stop lasts. */
-  private readonly risky = once((): Deployment[] => {
+  /** The names of the deployments behind a service that risk a stop under one of these fault models. */
+  riskyBehind(service: number, models: readonly (FaultModel | null)[]): string[] {
+    const risky = this.risky().flatMap(({ deployment, under }) => (under.some((model) => models.includes(model)) ? [deployment] : []));
+    const awaited = risky.length === 0 ? [] : awaitedBy(this.graph, service);
+    return risky.flatMap((deployment) => (awaited.includes(componentOf(this.system, deployment)) ? [deployment.called] : []));
+  }
+
+  /** The fault models under which a `risks stops` line of each deployment applies. Such a line doesn't say how long the stop lasts. */
+  private readonly risky = once((): { readonly deployment: Deployment; readonly under: readonly (FaultModel | null)[] }[] => {
     const { system } = this;
-    return system.deployments.filter((deployment) =>
-      system.protocols[deployment.protocol]?.risks.some(
-        (risk) => risk.outcomes.includes('stops') && modelsOf(system).some((model) => applies(risk, new Facts(system, deployment, model))),
+    return system.deployments.map((deployment) => ({
+      deployment,
+      under: modelsOf(system).filter((model) =>
+        system.protocols[deployment.protocol]?.risks.some(
+          (risk) => risk.outcomes.includes('stops') && applies(risk, new Facts(system, deployment, model)),
+        ),
       ),
-    );
+    }));
   });
 }

@@ -164,14 +164,16 @@ class ServiceCheck {
     const { index, name } = service;
     const exceptions = rto && recovers === true ? [...this.exceptions.externalOutages(index, rto.limit), ...risked] : null;
     const needed = externalFailures(this.survivals.graph).flatMap(({ external, stopped }) => (stopped.has(index) ? [external.name] : []));
-    const externals = needed.length > 0 && { externals: needed };
+    const survived = cases.flatMap(({ model }, at) => (faultModels[at]?.survives === true ? [model] : []));
+    const risky = this.exceptions.riskyBehind(index, survived);
+    const caveats = { ...(needed.length > 0 && { externals: needed }), ...(risky.length > 0 && { risky }) };
     const hasFigure = availability?.holds === true || recovers === true;
     const bypassed = hasFigure ? bypassedBy(this.survivals.graph, index) : [];
-    const claim = claimOf({ name, faultModels, availability, downtime, servesCutOff, ...externals }, briefStop, exceptions, bypassed);
+    const claim = claimOf({ name, faultModels, availability, downtime, servesCutOff, ...caveats }, briefStop, exceptions, bypassed);
     const own = this.findings.slice(first);
     const worst = own.find(({ code, severity }) => code === 'DS3905' && severity === 'error') ?? own.find(isError) ?? own[0];
     const headline = worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up`;
-    const verdict = { service: index, name, holds, faultModels, availability, downtime, servesCutOff, claim, headline, ...externals };
+    const verdict = { service: index, name, holds, faultModels, availability, downtime, servesCutOff, claim, headline, ...caveats };
     return briefStop === undefined ? verdict : { ...verdict, briefStop };
   }
 

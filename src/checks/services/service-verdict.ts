@@ -1,5 +1,6 @@
 import { formatDuration, listed } from '../../base/units.ts';
 import type { Interval } from '../../services/unavailability.ts';
+import { riskedStopsOf } from './downtime-exceptions.ts';
 import { yearlyText } from './goal-findings.ts';
 
 export type Verdict = boolean | 'undecided';
@@ -27,6 +28,8 @@ export interface ServiceVerdict {
   readonly briefStop?: number;
   /** The external services of which a single outage stops it. */
   readonly externals?: readonly string[];
+  /** The deployments that it needs and that declare a risk of stopping under a fault model that it survives otherwise. */
+  readonly risky?: readonly string[];
 }
 
 /** False if any is false, and true if all are true. */
@@ -40,13 +43,21 @@ export function allHold(verdicts: readonly Verdict[]): Verdict {
  * @param bypassed the deployments whose failovers the figures leave out.
  */
 export function claimOf(
-  { name, faultModels, availability, downtime, servesCutOff, externals }: Omit<ServiceVerdict, 'headline' | 'claim' | 'service' | 'holds'>,
+  {
+    name,
+    faultModels,
+    availability,
+    downtime,
+    servesCutOff,
+    externals,
+    risky,
+  }: Omit<ServiceVerdict, 'headline' | 'claim' | 'service' | 'holds'>,
   briefStop: number | undefined,
   exceptions: readonly string[] | null,
   bypassed: readonly string[],
 ): string | null {
   const survived = faultModels.flatMap((model) => (model.survives === true && model.name !== null ? [model.name] : []));
-  const exception = briefStop === undefined ? '' : ` (apart from stops of up to ${formatDuration(briefStop)})`;
+  const exception = apartFrom(risky, briefStop);
   const external = exceptions?.length ? ` (except from ${exceptions.join(', and from ')})` : '';
   const [first, ...others] = [
     ...(survived.length > 0 ? [`stays up under ${listed(survived)}${exception}`] : []),
@@ -57,7 +68,16 @@ export function claimOf(
   const but = externals ? `, but goes down with ${anyOf(externals)}` : '';
   const ignoring = bypassed.length > 0 ? `. This doesn't count the failovers of ${listed(bypassed)}` : '';
   if (first) return `${[`${name} ${first}${but}`, ...others].join('. It ')}${ignoring}`;
-  return faultModels.every((model) => model.survives === true) ? `${name} is up when nothing fails${but}` : null;
+  return faultModels.every((model) => model.survives === true) ? `${name} is up when nothing fails${exception}${but}` : null;
+}
+
+/** The stops that a claim to stay up doesn't cover, in parentheses, or ''. */
+function apartFrom(risky: readonly string[] = [], briefStop?: number): string {
+  const stops = [
+    ...(briefStop === undefined ? [] : [`stops of up to ${formatDuration(briefStop)}`]),
+    ...(risky.length > 0 ? [`${riskedStopsOf} ${listed(risky)}`] : []),
+  ];
+  return stops.length > 0 ? ` (apart from ${stops.join(', and from ')})` : '';
 }
 
 const anyOf = (names: readonly string[]): string => `${names.length > 1 ? 'any of ' : ''}${listed(names)}`;
@@ -77,5 +97,6 @@ export function serviceClaims(verdicts: readonly ServiceVerdict[]): string[] {
   const exposed = sound.filter(({ externals }) => externals);
   const externals = [...new Set(exposed.flatMap((each) => each.externals ?? []))];
   const but = exposed.length > 0 ? `, but ${listed(exposed.map(({ name }) => name))} can go down with ${listed(externals)}` : '';
-  return [`${listed(sound.map(({ name }) => name))} stay up under every fault model${goals}${but}`, ...rest];
+  const exception = apartFrom([...new Set(sound.flatMap(({ risky }) => risky ?? []))]);
+  return [`${listed(sound.map(({ name }) => name))} stay up under every fault model${exception}${goals}${but}`, ...rest];
 }
