@@ -141,6 +141,15 @@ export function enumerated(phrases: readonly string[], most = 5): string {
   return `${phrases.slice(0, -1).join(', ')} and ${phrases[phrases.length - 1]}`;
 }
 
+/** Distinct integers in ascending order, with consecutive ones joined: `1 to 3`, `7`. */
+export function integerRanges(sorted: readonly number[]): string[] {
+  return sorted.flatMap((from, at) => {
+    if (sorted[at - 1] === from - 1) return [];
+    const to = sorted.findLast((later, index) => later - from === index - at);
+    return [to === from ? `${from}` : `${from} to ${to}`];
+  });
+}
+
 const formatters: Readonly<Record<Unit, (value: number) => string>> = {
   duration: formatDuration,
   rate: formatRate,

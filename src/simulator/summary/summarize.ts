@@ -1,6 +1,6 @@
 // Chooses the most important thing that happened in the shown run, and says it in one sentence.
 
-import { counted, enumerated, formatDuration } from '../../base/units.ts';
+import { counted, enumerated, formatDuration, integerRanges } from '../../base/units.ts';
 import { asksForOneRun, type Expectation } from '../../model/scenario.ts';
 import type { System } from '../../model/system.ts';
 import { metricText } from '../../model/text/metric-text.ts';
@@ -106,14 +106,11 @@ export function summarizeWorst(
   const trace =
     result.shown?.trace && result.shown.seed !== seed ? ` The digest and the recorded events are from seed ${result.shown.seed}.` : '';
   if (measured.length === count) return { ...own, scope: `This summary describes the worst of ${count} runs (seed ${seed}).${trace}` };
-  const ranges = measured.flatMap((from, at) => {
-    const to = measured.findLast((later, index) => later - from === index - at);
-    return measured[at - 1] === from - 1 ? [] : [to === from ? `${from}` : `${from} to ${to}`];
-  });
+  const compared = enumerated(integerRanges(measured), 8);
   const covered =
     measured.length === 1
       ? `measured in seed ${seed}; no seed failed`
-      : `measured in seed ${seed}, the worst of seeds ${enumerated(ranges, 8)}`;
+      : `measured in seed ${seed}; none of the ${count} seeds failed, but only seeds ${compared} were compared to find the worst`;
   const scope = `This summary describes seed ${seed}. Only ${measured.length} of ${count} seeds were compared, so another may be worse.${trace}`;
   return { ...own, sentence: `${summary.sentence.slice(0, -1)} (${covered}).`, scope };
 }
