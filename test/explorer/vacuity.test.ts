@@ -1,5 +1,6 @@
 /** What the result of an exploration says that it left out. */
 import { describe, expect, test } from 'vitest';
+import { quotedBy } from '../../src/checks/summary/accepted-gaps.ts';
 import { resultOf } from '../../src/explorer/output/result.ts';
 import { notCheckedIn, resultOfVerdict } from '../../src/simulator/verdicts/not-checked.ts';
 import { isFullSuite } from '../support/tries.ts';
@@ -244,7 +245,20 @@ describe('lies with records', () => {
 
   test('a message with only some of its values is named', () => {
     const text = system(`${calm}  message Count(n: Int)  on m: Count { heard = m.n > 9 }`, 'under F { }', 'faults F { byzantine 1 of r }');
-    expect(notChecked(text)).toEqual(['other values that a Byzantine node could put into `Count`']);
+    expect(notChecked(text)).toEqual([
+      'other values that a Byzantine node could put into `Count`; in `Int` fields, dsys tried only 1, and no negative number',
+    ]);
+  });
+
+  test.each([
+    ['0, 1, 5', '0 to 1 and 5 to 6, and no negative number'],
+    ['-2', '-2 and 1'],
+  ])('the integers that were tried are listed if honest nodes send %s', (sent, tried) => {
+    const body = `message Count(n: Int?)  var low = false  on start { for each in [${sent}] { send Count(each) to members.first } }
+      on m: Count { low = m.n.or(0) < -2 }  invariant NeverLow { forall a in members: not a.low }`;
+    const [sentence = ''] = notChecked(system(body, 'under F { }', 'faults F { byzantine 1 of r }')) ?? [];
+    expect(sentence).toBe(`other values that a Byzantine node could put into \`Count\`; in \`Int\` fields, dsys tried only ${tried}`);
+    expect(quotedBy({ item: 'other values that a Byzantine node could put into Count' }, [sentence])).toEqual([sentence]);
   });
 });
 

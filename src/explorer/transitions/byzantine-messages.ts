@@ -1,4 +1,4 @@
-import { counted, enumerated } from '../../base/units.ts';
+import { counted, enumerated, integerRanges } from '../../base/units.ts';
 import type { CallHandle, Payload, Program } from '../../compiler/program.ts';
 import type { FieldType, Type } from '../../model/types.ts';
 import type { Value } from '../../model/values.ts';
@@ -23,6 +23,7 @@ export class ByzantineMessages {
 
   /** Whether a Byzantine node tries every possible answer to the calls that it may get. */
   private readonly triesAllAnswers: boolean;
+  private readonly answerTypes: readonly (readonly [Program, Type])[];
 
   /**
    * Takes its values from the messages and answers in the cache. `judged` has the calls that a Byzantine node can answer and a criterion
@@ -49,7 +50,8 @@ export class ByzantineMessages {
       const handle = judged.find(({ id }) => id === call);
       if (handle) this.add(...resultOf(handle), value);
     }
-    this.triesAllAnswers = judged.every((call) => this.isSmall(...resultOf(call)));
+    this.answerTypes = judged.map(resultOf);
+    this.triesAllAnswers = this.answerTypes.every((answer) => this.isSmall(...answer));
     // Answers are the same in all states, so they can't depend on which signatures were seen.
     const answersOf = (program: Program, type: Type): readonly unknown[] =>
       this.domainOf(program, type).filter((value) => !signatures || signaturesIn(cache.system, program, value, type).length === 0);
@@ -68,6 +70,11 @@ export class ByzantineMessages {
     const late = this.sampledDepth === null ? null : counted(this.sampledDepth, 'step');
     const never: string[] = [];
     const partly = new Set<string>();
+    const integers = new Set<number>();
+    const addIntegers = (program: Program, type: Type): void => {
+      if (type.kind === 'Optional' || type.kind === 'Signed') addIntegers(program, type.of);
+      else if (type.kind === 'Int') for (const value of this.domainOf(program, type)) integers.add(value as number);
+    };
     for (const program of this.cache.programs) {
       for (const { name, fields, handled } of program.messages) {
         if (!handled) continue;
@@ -78,18 +85,23 @@ export class ByzantineMessages {
         }
         const domains = this.domainsOf(program, fields, this.signatures && { byzantine: this.cache.nodes, signatures: new Map() });
         const unknown = fields.find((_, at) => domains[at]?.length === 0);
-        if (!unknown) partly.add(`\`${name}\``);
-        else
+        if (!unknown) {
+          partly.add(`\`${name}\``);
+          for (const { type } of fields) addIntegers(program, type);
+        } else
           never.push(
             `any \`${name}\` from a Byzantine node, because no honest node sends a value that it could use for \`${unknown.name}\`${late ? ` within ${late}` : ''}`,
           );
       }
     }
+    for (const answer of this.answerTypes) addIntegers(...answer);
     const others = [...partly, ...(this.triesAllAnswers ? [] : ['answers to calls'])];
     const including = late ? `, including values that honest nodes send only after more than ${late}` : '';
     return [
       ...never,
-      ...(others.length === 0 ? [] : [`other values that a Byzantine node could put into ${enumerated(others)}${including}`]),
+      ...(others.length === 0
+        ? []
+        : [`other values that a Byzantine node could put into ${enumerated(others)}${including}${integersText(integers)}`]),
     ];
   }
 
@@ -217,6 +229,14 @@ export class ByzantineMessages {
       }
     }
   }
+}
+
+/** It follows a semicolon, because an `accept unchecked` line doesn't have to quote that part of a sentence. */
+function integersText(integers: ReadonlySet<number>): string {
+  const sorted = [...integers].sort((a, b) => a - b);
+  if (sorted[0] === undefined) return '';
+  const tried = enumerated(integerRanges(sorted), Infinity);
+  return `; in \`Int\` fields, dsys tried only ${tried}${sorted[0] < 0 ? '' : ', and no negative number'}`;
 }
 
 function combinations(domains: readonly (readonly unknown[])[]): number {
