@@ -3,8 +3,9 @@ import { systemEnvironment } from '../../model/environment.ts';
 import { EvaluationError, evaluate } from '../../model/evaluate/evaluate.ts';
 import type { System } from '../../model/system.ts';
 import type { Value } from '../../model/values.ts';
-import { growsWorse, judge } from '../verdicts/expectations.ts';
-import type { RunSample } from '../verdicts/metrics.ts';
+import type { Period } from '../summary/summary.ts';
+import { growsWorse, judge, metricsOf } from '../verdicts/expectations.ts';
+import { estimateKey, isFailoverMetric, type RunSample } from '../verdicts/metrics.ts';
 
 /** A comparison that makes a condition on metrics false. */
 export interface UnmetPart {
@@ -13,6 +14,15 @@ export interface UnmetPart {
   readonly side: number;
   /** Whether a run could fail like this merely because less happens in it. */
   readonly lacksProgress: boolean;
+}
+
+/** The longest outage behind each `downtime` in a comparison. Undefined for one that measured no outage. */
+export function outagesIn({ part }: UnmetPart, { estimates }: RunSample): (Period | undefined)[] {
+  return metricsOf(part).flatMap((metric) => {
+    if (!isFailoverMetric(metric) || metric.kind !== 'downtime') return [];
+    const estimate = estimates?.get(estimateKey(metric));
+    return [estimate?.value ? (estimate.longest ?? estimate.outages?.[0]) : undefined];
+  });
 }
 
 /** How a run fails a condition on metrics. */

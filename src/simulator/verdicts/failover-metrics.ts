@@ -66,6 +66,7 @@ function estimate({ kind, deployment, operation: name }: Exclude<Asked, ServiceM
   }
   const awaited = made.filter((call) => !calls.isForgotten(call));
   if (awaited.length === 0) return { value: null, doubt: 'the clients crashed before any call had ended' };
-  const { longest, isUnfinished } = longestOutage(awaited, kernel.end, firstFault, calls.grace);
-  return { value: longest, doubt: isUnfinished ? 'an outage is unfinished at the end of the run' : null };
+  const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.end, firstFault, calls.grace);
+  const doubt = isUnfinished ? 'an outage is unfinished at the end of the run' : null;
+  return { value: longest, doubt, longest: { from: endedAt - longest, to: endedAt } };
 }

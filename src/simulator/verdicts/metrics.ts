@@ -65,6 +65,8 @@ export interface Estimate {
   readonly cause?: string;
   /** The outages of a service, the longest first. */
   readonly outages?: readonly Period[];
+  /** The longest outage of an operation. */
+  readonly longest?: Period;
 }
 
 export function isFailoverMetric(metric: Metric): metric is Extract<Metric, { kind: FailoverMetric }> {

@@ -443,3 +443,29 @@ system S {
     expect(ticksAfterShrinking(text)).toBeLessThan(35);
   });
 });
+
+describe('a run with too much downtime', () => {
+  const shop = (expectation: string): string => `import Raft from "dsys/consensus/raft"
+system Shop {
+  node replica[3]  node api  node client
+  timing partially_synchronous(delay: 20ms)
+  run Raft as db on replica
+  service S { needs db, api }
+  workload w on client { call Submit(unique) to any(replica) with (rate: 20/s, timeout: 300ms) }
+  scenario Outages (duration: 9s, seeds: 1) {
+    at 2s crash(replica[0], for: 3s)
+    at 2s crash(replica[1], for: 3s)
+    at 7s crash(api, for: 1500ms)
+    expect ${expectation}
+  }
+}`;
+
+  test.each(['downtime(Submit) <= 1s', 'downtime(Submit) <= 100ms', 'downtime(S) <= 1s', 'downtime(S) <= 100ms'])(
+    'keeps the faults that caused its longest outage: %s',
+    (expectation) => {
+      const report = only(run(shop(expectation), 'Outages'));
+      expect(report.text.match(/at \S+ crash\([^,)]*/g)).toEqual(['at 2s crash(replica[0]', 'at 2s crash(replica[1]']);
+      expect(replay(shop(expectation), report).passed).toBe(false);
+    },
+  );
+});
