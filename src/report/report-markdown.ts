@@ -15,6 +15,7 @@ import {
   type ReportedFinding,
   type ScenarioReport,
   scenarioName,
+  scenariosText,
 } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { type StatementLine, statementLines } from './statement-lines.ts';
@@ -79,7 +80,7 @@ function titleOf(report: Report): string {
     [describeCounts({ error, warning, information: 0, hint: 0 }), warned > 0 && `${counted(warned, 'scenario')} with a warning`, reason]
       .filter(Boolean)
       .join(', ') || (isIncomplete ? 'no findings, but the check is incomplete' : 'no problems');
-  const scenarios = counted(report.scenarios.length, 'scenario');
+  const scenarios = scenariosText(report);
   const { breaks: failed, 'not-checked': open } = countScenarios(report);
   if (report.scenarios.length === 0) return problems;
   if (failed === 0 && open > 0) return `${error + warning > 0 || reason ? `${problems}, ` : ''}${open} of ${scenarios} without a result`;

@@ -1,6 +1,7 @@
 import type { Finding } from '../base/finding.ts';
 import type { Span } from '../base/source.ts';
 import type { Result, Statement } from '../base/statement.ts';
+import { counted } from '../base/units.ts';
 import type { ResilienceCard } from '../checks/resilience.ts';
 import type { ServiceVerdict } from '../checks/services/service-verdict.ts';
 import type { AcceptedGap } from '../model/system-code.ts';
@@ -99,6 +100,16 @@ export function countScenarios({ scenarios }: Report): Readonly<Record<Result['k
   const counts = { holds: 0, breaks: 0, 'not-checked': 0 };
   for (const { result } of scenarios) counts[resultOfScenario(result)]++;
   return counts;
+}
+
+/** "2 scenarios and 1 exploration", counting only those with this result. It names each kind that the report has, unless `omitsZero`. */
+export function scenariosText({ scenarios }: Report, kind?: Result['kind'], omitsZero = false): string {
+  const parts = ['scenario', 'exploration'].flatMap((noun) => {
+    const all = scenarios.filter(({ result }) => (result.explored ? 'exploration' : 'scenario') === noun);
+    const { length } = all.filter(({ result }) => !kind || resultOfScenario(result) === kind);
+    return (omitsZero ? length : all.length) > 0 ? [counted(length, noun)] : [];
+  });
+  return parts.join(' and ');
 }
 
 /** The number of scenarios that passed with a warning. */

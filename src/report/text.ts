@@ -3,7 +3,16 @@ import { printable, printableLine } from '../base/printable.ts';
 import { type ByKind, failsStrict } from '../base/statement.ts';
 import { counted } from '../base/units.ts';
 import { codeFrame } from './code-frame.ts';
-import { allFindings, type Counts, countFindings, countScenarios, countWarnedScenarios, type FileReport, type Report } from './report.ts';
+import {
+  allFindings,
+  type Counts,
+  countFindings,
+  countScenarios,
+  countWarnedScenarios,
+  type FileReport,
+  type Report,
+  scenariosText,
+} from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { compactLines, foldedStatements, type StatementLine, statementLines } from './statement-lines.ts';
 import { failureOf, statementsOf, strictFailure } from './statements.ts';
@@ -66,9 +75,9 @@ export function renderSummary(report: Report, options: TextOptions): string {
   const noun = report.scenarios.every(({ result }) => result.explored) ? 'exploration' : 'scenario';
   const warned = countWarnedScenarios(report);
   if (report.scenarios.length > 0) {
-    const { holds: passed, breaks: failed, 'not-checked': open } = countScenarios(report);
+    const { breaks: failed, 'not-checked': open } = countScenarios(report);
     const warnings = warned > 0 ? ` (${warned} with a warning)` : '';
-    const text = `${counted(passed, noun)} passed${warnings}, ${failed} failed${open > 0 ? `, ${open} without a result` : ''}`;
+    const text = `${scenariosText(report, 'holds')} passed${warnings}, ${failed} failed${open > 0 ? `, ${open} without a result` : ''}`;
     lines.push(failed > 0 ? style.red(text) : open + warned > 0 ? style.yellow(text) : style.green(text));
   }
   const statements = statementsOf(report);
@@ -89,7 +98,7 @@ export function renderSummary(report: Report, options: TextOptions): string {
     const isIncomplete = failure !== null || open > 0 || statements.some((each) => each.lacksVerdict);
     const verdict =
       open > 0
-        ? `${problems || 'no findings'}, but ${counted(open, `${noun} has`, `${noun}s have`)} no result`
+        ? `${problems || 'no findings'}, but ${scenariosText(report, 'not-checked', true)} ${open === 1 ? 'has' : 'have'} no result`
         : warned > 0 && problems === passedWithWarning
           ? `no findings, but ${problems}`
           : problems || (isIncomplete ? 'no findings, but the check is incomplete' : 'no problems');

@@ -5,6 +5,7 @@ import { renderScenario } from '../../src/report/scenario-text.ts';
 import { SourceLocator } from '../../src/report/sources.ts';
 import { coloured, plain } from '../../src/report/style.ts';
 import { renderCards, renderFinding, renderSummary } from '../../src/report/text.ts';
+import { reportOf } from '../explorer/kit.ts';
 import { broad, failing, passing, places, report, requirement, wide } from './made-up-report.ts';
 
 const repeat = 'dsys run systems/bank.dsys Crash --seed 4 --runs 1';
@@ -176,4 +177,19 @@ it('the summary counts findings and scenarios', () => {
     1 file checked: 2 errors, 1 warning, 1 informational finding
     "
   `);
+});
+
+it('the summary counts explorations apart from scenarios', () => {
+  const scenario = { result: passing, repeat };
+  const exploration = {
+    result: reportOf(
+      'protocol P { var x = 0  invariant Zero { forall a in members: a.x == 0 } }\nsystem S { node n  run P on n  explore E { } }',
+    ).results[0]!,
+    repeat,
+  };
+  const firstLine = (...scenarios: (typeof scenario)[]) =>
+    renderSummary({ ...report, files: [], scenarios }, { style: plain, verbose: false, brief: false, quiet: false }).split('\n')[0];
+  expect(firstLine(scenario, scenario)).toBe('2 scenarios passed, 0 failed');
+  expect(firstLine(exploration)).toBe('1 exploration passed, 0 failed');
+  expect(firstLine(scenario, exploration, scenario)).toBe('2 scenarios and 1 exploration passed, 0 failed');
 });
