@@ -6,7 +6,7 @@
 import type { System } from '../../model/system.ts';
 import type { RunResult, Violation } from '../result.ts';
 import { EventKind, type Trace } from '../trace/trace.ts';
-import { isFault } from '../trace/trace-steps.ts';
+import { isFault, nameAt } from '../trace/trace-steps.ts';
 import type { Cause, CauseSide, Fork } from './cause.ts';
 import { type ForkStep, findFork } from './fork.ts';
 import { findNews } from './news.ts';
@@ -42,6 +42,7 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
   const byzantineChanges = byzantineChangesOf(trace, last);
   const votes = holdings.map(({ decision }) => (decision < 0 ? null : votesFor(history, decision)));
   const [one, other] = holdings;
+  const protocol = system.protocols[system.deployments[violation.deployment]?.protocol ?? -1];
   const values = one && other ? sideValues(one, other) : ['', ''];
   const forked =
     one && other && one.decision >= 0 && other.decision >= 0
@@ -52,10 +53,13 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
         )
       : null;
   const onBothSides = forked ? null : commonVoter(trace, votes);
-  const news =
+  const heardByOne =
     one && other && !forked && !onBothSides
       ? findNews(history, [one, other], values, (node, row) => lies(byzantineChanges, node, row))
       : null;
+  // A client sends each call to one node, so it isn't to blame if the other node didn't get the call.
+  const isCall = (row: number): boolean => protocol?.operations.some(({ name }) => name === nameAt(trace, row)) ?? false;
+  const news = heardByOne && !isCall(heardByOne.row) ? heardByOne : null;
   const sides = holdings.map((holding, at): CauseSide => {
     const heard = news?.side === at ? [news.row, news.otherRow].filter((row) => row >= 0) : [];
     const rows = forked ? toldSince(history, forked, at) : inOrder([...votedFor(votes[at]), ...heard]);

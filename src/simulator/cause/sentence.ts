@@ -163,7 +163,7 @@ function apart(facts: ViolationFacts): readonly SentencePart[] {
   const [first, second] = holdings.map(({ node }) => actorOf(facts, node));
   const shared = [...one.values.keys()].filter((variable) => other.values.has(variable));
   const differing = shared.find((variable) => one.values.get(variable) !== other.values.get(variable));
-  const reason = reasonOf(facts);
+  const reason = reasonOf(facts) || (shared.length > 0 && differing !== undefined ? rolesText(facts, shared) : '');
   if (shared.length === 0) return [{ text: `${first} has ${heldText(one.values)}, but ${second} has ${heldText(other.values)}${reason}.` }];
   if (differing === undefined) {
     const [cut] = shared.filter((variable) => one.values.get(variable)?.endsWith('…'));
@@ -184,6 +184,15 @@ function apart(facts: ViolationFacts): readonly SentencePart[] {
   if (!isNew) return [{ text: `${first} and ${second} disagree on ${differing}${reason}.` }];
   const [has, lacks] = more === 0 ? [first, second] : [second, first];
   return [{ text: `In ${differing}, ${has} has ` }, side(values, more), { text: ` and ${lacks} doesn't${reason}.` }];
+}
+
+/** The variables that the property reads on only one of the nodes. They say why the two must agree, such as that one has committed. */
+function rolesText(facts: ViolationFacts, shared: readonly string[]): string {
+  const clauses = facts.holdings.flatMap(({ node, values }) => {
+    const own = new Map([...values].filter(([variable]) => !shared.includes(variable)));
+    return own.size > 0 ? [`${nameOf(facts, node)} has ${heldText(own)}`] : [];
+  });
+  return clauses.length > 0 ? `, although ${clauses.join(' and ')}` : '';
 }
 
 /** The clause that explains the disagreement: whose votes each side counted, or which message only one side received. */
