@@ -16,12 +16,13 @@ export function quorumsOf(deployment: Deployment): { readonly name: string; read
   return [...own, ...passed];
 }
 
-/** Names of quorum systems without any quorum. Those that the code waits for must form among the nodes that answer it. */
+/** Names of quorum systems without any quorum. Those that the code waits for must form among the nodes that answer it. An alias isn't named again. */
 export function quorumsThatCannotForm(facts: Facts): string[] {
   const protocol = facts.system.protocols[facts.deployment.protocol];
   const awaited = protocol === undefined ? new Set<string>() : quorumsAwaited(protocol);
   return quorumsOf(facts.deployment)
     .filter(({ name, system }) => !canForm(awaited.has(name) ? answeringPart(facts, system) : system, facts))
+    .filter(({ system }, at, all) => all.findIndex((other) => other.system === system) === at)
     .map(({ name }) => name);
 }
 

@@ -235,3 +235,8 @@ describe('sharded products', () => {
     expect(summary(cluster(line, 'a, a, a, a, a, b'))).toContain('has only 3 copies of each partition');
   });
 });
+
+it('findings name the write quorum after its setting, and only once', () => {
+  const unformable = errorsOf(rooms('room1, room2').replace('min_in_sync: 2', 'min_in_sync: 4')).filter(({ code }) => code === 'DS3007');
+  expect(unformable.map(({ message }) => message)).toEqual([expect.stringContaining('`MinInSync` can never form a quorum')]);
+});
