@@ -633,3 +633,10 @@ system S { node s[3]  run P on s }`;
   const steps = Array.from({ length: 1500 }, (_, at): Line => [`s${at % 3}`, 'timeout', { timer: 't' }]);
   expect(judged([...starts, ...steps], { text }).notChecked[0]).toContain('reached its limit');
 });
+
+it("an unknown variable isn't answered with the ghost variables of lemmas", () => {
+  const lemmas = 'lemmas Votes for Election { lemma Positive { forall m in sent(Vote): m.term >= 0 } }';
+  const text = election.replace('system S', `${lemmas}\nsystem S`);
+  expect(systemOf(text).protocols[0]?.state.map(({ name }) => name)).toContain('sent(Vote)');
+  expect(() => judged([['s0', 'start', { state: { trem: 1 } }]], { text })).toThrow(/it has `term`, `votedFor`, `leads`, `votes`$/);
+});

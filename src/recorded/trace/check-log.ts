@@ -41,10 +41,7 @@ export function checkLog(
     const variables = program.state.map(({ name }) => name);
     const logged = new Map(log.flatMap(({ state }) => state?.pairs ?? []));
     const compared = new Set([...logged].map(([key, datum]) => terms.stateOf(key, datum).index));
-    // An implementation doesn't have the ghost variables of lemmas.
-    const notCompared = variables.filter(
-      (name, index) => !compared.has(index) && !protocol.state.some((each) => each.name === name && each.isGhost),
-    );
+    const notCompared = variables.filter((name, index) => !compared.has(index) && terms.variables.includes(name));
     return { ...result, notCompared, notChecked: [...result.notChecked, ...strayState(log, variables)] };
   }
   const readsClient = ({ operation }: LogLine): boolean =>

@@ -21,6 +21,8 @@ export class LogTranslator {
   private readonly calls = new Map<string, { readonly id: number; readonly operation: number }>();
   private readonly callIds = new Map<number, string>();
   private readonly names = new Map<number, string>();
+  /** The names of the state variables, without the ghost variables of lemmas, which an implementation doesn't have. */
+  readonly variables: readonly string[];
 
   constructor(
     private readonly program: Program,
@@ -36,6 +38,7 @@ export class LogTranslator {
       return node;
     });
     for (const [name, node] of nodes) this.names.set(node, name);
+    this.variables = namesOf(program.state).filter((name) => !protocol.state.some((each) => each.name === name && each.isGhost));
   }
 
   nodeOf(name: string): number {
@@ -48,10 +51,10 @@ export class LogTranslator {
     return this.names.get(node) ?? (this.systemNames[node] as string);
   }
 
-  indexOf(names: readonly string[], name: string, what: string): number {
+  indexOf(names: readonly string[], name: string, what: string, offered: readonly string[] = names): number {
     const index = names.indexOf(name);
     if (index >= 0) return index;
-    throw new MismatchError(`${this.protocol.name} has no ${what} \`${name}\`; it has ${quoted(names)}`);
+    throw new MismatchError(`${this.protocol.name} has no ${what} \`${name}\`; it has ${quoted(offered)}`);
   }
 
   /**
@@ -70,7 +73,7 @@ export class LogTranslator {
   /** One entry of a line's `state`: the index of the variable, and the logged value. */
   stateOf(key: Datum, datum: Datum): { readonly index: number; readonly value: unknown } {
     const names = namesOf(this.program.state);
-    const index = this.indexOf(names, declaredName(names, nameOf(key) ?? ''), 'state');
+    const index = this.indexOf(names, declaredName(names, nameOf(key) ?? ''), 'state', this.variables);
     const { name, type } = this.program.state[index] as Program['state'][number];
     return { index, value: this.valueOf(datum, type, `state.${name}`) };
   }
