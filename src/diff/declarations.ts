@@ -5,6 +5,7 @@ import { serviceGraphOf } from '../checks/services/service-graph.ts';
 import { shortName } from '../checks/summary/names.ts';
 import { isLibraryUri } from '../language/library.ts';
 import type { Expression, ProtocolCode } from '../model/code.ts';
+import { nodesOfQuorum } from '../model/quorum-values.ts';
 import type { Need, PartitionGoal, Service } from '../model/service.ts';
 import type { Deployment, NodeGroup, System } from '../model/system.ts';
 import type { Acceptance } from '../model/system-code.ts';
@@ -111,9 +112,27 @@ function changedNeeds(match: SystemMatch, service: Versions<Service>): LocalChan
   };
   const changes = [...say('no longer needs', before, after), ...say('now needs', after, before)];
   const least = inBoth(service, ({ needs }) => fewestItems({ kind: 'atleast', count: needs.length, of: needs }));
-  if (changes.length > 0 || least.now >= least.old) return changes;
-  const text = `${service.now.name} has a lower threshold in its \`needs\`: the number of nodes or dependencies that must be up fell by ${least.old - least.now}`;
-  return [{ effect: 'neutral', kind: 'declaration', text, span: service.now.nameSpan }];
+  // The total can't show a lowered threshold if another one was raised, or if a dependency was added or removed.
+  const [oldCounts, newCounts] = [nodesNeeded(match, 'old', service.old.needs), nodesNeeded(match, 'now', service.now.needs)];
+  const ofGroups = [...oldCounts].reduce((sum, [groups, count]) => sum + Math.max(0, count - (newCounts.get(groups) ?? count)), 0);
+  const fall = Math.max(ofGroups, changes.length > 0 ? 0 : least.old - least.now);
+  if (fall === 0) return changes;
+  const text = `${service.now.name} has a lower threshold in its \`needs\`: the number of nodes or dependencies that must be up fell by ${fall}`;
+  return [...changes, { effect: 'neutral', kind: 'declaration', text, span: service.now.nameSpan }];
+}
+
+/** The highest threshold on nodes that the needs have for each combination of groups. */
+function nodesNeeded(match: SystemMatch, side: 'old' | 'now', needs: readonly Need[]): Map<string, number> {
+  const counts = new Map<string, number>();
+  const visit = (need: Need): void => {
+    if (need.kind === 'atleast') need.of.forEach(visit);
+    if (need.kind !== 'nodes') return;
+    const ids = nodesOfQuorum(need.quorum).map((node) => match.id(side, 'groups', match.systems[side].nodes[node]?.group ?? -1));
+    const groups = [...new Set(ids)].sort().join();
+    counts.set(groups, Math.max(counts.get(groups) ?? 0, fewestItems(need)));
+  };
+  needs.forEach(visit);
+  return counts;
 }
 
 /** How many nodes, deployments and services it takes to meet a need. A weighted or federated quorum counts as one. */

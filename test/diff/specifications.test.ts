@@ -200,6 +200,16 @@ it('a lowered threshold is listed for the reviewer', () => {
   );
 });
 
+it.each([
+  ['a dependency is added', 'atleast(2, api), db', 'Cache, atleast(1, api), db'],
+  ['another one is raised', 'atleast(2, api), atleast(1, cache)', 'atleast(1, api), atleast(2, cache)'],
+])('a lowered threshold is also listed if %s', (_, before, after) => {
+  const needing = (needs: string): string => shop.replace('atleast(3, api), db', needs);
+  expect(linesOf(needing(before), needing(after)).join('\n')).toContain(
+    'Checkout has a lower threshold in its `needs`: the number of nodes or dependencies that must be up fell by 1',
+  );
+});
+
 describe('a harm that both versions allow', () => {
   const mysql = (settings: string): string => `import MySQLReplication from "dsys/products"
 system Shop {
