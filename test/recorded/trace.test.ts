@@ -77,7 +77,7 @@ describe('an election', () => {
   it('says what was forgotten in a restart, and where it was written', () => {
     const result = judged([...voted, ['s1', 'crash'], ['s1', 'recover', { state: { votedFor: null } }]]);
     expect(result).toMatchObject({ verdict: 'refused', at: { line: 13 } });
-    expect(result.why).toBe('after s1 recovers, `votedFor` is none in the log but s0 in the protocol (durable, since line 10)');
+    expect(result.why).toBe('after s1 recovers, `votedFor` is none in the log but s0 in the protocol (durable, last set at line 10)');
   });
 
   it('needs no `crash` before a restart, which can also be logged as a start', () => {
@@ -85,7 +85,7 @@ describe('an election', () => {
     for (const event of ['recover', 'start']) {
       expect(restarted(event, 's0')).toMatchObject({ verdict: 'behaviour', lines: 12 });
       expect(restarted(event, null).why).toBe(
-        'after s1 recovers, `votedFor` is none in the log but s0 in the protocol (durable, since line 10)',
+        'after s1 recovers, `votedFor` is none in the log but s0 in the protocol (durable, last set at line 10)',
       );
     }
     // The process was killed before it could send its vote.

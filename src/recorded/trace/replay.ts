@@ -417,7 +417,7 @@ export class Replay {
       const is = instance.read(index);
       if (this.program.canonical(said, type) === this.program.canonical(is, type)) return [];
       const since = before.changed.get(index);
-      const last = since === undefined ? '' : `, since line ${since}`;
+      const last = since === undefined ? '' : `, last set at line ${since}`;
       const [logged, actual] = [said, is].map((value) => this.terms.shown(this.program.format(value, type)));
       return [`\`${name}\` is ${logged} in the log but ${actual} in the protocol${durable ? ` (durable${last})` : ''}`];
     });
