@@ -22,6 +22,16 @@ export function writeDeclarations(root, into) {
     const written = join(into, `${name}.d.ts`);
     const text = readFileSync(written, 'utf8').replaceAll(/(from '\.[^']*)\.ts'/g, `$1.${ending}'`);
     rmSync(written);
-    writeFileSync(join(into, `${name}.d.${ending.replace('js', 'ts')}`), text);
+    writeFileSync(join(into, `${name}.d.${ending.replace('js', 'ts')}`), withMappedNames(text));
   }
+}
+
+/** Langium declares a constant for each node type, which maps every property to its own name. A mapped type keeps the package smaller. */
+function withMappedNames(text) {
+  const constant = /(?<=^export declare const \w+: )\{\n +readonly \$type: ('\w+');\n((?: +readonly (\w+): '\3';\n)+)\}/gm;
+  const shortened = text.replaceAll(constant, (_, type, properties) => `Names<${type}, ${properties.match(/'\w+'/g).join(' | ')}>`);
+  if (shortened === text) return text;
+  const names = "type Names<Type, Property extends string> = { readonly [Key in '$type' | Property]: Key extends '$type' ? Type : Key };";
+  // Without `export {}`, a declaration file exports everything that it declares.
+  return `${shortened.replaceAll(/^ {4}/gm, '')}${names}\nexport {};\n`;
 }
