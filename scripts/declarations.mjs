@@ -28,10 +28,13 @@ export function writeDeclarations(root, into) {
 
 /** Langium declares a constant for each node type, which maps every property to its own name. A mapped type keeps the package smaller. */
 function withMappedNames(text) {
-  const constant = /(?<=^export declare const \w+: )\{\n +readonly \$type: ('\w+');\n((?: +readonly (\w+): '\3';\n)+)\}/gm;
-  const shortened = text.replaceAll(constant, (_, type, properties) => `Names<${type}, ${properties.match(/'\w+'/g).join(' | ')}>`);
+  const constant = /^export declare const (\w+): \{\n +readonly \$type: '\1';\n(?: +readonly (\w+): '\2';\n)+\}/gm;
+  // The `$type` of a node type with subtypes is a union, so its constant stays as it is.
+  const leaves = new Set(text.match(/(?<=^export interface )(\w+)(?= [^}]*?readonly \$type: '\1';)/gm));
+  const shortened = text.replaceAll(constant, (whole, name) => (leaves.has(name) ? `export declare const ${name}: Names<${name}>` : whole));
   if (shortened === text) return text;
-  const names = "type Names<Type, Property extends string> = { readonly [Key in '$type' | Property]: Key extends '$type' ? Type : Key };";
+  const keys = "'$type' | Exclude<keyof Node, keyof langium.AstNode>";
+  const names = `type Names<Node extends langium.AstNode> = { readonly [Key in ${keys}]: Key extends '$type' ? Node['$type'] : Key };`;
   // Without `export {}`, a declaration file exports everything that it declares.
   return `${shortened.replaceAll(/^ {4}/gm, '')}${names}\nexport {};\n`;
 }
