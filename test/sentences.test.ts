@@ -25,7 +25,6 @@ type Exceptions = Readonly<Record<string, readonly [lines: number, reason: strin
 
 /** These still decide something by a sentence. The list may only shrink. */
 const deciding: Exceptions = {
-  'execution/simulator/verdicts/verdicts.ts': [2, 'stored seeds only say in words that nothing was updated, or that a condition failed'],
   'pipeline/diff/audit-topics.ts': [2, 'the statements of audits have no names'],
 };
 
@@ -38,7 +37,7 @@ const wording: Exceptions = {
   'analysis/overview/downtime.ts': [1, 'merges the causes of several zones'],
   'analysis/overview/headlines.ts': [2, 'splits a message into headline and cause'],
   'execution/explorer/output/headline.ts': [1, 'chooses an ending'],
-  'execution/simulator/verdicts/findings.ts': [5, 'chooses the help, and shortens a measurement'],
+  'execution/simulator/verdicts/findings.ts': [4, 'chooses the help, and shortens a measurement'],
   'output/report/diff.ts': [5, 'avoids repeating the system; punctuation'],
   'output/report/overview-parts.ts': [2, 'avoids repeating the system and explanations'],
   'output/report/scenario-text.ts': [2, 'avoids repeating the seed'],

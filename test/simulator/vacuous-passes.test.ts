@@ -5,7 +5,7 @@ import { defaultLimits } from '../../src/pipeline/api.ts';
 import { checkedFile } from '../support/library.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
 
-function notChecked(scenario: string): string[] {
+function notChecked(scenario: string, runs: number | null = null, seed: number | null = null): string[] {
   const text = `
 specification Register {
   var value = 0
@@ -28,7 +28,7 @@ system S {
   scenario A (duration: 5s, seeds: 1) { ${scenario} }
 }`;
   const { code } = checkedFile('vacuous.dsys', text).systems[0]!;
-  const request = { code, scenarios: [], seed: null, runs: null, trace: false, constants: {}, limits: defaultLimits };
+  const request = { code, scenarios: [], seed, runs, trace: false, constants: {}, limits: defaultLimits };
   return notCheckedIn(runScenarios(request).results[0]!);
 }
 
@@ -41,6 +41,13 @@ it('a consistency criterion is only checked by a history with a read and an effe
     '`linearizable(Register)`: no call changed the state of the specification in seed 1',
   ]);
   expect(notChecked(`${write(1)}  ${read}`)).toEqual([]);
+});
+
+it('one seed with an update checks a criterion, even if the first seed has none', () => {
+  const sometimes = `at 1s call Write(v: uniform_key(2)) from client to n[0]  ${read}  expect linearizable(Register)`;
+  const without = [1, 2, 3, 4, 5, 6].find((seed) => notChecked(sometimes, 1, seed).length > 0);
+  expect(without).toBeDefined();
+  expect(notChecked(sometimes, 10, without)).toEqual([]);
 });
 
 it('an idle scenario is not listed like a property, and can be accepted with or without the first word', () => {

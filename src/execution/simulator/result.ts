@@ -27,14 +27,18 @@ export interface RunResult {
     readonly detail: string;
     /** The time to show, in ns, if there is one. */
     readonly at?: number;
+    readonly gap?: ExpectationGap;
   }[];
   readonly metrics: RunMetrics;
   /** Null unless a trace was asked for. */
   readonly trace: Trace | null;
 }
 
-/** How the detail of an `expect reachable` begins if its condition never held and ended in an error. */
-export const conditionError = 'was never true, and its condition ended in an error';
+/**
+ * Why a run says little about an expectation. `condition-error`: an `expect reachable` never held, and ended in an error.
+ * `no-update`: all calls left the specification in its initial state, so stale and lost updates couldn't show.
+ */
+export type ExpectationGap = 'condition-error' | 'no-update';
 
 export interface RunError {
   readonly message: string;

@@ -16,7 +16,7 @@ import type { EarlyViolation } from './monitors/property-monitor.ts';
 import { isOpenEnded } from './network/scripted-order.ts';
 import type { Draws } from './random/draws.ts';
 import type { RunResult } from './result.ts';
-import { conditionError } from './result.ts';
+
 import { errorOf } from './run-error.ts';
 import { waivesLiveness } from './services/waived-liveness.ts';
 import { faultPeriods } from './summary/fault-periods.ts';
@@ -281,7 +281,10 @@ function judgeExpectation(
   if (expect.kind === 'reachable') {
     const at = reached.get(expect);
     if (at === undefined) return { of: { held: false, measured: null, detail: 'it was not reached' }, decided: true };
-    if (typeof at !== 'number') return { of: { held: false, measured: null, detail: `${conditionError}: ${at.error}` }, decided: true };
+    if (typeof at !== 'number') {
+      const detail = `was never true, and its condition ended in an error: ${at.error}`;
+      return { of: { held: false, measured: null, detail, gap: 'condition-error' }, decided: true };
+    }
     return { of: { held: true, measured: null, detail: `at ${formatDuration(at)}`, at }, decided: true };
   }
   if (expect.kind === 'history') {

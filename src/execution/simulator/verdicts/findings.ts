@@ -5,7 +5,7 @@ import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { missedGuarantee } from '../cause/property.ts';
 import type { RunError, Violation } from '../result.ts';
-import { conditionError } from '../result.ts';
+
 import { metricsOf } from './expectations.ts';
 import { seedsOf, type TalliedOutcome } from './tally.ts';
 import type { BrokenProperty, FailedExpectation, ScenarioVerdicts } from './verdicts.ts';
@@ -116,7 +116,7 @@ function failsWith(seeds: number, of: number): string {
   return `fails with ${seeds} of ${counted(of, 'seed')}`;
 }
 
-function expectationFinding(scenario: Scenario, { index, detail, seed, at }: FailedExpectation, seeds: number): Finding {
+function expectationFinding(scenario: Scenario, { index, detail, seed, at, hasConditionError }: FailedExpectation, seeds: number): Finding {
   const { text, span, expect } = scenario.expectations[index] as Scenario['expectations'][number];
   if (expect.kind === 'violated' || expect.kind === 'reachable') {
     const [wanted, why] =
@@ -129,7 +129,7 @@ function expectationFinding(scenario: Scenario, { index, detail, seed, at }: Fai
       span,
       message: `\`${scenario.name}\` expects ${wanted}, but it ${detail}`,
       why: `${why}, so the scenario shows nothing.`,
-      help: detail.startsWith(conditionError)
+      help: hasConditionError
         ? 'Correct the condition, or guard the part that fails with `and`.'
         : seeds < 1000
           ? 'Try more seeds, a longer run or harsher faults, or remove the expectation.'

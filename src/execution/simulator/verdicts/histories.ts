@@ -9,6 +9,7 @@ import type { HistoryOperation, SequentialModel } from '../../history/model.ts';
 import { reasonOf } from '../../history/reason.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
+import type { ExpectationGap } from '../result.ts';
 import type { Conflict } from '../summary/history.ts';
 
 interface Verdict {
@@ -18,6 +19,7 @@ interface Verdict {
   /** The end of the conflicting calls, in ns. */
   readonly at?: number;
   readonly conflict?: Conflict;
+  readonly gap?: ExpectationGap;
 }
 
 /** Checks a consistency criterion. The calls to each deployment that offers the specification's operations form one history. */
@@ -69,10 +71,10 @@ export function checkHistory(
   const calls = verdicts.reduce((sum, { history }) => sum + history.length, 0);
   const hasUpdates = code.operations.some(({ name }) => model.kind?.(name) !== 'read');
   const isTrivial = hasUpdates && verdicts.every(({ history }) => keepsInitialState(history, model));
-  return { held: !negated, decided: true, detail: `${counted(calls, 'call')} checked${isTrivial ? `, but ${noUpdate}` : ''}` };
+  const passed = { held: !negated, decided: true, detail: `${counted(calls, 'call')} checked` };
+  return isTrivial ? { ...passed, detail: `${passed.detail}, but ${noUpdate}`, gap: 'no-update' } : passed;
 }
 
-/** Stale and lost updates can't show in a history whose calls all leave the specification in its initial state. */
 export const noUpdate: string = 'no call changed the state of the specification';
 
 function keepsInitialState(history: readonly HistoryOperation[], model: SequentialModel): boolean {

@@ -46,6 +46,7 @@ export function kindText(scenario: Scenario, outcome: SeedOutcome, placeOf: (spa
     error: error && { kind: error.kind, span: placeOf(error.span), deployment: error.deployment },
     violations: violations.map(({ property, deployment, kind, span }) => ({ property, deployment, kind, span: placeOf(span) })),
     held: expectations.map(({ held }) => held),
+    gaps: expectations.some(({ gap }) => gap) ? expectations.map(({ gap }) => gap) : undefined,
     undecided,
     open,
     unexercised,

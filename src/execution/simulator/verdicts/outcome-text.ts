@@ -1,7 +1,7 @@
 import type { RunningCode } from '../../../language/model/running-code.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
-import type { RunError, RunMetrics, RunResult, Violation } from '../result.ts';
+import type { ExpectationGap, RunError, RunMetrics, RunResult, Violation } from '../result.ts';
 import type { SeedOutcome } from '../scenario-setup.ts';
 import { kindText, numbersOf } from './judged-seed.ts';
 
@@ -25,6 +25,7 @@ interface Kind {
   readonly error: { readonly kind: RunError['kind']; readonly span: number; readonly deployment: number } | null;
   readonly violations: readonly (Pick<Violation, 'property' | 'deployment' | 'kind'> & { readonly span: number })[];
   readonly held: readonly boolean[];
+  readonly gaps?: readonly (ExpectationGap | null)[];
   readonly undecided: readonly boolean[];
   readonly open: SeedOutcome['open'];
   readonly unexercised: SeedOutcome['unexercised'];
@@ -57,7 +58,7 @@ export function encodeOutcome(scenario: Scenario, outcome: SeedOutcome, code: Ru
 
 /** The inverse of `encodeOutcome`. `code` must have the same meaning as the code that ran, but may have different spans. */
 export function decodeOutcome({ seed, digest, kind, numbers, rest }: EncodedOutcome, code: RunningCode): SeedOutcome {
-  const { error, violations, held, undecided, open, unexercised, unmet } = JSON.parse(kind) as Kind;
+  const { error, violations, held, gaps, undecided, open, unexercised, unmet } = JSON.parse(kind) as Kind;
   const details = JSON.parse(rest) as Rest;
   const [end = 0, steps = 0, delivered = 0, ...others] = Array.from(numbers);
   const result: RunResult = {
@@ -70,13 +71,20 @@ export function decodeOutcome({ seed, digest, kind, numbers, rest }: EncodedOutc
     expectations: held.map((held, index) => {
       const measured = others[index] as number;
       const [detail, at] = details.expectations[index] ?? [''];
-      return { held, measured: Number.isNaN(measured) ? null : measured, detail, ...(at === undefined ? {} : { at }) };
+      const gap = gaps?.[index] ?? releasedGap(detail);
+      return { held, measured: Number.isNaN(measured) ? null : measured, detail, ...(at === undefined ? {} : { at }), ...(gap && { gap }) };
     }),
     metrics: details.metrics,
     trace: null,
   };
   const spread = others.slice(held.length);
   return { result, open, unexercised, early: details.early, unmet: unmet.map((place) => spanKey(code.placeOf(place))), undecided, spread };
+}
+
+/** Campaigns of 0.3 stored a gap only in these words. They belong to that format, and don't follow today's wording. */
+function releasedGap(stored: string): ExpectationGap | undefined {
+  if (stored.startsWith('was never true, and its condition ended in an error')) return 'condition-error';
+  return stored.endsWith('no call changed the state of the specification') ? 'no-update' : undefined;
 }
 
 function errorOf(

@@ -11,7 +11,7 @@ import { metricText } from '../../../language/model/text/metric-text.ts';
 import type { EarlyViolation } from '../monitors/property-monitor.ts';
 import { isOpenEnded } from '../network/scripted-order.ts';
 import type { Quantity, Verdict, Violation } from '../result.ts';
-import { conditionError } from '../result.ts';
+
 import type { SeedOutcome } from '../scenario-setup.ts';
 import { waivesLiveness } from '../services/waived-liveness.ts';
 import { limitOf } from '../summary/limit.ts';
@@ -39,6 +39,7 @@ export interface FailedExpectation {
   readonly seed: number | null;
   /** The time to show in that run, in ns, or 0 if none is known. */
   readonly at: number;
+  readonly hasConditionError: boolean;
 }
 
 export interface BrokenProperty {
@@ -63,7 +64,8 @@ export function verdictsOf(system: System, scenario: Scenario, tallied: Tallied)
   const failed = (at: number): FailedExpectation => {
     const { verdict } = expectations[at] as (typeof expectations)[number];
     const judged = outcomes.find(({ result }) => result.seed === verdict.seed)?.result.expectations[at];
-    return { index: at, detail: verdict.detail, seed: verdict.seed, at: judged?.at ?? 0 };
+    const hasConditionError = outcomes.some(({ result }) => !result.error && result.expectations[at]?.gap === 'condition-error');
+    return { index: at, detail: verdict.detail, hasConditionError, seed: verdict.seed, at: judged?.at ?? 0 };
   };
   const indices = [...scenario.expectations.keys()];
   return {
@@ -136,7 +138,7 @@ function expectationVerdict(
       ? `${shown} in ${seedsOf(violating)} of ${counted(seeds, 'seed')}, first in seed ${first.result.seed} ${of(first).detail}`
       : expect.kind === 'violated'
         ? `${open > 0 ? 'was ' : ''}${heldDetail(open, false, seeds, scenario, early)}`
-        : (outcomes.map((outcome) => of(outcome).detail).find((text) => text.startsWith(conditionError)) ??
+        : (outcomes.map(of).find(({ gap }) => gap === 'condition-error')?.detail ??
           `was not reached in ${seeds === 1 ? 'the only seed' : `any of ${seeds} seeds`}`);
     const rate = frequency('witnesses', seedsOf(violating), seeds);
     return { verdict: { ...base, passed: first !== undefined, early, detail, seed: first?.result.seed ?? null, rate }, undecided: false };
@@ -166,7 +168,7 @@ function expectationVerdict(
       : undecided
         ? 'a history was too hard to decide'
         : (unanswered(system.specifications[expect.specification], outcomes) ??
-          (outcomes.every((outcome) => of(outcome).detail.endsWith(noUpdate)) ? `${noUpdate} in seed ${told.result.seed}` : undefined));
+          (outcomes.every((outcome) => of(outcome).gap === 'no-update') ? `${noUpdate} in seed ${told.result.seed}` : undefined));
     const detail = (!undecided && notChecked) || `${words} ${told.result.seed}: ${of(told).detail}`;
     return {
       verdict: { ...base, passed: !failing && !undecided, notChecked, detail, seed, rate },
