@@ -98,13 +98,14 @@ describe('Redis', () => {
     node client in a
     run ${run} on redis: redis, sentinel: sentinel
     workload writes on client { call Write(v: unique) to redis[0] with (rate: 10/s, arrival: constant, timeout: 1s, start: 4s) }
-    scenario Cut (duration: 15s) {
+    scenario Cut (duration: 35s) {
       at 5.1s partition(a)
       expect ${expectation}
     }`;
 
   test('accepts writes for a second longer than min-replicas-max-lag', () => {
-    const settings = '(down_after: 5s, min_replicas_to_write: 1, min_replicas_max_lag: 2s)';
+    // The two Sentinels split their votes in 1% of runs, so there must be time for further attempts.
+    const settings = '(down_after: 5s, failover_timeout: 2s, min_replicas_to_write: 1, min_replicas_max_lag: 2s)';
     expect(failuresOf(cutOff(`RedisSentinel${settings}`, 'lost_writes(Write) in 28..30'))).toEqual([]);
     expect(failuresOf(cutOff(`Redis${settings}`, 'lost_writes(Write) in 19..31'))).toEqual([]);
   });
