@@ -20,7 +20,7 @@ function checked(requirement: string, timing: string) {
   return { errors: findings.filter(({ severity }) => severity === 'error'), numbers: systems[0]?.cards[0]?.numbers };
 }
 
-const always = { n: 6, crashed: 2, omitting: 0, byzantine: 0, faulty: 2, timing: 0, message_loss: 0.25 };
+const always = { n: 6, crashed: 2, omitting: 0, byzantine: 0, faulty: 2, timing: 0, message_loss: 0.25, lost: 0, wiped: 0 };
 
 test('fault counts, delay and loss are reported even if no requirement names them', () => {
   expect(checked('n > 1', 'synchronous(delay: 20ms)').numbers).toEqual({ ...always, delay: 20e6 });

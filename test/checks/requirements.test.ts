@@ -72,7 +72,17 @@ describe('five replicas, two crashes and the outage of a zone', () => {
     const [finding] = findings;
     expect(finding?.code).toBe('DS3002');
     expect(finding?.message).toBe('`Count` on `replica` can stop under `Production`: the number of members is 5, but must be at least 9.');
-    expect(finding?.numbers).toEqual({ n: 5, crashed: 4, omitting: 0, byzantine: 0, faulty: 4, timing: 0, message_loss: 0 });
+    expect(finding?.numbers).toEqual({
+      n: 5,
+      crashed: 4,
+      omitting: 0,
+      byzantine: 0,
+      faulty: 4,
+      timing: 0,
+      message_loss: 0,
+      lost: 0,
+      wiped: 0,
+    });
     expect(finding?.witness).toEqual({
       kind: 'fault-set',
       crashed: ['replica[2]', 'replica[3]'],

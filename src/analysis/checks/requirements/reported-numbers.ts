@@ -6,7 +6,17 @@ import type { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
 
 /** Programs read these from JSON reports, so they must not come and go with the wording of a protocol's requirements. */
-const alwaysReported: readonly GivenName[] = ['crashed', 'omitting', 'byzantine', 'faulty', 'timing', 'delay', 'message_loss'];
+const alwaysReported: readonly GivenName[] = [
+  'crashed',
+  'omitting',
+  'byzantine',
+  'faulty',
+  'timing',
+  'delay',
+  'message_loss',
+  'lost',
+  'wiped',
+];
 
 /**
  * The `numbers` of a deployment or of a violated requirement, with durations in nanoseconds. A number is left out if it has no
