@@ -24,7 +24,7 @@ export function changesSince(session: Session, { uri, earlier }: ChangesParams):
     if (!texts.has(wanted)) missing.add(wanted);
     return texts.get(wanted);
   };
-  const workspace = new Workspace({ readText, canonicalUri: host.fileUri, library: host.library });
+  const workspace = new Workspace({ readText, canonicalUri: host.fileUri, library: host.library }, session.workspace);
   workspace.withImports(uri);
   if (missing.size > 0) return { missing: [...missing], changes: [] };
   const files = [{ uri, path: decodeURIComponent(uri.slice(uri.lastIndexOf('/') + 1)), settings: { severity: session.severitiesOf(uri) } }];

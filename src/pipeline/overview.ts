@@ -66,7 +66,12 @@ export function withAcceptedMarked(report: CheckReport, { findings }: CheckedSys
   );
 }
 
-/** If the headline is a missed availability goal, adds the change that saves the most downtime as its advice. This can take seconds. */
+/** Like `systemOverview`. If the headline is a missed availability goal, its advice is the change that saves the most downtime. */
+export function advisedOverview(report: CheckReport, checked: CheckedSystem, options: CheckOptions): SystemOverview {
+  return withBestSaving(systemOverview(report, checked, options), checked.code, options);
+}
+
+/** This can take seconds. */
 export function withBestSaving(overview: SystemOverview, code: SystemCode, options: CheckOptions): SystemOverview {
   const { headline } = overview;
   if (headline.code !== 'DS3903' || headline.fix !== null) return overview;

@@ -1,8 +1,9 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
+import { once } from '../../base/once.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../language/model/code.ts';
 import { fingerprintOf } from '../../language/model/fingerprint.ts';
-import { blocksOf, expressionsOf, walkExpression } from '../../language/model/walk.ts';
+import { type Call, outlinesOf, type Step } from './handler-outlines.ts';
 
 /*
  * Recognizes what timers are for by reading handlers, without running them. Each handler is first summarized by the
@@ -75,46 +76,23 @@ export function effectsOf(protocol: ProtocolCode): readonly HandlerEffects[] {
 /** The most statements that are analyzed per handler. A function counts once for every call site. */
 const maxStatements = 5_000;
 
-type Call = Extract<Expression, { readonly kind: 'call' }>;
-
-interface Mentions {
-  readonly states: string[];
-  readonly calls: Call[];
-}
-
-/** A function's statements are visited once for each call site. */
-const mentions = new WeakMemo<Statement, Mentions>();
-
-function mentionsOf(statement: Statement): Mentions {
-  const found: Mentions = { states: [], calls: [] };
-  for (const expression of expressionsOf(statement)) {
-    walkExpression(expression, (inner) => {
-      if (inner.kind === 'state') found.states.push(inner.name);
-      if (inner.kind === 'call') found.calls.push(inner);
-    });
-  }
-  return found;
-}
-
 /** @param without a function call to skip. */
 function gather(protocol: ProtocolCode, handler: Handler, without: Call | null = null): HandlerEffects {
+  const outlines = outlinesOf(protocol);
   const sets: TimerSetting[] = [];
   const cancelled: HandlerEffects['cancelled'][number][] = [];
   const answers: HandlerEffects['answers'][number][] = [];
   const sends: HandlerEffects['sends'][number][] = [];
-  const changes = new Set<string>();
-  const reads = new Set<string>();
   const active = new Set<string>();
   let left = maxStatements;
   const enter = (name: string, always: boolean, place: BranchPath): void => {
-    const code = protocol.functions.find((candidate) => candidate.name === name);
-    if (code === undefined || active.has(name)) return;
+    if (active.has(name)) return;
     active.add(name);
-    walk(code.body, always, place);
+    walk(outlines.ofFunction(name), always, place);
     active.delete(name);
   };
-  const walk = (statements: readonly Statement[], always: boolean, place: BranchPath): void => {
-    for (const statement of statements) {
+  const walk = (steps: readonly Step[], always: boolean, place: BranchPath): void => {
+    for (const { statement, calls, blocks } of steps) {
       left -= 1;
       if (left < 0) return;
       if (statement.kind === 'set-timer') sets.push({ timer: statement.timer, delay: statement.delay, always, place });
@@ -122,23 +100,34 @@ function gather(protocol: ProtocolCode, handler: Handler, without: Call | null =
       else if (statement.kind === 'reply-call') answers.push({ place, kept: active.size === 0 && isKept(handler, statement.call) });
       else if (statement.kind === 'send' || statement.kind === 'broadcast' || statement.kind === 'reply-message') {
         if (!(statement.kind === 'send' && isSelf(statement.target))) sends.push({ message: statement.message, place });
-      } else if (statement.kind === 'assign' && statement.place.root.kind === 'state') changes.add(statement.place.root.name);
-      const { states, calls } = mentions.get(statement, mentionsOf);
-      for (const name of states) reads.add(name);
+      }
       for (const call of calls) {
         const isSkipped = call.function === without?.function && fingerprintOf(call) === fingerprintOf(without);
         if (!isSkipped) enter(call.function, always && statement.kind === 'do', place);
       }
       const branches = statement.kind === 'if' || statement.kind === 'match';
-      blocksOf(statement).forEach((block, branch) => {
-        const leaves = active.size === 0 && block.at(-1)?.kind === 'return';
-        walk(block, false, branches ? [...place, { statement, branch, leaves }] : place);
-      });
+      for (const { branch, steps: inner, returns } of blocks) {
+        walk(inner, false, branches ? [...place, { statement, branch, leaves: active.size === 0 && returns }] : place);
+      }
     }
   };
-  walk(handler.body, true, []);
+  walk(outlines.ofHandler(handler), true, []);
   const cancels = new Set(cancelled.map(({ timer }) => timer));
-  return { handler, sets, cancels, cancelled, answers, sends, changes, reads };
+  const variables = once(() => outlines.variablesOf(handler));
+  return {
+    handler,
+    sets,
+    cancels,
+    cancelled,
+    answers,
+    sends,
+    get changes() {
+      return variables().changes;
+    },
+    get reads() {
+      return variables().reads;
+    },
+  };
 }
 
 /** Whether a reply goes to a stored call rather than the one being handled. */

@@ -55,7 +55,11 @@ export class Workspace {
   private revision = 0;
   private readonly products = once(() => productFiles(this.host.library));
 
-  constructor(private readonly host: WorkspaceHost) {}
+  /** @param librarySource a workspace with the same library, whose checked library files this one reuses. */
+  constructor(
+    private readonly host: WorkspaceHost,
+    private readonly librarySource?: Workspace,
+  ) {}
 
   /** Sets a file's text from an editor, which overrides the text on disk. */
   setText(uri: string, given: string): void {
@@ -100,6 +104,7 @@ export class Workspace {
   }
 
   parse(uri: string): ParsedFile {
+    if (this.librarySource && isLibraryUri(uri)) return this.librarySource.parse(uri);
     const entry = this.entry(uri);
     const text = this.textOf(entry).text ?? '';
     if (entry.parsed?.text !== text) entry.parsed = parseText(uri, text, entry.parsed);
@@ -108,6 +113,7 @@ export class Workspace {
 
   /** Parses and elaborates a file, or returns the cached result. A missing file counts as empty, so use `text` to detect it. */
   check(uri: string): CheckedFile {
+    if (this.librarySource && isLibraryUri(uri)) return this.librarySource.check(uri);
     const entry = this.entry(uri);
     if (entry.checked && entry.checkedAt === this.revision) return entry.checked;
     const parsed = this.parse(uri);

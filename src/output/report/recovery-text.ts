@@ -1,4 +1,4 @@
-import stringWidth from 'string-width';
+import stringWidth from 'fast-string-width';
 import type { RecoveryRow } from '../../base/recovery-row.ts';
 
 /** What each fault model does to a service, as the lines of a table. */

@@ -9,7 +9,7 @@ import { checkSystem } from '../check.ts';
 import { type DesignAnswer, designFor, quorumFix } from '../design.ts';
 import { exploredCard } from '../explored-card.ts';
 import { type MappedOverview, mappedOverviewOfCode } from '../mapped-overview.ts';
-import { type SystemOverview, systemOverview, withBestSaving } from '../overview.ts';
+import { advisedOverview, type SystemOverview } from '../overview.ts';
 import { overviewsOf, type ServiceOverview } from '../services.ts';
 import { stepViewOf } from '../step-through.ts';
 import type { StepThroughView } from '../step-view.ts';
@@ -100,8 +100,7 @@ function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer
   }
   if (kind === 'overview' && request.report) {
     const checked = checkSystem(code, { constants, effort });
-    const overview = systemOverview({ ...request.report, systems: [checked] }, checked, { effort });
-    return { overview: withBestSaving(overview, code, { constants, effort }) };
+    return { overview: advisedOverview({ ...request.report, systems: [checked] }, checked, { constants, effort }) };
   }
   if (kind === 'services') return { overviews: overviewsOf(code, { constants, effort }, request.cutSetSize ?? 2, request.mostOverviews) };
   if (kind === 'view')

@@ -17,9 +17,9 @@ import { SourceLocator } from '../../../output/report/sources.ts';
 import { statementLines } from '../../../output/report/statement-lines.ts';
 import { problemsFailure, stoppedFailure, strictFailure, strictFailureOf } from '../../../output/report/statements.ts';
 import { paintedLines } from '../../../output/report/text.ts';
-import type { CheckedSystem, CheckReport, DeploymentCard, GrowingCard } from '../../../pipeline/api.ts';
+import { type CheckedSystem, type CheckReport, type DeploymentCard, type GrowingCard, thorough } from '../../../pipeline/api.ts';
 import { errorsIn } from '../../../pipeline/check.ts';
-import { type SystemOverview, systemOverview } from '../../../pipeline/overview.ts';
+import { advisedOverview, type SystemOverview, systemOverview } from '../../../pipeline/overview.ts';
 import type { ServiceOverview } from '../../../pipeline/services.ts';
 import { summaryOf, systemSummary } from '../../../pipeline/summary.ts';
 import { AnalysisClient, type OnCard } from '../../../pipeline/workers/analysis-client.ts';
@@ -69,7 +69,10 @@ export async function analyze(terminal: Terminal, paths: readonly string[], opti
   process.exitCode = stopped !== 'no' ? ExitCode.stopped : failure ? ExitCode.specification : ExitCode.good;
 }
 
-/** Analyzes files one by one in a worker, so that the main thread can react to Ctrl-C. After a stop, the remaining files are skipped. */
+/**
+ * Analyzes files one by one. Searches that go beyond those of `dsys check` run in a worker, so that the main thread can react to
+ * Ctrl-C. After a stop, the remaining files are skipped.
+ */
 class Analysis {
   readonly files: AnalyzedFile[] = [];
   /** Only for HTML and SVG. */
@@ -84,9 +87,14 @@ class Analysis {
     private readonly options: AnalyzeOptions,
   ) {
     // Start the worker first, so that it loads while the files are parsed.
-    this.client.start();
+    if (!this.isQuick || isDetailed(options)) this.client.start();
     this.constants = checker.override(options.set);
     terminal.signal.addEventListener('abort', () => this.client.cancel());
+  }
+
+  /** Whether the check and the overview have the work limits of `dsys check`. A worker would then double their cost. */
+  private get isQuick(): boolean {
+    return this.options.effort <= thorough;
   }
 
   async file(uri: string, wanted: ReadonlySet<SystemCode>): Promise<void> {
@@ -120,6 +128,7 @@ class Analysis {
     const path = checker.sources.pathOf(uri);
     const causes = checked ? errorsIn(briefFindings(checked.findings)) : errors;
     if (errors > 0) terminal.complain(`dsys: ${path} has ${counted(causes, 'error')}; for details, run \`dsys check ${path}\`\n`);
+    if (this.stopped === 'no' && (await terminal.isInterrupted())) this.stopped = 'cancelled';
   }
 
   private async addSystems({ systems, ...report }: CheckReport, wanted: ReadonlySet<SystemCode>): Promise<void> {
@@ -142,12 +151,17 @@ class Analysis {
     const overviews: SystemOverview[] = [];
     for (const checked of systems.filter(({ code }) => wanted.has(code))) {
       if (this.stopped !== 'no') break;
-      const { system, code } = checked;
-      const overview = system ? (await this.ask('overview', code, { report }))?.overview : systemOverview({ ...report, systems }, checked);
+      const overview = await this.overview({ ...report, systems }, checked);
       const open = this.options.strict ? systemSummary({ ...report, systems }, checked, { scenarios: 'apart' }) : [];
       if (overview) overviews.push(withFailure(overview, strictFailureOf(open)));
     }
     return overviews;
+  }
+
+  private async overview({ systems, ...report }: CheckReport, checked: CheckedSystem): Promise<SystemOverview | null | undefined> {
+    const { constants, options } = this;
+    if (checked.system && !this.isQuick) return (await this.ask('overview', checked.code, { report }))?.overview;
+    return advisedOverview({ ...report, systems }, checked, { constants, effort: options.effort });
   }
 
   /** The cut sets and fixes of services, and the cards of deployments. As text, each is printed as soon as it is ready. */
@@ -181,6 +195,7 @@ class Analysis {
   /** Checks a file as `dsys check` does. Returns null if the analysis was stopped. */
   private async check(uri: string): Promise<CheckReport | null> {
     const { checker } = this;
+    if (this.isQuick) return this.stopped === 'no' ? checker.check(uri, this.options.effort) : null;
     const systems: CheckedSystem[] = [];
     for (const code of checker.soundSystemsOf(uri)) {
       const check = this.stopped === 'no' ? ((await this.ask('check', code))?.check ?? null) : null;

@@ -2,14 +2,13 @@ import { nodeLibrary } from '../../../language/frontend/node-library.ts';
 import { type DiffReport, renderDiffJson, renderDiffMarkdown, renderDiffText } from '../../../output/report/diff.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';
 import { thorough } from '../../../pipeline/api.ts';
-import { auditChanges } from '../../../pipeline/diff/audits.ts';
+import type { auditChanges } from '../../../pipeline/diff/audits.ts';
 import { inBoth, inOrder, type Versions } from '../../../pipeline/diff/change.ts';
 import { projectChanges } from '../../../pipeline/diff/projects.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { displayPath, repositoryPath } from '../../api/files.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
-import { renderedChanges, unrenderedChanges } from '../diff/environments.ts';
-import { isMark, skippedFileChanges, unknownFileChanges } from '../diff/unread-files.ts';
+import { isMark, skippedFileChanges, unknownFileChanges, unrenderedChanges } from '../diff/unread-files.ts';
 import { type Version, versionsOf } from '../diff/versions.ts';
 import type { DiffOptions } from '../options.ts';
 import { OutFile } from '../out-file.ts';
@@ -22,10 +21,10 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
   if ([old, now].every(({ files, data }) => files.length + data.length === 0))
     throw new UsageError('neither version has a .dsys file or a manifest');
   const environments = options.render
-    ? renderedChanges(versions, nodeLibrary(installed('package.json')))
+    ? (await import('../diff/environments.ts')).renderedChanges(versions, nodeLibrary(installed('package.json')))
     : unrenderedChanges(versions, args);
   const { rest, rendered, isIncomplete } = environments;
-  const data = dataChanges(rest, rest.old.data.length + rest.now.data.length < old.data.length + now.data.length);
+  const data = await dataChanges(rest, rest.old.data.length + rest.now.data.length < old.data.length + now.data.length);
   const changes = inOrder([...projectChanges(versions, thorough), ...environments.changes, ...data.changes]);
   const places = new SourceLocator({
     textOf: (uri) => [...now.data, ...rendered].find((file) => file.uri === uri)?.text ?? now.workspace.text(uri),
@@ -57,10 +56,15 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
     await (await import('../diff/comment.ts')).postComment(terminal, options.comment, report, args.slice(1), process.env);
 }
 
-function dataChanges(versions: Versions<Version>, hasEnvironments: boolean): Omit<ReturnType<typeof auditChanges>, 'foreign'> {
+async function dataChanges(
+  versions: Versions<Version>,
+  hasEnvironments: boolean,
+): Promise<Omit<ReturnType<typeof auditChanges>, 'foreign'>> {
   const { old, now } = inBoth(versions, ({ data }) => data);
   if (old.length + now.length === 0) return { changes: [], uncompared: [], hasEditedManifests: false };
-  const { foreign, ...result } = auditChanges({ old, now }, nodeLibrary(installed('package.json')));
+  // The readers of manifests take as long to load as a small comparison takes to run.
+  const audits = await import('../../../pipeline/diff/audits.ts');
+  const { foreign, ...result } = audits.auditChanges({ old, now }, nodeLibrary(installed('package.json')));
   const unknown = inBoth({ old: 'old', now: 'now' } as const, (side) =>
     versions[side].data.filter(({ uri }) => foreign[side].includes(uri)),
   );

@@ -1,16 +1,13 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, posix, relative, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { shellWord } from '../../../base/shell-word.ts';
-import { listed } from '../../../base/units.ts';
 import type { Library } from '../../../language/frontend/library.ts';
 import { auditChanges, type DataFile } from '../../../pipeline/diff/audits.ts';
 import { type Change, inBoth, type Uncompared, type Versions } from '../../../pipeline/diff/change.ts';
 import { repositoryLayout, withLooseValues } from '../repository/layout.ts';
 import { renderAll } from '../repository/render.ts';
 import { uriOf } from './trees.ts';
-import { changedPaths, isMark } from './unread-files.ts';
 import type { Version } from './versions.ts';
 
 /* Compares Helm charts and Kustomize overlays, one environment at a time. */
@@ -25,23 +22,6 @@ export interface EnvironmentChanges {
   readonly isIncomplete: boolean;
   /** Whether some of the new version couldn't be rendered. A broken old version must not block its repair. */
   readonly hasFailed: boolean;
-}
-
-/** Only names the charts and overlays that have changed. */
-export function unrenderedChanges(versions: Versions<Version>, args: readonly string[]): EnvironmentChanges {
-  const changed = changedPaths(inBoth(versions, ({ data }) => data));
-  const all = [...versions.old.data, ...versions.now.data].flatMap(({ path }) => (isMark(path) ? posix.dirname(path) : []));
-  const folders = [...new Set(all)].filter((folder) => changed.some((path) => folder === '.' || path.startsWith(`${folder}/`)));
-  const subject = `what Helm or Kustomize makes of ${listed(folders)} (run \`dsys diff --render ${args.map(shellWord).join(' ')}\`)`;
-  const isIncomplete = folders.length > 0;
-  return {
-    rest: versions,
-    rendered: [],
-    changes: [],
-    uncompared: isIncomplete ? [{ subject, fields: [] }] : [],
-    isIncomplete,
-    hasFailed: false,
-  };
 }
 
 export function renderedChanges(versions: Versions<Version>, library: Library): EnvironmentChanges {

@@ -1,5 +1,10 @@
+import { posix } from 'node:path';
+import { shellWord } from '../../../base/shell-word.ts';
+import { listed } from '../../../base/units.ts';
 import type { DataFile } from '../../../pipeline/diff/audits.ts';
-import { paired, type Uncompared, type Versions } from '../../../pipeline/diff/change.ts';
+import { inBoth, paired, type Uncompared, type Versions } from '../../../pipeline/diff/change.ts';
+import type { EnvironmentChanges } from './environments.ts';
+import type { Version } from './versions.ts';
 
 /** The comparison of the audits already names new and edited Helm values. */
 const helmValues = /values[^/]*\.ya?ml$/i;
@@ -23,4 +28,21 @@ export function changedPaths(files: Versions<readonly DataFile[]>): string[] {
 /** Whether a file makes its folder a chart or an overlay. Changes to those are named in environments.ts. */
 export function isMark(path: string): boolean {
   return /(^|\/)(Chart\.yaml|kustomization\.ya?ml)$/.test(path);
+}
+
+/** Only names the charts and overlays that have changed. */
+export function unrenderedChanges(versions: Versions<Version>, args: readonly string[]): EnvironmentChanges {
+  const changed = changedPaths(inBoth(versions, ({ data }) => data));
+  const all = [...versions.old.data, ...versions.now.data].flatMap(({ path }) => (isMark(path) ? posix.dirname(path) : []));
+  const folders = [...new Set(all)].filter((folder) => changed.some((path) => folder === '.' || path.startsWith(`${folder}/`)));
+  const subject = `what Helm or Kustomize makes of ${listed(folders)} (run \`dsys diff --render ${args.map(shellWord).join(' ')}\`)`;
+  const isIncomplete = folders.length > 0;
+  return {
+    rest: versions,
+    rendered: [],
+    changes: [],
+    uncompared: isIncomplete ? [{ subject, fields: [] }] : [],
+    isIncomplete,
+    hasFailed: false,
+  };
 }

@@ -13,7 +13,7 @@ import type { DataFile } from '../../../pipeline/diff/audits.ts';
 import { inBoth, type Versions } from '../../../pipeline/diff/change.ts';
 import type { Project } from '../../../pipeline/diff/projects.ts';
 import { listingReader } from '../../../platforms/audit/listings/reader.ts';
-import { terraformReader } from '../../../platforms/audit/terraform/reader.ts';
+import { planStarts } from '../../../platforms/audit/terraform/plan.ts';
 import { usageErrorOf } from '../../api/configuration.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import { installed, pages } from '../../api/installation.ts';
@@ -40,6 +40,10 @@ interface Source {
   readonly tree: Tree;
   readonly configIn: (folder: string) => Config | null;
 }
+
+const library = nodeLibrary(installed('package.json'));
+/** Both versions import the same library, so its files are checked once. */
+const libraryFiles = new Workspace({ readText: () => undefined, library });
 
 export function versionsOf([first = '', ...rest]: readonly string[]): Versions<Version> {
   const [second] = rest;
@@ -125,7 +129,7 @@ function skippedAt(tree: Tree, roots: readonly string[], pathOf: (file: string) 
   return unnamed.flatMap((path) => {
     try {
       const file: DataFile = { uri: uriOf(path), path: pathOf(path), text: tree.readInput(path) };
-      return listingReader.detects(file) || terraformReader.detects(file) ? [file] : [];
+      return listingReader.detects(file) || planStarts(file.text).length > 0 ? [file] : [];
     } catch {
       // Nobody asked for this file, so it must not fail the comparison if it is too large or unreadable.
       return [];
@@ -151,7 +155,7 @@ function versionOf(
     const text = readText(uri);
     return typeof text === 'string' ? text : undefined;
   };
-  const workspace = new Workspace({ readText, canonicalUri, library: nodeLibrary(installed('package.json')) });
+  const workspace = new Workspace({ readText, canonicalUri, library }, libraryFiles);
   const files = filesAt(tree, roots);
   const specifications = files.filter((file) => isSpecification(basename(file)));
   for (const file of specifications) workspace.setText(uriOf(file), tree.readInput(file));
