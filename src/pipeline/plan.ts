@@ -1,5 +1,6 @@
 import type { Finding } from '../base/finding.ts';
 import type { ScenarioSetup } from '../execution/simulator/scenario-setup.ts';
+import { maxMeasuredSeeds } from '../execution/simulator/summary/worst-seed.ts';
 import { safetyScenario } from '../execution/simulator/verdicts/safety-only.ts';
 import { scenarioReplicasKey } from '../language/model/expand/sharding.ts';
 import type { System } from '../language/model/system.ts';
@@ -74,5 +75,6 @@ export function setUp(
   const programs = prepared.programs;
   if ('code' in programs) return { findings: [programs] };
   const judged = safetyOnly ? safetyScenario(scenario) : scenario;
-  return { system, programs, scenario: { ...judged, schedule }, variant: part.variant, limits, coverage, safetyOnly };
+  const comparesSeeds = request.summary === true && !safetyOnly && !coverage && part.seeds <= maxMeasuredSeeds;
+  return { system, programs, scenario: { ...judged, schedule }, variant: part.variant, limits, coverage, safetyOnly, comparesSeeds };
 }

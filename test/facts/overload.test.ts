@@ -38,7 +38,9 @@ describe('the load behind round-robin balancers', () => {
   it('is that of a run, before and after an outage', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 9 }), fc.integer({ min: 2, max: 12 }), fc.boolean(), (proxies, servers, fails) => {
-        const system = web(proxies, servers, `rate: ${8 * servers}/s, timeout: 500ms, retries: 12`, fails ? 'at 0s outage(a)' : '');
+        // Calls start after the health checks have noticed the outage. Earlier ones could begin a retry storm, which DS3604 reports.
+        const options = `rate: ${8 * servers}/s, timeout: 500ms, retries: 12, start: 8s`;
+        const system = web(proxies, servers, options, fails ? 'at 0s outage(a)' : '');
         const { busy } = simulate(system, 1);
         for (const { node, utilisation } of systemLoad(system, { down: fails ? (system.zones[0]?.nodes ?? []) : [] }).nodes) {
           expect(Math.abs(utilisation - (busy[node] as number))).toBeLessThan(0.08);

@@ -16,6 +16,8 @@ export interface ScenarioSetup {
   readonly limits?: Partial<SimulatorLimits>;
   /** Whether to measure coverage. The programs must have been compiled for it. */
   readonly coverage?: boolean;
+  /** Whether a summary will look for the worst of these seeds. */
+  readonly comparesSeeds?: boolean;
   /** Whether to judge only safety, because the schedule distorts timing. */
   readonly safetyOnly?: boolean | undefined;
 }

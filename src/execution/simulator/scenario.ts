@@ -15,7 +15,7 @@ import type { ScenarioSetup, SeedOutcome } from './scenario-setup.ts';
 import { type ShrinkOptions, shrinkResult } from './shrink/shrink-result.ts';
 import { summarize, summarizeWorst } from './summary/summarize.ts';
 import type { RunSummary } from './summary/summary.ts';
-import { worstSeed } from './summary/worst-seed.ts';
+import { maxMeasuredSteps, worstSeed } from './summary/worst-seed.ts';
 import type { CoverageData } from './verdicts/coverage.ts';
 import { CoverageRecorder } from './verdicts/coverage-recorder.ts';
 import { coverageReport } from './verdicts/coverage-report.ts';
@@ -45,6 +45,10 @@ export interface CoveredOutcome {
 /** Runs single seeds of a scenario. */
 export class SeedRunner {
   private readonly specifications: readonly (SequentialModel | null)[];
+  /** The runs that were observed at once, by seed, so that the summary needn't repeat them. */
+  readonly observed = new Map<number, RunOutcome>();
+  private observedSteps = 0;
+  private observesNext = false;
 
   /** `shouldStop` is asked every few thousand events of a run. */
   constructor(
@@ -58,11 +62,20 @@ export class SeedRunner {
   /** Null when it was stopped. */
   outcome(seed: number): CoveredOutcome | null {
     const coverage = this.setup.coverage ? new CoverageRecorder(this.setup.programs) : null;
-    const run = this.run(seed, false, coverage);
+    const run = this.run(seed, false, coverage, this.observesNext);
     if (!run) return null;
+    if (this.setup.comparesSeeds) this.keep(run);
     const { result, open, unexercised, early, unmet, undecided, sample } = run;
     const spread = spreadOf(this.setup.scenario, sample);
     return { outcome: { result, open, unexercised, early, unmet, undecided, spread }, coverage: coverage?.data ?? null };
+  }
+
+  /** The first run shows whether the others have calls to compare, and are short enough to observe. */
+  private keep(run: RunOutcome): void {
+    const { seed, steps, metrics } = run.result;
+    if (run.observations) this.observed.set(seed, run);
+    this.observedSteps += steps;
+    this.observesNext = this.observedSteps + steps <= maxMeasuredSteps && metrics.operations.some(({ calls }) => calls > 0);
   }
 
   /** Null when it was stopped. */
@@ -174,6 +187,6 @@ function repeated(
   trace: boolean,
   observes: boolean,
 ): RunOutcome | null {
-  const again = runner.run(seed, trace, null, observes);
+  const again = (!trace && runner.observed.get(seed)) || runner.run(seed, trace, null, observes);
   return again?.result.digest === digest ? again : null;
 }

@@ -14,6 +14,8 @@ import type { WorkloadCall } from './workload.ts';
 export interface Scenario extends Declared, Omit<ValuesOf<typeof scenarioAttributes>, 'replicas'> {
   /** The replica set of the partition to simulate, ascending. The caller expands the system again for it. */
   readonly replicas?: readonly number[];
+  /** Set for a search of message orders, which distorts timing and so doesn't monitor temporal properties. */
+  readonly ignoresTime?: true;
   /** Index into System.faultModels; null if the scenario names no fault model. */
   readonly faults: number | null;
   /** ns. */

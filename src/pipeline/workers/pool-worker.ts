@@ -25,6 +25,7 @@ export class PoolWorker {
   private readonly shared = sharedMemory(Shared.words);
   private readonly thread: Thread;
   private readonly begun = new Set<Task>();
+  private sentCode: number | null = null;
   private isEnded = false;
 
   constructor(workerFile: string | URL, memoryMb: number, { onMessage, onBug, onDeath }: PoolWorkerEvents) {
@@ -52,11 +53,16 @@ export class PoolWorker {
     Atomics.store(this.shared, Shared.halt, Halt.none);
     Atomics.store(this.shared, Shared.position, -1);
     Atomics.store(this.shared, Shared.rowsTaken, 0);
-    if (!this.begun.has(task)) {
-      this.begun.add(task);
-      this.tell({ kind: 'begin', campaign: task.id, request: task.request, code });
-    }
+    if (!this.begun.has(task)) this.begin(task, code);
     this.tell(assignment.order);
+  }
+
+  private begin(task: Task, id: number): void {
+    const { code, ...request } = task.request;
+    if (id !== this.sentCode) this.tell({ kind: 'code', id, code });
+    this.sentCode = id;
+    this.begun.add(task);
+    this.tell({ kind: 'begin', campaign: task.id, request });
   }
 
   /** The seed that the worker is running, or null if there is none. */

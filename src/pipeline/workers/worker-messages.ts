@@ -10,10 +10,12 @@ import type { SimulatedStep, StepChoice } from '../simulate-change.ts';
 import type { GroupSeat } from './exploration/group-memory.ts';
 import type { SentResult } from './sent-result.ts';
 
-/** A message from the pool to a worker. Every order except `begin` and `forget` is completed by exactly one reply. */
+/** A message from the pool to a worker. Every order except `code`, `begin` and `forget` is completed by exactly one reply. */
 export type WorkerOrder =
-  /** Registers a request under the id `campaign`, which later orders refer to. Requests with the same code have the same `code` id. */
-  | { readonly kind: 'begin'; readonly campaign: number; readonly request: RunRequest; readonly code: number }
+  /** Sets the code of the requests that follow. It is large, so it is only sent when it changes. The same code has the same `id`. */
+  | { readonly kind: 'code'; readonly id: number; readonly code: RunRequest['code'] }
+  /** Registers a request under the id `campaign`, which later orders refer to. */
+  | { readonly kind: 'begin'; readonly campaign: number; readonly request: Omit<RunRequest, 'code'> }
   | { readonly kind: 'forget'; readonly campaign: number }
   | { readonly kind: 'plan'; readonly campaign: number }
   | { readonly kind: 'run'; readonly campaign: number; readonly part: PlannedPart; readonly seeds: readonly number[] }

@@ -44,6 +44,7 @@ interface RegisteredRequest {
 /** The code that runs inside a pool thread. It sets up parts on demand and executes the pool's orders. */
 class SimulationWorker {
   private readonly requests = new Map<number, RegisteredRequest>();
+  private latest: { readonly id: number; readonly code: RunRequest['code']; readonly running: RunningCode } | null = null;
   private readonly systems = new PreparedSystems();
   /** An LRU cache keyed by campaign and part, with the most recently used entry last. */
   private readonly runners = new Map<string, SeedRunner>();
@@ -57,8 +58,11 @@ class SimulationWorker {
 
   follow(order: WorkerOrder): void {
     switch (order.kind) {
+      case 'code':
+        this.latest = { id: order.id, code: order.code, running: new RunningCode(order.code) };
+        break;
       case 'begin':
-        this.requests.set(order.campaign, { request: order.request, code: order.code, running: new RunningCode(order.request.code) });
+        this.begin(order);
         break;
       case 'forget':
         this.forget(order.campaign);
@@ -81,6 +85,12 @@ class SimulationWorker {
       case 'explore':
         this.explore(order);
     }
+  }
+
+  private begin({ campaign, request }: Extract<WorkerOrder, { kind: 'begin' }>): void {
+    if (!this.latest) throw new Error(`campaign ${campaign} has no code`);
+    const { id, code, running } = this.latest;
+    this.requests.set(campaign, { request: { ...request, code }, code: id, running });
   }
 
   private run({ campaign, part, seeds }: Extract<WorkerOrder, { kind: 'run' }>): void {

@@ -80,9 +80,15 @@ function brokenRule(survivals: Survivals, chain: readonly Link[], model: FaultMo
 }
 
 /** "if zone `a` fails: `db` needs `etcd`, and 1 of its 3 members is left" */
-export function breachText(survivals: Survivals, service: number, breach: Breach, model: FaultModel | null): string {
+export function breachText(
+  survivals: Survivals,
+  service: number,
+  breach: Breach,
+  model: FaultModel | null,
+  chain?: readonly Link[],
+): string {
   const phrase = breachPhrase(survivals.system, breach, model);
-  return `${phrase === null ? 'even with no faults' : `if ${phrase}`}: ${breachDetail(survivals, service, breach, model)}`;
+  return `${phrase === null ? 'even with no faults' : `if ${phrase}`}: ${breachDetail(survivals, service, breach, model, chain)}`;
 }
 
 /** "zone `a` fails", or null if nothing has to fail. */
@@ -104,9 +110,14 @@ export function breachPhrase(system: System, breach: Breach, model: FaultModel |
 }
 
 /** "`db` needs `etcd`, and 1 of its 3 members is left" */
-export function breachDetail(survivals: Survivals, component: number, breach: Breach, model: FaultModel | null): string {
+export function breachDetail(
+  survivals: Survivals,
+  component: number,
+  breach: Breach,
+  model: FaultModel | null,
+  chain: readonly Link[] = chainOf(survivals, component, breach),
+): string {
   const { graph } = survivals;
-  const chain = chainOf(survivals, component, breach);
   const rule = brokenRule(survivals, chain, model);
   if (rule !== null) {
     const { detail } = headlineOf(rule.requirement, rule.failure, rule.facts);
@@ -177,7 +188,7 @@ export function breachReport(
     code: 'DS3901',
     severity: 'error',
     span: service.nameSpan,
-    message: `${service.name} ${faults.omitting.length + faults.byzantine.length > 0 ? 'can stop' : 'stops'} ${breachText(survivals, service.index, breach, model)}.`,
+    message: `${service.name} ${faults.omitting.length + faults.byzantine.length > 0 ? 'can stop' : 'stops'} ${breachText(survivals, service.index, breach, model, chain)}.`,
     ...serviceStops(service, under),
     why: cause?.why ?? 'A service is down as soon as one of its needs is, and it must survive every fault model.',
     ...orAccept(

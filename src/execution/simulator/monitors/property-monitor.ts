@@ -1,5 +1,5 @@
 import type { Span } from '../../../base/source.ts';
-import { type CompiledProperty, type CompiledSelection, type Instance, RuntimeFailure } from '../../../compiler/program.ts';
+import { type CompiledProperty, type CompiledSelection, type Instance, type Program, RuntimeFailure } from '../../../compiler/program.ts';
 import type { Property } from '../../../language/model/code.ts';
 import { someExpression } from '../../../language/model/walk.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
@@ -47,6 +47,12 @@ export interface EarlyViolation {
   readonly dropped?: string;
 }
 
+const noTemporalProperties: Pick<Program, 'eventualities' | 'responses' | 'persistences'> = {
+  eventualities: [],
+  responses: [],
+  persistences: [],
+};
+
 /**
  * Monitors the properties of one deployment at run time. An invariant is evaluated after each step that wrote a
  * variable which it reads, until it is violated. An `eventually` must hold at some moment between its base and its
@@ -83,12 +89,13 @@ export class PropertyMonitor {
       const condition = written?.find((candidate) => candidate.name === property.name)?.condition ?? null;
       return new CachedCounterexample(property, condition, nodeOf);
     };
-    this.eventualities = host.program.eventualities.map((property) => {
+    const { eventualities, responses, persistences } = kernel.scenario.ignoresTime ? noTemporalProperties : host.program;
+    this.eventualities = eventualities.map((property) => {
       return { property, within: property.within, heldAt: -1, counterexample: counterexample(property, code?.eventualities) };
     });
     this.temporal = [
-      ...host.program.responses.map((property) => new ResponseMonitor(property, kernel)),
-      ...host.program.persistences.map(
+      ...responses.map((property) => new ResponseMonitor(property, kernel)),
+      ...persistences.map(
         (property) => new PersistenceMonitor(property, kernel, counterexample(property, code?.persistences), this.isExpected(property)),
       ),
     ];

@@ -1,3 +1,4 @@
+import { WeakMemo } from '../../../base/memo.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { walkExpression, walkWithCalls } from '../../../language/model/walk.ts';
 import { propertiesOf } from '../cause/property.ts';
@@ -7,6 +8,12 @@ import { propertiesOf } from '../cause/property.ts';
  * function that it calls, tests a quorum, writes state that a property reads, emits an event, or calls a used protocol.
  */
 export function decidingMessages(protocol: ProtocolCode): readonly boolean[] {
+  return known.get(protocol, findDeciding);
+}
+
+const known = new WeakMemo<ProtocolCode, readonly boolean[]>();
+
+function findDeciding(protocol: ProtocolCode): boolean[] {
   const watched = stateOfProperties(protocol);
   return protocol.messages.map(({ name }) =>
     protocol.handlers.some(

@@ -8,9 +8,9 @@ export interface ObservedSeed {
   readonly observations?: Observations | undefined;
 }
 
-/** The seeds are repeated in one thread, so only this many steps and seeds are spent on it. */
-const maxSteps = 650_000;
-const maxSeeds = 100;
+/** Seeds may have to be repeated in one thread, so only this many steps and seeds are spent on it. */
+export const maxMeasuredSteps = 650_000;
+export const maxMeasuredSeeds = 100;
 
 /** Lost writes, the longest outages of a service, an operation and anything else, the share of failed calls, and the highest latency. */
 function harmOf({ operations, services, outages }: Observations): number[] {
@@ -38,8 +38,8 @@ export function worstSeed(
   const measured = [first.result.seed];
   let worst = first;
   let steps = 0;
-  for (const run of [...known, ...runs.slice(0, maxSeeds)]) {
-    if (!worst.observations || steps + first.result.steps > maxSteps || measured.length >= maxSeeds) break;
+  for (const run of [...known, ...runs.slice(0, maxMeasuredSeeds)]) {
+    if (!worst.observations || steps + first.result.steps > maxMeasuredSteps || measured.length >= maxMeasuredSeeds) break;
     if (measured.includes(run.seed)) continue;
     const again = repeat(run);
     if (!again?.observations) break;

@@ -8,12 +8,12 @@ import type { SeedOutcome } from '../scenario-setup.ts';
  * may simply come early.
  */
 
-/** The scenario without its metrics and without its expected violations. */
+/** The scenario without its metrics, its expected violations and the temporal properties. */
 export function safetyScenario(scenario: Scenario): Scenario {
   const expectations = scenario.expectations.filter(
     ({ expect }) => expect.kind === 'history' && !expect.negated && expect.criterion !== 'convergent',
   );
-  return { ...scenario, expectations };
+  return { ...scenario, expectations, ignoresTime: true };
 }
 
 export function safetyOutcome<Outcome extends Pick<SeedOutcome, 'result' | 'open' | 'unexercised' | 'unmet'>>(outcome: Outcome): Outcome {
