@@ -186,6 +186,11 @@ function expansionOf(code: SystemCode): Expansion {
 const analyses = new FindingCache<SystemCode, SystemAnalysis>(40);
 const lints = new FindingCache<ProtocolCode, readonly Finding[]>(300);
 
+/** For a worker, where each system comes with its own copy of the library's code, which a cached analysis would keep alive. */
+export function rememberOneAnalysis(): void {
+  analyses.resize(1);
+}
+
 /** The analysis of a system, computed again only after an edit inside the system or the code that it uses. */
 function analysisOf(
   code: SystemCode,

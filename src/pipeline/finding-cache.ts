@@ -18,9 +18,14 @@ interface Entry<Code, Result> {
  */
 export class FindingCache<Code extends { readonly uri: string; readonly name: string }, Result> {
   /** One slot for each file and name. */
-  private readonly slots: Memo<{ latest?: Entry<Code, Result> }>;
+  private slots: Memo<{ latest?: Entry<Code, Result> }>;
 
   constructor(maxEntries: number) {
+    this.slots = new Memo(maxEntries * keyLength);
+  }
+
+  /** Empties the cache, and sets its size. */
+  resize(maxEntries: number): void {
     this.slots = new Memo(maxEntries * keyLength);
   }
 

@@ -1,4 +1,5 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { WeakMemo } from '../../base/memo.ts';
 import { once } from '../../base/once.ts';
 import { goalUnder } from '../../language/model/service.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
@@ -17,12 +18,18 @@ import type { Survivals } from './needs/survival.ts';
 import { DeploymentRules } from './rules.ts';
 import { Searches } from './searches.ts';
 
+type RulesByModel = Map<FaultModel | null, DeploymentRules[]>;
+
+/** By effort. Each question about a deployment's rules has its own work limit, so engines can share the answers. */
+const declaredRules = new WeakMemo<System, Map<number, RulesByModel>>();
+
 /**
  * The one place that decides what faults do to the components of a system. It caches its answers by the identity of the fault
  * model. A search that reaches its work limit leaves a gap.
  */
 export class Engine {
-  private readonly rules = new Map<FaultModel | null, DeploymentRules[]>();
+  private readonly rules: RulesByModel = new Map();
+  private readonly sharedRules: RulesByModel;
   private readonly assessments = new Map<FaultModel | null, Map<number, Assessment>>();
   private readonly searches: () => Searches;
 
@@ -30,6 +37,9 @@ export class Engine {
     readonly system: System,
     private readonly options: FactsOptions = {},
   ) {
+    const { limit, shouldStop, effort = 1 } = options;
+    const byEffort = declaredRules.get(system, () => new Map());
+    this.sharedRules = limit !== undefined || shouldStop ? this.rules : getOrInsert(byEffort, effort, () => new Map());
     this.searches = once(() => new Searches(system, options, (deployment, faults) => this.rulesOf(deployment, faults)));
   }
 
@@ -42,11 +52,12 @@ export class Engine {
   /** The part of a deployment's assessment that its own protocol decides, line by line. It doesn't need the service graph. */
   rulesOf(deployment: Deployment, faults: FaultModel | null): DeploymentRules {
     const { system, options } = this;
-    const known = getOrInsert(this.rules, faults, (): DeploymentRules[] => []);
+    const isDeclared = faults === null || system.faultModels.includes(faults);
+    const known = getOrInsert(isDeclared ? this.sharedRules : this.rules, faults, (): DeploymentRules[] => []);
     const cached = known[deployment.index];
     if (cached) return cached;
     // Other faults can tell apart the deployments that the declared ones treat alike.
-    const original = faults === null || system.faultModels.includes(faults) ? originalOf(system, deployment) : null;
+    const original = isDeclared ? originalOf(system, deployment) : null;
     const rules = new DeploymentRules(
       new Facts(system, deployment, faults, options),
       original && this.rulesOf(original.deployment, faults),

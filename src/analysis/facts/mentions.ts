@@ -56,14 +56,21 @@ export function asksForFlow(clauses: unknown, protocol: ProtocolCode, system: Sy
 }
 
 /** Whether the clauses depend on the utilization of members. */
-function asksForLoad(clauses: unknown, { constants, functions }: ProtocolCode, { faultModels }: System): boolean {
-  const given = mentioned([clauses, constants, functions], 'given');
+function asksForLoad(clauses: unknown, protocol: ProtocolCode, { faultModels }: System): boolean {
+  const given = mentioned([clauses, definitionsOf(protocol)], 'given');
   return given.has('utilisation') || (given.has('slow_utilisation') && faultModels.some(({ budgets }) => budgets.some(isSlow)));
 }
 
 /** Whether the clauses depend on the messages or delays of a call. */
-export function asksForCosts(clauses: unknown, { constants, functions }: ProtocolCode): boolean {
-  return [...mentioned([clauses, constants, functions], 'intrinsic')].some((name) => Object.hasOwn(flowQuestions, name));
+export function asksForCosts(clauses: unknown, protocol: ProtocolCode): boolean {
+  return [...mentioned([clauses, definitionsOf(protocol)], 'intrinsic')].some((name) => Object.hasOwn(flowQuestions, name));
+}
+
+const definitions = new WeakMemo<ProtocolCode, object>();
+
+/** The constants and functions as one subtree, whose mentions are then cached together. */
+function definitionsOf(protocol: ProtocolCode): object {
+  return definitions.get(protocol, ({ constants, functions }) => ({ constants, functions }));
 }
 
 const isSlow = (budget: Budget): boolean => budget.kind === 'timing' && budget.slowdown > 1;

@@ -5,7 +5,7 @@ import type { SystemCode } from '../../language/model/system-code.ts';
 import type { Value } from '../../language/model/values.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard, GrowingCard } from '../api.ts';
 import { deploymentCards } from '../cards.ts';
-import { checkSystem } from '../check.ts';
+import { checkSystem, rememberOneAnalysis } from '../check.ts';
 import { type DesignAnswer, designFor, quorumFix } from '../design.ts';
 import { exploredCard } from '../explored-card.ts';
 import { type MappedOverview, mappedOverviewOfCode } from '../mapped-overview.ts';
@@ -81,6 +81,8 @@ export type WorkerAnswer =
   | { readonly id: number; readonly kind: 'growing'; readonly card: GrowingCard }
   | ({ readonly id: number; readonly kind: 'done' } & AnalysisResult)
   | { readonly id: number; readonly kind: 'bug'; readonly message: string; readonly stack: string };
+
+rememberOneAnalysis();
 
 serveThread<null, WorkerQuestion, WorkerAnswer>(({ post: answer }) => ({ id, request }) => {
   try {

@@ -1,5 +1,5 @@
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
-import { evaluateRequirement } from '../../assess/requirements/evaluate.ts';
+import { Engine } from '../../assess/engine.ts';
 import { Facts, type FactsOptions } from '../../facts/facts.ts';
 import { maxTrialWork } from '../fixes/harm.ts';
 
@@ -26,10 +26,8 @@ export function lastingFacts(checked: CheckLimits, system: System, deployment: D
 
 /** Whether every requirement of the protocol holds in a deployment under a fault model (null: without faults). */
 export function requirementsHold(checked: CheckLimits, system: System, deployment: Deployment, model: FaultModel | null): boolean {
-  const facts = new Facts(system, deployment, model, optionsFor(checked, system));
-  return (system.protocols[deployment.protocol]?.requirements ?? []).every(
-    (requirement) => evaluateRequirement(requirement, facts).holds === true,
-  );
+  const { requirements } = new Engine(system, optionsFor(checked, system)).rulesOf(deployment, model);
+  return requirements.every(({ outcome }) => outcome.holds === true);
 }
 
 function optionsFor({ system, effort, shouldStop }: CheckLimits, tried: System): FactsOptions {
