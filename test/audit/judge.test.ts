@@ -55,5 +55,5 @@ it('names the replica sets that a loss stops, with stale copies only for the pre
 it('has no verdict for settings that the product refuses', () => {
   const refused = cluster('Kafka', 3, { replication_factor: 0 });
   judge.tolerance(refused);
-  expect(judge.gapsOf(refused)).toEqual([expect.stringContaining('replication_factor')]);
+  expect(judge.gapsOf(refused).map(({ text }) => text)).toEqual([expect.stringContaining('replication_factor')]);
 });

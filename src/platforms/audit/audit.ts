@@ -1,9 +1,8 @@
 import { maxBriefStop } from '../../analysis/assess/disruptions.ts';
-import { acceptedFor } from '../../analysis/checks/summary/accepted-gaps.ts';
 import type { Finding } from '../../base/finding.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { type OutcomeName, predicateOf } from '../../base/outcomes.ts';
-import type { Statement, StatementKind } from '../../base/statement.ts';
+import type { Statement } from '../../base/statement.ts';
 import { listed } from '../../base/units.ts';
 import type { Library } from '../../language/frontend/library.ts';
 import type { CheckedApplication } from './application/check.ts';
@@ -13,13 +12,14 @@ import type { Edge } from './application/topology.ts';
 import { asDeployed, timingOf, withDefaultTiming } from './catalogue.ts';
 import type { Proviso, SurvivedLoss } from './cluster.ts';
 import { fileNameOf } from './input.ts';
-import { anyOf, Judge } from './judge.ts';
+import { anyOf, Judge, type Violation } from './judge.ts';
 import { patchesIn } from './kubernetes/kustomization.ts';
 import { checkPlaces } from './places.ts';
 import type { ReadOptions } from './reader.ts';
 import { type Cluster, InputError, type InputFile, type Reader, type Reading } from './reader.ts';
 import { readerOf } from './readers.ts';
 import { sizeFindings, withSpare } from './size.ts';
+import { type AuditStatement, assumedAt, type Clause, clause, explained, statementAt } from './statements.ts';
 import type { Plan } from './terraform/plan.ts';
 import { inWords, pauseText, survivedLoss, survivedPlaces } from './words.ts';
 
@@ -32,7 +32,7 @@ export interface Audit {
   readonly findings: readonly Finding[];
   /** The findings about single workloads that an application's finding replaces. */
   readonly replaced: readonly Finding[];
-  readonly statements: readonly Statement[];
+  readonly statements: readonly AuditStatement[];
   readonly errors: readonly InputError[];
   /** The URIs of files that are empty, or have no known format. */
   readonly foreign: readonly string[];
@@ -42,6 +42,9 @@ export interface Audit {
   readonly applications: readonly CheckedApplication[];
   readonly edges: readonly Edge[];
 }
+
+/** An audit whose statements a command may have reworded or extended. */
+export type ShownAudit = Omit<Audit, 'statements'> & { readonly statements: readonly Statement[] };
 
 export interface AuditedCluster {
   readonly cluster: Cluster;
@@ -68,16 +71,17 @@ export function audit(files: readonly InputFile[], library: Library, judge: Judg
   const findings: Finding[] = [];
   const statements = all.flatMap((each) => each.statements ?? []);
   for (const file of files) {
-    const say = (text: string): number =>
-      statements.push({ kind: 'not-checked', text, subject: null, span: { uri: file.uri, start: 0, end: 0 } });
-    if (patches.has(file.uri)) say(`the patch \`${fileNameOf(file.uri)}\`; audit its overlay with \`dsys audit --render\``);
-    if (graphs.get(file) && !all.some(({ edges }) => edges)) say('the service graph, because the input has no manifests or Compose files');
+    const say = (gap: Clause): number => statements.push(statementAt({ uri: file.uri, start: 0, end: 0 }, 'not-checked', gap));
+    if (patches.has(file.uri))
+      say(clause('patch', [fileNameOf(file.uri)], `the patch \`${fileNameOf(file.uri)}\`; audit its overlay with \`dsys audit --render\``));
+    if (graphs.get(file) && !all.some(({ edges }) => edges))
+      say(clause('service-graph', [], 'the service graph, because the input has no manifests or Compose files'));
   }
   for (const finding of all.flatMap((each) => each.findings ?? [])) {
-    const { severity, outcome, deployment = '', message, span } = finding;
+    const { severity, outcome, deployment = '', span } = finding;
     const reasons = severity === 'warning' && outcome ? (byName.get(deployment) ?? []).map((each) => reasonFor(each, [outcome])) : [];
     if (reasons.length === 0 || reasons.includes(undefined)) findings.push(finding);
-    else statements.push(acceptedFor({ kind: 'risk', text: asClause(message), subject: null, span }, reasons[0]));
+    else statements.push(statementAt(span, 'risk', asClause(finding), reasons[0]));
   }
   const deployed = assessed.map(({ cluster, survived = [] }) => ({ cluster: asDeployed(cluster), survived }));
   return {
@@ -100,8 +104,9 @@ function reasonFor({ accepted }: Cluster, outcomes: readonly OutcomeName[]): str
   return reasons.includes(undefined) ? undefined : [...new Set(reasons)].join('; ');
 }
 
-function asClause(sentence: string): string {
-  return sentence.charAt(0).toLowerCase() + sentence.slice(1).replace(/\.$/, '');
+function asClause({ code, trigger, deployment, place, workloads = [], message, figures, numbers = {} }: Finding): Clause {
+  const text = message.charAt(0).toLowerCase() + message.slice(1).replace(/\.$/, '');
+  return clause(`${code} ${trigger}`, [deployment, place, ...workloads], text, figures ?? Object.values(numbers));
 }
 
 function readingOf(reader: Reader, files: readonly InputFile[], judge: Judge, options: ReadOptions): Reading {
@@ -115,8 +120,8 @@ function readingOf(reader: Reader, files: readonly InputFile[], judge: Judge, op
 
 function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'statements'> & Partial<Pick<AuditedCluster, 'survived'>> {
   const { name, members, possible, at } = whole;
-  const say = (kind: StatementKind, text: string): Statement => ({ kind, text, subject: null, span: at });
-  if (members.length === 0) return { statements: [say('not-checked', `\`${name}\`, which has no members`)] };
+  const notChecked = (gap: Clause): AuditStatement => statementAt(at, 'not-checked', gap);
+  if (members.length === 0) return { statements: [notChecked(clause('no-members', [name], `\`${name}\`, which has no members`))] };
   const cluster = withSpare(whole, judge);
   const places = checkPlaces(cluster, judge);
   const findings = [...sizeFindings(whole, judge), ...places.findings];
@@ -124,19 +129,23 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
   const hasSpare = judge.tolerance(whole) > 0;
   const { harms } = judge.lose(whole, anyOf(hasSpare ? 1 : 0, whole));
   const gaps = [...(whole.doubts ?? []), ...judge.gapsOf(whole)].map((gap) =>
-    say('not-checked', `whether \`${name}\` survives a failure, because ${gap}`),
+    notChecked(explained(name, `whether \`${name}\` survives a failure, because `, gap)),
   );
-  const risk = (outcomes: readonly OutcomeName[], text: string): Statement => acceptedFor(say('risk', text), reasonFor(whole, outcomes));
-  const risks = uniqueBy(harms, ({ outcomes, isUndecided }) => `${outcomes} ${isUndecided}`).map(({ outcomes, reason, isUndecided }) =>
-    isUndecided
-      ? say('not-checked', `whether \`${name}\` ${predicateOf(outcomes)}, because the search for the worst case reached its limit`)
-      : risk(outcomes, `\`${name}\` ${predicateOf(outcomes)}${reason === null ? ' when a member fails' : `: ${reason}`}`),
-  );
+  const risk = (outcomes: readonly OutcomeName[], harm: Clause): AuditStatement =>
+    statementAt(at, 'risk', harm, reasonFor(whole, outcomes));
+  const riskOf = ({ outcomes, reason, topic, isUndecided }: Violation): AuditStatement => {
+    const harm = `\`${name}\` ${predicateOf(outcomes)}`;
+    const undecided = `whether ${harm}, because the search for the worst case reached its limit`;
+    if (isUndecided) return notChecked(clause(`undecided ${outcomes}`, [name], undecided));
+    return risk(outcomes, explained(name, harm, { text: reason === null ? ' when a member fails' : `: ${reason}`, topic }));
+  };
+  const risks = uniqueBy(harms, ({ outcomes, isUndecided }) => `${outcomes} ${isUndecided}`).map(riskOf);
   const pause = hasSpare && timingOf(whole) ? judge.pause(whole) : 0;
   // Popular charts raise timeouts a little, so a failover is only mentioned if it takes more than twice as long as by default.
   if (pause > 0 && pause > 2 * judge.pause(withDefaultTiming(whole))) {
     const text = `\`${name}\` can stop ${pauseText(pause)}, because of its timeouts`;
-    risks.push(pause > maxBriefStop ? risk(['stops'], text) : say('assumed', `it is acceptable that ${text}`));
+    const slow = clause('slow-failover', [name], text, [Number(pause.toPrecision(3))]);
+    risks.push(pause > maxBriefStop ? risk(['stops'], slow) : assumedAt(at, `it is acceptable that ${text}`));
   }
   const isPlaced = members.some(({ machine, zone }) => machine !== undefined || zone !== undefined);
   const condition = (holds: boolean | null): Proviso | null => (holds ? { placed: possible ? 'pods' : 'members' } : null);
@@ -155,31 +164,21 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
   const holds =
     hasSpare && gaps.length === 0 && survived.length > 0 && !places.isStopped && !whole.forgetsData && !whole.needs?.hasSinglePoint;
   const scope = whole.needs ? `, not counting its calls to ${listed(whole.needs.names)}` : '';
+  const claim = `${places.machine || places.zone ? '' : premise}\`${name}\` survives ${claims.join('. It also survives ')}${scope}`;
   const unknown = possible ? [] : (['machine', 'zone'] as const).filter((kind) => places[kind] === null);
+  const unplaced = `what losing a ${unknown.join(' or ')} does to \`${name}\`, because the input doesn't say where all members run`;
   return {
     findings,
     survived: holds ? survived : [],
     statements: [
-      ...(holds
-        ? [
-            say(
-              'holds',
-              `${places.machine || places.zone ? '' : premise}\`${name}\` survives ${claims.join('. It also survives ')}${scope}`,
-            ),
-          ]
-        : []),
+      ...(holds ? [{ kind: 'holds', text: claim, subject: null, span: at } as const] : []),
       ...risks,
-      ...(whole.losesWrites ? [risk(['lost_writes'], `\`${name}\` can lose writes: ${whole.losesWrites}`)] : []),
-      ...(whole.waived ?? []).map(({ text, reason }) => acceptedFor(say('assumed', text), reason)),
-      ...gaps,
-      ...(unknown.length > 0
-        ? [
-            say(
-              'not-checked',
-              `what losing a ${unknown.join(' or ')} does to \`${name}\`, because the input doesn't say where all members run`,
-            ),
-          ]
+      ...(whole.losesWrites
+        ? [risk(['lost_writes'], clause('lost-writes', [name], `\`${name}\` can lose writes: ${whole.losesWrites}`))]
         : []),
+      ...(whole.waived ?? []).map((waiver) => statementAt(at, 'assumed', waiver, waiver.reason)),
+      ...gaps,
+      ...(unknown.length > 0 ? [notChecked(clause(`unknown-places ${unknown}`, [name], unplaced))] : []),
     ],
   };
 }

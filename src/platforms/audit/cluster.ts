@@ -1,4 +1,5 @@
 import type { Span } from '../../base/source.ts';
+import type { Clause } from './statements.ts';
 
 /** One deployment of a product: its members, where they are, and its settings. */
 export interface Cluster {
@@ -17,7 +18,7 @@ export interface Cluster {
   /** What stops without a quorum, such as ``writes to `orders` ``. The default comes from `library/products.json`. */
   readonly stops?: string;
   /** Why the input may describe something else than this model, as clauses. The cluster is then never said to survive anything. */
-  readonly doubts?: readonly string[];
+  readonly doubts?: readonly Clause[];
   /** Why it can lose writes, for a product whose rule doesn't tell. */
   readonly losesWrites?: string | undefined;
   /** Whether a member that is replaced comes back without its data. The cluster is then never said to survive anything. */
@@ -35,7 +36,7 @@ export interface Cluster {
   /** The outcomes that the user accepts, each with the reason. */
   readonly accepted?: ReadonlyMap<string, string>;
   /** The doubts that the user has accepted, as statements. */
-  readonly waived?: readonly { readonly text: string; readonly reason: string }[];
+  readonly waived?: readonly (Clause & { readonly reason: string })[];
   /** Whether the input is the output of a tool, so that editing it would fix nothing. */
   readonly isReadOnly?: boolean;
   /** What else a listing shows. `dsys diff` names the changed fields as not compared. */
@@ -57,6 +58,8 @@ export interface SurvivedLoss {
   readonly text: string;
   /** Set if it only holds with this many machines or zones. */
   readonly leastPlaces?: number;
+  /** Set if it only holds with the current placement. */
+  readonly isPlaced?: true;
 }
 
 /** When a claim holds: wherever the members may run, where they run now, or if they can spread over enough places. */

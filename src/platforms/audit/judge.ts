@@ -3,16 +3,20 @@ import { isWorkLimit } from '../../analysis/assess/assessment.ts';
 import { Engine } from '../../analysis/assess/engine.ts';
 import { modelOf, nodeBudget } from '../../analysis/assess/faults.ts';
 import { headlineOf } from '../../analysis/checks/requirements/headline.ts';
+import { figuresIn } from '../../analysis/checks/requirements/reported-numbers.ts';
 import { pauseBound } from '../../analysis/facts/worst-pause.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { OutcomeName, Outcomes } from '../../base/outcomes.ts';
+import type { Topic } from '../../base/statement.ts';
 import { ifDecided } from '../../base/work.ts';
 import { type Library, PRODUCTS_PATH, productFiles } from '../../language/frontend/library.ts';
 import { Workspace } from '../../language/frontend/workspace.ts';
+import { conjuncts } from '../../language/model/conjuncts.ts';
 import { expand } from '../../language/model/expand/expand.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { Cluster, Member, ReplicaSet } from './cluster.ts';
+import { type Clause, clause } from './statements.ts';
 import { type Deployed, nodeLine, type ProductRoles, rolesOf, ruleProtocol, runLine, usedLines } from './system-text.ts';
 
 /*
@@ -45,14 +49,15 @@ export interface Verdict {
 export interface Violation {
   readonly outcomes: Outcomes;
   readonly reason: string | null;
+  readonly topic: Topic;
   /** Set if the requirement may hold after all. This never concerns one that would stop the cluster. */
   readonly isUndecided?: true;
 }
 
-/** An expanded system, with the violations under each loss that was asked about. A string says why there is no system or no answer. */
+/** An expanded system, with the violations under each loss that was asked about. A clause says why there is no system or no answer. */
 interface Model {
-  readonly system: System | string;
-  readonly answers: Map<string, readonly Violation[] | string>;
+  readonly system: System | Clause;
+  readonly answers: Map<string, readonly Violation[] | Clause>;
 }
 
 /** A cluster, or some of its replica sets that have the same members and settings. */
@@ -69,6 +74,7 @@ interface Part {
 /** The most members of a cluster with a quorum that are checked. */
 export const maxMembers = 1000;
 
+const tooLarge: Clause = clause('too-many-members', [], `it has more than ${maxMembers} members`);
 const uri = 'file:///audit.dsys';
 const noRoles: ProductRoles = { all: [], plain: [], uses: [] };
 
@@ -92,7 +98,7 @@ export class Judge {
   private readonly parts = new WeakMap<Cluster, readonly Part[]>();
   private readonly tolerances = new WeakMap<Cluster, number>();
   private readonly roles = new Map<string, ProductRoles>();
-  private readonly gaps = new WeakMap<Cluster['at'], Set<string>>();
+  private readonly gaps = new WeakMap<Cluster['at'], Map<string, Clause>>();
   private files: ReadonlyMap<string, string> | undefined;
 
   constructor(private readonly library: Library) {
@@ -109,7 +115,7 @@ export class Judge {
     const violated = new Set<Violation>();
     for (const part of this.partsOf(cluster)) {
       const answer = answerOf(part, when === 'now' ? [...sets, { count: part.stale.length, among: new Set(part.stale) }] : sets);
-      if (typeof answer === 'string') getOrInsert(this.gaps, cluster.at, () => new Set()).add(answer);
+      if ('topic' in answer) this.addGap(cluster, answer);
       else {
         for (const violation of answer) violated.add(violation);
         if (answer.some(isStop)) for (const set of part.sets) affected.push(set);
@@ -142,7 +148,7 @@ export class Judge {
   fatalGroups(text: string, groups: readonly (readonly number[])[]): readonly boolean[] | null {
     return getOrInsert(this.fatal, `${groups.join(' ')} ${text}`, () => {
       const system = this.systemOf(text);
-      if (typeof system === 'string') return null;
+      if ('topic' in system) return null;
       const engine = new Engine(system, { effort: 4 });
       const assess = (nodes: readonly number[]): Assessment => engine.assess(0, modelOf(system, [nodeBudget(system, 'crash', nodes, 1)]));
       return ifDecided(() => {
@@ -156,12 +162,12 @@ export class Judge {
   /** The longest pause of a failover, in ns. It is 0 if the product's model states none. */
   pause(cluster: Cluster): number {
     const system = this.partsOf(cluster)[0]?.model.system;
-    return typeof system === 'object' ? pauseBound(system, system.deployments[0] as Deployment) : 0;
+    return system && !('topic' in system) ? pauseBound(system, system.deployments[0] as Deployment) : 0;
   }
 
   /** Why some questions about a cluster, or about a variant of it, had no answer. Their verdicts then prove nothing. */
-  gapsOf({ at }: Cluster): readonly string[] {
-    return [...(this.gaps.get(at) ?? [])];
+  gapsOf({ at }: Cluster): readonly Clause[] {
+    return [...(this.gaps.get(at)?.values() ?? [])];
   }
 
   rolesOf(product: Cluster['product']): ProductRoles {
@@ -179,11 +185,16 @@ export class Judge {
     });
   }
 
+  private addGap({ at }: Cluster, gap: Clause): void {
+    getOrInsert(this.gaps, at, () => new Map()).set(gap.text, gap);
+  }
+
   /** Records a gap if the cluster's size is the reason. Replica sets with known members are modeled one by one. */
-  private hasNoModel({ product, members, replicaSets = [], at }: Cluster): boolean {
+  private hasNoModel(cluster: Cluster): boolean {
+    const { product, members, replicaSets = [] } = cluster;
     if (product === null) return true;
     if (members.length <= maxMembers || replicaSets.some((set) => set.members)) return false;
-    getOrInsert(this.gaps, at, () => new Set()).add(`it has more than ${maxMembers} members`);
+    this.addGap(cluster, tooLarge);
     return true;
   }
 
@@ -214,7 +225,7 @@ export class Judge {
     const text = systemText(cluster.product, { ...cluster, settings, members }, roles, hasRacks ? places : []);
     return {
       model: getOrInsert(this.models, text, () => ({
-        system: members.length > maxMembers ? `it has more than ${maxMembers} members` : this.systemOf(text),
+        system: members.length > maxMembers ? tooLarge : this.systemOf(text),
         answers: new Map(),
       })),
       sets,
@@ -224,13 +235,13 @@ export class Judge {
     };
   }
 
-  private systemOf(text: string): System | string {
+  private systemOf(text: string): System | Clause {
     this.workspace.setText(uri, text);
     const { findings, systems } = this.workspace.check(uri);
     const expansion = systems[0] && !findings.some(({ severity }) => severity === 'error') ? expand(systems[0]) : null;
     const error = [...findings, ...(expansion?.findings ?? [])].find(({ severity }) => severity === 'error');
     if (expansion?.system && !error) return expansion.system;
-    return `its settings don't fit the product (${error?.message.replace(/\.$/, '')})`;
+    return clause(`invalid-settings ${error?.code}`, [], `its settings don't fit the product (${error?.message.replace(/\.$/, '')})`);
   }
 }
 
@@ -275,9 +286,9 @@ function lossOfAll({ members }: Cluster, loss: Loss): Verdict {
 function answerOf(
   { model, nodes, peers }: Part,
   loss: readonly { readonly count: number; readonly among: ReadonlySet<number> }[],
-): readonly Violation[] | string {
+): readonly Violation[] | Clause {
   const { system, answers } = model;
-  if (typeof system === 'string') return system;
+  if ('topic' in system) return system;
   const shares = loss.flatMap(({ count, among }): Share[] => {
     const own: number[] = [];
     for (const index of among.size < nodes.size ? among : nodes.keys()) {
@@ -298,22 +309,28 @@ function firstPeers(loss: Loss, peers: Part['peers']): Loss {
   return first.length === 0 ? [] : exactly(first.sort((a, b) => a - b));
 }
 
-function violationsOf(system: System, loss: Loss): readonly Violation[] | string {
+function violationsOf(system: System, loss: Loss): readonly Violation[] | Clause {
   const deployment = system.deployments[0] as Deployment;
   const budgets = loss.map(({ count, among }) => nodeBudget(deployment, 'crash', among, count));
   const model = budgets.length === 0 ? null : modelOf(deployment, budgets, 'Loss');
   const { facts, requirements } = new Engine(system, { effort: 4 }).rulesOf(deployment, model);
   const violations: Violation[] = [];
-  let gap: string | null = null;
+  let gap: Clause | null = null;
   for (const { requirement, outcome } of requirements) {
+    const topic: Topic = { name: `requirement ${requirement.text}`, subjects: [] };
     if (outcome.holds === 'undecided' && !isStop(requirement))
-      violations.push({ outcomes: requirement.outcomes, reason: null, isUndecided: true });
-    else if (outcome.holds === 'undecided') gap = 'the search for the worst case reached its limit';
-    else if (outcome.holds === 'unknown') gap = `the requirement \`${requirement.text}\` has no value`;
+      violations.push({ outcomes: requirement.outcomes, reason: null, topic, isUndecided: true });
+    else if (outcome.holds === 'undecided') gap = clause('search-limit', [], 'the search for the worst case reached its limit');
+    else if (outcome.holds === 'unknown')
+      gap = clause(`no-value ${requirement.text}`, [], `the requirement \`${requirement.text}\` has no value`);
     else if (!outcome.holds) {
       const { detail } = headlineOf(requirement, outcome, facts);
       // The user doesn't know the model's names for nodes and quorums.
-      violations.push({ outcomes: requirement.outcomes, reason: /audited|`[A-Z]/.test(detail) ? null : detail });
+      const reason = /audited|`[A-Z]/.test(detail) ? null : detail;
+      const part = conjuncts(requirement.condition).indexOf(outcome.part);
+      const sentence = requirement.sentences[part] ?? requirement.sentences[0];
+      const figures = [part, ...(sentence ? figuresIn([sentence], facts) : figuresIn([], facts, outcome.part))];
+      violations.push({ outcomes: requirement.outcomes, reason, topic: { ...topic, figures } });
     }
   }
   return gap === null || violations.some(isStop) ? violations : gap;

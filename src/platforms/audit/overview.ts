@@ -18,7 +18,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
 import { type Span, sameSpan } from '../../base/source.ts';
 import type { StatementKind } from '../../base/statement.ts';
-import type { Audit } from './audit.ts';
+import type { ShownAudit } from './audit.ts';
 import type { Cluster } from './cluster.ts';
 import { indicesOf, type Judge } from './judge.ts';
 
@@ -26,7 +26,12 @@ import { indicesOf, type Judge } from './judge.ts';
 
 const placeKinds = ['zone', 'machine'] as const;
 
-export function auditOverview(name: string, span: Span, audit: Audit, judge: Judge): { overview: SystemOverview; map: WhatIfMap | null } {
+export function auditOverview(
+  name: string,
+  span: Span,
+  audit: ShownAudit,
+  judge: Judge,
+): { overview: SystemOverview; map: WhatIfMap | null } {
   const { findings, statements } = audit;
   const clusters = audit.clusters.filter(({ members }) => members.length > 0);
   const parts = clusters.map((cluster) => {
@@ -116,7 +121,7 @@ export function auditOverview(name: string, span: Span, audit: Audit, judge: Jud
 }
 
 /** The row of a cluster, with its members numbered from 0. */
-function rowOf(cluster: Cluster, { findings, replaced }: Audit, judge: Judge): MapRow {
+function rowOf(cluster: Cluster, { findings, replaced }: ShownAudit, judge: Judge): MapRow {
   const { name, members, product } = cluster;
   const scope = indicesOf(cluster).filter((index) => !members[index]?.isDown);
   const domains = placeKinds.flatMap((kind) => [...groupBy(scope, (index) => members[index]?.[kind]).values()]);
@@ -149,7 +154,7 @@ function rowOf(cluster: Cluster, { findings, replaced }: Audit, judge: Judge): M
     byzantineRules: [],
     violated: cluster.forgetsData && !found.includes('lost_writes') ? [...found, 'data_loss'] : found,
     accepted: [],
-    doubt: [...(cluster.doubts ?? []), ...judge.gapsOf(cluster)][0] ?? null,
+    doubt: [...(cluster.doubts ?? []), ...judge.gapsOf(cluster)][0]?.text ?? null,
     pauses: null,
   };
 }
@@ -212,7 +217,7 @@ const blockedDrains = 'DS6005';
 function allowedCell(
   cluster: Cluster,
   { id, code }: (typeof allowedFailures)[number],
-  { findings, replaced, assessed }: Audit,
+  { findings, replaced, assessed }: ShownAudit,
 ): OverviewCell {
   const cell = { outcomes: [], isAccepted: false, pause: null, failure: noFailure };
   const found = [...findings, ...replaced].find(

@@ -1,11 +1,11 @@
 import type { Finding } from '../../base/finding.ts';
-import type { Statement } from '../../base/statement.ts';
 import type { CheckedApplication } from './application/check.ts';
 import type { ObservedCall } from './application/observed.ts';
 import type { Edge } from './application/topology.ts';
 import type { Cluster } from './cluster.ts';
 import type { InputError, InputFile } from './input.ts';
 import type { Judge } from './judge.ts';
+import type { AuditStatement } from './statements.ts';
 import type { Plan } from './terraform/plan.ts';
 
 export type * from './cluster.ts';
@@ -41,7 +41,7 @@ export interface Reading {
   /** Findings that only this format can have, such as a disruption budget that blocks every drain. */
   readonly findings?: readonly Finding[];
   /** What the reader didn't understand (`not-checked`) or had to assume. */
-  readonly statements?: readonly Statement[];
+  readonly statements?: readonly AuditStatement[];
   /** Invalid input, after which the reader could go on. */
   readonly errors?: readonly InputError[];
   /** The URIs of files that turned out to hold nothing of this format. */

@@ -92,7 +92,7 @@ export function survivedLoss(failures: SurvivedLoss['failures'], proviso: Provis
   if (proviso === null) return [];
   const text = `the loss of any one ${failures.join(' or ')}`;
   if (proviso === 'always') return [{ failures, text }];
-  if ('placed' in proviso) return [{ failures, text: `${text} with the current placement of its ${proviso.placed}` }];
+  if ('placed' in proviso) return [{ failures, text: `${text} with the current placement of its ${proviso.placed}`, isPlaced: true }];
   const { kind, least } = proviso;
   const condition = `its pods can run ${kind === 'machine' ? 'on' : 'in'} at least ${least} ${kind}s`;
   return [{ failures, text: `${text}${failures.length > 1 ? ', provided that' : ' if'} ${condition}`, leastPlaces: least }];

@@ -1,11 +1,10 @@
-import { acceptedFor } from '../../../analysis/checks/summary/accepted-gaps.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Judge } from '../judge.ts';
 import { sizeFindings } from '../size.ts';
+import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
 import type { Application } from './application.ts';
 import { applicationsOf } from './application.ts';
 import { applicationText, importLines } from './application-text.ts';
@@ -26,7 +25,7 @@ export interface CheckedTopology {
   readonly applications: readonly CheckedApplication[];
   readonly edges: readonly Edge[];
   readonly findings: readonly Finding[];
-  readonly statements: readonly Statement[];
+  readonly statements: readonly AuditStatement[];
 }
 
 export const singlePointsCode = 'DS6012';
@@ -133,11 +132,11 @@ export function edgeText({ from, to, key, isOptional }: Edge): string {
 }
 
 /** What is only inferred doesn't fail `--strict`, but it keeps a report from ending with "no problems". */
-function assumed(text: string, span: Span): Statement {
-  return { kind: 'assumed', text, subject: null, span, lacksVerdict: true };
+function assumed(text: string, span: Span): AuditStatement {
+  return { ...assumedAt(span, text), lacksVerdict: true };
 }
 
-function premisesOf({ name, entries, areEntriesGuessed, needed, singlePoints }: CheckedApplication): readonly Statement[] {
+function premisesOf({ name, entries, areEntriesGuessed, needed, singlePoints }: CheckedApplication): readonly AuditStatement[] {
   const [{ at }] = entries;
   if (singlePoints === null)
     return [assumed(`\`${name}\` has no single point of failure; dsys couldn't check its ${needed.size} workloads together`, at)];
@@ -152,22 +151,20 @@ function premisesOf({ name, entries, areEntriesGuessed, needed, singlePoints }: 
       : []),
     ...singlePoints
       .filter(acceptanceOf)
-      .map((part) => acceptedFor({ kind: 'risk', text: singlePointText(part, name), subject: null, span: part.at }, acceptanceOf(part))),
+      .map((part) =>
+        statementAt(part.at, 'risk', clause('single-point', [part.name, name], singlePointText(part, name)), acceptanceOf(part)),
+      ),
   ];
 }
 
-function unknownStatements(unknown: readonly UnknownName[]): readonly Statement[] {
-  return [...groupBy(unknown, ({ kind }) => kind)].map(([kind, same]): Statement => {
-    const names = listed([...new Set(same.map(({ name }) => name))]);
-    const users = namesOf([...new Set(same.flatMap(({ user }) => user ?? []))]);
+function unknownStatements(unknown: readonly UnknownName[]): readonly AuditStatement[] {
+  return [...groupBy(unknown, ({ kind }) => kind)].map(([kind, same]): AuditStatement => {
+    const names = [...new Set(same.map(({ name }) => name))];
+    const users = [...new Set(same.flatMap(({ user }) => user ?? []))].map(({ name }) => name);
     const { at } = same[0] as UnknownName;
-    if (kind === 'address') return assumed(`the hosts outside the input stay up: ${names}, used by ${users}`, at);
-    const place = kind === 'observed' ? 'the service graph' : `the annotations of ${users}`;
-    return {
-      kind: 'not-checked',
-      text: `the dependencies on ${names} in ${place}, because no workload has such a name`,
-      subject: null,
-      span: at,
-    };
+    if (kind === 'address') return assumed(`the hosts outside the input stay up: ${listed(names)}, used by ${listed(users)}`, at);
+    const place = kind === 'observed' ? 'the service graph' : `the annotations of ${listed(users)}`;
+    const text = `the dependencies on ${listed(names)} in ${place}, because no workload has such a name`;
+    return statementAt(at, 'not-checked', clause(`unknown-workloads ${kind}`, kind === 'observed' ? names : [...names, ...users], text));
   });
 }

@@ -2,14 +2,14 @@ import { plainHeadline } from '../../../analysis/overview/headlines.ts';
 import type { Headline, OverviewCell, SystemOverview } from '../../../analysis/overview/system-overview.ts';
 import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
 import type { Statement, StatementKind } from '../../../base/statement.ts';
-import type { Audit } from '../audit.ts';
+import type { ShownAudit } from '../audit.ts';
 import type { Application } from './application.ts';
 import { singlePointsCode } from './check.ts';
 
 /** The view of an application's system with the audit's verdict. Where that system survives, the application is only "not checked". */
 export function applicationOverview(
   { name, entries }: Application,
-  audit: Audit,
+  audit: ShownAudit,
   overview: SystemOverview,
   map: WhatIfMap | null,
 ): { overview: SystemOverview; map: WhatIfMap | null } {
@@ -36,7 +36,8 @@ export function applicationOverview(
         cell.status === 'stops' || cell.status === 'unsafe' ? cell : { ...cell, status: 'not-checked', text: 'not checked', pause: null },
     ),
   }));
-  const premises = (wanted: StatementKind): readonly Statement[] => audit.statements.filter(({ kind }) => kind === wanted);
+  const premises = (wanted: StatementKind): readonly Statement[] =>
+    audit.statements.filter(({ kind }) => kind === wanted).map(({ topic: _, ...rest }) => rest);
   return {
     overview: {
       ...overview,

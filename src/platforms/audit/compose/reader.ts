@@ -1,11 +1,11 @@
 import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
-import type { Statement, StatementKind } from '../../../base/statement.ts';
 import { listed } from '../../../base/units.ts';
 import { checkTopology } from '../application/check.ts';
 import type { InputFile } from '../input.ts';
 import { fileNameOf, InputError, uriNear } from '../input.ts';
 import type { Reader } from '../reader.ts';
+import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
 import type { ComposeProject } from './project.ts';
 import { projectOf } from './project.ts';
 import { composeTopology } from './topology.ts';
@@ -83,15 +83,18 @@ function isComplete({ services }: ComposeProject): boolean {
   );
 }
 
-function limitsOf({ at, unset, missing, inactiveProfiles }: ComposeProject): readonly Statement[] {
-  const say = (kind: StatementKind, text: string): Statement => ({ kind, text, subject: null, span: at });
+function limitsOf({ at, unset, missing, inactiveProfiles }: ComposeProject): readonly AuditStatement[] {
+  const gap = (name: string, subjects: readonly string[], text: string): AuditStatement =>
+    statementAt(at, 'not-checked', clause(name, subjects, text));
   return [
-    say('assumed', 'the one machine on which Compose runs all containers stays up'),
-    say('not-checked', 'whether the containers keep their data, and whether their replication works'),
+    assumedAt(at, 'the one machine on which Compose runs all containers stays up'),
+    gap('container-data', [], 'whether the containers keep their data, and whether their replication works'),
     ...(inactiveProfiles.length > 0
-      ? [say('assumed', `you don't use the profiles ${listed(inactiveProfiles)}; otherwise, pass \`--profile\``)]
+      ? [assumedAt(at, `you don't use the profiles ${listed(inactiveProfiles)}; otherwise, pass \`--profile\``)]
       : []),
-    ...(unset.length > 0 ? [say('not-checked', `the settings that use ${listed(unset)}; pass their values with \`--env-file\``)] : []),
-    ...(missing.length > 0 ? [say('not-checked', `the settings in ${listed(missing)}, which dsys can't read`)] : []),
+    ...(unset.length > 0
+      ? [gap('unset-variables', unset, `the settings that use ${listed(unset)}; pass their values with \`--env-file\``)]
+      : []),
+    ...(missing.length > 0 ? [gap('missing-files', missing, `the settings in ${listed(missing)}, which dsys can't read`)] : []),
   ];
 }

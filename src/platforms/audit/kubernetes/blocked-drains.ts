@@ -1,8 +1,8 @@
 import type { Finding, Fix } from '../../../base/finding.ts';
 import { once } from '../../../base/once.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Judge } from '../judge.ts';
+import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
 import { type Budget, type Budgets, evictedOf } from './budgets.ts';
 import { canMeet, labelsOf, type Resource } from './documents.ts';
 import { releasedBudgetLabels } from './operators.ts';
@@ -26,20 +26,20 @@ export interface BudgetContext {
 const source = "Kubernetes' documentation, Specifying a Disruption Budget for your Application";
 const why = "A cluster upgrade drains one machine at a time, and hangs on a pod that can't be evicted.";
 
-export function budgetResults(context: BudgetContext): readonly (Finding | Statement)[] {
+export function budgetResults(context: BudgetContext): readonly (Finding | AuditStatement)[] {
   const { budgets, workloads } = context;
   const hasCleaner = once(() =>
     workloads.flatMap(containersOf).some((each) => textOf(each.get('image')).includes('strimzi/drain-cleaner')),
   );
   return [
-    ...budgets.all.flatMap((budget): readonly (Finding | Statement)[] => {
+    ...budgets.all.flatMap((budget): readonly (Finding | AuditStatement)[] => {
       if (budget.stated.length > 1) return [refused(budget)];
       if (budget.pods === 0) return budget.covered.size > 0 ? [] : unused(budget, context);
       const blocked = blockedDrain(budget, context);
       const operator = blocked?.severity === 'error' ? releaserOf(budget, context, hasCleaner) : undefined;
       if (operator === undefined) return blocked ? [blocked] : [];
       const text = `${operator} moves the pods that the budget \`${budget.name}\` doesn't let a drain evict`;
-      return [{ kind: 'assumed', text, subject: null, span: budget.at }];
+      return [assumedAt(budget.at, text)];
     }),
     ...workloads.flatMap((workload) => doubled(workload, budgets)),
   ];
@@ -70,7 +70,7 @@ function blocksAnything({ setting, value }: Budget): boolean {
   return value === '' || (setting === 'minAvailable' ? value === '100%' : Number.parseFloat(value) === 0);
 }
 
-function unused(budget: Budget, { inventory, workloads, budgets, hasUnknownPods }: BudgetContext): readonly (Finding | Statement)[] {
+function unused(budget: Budget, { inventory, workloads, budgets, hasUnknownPods }: BudgetContext): readonly (Finding | AuditStatement)[] {
   const { name, resource, setting, value, at } = budget;
   const selector = resource.get('spec', 'selector');
   const isOther = ({ kind, labels, get, namespace }: Resource): boolean =>
@@ -78,11 +78,19 @@ function unused(budget: Budget, { inventory, workloads, budgets, hasUnknownPods 
     selects(selector, kind === 'Pod' ? labels : labelsOf(get('spec', 'template', 'metadata', 'labels')));
   const isCounted = resource.get('status', 'expectedPods') !== undefined && resource.get('metadata', 'uid') !== undefined;
   if (!isCounted && ['DaemonSet', 'Job', 'Pod'].some((kind) => inventory.ofKind(kind).some(isOther))) {
-    return [{ kind: 'not-checked', text: `the budget \`${name}\`, whose pods belong to no replicated workload`, subject: null, span: at }];
+    return [
+      statementAt(
+        at,
+        'not-checked',
+        clause('unreplicated-budget', [name], `the budget \`${name}\`, whose pods belong to no replicated workload`),
+      ),
+    ];
   }
   if (!isCounted && (hasUnknownPods || workloads.length === 0)) {
     if (!blocksAnything(budget))
-      return [{ kind: 'not-checked', text: `the budget \`${name}\`, whose pods aren't in the input`, subject: null, span: at }];
+      return [
+        statementAt(at, 'not-checked', clause('budget-without-pods', [name], `the budget \`${name}\`, whose pods aren't in the input`)),
+      ];
     const reason = value === '' ? 'it has no number' : `\`${setting}: ${value}\` allows no eviction`;
     const message = `Draining a machine that runs a pod of the budget \`${name}\` never finishes: ${reason}.`;
     return [

@@ -1,6 +1,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
+import { type Clause, clause } from '../statements.ts';
 import { below, canMeet, type Field, type Labels, type Resource } from './documents.ts';
 import { textOf, wholeOf } from './schema.ts';
 import { LabelIndex, surelySelects } from './selector.ts';
@@ -47,16 +48,18 @@ export function evictedOf({ setting, value }: Pick<Budget, 'setting' | 'value'>,
 }
 
 /** Why a budget of the input may never exist in the cluster, as a clause. */
-export function absenceOf({ name, resource, operator, setting }: Budget): readonly string[] {
+export function absenceOf({ name, resource, operator, setting }: Budget): readonly Clause[] {
   if (operator !== null) return [];
   const [budget, value] = [`the disruption budget \`${name}\``, resource.get('spec', setting)];
   if (typeof value === 'string' && /^\d+$/.test(value))
-    return [`Kubernetes rejects ${budget}: remove the quotes from \`${setting}: "${value}"\``];
+    return [
+      clause('quoted-budget', [name], `Kubernetes rejects ${budget}: remove the quotes from \`${setting}: "${value}"\``, [setting, value]),
+    ];
   if (!/^(policy\/v1(beta1)?)?$/.test(textOf(resource.get('apiVersion'))))
-    return [`Kubernetes rejects ${budget}: its \`apiVersion\` must be \`policy/v1\``];
+    return [clause('budget-version', [name], `Kubernetes rejects ${budget}: its \`apiVersion\` must be \`policy/v1\``)];
   return /install/.test(resource.annotations['helm.sh/hook'] ?? 'install')
     ? []
-    : [`${budget} is a Helm hook that an install doesn't create`];
+    : [clause('budget-hook', [name], `${budget} is a Helm hook that an install doesn't create`)];
 }
 
 /** What a budget in an old API version takes for granted. */

@@ -1,4 +1,4 @@
-import type { Statement } from '../../../base/statement.ts';
+import type { AuditStatement } from '../statements.ts';
 import { Budgets } from './budgets.ts';
 import { configurationOf } from './configuration.ts';
 import type { Resource } from './documents.ts';
@@ -18,7 +18,7 @@ export interface Manifests {
   readonly budgets: Budgets;
   readonly scheduler: Scheduler;
   /** The parts of operators' resources that aren't checked. */
-  readonly statements: readonly Statement[];
+  readonly statements: readonly AuditStatement[];
   /** Objects that may run pods, and that aren't part of any workload. */
   readonly unread: readonly Resource[];
 }

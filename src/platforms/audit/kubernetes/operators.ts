@@ -1,6 +1,6 @@
 import operators from '../../../../library/operators.json' with { type: 'json' };
 import { groupBy } from '../../../base/group-by.ts';
-import type { Statement } from '../../../base/statement.ts';
+import { type AuditStatement, type Clause, clause, statementAt } from '../statements.ts';
 import { Cursor, type Reads } from './cursor.ts';
 import { below, canMeet, type Field, type Labels, labelsOf, type Path, type Resource } from './documents.ts';
 import { canonicalJson, dig, itemsOf, textOf, wholeOf } from './schema.ts';
@@ -148,7 +148,7 @@ export interface OperatedParts {
   /** The resources that have been understood. */
   readonly read: ReadonlySet<Resource>;
   /** The parts of these resources that aren't checked. */
-  readonly statements: readonly Statement[];
+  readonly statements: readonly AuditStatement[];
 }
 
 export function operatedParts(inventory: Inventory): OperatedParts {
@@ -177,14 +177,11 @@ export function operatedParts(inventory: Inventory): OperatedParts {
   const statements = found.flatMap(({ entry: { notChecked = [] }, cursor }) =>
     notChecked
       .filter((part) => running.has(cursor.resource) && cursor.holds(part.if))
-      .map(
-        ({ what }): Statement => ({
-          kind: 'not-checked',
-          text: cursor.text(what),
-          subject: null,
-          span: cursor.resource.at('metadata', 'name'),
-        }),
-      ),
+      .map((part): AuditStatement => {
+        const values = (part.what.match(/\{[^}]+\}/g) ?? []).map((placeholder) => cursor.text(placeholder));
+        const gap = clause(`operator-part ${part.if}`, [cursor.resource.name], cursor.text(part.what), values);
+        return statementAt(cursor.resource.at('metadata', 'name'), 'not-checked', gap);
+      }),
   );
   const workloads = [...groupBy(made, ({ item }) => item.resource).values()].flatMap((same) => withUnread(same, reads));
   return { workloads, topics, statements, read: new Set([...running, ...parents]) };
@@ -221,6 +218,8 @@ function gatedFields({ set, item }: Made): readonly Unread[] {
   return Object.entries(set.featureGates ?? {})
     .filter(([field]) => item.peek(field))
     .map(([field, gate]) => ({
+      name: field,
+      danger: 'feature-gate',
       text: `\`${field}\` (the operator ignores it unless its feature gate \`${gate}\` is on)`,
       isDecisive: true,
     }));
@@ -251,7 +250,7 @@ const placementPaths = [
 function specsOf(
   { specs = [], isFirstSpecOnly }: SetEntry,
   item: Cursor,
-): { readonly specs: readonly Field[]; readonly doubts: readonly string[] } {
+): { readonly specs: readonly Field[]; readonly doubts: readonly Clause[] } {
   const within = (spec: string, path: string): string => (spec === '' ? path : `${spec}/${path}`);
   for (const spec of specs) {
     item.fields(
@@ -267,7 +266,13 @@ function specsOf(
         new Set(present.flatMap((spec) => canonicalJson(item.peek(within(spec, path))?.get()) ?? []).filter((text) => text.length > 2))
           .size > 1,
     )
-    .map((path) => `it sets \`${path.replace('/', '.')}\` twice, and dsys doesn't know how the operator combines the two`);
+    .map((path) =>
+      clause(
+        `set-twice ${path}`,
+        [],
+        `it sets \`${path.replace('/', '.')}\` twice, and dsys doesn't know how the operator combines the two`,
+      ),
+    );
   return { specs: present.flatMap((spec) => item.peek(spec) ?? []), doubts };
 }
 
@@ -362,7 +367,10 @@ function workloadsOf(entry: OperatorEntry, set: SetEntry, item: Cursor): readonl
         ? (emptyDir?.at('name') ?? null)
         : (item.fields([ephemeral.split('=')[0] as string])[0]?.at() ?? resource.at('metadata', 'name')),
     standbys: Math.max(waitsFor, hasFailoverQuorum ? replicas - 1 - (wholeOf(standbyCount.get()) ?? 0) : 0),
-    doubts: [...doubts, ...(set.doubts ?? []).filter((doubt) => item.holds(doubt.if)).map(({ because }) => because)],
+    doubts: [
+      ...doubts,
+      ...(set.doubts ?? []).filter((doubt) => item.holds(doubt.if)).map((doubt) => clause(`operator-field ${doubt.if}`, [], doubt.because)),
+    ],
     elections: itemsOf(set.elections && item.field(set.elections)?.get()).map((member) => {
       const votes = wholeOf(dig(member, 'votes')) ?? 1;
       return { votes, priority: Number(textOf(dig(member, 'priority')) || votes) };

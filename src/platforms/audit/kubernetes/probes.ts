@@ -1,5 +1,6 @@
 import type { CatalogueEntry } from '../catalogue.ts';
 import { machineOf } from '../listings/listing.ts';
+import { type Clause, clause } from '../statements.ts';
 import type { Candidate } from './configuration.ts';
 import type { Field } from './documents.ts';
 import { dig, entriesOf, itemsOf, textOf, wholeOf } from './schema.ts';
@@ -9,7 +10,7 @@ import { containersOf, type Workload } from './workloads.ts';
 /* Compares a workload's probes with the ports that its product listens on. */
 
 export interface Probing {
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Clause[];
   readonly assumed: readonly string[];
   /** Whether its probes are known to succeed before a member has rejoined. */
   readonly isEarly: boolean;
@@ -68,16 +69,30 @@ export function compareProbes({ workload, configuration }: Candidate, { listens 
   const urls = listens ? urlsOf([listens.peers, listens.metrics, ...listens.clients]) : [];
   // A sidecar can answer a probe too, because the containers of a pod share its ports.
   const isCertain = isShown && isAlone(workload) && urls.every((url) => /:\d+$/.test(url));
-  const doubts: string[] = [];
+  const doubts: Clause[] = [];
   const assumed: string[] = [];
   for (const probe of hasStarted(workload) ? [] : probes.filter(({ port }) => port !== '')) {
     const fails = `its \`${probe.key}\` can never succeed`;
-    if (probe.number === undefined) doubts.push(`${fails}: the container has no port named \`${probe.port}\``);
+    if (probe.number === undefined)
+      doubts.push(clause(`unknown-port ${probe.key}`, [probe.port], `${fails}: the container has no port named \`${probe.port}\``));
     else if (listens && isCertain && probe.path !== '' && !new RegExp(listens.paths).test(probe.path))
-      doubts.push(`its \`${probe.key}\` requests \`${probe.path}\`, which isn't one of the product's health endpoints`);
+      doubts.push(
+        clause(
+          `unknown-endpoint ${probe.key}`,
+          [probe.path],
+          `its \`${probe.key}\` requests \`${probe.path}\`, which isn't one of the product's health endpoints`,
+        ),
+      );
     else if (!listens || reaches(probe, urls)) continue;
     else if (isCertain && probe.host === '')
-      doubts.push(`${fails}: nothing listens on port ${probe.number} of the pod's IP address; compare it with \`--${listens.clients[0]}\``);
+      doubts.push(
+        clause(
+          `closed-port ${probe.key}`,
+          [],
+          `${fails}: nothing listens on port ${probe.number} of the pod's IP address; compare it with \`--${listens.clients[0]}\``,
+          [probe.number],
+        ),
+      );
     else assumed.push(`the pods of \`${workload.name}\` listen on port ${probe.number}, which their probes use`);
   }
   const gates = probes.filter(({ key }) => key !== 'livenessProbe');

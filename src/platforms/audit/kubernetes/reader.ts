@@ -2,7 +2,6 @@ import type { Finding } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { listed } from '../../../base/units.ts';
 import { checkTopology } from '../application/check.ts';
 import type { ObservedCall } from '../application/observed.ts';
@@ -11,6 +10,7 @@ import { isAuxiliary } from '../application/topology.ts';
 import type { Judge } from '../judge.ts';
 import type { Cluster, Reader, Reading } from '../reader.ts';
 import { withSpare } from '../size.ts';
+import { type AuditStatement, assumedAt, type Clause, clause, statementAt } from '../statements.ts';
 import { survivedPlaces, unreadTexts } from '../words.ts';
 import { budgetResults } from './blocked-drains.ts';
 import { absenceOf, versionAssumption } from './budgets.ts';
@@ -47,7 +47,7 @@ interface Checked {
   readonly cluster: Cluster;
   readonly findings: readonly Finding[];
   /** The assumptions that a budget and its pods share a namespace. */
-  readonly namespaces?: readonly string[];
+  readonly namespaces?: readonly Clause[];
   readonly hasUnknownBudget?: boolean;
   /** Why it is open what the loss of a machine or zone does. */
   readonly open: 'unlisted' | 'unlabelled' | 'operator' | null;
@@ -75,7 +75,8 @@ function readingOf(manifests: Manifests, home: Span, judge: Judge, calls: readon
     ...results.filter((result) => 'kind' in result),
   ];
   if (services.length + findings.length + statements.length === 0) {
-    statements.push(notChecked('fault tolerance, because these files contain no workload with more than one replica', home));
+    const text = 'fault tolerance, because these files contain no workload with more than one replica';
+    statements.push(statementAt(home, 'not-checked', clause('no-replicas', [], text)));
   }
   const needs = needsOf(
     edges.filter(({ isOptional }) => !isOptional),
@@ -165,9 +166,9 @@ function check(whole: Service, { budgets, scheduler }: Manifests, judge: Judge):
       const own = workload.resource.namespace;
       if (operator !== null || own === namespace) return [];
       const [pods, budget] = [`\`${workload.name}\``, `the disruption budget \`${name}\``];
-      return [
-        `you apply ${own === null ? pods : budget} to the namespace \`${own ?? namespace}\`, like ${own === null ? budget : pods}; a budget only protects pods in its own namespace`,
-      ];
+      const text = `you apply ${own === null ? pods : budget} to the namespace \`${own ?? namespace}\`, like ${own === null ? budget : pods}; a budget only protects pods in its own namespace`;
+      const subjects = own === null ? [workload.name, `${namespace}`, name] : [name, own, workload.name];
+      return [clause('budget-namespace', subjects, text)];
     }),
   );
   const labels = [
@@ -192,19 +193,17 @@ function check(whole: Service, { budgets, scheduler }: Manifests, judge: Judge):
   };
 }
 
-function notChecked(text: string, span: Span): Statement {
-  return { kind: 'not-checked', text, subject: null, span };
-}
-
 const limits = 'a pod that is ready has rejoined, the remaining pods can carry the load, and a lost pod is back before the next failure';
 const starts = 'the pods start, their images apply these settings, and their peers and clients can reach them';
 
 /** States what was assumed, and what wasn't checked. */
-function summaryOf(checked: readonly Checked[], { unread }: Manifests, singlePoints: ReadonlySet<Cluster>): Statement[] {
-  const together = (chosen: readonly Checked[], text: (names: string) => string): readonly Statement[] =>
-    chosen.slice(0, 1).map(({ cluster }) => notChecked(text(listed(chosen.map((each) => each.cluster.name))), cluster.at));
-  const assumedOnce = (chosen: readonly Checked[], text: string): readonly Statement[] =>
-    chosen.slice(0, 1).map(({ cluster }) => ({ kind: 'assumed', text, subject: null, span: cluster.at }));
+function summaryOf(checked: readonly Checked[], { unread }: Manifests, singlePoints: ReadonlySet<Cluster>): AuditStatement[] {
+  const together = (topic: string, chosen: readonly Checked[], text: (names: string) => string): readonly AuditStatement[] => {
+    const names = chosen.map(({ cluster }) => cluster.name);
+    return chosen.slice(0, 1).map(({ cluster }) => statementAt(cluster.at, 'not-checked', clause(topic, names, text(listed(names)))));
+  };
+  const assumedOnce = (chosen: readonly Checked[], text: string): readonly AuditStatement[] =>
+    chosen.slice(0, 1).map(({ cluster }) => assumedAt(cluster.at, text));
   const surviving = checked.filter(
     ({ cluster }) => cluster.possible?.survives.length && cluster.product !== null && !cluster.doubts?.length && !cluster.forgetsData,
   );
@@ -218,11 +217,9 @@ function summaryOf(checked: readonly Checked[], { unread }: Manifests, singlePoi
   const singles = others.filter(({ cluster, service }) => cluster.members.length === 1 && !singlePoints.has(service.cluster));
   const unchecked = unread.map(({ kind, name, at }) => ({ kind, name, at: at('metadata', 'name') }));
   return [
-    ...checked.flatMap(({ service, cluster }) =>
-      service.assumptions.map((text): Statement => ({ kind: 'assumed', text, subject: null, span: cluster.at })),
-    ),
+    ...checked.flatMap(({ service, cluster }) => service.assumptions.map((text) => assumedAt(cluster.at, text))),
     ...checked.flatMap(({ namespaces = [], cluster }) =>
-      namespaces.map((text): Statement => ({ kind: 'assumed', text, subject: null, span: cluster.at, isCompared: true })),
+      namespaces.map((shared): AuditStatement => ({ kind: 'assumed', ...shared, subject: null, span: cluster.at, isCompared: true })),
     ),
     // Pods that both hold data and vote are in two services, and get one line.
     ...uniqueBy(
@@ -230,7 +227,7 @@ function summaryOf(checked: readonly Checked[], { unread }: Manifests, singlePoi
       ({ service: { workloads }, cluster }) => `${workloads[0]?.resource.namespace} ${workloads[0]?.name ?? cluster.name}`,
     )
       .reverse()
-      .map(({ service, cluster: { name, at } }): Statement => {
+      .map(({ service, cluster: { name, at } }): AuditStatement => {
         return { kind: 'assumed', ...unreadTexts(name, service.unread), subject: null, span: at };
       }),
     ...assumedOnce(surviving, limits),
@@ -238,50 +235,53 @@ function summaryOf(checked: readonly Checked[], { unread }: Manifests, singlePoi
       surviving.filter(({ service }) => !service.workloads.every(hasStarted)),
       starts,
     ),
-    ...checked.flatMap(({ service: { missingVoters }, cluster: { name, at } }) =>
-      missingVoters
-        ? notChecked(
-            `the ${missingVoters} of \`${name}\`, which it can't work without, because none of its pods in the input has that role`,
-            at,
-          )
-        : [],
-    ),
+    ...checked.flatMap(({ service: { missingVoters }, cluster: { name, at } }) => {
+      if (!missingVoters) return [];
+      const text = `the ${missingVoters} of \`${name}\`, which it can't work without, because none of its pods in the input has that role`;
+      return statementAt(at, 'not-checked', clause(`missing-voters ${missingVoters}`, [name], text));
+    }),
     ...together(
+      'unknown-budget',
       checked.filter((each) => each.hasUnknownBudget),
       (names) =>
         `what drains do to ${names}, because dsys doesn't know the operator's default budget; pass the running pods with ${command}`,
     ),
-    ...together(open('unlisted'), (names) => `what losing a zone does to ${names}; pass the running pods with ${command}`),
+    ...together('unlisted-pods', open('unlisted'), (names) => `what losing a zone does to ${names}; pass the running pods with ${command}`),
     ...together(
+      'unlabelled-nodes',
       open('unlabelled'),
       (names) => `what losing a zone does to ${names}, because the input has no zone label for some of their nodes`,
     ),
     ...together(
+      'placed-by-operator',
       open('operator'),
       (names) =>
         `what losing a machine or zone does to ${names}, because the operator's own settings decide where the pods run; pass them with ${command}`,
     ),
     ...together(
+      'unknown-product',
       quorumLike,
       (names) =>
         `${names}, whose ${quorumLike.length === 1 ? 'product' : 'products'} dsys doesn't recognize; say how many members must be up with the annotation \`dsys-quorum\``,
     ),
     ...together(
+      'unknown-quorum',
       others.filter(({ cluster }) => cluster.members.length > 1),
       (names) => `whether one pod is enough for ${names}; dsys only looked for the loss of all pods at once`,
     ),
     ...[...groupBy(singles, ({ service }) => service.workloads[0]?.kind.replace('Node', 'Pod'))].flatMap(([kind, same]) =>
       together(
+        `single-pod ${kind}`,
         same,
         (names) =>
           `whether you can do without ${kind} ${names}, ${same.length === 1 ? 'which' : 'each of which'} stops when its only pod is lost`,
       ),
     ),
-    ...[...groupBy(unchecked, ({ kind }) => kind)].map(([kind, same]) =>
-      notChecked(
-        `whether ${kind} ${listed(same.map(({ name }) => name))} ${same.length === 1 ? 'survives' : 'survive'} a failure${kind === 'HelmRelease' ? '; pass its objects with `helm get manifest NAME | dsys audit -`' : ''}`,
-        same[0]?.at as Span,
-      ),
-    ),
+    ...[...groupBy(unchecked, ({ kind }) => kind)].map(([kind, same]) => {
+      const names = same.map(({ name }) => name);
+      const advice = kind === 'HelmRelease' ? '; pass its objects with `helm get manifest NAME | dsys audit -`' : '';
+      const text = `whether ${kind} ${listed(names)} ${same.length === 1 ? 'survives' : 'survive'} a failure${advice}`;
+      return statementAt(same[0]?.at as Span, 'not-checked', clause(`unread-kind ${kind}`, names, text));
+    }),
   ];
 }

@@ -2,6 +2,7 @@ import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import { enumerated, listed as quoted } from '../../../base/units.ts';
 import { type CatalogueEntry, entryNamed, type SettingSource, stopsText, withRacks } from '../catalogue.ts';
 import type { Cluster, Member, ReplicaSet, Setting, Settings } from '../reader.ts';
+import { type Clause, clause } from '../statements.ts';
 import { acceptancesIn, isQuorum } from './annotations.ts';
 import type { Candidate } from './configuration.ts';
 import { type Configuration, millisecondsOf, settingValueOf } from './configuration.ts';
@@ -80,7 +81,7 @@ export function servicesOf(groups: readonly (readonly Candidate[])[], topics: re
           ...service,
           whole,
           ...(lacksVoters && { missingVoters: split.suffix }),
-          cluster: { ...service.cluster, doubts: [...new Set([...(service.cluster.doubts ?? []), ...inherited])] },
+          cluster: { ...service.cluster, doubts: uniqueBy([...(service.cluster.doubts ?? []), ...inherited], ({ text }) => text) },
         })),
       ...rest.flatMap((each) => serviceOf(each.workload.name, undefined, [each], [])),
     ];
@@ -186,30 +187,43 @@ function serviceOf(
           : [],
     );
   const unread = members.length > 1 ? dropped() : [];
-  const textsOf = (isDecisive: boolean): readonly string[] => [
-    ...new Set(unread.filter((each) => each.isDecisive === isDecisive).map(({ text }) => text)),
-  ];
-  const reasonFor = (text: string): string | undefined => accepted.get(`setting ${text.split('`')[1]}`);
-  const decisive = textsOf(true).filter((text) => reasonFor(text) === undefined);
-  const workloadDoubts: string[] = decisive.length > 0 ? [`dsys can't rule out harm from ${enumerated(decisive, decisive.length)}`] : [];
+  const unreadIf = (isDecisive: boolean): readonly Unread[] => {
+    const chosen = unread.filter((each) => each.isDecisive === isDecisive);
+    return uniqueBy(chosen, ({ text }) => text);
+  };
+  const minor = unreadIf(false).map(({ text }) => text);
+  const reasonFor = (setting: Unread): string | undefined => accepted.get(`setting ${setting.name}`);
+  const decisive = unreadIf(true).filter((setting) => reasonFor(setting) === undefined);
+  const workloadDoubts: Clause[] = decisive.length > 0 ? [unreadDoubt(decisive)] : [];
   for (const { resource, replicas, scaled, exclusiveClaim } of workloads) {
     if (exclusiveClaim && replicas > 1)
-      workloadDoubts.push(`its pods share the claim \`${exclusiveClaim}\`, which only one machine can mount`);
+      workloadDoubts.push(
+        clause('exclusive-claim', [exclusiveClaim], `its pods share the claim \`${exclusiveClaim}\`, which only one machine can mount`),
+      );
     // The extra pods of a rolling update don't count as being above the minimum.
     if (scaled && scaled.fewest < Math.min(replicas, wholeOf(resource.get('spec', 'replicas')) ?? 0))
-      workloadDoubts.push("its autoscaler's minimum is below `replicas`; remove `replicas` to check the minimum");
+      workloadDoubts.push(
+        clause('autoscaler-minimum', [], "its autoscaler's minimum is below `replicas`; remove `replicas` to check the minimum"),
+      );
   }
   for (const each of members.length > 1 ? workloads : []) {
     const home = each.pods?.[0]?.pod?.namespace ?? 'default';
     const names = neededNamespaces(each, workloads).find((listed) => !listed.includes(home));
     if (names)
       workloadDoubts.push(
-        `its pods may share a machine or zone: its \`podAntiAffinity\` only counts pods in ${quoted(names)}, and it has no \`metadata.namespace\` to show that it runs there`,
+        clause(
+          'affinity-namespaces',
+          names,
+          `its pods may share a machine or zone: its \`podAntiAffinity\` only counts pods in ${quoted(names)}, and it has no \`metadata.namespace\` to show that it runs there`,
+        ),
       );
   }
-  const waived = textsOf(true).flatMap((text) =>
-    decisive.includes(text) ? [] : [{ text: `not reading ${text} of \`${name}\``, reason: reasonFor(text) ?? '' }],
-  );
+  const waived = unreadIf(true).flatMap((setting) => {
+    const reason = reasonFor(setting);
+    if (reason === undefined) return [];
+    const text = `not reading ${setting.text} of \`${name}\``;
+    return [{ ...clause(`unread-setting ${setting.danger}`, [setting.name, name], text), reason }];
+  });
   const base = {
     name,
     at: workload.nameAt,
@@ -243,7 +257,7 @@ function serviceOf(
   }
   if (hasRule) {
     const cluster: Cluster = { ...base, doubts: workloadDoubts, product: { needs: quorum === 'majority' ? quorum : Number(quorum) } };
-    return [{ ...service, cluster, isZoneAware: false, findings: [], unread: textsOf(false), assumptions: namespaces }];
+    return [{ ...service, cluster, isZoneAware: false, findings: [], unread: minor, assumptions: namespaces }];
   }
   const settingsOf = (sources: readonly SettingSource[] = []): Settings => settingsFrom(sources, configuration, members.length);
   const timing = timingFrom(entry, configuration);
@@ -278,7 +292,14 @@ function serviceOf(
   };
   const known = hasRacks ? members.map(({ rack }) => rack) : isZoneAware ? members.map(({ zone }) => zone) : [];
   if (known.some((rack) => rack !== undefined)) cluster = withRacks(cluster, known);
-  return [{ ...service, cluster, unread: textsOf(false), assumptions: [...assumptions, ...assumed] }];
+  return [{ ...service, cluster, unread: minor, assumptions: [...assumptions, ...assumed] }];
+}
+
+function unreadDoubt(decisive: readonly Unread[]): Clause {
+  const names = decisive.map(({ name }) => name);
+  const texts = decisive.map(({ text }) => text);
+  const dangers = [...new Set(decisive.flatMap(({ danger }) => danger ?? []))].sort();
+  return clause(`unread-settings ${dangers}`, names, `dsys can't rule out harm from ${enumerated(texts, texts.length)}`);
 }
 
 /** MongoDB's priorities. The audit only cares whether a member can become primary. */

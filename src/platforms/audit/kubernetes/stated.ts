@@ -1,7 +1,9 @@
 import type { Finding } from '../../../base/finding.ts';
+import { uniqueBy } from '../../../base/group-by.ts';
 import { counted } from '../../../base/units.ts';
 import { type CatalogueEntry, officialServerOf, stopsText } from '../catalogue.ts';
 import type { Member } from '../cluster.ts';
+import { type Clause, clause } from '../statements.ts';
 import { bootstrapMistake } from './bootstrap.ts';
 import type { Candidate } from './configuration.ts';
 import { commandOf } from './configuration.ts';
@@ -17,7 +19,7 @@ import { containersOf, ownerOf, type Workload } from './workloads.ts';
 
 export interface Comparison {
   /** Why dsys can't say what the service survives. */
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Clause[];
   /** What the verdict takes for granted about the members and their data, as one sentence. Empty if the input shows all of it. */
   readonly assumed: readonly string[];
   readonly findings: readonly Finding[];
@@ -33,30 +35,31 @@ export function compareSettings(
   parts: readonly Candidate[],
   members: readonly Member[],
 ): Comparison {
-  const doubts = new Set<string>();
+  const doubts: Clause[] = [];
   const findings: Finding[] = [];
   const erased = new Map<Workload, Erasure>();
   const early = new Set<Workload>();
   const isRunning = members.some(({ machine }) => machine !== undefined);
   const isGroup = members.length > 1 && Boolean(entry?.product);
   const isUnclustered = isGroup && parts.every((part) => runsAlone(part, entry) || separateServerOf(part));
-  if (isUnclustered) doubts.add('nothing in its settings makes its pods form one cluster');
+  if (isUnclustered) doubts.push(clause('unclustered', [], 'nothing in its settings makes its pods form one cluster'));
   const shared = isGroup && repeated(parts.flatMap(memberIdsOf));
-  if (shared) doubts.add(`several of its pods have the same identity, \`${shared}\``);
+  if (shared) doubts.push(clause('same-identity', [shared], `several of its pods have the same identity, \`${shared}\``));
   const unshown = new Set<Premise>();
   const guesses = new Set<string>();
   const unstarted: Candidate[] = [];
   for (const part of parts) {
     const { workload, configuration } = part;
-    for (const doubt of workload.operated?.doubts ?? []) doubts.add(doubt);
+    for (const doubt of workload.operated?.doubts ?? []) doubts.push(doubt);
     for (const { keys = [], configured, because } of members.length > 1 ? [entry, part.entry].flatMap((each) => each?.doubts ?? []) : []) {
-      if (configuration.lookUp(keys) || (configured && new RegExp(configured).test(configuration.whole()))) doubts.add(because);
+      if (configuration.lookUp(keys) || (configured && new RegExp(configured).test(configuration.whole())))
+        doubts.push(clause(`product-setting ${keys} ${configured}`, [], because));
     }
     const holdsData =
       entry?.product && !entry.isStateless && !/arb|garbd/.test(workload.operated?.roles ?? entry.parts?.[lastWord(workload)] ?? '');
     // The voters of a product keep their data where its other members do, unless their entry says otherwise.
     const storage = holdsData ? storageOf(part, entry.dataDirectory || entry.directories ? entry : (part.entry ?? entry)) : undefined;
-    for (const doubt of storage?.doubts ?? []) doubts.add(doubt);
+    for (const doubt of storage?.doubts ?? []) doubts.push(doubt);
     for (const path of storage?.undeclared ?? [])
       guesses.add(
         `the image of \`${name}\` declares no \`VOLUME ${path}\`; otherwise, its data would bypass the persistent volume that is mounted at a parent directory`,
@@ -72,30 +75,47 @@ export function compareSettings(
           at: workload.nameAt,
           because: `it sets no \`--${entry.dataDirectory?.[0]}\`, so its data directory isn't on a persistent volume`,
         });
-      else doubts.add(`it sets no \`--${entry.dataDirectory?.[0]}\`, and dsys can't tell where its image keeps the data`);
+      else
+        doubts.push(
+          clause(
+            'no-data-directory',
+            [],
+            `it sets no \`--${entry.dataDirectory?.[0]}\`, and dsys can't tell where its image keeps the data`,
+          ),
+        );
     }
     if (entry && isGroup && !isUnclustered) {
       // Another image may set its own defaults.
       const isShown = official.length > 0 && !mayHide(part, entry, /listen/);
       if (entry.listens && !configuration.lookUp([entry.listens.peers])) {
         if (isShown)
-          doubts.add(`its pods can't reach each other: without \`--${entry.listens.peers}\`, it listens for peers only on \`localhost\``);
+          doubts.push(
+            clause(
+              'local-peers',
+              [],
+              `its pods can't reach each other: without \`--${entry.listens.peers}\`, it listens for peers only on \`localhost\``,
+            ),
+          );
         else if (!workload.operated) unshown.add('cluster');
       }
       if (isShown && !hasStarted(workload) && !mayHide(part, entry, /initial/)) unstarted.push(part);
       const probing = compareProbes(part, entry, isShown);
-      for (const doubt of probing.doubts) doubts.add(doubt);
+      for (const doubt of probing.doubts) doubts.push(doubt);
       for (const guess of probing.assumed) guesses.add(guess);
       if (probing.isEarly) early.add(workload);
     }
     if (storage?.premise && !erased.has(workload)) unshown.add(storage.premise);
     const [, first, last] = (entry?.hostRange && new RegExp(entry.hostRange).exec(configuration.own())) || [];
     const hosts = Number(last) - Number(first) + 1;
-    if (isGroup && hosts > members.length) doubts.add(`its settings name ${hosts} servers, but the input has ${members.length}`);
+    if (isGroup && hosts > members.length)
+      doubts.push(
+        clause('server-count', [], `its settings name ${hosts} servers, but the input has ${members.length}`, [hosts, members.length]),
+      );
     const list = entry?.voters;
     // The settings of a single pod have its own address, but those of a template need a variable.
     const address = workload.replicas > 1 && workload.resource.kind === 'StatefulSet' && configuration.lookUp(list?.addressKeys ?? []);
-    if (address && /^\w+:\/\/[\w.:,/-]+$/.test(address.value)) doubts.add(`all its pods advertise the same address, \`${address.value}\``);
+    if (address && /^\w+:\/\/[\w.:,/-]+$/.test(address.value))
+      doubts.push(clause('same-address', [address.value], `all its pods advertise the same address, \`${address.value}\``));
     const listed = list && !(list.isInitial && isRunning) ? configuration.lookUp(list.keys) : undefined;
     const stated =
       listed ?? list?.countKeys?.map((key) => configuration.lookUp([key])).find((each) => each && list.countKeys?.includes(each.key));
@@ -106,15 +126,21 @@ export function compareSettings(
       listed &&
       (repeatedPeer(stated.value) ??
         (voters === members.length && (missingPeer(stated.value, workload, members) ?? unresolvedPeer(stated.value, workload))));
-    if (mistake) doubts.add(`${list.called} ${mistake}`);
+    if (mistake) doubts.push({ ...mistake, text: `${list.called} ${mistake.text}` });
     if (voters === members.length) continue;
     if (!voters || /[$`]|\{\{/.test(stated.value)) {
       const [variable] = /\$(\(\w+\)|\{\w+\}|\w+)/.exec(stated.value) ?? [];
-      doubts.add(`dsys can't count the voters in ${list.called}${variable ? ` without the value of \`${variable}\`` : ''}`);
+      doubts.push(
+        clause(
+          'uncounted-voters',
+          [variable],
+          `dsys can't count the voters in ${list.called}${variable ? ` without the value of \`${variable}\`` : ''}`,
+        ),
+      );
       continue;
     }
     const mismatch = `${list.called} has ${counted(voters, 'voter')}, but the input has ${counted(members.length, 'member')}`;
-    doubts.add(mismatch);
+    doubts.push(clause('voter-count', [], mismatch, [voters, members.length]));
     const needs = Math.floor(voters / 2) + 1;
     if (findings.length > 0 || Math.min(voters, members.length) > needs || (list.isInitial && voters < members.length)) continue;
     findings.push({
@@ -132,12 +158,12 @@ export function compareSettings(
     });
   }
   // A failed bootstrap often follows from one of the mistakes above.
-  for (const part of doubts.size === 0 ? unstarted : []) {
+  for (const part of doubts.length === 0 ? unstarted : []) {
     const mistake = entry && bootstrapMistake(part, entry);
-    if (mistake) doubts.add(mistake);
+    if (mistake) doubts.push(mistake);
   }
-  const assumed = isGroup && doubts.size === 0 ? assumptionOf(name, entry, unshown) : [];
-  return { doubts: [...doubts], assumed: [...assumed, ...guesses], findings, erased, early };
+  const assumed = isGroup && doubts.length === 0 ? assumptionOf(name, entry, unshown) : [];
+  return { doubts: uniqueBy(doubts, ({ text }) => text), assumed: [...assumed, ...guesses], findings, erased, early };
 }
 
 function repeated(items: readonly string[]): string | undefined {
@@ -157,16 +183,16 @@ function memberIdsOf({ workload, configuration, entry }: Candidate): readonly st
 }
 
 /** Which pod a list of voters names although it doesn't exist, as a predicate. Other hosts may be Services, so they aren't compared. */
-function missingPeer(list: string, { name, resource }: Workload, members: readonly Member[]): string | undefined {
+function missingPeer(list: string, { name, resource }: Workload, members: readonly Member[]): Clause | undefined {
   const missing = [...list.matchAll(/(?<![\w.-])(([\w-]{1,63})-\d+)(?:\.([\w-]+)|(?=[:,]|$))/g)].find(
     ([, pod, stem, domain = '']) =>
       (stem === name || domain === resource.get('spec', 'serviceName')) && !members.some((member) => member.name === pod),
   );
-  return missing && `names \`${missing[1]}\`, which isn't one of its pods`;
+  return missing && clause('missing-peer', [missing[1]], `names \`${missing[1]}\`, which isn't one of its pods`);
 }
 
 /** Which of its pods a list of voters names in a domain that isn't theirs, as a predicate. Their DNS names are `POD.SERVICE.NAMESPACE.svc`. */
-function unresolvedPeer(list: string, { name, resource, hasPodServices }: Workload): string | undefined {
+function unresolvedPeer(list: string, { name, resource, hasPodServices }: Workload): Clause | undefined {
   if (resource.kind !== 'StatefulSet') return undefined;
   const own = textOf(resource.get('spec', 'serviceName'));
   const hosts = /(?<![\w.-])([\w-]{1,63})-\d+\.([\w-]+)(?:\.([\w$(){}-]+)(\.svc[\w.-]*)?)?(?=[:,]|$)/g;
@@ -175,20 +201,25 @@ function unresolvedPeer(list: string, { name, resource, hasPodServices }: Worklo
     const isPodName = namespace ? suffix || namespace === resource.namespace : !hasPodServices && service !== resource.namespace;
     if (stem !== name || !isPodName) continue;
     const start = `names \`${host}\`, which doesn't resolve to its pod: the StatefulSet`;
-    if (service !== own) return `${start} ${own ? `has \`serviceName: ${own}\`` : 'has no `serviceName`'}`;
+    if (service !== own)
+      return clause(
+        own ? 'peer-service' : 'no-service-name',
+        [host, own || undefined],
+        `${start} ${own ? `has \`serviceName: ${own}\`` : 'has no `serviceName`'}`,
+      );
     if (namespace && !namespace.includes('$') && !canMeet(namespace, resource.namespace))
-      return `${start} is in the namespace \`${resource.namespace}\``;
+      return clause('peer-namespace', [host, `${resource.namespace}`], `${start} is in the namespace \`${resource.namespace}\``);
   }
   return undefined;
 }
 
 /** What a list of voters repeats, as a predicate. In etcd, one name may have several URLs, but not those of two pods. */
-function repeatedPeer(list: string): string | undefined {
+function repeatedPeer(list: string): Clause | undefined {
   const address = repeated(list.match(/(?<=:\/\/|@)[^\s,"'@]+(?![^\s,"'])/g) ?? []);
-  if (address) return `has the address \`${address}\` twice`;
+  if (address) return clause('repeated-address', [address], `has the address \`${address}\` twice`);
   const pods = new Map([...list.matchAll(/([\w.-]{1,253})=\w+:\/\/([a-z][\w-]*-\d+)[.:]/g)].map(([, name = '', pod]) => [pod, name]));
   const name = repeated([...pods.values()]);
-  return name && `gives the name \`${name}\` to two pods`;
+  return name ? clause('repeated-name', [name], `gives the name \`${name}\` to two pods`) : undefined;
 }
 
 type Premise = 'cluster' | 'volume' | 'unseen volume';

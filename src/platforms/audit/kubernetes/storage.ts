@@ -1,5 +1,6 @@
 import type { Span } from '../../../base/source.ts';
 import type { CatalogueEntry } from '../catalogue.ts';
+import { type Clause, clause } from '../statements.ts';
 import type { Candidate } from './configuration.ts';
 import { commandOf, isSpellingOf } from './configuration.ts';
 import type { Field } from './documents.ts';
@@ -21,7 +22,7 @@ export interface Erasure {
 
 export interface Storage {
   readonly erasure?: Erasure | undefined;
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Clause[];
   /** What has to be assumed, if the input doesn't show where the data is. */
   readonly premise?: 'volume' | 'unseen volume';
   /** The mounts inside a data directory that don't outlast the pod, and that are assumed to hold no data because of their names. */
@@ -52,7 +53,7 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
     (itemsOf(containers[0]?.get('command')).length > 0 && !(program && containers.some((each) => commandOf(each).includes(program))));
   const runs = (image: string): boolean =>
     containers.some((each) => /^(?:docker\.io\/)?(?:library\/)?([^:@]*)/.exec(textOf(each.get('image')))?.[1] === image);
-  const doubts: string[] = [];
+  const doubts: Clause[] = [];
   const erasures: Erasure[] = [];
   const volumes: unknown[] = [];
   const roots: string[] = [];
@@ -96,7 +97,10 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
       const setting = stated && (settings.find(({ key }) => isSpellingOf(key, stated.key))?.name ?? keys[0]);
       const erasure = erasureOf(directory.trim(), setting, stated?.at() ?? nameAt);
       if (erasure) erasures.push(erasure);
-      if (lasts === null && stated) doubts.push(`dsys can't tell which volume holds its data directory \`${directory.slice(0, 80)}\``);
+      if (lasts === null && stated)
+        doubts.push(
+          clause('unknown-data-volume', [directory], `dsys can't tell which volume holds its data directory \`${directory.slice(0, 80)}\``),
+        );
       isShown ||= lasts !== null;
       volumes.push(volume);
       if (lasts) roots.push(directory.trim());
@@ -107,7 +111,7 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
     const erasure = keys && erasureOf(stated?.value ?? path, stated && keys[0], stated?.at() ?? nameAt);
     if (!erasure?.hiddenAt) continue;
     if (stated || !(isHidden || configuration.files().length > 0)) erasures.push(erasure);
-    else doubts.push(`unless a script or file moves its data, ${erasure.because}`);
+    else doubts.push(clause('hidden-directory', [path, erasure.hiddenAt], `unless a script or file moves its data, ${erasure.because}`));
   }
   const compared = directories.flatMap(({ keys }) => keys);
   for (const { name, key, value } of settings.filter(namesDirectory)) {
@@ -116,14 +120,22 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
       const erasure = erasureOf(directory, name, configuration.lookUp([key])?.at() ?? nameAt);
       // Only these names are sure to mean the data itself.
       if (erasure && /^(storage\.path|(jetstream\.|--)store_dir|PGDATA|--datadir)$/.test(name)) erasures.push(erasure);
-      else if (erasure) doubts.push(`${erasure.because}, and dsys doesn't know whether it can do without these files`);
-      else if (volumeOf(directory, workload).lasts === null) doubts.push(`dsys can't tell which volume holds the directory of \`${name}\``);
+      else if (erasure)
+        doubts.push(
+          clause(
+            'temporary-directory',
+            [name, directory, erasure.hiddenAt],
+            `${erasure.because}, and dsys doesn't know whether it can do without these files`,
+          ),
+        );
+      else if (volumeOf(directory, workload).lasts === null)
+        doubts.push(clause('unknown-volume', [name], `dsys can't tell which volume holds the directory of \`${name}\``));
       else roots.push(directory);
     }
   }
   for (const root of roots) {
     if (!serverMounts.some(({ name, path }) => name === mountOf(root, workload)?.name && isInside(root, path)))
-      doubts.push(`only a sidecar seems to mount the volume for its data directory \`${root}\``);
+      doubts.push(clause('sidecar-volume', [root], `only a sidecar seems to mount the volume for its data directory \`${root}\``));
   }
   // If the data directory is unknown, it can be on any claim.
   for (const { path } of isShown ? [] : serverMounts) {
@@ -139,7 +151,9 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
       if (!isTemporary(volume) && !dig(volume, 'hostPath')) continue;
       // Kafka's partitions and ZooKeeper's transactions are also called logs, so only the settings can rule out that they are here.
       if (resolved(path).endsWith('/logs/') && (isHidden || !isShown))
-        doubts.push(`dsys can't tell whether it keeps data in \`${path}\`, which isn't on a persistent volume`);
+        doubts.push(
+          clause('temporary-logs', [path], `dsys can't tell whether it keeps data in \`${path}\`, which isn't on a persistent volume`),
+        );
       else scratch.push(path);
       continue;
     }
@@ -147,7 +161,7 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
     if (!isTemporary(volume)) continue;
     const because = `the temporary volume \`${name}\` is mounted at \`${path}\`, where it hides a part of the persistent volume`;
     if (isShown && dataPath.test(resolved(path))) erasures.push({ at: nameAt, because });
-    else doubts.push(because);
+    else doubts.push(clause('temporary-mount', [name, path], because));
   }
   const undeclared = (known.length > 0 ? [] : usualVolumesOf(entry))
     .filter(({ path, keys = entry?.dataDirectory ?? [] }) => isAbove(path, configuration.lookUp(keys)?.value ?? path))
@@ -165,9 +179,22 @@ export function storageOf(part: Candidate, entry: CatalogueEntry | undefined): S
   for (const volume of workload.replicas < 2 || workload.kind === 'Node' ? [] : isShown ? volumes : hasClaims ? [] : likely) {
     const claim = textOf(dig(volume, 'persistentVolumeClaim', 'claimName'));
     if (claim !== '' && workload.resource.kind !== 'Pod')
-      doubts.push(`all its pods keep their data on the one claim \`${claim}\`; give each its own with \`volumeClaimTemplates\``);
+      doubts.push(
+        clause(
+          'shared-data-claim',
+          [claim],
+          `all its pods keep their data on the one claim \`${claim}\`; give each its own with \`volumeClaimTemplates\``,
+        ),
+      );
     const shared = ['nfs', 'csi', 'cephfs', 'glusterfs', 'azureFile', 'iscsi', 'rbd'].find((type) => dig(volume, type));
-    if (shared) doubts.push(`its data is on a volume of the type \`${shared}\`, which may be shared by its pods or deleted with them`);
+    if (shared)
+      doubts.push(
+        clause(
+          `shared-volume ${shared}`,
+          [],
+          `its data is on a volume of the type \`${shared}\`, which may be shared by its pods or deleted with them`,
+        ),
+      );
     if (dig(volume, 'hostPath'))
       erasures.push({ at: at(volume), because: 'it is on a `hostPath`, which stays behind when the pod moves to another machine' });
   }

@@ -70,7 +70,7 @@ function classified({ name, value }: NamedValue, isField: boolean): readonly Unr
   const isAside = irrelevant.test(words);
   if (!isUnsafe && ((isAside && !isMixed(words)) || harmless.test(pair))) return [];
   const isDecisive = isUnsafe || (!isAside && !minor.test(words) && (decisive.test(words) || (isField && decisiveFields.test(words))));
-  return [{ text: `\`${name.slice(0, 100)}\``, isDecisive }];
+  return [{ name: name.slice(0, 100), text: `\`${name.slice(0, 100)}\``, isDecisive }];
 }
 
 /** Below these fields, the keys are the product's own settings. */
@@ -165,9 +165,9 @@ export function unreadOf(
     ...workload.specs.flatMap((spec) => itemsOf(spec.get('volumes'))).map((volume) => dig(volume, 'secret', 'secretName')),
   ].filter((name) => name !== undefined && !/tls|cert|\bca\b|password|token/.test(textOf(name)));
   const unseen = [
-    ...configuration.missingMaps().map((name) => `the ConfigMap \`${name}\``),
-    ...secrets.map((name) => `the Secret \`${textOf(name)}\``),
-    ...(hasScript(workload) ? ['its start scripts'] : []),
+    ...configuration.missingMaps().map((name) => ({ name, text: `the ConfigMap \`${name}\`` })),
+    ...secrets.map(textOf).map((name) => ({ name, text: `the Secret \`${name}\`` })),
+    ...(hasScript(workload) ? [{ name: 'command', text: 'its start scripts' }] : []),
   ];
   // A command, a script or another variable may pass a variable on.
   const main = hasScript(workload) ? undefined : containers[0];
@@ -179,8 +179,13 @@ export function unreadOf(
   return [
     ...all
       .filter(isIgnored)
-      .map(({ name }) => ({ text: `\`${name}\` (its image expects another prefix, and may ignore it)`, isDecisive: true })),
-    ...unseen.map((text) => ({ text, isDecisive: false })),
+      .map(({ name }) => ({
+        name,
+        text: `\`${name}\` (its image expects another prefix, and may ignore it)`,
+        danger: 'prefix',
+        isDecisive: true,
+      })),
+    ...unseen.map((each) => ({ ...each, isDecisive: false })),
     ...(workload.operated?.unread ?? []),
     ...settings.filter((setting) => !isRead(setting)).flatMap((setting) => classified(setting, false)),
   ];

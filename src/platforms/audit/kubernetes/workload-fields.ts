@@ -19,7 +19,9 @@ const removal =
 const spot = /spot\b|preemptible/i;
 
 function named(name: string, danger?: string | false): Unread {
-  return { text: `\`${name.slice(0, 100)}\`${danger ? ` (${danger})` : ''}`, isDecisive: Boolean(danger) };
+  const short = name.slice(0, 100);
+  if (!danger) return { name: short, text: `\`${short}\``, isDecisive: false };
+  return { name: short, text: `\`${short}\` (${danger})`, danger: short, isDecisive: true };
 }
 
 /** The fields of a mapping that are set, and neither read nor harmless. */
@@ -81,7 +83,10 @@ export function unreadFieldsOf(workload: Workload): readonly Unread[] {
     ]),
     ...customKeysOf(workload)
       .filter((key) => /^host_?name$|(^|^topology\.|\bnode\.)(kube\w+|k8s)\.io\/(host|node|zone|region)/i.test(key))
-      .map((key) => named(key, 'this `topologyKey` looks misspelled, and has no effect on nodes without that label')),
+      .map((key) => ({
+        ...named(key, 'this `topologyKey` looks misspelled, and has no effect on nodes without that label'),
+        danger: 'topology-key',
+      })),
     // These keep a pod on a dead or drained machine, or allow spot machines.
     ...when(
       listed('tolerations').some(

@@ -1,6 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import type { Span } from '../../../base/source.ts';
+import type { Clause } from '../statements.ts';
 import { below, canMeet, type Field, type Labels, labelsOf, listAt, type Resource } from './documents.ts';
 import { dig, itemsOf, textOf, wholeOf } from './schema.ts';
 
@@ -62,7 +63,7 @@ export interface Operated {
   readonly isZoneAware: boolean;
   readonly ephemeralAt: Span | null;
   readonly standbys: number;
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Clause[];
   readonly losesWrites: string | undefined;
   /** The votes and priorities of the first members. */
   readonly elections: readonly { readonly votes: number; readonly priority: number }[];
@@ -71,8 +72,12 @@ export interface Operated {
 
 /** A field or setting that dsys doesn't read. */
 export interface Unread {
+  /** The name in the input, by which `dsys-accept` refers to a decisive one. */
+  readonly name: string;
   /** Its name in backticks, or a phrase for configuration that dsys can't see. */
   readonly text: string;
+  /** A stable name for the danger that the text points out. Unlike `name`, `dsys diff` never takes another one for a rename. */
+  readonly danger?: string;
   /** Whether it can override what a verdict relies on. */
   readonly isDecisive: boolean;
 }

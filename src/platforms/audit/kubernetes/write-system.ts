@@ -59,7 +59,7 @@ export function writeSystems(manifests: Manifests, from: string, judge: Judge, i
       : []),
     ...(omitted.length > 0 ? [`// ${commentText(`Left out, because no entry point is known to need them: ${omitted.join(', ')}.`)}`] : []),
     ...services.flatMap(({ cluster: { name, doubts = [] } }) =>
-      doubts.map((doubt) => `// ${commentText(`The model of ${name} may be wrong, because ${doubt}.`)}`),
+      doubts.map((doubt) => `// ${commentText(`The model of ${name} may be wrong, because ${doubt.text}.`)}`),
     ),
     ...services.flatMap(({ cluster: { name, replicaSets = [] }, dropped }) => {
       const items = new Set([...dropped().map(({ text }) => text), ...replicaSets.slice(1).map((set) => set.name)]);

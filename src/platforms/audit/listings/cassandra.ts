@@ -1,9 +1,9 @@
 import { groupBy } from '../../../base/group-by.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { counted } from '../../../base/units.ts';
 import type { Cluster } from '../cluster.ts';
 import type { InputFile, Reading } from '../reader.ts';
-import { errorAt, incomplete, type Line, type Listing, linesOf, machineOf, nameOf, requireDistinct, statementAt } from './listing.ts';
+import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
+import { errorAt, incomplete, type Line, type Listing, linesOf, machineOf, nameOf, requireDistinct } from './listing.ts';
 
 interface RingNode {
   /** Its address. */
@@ -36,7 +36,7 @@ export const cassandraListing: Listing = {
     const readings = isSimple
       ? [ringOf(nameOf(file, 'cassandra'), nodes, false)]
       : datacenters.map(([name, own]) => ringOf(name, own, !hasCrowdedRack(own)));
-    const between = 'whether clients fail over to another data center of Cassandra when theirs is lost';
+    const between = clause('datacenter-failover', [], 'whether clients fail over to another data center of Cassandra when theirs is lost');
     return {
       clusters: readings.flatMap(({ clusters }) => clusters),
       statements: [
@@ -74,7 +74,11 @@ function roundingOf(nodes: readonly RingNode[]): number {
 function ringOf(name: string, nodes: readonly RingNode[], isRackAware: boolean): Reading {
   const { at } = (nodes[0] as RingNode).heading;
   const shown = copiesIn(nodes);
-  if (shown === 0) return { clusters: [], statements: [statementAt(at, 'not-checked', `\`${name}\`, which stores none of this keyspace`)] };
+  if (shown === 0)
+    return {
+      clusters: [],
+      statements: [statementAt(at, 'not-checked', clause('no-keyspace', [name], `\`${name}\`, which stores none of this keyspace`))],
+    };
   const copies = typeof shown === 'number' ? shown : Math.min(3, nodes.length);
   const hasRacks = new Set(nodes.map(({ rack }) => rack)).size > 1 || nodes.some(({ rack }) => !defaultRack.test(rack));
   // `rack1` beside `rack2` was chosen on purpose, but beside `eu-west-1a` it was probably never set.
@@ -102,11 +106,13 @@ function ringOf(name: string, nodes: readonly RingNode[], isRackAware: boolean):
       isDown,
     })),
     doubts: nodes.flatMap(({ id, mode }) =>
-      mode === 'L' || mode === 'M' ? `\`${id}\` is ${mode === 'L' ? 'leaving' : 'moving'}, which changes where the copies are` : [],
+      mode === 'L' || mode === 'M'
+        ? clause(`node-mode ${mode}`, [id], `\`${id}\` is ${mode === 'L' ? 'leaving' : 'moving'}, which changes where the copies are`)
+        : [],
     ),
     help: { zone: `Use at least ${Math.max(3, copies)} racks, each in a zone of its own.`, racks: 'Use `NetworkTopologyStrategy`.' },
   };
-  const assumed = (text: string): Statement => statementAt(at, 'assumed', text);
+  const assumed = (text: string): AuditStatement => assumedAt(at, text);
   const unknown = `the keyspaces of \`${name}\` have ${counted(copies, 'copy', 'copies')}; \`nodetool status KEYSPACE\` shows the real number`;
   return {
     clusters: [cluster],
@@ -118,7 +124,11 @@ function ringOf(name: string, nodes: readonly RingNode[], isRackAware: boolean):
             statementAt(
               at,
               'not-checked',
-              `whether \`${unplaced.id}\` shares a zone with another rack, because \`${unplaced.rack}\` looks like a default name`,
+              clause(
+                'default-rack',
+                [unplaced.id, unplaced.rack],
+                `whether \`${unplaced.id}\` shares a zone with another rack, because \`${unplaced.rack}\` looks like a default name`,
+              ),
             ),
           ]
         : []),

@@ -3,7 +3,8 @@ import type { Member } from '../cluster.ts';
 import { findObjects, type ObjectOutline } from '../object-outlines.ts';
 import { ObjectText, objectsIn } from '../object-text.ts';
 import type { InputFile } from '../reader.ts';
-import { colorCodes, incomplete, type Line, type Listing, linesOf, machineOf, nameOf, requireDistinct, statementAt } from './listing.ts';
+import { assumedAt, clause } from '../statements.ts';
+import { colorCodes, incomplete, type Line, type Listing, linesOf, machineOf, nameOf, requireDistinct } from './listing.ts';
 
 interface Entry extends Member {
   readonly isLearner: boolean;
@@ -30,14 +31,14 @@ export const etcdListing: Listing = {
       doubts: entries
         .filter(({ peer }, at) => entries.findIndex((other) => other.peer === peer) < at)
         .slice(0, 1)
-        .map(({ peer }) => `two members have the peer URL \`${peer}\``),
+        .map(({ peer }) => clause('same-peer-url', [peer], `two members have the peer URL \`${peer}\``)),
       help: { down: 'Start the member that was added, or remove it with `etcdctl member remove`.' },
     }));
     const statements = clusters.flatMap(({ name: own, at }, index) => {
       const learners = (lists[index] ?? []).filter(({ isLearner }) => isLearner).map((learner) => learner.name);
       return [
-        statementAt(at, 'assumed', `the started members of \`${own}\` are up, which \`etcdctl member list\` doesn't show`),
-        ...(learners.length > 0 ? [statementAt(at, 'assumed', `the learners of \`${own}\` (${listed(learners)}) are not promoted`)] : []),
+        assumedAt(at, `the started members of \`${own}\` are up, which \`etcdctl member list\` doesn't show`),
+        ...(learners.length > 0 ? [assumedAt(at, `the learners of \`${own}\` (${listed(learners)}) are not promoted`)] : []),
       ];
     });
     return { clusters, statements };

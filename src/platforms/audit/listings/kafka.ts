@@ -1,9 +1,9 @@
 import { uniqueBy } from '../../../base/group-by.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Cluster, Member, ReplicaSet, Settings } from '../cluster.ts';
+import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
 import { type Brokers, brokersOf, brokersPattern } from './kafka-brokers.ts';
-import { errorAt, incomplete, type Line, type Listing, linesOf, statementAt } from './listing.ts';
+import { errorAt, incomplete, type Line, type Listing, linesOf } from './listing.ts';
 
 interface Topic {
   readonly name: string;
@@ -34,8 +34,12 @@ export const kafkaListing: Listing = {
     const topics = topicsOf(texts);
     const [first] = topics;
     if (!first) {
-      const text = "Kafka, because its topics are missing; add the output of `kafka-topics --describe` to the brokers' list";
-      return { clusters: [], statements: files.map(({ uri }) => statementAt({ uri, start: 0, end: 0 }, 'not-checked', text)) };
+      const gap = clause(
+        'missing-topics',
+        [],
+        "Kafka, because its topics are missing; add the output of `kafka-topics --describe` to the brokers' list",
+      );
+      return { clusters: [], statements: files.map(({ uri }) => statementAt({ uri, start: 0, end: 0 }, 'not-checked', gap)) };
     }
     const members = membersOf(topics, brokers);
     const positions = new Map([...members.keys()].map((id, index) => [id, index]));
@@ -63,23 +67,40 @@ function detailsOf({ name, line }: Topic): object {
   return { ...Object.fromEntries([...pairs].map(([, key, value]) => [key, value])), name };
 }
 
-function statementsOf({ at, members }: Cluster, topics: readonly Topic[], brokers: Brokers): readonly Statement[] {
+function statementsOf({ at, members }: Cluster, topics: readonly Topic[], brokers: Brokers): readonly AuditStatement[] {
   const namesOf = (chosen: (topic: Topic) => boolean): readonly string[] => topics.filter(chosen).map((topic) => topic.name);
   const unset = namesOf(({ minInSync }) => minInSync === undefined);
   const lagging = namesOf(({ partitions }) => partitions.some(({ replicas, inSync }) => inSync.length < replicas.length));
   const statements = [
-    statementAt(at, 'not-checked', `the controllers or ZooKeeper servers of \`${name}\`, which \`kafka-topics\` doesn't show`),
-    statementAt(at, 'assumed', `the producers of \`${name}\` use \`acks=all\``),
+    statementAt(
+      at,
+      'not-checked',
+      clause('unlisted-controllers', [name], `the controllers or ZooKeeper servers of \`${name}\`, which \`kafka-topics\` doesn't show`),
+    ),
+    assumedAt(at, `the producers of \`${name}\` use \`acks=all\``),
   ];
   if (brokers.byId.size === 0) {
-    statements.push(statementAt(at, 'not-checked', `the racks of \`${name}\`; add the output of \`kafka-broker-api-versions\``));
+    statements.push(
+      statementAt(
+        at,
+        'not-checked',
+        clause('unlisted-racks', [name], `the racks of \`${name}\`; add the output of \`kafka-broker-api-versions\``),
+      ),
+    );
   }
-  if (members.some(({ zone }) => zone !== undefined)) statements.push(statementAt(at, 'assumed', `each rack of \`${name}\` is a zone`));
-  if (unset.length > 0) statements.push(statementAt(at, 'assumed', `\`min.insync.replicas\` has its default of 1 for ${listed(unset)}`));
+  if (members.some(({ zone }) => zone !== undefined)) statements.push(assumedAt(at, `each rack of \`${name}\` is a zone`));
+  if (unset.length > 0) statements.push(assumedAt(at, `\`min.insync.replicas\` has its default of 1 for ${listed(unset)}`));
   const moving = namesOf(({ partitions }) => partitions.some(({ line }) => /Removing Replicas: \d/.test(line.text)));
   if (moving.length > 0)
-    statements.push(statementAt(at, 'not-checked', `what \`${name}\` survives after the reassignment of ${listed(moving)}`));
-  if (lagging.length > 0) statements.push(statementAt(at, 'risk', `some replicas of ${listed(lagging)} are out of sync`));
+    statements.push(
+      statementAt(
+        at,
+        'not-checked',
+        clause('reassignment', [name, ...moving], `what \`${name}\` survives after the reassignment of ${listed(moving)}`),
+      ),
+    );
+  if (lagging.length > 0)
+    statements.push(statementAt(at, 'risk', clause('out-of-sync', lagging, `some replicas of ${listed(lagging)} are out of sync`)));
   return statements;
 }
 

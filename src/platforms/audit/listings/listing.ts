@@ -1,7 +1,7 @@
 import type { Span } from '../../../base/source.ts';
-import type { Statement, StatementKind } from '../../../base/statement.ts';
 import type { Cluster, Member } from '../cluster.ts';
 import { InputError, type InputFile, type Reading } from '../reader.ts';
+import { type AuditStatement, assumedAt, type Clause, clause } from '../statements.ts';
 
 /* What the listings have in common: lines as a terminal shows them, and host names in place of machines. */
 
@@ -66,19 +66,19 @@ export function machineOf(address: string): string | undefined {
   return host === '127.0.0.1' || host === '::1' ? 'localhost' : host;
 }
 
-export function statementAt(span: Span, kind: StatementKind, text: string): Statement {
-  return { kind, text, subject: null, span };
-}
-
 /** A member with a loopback address is cut off from the members on other machines. */
-export function loopbackDoubts({ members }: Cluster): readonly string[] {
+export function loopbackDoubts({ members }: Cluster): readonly Clause[] {
   const local = members.filter(({ machine }) => machine === 'localhost' || machine === '0.0.0.0');
   if (local.length === members.length) return [];
-  return local.slice(0, 1).map(({ name }) => `other machines can't reach \`${name}\`, whose address only works on its own machine`);
+  return local
+    .slice(0, 1)
+    .map(({ name }) =>
+      clause('loopback-address', [name], `other machines can't reach \`${name}\`, whose address only works on its own machine`),
+    );
 }
 
 /** What every verdict about machines rests on. */
-export function hostAssumption({ name, at, members }: Cluster): readonly Statement[] {
+export function hostAssumption({ name, at, members }: Cluster): readonly AuditStatement[] {
   const hosts = new Set(members.flatMap(({ machine }: Member) => machine ?? []));
-  return hosts.size < 2 ? [] : [statementAt(at, 'assumed', `members of \`${name}\` with different addresses run on different machines`)];
+  return hosts.size < 2 ? [] : [assumedAt(at, `members of \`${name}\` with different addresses run on different machines`)];
 }

@@ -1,11 +1,11 @@
-import type { Statement } from '../../../base/statement.ts';
 import { formatDuration } from '../../../base/units.ts';
 import type { Cluster } from '../cluster.ts';
 import { sortedEntriesOf } from '../kubernetes/schema.ts';
 import { findObjects, type ObjectOutline } from '../object-outlines.ts';
 import { type Fields, isFields, ObjectText, objectsIn } from '../object-text.ts';
 import type { Reading } from '../reader.ts';
-import { colorCodes, type Listing, machineOf, statementAt } from './listing.ts';
+import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
+import { colorCodes, type Listing, machineOf } from './listing.ts';
 
 const memberList = /\bmembers["']?\s*:\s*\[\s*\{/;
 
@@ -91,7 +91,9 @@ function replicaSetOf(config: Fields, source: ObjectText): Reading {
       priority: { value: priorities.map((priority) => ranks.indexOf(priority)) },
       election_timeout: { value: timeout, isDuration: true },
     },
-    doubts: /^(1|majority)$/.test(concern) ? [] : [`its \`getLastErrorDefaults\` has the write concern \`${concern}\``],
+    doubts: /^(1|majority)$/.test(concern)
+      ? []
+      : [clause('write-concern', [concern], `its \`getLastErrorDefaults\` has the write concern \`${concern}\``)],
     details: { ...config, version: null, term: null, members: entries.map((entry) => ({ ...entry, name: entry.host })) },
     losesWrites:
       config.writeConcernMajorityJournalDefault === false
@@ -99,15 +101,15 @@ function replicaSetOf(config: Fields, source: ObjectText): Reading {
         : undefined,
     help: { size: 'Run 3 voting members with data, of which at least 2 have a priority above 0.' },
   };
-  const delayed = data.flatMap((entry): Statement[] => {
+  const delayed = data.flatMap((entry): AuditStatement[] => {
     const delay = numberOf(entry, 'secondaryDelaySecs', numberOf(entry, 'slaveDelay', 0));
     if (delay === 0 || numberOf(entry, 'votes', 1) === 0) return [];
     const text = `majority writes to \`${name}\` can wait ${formatDuration(delay * 1e9)} after a failure, because the delayed member \`${entry.host}\` votes`;
-    return [statementAt(source.at(entry, 'host'), 'risk', text)];
+    return [statementAt(source.at(entry, 'host'), 'risk', clause('delayed-voter', [name, `${entry.host}`], text, [delay]))];
   });
   const assumptions = [
     `all members of \`${name}\` are up, and its clients use the default write concern; \`rs.conf()\` shows neither`,
     ...(tag ? [`the members' tags name the zones of \`${name}\``] : []),
   ];
-  return { clusters: [cluster], statements: [...delayed, ...assumptions.map((text) => statementAt(at, 'assumed', text))] };
+  return { clusters: [cluster], statements: [...delayed, ...assumptions.map((text) => assumedAt(at, text))] };
 }

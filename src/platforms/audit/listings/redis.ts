@@ -1,6 +1,7 @@
 import { counted, formatCount, listed } from '../../../base/units.ts';
 import type { Member, Settings } from '../cluster.ts';
-import { errorAt, incomplete, type Line, type Listing, linesOf, machineOf, nameOf, requireDistinct, statementAt } from './listing.ts';
+import { assumedAt, clause } from '../statements.ts';
+import { errorAt, incomplete, type Line, type Listing, linesOf, machineOf, nameOf, requireDistinct } from './listing.ts';
 
 interface Server {
   readonly id: string;
@@ -38,15 +39,17 @@ export const redisListing: Listing = {
     // Redis flags a server as failed only after `cluster-node-timeout`, but the link state changes at once.
     const unreachable = members.filter((server) => !server.isConnected && !memberOf(server).isDown).map(({ address }) => address);
     const doubts =
-      unreachable.length > 0 ? [`the listing shows ${listed(unreachable)} as \`disconnected\`, although not yet as failed`] : [];
+      unreachable.length > 0
+        ? [clause('disconnected', unreachable, `the listing shows ${listed(unreachable)} as \`disconnected\`, although not yet as failed`)]
+        : [];
     const leftOut = `${listed(others)} of \`${name}\` can't vote or take over, and ${others.length === 1 ? 'is' : 'are'} left out`;
     return {
       clusters: [
         { name, at, countAt: alone[0]?.line.at ?? at, product: 'RedisCluster', settings, members: members.map(memberOf), help, doubts },
       ],
       statements: [
-        statementAt(at, 'assumed', `\`${name}\` has the default settings of Redis, such as \`cluster-require-full-coverage yes\``),
-        ...(others.length > 0 ? [statementAt(at, 'assumed', leftOut)] : []),
+        assumedAt(at, `\`${name}\` has the default settings of Redis, such as \`cluster-require-full-coverage yes\``),
+        ...(others.length > 0 ? [assumedAt(at, leftOut)] : []),
       ],
     };
   },

@@ -1,6 +1,7 @@
 import { listed } from '../../../base/units.ts';
 import type { Cluster, ReplicaSet, Settings } from '../cluster.ts';
 import { maxMembers } from '../judge.ts';
+import { clause } from '../statements.ts';
 import { NotKnown, type Resource, valueAt } from './plan.ts';
 
 /* Maps each resource to its product, settings and instances. One that the library lacks gets a quorum rule instead of a product. */
@@ -81,13 +82,14 @@ export function clusterOf(instance: Resource): Resource | undefined {
 
 /** Instances that AWS spreads evenly over some zones. */
 function spread(count: number, zones: number | undefined): Deployment['instances'] {
-  if (count > maxMembers) throw new NotKnown(`it has more than ${maxMembers} instances`);
+  if (count > maxMembers) throw new NotKnown(clause('too-many-instances', [], `it has more than ${maxMembers} instances`));
   return Array.from({ length: count }, (_, index) => ({ zone: zones && index % zones }));
 }
 
 function dbInstance(resource: Resource): Deployment {
   const isMultiAz = resource.get('multi_az', false);
-  if (!isMultiAz && resource.isSet('replicate_source_db')) throw new NotKnown('it is a read replica, whose readers may have other sources');
+  if (!isMultiAz && resource.isSet('replicate_source_db'))
+    throw new NotKnown(clause('read-replica', [], 'it is a read replica, whose readers may have other sources'));
   return {
     product: 'RDS',
     settings: { multi_az: { value: isMultiAz } },
@@ -97,7 +99,8 @@ function dbInstance(resource: Resource): Deployment {
 }
 
 function rdsCluster(resource: Resource): Deployment {
-  if (resource.get('engine_mode', 'provisioned') === 'serverless') throw new NotKnown('Aurora Serverless v1 has no instances in the plan');
+  if (resource.get('engine_mode', 'provisioned') === 'serverless')
+    throw new NotKnown(clause('serverless', [], 'Aurora Serverless v1 has no instances in the plan'));
   if (resource.get('engine', 'aurora').startsWith('aurora')) return { ...sharedStorage(resource), product: 'Aurora' };
   return { product: 'RDSCluster', instances: spread(3, 3), size: { path: 'engine', help: 'Use three instances.' } };
 }
@@ -108,8 +111,8 @@ function sharedStorage(resource: Resource): Deployment {
   const all = resource.plan.ofType(type);
   const own = all.filter((instance) => clusterOf(instance) === resource);
   const isOpen = all.some((instance) => instance.isPending('cluster_identifier') && !clusterOf(instance));
-  if (isOpen) throw new NotKnown(`the cluster of some \`${type}\` is only known after apply`);
-  if (own.length === 0) throw new NotKnown(`the input has no \`${type}\` for it`);
+  if (isOpen) throw new NotKnown(clause('pending-cluster', [type], `the cluster of some \`${type}\` is only known after apply`));
+  if (own.length === 0) throw new NotKnown(clause('no-instances', [type], `the input has no \`${type}\` for it`));
   return {
     product: anyOne,
     instances: own.map((instance) => ({ zone: instance.known('availability_zone') as string | undefined })),
@@ -120,13 +123,14 @@ function sharedStorage(resource: Resource): Deployment {
 
 function replicationGroup(resource: Resource): Deployment {
   const perShard = ['replicas_per_node_group', 'cluster_mode.replicas_per_node_group'].find((path) => resource.isSet(path));
-  if (!perShard && resource.get('num_node_groups', 1) > 1) throw new NotKnown('it leaves `replicas_per_node_group` to AWS');
+  if (!perShard && resource.get('num_node_groups', 1) > 1)
+    throw new NotKnown(clause('default-replicas', [], 'it leaves `replicas_per_node_group` to AWS'));
   const path = perShard ?? (resource.isSet('number_cache_clusters') ? 'number_cache_clusters' : 'num_cache_clusters');
   const count = perShard ? resource.get(path, 0) + 1 : resource.get(path, 1);
   // A state has the replicas of only the first shard, but the nodes of all.
   const shards = Number(resource.known('num_node_groups') ?? 1);
   if (Number(resource.known('num_cache_clusters')) < shards * count)
-    throw new NotKnown(`some of its shards have fewer replicas than \`${path}\` says`);
+    throw new NotKnown(clause('uneven-shards', [path], `some of its shards have fewer replicas than \`${path}\` says`));
   const isMultiAz = resource.get('multi_az_enabled', false);
   const preferred = resource.known('preferred_cache_cluster_azs');
   // AWS ignores these zones if there are several shards.
@@ -144,9 +148,9 @@ function replicationGroup(resource: Resource): Deployment {
 }
 
 function cacheCluster(resource: Resource): Deployment {
-  if (resource.known('engine') === 'memcached') throw new NotKnown("Memcached doesn't replicate its keys");
+  if (resource.known('engine') === 'memcached') throw new NotKnown(clause('memcached', [], "Memcached doesn't replicate its keys"));
   if (resource.isSet('replication_group_id'))
-    throw new NotKnown('it is an additional replica, and its replication group was checked without it');
+    throw new NotKnown(clause('additional-replica', [], 'it is an additional replica, and its replication group was checked without it'));
   const help = 'Use an `aws_elasticache_replication_group` with two nodes and `multi_az_enabled = true`.';
   return { product: 'ElastiCache', instances: spread(1, 1), size: { path: 'num_cache_nodes', help } };
 }
@@ -158,14 +162,16 @@ function mskCluster(resource: Resource): Deployment {
   // MSK takes two or three subnets in different zones, and the number of brokers must be a multiple of theirs.
   const [fitting, ...others] = [2, 3].filter((count) => brokers % count === 0);
   const zones = Array.isArray(subnets) && subnets.length > 0 ? subnets.length : others.length === 0 ? fitting : undefined;
-  if (zones === undefined) throw new NotKnown('the number of its `client_subnets` is only known after apply');
+  if (zones === undefined)
+    throw new NotKnown(clause('pending-subnets', [], 'the number of its `client_subnets` is only known after apply'));
   const lines = serverProperties(resource).matchAll(/^[ \t]*([^\s#!=:][^\s=:]*)[ \t]*[=:]?(.*)/gm);
   const properties = new Map([...lines].map(([, key = '', value = '']) => [key, value.trim().toLowerCase()]));
   const unread = new Map(properties);
   const setting = (spelled: string, otherwise: number | boolean): Settings[string] => {
     const text = properties.get(spelled) ?? `${otherwise}`;
     const isCount = typeof otherwise === 'number';
-    if (!(isCount ? /^[1-9]\d{0,3}$/ : /^(true|false)$/).test(text)) throw new NotKnown(`dsys can't read the value of its \`${spelled}\``);
+    if (!(isCount ? /^[1-9]\d{0,3}$/ : /^(true|false)$/).test(text))
+      throw new NotKnown(clause('unreadable-value', [spelled], `dsys can't read the value of its \`${spelled}\``));
     unread.delete(spelled);
     return { value: isCount ? Number(text) : text === 'true', spelled };
   };
@@ -207,9 +213,10 @@ function serverProperties(resource: Resource): string {
   const path = 'configuration_info.arn';
   if (!resource.isSet(path)) return '';
   const configuration = resource.target(path, 'aws_msk_configuration', 'arn');
-  if (!configuration) throw new NotKnown("its `aws_msk_configuration` isn't in the input");
+  if (!configuration) throw new NotKnown(clause('missing-configuration', [], "its `aws_msk_configuration` isn't in the input"));
   const [used, latest] = [resource.known('configuration_info.revision'), configuration.known('latest_revision')];
-  if (used !== undefined && latest !== undefined && used !== latest) throw new NotKnown('it uses an earlier revision of its configuration');
+  if (used !== undefined && latest !== undefined && used !== latest)
+    throw new NotKnown(clause('earlier-revision', [], 'it uses an earlier revision of its configuration'));
   return configuration.get('server_properties', '');
 }
 
@@ -220,7 +227,8 @@ function mqBroker(resource: Resource): Deployment {
   const size = { path, help: `Set \`${path} = "${safe}"\`.` };
   if (mode === 'SINGLE_INSTANCE') return { product: anyOne, instances: spread(1, 1), size };
   if (mode === 'ACTIVE_STANDBY_MULTI_AZ') return { product: anyOne, instances: spread(2, 2), size };
-  if (mode !== 'CLUSTER_MULTI_AZ') throw new NotKnown(`dsys doesn't know the \`${path}\` \`${mode}\``);
+  if (mode !== 'CLUSTER_MULTI_AZ')
+    throw new NotKnown(clause('unknown-mode', [path, mode], `dsys doesn't know the \`${path}\` \`${mode}\``));
   return {
     product: { needs: 'majority' },
     instances: spread(3, 3),

@@ -3,11 +3,16 @@ import type { Span } from '../../../base/source.ts';
 import type { InputFile } from '../input.ts';
 import { findObjects, type ObjectOutline } from '../object-outlines.ts';
 import { type Fields, isFields, ObjectText, objectsIn } from '../object-text.ts';
+import { type Clause, clause } from '../statements.ts';
 
 /* The resources in the output of `terraform show -json`, for a plan or a state. */
 
 /** Thrown for a resource about which nothing can be said. The message is a clause that follows "because". */
-export class NotKnown extends Error {}
+export class NotKnown extends Error {
+  constructor(readonly reason: Clause) {
+    super(reason.text);
+  }
+}
 
 /** The offsets of the plans and states in a text, including the prior state inside a plan. */
 export function planStarts(text: string): readonly number[] {
@@ -110,7 +115,7 @@ export class Resource {
     otherwise: Value,
   ): Value extends string ? string : Value extends number ? number : boolean;
   get(path: string, otherwise: string | number | boolean): unknown {
-    if (this.isPending(path)) throw new NotKnown(`\`${path}\` is only known after apply`);
+    if (this.isPending(path)) throw new NotKnown(clause('known-after-apply', [path], `\`${path}\` is only known after apply`));
     const value = this.known(path) ?? otherwise;
     if (typeof value === typeof otherwise && (typeof value !== 'number' || (Number.isInteger(value) && value >= 0))) return value;
     throw this.plan.source.errorAt(

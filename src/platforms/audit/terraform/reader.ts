@@ -1,7 +1,6 @@
-import { acceptedFor } from '../../../analysis/checks/summary/accepted-gaps.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
-import type { Statement, StatementKind } from '../../../base/statement.ts';
+import type { StatementKind } from '../../../base/statement.ts';
 import { listed } from '../../../base/units.ts';
 import { stopsOf } from '../catalogue.ts';
 import type { Cluster, SurvivedLoss } from '../cluster.ts';
@@ -9,6 +8,7 @@ import { exactly, type Judge } from '../judge.ts';
 import { acceptancesIn } from '../kubernetes/annotations.ts';
 import { entriesOf, textOf } from '../kubernetes/schema.ts';
 import { InputError, type InputFile, type Reader, type Reading } from '../reader.ts';
+import { type AuditStatement, assumedAt, type Clause, clause, explained, statementAt } from '../statements.ts';
 import { consequence, neededText, survivedLoss } from '../words.ts';
 import { clusterOf, type Deployment, deployments, otherStores, retentionKeys, storesData } from './aws.ts';
 import { NotKnown, Plan, planStarts, type Resource, valueAt } from './plan.ts';
@@ -37,10 +37,10 @@ function readingsOf(file: InputFile, judge: Judge, plans: Plan[]): readonly Read
     const steps = stepsOf(plan);
     const readings = plan.resources.flatMap((resource) => readingOf(resource, judge));
     if (readings.length > 0) return [steps, ...readings];
-    const text = "Terraform's resources, because none of them is a database or broker that dsys knows";
+    const gap = clause('no-known-resources', [], "Terraform's resources, because none of them is a database or broker that dsys knows");
     const deletesData = steps.findings?.length || steps.statements?.some(({ kind }) => kind === 'accepted');
     if (deletesData && plan.resources.length === 0) return [steps];
-    return [steps, { clusters: [], statements: [{ kind: 'not-checked', text, subject: null, span: { uri: file.uri, start: 0, end: 0 } }] }];
+    return [steps, { clusters: [], statements: [statementAt({ uri: file.uri, start: 0, end: 0 }, 'not-checked', gap)] }];
   } catch (error) {
     if (error instanceof InputError) return [{ clusters: [], errors: [error] }];
     throw error;
@@ -50,14 +50,14 @@ function readingsOf(file: InputFile, judge: Judge, plans: Plan[]): readonly Read
 /** What applying the plan destroys, or leaves without backups. The planned values alone look the same whether a database is kept or replaced. */
 function stepsOf({ changes, resources, source }: Plan): Reading {
   const findings: Finding[] = [];
-  const statements: Statement[] = [];
+  const statements: AuditStatement[] = [];
   const others: string[] = [];
   const turnedOff = new Set<string>();
   for (const entry of changes) {
     const [name, type] = [String(entry.address), String(entry.type)];
     const get = (...keys: string[]): unknown => valueAt(entry.change, keys);
-    const note = (kind: StatementKind, text: string, reason?: string): number =>
-      statements.push(acceptedFor({ kind, text, subject: null, span: source.at(entry, 'address') }, reason));
+    const note = (kind: StatementKind, said: Clause, reason?: string): number =>
+      statements.push(statementAt(source.at(entry, 'address'), kind, said, reason));
     const actions = [get('actions')].flat();
     const isReplaced = actions.includes('create');
     // A destroyed resource has no configuration left, so its tag must have been applied earlier. `tags_all` would include the provider's
@@ -66,15 +66,22 @@ function stepsOf({ changes, resources, source }: Plan): Reading {
     if (!actions.includes('delete')) {
       const deferred = ['multi_az', 'automatic_failover_enabled'].find((key) => get('before', key) === false && get('after', key) === true);
       if (deferred && !get('after', 'apply_immediately'))
-        note('assumed', `\`${name}\` doesn't fail before its next maintenance window, when \`${deferred}\` takes effect`);
+        note(
+          'assumed',
+          clause(
+            'maintenance-window',
+            [name, deferred],
+            `\`${name}\` doesn't fail before its next maintenance window, when \`${deferred}\` takes effect`,
+          ),
+        );
       if (retentionKeys.some((key) => get('before', key) && get('after', key) === 0)) {
         turnedOff.add(name);
-        note('risk', `the plan turns off the automated backups of \`${name}\``);
+        note('risk', clause('backups-turned-off', [name], `the plan turns off the automated backups of \`${name}\``));
       }
     } else if (storesData(type, get('before'))) {
       const effect = `this plan ${isReplaced ? 'replaces' : 'destroys'} \`${name}\`, which deletes its data`;
       const reason = accepted.get('data_loss');
-      if (reason) note('risk', `applying ${effect}`, reason);
+      if (reason) note('risk', clause(isReplaced ? 'replaced-store' : 'destroyed-store', [name], `applying ${effect}`), reason);
       else
         findings.push({
           code: 'DS6011',
@@ -89,7 +96,7 @@ function stepsOf({ changes, resources, source }: Plan): Reading {
         });
     } else if (isReplaced && type.endsWith('_cluster_instance')) {
       const question = `whether the cluster of \`${name}\` stays up while the plan replaces this instance`;
-      note('not-checked', question, accepted.get('stops'));
+      note('not-checked', clause('replaced-instance', [name], question), accepted.get('stops'));
     } else others.push(name);
   }
   for (const resource of resources) {
@@ -101,30 +108,30 @@ function stepsOf({ changes, resources, source }: Plan): Reading {
     if ((resource.known(key) !== 0 && !isDefault) || turnedOff.has(address) || !storesData(type, entry.values)) continue;
     const text = `\`${address}\` has no automated backups, because \`backup_retention_period\` is 0${isDefault ? ' by default' : ''}`;
     const reason = acceptedBy(resource.known('tags')).get('setting backup_retention_period');
-    statements.push(acceptedFor(say(resource, 'risk', text), reason));
+    statements.push(
+      statementAt(resource.at(), 'risk', clause(isDefault ? 'no-backups-by-default' : 'no-backups', [address], text), reason),
+    );
   }
   if (changes[0] && others.length > 0) {
     const text = `no data or service depends on ${listed(others, others.length)}, which the plan destroys or replaces`;
-    statements.push({ kind: 'assumed', text, subject: null, span: source.at(changes[0]) });
+    statements.push(assumedAt(source.at(changes[0]), text));
   }
   return { clusters: [], findings, statements };
 }
 
 function readingOf(resource: Resource, judge: Judge): Reading | readonly Reading[] {
-  const skipped = (cause: string): Reading => {
-    const [text, reason] = [`\`${resource.address}\`, because ${cause}`, acceptedBy(resource.known('tags')).get('stops')];
-    return {
-      clusters: [],
-      statements: [acceptedFor(say(resource, 'not-checked', text), reason)],
-    };
+  const skipped = (cause: Clause): Reading => {
+    const gap = explained(resource.address, `\`${resource.address}\`, because `, cause);
+    const reason = acceptedBy(resource.known('tags')).get('stops');
+    return { clusters: [], statements: [statementAt(resource.at(), 'not-checked', gap, reason)] };
   };
-  if (otherStores.test(resource.type)) return skipped('dsys has no rules for this type');
+  if (otherStores.test(resource.type)) return skipped(clause('unknown-type', [], 'dsys has no rules for this type'));
   if (/^aws_(rds|docdb|neptune)_cluster_instance$/.test(resource.type))
-    return clusterOf(resource) ? [] : skipped("its cluster wasn't found");
+    return clusterOf(resource) ? [] : skipped(clause('missing-cluster', [], "its cluster wasn't found"));
   try {
     return [deployments.get(resource.type)?.(resource) ?? []].flat().map((deployment) => checked(resource, deployment, judge));
   } catch (error) {
-    if (error instanceof NotKnown) return skipped(error.message);
+    if (error instanceof NotKnown) return skipped(error.reason);
     throw error;
   }
 }
@@ -174,14 +181,13 @@ function checked(resource: Resource, deployment: Deployment, judge: Judge): Read
     findings.length > 0 || isOpen
       ? survivedLoss(['instance'], 'always')
       : [{ failures: ['instance', 'zone'], text: 'the loss of any one instance or Availability Zone' }];
+  const unplaced = `what losing a zone does to \`${name}\`, because the input doesn't say where its instances run`;
   return {
     clusters: [{ ...cluster, possible: { survives } }],
     findings,
     statements: [
-      ...(isOpen
-        ? [say(resource, 'not-checked', `what losing a zone does to \`${name}\`, because the input doesn't say where its instances run`)]
-        : []),
-      ...assumes.map((assumed) => say(resource, 'assumed', `\`${resource.address}\` ${assumed}`)),
+      ...(isOpen ? [statementAt(at, 'not-checked', clause('unknown-zones', [name], unplaced))] : []),
+      ...assumes.map((assumed) => assumedAt(at, `\`${resource.address}\` ${assumed}`)),
     ],
   };
 }
@@ -224,10 +230,6 @@ function zoneFindings(resource: Resource, deployment: Deployment, cluster: Clust
     ];
   }
   return [];
-}
-
-function say(resource: Resource, kind: StatementKind, text: string): Statement {
-  return { kind, text, subject: null, span: resource.at() };
 }
 
 /** A tag holds only one line, so further acceptances have numbered tags. */
