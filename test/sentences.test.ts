@@ -23,11 +23,6 @@ const anySearch = new RegExp(
 
 type Exceptions = Readonly<Record<string, readonly [lines: number, reason: string]>>;
 
-/** These still decide something by a sentence. The list may only shrink. */
-const deciding: Exceptions = {
-  'pipeline/diff/audit-topics.ts': [2, 'the statements of audits have no names'],
-};
-
 /** These only turn one sentence into another. */
 const wording: Exceptions = {
   'analysis/checks/changes/migration.ts': [1, 'turns a message into a clause'],
@@ -68,6 +63,6 @@ test('only the listed lines search in sentences', () => {
     .flatMap((folder) => readdirSync(new URL(folder, root), { recursive: true }).map((path) => `${folder}/${path}`))
     .filter((file) => file.endsWith('.ts') && !file.includes('/generated/'));
   const found = files.map((file) => [file, searchesIn(file)] as const).filter(([, lines]) => lines > 0);
-  const listed = Object.entries({ ...deciding, ...wording, ...otherText }).map(([file, [lines]]) => [`src/${file}`, lines]);
+  const listed = Object.entries({ ...wording, ...otherText }).map(([file, [lines]]) => [`src/${file}`, lines]);
   expect(Object.fromEntries(found)).toEqual(Object.fromEntries(listed));
 });

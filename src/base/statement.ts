@@ -40,7 +40,7 @@ interface Said<Kind extends string> {
   readonly parts?: SentenceParts;
   /** Set on what a static check left out, accepted or not. */
   readonly gap?: GapId;
-  /** Set on a risk of a specification, accepted or not. */
+  /** Set on a risk of a specification, and on every statement of an audit that `dsys diff` compares. */
   readonly topic?: Topic;
   /** Set on the gap of stored results, which only a new run can close. */
   readonly isStale?: true;
@@ -78,10 +78,8 @@ export interface NamedHarm {
 /** What a statement says, however it is worded. `dsys diff` compares it between versions. */
 export interface Topic {
   readonly name: string;
-  /** The user's names that it is about. */
+  /** All of the user's names that it is about, even if the text lists only some. */
   readonly subjects: readonly string[];
-  /** The number of further subjects. */
-  readonly unlisted?: number;
   readonly figures?: readonly (number | string)[];
 }
 

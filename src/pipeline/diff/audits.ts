@@ -14,7 +14,6 @@ import { fatalPlaces, type PlaceKind } from '../../platforms/audit/places.ts';
 import type { InputError, InputFile } from '../../platforms/audit/reader.ts';
 import { pauseText } from '../../platforms/audit/words.ts';
 import { singlePointChanges } from './audit-applications.ts';
-import { withTopic } from './audit-topics.ts';
 import { type Change, type Effect, inBoth, type LocalChange, paired, type Uncompared, type Versions } from './change.ts';
 import { changedFields } from './fields.ts';
 import { effectOf, leastDifference } from './figures.ts';
@@ -47,7 +46,8 @@ export function auditChanges(
       ({ cluster }) => `${cluster.name} ${shapeOf(cluster)}`,
       ({ cluster }) => `${cluster.name} ${kindOf(cluster)}`,
       ({ cluster }) => cluster.name,
-      ({ cluster, survived }) => `${shapeOf(cluster)} ${survived.map(({ text }) => text)}`,
+      ({ cluster, survived }) =>
+        `${shapeOf(cluster)} ${survived.map(({ failures, leastPlaces, isPlaced }) => `${failures} ${leastPlaces} ${isPlaced}`)}`,
       ({ cluster }) => shapeOf(cluster),
       (each, side) => each.cluster.product && `${pathOf(each, side)} ${kindOf(each.cluster)}`,
     ],
@@ -84,7 +84,7 @@ export function auditChanges(
     ...pairs.flatMap((pair) => clusterChanges(pair, judge)),
     ...findings,
     ...statementChanges(
-      inBoth(audits, ({ statements }) => statements.map(withTopic).flatMap((each) => withoutSubjects(each, scaled))),
+      inBoth(audits, ({ statements }) => statements.flatMap((each) => withoutSubjects(each, scaled))),
       isSame,
       findings,
     ),
@@ -288,11 +288,8 @@ function toleranceChanges(clusters: Versions<Cluster>, judge: Judge): [Effect, s
   if (clusters.old.product === null && clusters.now.product === null && now.whole >= 0 && now.whole < old.whole)
     return [['worse', `has only ${counted(now.whole + 1, 'pod')} instead of ${old.whole + 1}`]];
   if (now.whole < old.whole) return [['worse', lower(old.whole, now.whole)]];
-  // A topic of a running cluster can't be renamed.
-  const sets = paired({ old: old.sets, now: now.sets }, [
-    ([name]) => name,
-    ([name, tolerance]) => (clusters.old.details && name.startsWith('topic') ? null : tolerance),
-  ]);
+  // The replica sets of a listing are the topics of a running cluster, which can't be renamed.
+  const sets = paired({ old: old.sets, now: now.sets }, [([name]) => name, ([, tolerance]) => (clusters.old.details ? null : tolerance)]);
   const weaker = sets.pairs.filter((pair) => pair.now[1] < pair.old[1]).map((pair) => pair.now[0]);
   return [
     ...(weaker.length > 0 ? [['worse', `tolerates fewer failures in ${enumerated(weaker)}`] as [Effect, string]] : []),

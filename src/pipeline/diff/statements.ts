@@ -18,7 +18,7 @@ function isCompared(statement: Statement): boolean {
   return labels[statement.kind] !== null && statement.code === undefined;
 }
 
-/** A statement that has no name is only equal to itself. */
+/** Every compared statement of an audit has a topic. One of a specification that has no name is only equal to itself. */
 function identityOf({ topic, gap, openText, text }: Statement): Topic {
   return topic ?? gap ?? { name: openText ?? text, subjects: [] };
 }
@@ -26,9 +26,8 @@ function identityOf({ topic, gap, openText, text }: Statement): Topic {
 /** Whether a new statement says the same as an old one, about no further subjects. */
 function isWithin({ old, now }: Versions<Topic>, isSame: (old: string, now: string) => boolean): boolean {
   if (now.name !== old.name || `${now.figures}` !== `${old.figures}`) return false;
-  const sizeOf = ({ subjects, unlisted = 0 }: Topic): number => subjects.length + unlisted;
-  const further = now.subjects.filter((name) => !old.subjects.some((before) => isSame(before, name)));
-  return further.length <= (old.unlisted ?? 0) && sizeOf(now) <= sizeOf(old);
+  if (now.subjects.length > old.subjects.length) return false;
+  return now.subjects.every((name) => old.subjects.some((before) => isSame(before, name)));
 }
 
 /** The risks, acceptances and gaps that are new or gone. */
