@@ -76,6 +76,40 @@ describe('the downtime of a service in a run', () => {
     expect(verdictOf(small(during(faults), protocol))?.notChecked).toContain(reason);
   });
 
+  test('a store that accepts writes but cannot read an old object is down', () => {
+    const text = (crashed: string) => `import MinIO from "dsys/products"
+      system S {
+        node drive[8]
+        run MinIO(parity: 2) on drive
+        service Site { needs MinIO }
+        ${during(`at 1s crash(drive[${crashed}], for: 3s)`)}
+      }`;
+    expect(downtimesOf(text('0..1')).downtimes[0]?.[0]).toBeLessThan(1);
+    expect(downtimesOf(text('0..2')).downtimes[0]?.[0]).toBeCloseTo(3, 0);
+  });
+
+  test.each([0, 1, 2])('a single proxy is probed for upstream cluster %i', (index) => {
+    const text = `import EnvoyCircuitBreakers from "dsys/products"
+      system S {
+        node sidecar
+        node cluster[3]
+        run EnvoyCircuitBreakers on proxy: sidecar, upstream: cluster
+        service Site { needs EnvoyCircuitBreakers }
+        ${during(`at 1s crash(cluster[${index}], for: 2s)`)}
+      }`;
+    expect(downtimesOf(text).downtimes[0]?.[0]).toBeCloseTo(2, 1);
+  });
+
+  test.each([
+    ['at 1s crash(x[0], for: 2s)', 0],
+    ['at 1s partition(x[0..3], x[4..9], for: 2s)', 0],
+    ['at 1s crash(x[5..9], for: 2s)', 2],
+  ])('probes that rest in a large deployment measure `%s` as %i s', (faults, seconds) => {
+    const keyed = echo.replace('Append(v: Int)', 'Append(key: Int, v: Int)');
+    const text = `${keyed}  system S { node x[10]  run Log on x  service Site { needs Log }  ${during(faults)} }`;
+    expect(downtimesOf(text).downtimes[0]?.[0]).toBeCloseTo(seconds, 1);
+  });
+
   test('probes stay out of the metrics of their operation', () => {
     const { runs } = prepared(small(`workload W on web[0] { call Append(v: unique) with (rate: 5/s, limit: 4) }\n${during('')}`));
     expect(runs()[0]?.[0]?.metrics.operations.map(({ calls }) => calls)).toEqual([4]);

@@ -6,12 +6,20 @@ import { ArgumentSource } from '../clients/call-streams.ts';
 import type { Call, Caller, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 
+export type ProbeCall = Pick<WorkloadCall, 'operation' | 'arguments'>;
+
+/** How to probe one key. */
+export interface KeyPlan {
+  readonly call: ProbeCall;
+  /** A write that must be acknowledged before `call` has something to read. */
+  readonly setup?: ProbeCall;
+}
+
 /** The calls with which a run finds out whether a deployment serves. */
 export interface ProbePlan {
-  readonly operation: string;
   readonly servers: readonly number[];
-  /** The arguments for each key. The deployment serves only while it answers for all of them. */
-  readonly keys: readonly WorkloadCall['arguments'][];
+  /** The deployment serves only while it answers for all of them. */
+  readonly keys: readonly KeyPlan[];
 }
 
 /** From the first time to the second, in ns. */
@@ -20,7 +28,10 @@ export type Period = readonly [number, number];
 /** The usual names of an operation that changes state. Others can be harmful, like `Stop`, or too easy, like a local read. */
 const writeNames: readonly string[] = ['Write', 'Put', 'Submit'];
 
-/** Keys can belong to different shards. There are seldom more shards than servers, so that many are probed, up to this limit. */
+/** The usual names of an operation that reads a key. */
+const readNames: readonly string[] = ['Read', 'Get'];
+
+/** Keys can belong to different shards. One is probed for each node of the largest role, up to this limit. */
 const maxKeys = 8;
 
 /** How to probe a deployment, or why that is impossible. */
@@ -45,13 +56,28 @@ export function probePlan(system: System, deployment: Deployment): ProbePlan | s
         return generator === null ? [] : [{ name, generator }];
       });
     const isComplete = argumentsFor(0).length === operation.fields.length;
-    if (given !== undefined && (stored === undefined || !isComplete)) return { operation: operation.name, servers, keys: [given] };
-    if (!isComplete) continue;
-    const hasKey = operation.fields.some(({ name, type }) => name !== written && type.kind !== 'String');
-    const keys = Array.from({ length: hasKey ? Math.min(servers.length, maxKeys) : 1 }, (_, key) => argumentsFor(key));
-    return { operation: operation.name, servers, keys };
+    const isGiven = given !== undefined && (stored === undefined || !isComplete);
+    if (!isGiven && !isComplete) continue;
+    const keyFields = operation.fields.filter(({ name }) => name !== written);
+    const hasKey = isComplete && keyFields.some(({ type }) => type.kind !== 'String');
+    const shards = Math.max(servers.length, ...deployment.roles.map(({ nodes }) => nodes.length));
+    const count = hasKey ? Math.min(shards, maxKeys) : 1;
+    const writes = isGiven ? [given] : Array.from({ length: count }, (_, key) => argumentsFor(key));
+    const keys: KeyPlan[] = writes.map((each) => ({ call: { operation: operation.name, arguments: each } }));
+    const read = operations.find(
+      ({ name, role, fields }) => readNames.includes(name) && role === operation.role && signatureOf(fields) === signatureOf(keyFields),
+    );
+    if (!hasKey || read === undefined) return { servers, keys };
+    // A store can accept new values when it can no longer read old ones, so one more key is written at the start and then only read.
+    const setup: ProbeCall = { operation: operation.name, arguments: argumentsFor(count) };
+    const call: ProbeCall = { operation: read.name, arguments: setup.arguments.filter(({ name }) => name !== written) };
+    return { servers, keys: [...keys, { call, setup }] };
   }
   return `dsys doesn't know how to probe ${name}, so add a workload that calls it`;
+}
+
+function signatureOf(fields: readonly { readonly name: string; readonly type: Type }[]): string {
+  return fields.map(({ name, type }) => `${name}: ${type.kind}`).join();
 }
 
 function uniqueValue(type: Type): Generator | null {
@@ -76,6 +102,9 @@ const minGaps = 5;
 export class Probe implements Caller {
   readonly call: Caller['call'];
   readonly operation: number;
+  /** What became of the latest call, or `resting` if it was answered and another server has made the calls since then. */
+  state: 'unanswered' | 'answered' | 'resting' = 'unanswered';
+  private sentAt = -1;
   private readonly answers: number[] = [];
   private readonly next: () => Payload;
 
@@ -83,7 +112,8 @@ export class Probe implements Caller {
     private readonly calls: Calls,
     readonly host: DeploymentHost,
     readonly client: number,
-    call: Pick<WorkloadCall, 'operation' | 'arguments'>,
+    call: ProbeCall,
+    private readonly onAnswer?: () => void,
   ) {
     this.operation = host.program.operations.findIndex(({ name }) => name === call.operation);
     this.call = { span: host.deployment.nameSpan, timeout: null, retries: 0, arguments: call.arguments };
@@ -93,7 +123,15 @@ export class Probe implements Caller {
   }
 
   send(): void {
+    this.state = 'unanswered';
+    this.sentAt = this.calls.kernel.now;
     if (!this.calls.kernel.status.isDown(this.client)) this.calls.probe(this, this.next());
+  }
+
+  /** Skips a call and counts it as answered. */
+  rest(): void {
+    this.state = 'resting';
+    this.answers.push(this.calls.kernel.now);
   }
 
   target(): number {
@@ -101,10 +139,13 @@ export class Probe implements Caller {
   }
 
   /** `false` and `none` are how operations report a failure. */
-  ended({ answeredAt, result }: Call): void {
+  ended({ invokedAt, answeredAt, result }: Call): void {
     const type = this.host.program.operations[this.operation]?.result;
     const hasFailed = result === false || (type?.kind === 'Optional' && result === null);
-    if (answeredAt >= 0 && !hasFailed) this.answers.push(answeredAt);
+    if (answeredAt < 0 || hasFailed) return;
+    this.answers.push(answeredAt);
+    if (invokedAt === this.sentAt) this.state = 'answered';
+    this.onAnswer?.();
   }
 
   /** When the server was answering. An answer counts until the next one is due, which is later if the protocol answers in batches. */

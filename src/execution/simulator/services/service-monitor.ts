@@ -9,8 +9,9 @@ import type { Deployment } from '../../../language/model/system.ts';
 import type { Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Estimate } from '../verdicts/metrics.ts';
+import { KeyProbes } from './key-probes.ts';
 import { type NodeStates, nodeStatesOf } from './node-states.ts';
-import { Probe, probeInterval, probePlan } from './probes.ts';
+import { probeInterval, probePlan } from './probes.ts';
 import { type Answers, ServiceTimeline } from './service-timeline.ts';
 import { measuredFor } from './takeovers.ts';
 
@@ -22,7 +23,7 @@ export class ServiceMonitor {
   private readonly interval: number;
   private readonly states: NodeStates[] = [];
   /** By component. The probes are listed by key. A string says why there are none. */
-  private readonly probed = new Map<number, { readonly operation: string; readonly probes: readonly Probe[][] } | string>();
+  private readonly probed = new Map<number, readonly KeyProbes[] | string>();
 
   constructor(
     private readonly calls: Calls,
@@ -42,10 +43,9 @@ export class ServiceMonitor {
         this.probed.set(component, plan);
         continue;
       }
-      const { operation, keys, servers } = plan;
       const host = hosts[index] as DeploymentHost;
-      const probes = keys.map((given) => servers.map((server) => new Probe(calls, host, server, { operation, arguments: given })));
-      this.probed.set(component, { operation, probes });
+      const keys = plan.keys.map((key) => new KeyProbes(calls, host, plan, key));
+      this.probed.set(component, keys);
     }
   }
 
@@ -53,12 +53,12 @@ export class ServiceMonitor {
   begin(): void {
     const { kernel } = this.calls;
     this.faultsChanged();
-    const probes = [...this.probed.values()].flatMap((each) => (typeof each === 'string' ? [] : each.probes.flat()));
+    const keys = [...this.probed.values()].flatMap((each) => (typeof each === 'string' ? [] : each));
     const run = (): void => {
-      for (const probe of probes) probe.send();
+      for (const key of keys) key.send(this.states.at(-1)?.sides ?? null);
       kernel.at(kernel.now + this.interval, { run });
     };
-    if (probes.length > 0) kernel.at(kernel.now, { run });
+    if (keys.length > 0) kernel.at(kernel.now, { run });
   }
 
   faultsChanged(): void {
@@ -96,8 +96,11 @@ export class ServiceMonitor {
     if (graph instanceof OutOfWork) return graph;
     const answers = [...this.probed].map(([component, each]): [number, Answers | string] => {
       if (typeof each === 'string') return [component, each];
-      const keys = each.probes.map((probes) => probes.map((probe) => ({ node: probe.client, periods: probe.periods(interval, end) })));
-      return [component, { operation: each.operation, keys }];
+      const keys = each.map(({ operation, probes }) => ({
+        operation,
+        servers: probes.map((probe) => ({ node: probe.client, periods: probe.periods(interval, end) })),
+      }));
+      return [component, keys];
     });
     return new ServiceTimeline(system, graph, this.states, new Map(answers), end, mostLoss);
   }

@@ -14,11 +14,13 @@ import type { NodeStates } from './node-states.ts';
 import type { Period } from './probes.ts';
 import { measuredFor, Takeovers } from './takeovers.ts';
 
-/** When each server of a deployment answered the probes for each key. */
-export interface Answers {
+/** When each server of a deployment answered the probes for one key. */
+interface KeyAnswers {
   readonly operation: string;
-  readonly keys: readonly (readonly { readonly node: number; readonly periods: readonly Period[] }[])[];
+  readonly servers: readonly { readonly node: number; readonly periods: readonly Period[] }[];
 }
+
+export type Answers = readonly KeyAnswers[];
 
 /** A time during which nothing changes. */
 interface Phase {
@@ -64,11 +66,11 @@ export class ServiceTimeline {
   ) {
     for (const [component, each] of probed) {
       if (typeof each === 'string') this.doubts.set(component, each);
-      else if (each.keys.flat().some(({ periods }) => periods.length > 0)) this.answers.set(component, each);
-      else this.doubts.set(component, `${nameOf(graph, component)} ${neverAnswered} of \`${each.operation}\``);
+      else if (each.some(({ servers }) => servers.some(({ periods }) => periods.length > 0))) this.answers.set(component, each);
+      else this.doubts.set(component, `${nameOf(graph, component)} ${neverAnswered} of \`${each[0]?.operation}\``);
     }
     this.measured = { ...graph, components: graph.components.map((each, index) => (this.answers.has(index) ? this.probed(each) : each)) };
-    const edges = [...this.answers.values()].flatMap(({ keys }) => keys.flat().flatMap(({ periods }) => periods.flat()));
+    const edges = [...this.answers.values()].flat().flatMap(({ servers }) => servers.flatMap(({ periods }) => periods.flat()));
     const restarts = new Restarts(graph);
     const takeovers = new Takeovers(graph, mostLoss);
     states.forEach((state, at) => {
@@ -179,9 +181,7 @@ export class ServiceTimeline {
 
   private outageOn(side: readonly number[], { from, waiting, measured, paused, state }: Phase): Outage {
     const isOnSide = new Set(side);
-    const serves = ({ keys }: Answers): boolean =>
-      keys.every((servers) => servers.some(({ node, periods }) => isOnSide.has(node) && periods.some(([a, b]) => a <= from && from < b)));
-    const silent = [...this.answers].flatMap(([component, answers]) => (serves(answers) ? [] : [component]));
+    const silent = [...this.answers].flatMap(([component, answers]) => (silentKey(answers, isOnSide, from) ? [component] : []));
     return new Outage(measured, {
       domains: state.domains,
       nodes: [...this.outside(side), ...waiting.nodes],
@@ -218,7 +218,8 @@ export class ServiceTimeline {
     // But if it answers again with the same nodes missing, as after a change of its members, they aren't the cause.
     const chain =
       lacking.isUp(root) || this.hasServedWithout(root, state) ? measured : [...measured.slice(0, -1), ...lacking.chainOf(root)];
-    const operation = waiting.components.includes(root) ? undefined : this.answers.get(root)?.operation;
+    const answers = waiting.components.includes(root) ? [] : (this.answers.get(root) ?? []);
+    const operation = (silentKey(answers, new Set(side), phase.from) ?? answers[0])?.operation;
     const unprobed = waiting.components.includes(root) ? "can't start again" : 'is down';
     const isHit = !hasWorkingSite(componentAt(graph, root).sites, state.domains);
     const ending = operation === undefined || isHit ? unprobed : `didn't answer \`${operation}\` calls`;
@@ -226,6 +227,13 @@ export class ServiceTimeline {
     const where = sides.length > 1 && !isWorking ? 'the network is split, and on the largest side ' : '';
     return { text: `${where}${chainText(graph, chain, ending)}`, chain: chain.map(({ component }) => component), isUp: outage.isUp };
   }
+}
+
+/** The first key for which no server on a side was answering at a time. */
+function silentKey(answers: Answers, side: ReadonlySet<number>, time: number): KeyAnswers | undefined {
+  return answers.find(
+    ({ servers }) => !servers.some(({ node, periods }) => side.has(node) && periods.some(([a, b]) => a <= time && time < b)),
+  );
 }
 
 function lengthOf(phases: readonly Phase[]): number {
