@@ -61,24 +61,17 @@ function crashing(product: LibraryProduct, orderOf: (deployment: Deployment) => 
   });
 }
 
-/** Runs disagree with the requirements of these products. Their tests are expected to fail, so that a correction shows. */
-const stopsInRuns = ['EnvoyCircuitBreakers'];
-const servesInRuns = ['MinIO', 'Steem'];
-/** No probe of this product is answered. */
-const measurable = libraryProducts().filter(({ name }) => name !== 'IPFSRouting');
-
-describe.each(allOf(measurable))('$name', (product) => {
-  test('recovers in time from the most crashes that it is said to survive', { fails: stopsInRuns.includes(product.name) }, () => {
-    const seed = stopsInRuns.includes(product.name) ? 20261127 : generatorSeed;
+describe.each(allOf(libraryProducts()))('$name', (product) => {
+  test('recovers in time from the most crashes that it is said to survive', () => {
     const shuffled = ({ members }: Deployment) =>
-      fc.sample(fc.shuffledSubarray([...members], { minLength: members.length }), { seed, numRuns: 1 })[0]!;
+      fc.sample(fc.shuffledSubarray([...members], { minLength: members.length }), { seed: generatorSeed, numRuns: 1 })[0]!;
     const steps = crashing(product, shuffled);
     const survived = steps.findLast(({ assessment, risksStop }) => staysUp(assessment) === true && !risksStop()) ?? steps[0]!;
     const limit = limitOf(survived.assessment);
     expect(survived.run(limit + 5)).toBeLessThanOrEqual(limit);
   });
 
-  test('stays down after the fewest crashes that are said to stop it', { fails: servesInRuns.includes(product.name) }, () => {
+  test('stays down after the fewest crashes that are said to stop it', () => {
     // A run has one partition, and starts with the first member as its leader.
     const steps = crashing(product, ({ members, sharding }) => [...new Set([...(sharding?.replicas ?? []), ...members])]);
     expect(steps.find(({ assessment }) => assessment.keepsQuorum === false)?.run(70)).toBeGreaterThan(40);
