@@ -170,6 +170,7 @@ const shared = await buildShared();
 writeEntryPoints(shared);
 await Promise.all([
   bundle('src/apps/start/start.ts', 'shared/start.cjs', forNode),
+  bundle('src/execution/programs/wasi/thread.ts', 'worker/wasi.cjs', forNode),
   bundle('src/apps/api/index.ts', 'api/index.cjs', forNode),
   bundle('src/apps/extension/main.ts', 'extension/extension.cjs', { ...forNode, external: ['vscode'] }),
   bundle('src/apps/panel/main.ts', 'panel/panel.js', forBrowser),

@@ -138,6 +138,7 @@ const layers: Record<string, readonly string[]> = {
     'src/language/model',
     'src/base',
   ],
+  'src/execution/programs': ['src/execution/programs', 'src/execution/simulator', 'src/compiler', 'src/language/model', 'src/base'],
   'src/execution/prover': ['src/execution/prover', 'src/compiler', 'src/language/model', 'src/base'],
   'src/execution/campaign': ['src/execution/campaign', 'src/execution/simulator', 'src/language/model', 'src/base'],
   'src/execution/checkpoint': [
@@ -160,6 +161,7 @@ const layers: Record<string, readonly string[]> = {
     'src/base',
   ],
   'src/pipeline': [
+    'src/execution/programs',
     'src/theory',
     'src/pipeline',
     'src/execution/prover',
@@ -223,6 +225,7 @@ const layers: Record<string, readonly string[]> = {
   ],
   'src/language/project': ['src/language/project', 'src/language/frontend', 'src/language/model', 'src/base'],
   'src/apps/cli': [
+    'src/execution/programs',
     'src/apps/cli',
     'src/apps/api',
     'src/pipeline/diff',
@@ -249,6 +252,7 @@ const layers: Record<string, readonly string[]> = {
     'src/base',
   ],
   'language-server': [
+    'src/execution/programs',
     'language-server',
     'src/pipeline/diff',
     'src/execution/prover',
@@ -272,6 +276,7 @@ const layers: Record<string, readonly string[]> = {
     'src/base',
   ],
   'src/apps/api': [
+    'src/execution/programs',
     'src/apps/api',
     'src/output/report',
     'src/pipeline/workers',
@@ -495,6 +500,9 @@ describe('module-level caches have one owner', () => {
     'src/language/frontend/types/': ['simple', 'rows'],
     'src/language/frontend/elaborate/metrics.ts': ['known'],
     'src/language/model/builtins/signature.ts': ['known'],
+    // The user's choices in this window, and Node's reports for the run in progress.
+    'src/apps/extension/programs.ts': ['picked'],
+    'src/execution/programs/javascript/rejections.ts': ['reasons'],
     // Registries of objects that are compared by identity.
     'src/language/frontend/elaborate/attributes.ts': ['declarations'],
     'src/language/frontend/elaborate/methods.ts': ['declarations'],

@@ -23,6 +23,15 @@ export const host: Host = {
   analysis: new URL('../worker/analysis.cjs', import.meta.url),
   prover: new URL('../worker/prover.cjs', import.meta.url),
 
+  readProgram: async (name, path) => {
+    const { readProgram, UnusableProgram } = await import('../../src/execution/programs/read-program.ts');
+    try {
+      return readProgram(name, path);
+    } catch (error) {
+      throw error instanceof UnusableProgram ? new Error(`${path} ${error.message}`) : error;
+    }
+  },
+
   readText: (uri) => {
     if (!uri.startsWith('file:')) return undefined;
     try {

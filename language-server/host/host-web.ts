@@ -35,6 +35,8 @@ export const host: Host = {
   analysis: 'analysis',
   prover: null,
 
+  readProgram: () => Promise.reject(new Error("programs can't run in a browser")),
+
   readText: (uri) => {
     if (!texts.has(uri) && (isSpecification(uri) || isTable(uri))) {
       texts.set(uri, null);

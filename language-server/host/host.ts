@@ -1,4 +1,5 @@
 import type { Connection, ConnectionOptions } from 'vscode-languageserver';
+import type { UserProgram } from '../../src/execution/programs/user-program.ts';
 import type { Library } from '../../src/language/frontend/library.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
 
@@ -20,6 +21,8 @@ export interface Host {
   readonly prover: URL | null;
   /** Reads a file that is not open in the editor. Returns undefined if it doesn't exist, and an error if it can't be read. */
   readText(uri: string): string | undefined | { readonly error: string };
+  /** Reads the program of an external protocol. Rejects with a sentence that says why it can't run. */
+  readProgram(name: string, path: string): Promise<UserProgram>;
   /** The URIs of up to `atMost` specifications in a folder and its subfolders. */
   specificationsBelow(folder: string, atMost: number): readonly string[];
   /** The URIs of the files directly in a folder, whose URI ends with a slash. */

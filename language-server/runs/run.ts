@@ -3,12 +3,14 @@ import { host } from '#host';
 import type { Span } from '../../src/base/source.ts';
 import { counted } from '../../src/base/units.ts';
 import { contentOf } from '../../src/execution/campaign/campaign-file.ts';
+import type { UserProgram } from '../../src/execution/programs/user-program.ts';
 import type { ScenarioResult } from '../../src/execution/simulator/result.ts';
 import { sweepSummary } from '../../src/execution/simulator/summary/sweep.ts';
 import { notCheckedIn } from '../../src/execution/simulator/verdicts/not-checked.ts';
 import { answersOf } from '../../src/language/model/answers.ts';
+import { externalRuns } from '../../src/language/model/external-runs.ts';
 import type { System } from '../../src/language/model/system.ts';
-import type { ScenarioCode, SystemCode } from '../../src/language/model/system-code.ts';
+import type { RunCode, ScenarioCode, SystemCode } from '../../src/language/model/system-code.ts';
 import type { RunParams, RunResult, ScenarioInfo } from '../../src/output/editor-api/messages.ts';
 import { toViewModel } from '../../src/output/editor-api/to-view-model.ts';
 import type { SourcePlace } from '../../src/output/editor-api/view-model.ts';
@@ -33,6 +35,7 @@ export function scenarios(session: Session, uri: string): ScenarioInfo[] {
       system: system.name,
       scenario: scenario.name,
       explores: system.explorations.some(({ name }) => name === scenario.name),
+      ...(externalRuns(system).length > 0 && { programs: externalRuns(system).map(({ called }) => called) }),
       startLine: lines.position(scenario.span.start).line,
       endLine: lines.position(scenario.span.end).line,
     })),
@@ -71,6 +74,7 @@ export async function run(
     summary: true,
     after: params.after,
     constants: {},
+    programs: await programsOf(checked.code, params),
     limits: defaultLimits,
     // By default, don't shrink if the user asked for a specific seed, because they want to see that exact run.
     shrink: (params.shrinks ?? params.seed === undefined) ? { runs: shrinkRunsDefault, expected: false } : undefined,
@@ -128,6 +132,15 @@ export async function run(
     debugged.keep(view, system, protocols);
   }
   return view;
+}
+
+function programsOf(code: SystemCode, { programs = {} }: RunParams): Promise<UserProgram[]> {
+  const read = async ({ called }: RunCode): Promise<UserProgram> => {
+    const path = Object.hasOwn(programs, called) ? programs[called] : undefined;
+    if (path === undefined) throw refuse(`${called} is an external protocol; run it with \`dsys run --program\``);
+    return host.readProgram(called, path).catch(({ message }: Error) => Promise.reject(refuse(message)));
+  };
+  return Promise.all(externalRuns(code).map(read));
 }
 
 /** Under `vary`, the system with the value that the run had. */

@@ -7,6 +7,7 @@ export const gapNames = [
   'proofs',
   'skipped-runs',
   'blocked-runs',
+  'programs',
   'work-limit',
   'change',
   'no-faults',

@@ -6,6 +6,7 @@ import type { Finding, Severities } from '../base/finding.ts';
 import type { Caveat } from '../base/statement.ts';
 import type { SavedProgress } from '../execution/checkpoint/saved-exploration.ts';
 import type { ResumeRefusal } from '../execution/explorer/search/checkpoint.ts';
+import type { UserProgram } from '../execution/programs/user-program.ts';
 import { defaultSimulatorLimits } from '../execution/simulator/limits.ts';
 import type { ScenarioResult } from '../execution/simulator/result.ts';
 import type { TraceMode } from '../execution/simulator/scenario.ts';
@@ -97,6 +98,8 @@ export interface RunRequest {
   readonly coverage?: boolean;
   /** Constants replaced by name (`--set`). */
   readonly constants: Readonly<Record<string, Value>>;
+  /** The implementations of external protocols (`--program`). */
+  readonly programs?: readonly UserProgram[] | undefined;
   /** Overrides the scenarios' message ordering (`--schedule`). */
   readonly schedule?: Schedule | undefined;
   /** Whether to check only safety properties, which don't depend on timing (`src/execution/simulator/verdicts/safety-only.ts`). */

@@ -1,11 +1,14 @@
+import { externalProgram } from '#external-program';
 import type { Finding } from '../base/finding.ts';
 import { compileDeployment } from '../compiler/compile.ts';
 import { type Program, RuntimeFailure } from '../compiler/program.ts';
+import { programFor, programIds, type UserProgram } from '../execution/programs/user-program.ts';
 import { expand } from '../language/model/expand/expand.ts';
-import type { System } from '../language/model/system.ts';
+import type { Deployment, System } from '../language/model/system.ts';
 import type { RunRequest } from './api.ts';
 
 type Constants = RunRequest['constants'];
+type Preparation = Pick<RunRequest, 'code' | 'coverage' | 'programs'>;
 
 /** A system that is ready to run: expanded with the given constants, and compiled on demand. */
 export class PreparedSystem {
@@ -13,13 +16,15 @@ export class PreparedSystem {
   readonly system: System | null;
   readonly findings: readonly Finding[];
   private readonly coverage: boolean;
+  private readonly userPrograms: readonly UserProgram[];
   private compiled: readonly Program[] | Finding | null = null;
 
-  constructor({ code, coverage = false }: Pick<RunRequest, 'code' | 'coverage'>, constants: Constants) {
+  constructor({ code, coverage = false, programs = [] }: Preparation, constants: Constants) {
     const { system, findings } = expand(code, { constants, isForRuns: true });
     this.system = system;
     this.findings = findings;
     this.coverage = coverage;
+    this.userPrograms = programs;
   }
 
   /** The program of each deployment, or a finding if evaluating a protocol's constants fails. */
@@ -29,13 +34,19 @@ export class PreparedSystem {
   }
 
   private compile(): readonly Program[] | Finding {
-    const { system, coverage } = this;
+    const { system } = this;
     try {
-      return system?.deployments.map(({ index }) => compileDeployment(system, index, { coverage })) ?? [];
+      return system?.deployments.map((deployment) => this.programOf(system, deployment)) ?? [];
     } catch (failure) {
       if (!(failure instanceof RuntimeFailure)) throw failure;
       return constantFailed(failure);
     }
+  }
+
+  private programOf(system: System, { index, called, protocol }: Deployment): Program {
+    const compiled = compileDeployment(system, index, { coverage: this.coverage });
+    if (!system.protocols[protocol]?.isExternal) return compiled;
+    return externalProgram(compiled, programFor(this.userPrograms, called, compiled.protocol));
   }
 }
 
@@ -58,12 +69,12 @@ const maxSystems = 4;
  * which saves about 200 ms, or the time of fifty short runs.
  */
 export class PreparedSystems {
-  /** Keyed by code, constants and coverage, with the most recently used entry last. */
+  /** Keyed by code, coverage, programs and constants, with the most recently used entry last. */
   private readonly kept = new Map<string, PreparedSystem>();
 
   /** @param code an id that is equal only for requests with the same code. */
-  of(code: number, request: Pick<RunRequest, 'code' | 'coverage'>, constants: Constants): PreparedSystem {
-    const key = `${code} ${request.coverage ?? false} ${JSON.stringify(constants, exactly)}`;
+  of(code: number, request: Preparation, constants: Constants): PreparedSystem {
+    const key = `${code} ${request.coverage ?? false} ${programIds(request.programs)} ${JSON.stringify(constants, exactly)}`;
     const prepared = this.kept.get(key) ?? new PreparedSystem(request, constants);
     this.kept.delete(key);
     this.kept.set(key, prepared);

@@ -24,8 +24,10 @@ import { contains } from '../base/source.ts';
 import { type Caveat, distinct, type Statement, type StatementKind, wholeSystem } from '../base/statement.ts';
 import { counted, listed } from '../base/units.ts';
 import { ifDecided } from '../base/work.ts';
+import { externalRuns } from '../language/model/external-runs.ts';
 import { spanKey } from '../language/model/span-key.ts';
 import type { System } from '../language/model/system.ts';
+import type { SystemCode } from '../language/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 
 export interface SummaryOptions {
@@ -33,6 +35,8 @@ export interface SummaryOptions {
   readonly scenarios: 'run' | 'skipped' | 'apart';
   /** Whether another checked file imports this one. It is asked only of files without a system. */
   readonly isImported?: () => boolean;
+  /** The external deployments of a system that have no program, if scenarios are run. By default, none has one. */
+  readonly withoutProgram?: ((code: SystemCode) => readonly string[]) | undefined;
 }
 
 /**
@@ -53,7 +57,7 @@ export function summaryOf(report: CheckReport, options: SummaryOptions): Stateme
 }
 
 /** The part of the summary that is about one system. */
-export function systemSummary(report: CheckReport, checked: CheckedSystem, { scenarios }: SummaryOptions): Statement[] {
+export function systemSummary(report: CheckReport, checked: CheckedSystem, { scenarios, withoutProgram }: SummaryOptions): Statement[] {
   const { code, system, caveats } = checked;
   const say = (kind: StatementKind, text: string, span = code.nameSpan): Statement => ({
     kind,
@@ -122,7 +126,7 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
     // General assumptions qualify what holds. Beside errors they would only distract.
     ...(errors > 0 ? [] : assumptionsOf(system)).map(({ text, isSpecific }) => ({ ...say('assumed', text), isDetail: !isSpecific })),
     ...(errors > 0 ? [] : productAssumptions(system)).map(({ text, product }) => ({ ...say('assumed', text), product, isDetail: true })),
-    ...notCheckedIn(checked, scenarios).map(({ gap, text, span }) => ({ ...say('not-checked', text, span), gap })),
+    ...notCheckedIn(checked, scenarios, withoutProgram).map(({ gap, text, span }) => ({ ...say('not-checked', text, span), gap })),
   ]);
   return withAcceptedGaps(
     statements,
@@ -189,7 +193,11 @@ export function runCaveats({ code, system }: CheckedSystem, faultModel: string |
 }
 
 /** Everything that the checks of a system leave open, before its `accept unchecked` lines apply. */
-export function notCheckedIn(checked: CheckedSystem, scenarios: SummaryOptions['scenarios']): Gap[] {
+export function notCheckedIn(
+  checked: CheckedSystem,
+  scenarios: SummaryOptions['scenarios'],
+  withoutProgram: SummaryOptions['withoutProgram'] = externalNames,
+): Gap[] {
   const { system, cards, caveats, findings, code } = checked;
   if (!system) return [];
   const idle = findings.filter(({ code, expected }) => code === 'DS2110' && !expected).map(({ span }) => spanKey(span));
@@ -212,7 +220,7 @@ export function notCheckedIn(checked: CheckedSystem, scenarios: SummaryOptions['
     ...(scenarios !== 'apart' && code.hasLemmas
       ? [{ gap: gapId('proofs'), text: 'the proofs, which `dsys prove` checks', span: code.nameSpan }]
       : []),
-    ...(scenarios === 'apart' ? [] : notRun(checked, scenarios === 'run')),
+    ...(scenarios === 'apart' ? [] : notRun(checked, scenarios === 'run', withoutProgram(code))),
   ];
 }
 
@@ -237,13 +245,21 @@ function reservations(report: CheckReport, all: readonly Finding[], isOwn: (find
   return claim.hasReservation || isPlural ? `. The check also found ${joined(parts)}` : `, but has ${joined(parts)}`;
 }
 
-function notRun({ code, runnable, findings }: CheckedSystem, runs: boolean): Gap[] {
+function externalNames(code: SystemCode): string[] {
+  return externalRuns(code).map(({ called }) => called);
+}
+
+function notRun({ code, runnable, findings }: CheckedSystem, runs: boolean, withoutProgram: readonly string[]): Gap[] {
   const [scenarios, explorations] = [code.scenarios.length > 0, code.explorations.length > 0];
   const all = joined([...(scenarios ? ['scenarios'] : []), ...(explorations ? ['explorations'] : [])]);
   if (all === '') return [];
   const open = (name: GapName, text: string): Gap[] => [{ gap: gapId(name), text, span: code.nameSpan }];
   if (!runs) return open('skipped-runs', `the ${all}, which \`dsys test\` runs`);
   if (!runnable) return open('blocked-runs', `the ${all}, until the errors are fixed`);
+  if (withoutProgram.length > 0) {
+    const text = `the ${all}, until \`--program\` names the program of ${listed(withoutProgram)}`;
+    return [{ gap: gapId('programs', withoutProgram), text, span: code.nameSpan }];
+  }
   if (!findings.some((finding) => finding.code === 'DS1090')) return [];
   return open('blocked-runs', "the explorations, because one of them can't be explored");
 }

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCampaignFile } from '../../src/execution/campaign/campaign-store.ts';
+import { nodeWith } from '../programs/support.ts';
 import { freePort, hasRedis, RedisServer } from '../support/redis.ts';
 import { type Outcome, Package, type RunSettings } from './dsys.ts';
 
@@ -118,6 +120,24 @@ describe.skipIf(!hasRedis)('seeds in a queue', () => {
   async function onceSaved(name: string, seeds: number): Promise<void> {
     while (seedsIn(name) < seeds) await new Promise((resolve) => setTimeout(resolve, 50));
   }
+
+  it('go only to a worker that was started with the same program', async () => {
+    // The marker shows which process has run the program.
+    const marker = `URL.constructor('return process')().env.DSYS_TEST_MARKER`;
+    const source = nodeWith(`const handle = (body, m) => reply(m, { echo: ${marker} ?? body.echo });`);
+    writeFileSync(join(folder, 'echo.js'), source);
+    writeFileSync(join(folder, 'other.js'), `${source}\n// another hash`);
+    const worker = await startWorker(dsys, '--program', join(folder, 'echo.js'));
+    const codeOf = async (program: string) => {
+      const args = ['run', 'dsys/maelstrom/echo', '--program', program, '--queue', server.url, '--runs', '2', '--no-shrink'];
+      const env = { DSYS_QUEUE_PASSWORD: password, DSYS_TEST_MARKER: 'controller' };
+      const { scenarios } = JSON.parse((await run([...args, '--format', 'json'], { env })).stdout);
+      return scenarios[0].findings.some(({ code }: { code: string }) => code === 'DS5005') ? 'controller' : 'worker';
+    };
+    expect([await codeOf('echo.js'), await codeOf('other.js')]).toEqual(['worker', 'controller']);
+    worker.kill('SIGTERM');
+    await once(worker, 'exit');
+  });
 
   it('give the report and the campaign of one machine, with every option and imported files', async () => {
     const worker = await startWorker();

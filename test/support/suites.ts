@@ -64,8 +64,9 @@ const long = [
   'test/library/consistency.test.ts',
 ];
 
-/** These need the packed package, the network, git, ps, Redis, Chromium, Helm, Kustomize or Compose. */
+/** These need the packed package, the network, git, ps, Redis, Chromium, Helm, Kustomize, Compose or Go. */
 const needingPrograms = [
+  'test/programs/examples.test.ts',
   'test/package.test.ts',
   'test/api/installed.test.ts',
   'test/deploy.test.ts',

@@ -12,7 +12,7 @@ import type { FileReport } from '../../output/report/report.ts';
 import type { Sources } from '../../output/report/sources.ts';
 import { type CheckedSystem, type CheckReport, thorough } from '../../pipeline/api.ts';
 import { checkFile, errorsIn, ownFindings, reportOf, soundSystems } from '../../pipeline/check.ts';
-import { summaryOf } from '../../pipeline/summary.ts';
+import { type SummaryOptions, summaryOf } from '../../pipeline/summary.ts';
 import { severitiesFor } from './configuration.ts';
 import { UsageError } from './exit-code.ts';
 import { displayPath, readImported, readNamed, repositoryPath } from './files.ts';
@@ -79,10 +79,15 @@ export class Checker {
   }
 
   /** Converts a file's check to the report that the output needs. `begun` is the value of `process.uptime()` when the check started. */
-  fileReport(report: CheckReport, { showsCards, scenarioScope: scenarios }: Results, begun = process.uptime()): FileReport {
+  fileReport(
+    report: CheckReport,
+    { showsCards, scenarioScope: scenarios }: Results,
+    begun = process.uptime(),
+    withoutProgram?: SummaryOptions['withoutProgram'],
+  ): FileReport {
     const { uri, findings, systems } = report;
     const cards = showsCards ? systems.flatMap((system) => system.cards.map((card) => ({ system: system.code.name, card }))) : [];
-    const statements = summaryOf(report, { scenarios, isImported: () => this.isImported(uri) });
+    const statements = summaryOf(report, { scenarios, withoutProgram, isImported: () => this.isImported(uri) });
     const services = systems.flatMap((system) => system.services.map((verdict) => ({ system: system.code.name, verdict })));
     return { uri, findings, statements, cards, services, seconds: process.uptime() - begun };
   }

@@ -1,12 +1,14 @@
-import { existsSync, realpathSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { decodeText } from '../../base/decode-text.ts';
+import { listed } from '../../base/units.ts';
 import { isSpecification } from '../../language/frontend/library.ts';
 import type { FileSearch } from '../../language/project/find-files.ts';
 import { filesBelow, filesMatching, repositoryOf } from '../../language/project/find-files.ts';
 import { maxSourceBytes, readAtMost, readSourceFile, standardInput } from '../../language/project/read-file.ts';
 import { UsageError } from './exit-code.ts';
+import { installed } from './installation.ts';
 import { reason } from './reason.ts';
 
 /** The URIs whose content comes from standard input. */
@@ -38,7 +40,8 @@ export function collectFiles(paths: readonly string[], stdinFilename?: string): 
   const found = new Set<string>();
   for (const path of paths) {
     if (path === '-') found.add(fromInput(stdinFilename));
-    else for (const file of filesAt(path, isSpecification, '.dsys files')) found.add(pathToFileURL(resolve(file)).href);
+    else
+      for (const file of filesAt(shippedFile(path) ?? path, isSpecification, '.dsys files')) found.add(pathToFileURL(resolve(file)).href);
   }
   return [...found];
 }
@@ -46,8 +49,20 @@ export function collectFiles(paths: readonly string[], stdinFilename?: string): 
 /** The URI for a command that takes exactly one file. */
 export function singleFile(path: string, stdinFilename?: string): string {
   if (path === '-') return fromInput(stdinFilename);
+  const shipped = shippedFile(path);
+  if (shipped) return pathToFileURL(shipped).href;
   if (isFolder(path)) throw new UsageError(`\`${path}\` is a folder; name a file, or run all its scenarios with \`dsys test ${path}\``);
   return pathToFileURL(resolve(path)).href;
+}
+
+/** The ready-made system that a path such as `dsys/maelstrom/echo` stands for, unless the user has such a file. */
+export function shippedFile(path: string): string | null {
+  const [, name] = /^dsys\/maelstrom\/([^/\\]*?)(?:\.dsys)?$/.exec(path) ?? [];
+  if (name === undefined || existsSync(path)) return null;
+  const folder = installed('library/maelstrom');
+  const names = readdirSync(folder).map((file) => basename(file, '.dsys'));
+  if (names.includes(name)) return join(folder, `${name}.dsys`);
+  throw new UsageError(`there is no \`${path}\`; choose from ${listed(names, names.length)}`);
 }
 
 /** The text of a specification that the user has named. It may be a pipe, as in `dsys check <(generate)`. */

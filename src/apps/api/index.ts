@@ -32,6 +32,8 @@ export interface SimulateOptions extends CheckOptions {
   readonly search?: number | undefined;
   /** The number of workers. Default: one per processor, up to 16. */
   readonly jobs?: number | undefined;
+  /** The file that implements all external protocols, or one for each name. JavaScript runs with the rights of this process. */
+  readonly program?: string | Readonly<Record<string, string>> | undefined;
 }
 
 export interface ExploreOptions extends CheckOptions {

@@ -1,11 +1,12 @@
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { Results } from './results.ts';
-import { repeatCommand, type Searched, shrunkCommands, type TimedReport } from './simulate.ts';
+import { type RunFlags, repeatCommand, type Searched, shrunkCommands, type TimedReport } from './simulate.ts';
 
-interface Settings {
-  readonly set: readonly string[];
+interface Settings extends RunFlags {
   readonly schedule?: Schedule;
+  /** The file to paste a shrunk scenario into, if the user can't edit the one that ran. */
+  readonly copy?: string | undefined;
 }
 
 /** Reports the results of a scenario's own runs, followed by any failures under adversarial schedules. */
@@ -15,16 +16,17 @@ export function reportScenarios(
   { acceptedGaps }: SystemCode,
   report: TimedReport,
   { runs, found }: Searched,
-  { set, schedule }: Settings,
+  { schedule, copy, ...flags }: Settings,
 ): void {
+  const shrunkIn = copy ?? file;
   const searched = runs > 0 && !found ? runs : undefined;
   for (const result of report.results) {
-    const repeat = repeatCommand(file, result, set, schedule);
-    output.scenario({ result, repeat, acceptedGaps, shrunk: shrunkCommands(file, result, set), searched, seconds: report.seconds });
+    const repeat = repeatCommand(file, result, flags, schedule);
+    output.scenario({ result, repeat, acceptedGaps, shrunk: shrunkCommands(shrunkIn, result, flags), searched, seconds: report.seconds });
   }
   if (!found) return;
   for (const result of found.report.results.filter(({ passed }) => !passed)) {
-    const repeat = repeatCommand(file, result, set, found.schedule);
-    output.scenario({ result, repeat, acceptedGaps, shrunk: shrunkCommands(file, result, set), seconds: found.report.seconds });
+    const repeat = repeatCommand(file, result, flags, found.schedule);
+    output.scenario({ result, repeat, acceptedGaps, shrunk: shrunkCommands(shrunkIn, result, flags), seconds: found.report.seconds });
   }
 }

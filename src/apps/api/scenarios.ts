@@ -5,12 +5,14 @@ import type { SimulationPool } from '../../pipeline/workers/pool.ts';
 import { type Checker, suggestion } from './checker.ts';
 import { UsageError } from './exit-code.ts';
 import type { Monitor } from './monitor.ts';
+import { programsFor } from './programs.ts';
 import { reportScenarios } from './report-scenarios.ts';
 import { Results } from './results.ts';
 import { type SimulateOptions, searchOrders, simulate } from './simulate.ts';
 
 interface Choice extends Pick<SimulateOptions, 'seed' | 'runs' | 'search'> {
   readonly set: readonly string[];
+  readonly program: readonly string[];
   readonly system?: string;
   readonly scenario?: string;
 }
@@ -26,8 +28,9 @@ export async function simulateFile(monitor: Monitor, pool: SimulationPool, check
   const hasErrors = checked.findings.some(({ severity }) => severity === 'error');
   if (hasErrors || systems === null) results.file(checker.fileReport(checked, results));
   if (systems === null) return results;
+  const programs = await programsFor(choice.program, systems, checked);
   results.ran(uri, checked.systems);
-  const asked: SimulateOptions = { ...choice, constants, trace: 'broken', coverage: false };
+  const asked: SimulateOptions = { ...choice, constants, programs, trace: 'broken', coverage: false };
   for (const { code } of systems) {
     for (const { name, span } of code.scenarios) {
       if (choice.scenario !== undefined && name !== choice.scenario) continue;

@@ -21,6 +21,7 @@ export interface SimulateOptions {
   readonly runs?: number | null;
   readonly constants: Readonly<Record<string, Value>>;
   readonly trace: RunRequest['trace'];
+  readonly programs?: RunRequest['programs'];
   readonly coverage?: boolean;
   readonly campaign?: Pick<CampaignHooks, 'record' | 'shard' | 'concludeOnly'>;
   /** Called whenever seeds finish. */
@@ -106,7 +107,7 @@ export async function exploreAll(
 
 /** Builds the request that `simulate` sends. Callers also use it to repeat a single run. */
 export function requestOf(code: SystemCode, scenario: string, options: SimulateOptions): RunRequest {
-  const { seed = null, runs = null, constants, trace, schedule, safetyOnly, coverage = false, runsListed } = options;
+  const { seed = null, runs = null, constants, trace, schedule, safetyOnly, coverage = false, runsListed, programs } = options;
   const shrink = shrinkOptions(options);
   return {
     code,
@@ -117,6 +118,7 @@ export function requestOf(code: SystemCode, scenario: string, options: SimulateO
     summary: true,
     coverage,
     constants,
+    programs,
     schedule,
     safetyOnly,
     limits: defaultLimits,
@@ -165,15 +167,25 @@ function shrinkOptions({ shrink, shrinkRuns = shrinkRunsDefault }: SimulateOptio
   return shrink === false ? undefined : { runs: shrinkRuns, expected: shrink === true };
 }
 
+/** The values of the options that every command needs to repeat a run. */
+export interface RunFlags {
+  readonly set: readonly string[];
+  readonly program?: readonly string[];
+}
+
+function flagsOf({ set, program = [] }: RunFlags): string[] {
+  return [...set.flatMap((setting) => ['--set', setting]), ...program.flatMap((file) => ['--program', file])];
+}
+
 /** The command that runs a smallest failing scenario once it is pasted into the file. */
-export function shrunkCommands(file: string, result: ScenarioResult, settings: readonly string[]): readonly string[] {
+export function shrunkCommands(file: string, result: ScenarioResult, flags: RunFlags): readonly string[] {
   return (result.shrunk ?? []).map(({ name }) =>
-    ['dsys', 'run', file, name, '--system', result.system, ...settings.flatMap((setting) => ['--set', setting])].map(shellWord).join(' '),
+    ['dsys', 'run', file, name, '--system', result.system, ...flagsOf(flags)].map(shellWord).join(' '),
   );
 }
 
 /** The command that repeats the shown run, which is a failing seed if there is one. */
-export function repeatCommand(file: string, result: ScenarioResult, settings: readonly string[], schedule?: Schedule): string {
+export function repeatCommand(file: string, result: ScenarioResult, flags: RunFlags, schedule?: Schedule): string {
   const seed =
     result.shown?.seed ?? result.verdicts.find((verdict) => !verdict.passed)?.seed ?? (result.seeds.count > 0 ? result.seeds.first : 1);
   return [
@@ -181,7 +193,7 @@ export function repeatCommand(file: string, result: ScenarioResult, settings: re
     ...['--system', result.system],
     ...['--seed', String(seed), '--runs', '1'],
     ...(schedule ? ['--schedule', scheduleText(schedule)] : []),
-    ...settings.flatMap((setting) => ['--set', setting]),
+    ...flagsOf(flags),
   ]
     .map(shellWord)
     .join(' ');

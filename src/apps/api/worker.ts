@@ -35,6 +35,10 @@ const simulateOptions = checkOptions.extend({
   runs: z.int().min(1).max(maxSeed).optional(),
   search: z.int().min(0).max(maxSeed).default(searchRunsDefault),
   jobs: count,
+  program: z
+    .union([path, z.record(z.string().regex(/^\w+$/), path)], 'expected a path, or paths by name')
+    .default({})
+    .transform((given) => (typeof given === 'string' ? [given] : Object.entries(given).map((entry) => entry.join('=')))),
 });
 const exploreOptions = checkOptions.extend({ system: name, exploration: name, memory: count, jobs: count });
 

@@ -33,6 +33,7 @@ export interface CampaignOptions {
   readonly code: SystemCode;
   readonly scenario: string;
   readonly settings: readonly string[];
+  readonly programs?: readonly string[];
   readonly schedule: Schedule | undefined;
   readonly coverage: boolean;
   readonly seed: number | null;
@@ -208,7 +209,7 @@ export function readCampaign(path: string, options: ReadOptions & { readonly all
 
 function headerOf(
   path: string,
-  { checker, uri, code, scenario, settings, schedule, coverage, seed, runs, shard }: CampaignOptions,
+  { checker, uri, code, scenario, settings, programs = [], schedule, coverage, seed, runs, shard }: CampaignOptions,
 ): CampaignHeader {
   return {
     tool: toolVersion(),
@@ -218,6 +219,7 @@ function headerOf(
     scenario,
     settings: settings.map((setting) => setting.replace(/^\s*(\S+?)\s*=\s*/, '$1=').trim()),
     ...(misreadConstants(code, checker.override([]), scenario) ? { correctedConstants: true } : {}),
+    ...(programs.length > 0 ? { programs } : {}),
     ...(schedule ? { schedule: scheduleText(schedule) } : {}),
     coverage,
     firstSeed: seed,

@@ -329,6 +329,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
     command
       .description('run seeds and explorations for dsys commands that use --queue on other machines')
       .argument('<url>', 'a Redis or Valkey server, such as redis://queue.example.com')
+      .option('--program <[name=]file>', 'also run the seeds of commands that have the same --program (repeatable)', collect, [])
       .option('--jobs <n>', 'number of batches at a time (default: one per processor)', integer(1))
       .option('--memory <mb>', memoryHelp, integer(1))
       .addHelpText('after', '\nThe password comes from DSYS_QUEUE_PASSWORD, or from the file that DSYS_QUEUE_PASSWORD_FILE names.')
@@ -441,15 +442,12 @@ function watched(command: Command): Command {
 }
 
 /** Options of every command that reads specifications. */
+function collect(text: string, before: readonly string[]): string[] {
+  return [...before, text];
+}
+
 function settable(command: Command): Command {
-  return fromInput(
-    command.option(
-      '--set <name=value>',
-      'give a const another value, such as n=7 (repeatable)',
-      (text: string, before: string[]) => [...before, text],
-      [] as string[],
-    ),
-  );
+  return fromInput(command.option('--set <name=value>', 'give a const another value, such as n=7 (repeatable)', collect, []));
 }
 
 const waitHelp = 'wait this long, such as 10min, if the queue is unreachable or saved results are locked (default: fail at once)';
@@ -468,6 +466,7 @@ function coloured(command: Command): Command {
 /** The options of `run` and `test` that select the runs. */
 function seeded(command: Command): Command {
   return settable(command)
+    .option('--program <[name=]file>', 'run this JavaScript file or WASI module as an external protocol (repeatable)', collect, [])
     .option('--seed <n>', 'first seed (default: set by the scenario, or 1)', integer(0, maxSeed))
     .option('--runs <n>', 'number of seeds (default: set by the scenario)', integer(1, maxSeed))
     .option('--schedule <strategy>', scheduleHelp, schedule)

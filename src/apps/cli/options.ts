@@ -73,6 +73,7 @@ export interface ImportOptions extends RepositoryOptions {
 }
 
 export interface RunOptions extends CommonOptions {
+  readonly program: readonly string[];
   readonly seed?: number;
   readonly runs?: number;
   readonly jobs?: number;
@@ -120,7 +121,7 @@ export interface ProveOptions {
   readonly stdinFilename?: string;
 }
 
-export type WorkerOptions = Pick<ExploreOptions, 'jobs' | 'memory'>;
+export type WorkerOptions = Pick<ExploreOptions, 'jobs' | 'memory'> & Pick<RunOptions, 'program'>;
 
 export interface PlanOptions extends Pick<CommonOptions, 'set' | 'stdinFilename'> {
   readonly format: 'text' | 'json';
@@ -165,6 +166,7 @@ export interface MergeOptions extends Omit<CommonOptions, 'set'> {
 }
 
 export interface TestOptions extends CommonOptions {
+  readonly program: readonly string[];
   readonly seed?: number;
   readonly runs?: number;
   readonly jobs?: number;

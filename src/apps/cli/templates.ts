@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import service from '../../../examples/checkout.dsys' with { type: 'text' };
 import etcd from '../../../examples/etcd-cluster.dsys' with { type: 'text' };
 import protocol from '../../../examples/own-protocol.dsys' with { type: 'text' };
@@ -6,6 +7,7 @@ import { productPaths } from '../../language/frontend/library.ts';
 import { namesIn } from '../../language/frontend/library-names.ts';
 import { nodeLibrary } from '../../language/frontend/node-library.ts';
 import { readProductComment, starterFile } from '../../language/frontend/product-comment.ts';
+import { shippedFile } from '../api/files.ts';
 import { installed } from '../api/installation.ts';
 import kafka from './templates/kafka.dsys' with { type: 'text' };
 import postgres from './templates/postgres.dsys' with { type: 'text' };
@@ -14,7 +16,7 @@ export interface Template {
   readonly summary: string;
   readonly text: string;
   /** The command to suggest after `dsys check`, if it isn't `dsys test`. */
-  readonly next?: 'analyze';
+  readonly next?: 'analyze' | 'run --program FILE';
 }
 
 /** The templates of `dsys init`, which are embedded in the bundle. */
@@ -42,6 +44,8 @@ function productTemplates(): ReadonlyMap<string, Template> {
 /** The template with this name, or else the one of the product with this name. Letter case doesn't matter. */
 export function templateNamed(name: string): Template | undefined {
   const lower = name.toLowerCase();
+  const shipped = shippedFile(`dsys/${lower}`);
+  if (shipped) return { summary: 'a system for your own program', text: readFileSync(shipped, 'utf8'), next: 'run --program FILE' };
   return Object.hasOwn(templates, lower) ? templates[lower] : productTemplates().get(lower);
 }
 

@@ -8,6 +8,7 @@ import {
   type ScenariosResult,
 } from '../../output/editor-api/messages.ts';
 import { cursorLine, fileOf } from './active-file.ts';
+import { type Asking, programsOf } from './programs.ts';
 import type { RunPanel } from './run-panel.ts';
 import type { ProgressReport, Server } from './server.ts';
 import { mayRun } from './trust.ts';
@@ -33,7 +34,7 @@ export interface FinishedRun {
  * with undefined if there was nothing to run or the user canceled.
  */
 export function registerRun(server: Server, panel: RunPanel, onResult: (run: FinishedRun) => void): vscode.Disposable {
-  const run = async (file?: unknown, choice?: RunChoice): Promise<RunResult | undefined> => {
+  const run = async (file?: unknown, choice?: RunChoice, asking: Asking = 'ask'): Promise<RunResult | undefined> => {
     const uri = fileOf(file);
     if (!uri) {
       void vscode.window.showInformationMessage('Open a .dsys file to run one of its scenarios.');
@@ -42,12 +43,15 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     if (!(await mayRun())) return undefined;
     const chosen = choice?.scenario ? choice : await chooseScenario(server, uri, choice);
     if (!chosen) return undefined;
+    const programs = await programsOf(server, uri, chosen.system, asking);
+    if (!programs) return undefined;
     const seeds = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds', 0);
     const result = await simulate(server, {
       uri: uri.toString(),
       ...chosen,
       ...(seeds > 0 ? { runs: seeds } : {}),
       keepsEvents: true,
+      programs,
     });
     // A single seed says nothing about the scenario as a whole.
     if (result && chosen.seed === undefined && !chosen.after) onResult({ uri, result });
@@ -55,13 +59,17 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     return result;
   };
   panel.onRerun = ({ uri, system, scenario, seed, variant }, after) => {
-    void run(uri, {
-      system,
-      ...(scenario ? { scenario } : {}),
-      ...(seed === undefined ? {} : { seed }),
-      ...(variant ? { variant } : {}),
-      ...(after ? { after } : {}),
-    });
+    void run(
+      uri,
+      {
+        system,
+        ...(scenario ? { scenario } : {}),
+        ...(seed === undefined ? {} : { seed }),
+        ...(variant ? { variant } : {}),
+        ...(after ? { after } : {}),
+      },
+      'reuse',
+    );
   };
   return vscode.commands.registerCommand('dsys.run', (file?: unknown, choice?: RunChoice) => run(file, choice));
 }

@@ -11,6 +11,7 @@ import {
   type ScenariosResult,
 } from '../../output/editor-api/messages.ts';
 import type { SourcePlace } from '../../output/editor-api/view-model.ts';
+import { programsOf } from './programs.ts';
 import type { FinishedRun } from './run.ts';
 import type { Server } from './server.ts';
 import { mayRun } from './trust.ts';
@@ -129,9 +130,14 @@ async function runOne(
   { system, scenario }: ScenarioInfo,
   cancel: vscode.CancellationToken,
 ): Promise<void> {
+  const programs = await programsOf(server, uri, system, 'reuse');
+  if (!programs) {
+    run.skipped(item);
+    return;
+  }
   run.started(item);
   const started = Date.now();
-  const params: RunParams = { uri: uri.toString(), system, scenario };
+  const params: RunParams = { uri: uri.toString(), system, scenario, programs };
   try {
     report(run, item, await server.request<RunResult>(requests.run, params, cancel), Date.now() - started);
   } catch (error) {

@@ -24,6 +24,8 @@ export interface CampaignHeader {
   readonly scenario: string;
   /** The overridden constants, each as `NAME=VALUE`. */
   readonly settings: readonly string[];
+  /** The programs of external protocols, each as `NAME=HASH` or `HASH`. */
+  readonly programs?: readonly string[];
   /** Set if 5fc7739b would have run these seeds with wrong values of constants; see `src/apps/cli/misread-constants.ts`. */
   readonly correctedConstants?: true;
   /** The `--schedule` option, formatted by `scheduleText`. If absent, the scenario's own schedule applies. */
@@ -71,6 +73,7 @@ export function difference(a: CampaignHeader, b: CampaignHeader): string | null 
     say('different systems', ({ system }) => `\`${system}\``) ??
     say('different scenarios', ({ scenario }) => `\`${scenario}\``) ??
     say('different constants', ({ settings }) => (settings.length === 0 ? 'none set' : settings.join(', '))) ??
+    say('different programs', ({ programs }) => programs?.map((id) => id.slice(0, -48)).join(', ') ?? 'none') ??
     say('different schedules', ({ schedule }) => schedule ?? 'the scenario’s') ??
     (a.coverage === b.coverage ? null : 'only one of them counts coverage') ??
     say('different first seeds', ({ firstSeed }) => (firstSeed === null ? 'the scenario’s' : String(firstSeed))) ??

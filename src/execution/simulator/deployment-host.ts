@@ -57,7 +57,7 @@ export class DeploymentHost implements Host {
   private readonly samplers = new Map<Distribution, Sampler>();
 
   constructor(
-    protected readonly kernel: Kernel,
+    readonly kernel: Kernel,
     readonly program: Program,
     readonly deployment: Deployment,
   ) {

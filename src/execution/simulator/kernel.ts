@@ -53,6 +53,8 @@ export class Kernel {
   /** Whether another event has preceded the running one at the same time. */
   sharesInstant = false;
   error: RunError | null = null;
+  /** `run` returns once this many events have been processed, and can then be called again. */
+  pauseAt = -1;
 
   /** The end of the run in ns. */
   readonly end: number;
@@ -248,7 +250,7 @@ export class Kernel {
   private loop(): void {
     const { store } = this;
     const { queue } = store;
-    for (;;) {
+    while (this.steps !== this.pauseAt) {
       const slot = queue.pop();
       if (slot < 0) return;
       this.sharesInstant = this.now === queue.now;
@@ -381,11 +383,16 @@ export class Kernel {
     if (this.error) return false;
     // A Byzantine node may fail because of its own altered messages. Only its handler ends.
     if (failure instanceof RuntimeFailure && this.actor >= 0 && this.status.has(this.actor, Flag.lies)) return true;
+    this.fail(failure);
+    return false;
+  }
+
+  /** Ends the run with an error of the node that is acting. */
+  fail(failure: unknown): void {
     const actor = this.system.nodes[this.actor]?.name ?? '';
     this.error = errorOf(failure, this.scenario, actor, this.actorHost?.deployment ?? null, this.now);
     this.digest.addText(this.error.message);
     this.recorder?.note(EventKind.error, this.actor, '', this.error.message);
-    return false;
   }
 
   /** Stops a run in which handlers trigger each other endlessly without time advancing. */

@@ -3,6 +3,7 @@ import type { Span } from '../../base/source.ts';
 import type { Unit } from '../../base/units.ts';
 import type { Statistic } from '../../language/model/builtins/metrics.ts';
 import type { Cause } from './cause/cause.ts';
+import type { ProgramFault } from './foreign-program.ts';
 import type { ShrinkReport } from './shrink/report.ts';
 import type { Limit, RunSummary } from './summary/summary.ts';
 import type { Trace } from './trace/trace.ts';
@@ -49,6 +50,8 @@ export interface RunError {
   readonly kind: 'error' | 'limit';
   /** The index in `System.deployments` of the deployment whose code failed, or -1. */
   readonly deployment: number;
+  /** Set if that code is the user's own program. */
+  readonly fault?: ProgramFault | undefined;
 }
 
 export interface Violation {

@@ -1,6 +1,7 @@
 import { type Program, RuntimeFailure } from '../../compiler/program.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import { ProgramFailure } from './foreign-program.ts';
 import { LimitReached } from './limits.ts';
 import { handlerSpan } from './places.ts';
 import type { RunError } from './result.ts';
@@ -13,6 +14,11 @@ export function errorOf(failure: unknown, scenario: Scenario, actor: string, dep
   const index = deployment?.index ?? -1;
   if (failure instanceof RuntimeFailure) {
     return { message: failure.message, span: failure.span, node: actor, time, kind: failure.kind, deployment: index };
+  }
+  if (failure instanceof ProgramFailure) {
+    const { message, fault } = failure;
+    const kind = fault === 'loops' || fault === 'floods' || fault === 'memory' ? 'limit' : 'error';
+    return { message, span: deployment?.nameSpan ?? scenario.nameSpan, node: actor, time, kind, deployment: index, fault };
   }
   if (failure instanceof LimitReached) {
     const { message, span } = failure;

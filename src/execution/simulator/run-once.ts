@@ -10,6 +10,7 @@ import { loggedCalls } from './clients/call-log.ts';
 import { Calls } from './clients/calls.ts';
 import { Faults } from './faults/faults.ts';
 import { scheduleGenerators } from './faults/generators.ts';
+import { isForeign } from './foreign-program.ts';
 import { Kernel } from './kernel.ts';
 import { defaultSimulatorLimits, type SimulatorLimits } from './limits.ts';
 import type { EarlyViolation } from './monitors/property-monitor.ts';
@@ -115,7 +116,9 @@ export function runWithSample(
   scheduleGenerators(kernel, faults, scenario, seed);
   const reached = new Map<Expectation['expect'], Reached>();
   scheduleStart(kernel, faults, () => watchExpected(kernel, reached));
-  kernel.run();
+  const foreign = programs.find(isForeign);
+  if (foreign) foreign.supervise(kernel);
+  else kernel.run();
   // After the last event, time simply advances to the end of the run.
   if (!kernel.error) kernel.now = kernel.end;
   const { open, unexercised } = kernel.error ? { open: [], unexercised: [] } : judgeTemporal(kernel);

@@ -8,6 +8,7 @@ import { asksForOneRun } from '../../language/model/scenario.ts';
 import { scheduleText } from '../../language/model/text/schedule-text.ts';
 import type { SequentialModel } from '../history/model.ts';
 import { causeOf } from './cause/find-cause.ts';
+import { isForeign } from './foreign-program.ts';
 import { Cancelled } from './limits.ts';
 import type { RunResult, ScenarioResult } from './result.ts';
 import { type RunOutcome, runWithSample } from './run-once.ts';
@@ -23,6 +24,7 @@ import { isExpected } from './verdicts/expected-violations.ts';
 import { findingsOf } from './verdicts/findings.ts';
 import { type JudgedSeed, spreadOf } from './verdicts/judged-seed.ts';
 import { type LostSeed, lostFindings, maxLostSeeds } from './verdicts/lost-seeds.ts';
+import { nondeterminismFinding } from './verdicts/program-findings.ts';
 import { isAboutSafety, safetyOutcome } from './verdicts/safety-only.ts';
 import { specificationsFor } from './verdicts/specifications.ts';
 import { tally } from './verdicts/tally.ts';
@@ -124,10 +126,17 @@ export function concludeScenario(runner: SeedRunner, runs: FinishedRuns): Scenar
   const last = outcomes.some(({ result }) => result.error?.kind === 'limit') ? tallied.seeds.last : lastLost;
   const lost = lostAscending.filter(({ seed }) => seed <= last);
   const report = verdictsOf(system, scenario, tallied);
-  const findings = [...findingsOf(system, scenario, outcomes, report), ...lostFindings(scenario, lost, tallied.seeds.count + lost.length)];
+  const stored = outcomes.find(({ result }) => result.seed === report.shownSeed)?.result ?? null;
+  const foreign = runner.setup.programs.filter(isForeign);
+  const hasPrograms = foreign.length > 0 && foreign.every(({ isMissing }) => !isMissing);
+  const isErratic = hasPrograms && !runs.cancelled && stored !== null && differsAgain(runner, stored);
+  const findings = [
+    ...findingsOf(system, scenario, outcomes, report),
+    ...lostFindings(scenario, lost, tallied.seeds.count + lost.length, foreign.length > 0),
+    ...(isErratic ? [nondeterminismFinding(scenario, stored.seed)] : []),
+  ];
   const limited = last < Number.POSITIVE_INFINITY || lost.length > 0 || report.undecidedExpectations.length > 0;
   const trace = !runs.cancelled && (runs.trace === 'broken' && findings.length > 0 ? true : runs.trace);
-  const stored = outcomes.find(({ result }) => result.seed === report.shownSeed)?.result ?? null;
   const isBroken = stored !== null && (stored.error !== null || stored.violations.length > 0);
   const keepsTrace = trace === 'broken' ? isBroken : trace;
   const summarizes = runs.summary === true && !runs.cancelled && (findings.length > 0 || !safetyOnly);
@@ -158,8 +167,13 @@ export function concludeScenario(runner: SeedRunner, runs: FinishedRuns): Scenar
     cause: causeOf(system, again?.result ?? null, ({ property, deployment }) => isExpected(scenario, property, deployment)),
   };
   const result = summarizes ? { ...judged, summary: summaryOf(runner, judged, again, outcomes) } : judged;
-  if (!runs.shrink || runs.cancelled) return result;
+  if (!runs.shrink || runs.cancelled || isErratic || (foreign.length > 0 && !hasPrograms)) return result;
   return shrinkResult(runner.setup, tallied, result, runs.shrink, { shouldStop: runner.shouldStop, onProgress: runs.onShrink });
+}
+
+/** Whether a program behaves differently when its seed is repeated. An endless loop takes too long to repeat for that. */
+function differsAgain(runner: SeedRunner, { seed, digest, error }: RunResult): boolean {
+  return error?.fault !== 'loops' && (runner.run(seed, false)?.result.digest ?? digest) !== digest;
 }
 
 /** Describes the shown run or, if a scenario with calls or services passes and asks for no particular run, its worst seed. */

@@ -28,6 +28,8 @@ export type { GivenName };
 export interface ProtocolCode extends Declared {
   readonly uri: string;
   readonly documentation: string;
+  /** Set for an `external protocol`, which has no handlers because the user's own program implements it. */
+  readonly isExternal?: true;
   /** Set if this is the code of a product, which is a variant of the protocol `name`. */
   readonly product?: ProductCode;
   /** Protocols that this one uses on the same node, in the order written. */

@@ -2,9 +2,9 @@ import { isLibraryUri } from '../../base/source.ts';
 import type { ProtocolCode, Statement } from './code.ts';
 import { blocksOf, expressionsOf, walkExpression, walkStatements } from './walk.ts';
 
-/** Whether a protocol or an adversary uses `sync`, and so decides itself when its writes reach the disk. */
-export function usesSync({ handlers, functions }: Pick<ProtocolCode, 'handlers' | 'functions'>): boolean {
-  let found = false;
+/** Whether a protocol or an adversary uses `sync`, or is a program, and so decides itself when its writes reach the disk. */
+export function usesSync({ handlers, functions, isExternal }: Pick<ProtocolCode, 'handlers' | 'functions' | 'isExternal'>): boolean {
+  let found = isExternal === true;
   for (const { body } of [...handlers, ...functions]) {
     walkStatements(body, ({ kind }) => {
       found ||= kind === 'sync';

@@ -78,6 +78,8 @@ export interface RunParams {
   readonly shrinks?: boolean;
   /** Whether to keep the run's events for `dsys/exportRun`, replacing those of the previous run. Set it for runs that will be shown. */
   readonly keepsEvents?: boolean;
+  /** The path of the program for each of `ScenarioInfo.programs`. Send only files that the user has picked, because they are executed. */
+  readonly programs?: Readonly<Record<string, string>>;
   readonly workDoneToken?: string | number;
 }
 
@@ -94,6 +96,8 @@ export interface ScenarioInfo {
   readonly scenario: string;
   /** Whether this is an `explore` block rather than a scenario. */
   readonly explores: boolean;
+  /** The deployments of external protocols, which need a program. Absent if there are none. */
+  readonly programs?: readonly string[];
   /** First and last line of the scenario, zero-based, to find the one under the cursor. */
   readonly startLine: number;
   readonly endLine: number;

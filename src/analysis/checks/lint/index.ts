@@ -57,5 +57,6 @@ const checks: readonly ((protocol: ProtocolCode, readByOthers: ReadonlySet<strin
  * @param readByOthers the state, quorums and parameters that are read by protocols that use this one.
  */
 export function lintFindings(protocol: ProtocolCode, readByOthers: ReadonlySet<string> = new Set()): Finding[] {
+  if (protocol.isExternal) return [];
   return checks.flatMap((check) => check(protocol, readByOthers));
 }

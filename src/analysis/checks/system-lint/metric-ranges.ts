@@ -60,6 +60,7 @@ const ofOperation: Readonly<
   downtime: () => ifAnswered(anyAmount),
   lost_writes: () => ifAnswered(anyAmount),
   rounds: () => ifAnswered(anyAmount),
+  repeated_results: () => ifAnswered(anyAmount),
   latency(calls, { duration }) {
     // Slower calls time out, and only answered calls have a latency.
     const longest = Math.max(...calls.map(({ call }) => (call.timeout === null ? endless : call.timeout * (call.retries + 1))));

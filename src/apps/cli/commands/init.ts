@@ -8,12 +8,12 @@ import { otherProducts, templateNamed, templates } from '../templates.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** `dsys init [TEMPLATE]` */
-export function init(terminal: Terminal, name: string | undefined, { out = `${name}.dsys` }: InitOptions): void {
+export function init(terminal: Terminal, name: string | undefined, { out = `${name?.split('/').at(-1)}.dsys` }: InitOptions): void {
   if (name === undefined) {
     const width = Math.max(...Object.keys(templates).map(({ length }) => length));
     const list = Object.entries(templates).map(([each, { summary }]) => `  ${each.padEnd(width)}  ${summary}\n`);
     terminal.print(
-      `Templates:\n${list.join('')}\nAny other product of "dsys/products" works too, such as mongodb or zookeeper.\n\nTo start with one, run for example: dsys init etcd\n`,
+      `Templates:\n${list.join('')}\nAny other product of "dsys/products" works too, such as mongodb or zookeeper.\nTo test your own program, copy a system such as maelstrom/lin-kv.\n\nTo start with one, run for example: dsys init etcd\n`,
     );
     return;
   }

@@ -61,7 +61,9 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   const hasPassed = report.stopped === 'no' && report.results.every(({ passed }) => passed);
   const isStale = asksAboutToday || isCurrent !== true;
   const isIncomplete =
-    hasPassed && isStale && (asksAboutToday || (await failsToday(terminal, pool, specification, report.results[0], schedule)));
+    hasPassed &&
+    isStale &&
+    (asksAboutToday || header.programs !== undefined || (await failsToday(terminal, pool, specification, report.results[0], schedule)));
   pool.close();
   const results = report.results.map((result) => {
     if (isIncomplete) return { ...asStale(result), stopped: 'cancelled' as const };
@@ -71,7 +73,12 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
     output.scenario({
       result,
       acceptedGaps: result.isStale ? [] : code.acceptedGaps,
-      repeat: repeatCommand(path, result, settings, schedule),
+      repeat: repeatCommand(
+        path,
+        result,
+        { set: settings, program: header.programs?.map((id) => id.replace(/\w+$/, 'FILE')) ?? [] },
+        schedule,
+      ),
     });
   const varied = varySeries(results);
   if (varied) output.vary(varied);

@@ -1,7 +1,9 @@
 import { writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { counted } from '../../../base/units.ts';
 import { contentOf, releaseText } from '../../../execution/campaign/campaign-file.ts';
 import { openBlock } from '../../../execution/campaign/campaign-store.ts';
+import { programIds, type UserProgram } from '../../../execution/programs/user-program.ts';
 import { answersOf } from '../../../language/model/answers.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { briefFindings } from '../../../output/report/brief-findings.ts';
@@ -11,8 +13,9 @@ import type { RunRequest } from '../../../pipeline/api.ts';
 import type { SimulationPool } from '../../../pipeline/workers/pool.ts';
 import { Checker } from '../../api/checker.ts';
 import { UsageError } from '../../api/exit-code.ts';
-import { singleFile } from '../../api/files.ts';
+import { shippedFile, singleFile } from '../../api/files.ts';
 import { toolVersion } from '../../api/installation.ts';
+import { programsFor } from '../../api/programs.ts';
 import { reportScenarios } from '../../api/report-scenarios.ts';
 import { beyondFaultModel, chosenSystems } from '../../api/scenarios.ts';
 import { requestOf, type SimulateOptions, searchOrders, simulate } from '../../api/simulate.ts';
@@ -50,6 +53,9 @@ async function runChosen(
     process.exitCode = await output.finish();
     return;
   }
+  const programs = await programsFor(options.program, systems, checked);
+  if (programs.length > 0 && options.coverage)
+    throw new UsageError("--coverage counts the branches of handlers, so it can't measure a program");
   output.ran(uri, checked.systems);
   const errors = briefFindings(checked.findings).filter((finding) => finding.severity === 'error').length;
   if (errors > 0 && !options.quiet) {
@@ -58,8 +64,11 @@ async function runChosen(
   // Scenarios run one at a time, so that each result is printed immediately and survives a later interruption.
   const wanted = systems.flatMap(({ code }) => code.scenarios.map(({ name, span }) => ({ code, name, span })));
   const chosen = wanted.filter((candidate) => scenario === undefined || candidate.name === scenario);
-  const campaign = await retrying(terminal, options.wait, () => campaignOf(checker, uri, chosen, options));
+  const campaign = await retrying(terminal, options.wait, () => campaignOf(checker, uri, chosen, options, programs));
   const plotted: VarySeries[] = [];
+  const shipped = shippedFile(file);
+  const copy = shipped === null ? undefined : basename(shipped);
+  let hasShrunk = false;
   const pool = await openPool();
   const [first] = chosen;
   const closed =
@@ -69,7 +78,7 @@ async function runChosen(
       (await versionMismatch(
         pool,
         campaign,
-        requestOf(first.code, first.name, { ...options, campaign: undefined, constants, trace: false, shrink: false }),
+        requestOf(first.code, first.name, { ...options, campaign: undefined, constants, programs, trace: false, shrink: false }),
       )));
   if (closed) {
     terminal.complain(`dsys: ${closed}, so no seed is added to them; to test the current code, name another file\n`);
@@ -84,6 +93,7 @@ async function runChosen(
       const asked: SimulateOptions = {
         ...options,
         constants,
+        programs,
         trace: options.trace !== undefined || options.export.length > 0 || 'broken',
         runsListed: output.runsListed,
         campaign: campaign ? { record: campaign.record, shard: options.shard ?? null } : undefined,
@@ -92,11 +102,13 @@ async function runChosen(
       const report = await simulate(terminal, pool, code, name, asked);
       const unsorted = campaign?.finish(report.stopped !== 'cancelled');
       if (unsorted) terminal.complain(`dsys: ${unsorted}\n`);
-      reportScenarios(output, file, code, report, await searchOrders(terminal, pool, code, name, asked, report), options);
+      const searched = await searchOrders(terminal, pool, code, name, asked, report);
+      reportScenarios(output, file, code, report, searched, { ...options, copy });
+      hasShrunk ||= [report, searched.found?.report].some((each) => each?.results.some(({ shrunk }) => shrunk?.length));
       for (const result of report.results) {
         const shown = checker.sources.pathOf(uri);
         const origin = { tool: toolVersion(), file: shown, content: contentOf(code), constants: options.set, operations: answersOf(code) };
-        const request = requestOf(code, name, { ...options, campaign: undefined, constants, trace: true, coverage: false });
+        const request = requestOf(code, name, { ...options, campaign: undefined, constants, programs, trace: true, coverage: false });
         const again = retracing(terminal, pool, request, name);
         output.stop(await traces.take({ result, origin, again }));
       }
@@ -117,6 +129,7 @@ async function runChosen(
     campaign?.close();
   }
   const exitCode = await output.finish();
+  if (copy && hasShrunk) terminal.complain(`dsys: to get ${copy}, run \`dsys init maelstrom/${basename(copy, '.dsys')}\`\n`);
   if (options.plot !== undefined) writePlot(terminal, options.plot, plotted);
   process.exitCode = exitCode;
 }
@@ -139,6 +152,7 @@ function campaignOf(
   uri: string,
   chosen: readonly { readonly code: SystemCode; readonly name: string }[],
   options: RunOptions,
+  programs: readonly UserProgram[],
 ): CampaignTarget | null {
   const { campaign, shard = null, seed = null, runs = null, set: settings, schedule } = options;
   if (campaign === undefined) {
@@ -154,6 +168,7 @@ function campaignOf(
     code: only.code,
     scenario: only.name,
     settings,
+    programs: programIds(programs),
     schedule,
     coverage,
     seed,

@@ -5,6 +5,7 @@ import type { CheckReport } from '../../../pipeline/api.ts';
 import type { SimulationPool } from '../../../pipeline/workers/pool.ts';
 import { Checker } from '../../api/checker.ts';
 import { collectFiles } from '../../api/files.ts';
+import { readPrograms, requireUse, withoutProgram } from '../../api/programs.ts';
 import { reportScenarios } from '../../api/report-scenarios.ts';
 import { exploreAll, type Searched, searchOrders, simulate, type TimedReport } from '../../api/simulate.ts';
 import type { TestOptions } from '../options.ts';
@@ -27,6 +28,12 @@ export function test(terminal: Terminal, paths: readonly string[], options: Test
 
 async function testAll(terminal: Terminal, checker: Checker, options: TestOptions, openPool: () => Promise<SimulationPool>): Promise<void> {
   const constants = checker.override(options.set);
+  const programs = await readPrograms(options.program);
+  if (programs.length > 0)
+    requireUse(
+      programs,
+      checker.uris.flatMap((uri) => checker.systemsOf(uri)),
+    );
   const checks: CheckReport[] = [];
   const output = new Output(terminal, 'test', checker.sources, options, async (report, places) => {
     const { htmlOf, testedSystems } = await import('../html-report.ts');
@@ -38,8 +45,8 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
     const begun = process.uptime();
     const report = checker.check(uri);
     if (output.has('html')) checks.push(report);
-    output.file(checker.fileReport(report, output, begun));
-    const runnable = report.systems.filter((system) => system.runnable);
+    output.file(checker.fileReport(report, output, begun, (code) => withoutProgram(programs, code)));
+    const runnable = report.systems.filter(({ runnable, code }) => runnable && withoutProgram(programs, code).length === 0);
     for (const { code, findings } of runnable) {
       jobs.push(...code.scenarios.map(({ name }) => ({ uri, code, scenario: name, explores: false })));
       // The check has already reported that this system can't be explored.
@@ -69,7 +76,7 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
   const pool = await openPool();
   await Promise.all(
     jobs.map(async ({ code, scenario, explores }, index) => {
-      const asked = { ...options, constants, trace: false, runsListed: output.runsListed };
+      const asked = { ...options, constants, programs, trace: false, runsListed: output.runsListed };
       if (explores) {
         results[index] = { report: await exploreAll(terminal, pool, code, scenario, constants), searched: { runs: 0, found: null } };
         printReady();

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { counted } from '../../../base/units.ts';
+import { programIds, type UserProgram } from '../../../execution/programs/user-program.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { parseSchedule } from '../../../language/model/text/schedule-text.ts';
 import type { Value } from '../../../language/model/values.ts';
@@ -8,6 +9,7 @@ import { defaultLimits, type RunRequest } from '../../../pipeline/api.ts';
 import { dismiss, type GroupMemory, groupMemory } from '../../../pipeline/workers/exploration/group-memory.ts';
 import { defaultWorkers, type SimulationPool } from '../../../pipeline/workers/pool.ts';
 import { Stopped, UsageError } from '../../api/exit-code.ts';
+import { readPrograms } from '../../api/programs.ts';
 import { simulationPool } from '../../api/simulate.ts';
 import { queuedSystem } from '../campaign-specification.ts';
 import type { WorkerOptions } from '../options.ts';
@@ -52,9 +54,10 @@ interface System {
 export async function worker(
   terminal: Terminal,
   url: string,
-  { jobs = defaultWorkers(), memory = defaultLimits.statesMb }: WorkerOptions,
+  { jobs = defaultWorkers(), memory = defaultLimits.statesMb, program }: WorkerOptions,
 ): Promise<void> {
   const { signal } = terminal;
+  const programs = await readPrograms(program);
   const server = await queueServer(terminal, url, Number.POSITIVE_INFINITY).catch((error: unknown) => {
     throw error instanceof Stopped ? new UsageError('stopped before the queue could be reached') : error;
   });
@@ -62,7 +65,7 @@ export async function worker(
   const pool = simulationPool(jobs);
   const member: QueueMember = { id: randomUUID(), role: 'worker', build: buildName(), threads: jobs };
   const systems = new Systems(client);
-  const batches = new Batches(client, pool, systems);
+  const batches = new Batches(client, pool, systems, programs);
   const shares = new Shares(client, pool, systems, memory);
   const taking = new server.bullmq.Worker(member.build, ({ name, data }) => (name === 'share' ? shares.run(data) : batches.run(data)), {
     ...{ connection: client, prefix, concurrency: jobs },
@@ -109,16 +112,19 @@ class Batches {
     private readonly client: Redis,
     private readonly pool: SimulationPool,
     private readonly systems: Systems,
+    private readonly programs: readonly UserProgram[],
   ) {}
 
   async run(data: unknown): Promise<WrittenResult> {
     const batch = readBatch(data);
+    const programs = this.programs.filter((program) => programIds([program]).every((id) => batch.programs?.includes(id)));
+    if (programs.length < (batch.programs?.length ?? 0)) return 'refused';
     const system = await this.systems.of(batch.specification);
     if (!system || (await this.stateOf(batch)) === null) return 'abandoned';
     const { scenario, variant, coverage, safetyOnly, schedule } = batch;
     const request: RunRequest = {
       ...system,
-      ...{ scenarios: [scenario], seed: null, runs: null, trace: false, coverage, safetyOnly },
+      ...{ scenarios: [scenario], seed: null, runs: null, trace: false, coverage, safetyOnly, programs },
       schedule: schedule === null ? undefined : (parseSchedule(schedule) ?? undefined),
       limits: defaultLimits,
     };

@@ -51,6 +51,8 @@ const batch = z.strictObject({
   variant: name.nullable(),
   /** `--schedule`, as `scheduleText` writes it. */
   schedule: name.nullable(),
+  /** Only the ids: a worker never runs a program from the queue, but only those that it was started with. */
+  programs: z.array(name).max(1_000).optional(),
   coverage: z.boolean(),
   safetyOnly: z.boolean(),
   /** The seeds as arithmetic progressions: the first seed, the step and the count. */

@@ -152,6 +152,10 @@ function refusedTimes(system: System, { nameSpan }: Exploration): Refusal[] {
 
 function refusedProtocol(system: System, deployment: Deployment, exploration: Exploration, budgets: readonly Budget[]): Refusal[] {
   const protocol = system.protocols[deployment.protocol];
+  if (protocol?.isExternal) {
+    const why = "The explorer must save and compare the states of all nodes, and it can't see those of a program.";
+    return [{ span: deployment.nameSpan, message: "an external protocol can't be explored", why, help: 'Run a scenario with many seeds.' }];
+  }
   return protocol ? refusedCode(system, protocol, locatorFor(system, deployment.nameSpan), exploration, budgets) : [];
 }
 

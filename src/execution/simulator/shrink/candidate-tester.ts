@@ -1,6 +1,7 @@
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { scenarioText } from '../../../language/model/text/scenario-text.ts';
 import type { SequentialModel } from '../../history/model.ts';
+import { isForeign } from '../foreign-program.ts';
 import { Cancelled } from '../limits.ts';
 import { type Draws, RecordedDraws } from '../random/draws.ts';
 import { type RunOutcome, runWithSample } from '../run-once.ts';
@@ -18,8 +19,8 @@ export interface ShrinkBudget {
   readonly events: number;
 }
 
-/** The cost of setting up a run, in events. */
-const setupEvents = 100;
+/** The cost of setting up a run, in events, and how much of the budget a run takes. Programs must start first, and are far slower. */
+const costs = { compiled: { setupEvents: 100, weight: 1 }, foreign: { setupEvents: 300, weight: 2 } };
 /** The original run counts as at least this many events, which gives short runs more attempts. */
 const minEvents = 5_000;
 /** If this many seeds give the same run, other seeds are assumed to do so too. */
@@ -45,6 +46,7 @@ export class CandidateTester {
   /** The digests of the candidates that didn't fail, or '' for a canceled run. */
   private readonly known = new Map<string, string>();
   private readonly eventsBefore: number;
+  private readonly cost: (typeof costs)['compiled'];
   /** The number of faults by which the original run exceeds its fault model. */
   private readonly beyondBefore: number;
 
@@ -57,7 +59,8 @@ export class CandidateTester {
     private readonly hasControl: boolean,
     private readonly shouldStop: () => boolean,
   ) {
-    this.eventsBefore = Math.max(minEvents, setupEvents + original.outcome.result.steps);
+    this.cost = setup.programs.some(isForeign) ? costs.foreign : costs.compiled;
+    this.eventsBefore = Math.max(minEvents, this.cost.setupEvents + original.outcome.result.steps);
     this.beyondBefore = beyondModel(setup.system, { ...original.scenario, actions: original.outcome.applied });
   }
 
@@ -159,7 +162,7 @@ export class CandidateTester {
     try {
       const outcome = runWithSample(system, programs, scenario, scenario.seed ?? 1, options);
       this.events += outcome.result.steps;
-      this.spent += (setupEvents + outcome.result.steps) / this.eventsBefore;
+      this.spent += (this.cost.weight * (this.cost.setupEvents + outcome.result.steps)) / this.eventsBefore;
       return outcome;
     } catch (failure) {
       if (failure instanceof Cancelled) return null;

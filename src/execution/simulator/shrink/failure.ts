@@ -65,8 +65,8 @@ export function allowedReductions(failure: RunFailure, scenario: Scenario): Allo
   if (failure.unmet?.some(({ lacksProgress }) => lacksProgress)) {
     return { dependsOnProgress: true, mayDropCalls: false, mayEndEarlier: false };
   }
-  // A client that reads too early misses the last updates even without a fault.
-  if (expect?.kind === 'history' && expect.criterion === 'convergent') return { ...safety, dependsOnProgress: true };
+  // A client that reads too early misses the last updates even in a correct system, so the quiet time before the reads must stay.
+  if (expect?.kind === 'history' && expect.criterion === 'convergent') return { ...safety, dependsOnProgress: true, mayEndEarlier: false };
   return safety;
 }
 
@@ -80,7 +80,9 @@ export function isSameFailure(failure: RunFailure, scenario: Scenario, { result,
     case 'error': {
       const { error } = failure;
       const found = result.error;
-      return found?.kind === 'error' && found.span.start === error.span.start && found.span.uri === error.span.uri;
+      return (
+        found?.kind === 'error' && found.fault === error.fault && found.span.start === error.span.start && found.span.uri === error.span.uri
+      );
     }
     case 'property':
       return result.violations.some((found) => isSameProperty(found, failure.violation));

@@ -323,7 +323,8 @@ export class Shrinker {
     });
     this.scenario.calls.forEach((_, index) => {
       const current = (): ScenarioCall => this.scenario.calls[index] as ScenarioCall;
-      rounder(current().at).some((at) => at < this.scenario.duration && this.replaceCall(index, { ...current(), at }));
+      const times = rounder(current().at).filter((at) => this.allowed.mayEndEarlier || at > current().at);
+      times.some((at) => at < this.scenario.duration && this.replaceCall(index, { ...current(), at }));
       if (current().retries > 0) this.replaceCall(index, { ...current(), retries: 0 });
       if (current().timeout !== null) this.replaceCall(index, { ...current(), timeout: null, retries: 0 });
       const { targets, inTurn } = current();

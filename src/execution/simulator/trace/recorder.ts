@@ -2,6 +2,7 @@ import type { CallHandle, Payload, Program } from '../../../compiler/program.ts'
 import type { Deployment } from '../../../language/model/system.ts';
 import { Refusal } from '../clients/refusal.ts';
 import { Category } from '../events/event-store.ts';
+import { isForeign } from '../foreign-program.ts';
 import type { Kernel } from '../kernel.ts';
 import type { SimulatorLimits } from '../limits.ts';
 import { type StateObserver, StateRecorder } from './state-recorder.ts';
@@ -15,6 +16,8 @@ export class Recorder {
   /** A broadcast's payload is one object: its text is made once. */
   private lastPayload: unknown = null;
   private lastDetail = -1;
+  /** The names of the messages that programs have sent, by their numbers. */
+  private readonly types = new Map<number, number>();
 
   constructor(kernel: Kernel, programs: readonly Program[], limits: SimulatorLimits, sink: TraceSink | null = null) {
     this.builder = new TraceBuilder(kernel.system, limits, sink && ((part) => this.handOut(part, sink)), kernel);
@@ -33,13 +36,16 @@ export class Recorder {
 
   sent(category: number, deployment: number, from: number, to: number, index: number, number: number, payload: unknown): void {
     if (payload !== this.lastPayload) this.writeMessage(category, deployment, index, payload);
-    this.builder.add(EventKind.send, from, to, this.messageName(category, deployment, index), number, this.lastDetail);
+    const { program } = this.of(deployment);
+    if (category === Category.protocol && isForeign(program))
+      this.types.set(number, this.builder.nameOf(program.typeOf(payload as Payload)));
+    this.builder.add(EventKind.send, from, to, this.messageName(category, deployment, index, number), number, this.lastDetail);
   }
 
   /** The sends of a message to all other members, numbered from `firstNumber` on. */
   sentToAll({ index: deployment, members }: Deployment, from: number, index: number, firstNumber: number, payload: Payload): void {
     if (payload !== this.lastPayload) this.writeMessage(Category.protocol, deployment, index, payload);
-    const name = this.messageName(Category.protocol, deployment, index);
+    const name = this.messageName(Category.protocol, deployment, index, firstNumber);
     if (this.builder.addBroadcast(deployment, from, members.length - 1, name, firstNumber, this.lastDetail)) return;
     let number = firstNumber;
     for (const to of members) if (to !== from) this.sent(Category.protocol, deployment, from, to, index, number++ | 0, payload);
@@ -47,15 +53,15 @@ export class Recorder {
 
   delivered(category: number, deployment: number, from: number, to: number, index: number, number: number): void {
     if (this.builder.addDelivery(number)) return;
-    this.builder.add(EventKind.deliver, to, from, this.messageName(category, deployment, index), number, -1);
+    this.builder.add(EventKind.deliver, to, from, this.messageName(category, deployment, index, number), number, -1);
   }
 
   lost(category: number, deployment: number, from: number, to: number, index: number, number: number): void {
-    this.builder.add(EventKind.lose, to, from, this.messageName(category, deployment, index), number, -1);
+    this.builder.add(EventKind.lose, to, from, this.messageName(category, deployment, index, number), number, -1);
   }
 
   duplicated(category: number, deployment: number, from: number, to: number, index: number, number: number): void {
-    this.builder.add(EventKind.duplicate, from, to, this.messageName(category, deployment, index), number, -1);
+    this.builder.add(EventKind.duplicate, from, to, this.messageName(category, deployment, index, number), number, -1);
   }
 
   timeout(deployment: number, node: number, timer: number): void {
@@ -118,7 +124,9 @@ export class Recorder {
     return this.names[deployment] as ProgramNames;
   }
 
-  private messageName(category: number, deployment: number, index: number): number {
+  private messageName(category: number, deployment: number, index: number, number: number): number {
+    const type = this.types.size === 0 ? undefined : this.types.get(number);
+    if (type !== undefined) return type;
     const names = this.of(deployment);
     return (category === Category.protocol ? names.messages : names.operations)[index] ?? -1;
   }

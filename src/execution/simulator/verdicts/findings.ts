@@ -5,13 +5,13 @@ import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { missedGuarantee } from '../cause/property.ts';
 import type { RunError, Violation } from '../result.ts';
-
 import { metricsOf } from './expectations.ts';
+import { programAdvice } from './program-findings.ts';
 import { seedsOf, type TalliedOutcome } from './tally.ts';
 import type { BrokenProperty, FailedExpectation, ScenarioVerdicts } from './verdicts.ts';
 
 /**
- * What CI reports about a scenario: run-time errors (DS5001, limits DS5006), properties that broke (DS5002 `invariant`,
+ * What CI reports about a scenario: run-time errors (DS5001, limits DS5006, programs DS5010), properties that broke (DS5002 `invariant`,
  * DS5003 `eventually`, DS5008 `leads_to`, DS5009 `always`, DS5004 `assert`), failed expectations (DS5005), and expected
  * violations that never came (DS5007).
  */
@@ -31,7 +31,7 @@ export function firstErrors(outcomes: readonly TalliedOutcome[]): { error: RunEr
   for (const { result, seeds } of outcomes) {
     const { error } = result;
     if (!error) continue;
-    const key = `${error.span.uri} ${error.span.start} ${error.kind}`;
+    const key = `${error.span.uri} ${error.span.start} ${error.kind} ${error.fault}`;
     const known = first.get(key);
     if (known) known.seeds += seeds;
     else first.set(key, { error, seed: result.seed, seeds });
@@ -45,7 +45,7 @@ function errorFindings(system: System, scenario: Scenario, outcomes: readonly Ta
     const limit = error.kind === 'limit';
     const where = error.node ? `\`${error.node}\` at ${formatDuration(error.time)}` : formatDuration(error.time);
     return {
-      code: limit ? 'DS5006' : 'DS5001',
+      code: error.fault ? 'DS5010' : limit ? 'DS5006' : 'DS5001',
       severity: 'error',
       span,
       message: `${error.message} (${where}, \`${scenario.name}\`, seed ${seed})`,
@@ -53,6 +53,7 @@ function errorFindings(system: System, scenario: Scenario, outcomes: readonly Ta
         ? "Every run has limits, so that a specification can't hang the tool."
         : 'After this error the node has no valid state to continue from, so the run ends.',
       help: limit ? 'Look for messages or timers that keep triggering each other, or make the scenario smaller.' : adviceFor(error.message),
+      ...(error.fault && programAdvice[error.fault]),
       notes: [failsWith(seeds, seedsOf(outcomes))],
       labels,
       witness: { kind: 'run', scenario: scenario.name, seed, time: error.time },

@@ -1,6 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import { counted } from '../../../base/units.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
+import { programAdvice } from './program-findings.ts';
 
 /** A seed whose worker died before it had an outcome. */
 export interface LostSeed {
@@ -15,12 +16,13 @@ export interface LostSeed {
 export const maxLostSeeds = 3;
 
 /** Each lost seed is an error, because nothing was checked for it. `lost` must be sorted by seed. */
-export function lostFindings(scenario: Scenario, lost: readonly LostSeed[], seeds: number): Finding[] {
+export function lostFindings(scenario: Scenario, lost: readonly LostSeed[], seeds: number, hasProgram = false): Finding[] {
   const ended = lost.length >= maxLostSeeds ? [`stopped after ${maxLostSeeds} lost seeds`] : [];
   return lost.map(({ seed, memoryMb, exitCode }, at): Finding => {
     const notes = [`lost ${lost.length} of ${counted(seeds, 'seed')}`, ...(at === lost.length - 1 ? ended : [])];
     const witness = { kind: 'run', scenario: scenario.name, seed, time: 0 } as const;
-    if (memoryMb !== null) return { ...memoryFinding(scenario, memoryMb, seed), notes, witness };
+    const ofProgram = hasProgram && ({ code: 'DS5010', ...programAdvice.memory } as const);
+    if (memoryMb !== null) return { ...memoryFinding(scenario, memoryMb, seed), ...ofProgram, notes, witness };
     return {
       code: 'DS5020',
       severity: 'error',

@@ -25,6 +25,8 @@ export interface OperationSample {
   latencies: Float64Array;
   /** Message delays of each answered call, ascending. */
   rounds: Float64Array;
+  /** The canonical text of each result. It is computed on demand, because results can be large. */
+  results?: () => string[];
   /** The number of calls that are left out because the run ended during an outage, before their timeouts had expired. */
   pending?: number;
   /** Whether a closed-loop client was stuck in a call, so that the calls which it would have made next are missing. */
@@ -126,9 +128,12 @@ function operationsOf(kernel: Kernel, calls: Calls): Map<string, OperationSample
   const open: [OperationSample, Call][] = [];
   const answering = new Set<OperationSample>();
   for (const host of kernel.hosts) {
-    for (const operation of host.program.operations) {
+    for (const [index, operation] of host.program.operations.entries()) {
       const key = sampleKey(host.index, operation.name);
-      samples.set(key, { calls: 0, succeeded: 0, latencies: none, rounds: none });
+      const isAnswered = (call: Call): boolean => call.deployment === host.index && call.operation === index && call.answeredAt >= 0;
+      const results = (): string[] =>
+        calls.records.filter(isAnswered).map(({ result }) => host.program.canonical(result, operation.result));
+      samples.set(key, { calls: 0, succeeded: 0, latencies: none, rounds: none, results });
       latencies.set(key, []);
       rounds.set(key, []);
     }
@@ -178,6 +183,10 @@ const ofOperation: Readonly<Record<OperationMetric, (calls: OperationSample, run
   success: ({ calls, succeeded }) => (calls === 0 ? null : succeeded / calls),
   messages_per: ({ succeeded }, { sentBy }, deployment) => (succeeded === 0 ? null : (sentBy[deployment] ?? 0) / succeeded),
   rounds: ({ rounds }) => statistic(rounds, 'p50'),
+  repeated_results({ results }) {
+    const all = results?.() ?? [];
+    return all.length === 0 ? null : all.length - new Set(all).size;
+  },
 };
 
 /** Ascending. */

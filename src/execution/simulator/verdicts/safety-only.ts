@@ -19,7 +19,7 @@ export function safetyScenario(scenario: Scenario): Scenario {
 export function safetyOutcome<Outcome extends Pick<SeedOutcome, 'result' | 'open' | 'unexercised' | 'unmet'>>(outcome: Outcome): Outcome {
   const { result } = outcome;
   const violations = result.violations.filter(({ kind }) => kind === 'invariant' || kind === 'assert');
-  const error = result.error?.kind === 'limit' ? null : result.error;
+  const error = result.error?.kind === 'limit' && result.error.fault !== 'loops' ? null : result.error;
   return { ...outcome, result: { ...result, violations, error }, open: [], unexercised: [], early: undefined, unmet: [] };
 }
 

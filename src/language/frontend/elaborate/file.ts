@@ -248,7 +248,11 @@ class FileElaboration {
   /** Resolves the protocol that a `uses` or an adversary names. A product stands for its protocol there. */
   private protocolNamed(name: string, span: Span): ElaboratedProtocol | null {
     const found = this.named(name, span);
-    return found?.product?.protocol ?? found;
+    if (!found?.code.isExternal) return found?.product?.protocol ?? found;
+    this.context.error('DS1037', span, `\`${name}\` is an external protocol, so only a \`run\` line can name it`, {
+      help: 'Its code is in a program, which dsys can simulate but not read.',
+    });
+    return null;
   }
 
   /** Resolves a protocol or product. Returns null after reporting an unknown name. */

@@ -23,6 +23,7 @@ import { Body } from './body.ts';
 import type { Declaration, Elaboration } from './context.ts';
 import { errorExpression } from './context.ts';
 import { elaborateExpression, elaborateValue } from './expressions.ts';
+import { checkExternalOperations, isAllowedInExternal } from './external-protocol.ts';
 import { elaborateFormerOrder } from './former-order.ts';
 import { FunctionInfo, functionSymbol } from './functions.ts';
 import { elaborateHandler, type HandledTriggers } from './handlers.ts';
@@ -127,6 +128,7 @@ class ProtocolElaborator {
     const formerOrders = this.of('FormerOrder').map(({ node: each }) => each);
     environment.formerOrder.push(...elaborateFormerOrder(formerOrders, environment, context));
     const { messages, operations, events, timers } = this.signatures();
+    if (node.external) checkExternalOperations(operations, context);
     for (const { node: each, role, scope } of this.of('StateVariable')) this.declareState(each, role, scope);
     for (const { node: each, role, scope } of this.of('FunctionDeclaration')) this.declareFunction(each, role, scope);
     const constants = this.members.flatMap(({ node: each }) => {
@@ -171,6 +173,7 @@ class ProtocolElaborator {
       span: spanOf(node),
       nameSpan: nameSpanOf(node),
       documentation: documentationOf(node),
+      ...(node.external && { isExternal: true }),
       ...restartAssumption(documentationOf(node)),
       uses: [...environment.uses.values()].flatMap((use) => useCode(use) ?? []),
       parameters,
@@ -202,6 +205,7 @@ class ProtocolElaborator {
   private collectMembers(members: readonly ProtocolMember[], role: string | null, scope: Scope): void {
     const { context, environment } = this;
     for (const member of members) {
+      if (this.node.external && !isAllowedInExternal(member, context)) continue;
       if (member.$type === 'Role') {
         if (!isNamed(member)) continue;
         if (role !== null) {

@@ -3,7 +3,7 @@ import './pauses'
 import './shards'
 import './system'
 
-Protocol: 'protocol' name=ID ('(' (parameters+=Parameter (',' parameters+=Parameter)* ','?)? ')')? '{' members+=ProtocolMember* '}';
+Protocol: (external?='external')? 'protocol' name=ID ('(' (parameters+=Parameter (',' parameters+=Parameter)* ','?)? ')')? '{' members+=ProtocolMember* '}';
 
 ProtocolMember: Quorum | Requires | Risks | Pause | ToleratedPauses | Solves | Scaling | Shards | FormerOrder | Stores | Uses | Const | Enum | Record | StateVariable | Message | Timer | Operation | Event | Handler | FunctionDeclaration | Invariant | Eventually | Always | Role;
 

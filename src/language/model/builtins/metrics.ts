@@ -48,6 +48,12 @@ export const operationMetrics = {
     example: 'expect rounds(Submit) <= 4',
     unit: 'number',
   },
+  repeated_results: {
+    signature: 'repeated_results(operation: Operation): Int',
+    summary: 'The number of calls that got the same result as an earlier one. For a generator of ids, it must be 0.',
+    example: 'expect repeated_results(Submit) <= 1000',
+    unit: 'number',
+  },
 } as const satisfies Metrics;
 
 /** Metrics of an operation that a run may leave open. An expectation that depends on the open part is not checked. */

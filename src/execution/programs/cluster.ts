@@ -1,0 +1,114 @@
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import { callBytes } from '../../language/model/network/message-size.ts';
+import type { Call } from '../simulator/clients/calls.ts';
+import { Refusal } from '../simulator/clients/refusal.ts';
+import type { DeploymentHost } from '../simulator/deployment-host.ts';
+import { Category } from '../simulator/events/event-store.ts';
+import { ProgramFailure } from '../simulator/foreign-program.ts';
+import { Flag } from '../simulator/node-status.ts';
+import { EventKind } from '../simulator/trace/trace.ts';
+import { services } from './services.ts';
+import { answerOf, excerpt, type Line, requestBody, typeOf } from './wire.ts';
+
+/** The members in this role provide Maelstrom's services, instead of running the program. */
+const servicesRole = 'services';
+
+/** The limit on messages and wake-ups in one simulated second. Naive gossip needs a few hundred for each node. */
+const maxActivity = (nodes: number): number => 10_000 + 2_000 * nodes;
+
+interface OpenRequest {
+  readonly call: Call;
+  readonly id: number;
+  /** The attempt that a refusal would be about. */
+  readonly attempt: number;
+}
+
+/** What the nodes of an external protocol share in one run: their addresses, and the requests of clients. */
+export class Cluster {
+  readonly serviceNodes: readonly number[];
+  /** `n0`, `n1` and so on, by node. */
+  readonly ids: ReadonlyMap<number, string>;
+  private readonly nodes: ReadonlyMap<string, number>;
+  /** By client. Maelstrom's clients have one open request at a time, so each request gets a client of its own. */
+  private readonly requests = new Map<string, OpenRequest>();
+  private readonly deliveries = new WeakMap<Call, number>();
+  private lastRequest = 0;
+  private activity = { second: 0, total: 0, byType: new Map<string | null, number>() };
+
+  constructor(readonly host: DeploymentHost) {
+    const { members, roles } = host.deployment;
+    this.serviceNodes = roles.find(({ name }) => name === servicesRole)?.nodes ?? [];
+    this.ids = new Map(members.filter((node) => !this.serviceNodes.includes(node)).map((node, at) => [node, `n${at}`]));
+    const offered = this.serviceNodes.slice(0, 1).flatMap((node) => [...services.keys()].map((name) => [name, node] as const));
+    this.nodes = new Map([...[...this.ids].map(([node, id]) => [id, node] as const), ...offered]);
+  }
+
+  /** The line that tells a node of a call. Null for a copy that the network has made, since clients use connections. */
+  request(node: number, call: Call): string | null {
+    const delivered = (this.deliveries.get(call) ?? 0) + 1;
+    if (delivered > call.attempts) return null;
+    this.deliveries.set(call, delivered);
+    const { program } = this.host;
+    const id = ++this.lastRequest;
+    this.requests.set(`c${id}`, { call, id, attempt: call.message });
+    const body = requestBody(this.operationOf(call), program.fieldsOfOperation(call.operation, call.fields));
+    return JSON.stringify({ src: `c${id}`, dest: this.ids.get(node), body: { ...body, msg_id: id } });
+  }
+
+  send(node: number, line: Line): void {
+    const { host } = this;
+    if (host.kernel.status.has(node, Flag.byzantine)) throw new ProgramFailure('unsupported', "a program can't be made Byzantine");
+    host.kernel.digest.addText(line.text);
+    this.count(typeOf(line));
+    const target = this.nodes.get(line.dest);
+    if (target !== undefined) host.send(node, target, 0, line);
+    else if (/^c\d+$/.test(line.dest)) this.answer(node, line);
+    else throw new ProgramFailure('protocol', `the program sent \`${typeOf(line)}\` to ${this.unknown(line.dest)}`);
+  }
+
+  log(node: number, text: string): void {
+    this.host.kernel.recorder?.note(EventKind.emit, node, 'log', text);
+  }
+
+  /** Counts a message of this type, or a wake-up by a timer. */
+  count(type: string | null): void {
+    const second = Math.floor(this.host.kernel.now / 1e9);
+    if (second !== this.activity.second) this.activity = { second, total: 0, byType: new Map() };
+    const { byType } = this.activity;
+    byType.set(type, getOrInsert(byType, type, () => 0) + 1);
+    const limit = maxActivity(this.ids.size);
+    if (++this.activity.total <= limit) return;
+    const [most] = [...byType].reduce((best, next) => (next[1] > best[1] ? next : best));
+    const what = most === null ? `woke up more than ${limit} times` : `sent more than ${limit} messages, mostly \`${most}\`,`;
+    throw new ProgramFailure('floods', `the program ${what} within one second`);
+  }
+
+  private answer(node: number, line: Line): void {
+    const request = this.requests.get(line.dest);
+    if (request === undefined) return;
+    if (line.body.in_reply_to !== request.id)
+      throw new ProgramFailure('protocol', `the program answered a client with a wrong \`in_reply_to\`: ${excerpt(line.text)}`);
+    this.requests.delete(line.dest);
+    const { host } = this;
+    const { call, attempt } = request;
+    const operation = this.operationOf(call);
+    const answer = answerOf(operation, line);
+    if (answer.kind === 'result') {
+      host.replyCall(node, call, operation.result.kind === 'Unit' ? null : host.program.fromValue(answer.value, operation.result));
+      return;
+    }
+    host.kernel.recorder?.note(EventKind.emit, node, 'error', `${operation.name}: code ${line.body.code}, ${line.body.text ?? 'no text'}`);
+    if (answer.kind === 'refused')
+      host.kernel.network.send(Category.answer, host.index, node, call.client, call.operation, new Refusal(call, attempt), callBytes(0));
+  }
+
+  private unknown(dest: string): string {
+    return services.has(dest)
+      ? `\`${dest}\`, but its protocol has no \`role ${servicesRole}\``
+      : `\`${excerpt(dest)}\`, which doesn't exist`;
+  }
+
+  private operationOf({ operation }: Call): DeploymentHost['program']['operations'][number] {
+    return this.host.program.operations[operation] as DeploymentHost['program']['operations'][number];
+  }
+}

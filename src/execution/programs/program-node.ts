@@ -1,0 +1,135 @@
+import type { CallHandle, Payload } from '../../compiler/program.ts';
+import type { Loss } from '../../language/model/system.ts';
+import type { Call } from '../simulator/clients/calls.ts';
+import { ProgramFailure } from '../simulator/foreign-program.ts';
+import type { Cluster } from './cluster.ts';
+import { Disk } from './disk.ts';
+import type { Boot, Guest, World } from './guest.ts';
+import { OpaqueNode } from './opaque-node.ts';
+import { OpenFiles } from './open-files.ts';
+import { type Body, gridOf, type Line, lineOf } from './wire.ts';
+
+/** The client that sends `init` and `topology`. */
+const setupClient = 'c0';
+const maxLineMib = 4;
+
+/** A node that runs the user's program. A crash ends the program, and a recovery starts it again on the same disk. */
+export class ProgramNode extends OpaqueNode {
+  /** Called after each step. */
+  onStep: (() => void) | null = null;
+  /** What went wrong in a call of the program. It is kept here, because the program could catch it. */
+  failure: unknown = null;
+  private readonly disk = new Disk(() => this.cluster.host.canSync(this.node));
+  private guest: Guest | null = null;
+  private deadline = Number.POSITIVE_INFINITY;
+  private needsTopology = false;
+
+  constructor(
+    node: number,
+    cluster: Cluster,
+    private readonly boot: () => Boot,
+  ) {
+    super(node, cluster);
+  }
+
+  override start(): void {
+    const { ids } = this.cluster;
+    this.stop();
+    this.guest = this.boot()(this.world());
+    this.setUp({ type: 'init', msg_id: 1, node_id: ids.get(this.node), node_ids: [...ids.values()] });
+  }
+
+  override crash(loses?: Loss): void {
+    this.stop();
+    if (loses === 'all') this.disk.erase();
+    if (loses === 'unsynced') this.disk.loseUnsynced((count) => this.cluster.host.pick(this.node, count));
+  }
+
+  stop(): void {
+    this.guest?.stop();
+    this.guest = null;
+    this.deadline = Number.POSITIVE_INFINITY;
+  }
+
+  message(_: number, payload: Payload): void {
+    this.step((payload as Line).text);
+  }
+
+  override timeout(): void {
+    this.deadline = Number.POSITIVE_INFINITY;
+    this.cluster.count(null);
+    this.step(null);
+  }
+
+  override operation(_: number, call: CallHandle): void {
+    const line = this.cluster.request(this.node, call as Call);
+    if (line !== null) this.step(line);
+  }
+
+  private setUp(body: Body): void {
+    this.step(JSON.stringify({ src: setupClient, dest: this.cluster.ids.get(this.node), body }));
+  }
+
+  private step(line: string | null): void {
+    if (this.guest === null) return;
+    try {
+      this.wakeAt(this.guest.step(line));
+    } catch (failure) {
+      this.failure ??= failure;
+    }
+    if (this.failure !== null) throw this.failure;
+    this.onStep?.();
+    if (!this.needsTopology) return;
+    this.needsTopology = false;
+    this.setUp({ type: 'topology', msg_id: 2, topology: gridOf([...this.cluster.ids.values()]) });
+  }
+
+  private wakeAt(deadline: number): void {
+    if (deadline === this.deadline) return;
+    const { host } = this.cluster;
+    this.deadline = deadline;
+    if (deadline === Number.POSITIVE_INFINITY) host.cancelTimer(this.node, 0);
+    else host.setTimer(this.node, 0, Math.max(1, deadline - Math.round(host.now(this.node, true))));
+  }
+
+  private world(): World {
+    const { node, cluster } = this;
+    const { host } = cluster;
+    // Programs seed their generators with the time, so no two may start in the same nanosecond.
+    const offset = host.pick(node, 1e6);
+    return {
+      now: () => Math.round(host.now(node, true)),
+      wall: () => Math.round(host.now(node)) + offset,
+      random: () => host.random(node),
+      stdout: this.byLines((text) => this.sent(lineOf(text))),
+      stderr: this.byLines((text) => cluster.log(node, text)),
+      files: new OpenFiles(this.disk),
+    };
+  }
+
+  private sent(line: Line): void {
+    const { cluster } = this;
+    if (line.dest === setupClient && line.body.type === 'init_ok')
+      this.needsTopology = cluster.host.program.operations.some(({ name }) => name === 'Topology');
+    cluster.send(this.node, line);
+  }
+
+  /** A stream that passes on each complete line that isn't blank. */
+  private byLines(take: (line: string) => void): (text: string) => void {
+    let rest = '';
+    return (text) => {
+      if (this.failure !== null) throw this.failure;
+      try {
+        if (rest.length + text.length > maxLineMib * 2 ** 20)
+          throw new ProgramFailure('floods', `the program wrote more than ${maxLineMib} MiB at once`);
+        const lines = text.split('\n');
+        lines[0] = rest + lines[0];
+        rest = lines.pop() as string;
+        for (const line of lines) if (line.trim() !== '') take(line);
+      } catch (failure) {
+        this.failure = failure;
+        throw failure;
+      }
+    };
+  }
+}
