@@ -131,8 +131,8 @@ describe.skipIf(!hasRedis)('seeds in a queue', () => {
     const codeOf = async (program: string) => {
       const args = ['run', 'dsys/maelstrom/echo', '--program', program, '--queue', server.url, '--runs', '2', '--no-shrink'];
       const env = { DSYS_QUEUE_PASSWORD: password, DSYS_TEST_MARKER: 'controller' };
-      const { scenarios } = JSON.parse((await run([...args, '--format', 'json'], { env })).stdout);
-      return scenarios[0].findings.some(({ code }: { code: string }) => code === 'DS5005') ? 'controller' : 'worker';
+      const { findings } = JSON.parse((await run([...args, '--format', 'json'], { env })).stdout);
+      return findings.some(({ code }: { code: string }) => code === 'DS5005') ? 'controller' : 'worker';
     };
     expect([await codeOf('echo.js'), await codeOf('other.js')]).toEqual(['worker', 'controller']);
     worker.kill('SIGTERM');

@@ -19,7 +19,7 @@ const step = fc.oneof(
 test('after a power cut, a file has a state since its last sync, in which the next write may be torn at a sector', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), fc.infiniteStream(fc.nat()), (steps, draws) => {
-      const disk = new Disk(() => true);
+      const disk = new Disk();
       const files = new OpenFiles(disk);
       const file = files.open('data', { creates: true });
       files.sync(file);
@@ -51,13 +51,11 @@ test('after a power cut, a file has a state since its last sync, in which the ne
 });
 
 /** All contents of a file that was replaced by a rename, after a power cut. */
-function afterReplacing({ syncsFile = false, syncsFolder = false, canSync = true }) {
+function afterReplacing({ syncsFile = false, syncsFolder = false }) {
   const contents = fc.sample(fc.infiniteStream(fc.nat()), { seed: 1, numRuns: 200 }).map((draws) => {
-    let isSetUp = false;
-    const disk = new Disk(() => canSync || !isSetUp);
+    const disk = new Disk();
     const files = new OpenFiles(disk);
     files.write(files.open('state', { creates: true, syncs: true }), Buffer.from('old'), null);
-    isSetUp = true;
     const temporary = files.open('state.tmp', { creates: true });
     files.write(temporary, Buffer.from('new'), null);
     if (syncsFile) files.sync(temporary);
@@ -74,5 +72,4 @@ test('a rename needs a sync of the file before it, and of the folder after it', 
   expect(afterReplacing({ syncsFile: true })).toEqual(['new', 'old']);
   expect(afterReplacing({ syncsFolder: true })).toEqual(['', 'new']);
   expect(afterReplacing({ syncsFile: true, syncsFolder: true })).toEqual(['new']);
-  expect(afterReplacing({ syncsFile: true, syncsFolder: true, canSync: false })).toEqual(['', 'new', 'old']);
 });

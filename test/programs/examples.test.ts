@@ -25,7 +25,8 @@ const command = (line: string) => dsys.run(line.split(' '), { cwd: folder });
 async function run(line: string) {
   const { code, stdout, stderr } = await command(`run ${line} --format json`);
   if (stdout === '') throw new Error(stderr);
-  return { code, ...JSON.parse(stdout).scenarios[0] };
+  const { scenarios, findings } = JSON.parse(stdout);
+  return { code, findings, ...scenarios[0] };
 }
 
 /** The source of an example, with one piece replaced. */
@@ -64,7 +65,7 @@ describe('Raft in TypeScript', () => {
     ['stale', 'lin-kv Partitions', '  if (leader === self) append(', `${localRead} else if (leader === self) append(`],
     ['forgetful', 'lin-kv-durable Election', '    votedFor = saved.votedFor;', ''],
   ])('fails if it is %s', async (name, system, from, to) => {
-    expectShrunk(await run(`dsys/maelstrom/${system} ${raft(name, from, to)} --runs 5`));
+    expectShrunk(await run(`dsys/maelstrom/${system} ${raft(name, from, to)} --runs 10`));
   });
 });
 

@@ -57,6 +57,12 @@ describe('a program logs the same as in real Node', () => {
       process.on('unhandledRejection', (reason) => log('rejected', reason));
       setTimeout(() => { throw new Error('x'); }, 5);
       setTimeout(() => Promise.reject('y'), 100);`,
+    'abort signals': `
+      const controller = new AbortController();
+      const either = AbortSignal.any([controller.signal, AbortSignal.timeout(20)]);
+      either.addEventListener('abort', () => log(either.reason.name, either.aborted, either instanceof AbortSignal), { once: true });
+      require('timers/promises').setTimeout(400, 0, { signal: controller.signal }).catch((error) => log(error.name));
+      setTimeout(() => controller.abort(), 200);`,
     'hashes and dates': `
       log(require('crypto').createHash('sha1').update('x').digest('hex'), new Date(0).toISOString(), new Date() instanceof Date);`,
   };
@@ -113,6 +119,34 @@ test.each([
     (seed) => simulate(source, systemWith({ scenario: `at 1s crash(server[0]${loses}, for: 1ms)` }), { seed }).log,
   );
   expect(logs).toContainEqual(expected);
+});
+
+describe('chaos crashes a program between its file operations', () => {
+  const text = `
+    external protocol Counter { operation Next(): Int }
+    system S {
+      node server
+      node client
+      faults Power { crash 1 of server with (recovers: true, loses: unsynced) }
+      run Counter on server
+      workload calls on client { call Next() to server with (rate: 30/s, timeout: 100ms) }
+      scenario Cuts under Power (duration: 5s, seeds: 40) { chaos(rate: 4/s)  expect repeated_results(Next) == 0 }
+    }`;
+  const counter = (save: string) =>
+    nodeWith(`const fs = require('fs'), flush = true;
+      const sync = (path) => fs.fsyncSync(fs.openSync(path, 'r'));
+      let count = fs.existsSync('count') ? Number(fs.readFileSync('count', 'utf8')) : 0;
+      function handle(_, m) { const text = String(++count); ${save}; reply(m, { value: count }); }`);
+
+  test.each([
+    [true, "fs.writeFileSync('new', text, { flush }); fs.renameSync('new', 'count'); sync('.')"],
+    [false, "fs.writeFileSync('count', text, { flush })"],
+    [false, "fs.writeFileSync('new', text); fs.renameSync('new', 'count'); sync('count')"],
+    [false, "fs.rmSync('count', { force: true }); fs.writeFileSync('new', text, { flush }); fs.renameSync('new', 'count'); sync('.')"],
+  ])('passes: %s, with %s', (passes, save) => {
+    const { findings } = simulate(counter(save), text, { trace: false }).result;
+    expect(findings.map(({ code }) => code)).toEqual(passes ? [] : ['DS5005']);
+  });
 });
 
 describe('reading a program', () => {

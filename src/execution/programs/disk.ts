@@ -117,8 +117,7 @@ export class Disk {
   /** For each unsynced change of names, the entries that it has replaced. */
   private journal: Naming[] = [];
 
-  /** @param canSync whether an `fsync` takes effect, which it doesn't on a node that is about to crash. */
-  constructor(private readonly canSync: () => boolean) {}
+  constructor(private readonly onSync: () => void = () => {}) {}
 
   find(path: string): Entry | undefined {
     return this.entries.get(path);
@@ -169,7 +168,7 @@ export class Disk {
   }
 
   sync(entry: Entry): void {
-    if (!this.canSync()) return;
+    this.onSync();
     if (entry !== directory) entry.sync();
     this.journal = [];
   }
@@ -180,7 +179,9 @@ export class Disk {
   }
 
   loseUnsynced(pick: Pick): void {
-    for (const naming of this.journal.slice(survivors(this.journal.length, pick)).reverse()) this.apply(naming);
+    // The journal often reaches the disk before the data, so that a name outlives its content.
+    const lost = pick(3) === 0 ? [] : this.journal.slice(survivors(this.journal.length, pick));
+    for (const naming of lost.reverse()) this.apply(naming);
     this.journal = [];
     for (const entry of this.entries.values()) if (entry !== directory) entry.loseUnsynced(pick);
   }

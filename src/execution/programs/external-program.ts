@@ -23,7 +23,7 @@ export function externalProgram(compiled: Program, program: UserProgram | undefi
   const overrides: Partial<ForeignProgram> = {
     isMissing: program === undefined,
     messages: [{ name: 'message', fields: [], role: null, handled: true }],
-    timers: ['timer'],
+    timers: ['event_loop'],
     supervise,
     typeOf: (payload) => typeOf(payload as Line),
     sizeOf: (_, payload) => (payload as Line).text.length,

@@ -29,11 +29,16 @@ export class OpenFiles {
   private readonly files = new Map<number, OpenFile>([[rootDescriptor, { entry: directory, mode: {}, position: 0 }]]);
   private lastDescriptor = rootDescriptor;
 
-  constructor(private readonly disk: Disk) {}
+  /** @param beforeChange is called before each change or sync, and throws if the process crashes there. */
+  constructor(
+    private readonly disk: Disk,
+    private readonly beforeChange: () => void = () => {},
+  ) {}
 
   open(name: string, mode: OpenMode): number {
     const path = absolute(name);
     const creates = mode.creates && (mode.isExclusive || this.disk.find(path) === undefined);
+    if (creates || mode.truncates) this.beforeChange();
     const entry = creates ? this.disk.create(path, 'file') : this.disk.existing(path);
     if (mode.truncates && fileOf(entry).size > 0) fileOf(entry).truncate(0);
     this.files.set(++this.lastDescriptor, { entry, mode, position: 0 });
@@ -55,10 +60,11 @@ export class OpenFiles {
   write(descriptor: number, data: Uint8Array, at: number | null): void {
     const open = this.of(descriptor);
     const file = fileOf(open.entry);
+    this.beforeChange();
     const start = open.mode.appends ? file.size : (at ?? open.position);
     if (data.length > 0) file.write(start, data);
     if (at === null) open.position = start + data.length;
-    if (open.mode.syncs) this.disk.sync(file);
+    if (open.mode.syncs) this.sync(descriptor);
   }
 
   seek(descriptor: number, offset: number, from: 'start' | 'position' | 'end'): number {
@@ -70,10 +76,12 @@ export class OpenFiles {
   }
 
   truncate(descriptor: number, size: number): void {
+    this.beforeChange();
     fileOf(this.of(descriptor).entry).truncate(Math.max(0, size));
   }
 
   sync(descriptor: number): void {
+    this.beforeChange();
     this.disk.sync(this.of(descriptor).entry);
   }
 
@@ -86,15 +94,18 @@ export class OpenFiles {
   }
 
   makeDirectory(name: string): void {
+    this.beforeChange();
     this.disk.create(absolute(name), 'directory');
   }
 
   remove(name: string, kind: 'file' | 'directory'): void {
     if (this.status(name).isDirectory !== (kind === 'directory')) throw new DiskError(kind === 'file' ? 'EISDIR' : 'ENOTDIR');
+    this.beforeChange();
     this.disk.remove(absolute(name));
   }
 
   rename(from: string, to: string): void {
+    this.beforeChange();
     this.disk.rename(absolute(from), absolute(to));
   }
 

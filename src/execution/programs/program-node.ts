@@ -2,6 +2,7 @@ import type { CallHandle, Payload } from '../../compiler/program.ts';
 import type { Loss } from '../../language/model/system.ts';
 import type { Call } from '../simulator/clients/calls.ts';
 import { ProgramFailure } from '../simulator/foreign-program.ts';
+import { Flag } from '../simulator/node-status.ts';
 import type { Cluster } from './cluster.ts';
 import { Disk } from './disk.ts';
 import type { Boot, Guest, World } from './guest.ts';
@@ -12,6 +13,10 @@ import { type Body, gridOf, type Line, lineOf } from './wire.ts';
 /** The client that sends `init` and `topology`. */
 const setupClient = 'c0';
 const maxLineMib = 4;
+/** A node that is about to crash does so before one in this many changes of its disk, so that each of a few in a row can be hit. */
+const changesPerCrash = 6;
+/** Unwinds a program whose node crashes in the middle of a step. */
+const crashed = new Error('the node has crashed');
 
 /** A node that runs the user's program. A crash ends the program, and a recovery starts it again on the same disk. */
 export class ProgramNode extends OpaqueNode {
@@ -19,6 +24,7 @@ export class ProgramNode extends OpaqueNode {
   onStep: (() => void) | null = null;
   /** What went wrong in a call of the program. It is kept here, because the program could catch it. */
   failure: unknown = null;
+  /** `canSync` counts the syncs for `after_syncs`. It is never false, because `mayCrash` comes first. */
   private readonly disk = new Disk(() => this.cluster.host.canSync(this.node));
   private guest: Guest | null = null;
   private deadline = Number.POSITIVE_INFINITY;
@@ -48,6 +54,7 @@ export class ProgramNode extends OpaqueNode {
   stop(): void {
     this.guest?.stop();
     this.guest = null;
+    this.failure = null;
     this.deadline = Number.POSITIVE_INFINITY;
   }
 
@@ -77,6 +84,7 @@ export class ProgramNode extends OpaqueNode {
     } catch (failure) {
       this.failure ??= failure;
     }
+    if (this.failure === crashed) this.stop();
     if (this.failure !== null) throw this.failure;
     this.onStep?.();
     if (!this.needsTopology) return;
@@ -103,8 +111,21 @@ export class ProgramNode extends OpaqueNode {
       random: () => host.random(node),
       stdout: this.byLines((text) => this.sent(lineOf(text))),
       stderr: this.byLines((text) => cluster.log(node, text)),
-      files: new OpenFiles(this.disk),
+      files: new OpenFiles(this.disk, () => this.mayCrash()),
     };
+  }
+
+  /** A step takes no time, so only a crash that is waiting for sends or syncs can fall between two of its file operations. */
+  private mayCrash(): void {
+    const { node } = this;
+    const { host } = this.cluster;
+    if (!host.kernel.status.has(node, Flag.dying)) return;
+    if (host.kernel.mayAct(node)) {
+      if (host.pick(node, changesPerCrash) > 0) return;
+      host.crashAfterStep(node);
+    }
+    this.failure ??= crashed;
+    throw crashed;
   }
 
   private sent(line: Line): void {

@@ -189,12 +189,15 @@ export class DeploymentHost implements Host {
     if (!status.has(node, Flag.dying)) return true;
     if ((status.sendsLeft[node] as number) <= 0) return false;
     status.syncsLeft[node] = (status.syncsLeft[node] as number) - 1;
-    if (status.syncsLeft[node] === 0) {
-      // The running handler finishes before the crash, but its further messages and syncs are lost.
-      status.sendsLeft[node] = 0;
-      this.kernel.at(this.kernel.now, { run: () => this.kernel.network.onDeath(node) });
-    }
+    if (status.syncsLeft[node] === 0) this.crashAfterStep(node);
     return true;
+  }
+
+  /** Brings the pending crash of a node forward. The running handler finishes, but its further messages and syncs are lost. */
+  crashAfterStep(node: number): void {
+    const { kernel } = this;
+    kernel.status.sendsLeft[node] = 0;
+    kernel.at(kernel.now, { run: () => kernel.network.onDeath(node) });
   }
 
   byzantineNodes(): readonly number[] {

@@ -1,6 +1,6 @@
 /* Finds the fields in which two versions of a Kubernetes object differ. */
 import type { Path } from '../../platforms/audit/kubernetes/documents.ts';
-import { dig, entriesOf, itemsOf, textOf } from '../../platforms/audit/kubernetes/schema.ts';
+import { dig, entriesOf, itemsOf, textOf } from '../../platforms/audit/kubernetes/values.ts';
 import { inBoth, type Versions } from './change.ts';
 
 export interface ChangedField extends Versions<unknown> {

@@ -6,8 +6,8 @@ import { canMeet, labelsOf, type Resource } from '../../platforms/audit/kubernet
 import { type Manifests, manifestsOf } from '../../platforms/audit/kubernetes/manifests.ts';
 import { objectsOf } from '../../platforms/audit/kubernetes/objects.ts';
 import { alwaysSucceeds } from '../../platforms/audit/kubernetes/probes.ts';
-import { dig, entriesOf, itemsOf, textOf } from '../../platforms/audit/kubernetes/schema.ts';
 import { selects } from '../../platforms/audit/kubernetes/selector.ts';
+import { dig, entriesOf, itemsOf, textOf } from '../../platforms/audit/kubernetes/values.ts';
 import { ownerOf, type Workload } from '../../platforms/audit/kubernetes/workloads.ts';
 import type { InputFile } from '../../platforms/audit/reader.ts';
 import { inBoth, type LocalChange, paired, type Uncompared, type Versions } from './change.ts';

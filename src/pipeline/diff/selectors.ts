@@ -1,5 +1,5 @@
 /* Finds the label selectors in a Kubernetes object of any kind. */
-import { dig, entriesOf, itemsOf, textOf } from '../../platforms/audit/kubernetes/schema.ts';
+import { dig, entriesOf, itemsOf, textOf } from '../../platforms/audit/kubernetes/values.ts';
 
 export interface Selector {
   readonly path: string;

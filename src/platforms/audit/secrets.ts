@@ -1,6 +1,6 @@
 import type { InputFile } from './input.ts';
 import { objectsOf } from './kubernetes/objects.ts';
-import { entriesOf } from './kubernetes/schema.ts';
+import { entriesOf } from './kubernetes/values.ts';
 
 /* Hides credentials before a report quotes a line. Every character keeps its offset. */
 

@@ -2,7 +2,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { kustomizationNames, kustomizationOf } from '../../../platforms/audit/kubernetes/kustomization.ts';
-import { dig, entriesOf, itemsOf, textOf } from '../../../platforms/audit/kubernetes/schema.ts';
+import { dig, entriesOf, itemsOf, textOf } from '../../../platforms/audit/kubernetes/values.ts';
 import { readData } from '../../api/files.ts';
 
 /* Finds out what a Kustomize overlay is made of, and whether building it could download something or run a plugin. It applies nothing. */

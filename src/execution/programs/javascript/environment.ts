@@ -6,6 +6,7 @@ import util from 'node:util';
 import { once } from '../../../base/once.ts';
 import { ProgramFailure } from '../../simulator/foreign-program.ts';
 import { epochMs } from '../guest.ts';
+import { abortGlobals } from './abort.ts';
 import { nodeCrypto, webCrypto } from './crypto.ts';
 import type { Callback, EventLoop } from './event-loop.ts';
 import { fileSystem } from './file-system.ts';
@@ -21,8 +22,9 @@ const sharedGlobals = { Buffer, Uint8Array, ArrayBuffer, TextEncoder, TextDecode
 export function installGlobals(loop: EventLoop, stdin: StandardInput): EventEmitter {
   const { global, world } = loop;
   const process = virtualProcess(loop, stdin);
+  const timerGlobals = timers(loop);
   global.Math.random = () => world.random();
-  Object.assign(global, sharedGlobals, timers(loop), {
+  Object.assign(global, sharedGlobals, timerGlobals, abortGlobals(timerGlobals.setTimeout), {
     global,
     process,
     console: virtualConsole(loop),
@@ -30,7 +32,6 @@ export function installGlobals(loop: EventLoop, stdin: StandardInput): EventEmit
     Date: virtualDate(loop),
     performance: { timeOrigin: epochMs, now: () => world.now() / 1e6 },
     queueMicrotask: (run: Callback) => void global.Promise.resolve().then(run),
-    AbortController,
   });
   return process;
 }

@@ -1,5 +1,6 @@
 import { promisify } from 'node:util';
 import { epochMs } from '../guest.ts';
+import type { Signal } from './abort.ts';
 import { type Callback, type EventLoop, immediateNs } from './event-loop.ts';
 
 /** As in Node, a delay that isn't between 1 ms and 24.8 days is 1 ms. */
@@ -11,13 +12,20 @@ function nanoseconds(milliseconds: unknown): number {
 /** `node:timers/promises` */
 export function timerPromises(loop: EventLoop): Record<'setTimeout' | 'setImmediate', Callback> {
   return {
-    setTimeout: (delay, value) => loop.later(nanoseconds(delay), () => value),
+    setTimeout: (delay, value, options) =>
+      new loop.global.Promise((resolve, reject) => {
+        const { signal } = (options ?? {}) as { signal?: Signal };
+        const abort = (): void => reject(new DOMException('The operation was aborted', 'AbortError'));
+        if (signal?.aborted) abort();
+        signal?.addEventListener('abort', abort);
+        loop.after(nanoseconds(delay), () => resolve(value));
+      }),
     setImmediate: (value) => loop.later(immediateNs, () => value),
   };
 }
 
 /** `node:timers` */
-export function timers(loop: EventLoop): object {
+export function timers(loop: EventLoop): Record<'setTimeout', (run: Callback, delay: unknown) => unknown> & Record<string, unknown> {
   const promises = timerPromises(loop);
   const clear = (timer: unknown): void => loop.cancel(timer);
   const setTimeout = (run: Callback, delay: unknown, ...values: unknown[]): unknown => loop.after(nanoseconds(delay), () => run(...values));

@@ -60,10 +60,10 @@ class WasiGuest implements Guest {
 
   /** Serves the thread's requests until it waits, and returns its deadline. */
   private run(first: Order): number {
-    this.state = 'running';
     for (let order = first; ; ) {
+      this.state = 'running';
       const { output, request } = this.thread.channel.exchange(order);
-      if (request.kind === 'wait' || request.kind === 'ended') this.state = request.kind === 'wait' ? 'waiting' : 'ended';
+      this.state = request.kind === 'ended' ? 'ended' : 'waiting';
       for (const [stream, text] of output) {
         if (stream === 'stderr' && this.log.length < keptLogLength) this.log += text;
         this.world[stream](text);

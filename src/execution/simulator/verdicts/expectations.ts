@@ -121,9 +121,10 @@ export function growsWorse(condition: Expression): boolean {
 
 /** Whether the condition has a rate, an average or a percentile of calls, which means something else in a run with fewer calls. */
 export function isAboutAllCalls(condition: Expression): boolean {
-  return metricsOf(condition).some((metric) =>
-    metric.kind === 'latency' ? metric.statistic !== 'max' : Object.hasOwn(operationMetrics, metric.kind),
-  );
+  return metricsOf(condition).some((metric) => {
+    if (metric.kind === 'latency') return metric.statistic !== 'max';
+    return metric.kind !== 'repeated_results' && Object.hasOwn(operationMetrics, metric.kind);
+  });
 }
 
 /** The measured values as text: `p99(latency(Submit)) = 312ms, messages = 40`. */

@@ -1,6 +1,6 @@
 import type { Span } from '../../../base/source.ts';
 import type { InputFile } from '../input.ts';
-import { dig, itemsOf, textOf } from '../kubernetes/schema.ts';
+import { dig, itemsOf, textOf } from '../kubernetes/values.ts';
 
 /* Reads saved service graphs: the dependencies from Jaeger or Zipkin, and Prometheus' answers about OpenTelemetry's or Istio's metrics. */
 

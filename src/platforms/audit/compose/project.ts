@@ -3,7 +3,7 @@ import type { AddressSetting } from '../application/topology.ts';
 import type { InputFile } from '../input.ts';
 import { fileNameOf, InputError, uriNear } from '../input.ts';
 import { annotationMistakes } from '../kubernetes/annotations.ts';
-import { wholeOf } from '../kubernetes/schema.ts';
+import { wholeOf } from '../kubernetes/values.ts';
 import type { ReadOptions } from '../reader.ts';
 import { withoutPasswords } from '../secrets.ts';
 import type { Tree } from './tree.ts';

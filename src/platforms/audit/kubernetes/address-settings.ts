@@ -2,7 +2,7 @@ import type { AddressSetting } from '../application/topology.ts';
 import { expanded } from './configuration.ts';
 import type { Field } from './documents.ts';
 import { below, listAt } from './documents.ts';
-import { dig, itemsOf, sortedEntriesOf, textOf } from './schema.ts';
+import { dig, itemsOf, sortedEntriesOf, textOf } from './values.ts';
 import type { Inventory, Workload } from './workloads.ts';
 
 /* Collects the variables, arguments and mounted files of a workload, with the values that ConfigMaps and Secrets give them. */

@@ -6,9 +6,9 @@ import { type AuditStatement, assumedAt, clause, statementAt } from '../statemen
 import { type Budget, type Budgets, evictedOf } from './budgets.ts';
 import { canMeet, labelsOf, type Resource } from './documents.ts';
 import { releasedBudgetLabels } from './operators.ts';
-import { entriesOf, itemsOf, textOf, wholeOf } from './schema.ts';
 import { selects } from './selector.ts';
 import type { Service } from './services.ts';
+import { entriesOf, itemsOf, textOf, wholeOf } from './values.ts';
 import { containersOf, type Inventory, isStateful, type Workload } from './workloads.ts';
 
 /* Findings about the budgets themselves: those that block every drain, select nothing, or are refused. */

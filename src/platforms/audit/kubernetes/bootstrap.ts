@@ -4,8 +4,8 @@ import { type Clause, clause } from '../statements.ts';
 import type { Candidate } from './configuration.ts';
 import { expanded } from './configuration.ts';
 import { isAlone } from './probes.ts';
-import { dig, itemsOf, textOf } from './schema.ts';
 import { settingsOf } from './unread.ts';
+import { dig, itemsOf, textOf } from './values.ts';
 import { containersOf } from './workloads.ts';
 
 /* Checks that a new cluster can form and serve clients, for a product whose members find each other in a list of `NAME=URL`. */

@@ -3,8 +3,8 @@ import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import { type Clause, clause } from '../statements.ts';
 import { below, canMeet, type Field, type Labels, type Resource } from './documents.ts';
-import { textOf, wholeOf } from './schema.ts';
 import { LabelIndex, surelySelects } from './selector.ts';
+import { textOf, wholeOf } from './values.ts';
 import { type Inventory, ownerOf, replicasOf, type Workload } from './workloads.ts';
 
 /* Works out which pods each PodDisruptionBudget covers, and how many of them it lets a drain evict, as the disruption controller does. */

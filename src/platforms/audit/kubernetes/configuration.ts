@@ -2,7 +2,7 @@ import { once } from '../../../base/once.ts';
 import type { Span } from '../../../base/source.ts';
 import type { CatalogueEntry, SettingSource } from '../catalogue.ts';
 import { below, type Field, type Path } from './documents.ts';
-import { dig, entriesOf, itemsOf, sortedEntriesOf, textOf, wholeOf } from './schema.ts';
+import { dig, entriesOf, itemsOf, sortedEntriesOf, textOf, wholeOf } from './values.ts';
 import { containersOf, type Inventory, type Workload } from './workloads.ts';
 
 /* Collects a product's settings from wherever a workload can have them: variables, arguments, labels, and the files of ConfigMaps. */

@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { below, type Field, type Labels, type Path, type Resource } from './documents.ts';
-import { entriesOf, itemsOf, textOf } from './schema.ts';
+import { entriesOf, itemsOf, textOf } from './values.ts';
 
 /*
  * A path in `library/operators.json` has `/` between its keys, and `~` for a slash inside a key. It starts at the current item, or with `/`

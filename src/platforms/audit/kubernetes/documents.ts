@@ -4,7 +4,8 @@ import { JsonError, jsonObjects, type ObjectLocation } from '../../../base/json-
 import { once } from '../../../base/once.ts';
 import type { Span } from '../../../base/source.ts';
 import { jsonRange } from './json-path.ts';
-import { dig, entriesOf, invalidField, itemsOf, textOf } from './schema.ts';
+import { invalidField } from './schema.ts';
+import { dig, entriesOf, itemsOf, textOf } from './values.ts';
 
 /** A file that can't be read as manifests. `line` starts at 1. */
 export class ManifestError extends Error {

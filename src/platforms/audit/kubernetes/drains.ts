@@ -8,11 +8,11 @@ import { budgetFix } from './blocked-drains.ts';
 import type { Budget, Budgets } from './budgets.ts';
 import { labelsOf } from './documents.ts';
 import { alwaysSucceeds } from './probes.ts';
-import { entriesOf, itemsOf, textOf } from './schema.ts';
 import { isSelectable } from './selector.ts';
 import type { Service } from './services.ts';
 import { isAbridged } from './storage.ts';
 import { ownContainers } from './unread.ts';
+import { entriesOf, itemsOf, textOf } from './values.ts';
 import type { Workload } from './workloads.ts';
 
 /* Works out how many members drains and updates can take at once, and asks the judge what that does to the service. */

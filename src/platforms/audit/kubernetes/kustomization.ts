@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import type { InputFile } from '../input.ts';
 import { fileNameOf, uriNear } from '../input.ts';
-import { dig, itemsOf, textOf } from './schema.ts';
+import { dig, itemsOf, textOf } from './values.ts';
 
 export const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 

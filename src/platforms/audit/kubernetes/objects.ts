@@ -3,7 +3,7 @@ import { ConflictError, InputError, type InputFile } from '../input.ts';
 import { annotationMistakes } from './annotations.ts';
 import { ManifestError, type Resource, resourcesOf } from './documents.ts';
 import { operatorOf } from './operators.ts';
-import { canonicalJson } from './schema.ts';
+import { canonicalJson } from './values.ts';
 
 /** The objects of all files as one set, because they refer to each other across files. */
 export interface Objects {

@@ -3,9 +3,9 @@ import { groupBy } from '../../../base/group-by.ts';
 import { type AuditStatement, type Clause, clause, statementAt } from '../statements.ts';
 import { Cursor, type Reads } from './cursor.ts';
 import { below, canMeet, type Field, type Labels, labelsOf, type Path, type Resource } from './documents.ts';
-import { canonicalJson, dig, itemsOf, textOf, wholeOf } from './schema.ts';
 import { surelySelects } from './selector.ts';
 import { unreadFields } from './unread.ts';
+import { canonicalJson, dig, itemsOf, textOf, wholeOf } from './values.ts';
 import type { Inventory, Operated, Unread, Workload } from './workloads.ts';
 
 /*

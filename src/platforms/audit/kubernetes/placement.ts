@@ -9,10 +9,10 @@ import type { Cluster } from '../reader.ts';
 import { consequence, isCertain, neededText, numbersOf, stoppedText } from '../words.ts';
 import { labelsOf } from './documents.ts';
 import { sizeOf } from './drains.ts';
-import { dig, wholeOf } from './schema.ts';
 import { isSelectable, unknownKeys } from './selector.ts';
 import type { Service } from './services.ts';
 import { antiAffinityOf, constraintsOf, type DomainKind, isBinding, isPerRevision, kinds, type Scheduler, termCounts } from './spread.ts';
+import { dig, wholeOf } from './values.ts';
 import type { Workload } from './workloads.ts';
 
 /* Checks the worst placement of a service's members that the scheduling rules allow. */

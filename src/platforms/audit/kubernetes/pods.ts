@@ -1,9 +1,9 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { below, canMeet, type Labels, type Resource } from './documents.ts';
-import { dig, itemsOf, textOf, wholeOf } from './schema.ts';
 import { LabelIndex } from './selector.ts';
 import { kindOfKey } from './spread.ts';
+import { dig, itemsOf, textOf, wholeOf } from './values.ts';
 import { type Inventory, type ListedPod, ownerOf, type Workload } from './workloads.ts';
 
 /* Reads a listing of the cluster. Each pod joins the workload that owns it, and pods whose owner isn't listed form workloads of their own. */

@@ -3,8 +3,8 @@ import { machineOf } from '../listings/listing.ts';
 import { type Clause, clause } from '../statements.ts';
 import type { Candidate } from './configuration.ts';
 import type { Field } from './documents.ts';
-import { dig, entriesOf, itemsOf, textOf, wholeOf } from './schema.ts';
 import { ownContainers } from './unread.ts';
+import { dig, entriesOf, itemsOf, textOf, wholeOf } from './values.ts';
 import { containersOf, type Workload } from './workloads.ts';
 
 /* Compares a workload's probes with the ports that its product listens on. */

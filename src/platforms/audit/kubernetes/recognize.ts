@@ -2,9 +2,9 @@ import { type CatalogueEntry, catalogue, entryNamed } from '../catalogue.ts';
 import { type Configuration, commandOf } from './configuration.ts';
 import type { Field } from './documents.ts';
 import { declaredBy } from './images.ts';
-import { dig, itemsOf, textOf } from './schema.ts';
 import { isAbridged } from './storage.ts';
 import { hasScript, ownContainers } from './unread.ts';
+import { dig, itemsOf, textOf } from './values.ts';
 import { containersOf, isStateful, ownerOf, type Workload } from './workloads.ts';
 
 /** Words in the name of an image that make it a tool or a client, rather than the product itself. */

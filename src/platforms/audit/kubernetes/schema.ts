@@ -1,12 +1,10 @@
 import * as z from 'zod';
+import { dig, isScalar, maxPods, textOf } from './values.ts';
 
 /*
  * The fields of Kubernetes objects that the audit reads, with their types. Other fields and other kinds aren't validated. Where a Helm
  * chart has no value it writes null, `""`, `{}` or `[]`, whatever the field's type is, so all of these are accepted as empty.
  */
-
-/** The most pods that Kubernetes supports in one cluster. */
-const maxPods = 150_000;
 
 type Schema = z.ZodType;
 
@@ -23,10 +21,6 @@ function scalar(expected: string, accepts: (text: string) => boolean): Schema {
 }
 
 /** YAML reads `version: 3` as a number and `enabled: true` as a Boolean, although they are meant as text. */
-function isScalar(value: unknown): value is string | number | boolean {
-  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
-}
-
 const object = (shape: Readonly<Record<string, Schema>>): Schema => z.object(shape, { error: 'a mapping' });
 const mapping = (shape: Readonly<Record<string, Schema>>): Schema => emptyOr(object(shape));
 const list = (item: Schema): Schema => emptyOr(z.array(item, { error: 'a list' }));
@@ -150,42 +144,4 @@ export function invalidField(kind: string, value: Readonly<Record<string, unknow
   if (kind === 'Kafka' && !isStrimziKafka(kind, value.apiVersion)) return null;
   const [issue] = schemas.get(kind)?.safeParse(value).error?.issues ?? [];
   return issue ? { path: issue.path as (string | number)[], expected: issue.message } : null;
-}
-
-/** The items of a list. Anything else has none. */
-export function itemsOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
-}
-
-/** The entries of a mapping. Anything else has none. */
-export function entriesOf(value: unknown): readonly (readonly [string, unknown])[] {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.entries(value) : [];
-}
-
-/** For a choice among the entries, which must not depend on the order in which they were written. */
-export function sortedEntriesOf(value: unknown): readonly (readonly [string, unknown])[] {
-  return entriesOf(value).toSorted(([a], [b]) => (a < b ? -1 : 1));
-}
-
-/** JSON that is the same for equal values, whatever the order of their keys. */
-export function canonicalJson(value: unknown): string | undefined {
-  return JSON.stringify(value, (_, part: unknown) => (entriesOf(part).length > 0 ? Object.fromEntries(sortedEntriesOf(part)) : part));
-}
-
-/** The value at a path of keys, or undefined. */
-export function dig(value: unknown, ...path: readonly (string | number)[]): unknown {
-  let inner = value;
-  for (const key of path)
-    inner = typeof inner === 'object' && inner !== null ? (inner as Record<string | number, unknown>)[key] : undefined;
-  return inner;
-}
-
-/** A whole number up to the most pods of a cluster, which may be written as text. */
-export function wholeOf(value: unknown): number | undefined {
-  return /^\d+$/.test(textOf(value)) && Number(value) <= maxPods ? Number(value) : undefined;
-}
-
-/** The text of a scalar. Anything else is empty, because converting an object from a file to a string can throw. */
-export function textOf(value: unknown): string {
-  return isScalar(value) ? String(value) : '';
 }

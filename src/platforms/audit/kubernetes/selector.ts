@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Labels } from './documents.ts';
-import { dig, entriesOf, itemsOf, textOf } from './schema.ts';
+import { dig, entriesOf, itemsOf, textOf } from './values.ts';
 
 /** Whether a selector of Kubernetes matches labels. A missing selector matches nothing, an empty one everything. */
 export function selects(selector: unknown, labels: Labels): boolean {

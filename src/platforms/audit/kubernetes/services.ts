@@ -9,11 +9,11 @@ import { type Configuration, millisecondsOf, settingValueOf } from './configurat
 import { commonName, lastWord, zoneSuffix } from './grouping.ts';
 import { isTopicOf, type Topic } from './operators.ts';
 import { entryOfImage, mainImageOf } from './recognize.ts';
-import { dig, itemsOf, textOf, wholeOf } from './schema.ts';
 import { selects } from './selector.ts';
 import { antiAffinityOf, termCounts } from './spread.ts';
 import { type Comparison, compareSettings, separateServerOf } from './stated.ts';
 import { unreadOf } from './unread.ts';
+import { dig, itemsOf, textOf, wholeOf } from './values.ts';
 import { unreadFieldsOf } from './workload-fields.ts';
 import { isStateful, replicasOf, type Unread, type Workload } from './workloads.ts';
 

@@ -1,4 +1,4 @@
-import { dig, entriesOf, itemsOf, textOf } from './schema.ts';
+import { dig, entriesOf, itemsOf, textOf } from './values.ts';
 
 /* Lists all settings in a configuration file, a command line or a value of a manifest, whether dsys knows them or not. */
 

@@ -2,8 +2,8 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Loss } from '../judge.ts';
 import { acceptancesIn } from './annotations.ts';
 import { below, canMeet, type Field, type Labels, labelsOf } from './documents.ts';
-import { dig, entriesOf, itemsOf, textOf, wholeOf } from './schema.ts';
 import { LabelIndex, selects, surelySelects } from './selector.ts';
+import { dig, entriesOf, itemsOf, textOf, wholeOf } from './values.ts';
 import { containersOf, type Inventory, replicasOf, type Workload } from './workloads.ts';
 
 /*

@@ -10,9 +10,9 @@ import { commandOf } from './configuration.ts';
 import { canMeet } from './documents.ts';
 import { lastWord } from './grouping.ts';
 import { compareProbes, hasStarted } from './probes.ts';
-import { dig, itemsOf, textOf } from './schema.ts';
 import { type Erasure, isAbridged, storageOf } from './storage.ts';
 import { hasScript, ownContainers, settingsOf } from './unread.ts';
+import { dig, itemsOf, textOf } from './values.ts';
 import { containersOf, ownerOf, type Workload } from './workloads.ts';
 
 /* Compares what a product's own settings say about its members and its storage with the pods and volumes of its workloads. */

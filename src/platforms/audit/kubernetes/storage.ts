@@ -5,9 +5,9 @@ import type { Candidate } from './configuration.ts';
 import { commandOf, isSpellingOf } from './configuration.ts';
 import type { Field } from './documents.ts';
 import { declaredBy, usualVolumesOf } from './images.ts';
-import { dig, entriesOf, itemsOf, textOf } from './schema.ts';
 import { isScript } from './setting-texts.ts';
 import { namesDirectory, settingsOf } from './unread.ts';
+import { dig, entriesOf, itemsOf, textOf } from './values.ts';
 import { containersOf, type Workload } from './workloads.ts';
 
 /* Works out whether a member that is evicted comes back with its data. */

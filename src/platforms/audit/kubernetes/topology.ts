@@ -7,9 +7,9 @@ import type { Resource } from './documents.ts';
 import { below, canMeet, listAt } from './documents.ts';
 import type { Manifests } from './manifests.ts';
 import { entryOfImage, mainImageOf } from './recognize.ts';
-import { entriesOf, textOf } from './schema.ts';
 import { LabelIndex } from './selector.ts';
 import type { Service } from './services.ts';
+import { entriesOf, textOf } from './values.ts';
 import type { Workload } from './workloads.ts';
 import { type Inventory, isStateful } from './workloads.ts';
 

@@ -5,8 +5,8 @@ import type { Candidate } from './configuration.ts';
 import { type Configuration, commandOf, isSpellingOf, millisecondsOf, settingValueOf } from './configuration.ts';
 import type { Field, Path } from './documents.ts';
 import { hasWrongPrefix } from './images.ts';
-import { dig, entriesOf, itemsOf, textOf } from './schema.ts';
 import { flagsIn, isScript, isVariable, type NamedValue, settingsIn } from './setting-texts.ts';
+import { dig, entriesOf, itemsOf, textOf } from './values.ts';
 import { containersOf, type Unread, type Workload } from './workloads.ts';
 
 /*
@@ -177,14 +177,12 @@ export function unreadOf(
     isRead(setting) &&
     !new RegExp(`\\$[({]?${setting.name}\\b`).test(JSON.stringify(main?.get()));
   return [
-    ...all
-      .filter(isIgnored)
-      .map(({ name }) => ({
-        name,
-        text: `\`${name}\` (its image expects another prefix, and may ignore it)`,
-        danger: 'prefix',
-        isDecisive: true,
-      })),
+    ...all.filter(isIgnored).map(({ name }) => ({
+      name,
+      text: `\`${name}\` (its image expects another prefix, and may ignore it)`,
+      danger: 'prefix',
+      isDecisive: true,
+    })),
     ...unseen.map((each) => ({ ...each, isDecisive: false })),
     ...(workload.operated?.unread ?? []),
     ...settings.filter((setting) => !isRead(setting)).flatMap((setting) => classified(setting, false)),

@@ -1,9 +1,10 @@
 import lists from '../../../../library/audit-settings.json' with { type: 'json' };
 import { commandOf } from './configuration.ts';
 import { below, type Field } from './documents.ts';
-import { dig, entriesOf, isEmpty, itemsOf, textOf } from './schema.ts';
+import { isEmpty } from './schema.ts';
 import { customKeysOf } from './spread.ts';
 import { ownContainers } from './unread.ts';
+import { dig, entriesOf, itemsOf, textOf } from './values.ts';
 import { containersOf, type Unread, type Workload } from './workloads.ts';
 
 /*

@@ -3,7 +3,7 @@ import { WeakMemo } from '../../../base/memo.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Clause } from '../statements.ts';
 import { below, canMeet, type Field, type Labels, labelsOf, listAt, type Resource } from './documents.ts';
-import { dig, itemsOf, textOf, wholeOf } from './schema.ts';
+import { dig, itemsOf, textOf, wholeOf } from './values.ts';
 
 /** Pods that are made from one template. */
 export interface Workload {

@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../base/units.ts';
 import type { Cluster } from '../cluster.ts';
-import { sortedEntriesOf } from '../kubernetes/schema.ts';
+import { sortedEntriesOf } from '../kubernetes/values.ts';
 import { findObjects, type ObjectOutline } from '../object-outlines.ts';
 import { type Fields, isFields, ObjectText, objectsIn } from '../object-text.ts';
 import type { Reading } from '../reader.ts';

@@ -6,7 +6,7 @@ import { stopsOf } from '../catalogue.ts';
 import type { Cluster, SurvivedLoss } from '../cluster.ts';
 import { exactly, type Judge } from '../judge.ts';
 import { acceptancesIn } from '../kubernetes/annotations.ts';
-import { entriesOf, textOf } from '../kubernetes/schema.ts';
+import { entriesOf, textOf } from '../kubernetes/values.ts';
 import { InputError, type InputFile, type Reader, type Reading } from '../reader.ts';
 import { type AuditStatement, assumedAt, type Clause, clause, explained, statementAt } from '../statements.ts';
 import { consequence, neededText, survivedLoss } from '../words.ts';
