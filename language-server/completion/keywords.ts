@@ -114,6 +114,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
     word('import', 'Imports names from another file or the standard library.', 'import ${1:Name} from "${0:dsys/}"'),
     word('system', 'Nodes, links and faults, and the protocols that run on them.', 'system ${1:Name} {\n\t$0\n}'),
     word('protocol', 'How nodes behave.', 'protocol ${1:Name}(${2}) {\n\t$0\n}'),
+    word('external', 'A protocol that your own program implements.', 'external protocol ${1:Name} {\n\t$0\n}'),
     word(
       'product',
       'A real server: a protocol with the names and defaults of its settings.',

@@ -130,7 +130,7 @@ describe('chaos crashes a program between its file operations', () => {
       faults Power { crash 1 of server with (recovers: true, loses: unsynced) }
       run Counter on server
       workload calls on client { call Next() to server with (rate: 30/s, timeout: 100ms) }
-      scenario Cuts under Power (duration: 5s, seeds: 40) { chaos(rate: 4/s)  expect repeated_results(Next) == 0 }
+      scenario Cuts under Power (duration: 5s, seeds: 40) { chaos(rate: 10/s)  expect repeated_results(Next) == 0 }
     }`;
   const counter = (save: string) =>
     nodeWith(`const fs = require('fs'), flush = true;

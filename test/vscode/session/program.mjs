@@ -42,7 +42,8 @@ export default async function program(workbench) {
     assert.match(await panel.locator('h1').textContent(), /relay\.js:5: Error: nobody to ask/);
     await workbench.picture('program');
     await panel.locator('summary', { hasText: 'Topology, state and events' }).click();
-    for (const hasText of ['pass_on', 'got pass_on']) await panel.locator('.log-row', { hasText }).first().scrollIntoViewIfNeeded();
+    await panel.locator('.log-row', { hasText: 'got pass_on' }).first().scrollIntoViewIfNeeded();
+    assert.ok(await panel.locator('.log-row', { hasText: 'pass_on', hasNotText: 'got' }).count(), 'the message is named by its type');
     await workbench.picture('program-log');
   } finally {
     for (const file of Object.keys(files)) await rm(path.join(workspace, file));

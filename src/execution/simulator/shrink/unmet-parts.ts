@@ -48,7 +48,8 @@ export function unmetParts(condition: Expression, run: RunSample, system: System
     const [value, allowed] = [computed(left), computed(right)];
     const low = typeof allowed === 'object' && allowed?.kind === 'range' ? allowed.min : allowed;
     if (typeof value !== 'number' || typeof low !== 'number') return [plain];
-    if (operator !== 'in') return [{ part, side: Math.sign(value - low), lacksProgress: !growsWorse(part) }];
+    const overshoots = value > low && metricsOf(right).length === 0;
+    if (operator !== 'in') return [{ part, side: Math.sign(value - low), lacksProgress: !overshoots && !growsWorse(part) }];
     return [wanted ? { part, side: Math.sign(value - low), lacksProgress: value < low } : plain];
   };
   return unmet(condition, true);
