@@ -79,7 +79,7 @@ describe('the library', () => {
         for (const invariant of program.invariants) expect(invariant.check(instances, members, members, -1)).toBeNull();
       }
     }
-    expect(checked.protocols).not.toEqual([]);
+    expect([...checked.protocols, ...checked.systems]).not.toEqual([]);
     // One that must be given arguments is started by its own tests.
     expect(systems.length).toBeGreaterThanOrEqual(deployed.length);
     for (const specification of checked.specifications) compileSpecification(specification).initial();

@@ -134,7 +134,8 @@ describe('the library', () => {
 
   it.each(paths)('lets users declare every name of %s', (path) => {
     for (const [protocol, exported] of workspace.check(libraryUri(path)).exports) {
-      if (exported.kind !== 'protocol') continue;
+      // An external protocol has no adversaries.
+      if (exported.kind !== 'protocol' || exported.value.code.isExternal) continue;
       const names = [...exported.value.names.keys()];
       const lines = (line: (name: string) => string): string => names.map(line).join('\n');
       checked(`import ${protocol} from "dsys/${path}"
