@@ -284,6 +284,8 @@ export class RuntimeFailure extends Error {
     message: string,
     readonly span: Span,
     readonly kind: 'error' | 'limit' = 'error',
+    /** Set if a lookup in a list or map found nothing. */
+    readonly missing?: 'index' | 'key',
   ) {
     super(message);
     this.name = 'RuntimeFailure';

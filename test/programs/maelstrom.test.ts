@@ -45,7 +45,7 @@ describe('calls', () => {
     expect(JSON.parse(body!)).toEqual({ type: 'move_all', from: 1, to: 'b', msg_id: 1 });
   });
 
-  test('a trace names messages by their type, also when they are lost', () => {
+  test('a trace names messages by their type, even if they are lost', () => {
     const source = nodeWith("const handle = (_, m) => m.src.startsWith('c') && send('n1', { type: 'hello', n: [1] });");
     const { rows } = simulate(source, systemWith({ scenario: 'at 0.5s crash(server[1])  at 1s call Ask() from client to server[0]' }));
     expect(rows.filter(({ name }) => name === 'hello')).toMatchObject([
@@ -184,7 +184,7 @@ describe('an external protocol', () => {
     'external protocol Mine { operation Ask(n: Node) }',
     'external protocol Mine { operation Ask(): Map<Int, Int> }',
     `${declared} protocol Other { uses mine: Mine }`,
-    `${declared} adversary Liar for Mine {}`,
+    `${declared} adversary Faulty for Mine {}`,
     `${declared} lemmas Facts for Mine {}`,
   ])('rejects %s', (text) => expect(codesIn(text)).toContain('DS1037'));
 

@@ -41,14 +41,13 @@ export function translate(error: unknown, budget: number, what: string, span: Sp
 }
 
 export function indexFailure(index: number, size: number, span: Span): never {
-  return fail(
-    size === 0 ? `index ${index} is outside an empty list` : `index ${index} is outside a list of ${size} (0 to ${size - 1})`,
-    span,
-  );
+  const list = size === 0 ? 'an empty list' : `a list of ${size} (0 to ${size - 1})`;
+  throw new RuntimeFailure(`index ${index} is outside ${list}`, span, 'error', 'index');
 }
 
 export function keyFailure(key: string, size: number, span: Span): never {
-  return fail(size === 0 ? `no key ${key} in an empty map` : `no key ${key} in a map of ${size} ${size === 1 ? 'entry' : 'entries'}`, span);
+  const map = size === 0 ? 'an empty map' : `a map of ${size} ${size === 1 ? 'entry' : 'entries'}`;
+  throw new RuntimeFailure(`no key ${key} in ${map}`, span, 'error', 'key');
 }
 
 export function emptyFailure(method: string, span: Span): never {

@@ -52,6 +52,8 @@ export interface RunError {
   readonly deployment: number;
   /** Set if that code is the user's own program. */
   readonly fault?: ProgramFault | undefined;
+  /** Set if a lookup in a list or map found nothing. */
+  readonly missing?: 'index' | 'key';
 }
 
 export interface Violation {

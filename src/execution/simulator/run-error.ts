@@ -13,7 +13,8 @@ import type { RunError } from './result.ts';
 export function errorOf(failure: unknown, scenario: Scenario, actor: string, deployment: Deployment | null, time: number): RunError {
   const index = deployment?.index ?? -1;
   if (failure instanceof RuntimeFailure) {
-    return { message: failure.message, span: failure.span, node: actor, time, kind: failure.kind, deployment: index };
+    const { message, span, kind, missing } = failure;
+    return { message, span, node: actor, time, kind, deployment: index, ...(missing && { missing }) };
   }
   if (failure instanceof ProgramFailure) {
     const { message, fault } = failure;

@@ -99,7 +99,7 @@ export function renderScenarioBriefly({ result, searched, seconds }: ScenarioRep
   const runs = `${count > 1 && first === 1 ? counted(count, 'seed') : seedsOf(result)}${searched ? `, plus ${searched} ${adversarial}` : ''}`;
   const lines = [`${scenarioMark(result, style)} ${printable(scenarioName(result))} ${style.dim(runs)}`];
   const seed = `seed ${summary?.seed ?? result.shown?.seed}`;
-  const origin = count > 1 && !summary?.sentence.includes('(measured in seed ') ? style.dim(` (${seed})`) : '';
+  const origin = count > 1 && !summary?.namesSeed ? style.dim(` (${seed})`) : '';
   if (summary) lines.push(`  ${printableLine(summary.sentence)}${origin}`);
   if (summary?.isWarning && summary.detail) lines.push(`  ${printableLine(summary.detail)}`);
   for (const verdict of count === 0 ? [] : result.verdicts.filter(({ kind }) => kind === 'expectation')) {

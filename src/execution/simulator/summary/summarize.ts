@@ -112,7 +112,7 @@ export function summarizeWorst(
       ? `measured in seed ${seed}; no seed failed`
       : `measured in seed ${seed}, the worst of seeds ${compared}; the expectations cover all ${count} seeds, and none failed`;
   const scope = `This summary describes seed ${seed}. All ${count} seeds were checked, but only ${measured.length} measured for this summary, so another may have worse figures.${trace}`;
-  return { ...own, sentence: `${summary.sentence.slice(0, -1)} (${covered}).`, scope };
+  return { ...own, sentence: `${summary.sentence.slice(0, -1)} (${covered}).`, namesSeed: true, scope };
 }
 
 function tell(run: ObservedRun, result: ScenarioResult, shown: RunResult, judged: readonly Judged[], watched: readonly Watched[]): Told {

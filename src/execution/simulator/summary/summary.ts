@@ -20,6 +20,8 @@ export interface RunSummary {
   readonly scope: string;
   /** The seed of the run that the sentence describes, if that isn't the shown run. */
   readonly seed?: number;
+  /** Whether the sentence itself says which seed it describes. */
+  readonly namesSeed?: boolean;
   /** Phrases of `detail` that refer to the specification. */
   readonly links: readonly { readonly text: string; readonly span: Span }[];
   readonly picture: Timeline | HistoryPicture | Sweep | null;

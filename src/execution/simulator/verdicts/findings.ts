@@ -52,7 +52,7 @@ function errorFindings(system: System, scenario: Scenario, outcomes: readonly Ta
       why: limit
         ? "Every run has limits, so that a specification can't hang the tool."
         : 'After this error the node has no valid state to continue from, so the run ends.',
-      help: limit ? 'Look for messages or timers that keep triggering each other, or make the scenario smaller.' : adviceFor(error.message),
+      help: limit ? 'Look for messages or timers that keep triggering each other, or make the scenario smaller.' : adviceFor(error),
       ...(error.fault && programAdvice[error.fault]),
       notes: [failsWith(seeds, seedsOf(outcomes))],
       labels,
@@ -62,11 +62,11 @@ function errorFindings(system: System, scenario: Scenario, outcomes: readonly Ta
 }
 
 /** Advice for the run-time errors of `src/compiler/runtime/failure.ts`. */
-function adviceFor(message: string): string {
-  if (message.startsWith('no key ')) {
+function adviceFor({ missing }: RunError): string {
+  if (missing === 'key') {
     return 'Read it with a default, `m.get(k, 0)`, or check first, `if k in m { … }`. To create an entry, assign it: `m[k] = m.get(k, 0) + 1`.';
   }
-  if (message.startsWith('index '))
+  if (missing === 'index')
     return 'Indices go from 0 to `xs.size - 1`. Check the index first, or read it with `xs.get(i)`, which can be `none`.';
   return "Handle this case before the line that fails, or make sure that it can't occur.";
 }
