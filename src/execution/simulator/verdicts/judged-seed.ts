@@ -43,7 +43,13 @@ export function kindText(scenario: Scenario, outcome: SeedOutcome, placeOf: (spa
   const { error, violations, expectations } = result;
   return JSON.stringify({
     fails: failsAlone(scenario, outcome),
-    error: error && { kind: error.kind, span: placeOf(error.span), deployment: error.deployment, fault: error.fault },
+    error: error && {
+      kind: error.kind,
+      span: placeOf(error.span),
+      deployment: error.deployment,
+      fault: error.fault,
+      missing: error.missing,
+    },
     violations: violations.map(({ property, deployment, kind, span }) => ({ property, deployment, kind, span: placeOf(span) })),
     held: expectations.map(({ held }) => held),
     gaps: expectations.some(({ gap }) => gap) ? expectations.map(({ gap }) => gap) : undefined,

@@ -22,7 +22,7 @@ export interface EncodedOutcome {
 }
 
 interface Kind {
-  readonly error: (Pick<RunError, 'kind' | 'deployment' | 'fault'> & { readonly span: number }) | null;
+  readonly error: (Pick<RunError, 'kind' | 'deployment' | 'fault' | 'missing'> & { readonly span: number }) | null;
   readonly violations: readonly (Pick<Violation, 'property' | 'deployment' | 'kind'> & { readonly span: number })[];
   readonly held: readonly boolean[];
   readonly gaps?: readonly (ExpectationGap | null)[];
@@ -88,9 +88,9 @@ function releasedGap(stored: string): ExpectationGap | undefined {
 }
 
 function errorOf(
-  { kind, span, deployment, fault }: NonNullable<Kind['error']>,
+  { kind, span, deployment, fault, missing }: NonNullable<Kind['error']>,
   [message, node, time]: NonNullable<Rest['error']>,
   code: RunningCode,
 ): RunError {
-  return { message, span: code.placeOf(span), node, time, kind, deployment, ...(fault && { fault }) };
+  return { message, span: code.placeOf(span), node, time, kind, deployment, ...(fault && { fault }), ...(missing && { missing }) };
 }
