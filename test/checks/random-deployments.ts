@@ -1,11 +1,8 @@
-import { library, libraryFile } from '../support/library.ts';
+import { library, libraryFile, runnableFiles } from '../support/library.ts';
 import type { Dice } from './random-files.ts';
 
 /** The library files whose protocols run without other protocols and without slices. The examples cover the others. */
-export const standaloneProtocols = library.list().filter((path) => {
-  const text = library.read(path) ?? '';
-  return /^(external )?protocol /m.test(text) && !/^product |^ {2}(uses |\w+: Quorum,$)/m.test(text);
-});
+export const standaloneProtocols = runnableFiles.filter((path) => !/^product |^ {2}(uses |\w+: Quorum,$)/m.test(library.read(path) ?? ''));
 
 /** A file that deploys a protocol of the library with its defaults, on nodes in random zones and under random faults. */
 export function randomDeployment(path: string, dice: Dice): string {

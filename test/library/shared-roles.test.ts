@@ -10,7 +10,7 @@ import type { Scenario } from '../../src/language/model/scenario.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { RunCode, SystemCode } from '../../src/language/model/system-code.ts';
 import { wrongHold } from '../support/called-safe.ts';
-import { library, libraryFile, uncheckedSystems } from '../support/library.ts';
+import { library, libraryFile, runnableFiles, uncheckedSystems } from '../support/library.ts';
 import { isSoak, seedsOf, someOf } from '../support/tries.ts';
 
 /*
@@ -18,7 +18,7 @@ import { isSoak, seedsOf, someOf } from '../support/tries.ts';
  * and with every role on every node. Wherever the requirements still hold, the properties must hold too.
  */
 
-const withRoles = library.list().filter((path) => !path.startsWith('products/') && /^ {2}role /m.test(library.read(path) ?? ''));
+const withRoles = runnableFiles.filter((path) => !path.startsWith('products/') && /^ {2}role /m.test(library.read(path) ?? ''));
 
 const union = (left: Expression, right: Expression): Expression => ({
   kind: 'binary',

@@ -4,7 +4,7 @@ import { checkLog } from '../../src/execution/recorded/trace/check-log.ts';
 import { readLog } from '../../src/execution/recorded/trace/log.ts';
 import { expand } from '../../src/language/model/expand/expand.ts';
 import type { Deployment, System } from '../../src/language/model/system.ts';
-import { library, libraryFile, uncheckedSystems } from '../support/library.ts';
+import { libraryFile, runnableFiles, uncheckedSystems } from '../support/library.ts';
 import { type LoggedLine, simulatedLog } from '../support/simulated-log.ts';
 import { isSoak, seedsOf, someOf } from '../support/tries.ts';
 
@@ -54,7 +54,7 @@ function mutants(lines: readonly LoggedLine[]): [string, LoggedLine[]][] {
   return found;
 }
 
-const protocols = someOf(library.list(), 8).flatMap((path) =>
+const protocols = someOf(runnableFiles, 8).flatMap((path) =>
   libraryFile(path).protocols.flatMap(({ name, uses }) => (uses.length === 0 ? [[name, path] as const] : [])),
 );
 
