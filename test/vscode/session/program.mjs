@@ -43,8 +43,8 @@ export default async function program(workbench) {
     await workbench.picture('program');
     await panel.locator('summary', { hasText: 'Topology, state and events' }).click();
     await panel.locator('.log-row', { hasText: 'got pass_on' }).first().scrollIntoViewIfNeeded();
-    assert.ok(await panel.locator('.log-row', { hasText: 'pass_on', hasNotText: 'got' }).count(), 'the message is named by its type');
     await workbench.picture('program-log');
+    assert.match(await panel.locator('.legend').textContent(), /pass_on/);
   } finally {
     for (const file of Object.keys(files)) await rm(path.join(workspace, file));
   }
