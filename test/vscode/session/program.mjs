@@ -42,7 +42,8 @@ export default async function program(workbench) {
     assert.match(await panel.locator('h1').textContent(), /relay\.js:5: Error: nobody to ask/);
     await workbench.picture('program');
     await panel.locator('summary', { hasText: 'Topology, state and events' }).click();
-    await panel.locator('.log-row', { hasText: 'got pass_on' }).first().scrollIntoViewIfNeeded();
+    await panel.locator('.event-log').scrollIntoViewIfNeeded();
+    await panel.locator('.log-row', { hasText: 'got pass_on' }).first().waitFor();
     await workbench.picture('program-log');
     assert.match(await panel.locator('.legend').textContent(), /pass_on/);
   } finally {
