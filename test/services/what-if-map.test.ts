@@ -8,7 +8,7 @@ import { whatIf } from '../../src/analysis/assess/needs/what-if.ts';
 import { evaluateRequirement } from '../../src/analysis/assess/requirements/evaluate.ts';
 import { memberBudget, withBudget } from '../../src/analysis/assess/requirements/tolerance.ts';
 import { Facts } from '../../src/analysis/facts/facts.ts';
-import { answersTo, failedNodesOf, type Selection } from '../../src/analysis/services/what-if-answers.ts';
+import { answersTo, failedNodesOf, resultOf, type Selection } from '../../src/analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../src/analysis/services/what-if-map.ts';
 import type { Budget, Deployment, System } from '../../src/language/model/system.ts';
 import { mappedOverview } from '../../src/pipeline/mapped-overview.ts';
@@ -47,7 +47,8 @@ function contradictions(system: System, map: WhatIfMap, selection: Selection): s
     .flatMap((own) => (own.length === 0 ? [] : [{ ...one, count: own.length, nodes: own, recovers } as Budget]));
   const model = nodes.length === 0 ? null : { ...withBudget(null, first, one), budgets };
   const { survivals } = new Engine(system);
-  return answersTo(map, selection).flatMap(({ tone, text }, at) => {
+  const { answers, rtoOf } = resultOf(map, selection);
+  return answers.flatMap(({ tone, text }, at) => {
     const { component, name } = map.rows[at] as WhatIfMap['rows'][number];
     const { kind, index } = map.graph.components[component] as WhatIfMap['graph']['components'][number];
     const deployment = kind === 'deployment' ? system.deployments[index] : undefined;
@@ -56,8 +57,8 @@ function contradictions(system: System, map: WhatIfMap, selection: Selection): s
     const unmet = requirements.filter((requirement) => facts && evaluateRequirement(requirement, facts).holds !== true);
     const survival = survivals.of(component, model).kind;
     const isBroken = unmet.length > 0 || survival === 'breach' || survival === 'violation';
-    const isRecovered = () =>
-      text.startsWith('back after') && new Engine(system).assess(component, model).recovery!.slowest.time < Infinity;
+    const rto = rtoOf(component);
+    const isRecovered = () => tone === 'pause' && rto !== null && new Engine(system).assess(component, model).recovery!.slowest.time <= rto;
     const isFalseSafe = ['ok', 'pause', 'degraded'].includes(tone) && isBroken && !isRecovered();
     const isFalseAlarm = tone === 'stops' && !selection.isByzantine && survival === 'holds' && unmet.length === 0;
     return isFalseSafe || isFalseAlarm
