@@ -30,8 +30,8 @@ export async function extensionIn(extensions) {
  * @param {{ codeServer: string, extensions?: string, folder: string, trust: boolean }} options
  *   `extensions`: where they are installed; `folder`: temporary folder for all of the server's state; `trust`: whether every
  *   workspace is trusted (false: Restricted Mode until the user decides).
- * @returns {Promise<{ port: number, log: () => string, refused: () => Promise<string[]>, stop: () => Promise<void> }>}
- *   `refused`: the connections to other machines that something has tried.
+ * @returns {Promise<{ port: number, npmrc: string, log: () => string, refused: () => Promise<string[]>, stop: () => Promise<void> }>}
+ *   `npmrc`: the settings of the npm that the extension starts; `refused`: the connections to other machines that something has tried.
  */
 export async function startServer({ codeServer, folder, extensions = path.join(folder, 'ext'), trust }) {
   const guardLog = path.join(folder, 'connections.log');
@@ -46,7 +46,15 @@ export async function startServer({ codeServer, folder, extensions = path.join(f
     `--user-data-dir=${path.join(folder, 'data')}`,
     `--extensions-dir=${extensions}`,
   ];
-  const env = { ...process.env, EXTENSIONS_GALLERY: '{}', DSYS_VSCODE_GUARD_LOG: guardLog, NODE_OPTIONS: `--require=${guard}` };
+  const npmrc = path.join(folder, 'npmrc');
+  const env = {
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))),
+    npm_config_userconfig: npmrc,
+    npm_config_cache: path.join(folder, 'npm'),
+    EXTENSIONS_GALLERY: '{}',
+    DSYS_VSCODE_GUARD_LOG: guardLog,
+    NODE_OPTIONS: `--require=${guard}`,
+  };
   const args = [
     main,
     '--accept-server-license-terms',
@@ -95,7 +103,7 @@ export async function startServer({ codeServer, folder, extensions = path.join(f
     throw error;
   }
   const refused = async () => (await readFile(guardLog, 'utf8').catch(() => '')).split('\n').filter(Boolean);
-  return { port, log: () => output, refused, stop };
+  return { port, npmrc, log: () => output, refused, stop };
 }
 
 /** Settings that keep the editor from asking, animating, updating or reaching out. */
