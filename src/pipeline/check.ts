@@ -74,12 +74,13 @@ const refusing: Computer = () => {
 function reportOn(file: CheckedFile, options: CheckOptions, computer: Computer): CheckReport {
   const own = ownFindings(file, computer);
   const sound = new Set(soundSystems(file));
-  const systems = file.systems.map((code) =>
-    sound.has(code)
-      ? checkSystem(code, options, computer)
-      : { code, system: null, findings: [], caveats: [], cards: [], services: [], leftOpen: false, runnable: false },
-  );
+  const systems = file.systems.map((code) => (sound.has(code) ? checkSystem(code, options, computer) : unchecked(code)));
   return reportOf(file.uri, file.text, own, systems, options.severities);
+}
+
+/** The result for a system that language errors keep from being analyzed. */
+export function unchecked(code: SystemCode): CheckedSystem {
+  return { code, system: null, findings: [], caveats: [], cards: [], services: [], leftOpen: false, runnable: false };
 }
 
 /** The findings of syntax, names and types, as a report has them. */

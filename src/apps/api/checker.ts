@@ -11,7 +11,7 @@ import { canonicalUri } from '../../language/project/read-file.ts';
 import type { FileReport } from '../../output/report/report.ts';
 import type { Sources } from '../../output/report/sources.ts';
 import { type CheckedSystem, type CheckReport, thorough } from '../../pipeline/api.ts';
-import { checkFile, errorsIn, ownFindings, reportOf, soundSystems } from '../../pipeline/check.ts';
+import { checkFile, errorsIn, ownFindings, reportOf, soundSystems, unchecked } from '../../pipeline/check.ts';
 import { type SummaryOptions, summaryOf } from '../../pipeline/summary.ts';
 import { severitiesFor } from './configuration.ts';
 import { UsageError } from './exit-code.ts';
@@ -107,9 +107,10 @@ export class Checker {
     return soundSystems(this.workspace.check(uri));
   }
 
-  /** Builds the report of a file whose systems were checked in a worker. */
-  reportWith(uri: string, systems: readonly CheckedSystem[]): CheckReport {
+  /** Builds the report of a file whose sound systems were checked in a worker. */
+  reportWith(uri: string, checked: readonly CheckedSystem[]): CheckReport {
     const file = this.workspace.check(uri);
+    const systems = file.systems.map((code) => checked.find((each) => each.code === code) ?? unchecked(code));
     return reportOf(uri, file.text, ownFindings(file), systems, severitiesFor(uri));
   }
 

@@ -195,14 +195,9 @@ class Analysis {
   /** Checks a file as `dsys check` does. Returns null if the analysis was stopped. */
   private async check(uri: string): Promise<CheckReport | null> {
     const { checker } = this;
-    const sound = checker.soundSystemsOf(uri);
-    if (this.isQuick) {
-      if (this.stopped !== 'no') return null;
-      const checked = checker.check(uri, this.options.effort).systems.filter(({ code }) => sound.includes(code));
-      return checker.reportWith(uri, checked);
-    }
+    if (this.isQuick) return this.stopped === 'no' ? checker.check(uri, this.options.effort) : null;
     const systems: CheckedSystem[] = [];
-    for (const code of sound) {
+    for (const code of checker.soundSystemsOf(uri)) {
       const check = this.stopped === 'no' ? ((await this.ask('check', code))?.check ?? null) : null;
       if (check === null) return null;
       systems.push({ code, system: expand(code, { constants: this.constants }).system, runnable: false, ...check });
