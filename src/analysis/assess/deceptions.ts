@@ -23,8 +23,8 @@ const isByzantine = (budget: Budget): budget is NodeBudget => budget.kind === 'b
 const ascending = (nodes: Iterable<number>): number[] => [...new Set(nodes)].sort((a, b) => a - b);
 
 /**
- * A node believes its dependencies, so it acts like a Byzantine node once liars alone meet one of its needs. This search tries each
- * set of liars, up to interchangeable nodes, and asks the protocol's requirements about the members that they deceive.
+ * A node believes its dependencies, so it acts like a Byzantine node once Byzantine nodes alone meet one of its needs. This search
+ * tries each set of them, up to interchangeable nodes, and asks the protocol's requirements about the members that they deceive.
  */
 export class Deceptions {
   private readonly unsafe = new Map<string, boolean>();
@@ -52,24 +52,24 @@ export class Deceptions {
 
   private search(origin: number, deployment: Deployment, model: FaultModel): Verdicts {
     const { system } = this.survivals;
-    const anyLiar = new Set(model.budgets.filter(isByzantine).flatMap(({ nodes }) => nodes));
-    const sources = this.sourcesOf(deployment).filter((node) => anyLiar.has(node));
+    const suspects = new Set(model.budgets.filter(isByzantine).flatMap(({ nodes }) => nodes));
+    const sources = this.sourcesOf(deployment).filter((node) => suspects.has(node));
     if (sources.length === 0) return harmless;
     const reported = new Set(this.rulesOf(deployment, model).violations.map(({ requirement }) => requirement));
     const harms: Harm[] = [];
     const isDecided = ifDecided(() => {
       let isCovered = true;
-      for (const { liars, rest } of this.choices(model, sources, this.survivals.work())) {
-        const deceived = this.deceivedBy(liars, deployment);
+      for (const { byzantine, rest } of this.choices(model, sources, this.survivals.work())) {
+        const deceived = this.deceivedBy(byzantine, deployment);
         if (deceived.length === 0) continue;
-        const budgets = [this.allOf([...liars, ...deceived]), ...rest];
+        const budgets = [this.allOf([...byzantine, ...deceived]), ...rest];
         const { violations, gaps } = this.rulesOf(deployment, { ...model, budgets });
-        const stops = this.stopsWithStarved(deployment, { ...model, budgets }, [...liars, ...deceived]);
+        const stops = this.stopsWithStarved(deployment, { ...model, budgets }, [...byzantine, ...deceived]);
         isCovered &&= !gaps.some(({ kind }) => kind === 'byzantine' || kind === 'requirement');
         for (const violation of [...violations, ...stops]) {
           if (reported.has(violation.requirement)) continue;
           reported.add(violation.requirement);
-          const faults = withDomains(system, model, { ...noFaults, byzantine: liars });
+          const faults = withDomains(system, model, { ...noFaults, byzantine });
           harms.push({ outcomes: violation.requirement.outcomes, origin, cause: { kind: 'deception', faults, deceived, violation } });
         }
       }
@@ -87,8 +87,8 @@ export class Deceptions {
     return this.rulesOf(deployment, { ...model, budgets }).violations.filter(({ requirement }) => requirement.kind === 'liveness');
   }
 
-  /** Each way to spend Byzantine budgets on the sources, the fewest liars first, with the budgets that are left for other faults. */
-  private *choices(model: FaultModel, sources: readonly number[], work: Work): Generator<{ liars: number[]; rest: Budget[] }> {
+  /** Each way to spend Byzantine budgets on the sources, the fewest nodes first, with the budgets that are left for other faults. */
+  private *choices(model: FaultModel, sources: readonly number[], work: Work): Generator<{ byzantine: number[]; rest: Budget[] }> {
     const { system, graph } = this.survivals;
     const isSource = new Set(sources);
     const classes = interchangeableNodes(system, graph, model).map((nodes) => nodes.filter((node) => isSource.has(node)));
@@ -104,17 +104,17 @@ export class Deceptions {
             const count = Math.min(nodes.length, budget.count - (spent.find((each) => each.budget === budget)?.targets.length ?? 0));
             return count > 0 ? { ...budget, nodes, count } : [];
           });
-          yield { liars: ascending(spent.flatMap(({ targets }) => targets)), rest: [...left, ...others] };
+          yield { byzantine: ascending(spent.flatMap(({ targets }) => targets)), rest: [...left, ...others] };
         }
       }
     }
   }
 
   /** The honest members that act on wrong answers, which pass through any number of node groups, services and deployments. */
-  private deceivedBy(liars: readonly number[], deployment: Deployment): number[] {
+  private deceivedBy(byzantine: readonly number[], deployment: Deployment): number[] {
     const { system, graph } = this.survivals;
     const misled = new Set<number>();
-    const isWrongNode = (node: number): boolean => liars.includes(node) || misled.has(graph.nodes[node]?.component ?? -1);
+    const isWrongNode = (node: number): boolean => byzantine.includes(node) || misled.has(graph.nodes[node]?.component ?? -1);
     const isWrong = (need: Condition): boolean => {
       if (need.kind === 'node') return isWrongNode(need.node);
       if (need.kind === 'component') return misled.has(need.component) || this.isUnsafe(need.component, isWrongNode);
@@ -126,7 +126,7 @@ export class Deceptions {
       for (const [at, { believes }] of graph.components.entries()) if (believes?.some(isWrong)) misled.add(at);
     }
     const areAll = misled.has(componentOf(system, deployment));
-    return deployment.members.filter((node) => !liars.includes(node) && (areAll || isWrongNode(node)));
+    return deployment.members.filter((node) => !byzantine.includes(node) && (areAll || isWrongNode(node)));
   }
 
   /** `serving` spreads calls over nodes, and `a and b` asks different things, so one wrong answer is enough there. */

@@ -162,8 +162,8 @@ function searchIntersection(family: FaultFamily, quorums: readonly QuorumSystem[
 
 /** Whether two quorums share more weight than all nodes that can lie have together. */
 function alwaysOverlap({ nodes, weights, threshold }: Extract<Formula, { kind: 'weighted' }>, family: FaultFamily): boolean {
-  const liars = family.newSelection(lying);
-  return weights.reduce((sum, weight, at) => sum + (liars.canFail(nodes[at] as number) ? 2 : 1) * weight, 0) < 2 * threshold;
+  const byzantine = family.newSelection(lying);
+  return weights.reduce((sum, weight, at) => sum + (byzantine.canFail(nodes[at] as number) ? 2 : 1) * weight, 0) < 2 * threshold;
 }
 
 /** The most members, or the most weight of them, that can fail in one of these ways at once. */

@@ -63,12 +63,13 @@ export function requirementFindings(checked: SystemUnderCheck): Pick<SystemAnaly
         ? []
         : beside.filter((other) => isSafety(system, other) && sharesThreshold(system, failure, other));
       // Against Byzantine members, a size that is only live or only safe doesn't pass.
-      const ofLiars = isByLiars(failure) && !beside.some(({ trustsAll }) => trustsAll) ? beside.filter(isByLiars) : [];
+      const byzantineFailures =
+        isByzantineFailure(failure) && !beside.some(({ trustsAll }) => trustsAll) ? beside.filter(isByzantineFailure) : [];
       const found = trials.find(
         [...requirementDirections(code, system, broken), ...overrideDirections(code, system)],
         (tried) =>
           isFixed(tried, failure) &&
-          (tried.nodes.length <= system.nodes.length || ofLiars.every((other) => isFixed(tried, other))) &&
+          (tried.nodes.length <= system.nodes.length || byzantineFailures.every((other) => isFixed(tried, other))) &&
           first.every((other) => isFixed(tried, other)) &&
           (isSafety(system, failure) || unsafe.every((other) => isFixed(tried, other) || !isRetuned(system, tried, other))),
         work,
@@ -90,13 +91,13 @@ export function requirementFindings(checked: SystemUnderCheck): Pick<SystemAnaly
   return { findings, cards };
 }
 
-function hasLiars({ finding: { witness } }: Failed): boolean {
+function hasByzantineNodes({ finding: { witness } }: Failed): boolean {
   return witness !== undefined && 'byzantine' in witness && witness.byzantine.length > 0;
 }
 
 /** The witness of disjoint quorums lists the quorums instead of faults. */
-function isByLiars(failed: Failed): boolean {
-  return hasLiars(failed) || failed.finding.code === 'DS3003';
+function isByzantineFailure(failed: Failed): boolean {
+  return hasByzantineNodes(failed) || failed.finding.code === 'DS3003';
 }
 
 function stops({ finding }: Failed): boolean {
@@ -273,7 +274,7 @@ const safetyFirstHelp = 'Fix the safety problem of this deployment first. Adding
 function sharesThreshold(system: System, { broken }: Failed, unsafe: Failed): boolean {
   const protocol = system.protocols[broken.deployment.protocol];
   if (protocol === undefined || broken.requirement === null || unsafe.broken.requirement === null) return false;
-  if (!hasLiars(unsafe)) return false;
+  if (!hasByzantineNodes(unsafe)) return false;
   const parameters = parametersOf(protocol, unsafe.broken.requirement);
   return [...parametersOf(protocol, broken.requirement)].some((name) => parameters.has(name));
 }

@@ -1,15 +1,13 @@
 import type { Finding } from '../../../base/finding.ts';
 import { type GapId, type GapName, gapId } from '../../../base/gap-names.ts';
-import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { predicateOf } from '../../../base/outcomes.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
-import { Cancelled, ifDecided, OutOfWork } from '../../../base/work.ts';
+import { Cancelled, OutOfWork } from '../../../base/work.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
 import { goalUnder } from '../../../language/model/service.ts';
-import type { Deployment, FaultModel } from '../../../language/model/system.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
 import { acceptanceOfFinding } from '../../assess/accept.ts';
 import type { Assessment, Gap, Harm, TemporaryStop } from '../../assess/assessment.ts';
-import { isWorkLimit, type Recovery, staysUp, witnessOf } from '../../assess/assessment.ts';
+import { isWorkLimit, type Recovery, staysUp } from '../../assess/assessment.ts';
 import { modelsOf } from '../../assess/faults.ts';
 import { acceptsOutagesOf, externalFailures } from '../../assess/needs/external-failures.ts';
 import { componentOf } from '../../assess/needs/service-graph.ts';
@@ -17,30 +15,27 @@ import type { Survivals } from '../../assess/needs/survival.ts';
 import { failuresIn } from '../../assess/needs/what-if.ts';
 import { judgedByGoals } from '../../assess/recovery/scope.ts';
 import { CutSetSearch } from '../../services/cut-sets.ts';
-import { componentAt, withLeaderNeeds } from '../../services/graph.ts';
-import type { Interval } from '../../services/unavailability.ts';
+import { withLeaderNeeds } from '../../services/graph.ts';
 import { coldStartOf } from '../../services/what-if.ts';
 import { timeText } from '../../wording/recovery-words.ts';
 import { acceptHead } from '../accept-lines.ts';
-import { gapReason, serviceDoubt, unknownPauseReason } from '../gap-words.ts';
+import { serviceDoubt, unknownPauseReason } from '../gap-words.ts';
 import { harmFinding } from '../harm-words.ts';
-import type { SystemUnderCheck } from '../system-check.ts';
 import { longerFailover } from '../temporary-stops.ts';
+import { AvailabilityGoals } from './availability-goal.ts';
+import { checkDependencies } from './dependency-findings.ts';
 import { DowntimeExceptions } from './downtime-exceptions.ts';
 import { DowntimeGoals, switchVerdict } from './downtime-goal.ts';
-import { allowanceText, availabilityFinding, downtimeFinding, missedText } from './goal-findings.ts';
+import { downtimeFinding } from './goal-findings.ts';
 import { PartitionGoals } from './partition-goals.ts';
 import { goalGapText, goalReport, isGoalHarm, recoveryRow } from './recovery-findings.ts';
 import { coldStartFinding, strandedFinding, strandedInTurnFinding } from './restart-findings.ts';
 import { sequenceFinding } from './sequence-findings.ts';
 import { survivalFixes } from './service-fixes.ts';
 import { bypassedBy, reportGoalAssumptions, reportServiceGaps } from './service-gaps.ts';
+import { type Case, ServiceReport, type ServicesUnderCheck } from './service-report.ts';
 import { allHold, claimOf, type ServiceVerdict, type Verdict } from './service-verdict.ts';
 import { breachPhrase, breachReport, disruptionFinding, type StopReport, violationReport } from './stop-findings.ts';
-import { YearlyDowntime } from './yearly-downtime.ts';
-
-/** Without `trials`, findings get no fixes. */
-type ServicesUnderCheck = Omit<SystemUnderCheck, 'trials'> & Partial<Pick<SystemUnderCheck, 'trials'>>;
 
 export interface ServiceResults {
   /** The given findings, followed by those about services. Findings with one root cause have the same `sharedCause`. */
@@ -65,20 +60,6 @@ export function checkServices(checked: ServicesUnderCheck, others: readonly Find
   return { findings: others, services: [] };
 }
 
-/** With more services, availability is computed only as precisely as the goals need. */
-const maxExactServices = 20;
-
-/** Figures and goals are rounded differently, so a service that meets its goal exactly must not miss it by a rounding error. */
-const roundingError = 1e-15;
-
-/** A service under one fault model. */
-interface Case {
-  readonly assessment: Assessment;
-  /** The report of a stop that doesn't end by itself. */
-  readonly stop: StopReport | null;
-  readonly survives: Verdict;
-}
-
 interface ServiceStop {
   readonly service: Service;
   readonly model: FaultModel | null;
@@ -90,29 +71,24 @@ class ServiceCheck {
   private readonly goals: DowntimeGoals;
   private readonly exceptions: DowntimeExceptions;
   private readonly partitionGoals: PartitionGoals;
-  private readonly yearly: YearlyDowntime;
+  private readonly availability: AvailabilityGoals;
+  private readonly report: ServiceReport;
   private readonly cutSets: CutSetSearch;
-  private readonly findings: Finding[] = [];
   /** By service and cause. */
   private readonly stops = new Map<string, ServiceStop>();
-  /** The findings that have been replaced by a copy with a `sharedCause`, notes or fixes. */
-  private readonly changed = new Map<Finding, Finding>();
-  /** The zones and domains without failure rates that an availability goal takes to be perfect. */
-  private readonly perfect = new Set<number>();
   private readonly briefStops = new Map<Service, number>();
-  /** The services for which something wasn't checked, by what that is and why. */
-  private readonly open = new Map<string, { readonly gap: GapId; readonly text: (names: string) => string; readonly names: string[] }>();
 
   constructor(
     private readonly checked: ServicesUnderCheck,
     private readonly others: readonly Finding[],
   ) {
-    const { system, engine } = checked;
+    const { engine } = checked;
     this.survivals = engine.survivals;
     this.goals = new DowntimeGoals(engine.survivals, engine.sequences);
     this.exceptions = new DowntimeExceptions(engine);
-    this.partitionGoals = new PartitionGoals(checked, (finding) => this.findings.push(finding));
-    this.yearly = new YearlyDowntime(system, this.survivals.work);
+    this.report = new ServiceReport(checked);
+    this.partitionGoals = new PartitionGoals(checked, (finding) => this.report.findings.push(finding));
+    this.availability = new AvailabilityGoals(checked, this.report, this.exceptions);
     this.cutSets = new CutSetSearch(this.survivals.graph);
   }
 
@@ -120,19 +96,22 @@ class ServiceCheck {
     const { checked } = this;
     const services = checked.system.services.flatMap((service) => (service.external === null ? [this.check(service)] : []));
     this.addFixes();
-    const stopped = checked.system.deployments.flatMap((deployment) => this.checkDependencies(deployment));
-    for (const { gap, text, names } of this.open.values()) {
-      checked.notChecked(gapId(gap.name, [...names, ...gap.subjects]), text(listed(names, 10)));
+    const stopped: number[] = [];
+    for (const deployment of checked.system.deployments) {
+      const { findings, isStopped } = checkDependencies(checked, deployment);
+      this.report.findings.push(...findings);
+      if (isStopped) stopped.push(componentOf(checked.system, deployment));
     }
+    this.report.flushGaps();
     reportServiceGaps(checked.system, this.survivals.graph, checked, stopped);
     if (services.some(({ availability }) => availability !== null)) checked.assumed('nodes and zones fail independently of each other');
-    reportGoalAssumptions(checked.system, this.survivals.graph, [...this.perfect], checked);
-    return { findings: [...this.others, ...this.findings].map((finding) => this.changed.get(finding) ?? finding), services };
+    reportGoalAssumptions(checked.system, this.survivals.graph, [...this.availability.perfectDomains], checked);
+    return { findings: [...this.others, ...this.report.findings].map((finding) => this.report.current(finding)), services };
   }
 
   private check(service: Service): ServiceVerdict {
     if (this.checked.shouldStop?.()) throw new Cancelled();
-    const first = this.findings.length;
+    const first = this.report.findings.length;
     const { system, engine } = this.checked;
     const all = modelsOf(system).map((model) => engine.assess(service.index, model));
     const isJudged = judgedByGoals(system).has(service.name) && this.survivals.outageOf({}).isUp(service.index);
@@ -145,15 +124,15 @@ class ServiceCheck {
       survives: cases.find(({ assessment }) => assessment === each)?.survives ?? staysUp(each),
     }));
     const { availability: slo, downtime: rto } = service.goals;
-    const availability = slo && this.checkAvailability(service, slo, cases);
+    const availability = slo && this.availability.of(service, slo, cases);
     const inModels =
       rto && allHold([comesBack, ...cases.map((each) => (isJudged ? each.survives : this.checkDowntime(service, rto, each)))]);
     const recovers = rto && (inModels === true ? this.checkBeyondModels(service, rto, cases) : inModels);
     const risked = recovers ? this.exceptions.riskedStops(service.index) : [];
     for (const stops of risked)
-      this.report(
+      this.report.gap(
         service,
-        this.riskGap('downtime-risks', service),
+        gapId('downtime-risks', this.exceptions.riskyBehind(service.index, modelsOf(system))),
         (names) => `the downtime goal of ${names} during ${stops}, because dsys doesn't know how long they last`,
       );
     const downtime = rto && { goal: rto.limit, holds: allHold([recovers ?? true, risked.length === 0 || 'undecided']) };
@@ -177,7 +156,7 @@ class ServiceCheck {
     const isTimed = recovers === true || recovery?.some(({ goal }) => goal && goal.rto !== null);
     const active = isTimed ? this.exceptions.instantChoices(index) : [];
     const claim = claimOf({ name, faultModels, availability, downtime, servesCutOff, ...caveats }, briefStop, exceptions, bypassed, active);
-    const own = this.findings.slice(first);
+    const own = this.report.findings.slice(first);
     const worst = own.find(({ code, severity }) => code === 'DS3905' && severity === 'error') ?? own.find(isError) ?? own[0];
     const headline = worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up`;
     const verdict = { service: index, name, holds, faultModels, availability, downtime, servesCutOff, claim, headline, ...caveats };
@@ -194,7 +173,7 @@ class ServiceCheck {
     const [gap] = gaps;
     if (gaps.some(isWorkLimit)) this.checked.leaveOpen();
     if (gap)
-      this.report(
+      this.report.gap(
         service,
         gapUnder('recovery-goal', model),
         (names) => `the goals of ${names} for \`${goal.faultModel}\`: ${goalGapText(this.checked.engine, gap)}`,
@@ -208,7 +187,7 @@ class ServiceCheck {
     const choices = this.exceptions.isUntimed(service.index) ? this.exceptions.instantChoices(service.index) : [];
     if (choices.length === 0) return true;
     const reason = `nothing says how long a switch among ${listed(choices, 3)} takes; write \`failover(…, after: …)\`, or \`serving(…)\` if all are active`;
-    this.report(service, gapId('downtime-switch'), (names) => `the downtime goal of ${names}: ${reason}`);
+    this.report.gap(service, gapId('downtime-switch'), (names) => `the downtime goal of ${names}: ${reason}`);
     return 'undecided';
   }
 
@@ -219,7 +198,7 @@ class ServiceCheck {
     for (const { name, external } of slow) {
       const length = external?.mttr ? `last ${timeText(external.mttr)} and so miss it` : 'have no `mttr`';
       const text = `during outages of \`${name}\`, which ${length}; to leave them out, write \`${acceptHead('stops', name)} because "…"\``;
-      this.report(service, gapId('downtime-externals', [name]), (names) => `the downtime goal of ${names} ${text}`);
+      this.report.gap(service, gapId('downtime-externals', [name]), (names) => `the downtime goal of ${names} ${text}`);
     }
     const hasTimedStop = cases.some(({ assessment }) => assessment.stop ?? assessment.briefStop);
     return allHold([slow.length === 0 || 'undecided', hasTimedStop || this.checkSwitches(service)]);
@@ -234,7 +213,7 @@ class ServiceCheck {
 
   private reportStop(service: Service, model: FaultModel | null, harm: Harm): StopReport | null {
     if (harm.cause.kind === 'disruption') {
-      this.findings.push(disruptionFinding(this.survivals, service, harm.cause.disruption, harm.cause.breach));
+      this.report.findings.push(disruptionFinding(this.survivals, service, harm.cause.disruption, harm.cause.breach));
       return null;
     }
     const stop = this.stopReport(service, model, harm);
@@ -242,9 +221,9 @@ class ServiceCheck {
     const key = `${service.index} ${stop.finding.sharedCause} ${harm.outcomes}`;
     const known = this.stops.get(key);
     if (known !== undefined) return known.stop;
-    this.findings.push(stop.finding);
+    this.report.findings.push(stop.finding);
     this.stops.set(key, { service, model, stop });
-    for (const other of stop.related) this.share(other, stop.finding);
+    for (const other of stop.related) this.report.share(other, stop.finding);
     return stop;
   }
 
@@ -276,36 +255,7 @@ class ServiceCheck {
     const doubt = serviceDoubt(this.checked.engine, model, gap, question);
     if (isWorkLimit(gap) || gap.kind === 'requirement') this.checked.leaveOpen();
     const name: GapName = isAboutSequences(gap) ? 'service-sequence' : `service-${question}`;
-    if (doubt !== null) this.report(service, gapUnder(name, model), (names) => `whether ${names} can ${doubt}`);
-  }
-
-  /** Reports a deployment that its dependencies stop, and then returns its component. */
-  private checkDependencies(deployment: Deployment): number[] {
-    const { system, engine } = this.checked;
-    const component = componentOf(system, deployment);
-    if (system.dependencies.length === 0 && !componentAt(engine.graph, component).sites) return [];
-    const findings = modelsOf(system).flatMap((model) => {
-      const assessment = engine.assess(component, model);
-      const { stop, gaps } = assessment;
-      for (const { outcomes } of gaps.filter((gap) => gap.kind === 'member-dependencies')) {
-        const text = `whether \`${deployment.called}\` ${predicateOf(outcomes)} when members lose the needs of their node group`;
-        this.checked.notChecked(gapId('member-dependencies', outcomes), text, deployment);
-      }
-      for (const gap of gaps.filter(({ kind }) => kind === 'deception' || kind === 'leader')) {
-        if (isWorkLimit(gap)) this.checked.leaveOpen();
-        const outcome = gap.kind === 'leader' ? 'stops' : 'unsafe';
-        const text = `whether \`${deployment.called}\` ${predicateOf([outcome])}: ${gapReason(engine.graph, gap)}`;
-        this.checked.notChecked(gapId('member-dependencies', [outcome]), text, deployment);
-      }
-      this.findings.push(...assessment.deceptions.map((harm) => harmFinding(engine, component, model, harm)));
-      const corruption = assessment.problems.find(({ cause }) => cause.kind === 'corruption');
-      if (corruption) return harmFinding(engine, component, model, corruption);
-      if (stop === null || !assessment.problems.includes(stop)) return [];
-      const isReported = engine.rulesOf(deployment, model).harms.includes(stop) || witnessOf(stop)?.cut;
-      return isReported ? [] : harmFinding(engine, component, model, stop);
-    });
-    this.findings.push(...findings);
-    return findings.length > 0 ? [component] : [];
+    if (doubt !== null) this.report.gap(service, gapUnder(name, model), (names) => `whether ${names} can ${doubt}`);
   }
 
   private checkRestart(service: Service, cases: readonly Case[]): Verdict {
@@ -329,61 +279,22 @@ class ServiceCheck {
         cause?.kind === 'needs'
           ? !survivals.outageOf(failuresIn(survivals.system, cause.breach.faults)).comesBack(service.index)
           : stranding.kind === 'sequence';
-      this.findings.push({ ...finding, sharedRank: 1_000 + (finding.sharedRank ?? 0) });
-      for (const other of isSameStop && stop ? [stop.finding, ...stop.related] : []) this.share(other, finding);
+      this.report.findings.push({ ...finding, sharedRank: 1_000 + (finding.sharedRank ?? 0) });
+      for (const other of isSameStop && stop ? [stop.finding, ...stop.related] : []) this.report.share(other, finding);
       return false;
     });
     if (verdicts.includes(false)) return false;
     const warning = coldStartFinding(survivals, this.cutSets, service);
     if (warning === null) {
-      this.leaveOpen(
+      this.report.leaveOpen(
         service,
         gapId('service-restart'),
         (names) => `whether ${names} can start, because a \`starts_after\` line can never be met`,
       );
       return 'undecided';
     }
-    this.findings.push(warning);
+    this.report.findings.push(warning);
     return allHold(verdicts);
-  }
-
-  private checkAvailability(service: Service, goal: Goal<number>, cases: readonly Case[]): NonNullable<ServiceVerdict['availability']> {
-    const { yearly } = this;
-    const allowed = 1 - goal.limit + (goal.limit === 1 ? 0 : roundingError);
-    const isLarge = this.checked.system.services.length > maxExactServices;
-    const stops = cases.some(({ stop }) => stop !== null);
-    const figure = yearly.of(service.index, ({ low, high }: Interval) => isLarge && (high <= allowed || (stops && low > allowed)));
-    const most = figure.high > allowed ? null : yearly.mostWithWaits(service.index, ({ high }) => isLarge && high <= allowed);
-    const isBounded = most !== null && most <= allowed;
-    const down = isBounded ? { low: figure.low, high: Math.max(figure.high, most) } : figure;
-    const omissions = isBounded ? [] : yearly.omissions(service.index);
-    const risked = this.exceptions.riskedStops(service.index);
-    const missing = yearly.missingDomains(service.index);
-    for (const domain of yearly.perfectDomains(service.index)) if (!missing.includes(domain)) this.perfect.add(domain);
-    const isComplete = omissions.length + risked.length === 0;
-    const affectedBy = (cause: string) => (names: string) => `how the availability of ${names} is affected by ${cause}`;
-    for (const omission of omissions) this.report(service, gapId('availability-inputs'), affectedBy(omission));
-    for (const stops of risked) this.report(service, this.riskGap('availability-risks', service), affectedBy(stops));
-    const holds = down.low > allowed ? false : (down.high <= allowed && isComplete) || 'undecided';
-    if (down.low <= allowed && down.high > allowed) {
-      this.leaveOpen(
-        service,
-        gapId('availability-goal'),
-        (names) => `the availability goal of ${names}, because the exact figure would take too long to compute`,
-      );
-    }
-    if (holds === false) {
-      const cause = cases.find(({ assessment: { stop } }) => {
-        if (stop?.cause.kind !== 'needs') return stop?.cause.kind === 'requirement' && down.low === 1;
-        const { outages: domains, crashed: nodes } = stop.cause.breach.faults;
-        return down.low === 1 || ifDecided(() => yearly.isWithin(service.index, allowed, { domains, nodes })) === true;
-      });
-      const causes = isLarge && cause !== undefined ? [] : (ifDecided(() => yearly.causes(service.index)) ?? []);
-      const finding = availabilityFinding(this.survivals, causes, service, goal, down, isComplete);
-      this.findings.push(finding);
-      this.followsFrom(cause, finding, `It is ${missedText(down, isComplete)}, but its goal of ${allowanceText(goal.limit)}.`);
-    }
-    return { goal: goal.limit, holds, down, isComplete };
   }
 
   private checkDowntime(service: Service, goal: Goal<number>, under: Case): Verdict {
@@ -392,7 +303,7 @@ class ServiceCheck {
     if (under.assessment.stop?.cause.kind === 'overloaded' || gaps.some(({ kind }) => kind === 'load')) return 'undecided';
     const mayBeStuck = (under.stop !== null || gaps.length > 0) && withLeaderNeeds(this.survivals.graph, service.index).length > 0;
     if (mayBeStuck || under.assessment.stop?.cause.kind === 'deception') {
-      this.report(
+      this.report.gap(
         service,
         gapUnder('downtime-goal', model),
         (names) => `the downtime goal of ${names} while members are up but can't work`,
@@ -407,7 +318,7 @@ class ServiceCheck {
       if (under.stop !== null || this.briefStops.has(service)) this.checked.assumed('no further failure prolongs an outage');
       const unknown = model && unknownPauseReason(this.checked.engine, service.index, model);
       // A scenario doesn't close this gap, because its expectation can be looser than the goal.
-      if (unknown) this.report(service, gapUnder('downtime-goal', model), (names) => `the downtime goal of ${names}: ${unknown}`);
+      if (unknown) this.report.gap(service, gapUnder('downtime-goal', model), (names) => `the downtime goal of ${names}: ${unknown}`);
       return (model !== null && !unknown && !gaps.some(({ kind }) => kind === 'unplaced')) || 'undecided';
     }
     if (verdict.kind === 'undecided') {
@@ -416,27 +327,14 @@ class ServiceCheck {
         gaps.some((gap) => gap.kind === 'waiting-restart' || (gap.kind === 'sequence' && isWorkLimit(gap)))
       )
         return 'undecided';
-      this.leaveOpen(service, gapUnder('downtime-goal', model), (names) => `the downtime goal of ${names}: ${verdict.reason}`);
+      this.report.leaveOpen(service, gapUnder('downtime-goal', model), (names) => `the downtime goal of ${names}: ${verdict.reason}`);
       return 'undecided';
     }
     const finding = downtimeFinding(this.survivals, service, goal, model, verdict);
-    this.findings.push(finding);
+    this.report.findings.push(finding);
     if (verdict.kind !== 'pause' && verdict.kind !== 'switch')
-      this.followsFrom(under, finding, `The outage also breaks its downtime goal of ${formatDuration(goal.limit)}.`);
+      this.report.followsFrom(under.stop, finding, `The outage also breaks its downtime goal of ${formatDuration(goal.limit)}.`);
     return false;
-  }
-
-  /** Reports a missed goal as a note on the stop that causes it. If the stop is accepted, the goal keeps its own finding. */
-  private followsFrom(cause: Case | undefined, missed: Finding, note: string): void {
-    const stop = cause?.stop?.finding;
-    if (stop === undefined || acceptanceOfFinding(this.checked.code.acceptances, stop).isAccepted) return;
-    const current = this.changed.get(stop) ?? stop;
-    this.changed.set(stop, { ...current, notes: [...new Set([...(current.notes ?? []), note])] });
-    this.changed.set(missed, { ...missed, sharedCause: current.sharedCause as string, sharedRank: -2 });
-  }
-
-  private share(finding: Finding, { sharedCause }: Finding): void {
-    this.changed.set(finding, { ...(this.changed.get(finding) ?? finding), sharedCause: sharedCause as string });
   }
 
   /** Looks for fixes once for each root cause. Those of a deployment with the same cause will do if none makes the service survive. */
@@ -460,24 +358,9 @@ class ServiceCheck {
       for (const { finding, keepsHelp } of reports.filter((each) => each.finding.sharedCause === cause)) {
         const rest = found === null || found.isEnough || stop.course ? '' : ` That isn't enough on its own to keep ${service.name} up.`;
         const help = keepsHelp ? finding.help : `${titles.join(', or ')}.${rest}`;
-        this.changed.set(finding, { ...(this.changed.get(finding) ?? finding), fixes, help });
+        this.report.amend(finding, { fixes, help });
       }
     }
-  }
-
-  private riskGap(name: GapName, service: Service): GapId {
-    return gapId(name, this.exceptions.riskyBehind(service.index, modelsOf(this.checked.system)));
-  }
-
-  /** Records something that more effort may decide. */
-  private leaveOpen(service: Service, gap: GapId, text: (names: string) => string): void {
-    this.checked.leaveOpen();
-    this.report(service, gap, text);
-  }
-
-  private report({ name }: Service, gap: GapId, text: (names: string) => string): void {
-    const { names } = getOrInsert(this.open, text(''), () => ({ gap, text, names: [] }));
-    if (names.at(-1) !== name) names.push(name);
   }
 }
 

@@ -137,8 +137,8 @@ export function survivalFixes(
   const enough = related.flatMap(({ fixes = [] }) => fixes).filter((fix) => survives(trials.systemAfter(fix)));
   const lacksStake = system.deployments.some((each) => each.members.includes(nodes[0] ?? -1) && isStaked(system, each));
   // Only the search for a deployment moves stake, and makes sure that Byzantine members can't split the new quorums.
-  const hasLiars = model?.budgets.some(({ kind }) => kind === 'byzantine');
-  const own = (lacksStake || hasLiars) && enough.length > 0 ? [] : trials.find(directions, survives, 1);
+  const hasByzantineNodes = model?.budgets.some(({ kind }) => kind === 'byzantine');
+  const own = (lacksStake || hasByzantineNodes) && enough.length > 0 ? [] : trials.find(directions, survives, 1);
   // Only the search for a deployment tries its settings, which can be the smaller change.
   const isSetting = (fix: Fix): boolean => code.runs.some((run) => fix.edits.every(({ span }) => contains(run.span, span)));
   const setting = enough.find((fix) => fix.preferred && isSetting(fix));
