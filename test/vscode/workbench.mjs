@@ -71,6 +71,12 @@ export class Workbench {
     await this.choose(title);
   }
 
+  /** Shows only the problems of one file, because the list leaves rows out of the page if those of other files push them out of view. */
+  async showProblems(file) {
+    await this.command('Problems: Focus on Problems View');
+    await this.page.locator('.part.panel').getByPlaceholder('Filter (e.g. text').fill(file);
+  }
+
   /** Rests on a word until the hover says what is wanted: the first one may tell only what is known so far, and never changes. */
   async hover(word, hasText) {
     const hover = this.page.locator('.monaco-hover:not(.hidden)', { hasText });

@@ -23,7 +23,7 @@ export default async function lateFixes(workbench) {
   const file = path.join(workbench.workspace, 'large.dsys');
   await writeFile(file, text);
   await workbench.openFile('large.dsys');
-  await workbench.command('Problems: Focus on Problems View');
+  await workbench.showProblems('large.dsys');
   const problem = (hasText) => page.locator('.markers-panel .monaco-list-row', { hasText }).first();
   await problem('1 of 3 members').waitFor();
 
