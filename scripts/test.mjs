@@ -1,5 +1,6 @@
 // `npm test` checks types and lint, and runs the quick tests. With --slow, this runs all other tests instead.
 import { spawn } from 'node:child_process';
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { bin, build, scratch, soakCases, vitest } from './test-setup.mjs';
 
@@ -13,7 +14,6 @@ const quickSteps = [
 ];
 const slowSteps = [
   { name: 'slow tests', ...vitest('--project=slow') },
-  ...soakCases.map(replayOf),
   { name: 'VS Code', command: process.execPath, args: ['test/vscode/run.mjs'], results: closingLineResults },
   { name: 'site', command: process.execPath, args: ['site/run.mjs', '--test'], results: nodeTestResults },
 ];
@@ -27,20 +27,27 @@ if (slow) {
 
 const outcomes = [];
 for (const step of slow ? slowSteps : quickSteps) outcomes.push(await runStep(step));
+const replays = slow ? soakCases.map(replayOf) : [];
+await Promise.all(Array.from({ length: availableParallelism() }, replay));
 const broken = outcomes.filter(({ failed }) => failed > 0).map(({ name }) => name);
 const sum = (key) => outcomes.reduce((total, outcome) => total + outcome[key], 0);
 if (broken.length > 0) console.log(`\nfailed: ${broken.join(', ')}`);
 console.log(`\n${sum('passed')} passed, ${sum('failed')} failed`);
 process.exitCode = broken.length === 0 ? 0 : 1;
 
-/** Repeats a test that once failed in a soak. */
+async function replay() {
+  while (replays.length > 0) outcomes.push(await runStep(replays.shift()));
+}
+
+/** Repeats a test that once failed in a soak. Several run at once, so only their failures are printed, on standard error. */
 function replayOf({ file, test = '', seed }) {
   const pattern = test.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-  return { name: `${file} with seed ${seed}`, ...vitest(file, `--testNamePattern=${pattern}$`), env: { SOAK: '1', SEED: seed } };
+  const env = { SOAK: '1', SEED: seed };
+  return { name: `${file} with seed ${seed}`, ...vitest(file, `--testNamePattern=${pattern}$`), env, isQuiet: true };
 }
 
 async function runStep(step) {
-  console.log(`\n── ${step.name}`);
+  if (!step.isQuiet) console.log(`\n── ${step.name}`);
   const started = Date.now();
   const { code, output } = await run(step);
   const { passed, failed: reported = 0, skipped = 0 } = step.results?.(output) ?? { passed: code === 0 ? 1 : 0 };
@@ -51,12 +58,12 @@ async function runStep(step) {
   return { name: step.name, passed, failed };
 }
 
-function run({ command, args, env }) {
+function run({ command, args, env, isQuiet }) {
   const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...env } });
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text) => {
     output += text;
-    process.stdout.write(text);
+    if (!isQuiet) process.stdout.write(text);
   });
   child.on('error', (error) => console.error(error.message));
   return new Promise((resolve) => child.on('close', (code) => resolve({ code, output })));

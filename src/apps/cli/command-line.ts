@@ -487,5 +487,5 @@ function shrinking(command: Command): Command {
     .optionsGroup('Shrinking:')
     .option('--shrink', 'look for the smallest failing run, even if a property breaks as expected')
     .option('--no-shrink', "don't look for the smallest failing run")
-    .option('--shrink-runs <n>', `maximum number of runs per scenario while shrinking (default: ${shrinkRunsDefault})`, integer(1));
+    .option('--shrink-runs <n>', `limit for shrinking, in full-length runs per scenario (default: ${shrinkRunsDefault})`, integer(1));
 }
