@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultSteps } from '../../src/execution/prover/result.ts';
 import { suggestLemmas } from '../../src/pipeline/suggest-lemmas.ts';
-import { uri, z3 } from './support.ts';
+import { election, uri, z3 } from './support.ts';
 
 const commit = (isReadyFirst: boolean) => `
 protocol Commit {
@@ -27,6 +27,11 @@ test('suggests that the sender of a message has set a flag', async () => {
   const { lines, isComplete } = await suggested(commit(true));
   expect(lines.join('\n')).toContain('forall m in sent(Ready): m.from.ready');
   expect(isComplete).toBe(true);
+});
+
+test.each(['atleast(needed, members)', 'majority(members)'])('rules out that two quorums of `%s` have both voted', async (quorum) => {
+  const text = election('proof OneLeader').replace('lemmas Proof', 'lemmas L').replace('atleast(needed, members)', quorum);
+  expect((await suggested(text)).isComplete).toBe(true);
 });
 
 test('completes no proof if the flag is not set', async () => {

@@ -68,7 +68,7 @@ export class TransitionSystem {
   readonly counted: readonly string[];
 
   /** `nodes` is the number of nodes in a search for a counterexample. */
-  constructor(lemmas: LemmasCode, nodes: number | null = null) {
+  constructor(lemmas: LemmasCode, nodes: number | null = null, maxElements?: number) {
     const code = withMessageRecords(withHistories(lemmas.protocol, lemmas));
     const lines = [...code.requirements.filter(({ kind }) => kind === 'safety'), ...lemmas.assumptions];
     const parts = lines.flatMap((line) =>
@@ -76,7 +76,7 @@ export class TransitionSystem {
     );
     const excludes = (name: string): boolean => parts.some(({ part }) => saysZero(part, name));
     const hasByzantine = !excludes('byzantine');
-    const values = new Values(code, nodes === null ? ballotsOf(code) : new Set(), nodes);
+    const values = new Values(code, nodes === null ? ballotsOf(code) : new Set(), nodes, maxElements);
     this.hasDuplicates = !excludes('message_duplication');
     this.counted = lemmas.undelivered;
     if (this.hasDuplicates && this.counted.length > 0)

@@ -85,7 +85,7 @@ const elementType = (a: { readonly of: Type }, b: { readonly of: Type }): Type =
 /** Makes the term for one part of a value. `keys` are those of the collections around the part. */
 type Leaf = (path: string, sort: string, keys: readonly Scalar[]) => Term;
 
-/** The most elements that a collection has before a step, in a search among a few nodes. */
+/** By default, the most elements that a collection has before a step, in a search among a few nodes. */
 export const smallSize = 3;
 
 export class Values {
@@ -100,6 +100,7 @@ export class Values {
     private readonly code: Pick<ProtocolCode, 'records' | 'enums'>,
     private readonly ballots: ReadonlySet<string>,
     nodeCount: number | null,
+    private readonly maxElements: number = smallSize,
   ) {
     this.nodes = nodeCount === null ? null : Array.from({ length: nodeCount }, (_, at) => scalar('Node', `node.${at}`));
     if (this.nodes) this.declareEnum('Node', this.nodes.map(termOf));
@@ -167,7 +168,7 @@ export class Values {
     return [...this.literals].flatMap(([key, term]) => (key.startsWith(`${sort} `) ? [[key.slice(sort.length + 1), term] as const] : []));
   }
 
-  /** Builds a value from its parts. With `isSmall`, its collections have at most `smallSize` elements. */
+  /** Builds a value from its parts. With `isSmall`, its collections have at most `maxElements` elements. */
   build(type: Type, leaf: Leaf, isSmall = false, path = '', keys: readonly Scalar[] = []): Symbolic {
     const part = (of: Type, name: string, at = keys): Symbolic => this.build(of, leaf, isSmall, `${path}.${name}`, at);
     const fields = this.fieldsOf(type);
@@ -175,18 +176,19 @@ export class Values {
     if (type.kind === 'Optional') return { kind: 'optional', isSome: termOf(part(BOOL, 'some')), value: part(type.of, 'value') };
     if (type.kind === 'List') {
       const size = termOf(part(INT, 'size'));
-      const most = isSmall ? `(ite (< ${size} ${smallSize}) ${size} ${smallSize})` : size;
+      const most = isSmall ? `(ite (< ${size} ${this.maxElements}) ${size} ${this.maxElements})` : size;
       return {
         kind: 'list',
         of: type.of,
         size: `(ite (< ${size} 0) 0 ${most})`,
-        maxSize: isSmall ? smallSize : undefined,
+        maxSize: isSmall ? this.maxElements : undefined,
         at: (index) => part(type.of, 'at', [...keys, scalar('Int', index)]),
       };
     }
     const of = this.keyOf(type);
     if (!of) return scalar(this.sortOf(type), leaf(path, this.sortOf(type), keys));
-    const candidates = isSmall && of.kind !== 'Node' ? Array.from({ length: smallSize }, (_, at) => part(of, `key${at}`)) : undefined;
+    const candidates =
+      isSmall && of.kind !== 'Node' ? Array.from({ length: this.maxElements }, (_, at) => part(of, `key${at}`)) : undefined;
     const isCandidate = (key: Symbolic): Term => (candidates ? or(...candidates.map((each) => this.equal(key, each))) : TRUE);
     const has = (key: Symbolic): Term => and(isCandidate(key), termOf(part(BOOL, 'has', [...keys, ...this.scalars(of, key)])));
     if (type.kind !== 'Map') return setOf(of, has, candidates);

@@ -6,7 +6,7 @@ import { frameOf, type World } from '../frame.ts';
 import { Session, type Solver } from '../solver.ts';
 import { messageType } from '../statements.ts';
 import { canChange, type Stated, type Step, TransitionSystem } from '../transition-system.ts';
-import { NODE, type Symbolic, setOf, smallSize } from '../values.ts';
+import { NODE, type Symbolic, setOf } from '../values.ts';
 import type { Plain, Sample } from './samples.ts';
 import type { Static } from './statics.ts';
 import type { Vocabulary } from './vocabulary.ts';
@@ -17,6 +17,12 @@ type Decoder<Result = Plain> = (model: (term: Term) => string) => Result;
 interface StateReader {
   readonly terms: readonly Term[];
   readonly decode: Decoder<Sample>;
+}
+
+export interface InstanceSize {
+  readonly nodes: number;
+  /** The most elements of a collection before a step, such as the sent messages of one type. */
+  readonly elements: number;
 }
 
 /** Checks induction among a few nodes. There, the solver answers quickly, and with a concrete state if the induction fails. */
@@ -30,13 +36,13 @@ export class SmallInstance {
 
   constructor(
     lemmas: LemmasCode,
-    size: number,
+    private readonly size: InstanceSize,
     private readonly vocabulary: Vocabulary,
     private readonly statics: readonly Static[],
     solver: Solver,
     steps: number,
   ) {
-    this.system = new TransitionSystem(lemmas, size);
+    this.system = new TransitionSystem(lemmas, size.nodes, size.elements);
     this.nodes = this.system.values.nodes ?? [];
     this.session = new Session(this.system, solver, steps);
     this.session.declare(this.readerOf(this.system.before).terms);
@@ -139,7 +145,10 @@ export class SmallInstance {
         this.decoder(field.type, value.fields.get(field.name) as Symbolic),
       ]);
     if (value.kind === 'list')
-      return Array.from({ length: smallSize + 1 }, (_, at) => [`(< ${at} ${value.size})`, this.decoder(value.of, value.at(String(at)))]);
+      return Array.from({ length: this.size.elements + 1 }, (_, at) => [
+        `(< ${at} ${value.size})`,
+        this.decoder(value.of, value.at(String(at))),
+      ]);
     return ((value.of.kind === 'Node' ? this.nodes : value.candidates) ?? []).map((key) => {
       const decode = this.decoder(value.of, key);
       const entry = value.kind === 'map' && type.kind === 'Map' ? this.decoder(type.value, value.get(key)) : null;

@@ -5,10 +5,11 @@ import { RandomWalk } from '../random-walk.ts';
 import { smallDeployments } from '../small-deployments.ts';
 import type { Solver } from '../solver.ts';
 import { TransitionSystem } from '../transition-system.ts';
+import { smallSize } from '../values.ts';
 import { Clauses } from './clauses.ts';
 import { type Sample, samplesOf } from './samples.ts';
 import { LemmaSearch } from './search.ts';
-import { SmallInstance } from './small-instance.ts';
+import { type InstanceSize, SmallInstance } from './small-instance.ts';
 import { isTranslatable, type Parse, staticsOf } from './statics.ts';
 import { Templates } from './templates.ts';
 import { vocabulariesOf } from './vocabulary.ts';
@@ -33,7 +34,10 @@ export interface FoundLemmas {
 const sampledSizes = [1, 2, 3, 4, 5];
 const maxSampledAtoms = 8_000_000;
 /** Lemmas that suffice for three nodes usually suffice for all sizes. If not, the other sizes show what is missing. */
-const instanceSizes = [3, 4, 3, 2, 1];
+const nodeCounts = [3, 4, 3, 2, 1];
+/** A smaller instance hides the states in which two quorums have both voted, and so the need for lemmas that exclude them. */
+const withTwoQuorums: InstanceSize = { nodes: 3, elements: 4 };
+const instanceSizes: readonly InstanceSize[] = [...nodeCounts.map((nodes) => ({ nodes, elements: smallSize })), withTwoQuorums];
 
 /** Lemmas that complete a block or, failing that, some that are inductive. */
 export function findLemmas(lemmas: LemmasCode, options: SuggestOptions): FoundLemmas {
@@ -54,7 +58,7 @@ export function findLemmas(lemmas: LemmasCode, options: SuggestOptions): FoundLe
     const tried = new Set<string>();
     for (const size of instanceSizes) {
       const instance = new SmallInstance(lemmas, size, vocabulary, statics, solver, Math.ceil(steps / 4));
-      const conditions = search.run(instance, size === Math.max(...instanceSizes))?.map(({ text }) => text);
+      const conditions = search.run(instance, size.nodes === Math.max(...nodeCounts))?.map(({ text }) => text);
       if (!conditions) break;
       if (!tried.has(String(conditions)) && options.completes(conditions))
         return { conditions, isComplete: true, guesses: guesses + search.guesses };
