@@ -1,7 +1,9 @@
+import type { Expression, Statement } from '../../../language/model/code.ts';
 import { usesSync } from '../../../language/model/disk-writes.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
-import { functionsWithEffects } from '../../../language/model/side-effects.ts';
+import { callsAny, functionsWithEffects } from '../../../language/model/side-effects.ts';
 import type { System } from '../../../language/model/system.ts';
+import { expressionsOf, walkStatements } from '../../../language/model/walk.ts';
 import { Links } from '../../simulator/network/links.ts';
 import {
   adversariesOf,
@@ -160,11 +162,19 @@ export function stepChangesSince(version: number, system: System, exploration: E
   return stepChanges.slice(version - 1).flatMap(({ reason, affects }) => ((affects?.(system, exploration) ?? true) ? [reason] : []));
 }
 
-/** Only a function with a result can be an operand. */
+/** These statements have one expression, and do nothing before they have its value. */
+const singleExpressions: ReadonlySet<Statement['kind']> = new Set(['let', 'if', 'return', 'do']);
+
 function hasOperandsWithEffects(code: ReturnType<typeof codeOf>): boolean {
-  const functions = code.flatMap((each) => each.functions);
-  const acting = functionsWithEffects(functions);
-  return functions.some(({ name, result }) => result.kind !== 'Unit' && acting.has(name));
+  const acting = functionsWithEffects(code.flatMap(({ functions }) => functions));
+  const operands: Expression[] = [];
+  for (const { body } of code.flatMap(({ handlers, functions }) => [...handlers, ...functions])) {
+    walkStatements(body, (statement) => {
+      const isSingle = singleExpressions.has(statement.kind);
+      operands.push(...expressionsOf(statement).flatMap((each) => (isSingle && each.kind === 'call' ? each.arguments : each)));
+    });
+  }
+  return operands.some((each) => callsAny(each, acting));
 }
 
 function recovers(system: System, exploration: Exploration): boolean {
