@@ -56,12 +56,13 @@ const common = {
 const forNode = { ...common, platform: 'node', target: 'node20', format: 'cjs', supported: { 'dynamic-import': false } };
 const forBrowser = { ...common, platform: 'browser', target: 'es2022' };
 
-/** The folders of all packages that this build has bundled. */
+/** The folders of all packages that are bundled in what this build ships. */
 const packages = [];
+const isShipped = (output) => isStandalone || manifest.files.includes(`dist/${dirname(output)}`);
 
 async function bundle(entry, output, how) {
   const result = await build({ ...how, entryPoints: [entry], outfile: join(into, output) });
-  packages.push(...bundledPackages(result));
+  if (isShipped(output)) packages.push(...bundledPackages(result));
   return result;
 }
 

@@ -9,6 +9,7 @@ export const noticesFile = 'THIRD-PARTY-NOTICES.txt';
 
 /** Packages whose published files contain other packages, but not their notices. */
 const embedded = {
+  '@dagrejs/dagre': ['@dagrejs/graphlib'],
   '@modelcontextprotocol/server': ['ajv', 'ajv-formats', 'content-type', 'fast-deep-equal', 'fast-uri', 'json-schema-traverse'],
 };
 
@@ -24,17 +25,17 @@ export function bundledPackages({ metafile }) {
   });
 }
 
-/** The name and license text of each package. */
+/** The name, version and license text of each package. */
 export function noticesOf(folders) {
   const notices = [...new Set(folders)].map((folder) => noticeOf(resolve(root, folder)));
   return [...new Set(notices)].sort().join('');
 }
 
 function noticeOf(folder) {
-  const { name, license, author } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const { name, version, license, author } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const texts = licenseTexts(folder);
   if (texts.length === 0) texts.push(declaredLicense(name, license, author));
-  return `===== ${name} (${license}) =====\n\n${texts.join('\n\n')}\n\n`;
+  return `===== ${name} ${version} (${license}) =====\n\n${texts.join('\n\n')}\n\n`;
 }
 
 /** For a package without a license file. dsys has the MIT license too, so its own file has the standard terms. */

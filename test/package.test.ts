@@ -41,7 +41,11 @@ function installed(source: string, isGlobal = false): string {
   const installation = join(empty, packages, 'dsys');
   const files = readdirSync(installation, { recursive: true });
   expect(files).toContain('library/products/etcd.dsys');
-  expect(readFileSync(join(installation, 'dist/THIRD-PARTY-NOTICES.txt'), 'utf8')).toContain(licenseOf('commander'));
+  const notices = readFileSync(join(installation, 'dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
+  expect(notices).toContain(licenseOf('commander'));
+  const noticed = [...notices.matchAll(/^===== (\S+)/gm)].map(([, name]) => name);
+  const dependencies = execFileSync('npm', ['ls', '--all', ...(isGlobal ? ['--global'] : []), '--prefix', empty], { encoding: 'utf8' });
+  expect(noticed.filter((each) => !dependencies.includes(` ${each}@`))).toEqual([]);
   const dsys = (...args: string[]): string => execFileSync(join(empty, command), args, { cwd: empty, encoding: 'utf8' });
   // The package has the pages of findings in one file.
   const page = readFileSync(join(root, 'docs/checks/DS3004.md'), 'utf8');
