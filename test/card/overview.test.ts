@@ -214,11 +214,22 @@ test('an external service whose outage exceeds the downtime goal follows the ver
       external P (mtbf: 365d, mttr: ${mttr})  external Q (mtbf: 365d, mttr: ${mttr})
       service Api { needs atleast(1, web), ${needs}  requires downtime <= 1min } }`);
   const slow = system('P', '2h');
-  expect(slow.headline.verdict).toBe('holds');
+  expect(slow.headline.verdict).toBe('not-checked');
   expect(slow.others[0]).toMatchObject({ verdict: 'at-risk', text: expect.stringContaining('Api stops for 2 h if `P` fails') });
   expect(cellsOf(slow, 'external:P')).toEqual(['up']);
   expect(system('P', '30s').others[0]?.text).toBe('Api goes down with `P`, for 30 s a year');
   expect(system('atleast(1, [P, Q])', '2h').others).toEqual([]);
+});
+
+test.each([
+  ['downtime-externals', 'needs Raft, P  requires downtime <= 1min'],
+  ['downtime-switch', 'needs atleast(1, r)  requires downtime <= 1min'],
+  ['availability-inputs', 'needs Raft  requires availability >= 99%'],
+])('a service gets no tick while `%s` leaves its goal open, unless that is accepted', (gap, service) => {
+  const verdictOf = (more: string) =>
+    overviewOf(raft(`node r[3]  faults F { crash 1 of r }  run Raft on r  external P  service Api { ${service} }  ${more}`)).headline
+      .verdict;
+  expect([verdictOf(''), verdictOf(`accept unchecked "${gap}" because "we know"`)]).toEqual(['not-checked', 'holds']);
 });
 
 describe('a service whose need is unsafe', () => {

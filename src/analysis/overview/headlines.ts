@@ -1,4 +1,5 @@
 import type { Finding } from '../../base/finding.ts';
+import type { GapName } from '../../base/gap-names.ts';
 import type { OutcomeName } from '../../base/outcomes.ts';
 import type { Statement } from '../../base/statement.ts';
 import { acceptHead } from '../checks/accept-lines.ts';
@@ -19,6 +20,16 @@ export interface HeadlineInput {
 }
 
 export const plainHeadline = { cause: null, fix: null, help: null, code: null, row: null, column: null } as const;
+
+/** The gaps that keep a goal of a service from being decided. */
+const goalGaps: ReadonlySet<GapName> = new Set([
+  'downtime-goal',
+  'downtime-externals',
+  'downtime-switch',
+  'recovery-goal',
+  'availability-goal',
+  'availability-inputs',
+]);
 
 /** The open problems, the worst first. If there are none, the accepted ones, and then what is survived, starting with the top row. */
 export function headlinesOf(input: HeadlineInput): Headline[] {
@@ -45,13 +56,15 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
   const places = new Map(rows.flatMap(({ kind, name }, at) => (kind === 'service' ? [[name, at]] : [])));
   const placeOf = (service: string = ''): number => places.get(service) ?? rows.length;
   const riskGaps = statements.filter(({ gap }) => gap?.name === 'downtime-risks' || gap?.name === 'availability-risks');
+  const openGoals = statements.filter(({ kind, gap }) => kind === 'not-checked' && gap && goalGaps.has(gap.name));
   const claims = statements
     .filter(({ kind }) => kind === 'holds')
     .toSorted((a, b) => placeOf(a.service) - placeOf(b.service))
     .map(({ text, span, service, excludesRisks }): Headline => {
       const row = rows[placeOf(service)];
-      // A service gets no tick if a risk leaves one of its goals open, even if the system accepts that gap.
-      const gap = riskGaps.find((each) => row && each.gap?.subjects.includes(row.name)) ?? (excludesRisks ? riskGaps[0] : undefined);
+      // A service gets no tick if one of its goals is open. If a risk is the cause, accepting the gap doesn't change that.
+      const own = [...openGoals, ...riskGaps].find((each) => row && each.gap?.subjects.includes(row.name));
+      const gap = own ?? (excludesRisks ? riskGaps[0] : undefined);
       return {
         ...plainHeadline,
         verdict: gap ? (gap.kind === 'accepted' ? 'accepted' : 'not-checked') : 'holds',
