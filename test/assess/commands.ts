@@ -23,6 +23,11 @@ export function analyze(text: string) {
   return {
     overview,
     cell: (row: string, column: string) => rows.find(({ name }) => name === row)?.cells[columns.findIndex(({ id }) => id === column)],
+    /** The tone of the first row of the map, if these nodes are marked as Byzantine. */
+    clickByzantine: (names: readonly string[]) => {
+      const nodes = system.nodes.filter(({ name }) => names.includes(name)).map(({ index }) => index);
+      return map && answersTo(map, { nodes, isByzantine: true })[0]?.tone;
+    },
     /** The tone of each row of the map, after a click on a zone. */
     click: (zone: string) => {
       const answers = answersTo(JSON.parse(JSON.stringify(map)), { domains: [system.zones.findIndex(({ name }) => name === zone)] });

@@ -20,6 +20,17 @@ const applied = (text: string, { edits }: Fix) =>
     .toSorted((a, b) => b.span.start - a.span.start)
     .reduce((all, edit) => all.slice(0, edit.span.start) + edit.text + all.slice(edit.span.end), text);
 
+/** One guardian is deceived, and another loses its servers: to Byzantine nodes that it doesn't believe, or to a crash as well. */
+const mixed = [
+  { rpc: [3, 4], count: 1, verifies: false },
+  { rpc: [1, 3, 4], count: 1, verifies: true },
+  { rpc: [1, 4], count: 1, verifies: true },
+];
+const mixedStops = [
+  [mixed, 2, 2, false, []],
+  [mixed, 2, 1, false, ['rpc[1]']],
+];
+
 test('a bridge is unsafe exactly if liars and the guardians that they deceive have enough keys', () => {
   const guardian = fc
     .record({ rpc: fc.subarray(range(5), { minLength: 1 }), count: int(1, 3), verifies: fc.boolean() })
@@ -30,27 +41,39 @@ test('a bridge is unsafe exactly if liars and the guardians that they deceive ha
       int(1, 3),
       int(1, 2),
       fc.boolean(),
-      (guardians, k, budget, withKeys) => {
+      fc.subarray(
+        range(5).map((at) => `rpc[${at}]`),
+        { maxLength: 2 },
+      ),
+      (guardians, k, budget, withKeys, fragile) => {
         const targets = [...range(5).map((at) => `rpc[${at}]`), ...(withKeys ? ['g0', 'g1', 'g2'] : [])];
         const text = `import Bridge from "dsys/transaction/bridge"
         system S {
           node home node away node rpc[5]
           ${guardians.map(({ rpc, count, verifies }, at) => `node g${at} dependencies of g${at} { ${verifies ? 'verifies' : 'needs'} atleast(${count}, {${rpc.map((each) => `rpc[${each}]`)}}) }`).join('\n')}
           run Bridge(k: ${k}) as bridge on source: home, guardian: g0 + g1 + g2, target: away
-          faults F { byzantine ${budget} of {${targets}} }
+          faults F { byzantine ${budget} of {${targets}}  ${fragile.length > 0 ? `crash 1 of {${fragile}}` : ''} }
           service Transfers { needs bridge }
         }`;
-        const outcomes = subsets(targets, budget).flatMap((liars) => {
+        const faults = subsets(targets, budget).flatMap((liars) => subsets(fragile, 1).map((crashed) => ({ liars, crashed })));
+        const outcomesUnder = ({ liars, crashed }: (typeof faults)[number]) => {
           const states = guardians.map(({ rpc, count, verifies }, at) => {
             const lies = rpc.filter((each) => liars.includes(`rpc[${each}]`)).length;
             if (liars.includes(`g${at}`) || (!verifies && lies >= count)) return 'wrong';
-            return rpc.length - lies < count ? 'down' : 'up';
+            const honest = rpc.filter((each) => ![...liars, ...crashed].includes(`rpc[${each}]`));
+            return honest.length < count ? 'down' : 'up';
           });
           const countOf = (wanted: string) => states.filter((state) => state === wanted).length;
           return [...(countOf('wrong') >= k ? ['unsafe'] : []), ...(countOf('up') < k ? ['stops'] : [])];
-        });
+        };
+        const outcomes = faults.flatMap(outcomesUnder);
         expect(outcomesOf(text)).toEqual(new Set(outcomes));
-        const { rows, columns } = analyze(text).overview;
+        const { overview, clickByzantine } = analyze(text);
+        for (const liars of subsets(targets, budget)) {
+          const isHarmful = outcomesUnder({ liars, crashed: [] }).length > 0;
+          expect(isHarmful ? ['ok', 'pause', 'degraded'] : ['stops', 'unsafe'], `${liars}`).not.toContain(clickByzantine(liars));
+        }
+        const { rows, columns } = overview;
         const cells = rows[0]?.cells.filter((_, at) => columns[at]?.faultModels.includes('F')) ?? [];
         expect(new Set(cells.flatMap((cell) => cell.outcomes))).toEqual(new Set(outcomes));
         const assess = (version: string) => {
@@ -61,7 +84,7 @@ test('a bridge is unsafe exactly if liars and the guardians that they deceive ha
         expect(worse.some(({ outcome }) => outcome === 'unsafe')).toBe(outcomes.includes('unsafe') && !(withKeys && budget >= k));
       },
     ),
-    casesOf(400, 40),
+    { ...casesOf(400, 40), examples: mixedStops },
   );
 });
 

@@ -4,13 +4,14 @@ import type { Budget } from '../../language/model/budget.ts';
 import { domainChoices, type NodeBudget } from '../../language/model/domains.ts';
 import type { Deployment, FaultModel } from '../../language/model/system.ts';
 import { withDomains } from '../../theory/quorums/domain-faults.ts';
-import { noFaults } from '../../theory/quorums/fault-sets.ts';
+import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
 import { type Condition, componentAt, leavesOf, neededBy, type Threshold } from '../services/graph.ts';
 import type { Harm, Verdicts, Violation } from './assessment.ts';
 import { modelOf, nodeBudget } from './faults.ts';
 import { nodesBehind } from './needs/needed-nodes.ts';
 import { componentOf, deploymentAt } from './needs/service-graph.ts';
 import type { Survivals } from './needs/survival.ts';
+import { failuresIn } from './needs/what-if.ts';
 import { disastersOf, interchangeableNodes } from './recovery/disasters.ts';
 import type { DeploymentRules } from './rules.ts';
 
@@ -42,9 +43,14 @@ export class Deceptions {
 
   /** The nodes whose lies can reach members of a deployment, ascending. */
   sourcesOf(deployment: Deployment): number[] {
+    return this.nodesBehind(deployment, 'believes');
+  }
+
+  /** The nodes behind what a deployment and its members need, or behind the part of it that they don't verify, ascending. */
+  nodesBehind(deployment: Deployment, lines: 'needs' | 'believes'): number[] {
     const { system, graph } = this.survivals;
     const users = new Set([componentOf(system, deployment), ...deployment.members.map((node) => graph.nodes[node]?.component ?? -1)]);
-    const { nodes, components } = leavesOf([...users].flatMap((user) => graph.components[user]?.believes ?? []));
+    const { nodes, components } = leavesOf([...users].flatMap((user) => graph.components[user]?.[lines] ?? []));
     const behind = [...new Set([...components, ...nodes.map((node) => graph.nodes[node]?.component ?? -1)])].filter((each) => each >= 0);
     const members = behind.flatMap((each) => neededBy(graph, each)).flatMap((each) => componentAt(graph, each).members);
     return ascending([...nodes, ...members, ...behind.flatMap((each) => nodesBehind(graph, each))]);
@@ -62,16 +68,22 @@ export class Deceptions {
       for (const { byzantine, rest } of this.choices(model, sources, this.survivals.work())) {
         const deceived = this.deceivedBy(byzantine, deployment);
         if (deceived.length === 0) continue;
-        const budgets = [this.allOf([...byzantine, ...deceived]), ...rest];
-        const { violations, gaps } = this.rulesOf(deployment, { ...model, budgets });
-        const stops = this.stopsWithStarved(deployment, { ...model, budgets }, [...byzantine, ...deceived]);
+        const wider = { ...model, budgets: [this.allOf([...byzantine, ...deceived]), ...rest] };
+        const report = (violations: readonly Violation[], witness: FaultSet): void => {
+          for (const violation of violations.filter(({ requirement }) => !reported.has(requirement))) {
+            reported.add(violation.requirement);
+            const faults = withDomains(system, model, witness);
+            harms.push({ outcomes: violation.requirement.outcomes, origin, cause: { kind: 'deception', faults, deceived, violation } });
+          }
+        };
+        const { violations, gaps } = this.rulesOf(deployment, wider);
         isCovered &&= !gaps.some(({ kind }) => kind === 'byzantine' || kind === 'requirement');
-        for (const violation of [...violations, ...stops]) {
-          if (reported.has(violation.requirement)) continue;
-          reported.add(violation.requirement);
-          const faults = withDomains(system, model, { ...noFaults, byzantine });
-          harms.push({ outcomes: violation.requirement.outcomes, origin, cause: { kind: 'deception', faults, deceived, violation } });
-        }
+        report(violations, { ...noFaults, byzantine });
+        // The other budgets can take the dependencies of further members away.
+        const others = (rest.length > 0 && this.survivals.breachOf(origin, wider)?.faults) || noFaults;
+        const attackers = ascending([...byzantine, ...others.byzantine.filter((node) => !deceived.includes(node))]);
+        const faults = { ...others, byzantine: attackers };
+        report(this.stopsWithStarved(deployment, wider, { ...faults, byzantine: [...attackers, ...deceived] }), faults);
       }
       return isCovered;
     });
@@ -79,9 +91,10 @@ export class Deceptions {
   }
 
   /** The liveness requirements that fail once the members that get too few honest answers count as crashed as well. */
-  private stopsWithStarved(deployment: Deployment, model: FaultModel, wrong: readonly number[]): Violation[] {
-    const { isNodeUp } = this.survivals.outageOf({ nodes: wrong });
-    const starved = deployment.members.filter((node) => !isNodeUp(node) && !wrong.includes(node));
+  private stopsWithStarved(deployment: Deployment, model: FaultModel, faults: FaultSet): Violation[] {
+    const failures = failuresIn(this.survivals.system, faults);
+    const { isNodeUp } = this.survivals.outageOf(failures);
+    const starved = deployment.members.filter((node) => !isNodeUp(node) && !failures.nodes?.includes(node));
     if (starved.length === 0) return [];
     const budgets = [nodeBudget(model, 'crash', starved, starved.length, true), ...model.budgets];
     return this.rulesOf(deployment, { ...model, budgets }).violations.filter(({ requirement }) => requirement.kind === 'liveness');

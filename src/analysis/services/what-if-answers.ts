@@ -192,7 +192,10 @@ class Evaluation {
   private outcomesOf(row: MapRow, condition: 'holdsIf' | 'failsUnless', { isNodeUp, isUp }: Outage, ofRisks = false): OutcomeName[] {
     const rules = (this.selection.isByzantine ? row.byzantineRules : row.rules).filter(({ isRisk = false }) => isRisk === ofRisks);
     if (rules.length === 0) return [];
-    const found = rules.flatMap((rule) => (isMet(rule[condition], isNodeUp, isUp) ? [] : rule.outcomes));
+    // A node whose dependencies are Byzantine may only be down, so it can't show that a rule about Byzantine nodes is broken.
+    const isUnaffected =
+      this.selection.isByzantine && condition === 'failsUnless' ? (node: number): boolean => !this.failed.has(node) : isNodeUp;
+    const found = rules.flatMap((rule) => (isMet(rule[condition], isUnaffected, isUp) ? [] : rule.outcomes));
     return outcomeNames.filter((outcome) => found.includes(outcome));
   }
 
