@@ -43,14 +43,9 @@ export class Deceptions {
 
   /** The nodes whose lies can reach members of a deployment, ascending. */
   sourcesOf(deployment: Deployment): number[] {
-    return this.nodesBehind(deployment, 'believes');
-  }
-
-  /** The nodes behind what a deployment and its members need, or behind the part of it that they don't verify, ascending. */
-  nodesBehind(deployment: Deployment, lines: 'needs' | 'believes'): number[] {
     const { system, graph } = this.survivals;
     const users = new Set([componentOf(system, deployment), ...deployment.members.map((node) => graph.nodes[node]?.component ?? -1)]);
-    const { nodes, components } = leavesOf([...users].flatMap((user) => graph.components[user]?.[lines] ?? []));
+    const { nodes, components } = leavesOf([...users].flatMap((user) => graph.components[user]?.believes ?? []));
     const behind = [...new Set([...components, ...nodes.map((node) => graph.nodes[node]?.component ?? -1)])].filter((each) => each >= 0);
     const members = behind.flatMap((each) => neededBy(graph, each)).flatMap((each) => componentAt(graph, each).members);
     return ascending([...nodes, ...members, ...behind.flatMap((each) => nodesBehind(graph, each))]);

@@ -14,8 +14,7 @@ export function deceptionRules(engine: Engine, deployment: Deployment): Rule[] {
   const { system, deceptions } = engine;
   const sources = deceptions.sourcesOf(deployment);
   if (sources.length === 0) return [];
-  // A node that deceives nobody can still take a further member away.
-  const scope = [...new Set([...sources, ...deceptions.nodesBehind(deployment, 'needs'), ...deployment.members])].sort((a, b) => a - b);
+  const scope = [...new Set([...sources, ...deployment.members])].sort((a, b) => a - b);
   const domains = system.zones.map(({ nodes }) => nodes);
   const known = new Map<string, Verdicts>();
   const verdictsOn = (count: number, among: readonly number[]): Verdicts =>
