@@ -31,7 +31,7 @@ const mixedStops = [
   [mixed, 2, 1, false, ['rpc[1]']],
 ];
 
-test('a bridge is unsafe exactly if liars and the guardians that they deceive have enough keys', () => {
+test('a bridge is unsafe exactly if Byzantine nodes and the guardians that they deceive have enough keys', () => {
   const guardian = fc
     .record({ rpc: fc.subarray(range(5), { minLength: 1 }), count: int(1, 3), verifies: fc.boolean() })
     .filter(({ rpc, count }) => count <= rpc.length);
@@ -55,12 +55,12 @@ test('a bridge is unsafe exactly if liars and the guardians that they deceive ha
           faults F { byzantine ${budget} of {${targets}}  ${fragile.length > 0 ? `crash 1 of {${fragile}}` : ''} }
           service Transfers { needs bridge }
         }`;
-        const faults = subsets(targets, budget).flatMap((liars) => subsets(fragile, 1).map((crashed) => ({ liars, crashed })));
-        const outcomesUnder = ({ liars, crashed }: (typeof faults)[number]) => {
+        const faults = subsets(targets, budget).flatMap((byzantine) => subsets(fragile, 1).map((crashed) => ({ byzantine, crashed })));
+        const outcomesUnder = ({ byzantine, crashed }: (typeof faults)[number]) => {
           const states = guardians.map(({ rpc, count, verifies }, at) => {
-            const lies = rpc.filter((each) => liars.includes(`rpc[${each}]`)).length;
-            if (liars.includes(`g${at}`) || (!verifies && lies >= count)) return 'wrong';
-            const honest = rpc.filter((each) => ![...liars, ...crashed].includes(`rpc[${each}]`));
+            const lies = rpc.filter((each) => byzantine.includes(`rpc[${each}]`)).length;
+            if (byzantine.includes(`g${at}`) || (!verifies && lies >= count)) return 'wrong';
+            const honest = rpc.filter((each) => ![...byzantine, ...crashed].includes(`rpc[${each}]`));
             return honest.length < count ? 'down' : 'up';
           });
           const countOf = (wanted: string) => states.filter((state) => state === wanted).length;
@@ -69,9 +69,9 @@ test('a bridge is unsafe exactly if liars and the guardians that they deceive ha
         const outcomes = faults.flatMap(outcomesUnder);
         expect(outcomesOf(text)).toEqual(new Set(outcomes));
         const { overview, clickByzantine } = analyze(text);
-        for (const liars of subsets(targets, budget)) {
-          const isHarmful = outcomesUnder({ liars, crashed: [] }).length > 0;
-          expect(isHarmful ? ['ok', 'pause', 'degraded'] : ['stops', 'unsafe'], `${liars}`).not.toContain(clickByzantine(liars));
+        for (const byzantine of subsets(targets, budget)) {
+          const isHarmful = outcomesUnder({ byzantine, crashed: [] }).length > 0;
+          expect(isHarmful ? ['ok', 'pause', 'degraded'] : ['stops', 'unsafe'], `${byzantine}`).not.toContain(clickByzantine(byzantine));
         }
         const { rows, columns } = overview;
         const cells = rows[0]?.cells.filter((_, at) => columns[at]?.faultModels.includes('F')) ?? [];
