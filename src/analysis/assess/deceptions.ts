@@ -19,6 +19,7 @@ export const harmless: Verdicts = { harms: [], gaps: [] };
 
 /** The steps that one choice of Byzantine nodes counts as. It allows about a thousand while the user types. */
 const workPerChoice = 5_000;
+const workPerBreach = 3 * workPerChoice;
 
 const isByzantine = (budget: Budget): budget is NodeBudget => budget.kind === 'byzantine';
 const ascending = (nodes: Iterable<number>): number[] => [...new Set(nodes)].sort((a, b) => a - b);
@@ -60,7 +61,9 @@ export class Deceptions {
     const harms: Harm[] = [];
     const isDecided = ifDecided(() => {
       let isCovered = true;
-      for (const { byzantine, rest } of this.choices(model, sources, this.survivals.work())) {
+      const stopsAnyway = this.survivals.of(origin, model).kind === 'breach';
+      const work = this.survivals.work();
+      for (const { byzantine, rest } of this.choices(model, sources, work)) {
         const deceived = this.deceivedBy(byzantine, deployment);
         if (deceived.length === 0) continue;
         const wider = { ...model, budgets: [this.allOf([...byzantine, ...deceived]), ...rest] };
@@ -74,8 +77,8 @@ export class Deceptions {
         const { violations, gaps } = this.rulesOf(deployment, wider);
         isCovered &&= !gaps.some(({ kind }) => kind === 'byzantine' || kind === 'requirement');
         report(violations, { ...noFaults, byzantine });
-        // The other budgets can take the dependencies of further members away.
-        const others = (rest.length > 0 && this.survivals.breachOf(origin, wider)?.faults) || noFaults;
+        const isStopKnown = stopsAnyway || harms.some(({ outcomes }) => outcomes.includes('stops'));
+        const others = rest.length === 0 || isStopKnown ? noFaults : this.stoppingFaults(origin, wider, work);
         const attackers = ascending([...byzantine, ...others.byzantine.filter((node) => !deceived.includes(node))]);
         const faults = { ...others, byzantine: attackers };
         report(this.stopsWithStarved(deployment, wider, { ...faults, byzantine: [...attackers, ...deceived] }), faults);
@@ -83,6 +86,12 @@ export class Deceptions {
       return isCovered;
     });
     return { harms, gaps: isDecided ? [] : [{ kind: 'deception', origin, isTooLarge: isDecided === null }] };
+  }
+
+  /** The other budgets can take away the dependencies of members that aren't deceived. */
+  private stoppingFaults(component: number, model: FaultModel, work: Work): FaultSet {
+    work.spend(workPerBreach);
+    return this.survivals.breachOf(component, model)?.faults ?? noFaults;
   }
 
   /** The liveness requirements that fail once the members that get too few honest answers count as crashed as well. */
