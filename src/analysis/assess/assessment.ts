@@ -16,6 +16,7 @@ import type { Breach } from './needs/gate-faults.ts';
 import type { RequirementFailure } from './requirements/breaking-faults.ts';
 import { breakingFaults } from './requirements/breaking-faults.ts';
 import type { RequirementOutcome } from './requirements/evaluate.ts';
+import type { Verdict } from './verdict.ts';
 
 /**
  * What some faults do to one component. It survives them only if there are no harms and no gaps. Each field is computed when it is
@@ -26,6 +27,8 @@ export interface Assessment {
   readonly component: number;
   /** Null if nothing fails. */
   readonly faults: FaultModel | null;
+  /** Its harms and gaps as one answer, before any standby or backup. */
+  readonly verdict: Verdict<Harm, Gap>;
   /** Everything that can happen to it, including the data that its needs can lose. */
   readonly harms: readonly Harm[];
   /** The harms that are reported, and accepted, under its own name. The others are the problems of another component. */
@@ -193,6 +196,24 @@ export interface FaultWitness {
 
 export function isRisk({ cause }: Harm): boolean {
   return cause.kind === 'risk';
+}
+
+/** Wrong answers are worse than lost data, which is worse than stale data and outages. */
+export const worstOutcomesFirst: readonly OutcomeName[] = [
+  'split_brain',
+  'unsafe',
+  'data_loss',
+  'lost_writes',
+  'lost_updates',
+  'dirty_reads',
+  'duplicates',
+  'stale_reads',
+  'stops',
+];
+
+export function worstHarmsFirst(harms: readonly Harm[]): Harm[] {
+  const rankOf = ({ outcomes }: Harm): number => worstOutcomesFirst.findIndex((outcome) => outcomes.includes(outcome));
+  return harms.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 export function outcomesOf(harms: readonly Pick<Harm, 'outcomes'>[]): OutcomeName[] {

@@ -6,7 +6,7 @@ import type { Deployment, FaultModel, System, Zone } from '../../language/model/
 import { componentAt, deploymentsNeededBy, directNeedsOf, neededBy } from '../services/graph.ts';
 import { copiesOf, needOn, reliedOnBy, routesOf } from '../services/stores.ts';
 import type { Assessment, EvaluatedRequirement, Gap, Harm, Pause, Stranding, TemporaryStop } from './assessment.ts';
-import { isRisk, outcomesOf, type Recovery } from './assessment.ts';
+import { isRisk, outcomesOf, type Recovery, worstHarmsFirst } from './assessment.ts';
 import { isBrief } from './disruptions.ts';
 import { nodeBudget } from './faults.ts';
 import { needsUnplaced, reachedByServices } from './needs/needed-nodes.ts';
@@ -17,6 +17,7 @@ import { isExcused, judgedByGoals } from './recovery/scope.ts';
 import type { DeploymentRules } from './rules.ts';
 import type { NeedsResult } from './searches.ts';
 import { needsMet, type Searches } from './searches.ts';
+import { type Verdict, verdictOf } from './verdict.ts';
 
 /** Combines what the protocols say with what the service graph says. */
 export class ComponentAssessment implements Assessment {
@@ -33,6 +34,10 @@ export class ComponentAssessment implements Assessment {
     readonly faults: FaultModel | null,
   ) {
     this.rules = this.rulesAt(component);
+  }
+
+  get verdict(): Verdict<Harm, Gap> {
+    return verdictOf(worstHarmsFirst(this.harms), this.gaps);
   }
 
   get stop(): Harm | null {
