@@ -27,7 +27,14 @@ import {
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
 import { pauseAttributes } from '../../src/language/model/builtins/pauses.ts';
 import { scheduleEntries, scheduleWords } from '../../src/language/model/builtins/schedules.ts';
-import { backupAttributes, externalAttributes, standbyAttributes, survivesAttributes } from '../../src/language/model/builtins/services.ts';
+import {
+  assumeAttributes,
+  backupAttributes,
+  externalAttributes,
+  rebuildAttributes,
+  standbyAttributes,
+  survivesAttributes,
+} from '../../src/language/model/builtins/services.ts';
 import { shardAttributes } from '../../src/language/model/builtins/shards.ts';
 import { storesAttributes } from '../../src/language/model/builtins/stores.ts';
 import type { ValueWord } from '../../src/language/model/builtins/value-word.ts';
@@ -104,6 +111,10 @@ function attributesAt({ block, statement }: CompletionContext, { callee, isOuter
       return standbyAttributes;
     case 'system backup':
       return backupAttributes;
+    case 'system rebuild':
+      return rebuildAttributes;
+    case 'system assume':
+      return assumeAttributes;
     case 'service survives':
       return survivesAttributes;
     case 'system link':

@@ -133,7 +133,9 @@ export function completionContext(text: string, offset: number): CompletionConte
 
 /** Whether the next word is a name even if it is a keyword too, as in `node backup`. */
 function precedesName(last: string, statement: string): boolean {
-  return /^(?:\.|of|in|across|as)$/.test(last) || (last === statement && /^(?:node|zone|external|standby|backup)$/.test(last));
+  return (
+    /^(?:\.|of|in|across|as)$/.test(last) || (last === statement && /^(?:node|zone|external|standby|backup|rebuild|assume)$/.test(last))
+  );
 }
 
 function innermostBraces(frames: readonly Frame[]): Extract<Frame, { kind: 'braces' }> {

@@ -189,6 +189,12 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
       'A periodic copy, which is lost only with its place.',
       'backup ${1:nightly} of ${2:original} in ${3:us} (every: ${4:24h}, restore: ${0:2h})',
     ),
+    word('rebuild', 'Replaces stateless nodes after they have failed.', 'rebuild ${1:web} in ${2:us} (takes: ${0:20min})'),
+    word(
+      'assume',
+      'Gives the failover time or replication lag of a deployment, as you have measured it.',
+      'assume ${1:deployment} (failover: ${2:40s}) because "${0}"',
+    ),
     word('change', 'A migration plan. Every step is checked against the fault models.', 'change ${1:Name} {\n\t$0\n}'),
     word('expect finding', 'A finding that the check must report.', 'expect finding ${0:DS3004}'),
     word('seed', 'The seed for random link shapes.', 'seed ${0:1}'),

@@ -1,6 +1,6 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscode-languageserver';
 import { type Declaration, wordDeclaration } from '../../src/language/frontend/elaborate/context.ts';
-import { failoverArguments, needWords, serviceGoals } from '../../src/language/model/builtins/services.ts';
+import { failoverArguments, graceArguments, needWords, serviceGoals } from '../../src/language/model/builtins/services.ts';
 import { touches } from '../host/convert.ts';
 import { declarationItem, namedItem } from './arguments.ts';
 import type { CompletionContext } from './context.ts';
@@ -11,6 +11,7 @@ const thresholds: readonly CompletionItem[] = [
   { label: 'atleast', detail: 'At least this many nodes of a group, or alternatives of a list.', insertText: 'atleast(${1:1}, $0)' },
   { label: 'majority', detail: 'More than half of the nodes of a group, or of the alternatives of a list.', insertText: 'majority($0)' },
   { label: 'failover', detail: needWords.failover.summary, insertText: 'failover($1, after: ${0:30s})' },
+  { label: 'grace', detail: needWords.grace.summary, insertText: 'grace($1, for: ${0:1h})' },
   { label: 'serving', detail: needWords.serving.summary, insertText: 'serving(${1:100/s}, $0)' },
 ].map((item) => ({ ...item, kind: CompletionItemKind.Function, insertTextFormat: InsertTextFormat.Snippet, sortText: `1${item.label}` }));
 
@@ -39,13 +40,16 @@ export function serviceItems(
   if (isCorrupted || storeParts.some((part) => parts.has(part))) return [...deployments, ...groups(), ...declaredBy('external')];
   if (parts.has('Dependencies.target')) return [...deployments, ...groups(), ...declaredBy('backup')];
   if (parts.has('FaultModelUse.faults')) return variables(at.ofSystem('fault-model'));
-  if (parts.has('External.place')) return variables(at.ofSystem('zone', 'domain'));
+  if (parts.has('Rebuild.group')) return groups();
+  if (parts.has('Assume.deployment')) return [...deployments];
+  if (parts.has('External.place') || parts.has('Rebuild.place')) return variables(at.ofSystem('zone', 'domain'));
   if (parts.has('Backup.place') || (statement === 'outage' && isTarget))
     return [...variables(at.ofSystem('zone', 'domain')), ...declaredBy('external')];
   if ((block !== 'service' && block !== 'dependencies') || statement === 'requires' || statement === 'survives' || atBeginning) return null;
   const { callee, index = 0, argument = null, names } = parentheses ?? {};
   if (argument !== null || (index === 0 && (callee === 'atleast' || callee === 'serving'))) return null;
   if (callee === 'serving') return groups();
+  if (callee === 'grace' && index > 0) return names?.has('for') ? [] : [namedItem('for', graceArguments.for, at)];
   return [
     ...deployments.map((item) => ({ ...item, sortText: `00${item.label}` })),
     ...declaredBy('service'),

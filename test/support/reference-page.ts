@@ -50,9 +50,11 @@ import { probabilityQuestions } from '../../src/language/model/builtins/probabil
 import { flowQuestions, networkQuestions, quorumQuestions, timeQuestions } from '../../src/language/model/builtins/questions.ts';
 import { scheduleEntries } from '../../src/language/model/builtins/schedules.ts';
 import {
+  assumeAttributes,
   backupAttributes,
   externalAttributes,
   needWords,
+  rebuildAttributes,
   standbyAttributes,
   survivesAttributes,
 } from '../../src/language/model/builtins/services.ts';
@@ -200,6 +202,8 @@ const sections: readonly Section[] = [
   { title: 'Attributes of `survives`', words: valueEntries(survivesAttributes) },
   { title: 'Attributes of `standby`', words: valueEntries(standbyAttributes) },
   { title: 'Attributes of `backup`', words: valueEntries(backupAttributes) },
+  { title: 'Attributes of `rebuild`', words: valueEntries(rebuildAttributes) },
+  { title: 'Attributes of `assume`', words: valueEntries(assumeAttributes) },
   { title: 'Functions in `needs`', words: needWords },
   { title: 'Attributes of `shards`', about: 'As in `shards members with (copies: 3)`.', words: valueEntries(shardAttributes) },
   { title: 'Attributes of `scales with`', words: valueEntries(scalingAttributes) },

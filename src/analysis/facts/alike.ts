@@ -59,6 +59,7 @@ function shapeOf(system: System, deployment: Deployment, classes: Int32Array): s
   const { members, roles, quorums, uses, sharding, delay } = deployment;
   const protocol = system.protocols[deployment.protocol];
   if (protocol === undefined || uses.length > 0 || sharding !== undefined || members.length > maxMembers) return null;
+  if (deployment.assumed) return null;
   if (!comparable.get(protocol, isComparable)) return null;
   let isClosed = true;
   const local = (node: number): number => {

@@ -72,7 +72,7 @@ const known = new WeakMemo<Deployment, DeploymentPauses & { readonly system: Sys
 export function pausesOf(system: System, deployment: Deployment): DeploymentPauses {
   return known.get(
     deployment,
-    () => ({ system, ...evaluatePauses(system, deployment) }),
+    () => ({ system, ...withAssumedFailover(deployment, evaluatePauses(system, deployment)) }),
     (found) => found.system === system,
   );
 }
@@ -94,6 +94,26 @@ export function withUsedDeployments(system: System, deployments: readonly Deploy
   const all = new Set(deployments);
   for (const deployment of all) for (const used of pausesOf(system, deployment).dependencies) all.add(used.deployment);
   return [...all];
+}
+
+/** The figure of an `assume` line takes the place of the protocol's own, and applies to the failure of any member. */
+function withAssumedFailover(deployment: Deployment, stated: DeploymentPauses): DeploymentPauses {
+  const { assumed, members: nodes } = deployment;
+  if (assumed === undefined || assumed.failover === null) return stated;
+  const length = { mean: assumed.failover, p99: assumed.failover };
+  const lengths = [{ crashed: 1, killed: length, silent: length }];
+  const pause: Pause = {
+    deployment,
+    name: 'failover',
+    scope: 'any',
+    nodes,
+    chance: 1,
+    lengths,
+    every: null,
+    isBackground: false,
+    span: assumed.span,
+  };
+  return { ...stated, pauses: [pause], unknown: null };
 }
 
 function evaluatePauses(system: System, deployment: Deployment): DeploymentPauses {

@@ -110,10 +110,10 @@ export function outageAction({ name, fault }: Pick<Zone, 'name' | 'fault'>, rest
 }
 
 /** Whether nothing is in a zone or domain, not even a backup or an external service. */
-export function isEmptyZone({ zones, services, backups = [] }: System, { index, nodes, fault }: Zone): boolean {
+export function isEmptyZone({ zones, services, backups = [] }: System, { index, nodes, fault, covers = [] }: Zone): boolean {
   if (nodes.length > 0 || fault) return false;
   const places = [...backups, ...services.flatMap(({ external }) => external ?? [])].flatMap(({ place }) => place ?? []);
   const isNested = (place: number): boolean =>
     !isDomain(zones[place]) && !isDomain(zones[index]) && (isZoneWithin(zones, place, index) || isZoneWithin(zones, index, place));
-  return !places.some((place) => place === index || isNested(place));
+  return !places.some((place) => place === index || covers.includes(place) || zones[place]?.covers?.includes(index) || isNested(place));
 }

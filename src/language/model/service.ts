@@ -6,10 +6,20 @@ import type { QuorumSystem } from './values.ts';
 /** One item of a `needs`, `prefers` or `starts_after` line. The numbers are indices into the lists of `System`. */
 export type Need =
   /** For `serving`, `rate` is the load per second that the quorum can carry, including that of other needs. */
-  | { readonly kind: 'nodes'; readonly quorum: QuorumSystem; readonly rate?: number }
+  | { readonly kind: 'nodes'; readonly quorum: QuorumSystem; readonly rate?: number; readonly rule?: CountingRule }
   | { readonly kind: 'deployment'; readonly deployment: number }
   | { readonly kind: 'service'; readonly service: number }
-  | { readonly kind: 'atleast'; readonly count: number; readonly of: readonly Need[]; readonly failover?: Failover };
+  /** For `grace`, it has one part, whose outages it rides out for that many ns. */
+  | {
+      readonly kind: 'atleast';
+      readonly count: number;
+      readonly of: readonly Need[];
+      readonly failover?: Failover;
+      readonly grace?: number;
+    };
+
+/** The function with which a need counts nodes. On a standby of another size, `majority` gives another number than `atleast`. */
+export type CountingRule = 'majority' | 'atleast';
 
 /** Only one item of a `failover(…)` is active, and a switch to another takes `after` ns. */
 export interface Failover {
@@ -23,6 +33,7 @@ export type NeedCode =
   | { readonly kind: 'nodes'; readonly value: Expression }
   | { readonly kind: 'serving'; readonly rate: Expression; readonly nodes: Expression }
   | { readonly kind: 'failover'; readonly of: readonly NeedCode[] | Expression; readonly after: Expression; readonly span: Span }
+  | { readonly kind: 'grace'; readonly of: NeedCode; readonly length: Expression }
   | Extract<Need, { readonly kind: 'deployment' | 'service' }>
   | { readonly kind: 'atleast'; readonly count: Expression | number; readonly of: readonly NeedCode[]; readonly span?: Span };
 
@@ -110,6 +121,24 @@ export interface Backup extends Declared {
   readonly restore: number;
   /** What must be up before a restore can start. */
   readonly needs: readonly Need[];
+}
+
+/** A way to replace the nodes of a group that holds no data. */
+export interface Rebuild {
+  readonly group: string;
+  /** Index in `System.zones`. Null for any zone. */
+  readonly place: number | null;
+  /** In ns. */
+  readonly takes: number;
+  readonly span: Span;
+}
+
+/** The figures that an `assume` line gives for a deployment, in ns. */
+export interface AssumedFigures {
+  readonly failover: number | null;
+  readonly lag: number | null;
+  readonly because: string;
+  readonly span: Span;
 }
 
 /** The fault that a domain without nodes stands for. */

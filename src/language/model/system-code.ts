@@ -60,6 +60,8 @@ export interface SystemCode extends Declared {
   readonly dependencies: readonly Dependencies<NeedCode>[];
   readonly standbys?: readonly StandbyCode[];
   readonly backups?: readonly BackupCode[];
+  readonly rebuilds?: readonly RebuildCode[];
+  readonly assumptions?: readonly AssumeCode[];
   readonly workloads: readonly (Declared & { readonly clients: Expression; readonly calls: readonly CallCode[] })[];
   readonly scenarios: readonly ScenarioCode[];
   readonly explorations: readonly ExplorationCode[];
@@ -115,6 +117,21 @@ export interface BackupCode extends Declared, Pick<Backup, 'original' | 'placeSp
   readonly place: string;
   readonly attributes: readonly AttributeCode[];
   readonly needs: readonly NeedCode[];
+}
+
+export interface RebuildCode {
+  readonly group: string;
+  readonly place: string | null;
+  readonly attributes: readonly AttributeCode[];
+  readonly span: Span;
+}
+
+export interface AssumeCode {
+  /** Index in `SystemCode.runs`. */
+  readonly deployment: number;
+  readonly attributes: readonly AttributeCode[];
+  readonly because: string;
+  readonly span: Span;
 }
 
 /** An `accept` line. */

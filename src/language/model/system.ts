@@ -4,7 +4,7 @@ import type { AdversaryCode, ProtocolCode, SpecificationCode } from './code.ts';
 import type { Declared } from './declared.ts';
 import type { Exploration } from './exploration.ts';
 import type { Scenario } from './scenario.ts';
-import type { Backup, Dependencies, Service, Standby, StoreFault } from './service.ts';
+import type { AssumedFigures, Backup, Dependencies, Rebuild, Service, Standby, StoreFault } from './service.ts';
 import type { Sharding } from './shards/sharding.ts';
 import type { Acceptance } from './system-code.ts';
 import type { Distribution, QuorumSystem, Value } from './values.ts';
@@ -38,6 +38,7 @@ export interface System extends Declared {
   readonly dependencies: readonly Dependencies[];
   readonly standbys?: readonly Standby[];
   readonly backups?: readonly Backup[];
+  readonly rebuilds?: readonly Rebuild[];
   /** Present if a service has a `survives` line, because accepted losses decide how it recovers. */
   readonly acceptances?: readonly Acceptance[];
   readonly workloads: readonly Workload[];
@@ -73,6 +74,8 @@ export interface Zone extends DeclaredUptime {
   readonly parent: number;
   /** Set for a `domain`: its kind, such as "operator", or else "domain". */
   readonly domainKind?: string;
+  /** Set for a domain whose definition names zones or other domains: all that fail with it, including nested zones. */
+  readonly covers?: readonly number[];
   readonly fault?: StoreFault;
   /** All nodes in this zone and its nested zones, in ascending order. */
   readonly nodes: readonly number[];
@@ -231,4 +234,5 @@ export interface Deployment {
   readonly quorums: readonly { readonly name: string; readonly system: QuorumSystem | null; readonly span: Span }[];
   /** Absent unless the protocol or product has a `shards` line. */
   readonly sharding?: Sharding;
+  readonly assumed?: AssumedFigures;
 }

@@ -1,8 +1,9 @@
 import { formatDuration, listed } from '../../../base/units.ts';
 import { defaultLink } from '../../../language/model/expand/network.ts';
-import type { LinkAttributes, Network, System } from '../../../language/model/system.ts';
+import type { Deployment, LinkAttributes, Network, System } from '../../../language/model/system.ts';
 import { reaches } from '../../assess/gaps/fault-coverage.ts';
 import { joined } from '../../wording/words.ts';
+import { reasonSuffix } from './accepted-gaps.ts';
 import { attributeAssumptions } from './attribute-gaps.ts';
 import { latencyOrigins } from './latency-origins.ts';
 import { shortName } from './names.ts';
@@ -36,7 +37,18 @@ export function assumptionsOf(system: System): Assumption[] {
     ...(faultModels.length > 1 ? [`${listed(faultModels.map(({ name }) => name))} never happen at the same time`] : []),
     ...(reliesOnDisks(system) ? ['disks survive crashes'] : []),
   ];
-  return [...ofFaults.map(general), ...attributeAssumptions(system).map((text) => ({ text, isSpecific: true })), ...assumed.map(general)];
+  const specific = [...system.deployments.flatMap(assumedFigures), ...attributeAssumptions(system)];
+  return [...ofFaults.map(general), ...specific.map((text) => ({ text, isSpecific: true })), ...assumed.map(general)];
+}
+
+function assumedFigures({ called, assumed }: Deployment): string[] {
+  if (assumed === undefined) return [];
+  const { failover, lag, because } = assumed;
+  const figures = [
+    ...(failover === null ? [] : [`fails over within ${formatDuration(failover)}`]),
+    ...(lag === null ? [] : [`lags by at most ${formatDuration(lag)}`]),
+  ];
+  return [`\`${called}\` ${joined(figures)}${reasonSuffix(because)}`];
 }
 
 /** A full mesh also has a class for the links among nodes of one kind, even if there is only one such node. */

@@ -1,6 +1,6 @@
 import { listed } from '../../../base/units.ts';
 import type { Acceptance, AcceptedGap } from '../../model/system-code.ts';
-import type { Accept, AcceptUnchecked, StepAcceptance, System } from '../generated/ast.ts';
+import type { Accept, AcceptUnchecked, Assume, StepAcceptance, System } from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { spanOf, spanOfProperty } from '../syntax.ts';
 import { elaborateOutcome } from './requirement.ts';
@@ -35,11 +35,12 @@ export function elaborateAcceptedGaps({ name, members }: System, system: SystemC
   });
 }
 
-export function requireReason(node: Accept | AcceptUnchecked | StepAcceptance, { context }: SystemContext): void {
+export function requireReason(node: Accept | AcceptUnchecked | Assume | StepAcceptance, { context }: SystemContext): void {
   if (node.reason.trim() !== '') return;
-  context.error('DS1267', spanOfProperty(node, 'reason'), 'this `accept` gives no reason', {
+  const isAssumed = node.$type === 'Assume';
+  context.error('DS1267', spanOfProperty(node, 'reason'), `this \`${isAssumed ? 'assume' : 'accept'}\` gives no reason`, {
     why: 'Every report shows the reason, so that a reviewer can judge whether it still applies.',
-    help: 'Say why this is acceptable.',
+    help: isAssumed ? 'Say where the figures come from.' : 'Say why this is acceptable.',
   });
 }
 

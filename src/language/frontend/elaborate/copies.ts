@@ -1,9 +1,9 @@
 import { uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
-import { backupAttributes, standbyAttributes } from '../../model/builtins/services.ts';
+import { backupAttributes, rebuildAttributes, standbyAttributes } from '../../model/builtins/services.ts';
 import type { Store } from '../../model/service.ts';
 import { isSameStore, type StoreFault } from '../../model/service.ts';
-import type { BackupCode, DomainCode, ServiceCode, StandbyCode } from '../../model/system-code.ts';
+import type { BackupCode, DomainCode, RebuildCode, ServiceCode, StandbyCode } from '../../model/system-code.ts';
 import type * as ast from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';
@@ -12,7 +12,7 @@ import { elaborateAttributes } from './attributes.ts';
 import { calledAs, type Qualifier, type SystemContext } from './system-context.ts';
 import { checkZone } from './system-nodes.ts';
 
-/* Elaborates what names a store of data: `standby`, `backup`, `corrupt`, and the outages of external services. */
+/* Elaborates what names a store of data: `standby`, `backup`, `rebuild`, `corrupt`, and the outages of external services. */
 
 export function elaborateStandbys(nodes: readonly ast.Standby[], system: SystemContext): StandbyCode[] {
   const { scope, context } = system;
@@ -44,6 +44,22 @@ export function elaborateBackup(node: ast.Backup, system: SystemContext): Omit<B
   const attributes = elaborateAttributes(node.attributes, backupAttributes, 'a backup', nameSpan, system.scope, system.context);
   if (!checkFallible(place, placeSpan, system) || original === null) return null;
   return { name, span: spanOf(node), nameSpan, original, place, placeSpan, attributes };
+}
+
+export function elaborateRebuild(node: ast.Rebuild, system: SystemContext): RebuildCode | null {
+  const { scope, context } = system;
+  const { group, place = null } = node;
+  const span = spanOf(node);
+  const store = storeNamed({ name: group, span: spanOfProperty(node, 'group') }, system);
+  const attributes = elaborateAttributes(node.attributes, rebuildAttributes, '`rebuild`', span, scope, context);
+  const isPlaced = place === null || checkZone(place, spanOfProperty(node, 'place'), system);
+  if (store === null || !isPlaced) return null;
+  if (store.kind === 'group') return { group, place, attributes, span };
+  const what = store.kind === 'deployment' ? 'a deployment' : 'an external service';
+  context.error('DS1274', spanOfProperty(node, 'group'), `\`${group}\` is ${what}, but \`rebuild\` only replaces stateless nodes`, {
+    help: `To bring it back with its data, write \`backup NAME of ${group} in PLACE (every: …, restore: …)\`.`,
+  });
+  return null;
 }
 
 /** Whether there is such a zone, domain or external service; reports it when not. */

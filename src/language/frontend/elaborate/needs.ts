@@ -1,6 +1,6 @@
 import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
-import { failoverArguments, needWords } from '../../model/builtins/services.ts';
+import { failoverArguments, graceArguments, needWords } from '../../model/builtins/services.ts';
 import type { NeedCode, Needs } from '../../model/service.ts';
 import type * as ast from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
@@ -27,6 +27,13 @@ type NeedCall = ast.NameUse & { readonly name: keyof typeof needWords; readonly 
 
 function isNeedCall(node: ast.Expression): node is NeedCall {
   return node.$type === 'NameUse' && node.arguments !== undefined && Object.hasOwn(needWords, node.name);
+}
+
+/** Whether an expression is a part of a `needs` line of a service. */
+function isNeededByService(node: ast.Expression): boolean {
+  let line: { readonly $type: string; readonly $container?: typeof line } | undefined = node;
+  while (line !== undefined && line.$type !== 'Needs') line = line.$container;
+  return line?.$container?.$type === 'Service' && (line as ast.Needs).kind === 'needs';
 }
 
 function isAnyCall(node: ast.Expression): node is ast.NameUse & { readonly name: 'any' } {
@@ -115,7 +122,7 @@ export class NeedReader {
     };
   }
 
-  /** `serving(…)` or `failover(…)`. */
+  /** `serving(…)`, `grace(…)` or `failover(…)`. */
   private call(node: NeedCall, owner: Owner): NeedCode {
     const { system } = this;
     const { scope, context } = system;
@@ -134,6 +141,13 @@ export class NeedReader {
         return rejected(`\`serving\` counts nodes, so name those on which \`${second.name}\` runs`);
       }
       return { kind: 'serving', rate: elaborateExpression(first, RATE, scope, context), nodes: elaborateNodes(second, system) };
+    }
+    if (node.name === 'grace') {
+      if (!isNeededByService(node)) return rejected('`grace` belongs in the `needs` line of a service');
+      if (!first || second) return rejected('`grace` takes one item, and the time for which the service works without it');
+      const of = this.need(first, owner);
+      const [length] = elaborateNamedValues(named, graceArguments, '`grace`', nameSpanOf(node), scope, context);
+      return length ? { kind: 'grace', of, length: length.value } : unresolved;
     }
     if (!first || (!second && this.isBeyondNodes(first))) return rejected('`failover` needs several items, or one node group');
     const of = second ? items.map((item) => this.need(item, owner)) : elaborateNodes(first, system);

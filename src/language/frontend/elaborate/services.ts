@@ -7,9 +7,10 @@ import type * as ast from '../generated/ast.ts';
 import { didYouMean } from '../suggestions.ts';
 import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';
 import { DURATION, REAL } from '../types/type.ts';
+import { elaborateAssumptions } from './assumptions.ts';
 import { attributeMeant, elaborateAttributes } from './attributes.ts';
 import { type Declaration, withArticle, wordDeclaration } from './context.ts';
-import { elaborateBackup, elaborateStandbys } from './copies.ts';
+import { elaborateBackup, elaborateRebuild, elaborateStandbys } from './copies.ts';
 import { elaborateExpression } from './expressions.ts';
 import { NeedReader } from './needs.ts';
 import { faultsOf } from './scenario.ts';
@@ -22,7 +23,7 @@ import { checkZone } from './system-nodes.ts';
 export function elaborateServices(
   { members }: ast.System,
   system: SystemContext,
-): Pick<SystemCode, 'services' | 'dependencies' | 'standbys' | 'backups'> {
+): Pick<SystemCode, 'services' | 'dependencies' | 'standbys' | 'backups' | 'rebuilds' | 'assumptions'> {
   const nodes = members.filter((node) => node.$type === 'Service' || node.$type === 'External').filter((node) => declare(node, system));
   const reader = new NeedReader(system, new Map(nodes.map(({ name }, index) => [name, index])));
   const blocks = members.filter((node) => node.$type === 'Dependencies');
@@ -36,11 +37,19 @@ export function elaborateServices(
       ? { ...backup, needs: blocks.flatMap((block) => (block.target === backup.name ? restoreNeeds(block, reader, system) : [])) }
       : [];
   });
+  const rebuilds = members.flatMap((node) => (node.$type === 'Rebuild' && elaborateRebuild(node, system)) || []);
+  const assumptions = elaborateAssumptions(
+    members.filter((node) => node.$type === 'Assume'),
+    reader,
+    system,
+  );
   return {
     services: nodes.map((node) => elaborateService(node, reader, system)),
     dependencies: blocks.flatMap((node) => (system.backups.has(node.target) ? [] : (elaborateDependencies(node, reader, system) ?? []))),
     ...(standbys.length > 0 && { standbys }),
     ...(backups.length > 0 && { backups }),
+    ...(rebuilds.length > 0 && { rebuilds }),
+    ...(assumptions.length > 0 && { assumptions }),
   };
 }
 

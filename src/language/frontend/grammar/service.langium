@@ -4,6 +4,8 @@ Service: 'service' name=ID '{' lines+=ServiceLine* '}';
 External: 'external' name=ID ('in' place=ID)? (attributes=Attributes)?;
 Standby: 'standby' copy=ID 'of' original=ID (attributes=Attributes)?;
 Backup: 'backup' name=ID 'of' original=ID 'in' place=ID (attributes=Attributes)?;
+Rebuild: 'rebuild' group=ID ('in' place=ID)? (attributes=Attributes)?;
+Assume: 'assume' deployment=ID attributes=Attributes 'because' reason=STRING;
 Dependencies: 'dependencies' 'of' target=ID '{' lines+=ServiceLine* '}';
 
 ServiceLine: Needs | Survives | PartitionGoal | Goal;

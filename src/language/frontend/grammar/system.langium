@@ -5,7 +5,7 @@ import './service'
 
 System: 'system' name=ID '{' members+=SystemMember* '}';
 
-SystemMember: Const | Zone | NodeGroup | Domain | Link | Channel | Latencies | Timing | FaultModel | Quorum | Run | Service | External | Standby | Backup | Dependencies | Workload | Scenario | Exploration | Change | AcceptUnchecked | Accept | ExpectFinding | Seed;
+SystemMember: Const | Zone | NodeGroup | Domain | Link | Channel | Latencies | Timing | FaultModel | Quorum | Run | Service | External | Standby | Backup | Rebuild | Assume | Dependencies | Workload | Scenario | Exploration | Change | AcceptUnchecked | Accept | ExpectFinding | Seed;
 
 Const: 'const' name=ID (':' type=Type)? '=' value=Expression;
 Seed: 'seed' value=Expression;

@@ -51,6 +51,29 @@ export const backupAttributes = {
   restore: { ...time, required: true, summary: 'The time to notice the failure, start new nodes and load the backup.', example: '2h' },
 } as const satisfies AttributeWords;
 
+export const rebuildAttributes = {
+  takes: { ...time, required: true, summary: 'The time to notice the failure and start new nodes.', example: '20min' },
+} as const satisfies AttributeWords;
+
+export const assumeAttributes = {
+  failover: {
+    ...time,
+    summary: 'How long the deployment pauses when a member fails (99th percentile).',
+    otherwise: 'what its protocol states',
+    example: '40s',
+  },
+  lag: {
+    ...time,
+    summary: 'How far its replicas can be behind. A failover that loses writes loses at most these.',
+    otherwise: 'unknown',
+    example: '1s',
+  },
+} as const satisfies AttributeWords;
+
+export const graceArguments = {
+  for: { ...time, required: true, summary: 'How long the service keeps working without the item.', example: '1h' },
+} as const satisfies AttributeWords;
+
 export const failoverArguments = {
   after: { ...time, required: true, summary: 'How long a switch takes, with health checks and DNS caches.', example: '30s' },
 } as const satisfies AttributeWords;
@@ -66,6 +89,11 @@ export const needWords = {
     signature: 'serving(RATE, NODES)',
     summary: 'Up while the `capacity` of the working nodes adds up to the rate. The rates of all needs on the same nodes add up.',
     example: 'needs serving(700/s, web)',
+  },
+  grace: {
+    signature: 'grace(ITEM, for: DURATION)',
+    summary: 'Rides out short outages of an item, for example with cached keys. The service goes down only once the time has passed.',
+    example: 'needs grace(Identity, for: 1h)',
   },
 } as const satisfies Readonly<Record<string, WordEntry>>;
 

@@ -79,6 +79,7 @@ export class ChangeStates {
       dependencies: [],
       standbys: undefined,
       backups: undefined,
+      rebuilds: undefined,
       scenarios: [],
       explorations: [],
     };
@@ -102,8 +103,16 @@ export class ChangeStates {
         block.of.kind === 'group' && block.of.group === template ? [{ ...block, of: { ...block.of, group } }] : [],
       ),
     );
-    const { standbys, backups, acceptances } = original;
-    return { ...system, standbys, backups, acceptances, services: this.services, dependencies: [...original.dependencies, ...inherited] };
+    const { standbys, backups, rebuilds, acceptances } = original;
+    return {
+      ...system,
+      standbys,
+      backups,
+      rebuilds,
+      acceptances,
+      services: this.services,
+      dependencies: [...original.dependencies, ...inherited],
+    };
   }
 
   nodesOfRole(role: string): readonly number[] {

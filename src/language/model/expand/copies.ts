@@ -1,22 +1,69 @@
 import type { Span } from '../../../base/source.ts';
 import { Attributes, allRead } from '../attributes.ts';
-import { backupAttributes, standbyAttributes } from '../builtins/services.ts';
-import type { Backup, Standby, Store } from '../service.ts';
+import { assumeAttributes, backupAttributes, rebuildAttributes, standbyAttributes } from '../builtins/services.ts';
+import type { Backup, Rebuild, Standby, Store } from '../service.ts';
 import type { Deployment, System } from '../system.ts';
-import type { BackupCode, StandbyCode } from '../system-code.ts';
+import type { BackupCode, RebuildCode, StandbyCode } from '../system-code.ts';
 import type { ExpandContext } from './context.ts';
 import { expandNeed } from './services.ts';
 
-/** Expands `standby` and `backup` lines. A line without its figures breaks the system, because an unknown time is never zero. */
-export function expandCopies(context: ExpandContext, deployments: readonly Deployment[]): Pick<System, 'standbys' | 'backups'> {
-  const { standbys, backups, domains } = context.code;
+/** A line without its figures breaks the system, because an unknown time is never zero. */
+export function expandCopies(
+  context: ExpandContext,
+  deployments: readonly Deployment[],
+): Pick<System, 'standbys' | 'backups' | 'rebuilds'> {
+  const { standbys, backups, rebuilds, domains } = context.code;
   for (const { original, span } of [...(standbys ?? []), ...(backups ?? [])]) rejectMembers(context, deployments, original, span);
   for (const { copy, span } of standbys ?? []) rejectMembers(context, deployments, copy, span);
   for (const { fault, span } of domains) if (fault) rejectMembers(context, deployments, fault.store, span);
   return {
     ...(standbys && { standbys: standbys.map((code) => expandStandby(context, code)) }),
     ...(backups && { backups: backups.map((code) => expandBackup(context, code)) }),
+    ...(rebuilds && { rebuilds: rebuilds.map((code) => expandRebuild(context, deployments, code)) }),
   };
+}
+
+/** The deployments with the figures of their `assume` lines. */
+export function withAssumedFigures(context: ExpandContext, deployments: Deployment[]): Deployment[] {
+  const { assumptions } = context.code;
+  if (assumptions === undefined) return deployments;
+  return deployments.map((deployment) => {
+    const line = assumptions.find((each) => each.deployment === deployment.index);
+    if (line === undefined) return deployment;
+    const { failover, lag, ...unread } = new Attributes(context, assumeAttributes, line.attributes).values();
+    allRead(unread);
+    return { ...deployment, assumed: { failover, lag, because: line.because, span: line.span } };
+  });
+}
+
+function expandRebuild(context: ExpandContext, deployments: readonly Deployment[], { attributes, place, ...code }: RebuildCode): Rebuild {
+  const { takes, ...unread } = new Attributes(context, rebuildAttributes, attributes).values();
+  allRead(unread);
+  const data = signOfData(context, deployments, code.group);
+  if (data !== null) {
+    context.report('DS1274', 'error', code.span, `\`rebuild\` only replaces stateless nodes, but \`${code.group}\` ${data}.`, {
+      help: 'If the nodes hold data, remove this line and use a `backup`. Otherwise remove the line that says so.',
+    });
+  }
+  context.broken ||= takes === null || data !== null;
+  return { ...code, place: place === null ? null : (context.zone(place)?.index ?? -1), takes: takes ?? Infinity };
+}
+
+/** What shows that a node group holds data, to follow its name. */
+function signOfData(context: ExpandContext, deployments: readonly Deployment[], group: string): string | null {
+  const { standbys = [], backups = [], domains } = context.code;
+  const isGroup = (store: Store | undefined): boolean => store?.kind === 'group' && store.group === group;
+  const owner = ownerOf(context, deployments, group);
+  if (owner) return `runs the deployment \`${owner.called}\``;
+  if (backups.some(({ original }) => isGroup(original))) return 'has a backup';
+  if (standbys.some(({ original }) => isGroup(original))) return 'has a standby';
+  if (standbys.some(({ copy }) => isGroup(copy))) return 'is a standby';
+  return domains.some(({ fault }) => isGroup(fault?.store)) ? 'has data that a `corrupt` fault damages' : null;
+}
+
+function ownerOf({ groups, nodes }: ExpandContext, deployments: readonly Deployment[], name: string): Deployment | undefined {
+  const group = groups.findIndex((each) => each.name === name);
+  return deployments.find(({ members }) => members.some((node) => nodes[node]?.group === group));
 }
 
 function expandStandby(context: ExpandContext, { attributes, ...code }: StandbyCode): Standby {
@@ -42,8 +89,7 @@ function expandBackup(context: ExpandContext, { attributes, place, needs, ...cod
 /** The data on the members of a deployment belongs to the deployment. */
 function rejectMembers(context: ExpandContext, deployments: readonly Deployment[], store: Store, span: Span): void {
   if (store.kind !== 'group') return;
-  const group = context.groups.findIndex(({ name }) => name === store.group);
-  const owner = deployments.find(({ members }) => members.some((node) => context.nodes[node]?.group === group));
+  const owner = ownerOf(context, deployments, store.group);
   if (owner === undefined) return;
   context.report('DS1274', 'error', span, `The data on \`${store.group}\` belongs to the deployment \`${owner.called}\`.`, {
     help: `Name \`${owner.called}\` instead of its nodes.`,

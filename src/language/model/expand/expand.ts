@@ -5,7 +5,7 @@ import type { SystemCode } from '../system-code.ts';
 import { isQuorum } from '../value-operations.ts';
 import { rejectAlternativeCycles } from './alternative-cycles.ts';
 import { ExpandContext, type Overrides } from './context.ts';
-import { expandCopies } from './copies.ts';
+import { expandCopies, withAssumedFigures } from './copies.ts';
 import { expandDeployments, expandWorkloads } from './deployments.ts';
 import { derivedTiming } from './derived-timing.ts';
 import { expandDomains } from './domains.ts';
@@ -53,7 +53,7 @@ export function expand(written: SystemCode, overrides: Overrides = {}): Expansio
   const timing =
     !code.timing && code.runs.some(({ product }) => product) ? derivedTiming(network, context.nodes.length) : expandTiming(context);
   const faultModels = expandFaultModels(context);
-  const deployments = expandDeployments(context, timing, network);
+  const deployments = withAssumedFigures(context, expandDeployments(context, timing, network));
   const { services, dependencies } = expandServices(context);
   const copies = expandCopies(context, deployments);
   if (!context.broken)

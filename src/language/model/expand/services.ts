@@ -5,7 +5,7 @@ import { externalAttributes, survivesAttributes } from '../builtins/services.ts'
 import { servingNeed } from '../capacity.ts';
 import type { Expression } from '../code.ts';
 import { QuorumError, toPart } from '../quorum-values.ts';
-import type { Dependencies, External, Goal, Need, NeedCode, PartitionGoal, RecoveryGoal, Service } from '../service.ts';
+import type { CountingRule, Dependencies, External, Goal, Need, NeedCode, PartitionGoal, RecoveryGoal, Service } from '../service.ts';
 import type { AttributeCode, SurvivesCode } from '../system-code.ts';
 import type { QuorumSystem } from '../values.ts';
 import type { ExpandContext } from './context.ts';
@@ -70,6 +70,23 @@ function expandServing(context: ExpandContext, code: Extract<NeedCode, { kind: '
   const [rate, nodes] = [context.number(code.rate), someNodes(context, code.nodes)];
   if (rate === undefined || !nodes || !checked(context, 'serving', rate, bounds.positive, code.rate.span, code.rate.type)) return null;
   return hasCapacities(context, nodes, code.nodes.span) ? servingNeed(context, rate, nodes) : null;
+}
+
+function expandGrace(context: ExpandContext, { of, length }: Extract<NeedCode, { kind: 'grace' }>): Need | null {
+  const grace = context.number(length);
+  if (grace === undefined || !checked(context, 'for', grace, bounds.nonNegative, length.span, length.type)) return null;
+  return { kind: 'atleast', count: 1, of: [expandNeed(context, of)], grace };
+}
+
+/** Only a standby applies a rule to other nodes, so other systems don't record it. */
+function ruleOf({ code }: ExpandContext, written: Expression): { readonly rule?: CountingRule } {
+  if (!code.standbys) return {};
+  let value: Expression | undefined = written;
+  while (value?.kind === 'quorum') {
+    const { name }: { readonly name: string } = value;
+    value = code.quorums.find((each) => each.name === name)?.value;
+  }
+  return value?.kind === 'intrinsic' && (value.name === 'majority' || value.name === 'atleast') ? { rule: value.name } : {};
 }
 
 function someNodes(context: ExpandContext, code: Expression): readonly number[] | undefined {
@@ -141,6 +158,7 @@ export function expandNeed(context: ExpandContext, code: NeedCode): Need {
   };
   if (code.kind === 'service' || code.kind === 'deployment') return code;
   if (code.kind === 'failover') return expandFailover(context, code) ?? broken();
+  if (code.kind === 'grace') return expandGrace(context, code) ?? broken();
   if (code.kind === 'serving') return expandServing(context, code) ?? broken();
   if (code.kind === 'atleast') {
     const of = code.of.map((part) => expandNeed(context, part));
@@ -166,7 +184,7 @@ export function expandNeed(context: ExpandContext, code: NeedCode): Need {
       const isThreshold = part.count > 1 && (part.count < part.of.length || (part === quorum && code.value.kind === 'intrinsic'));
       return (isThreshold && reportRepeated(context, part.of, code.value.span)) || part.of.some(isRepeated);
     };
-    if (problem === null) return isRepeated(quorum) ? broken() : { kind: 'nodes', quorum };
+    if (problem === null) return isRepeated(quorum) ? broken() : { kind: 'nodes', quorum, ...ruleOf(context, code.value) };
     context.report('DS2001', 'error', code.value.span, ...problem);
     return broken();
   } catch (error) {
