@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { outageAtStart } from '../../src/analysis/services/timeline/steps.ts';
 import { answersTo, resultOf } from '../../src/analysis/services/what-if-answers.ts';
 import { diagramOf, focusedOn } from '../../src/output/diagram/boxes.ts';
 import { layoutOf, type Rectangle } from '../../src/output/diagram/layout.ts';
@@ -17,7 +18,7 @@ function viewOf(text: string) {
   const { report, checked } = check(text);
   const view = mappedOverview(report, checked, { mostDowntimes: 0 });
   const map = view.map!;
-  const diagram = focusedOn(diagramOf(map), map.rows[0]!.component, resultOf(map, {}).schedule.outage);
+  const diagram = focusedOn(diagramOf(map), map.rows[0]!.component, outageAtStart(resultOf(map, {}).timeline));
   return { view, map, diagram, layout: layoutOf(map.graph, diagram) };
 }
 

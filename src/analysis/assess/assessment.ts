@@ -10,8 +10,9 @@ import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Overload } from '../facts/overload.ts';
 import type { Condition, Copy } from '../services/graph.ts';
-import type { RecoverySchedule, Wait } from '../services/recovery.ts';
 import type { Sequence } from '../services/sequences.ts';
+import type { RecoveryStep } from '../services/timeline/steps.ts';
+import type { Timeline } from '../services/timeline/timeline.ts';
 import type { Breach } from './needs/gate-faults.ts';
 import type { RequirementFailure } from './requirements/breaking-faults.ts';
 import { breakingFaults } from './requirements/breaking-faults.ts';
@@ -65,25 +66,44 @@ export interface Recovery {
   readonly lossiest: Course;
   /** The largest loss of each store after any of the failures. */
   readonly losses: readonly LostData[];
+  /** Whether it meets each goal, whatever is accepted. Without a goal, they only say whether the figures are known. */
+  readonly downtime: Verdict<Course, Gap>;
+  readonly loss: Verdict<LostData, Gap>;
+  /** The misses and gaps that no `accept` line covers. */
   readonly missesTime: boolean;
   readonly missesData: boolean;
-  /** Why it may be down for longer, or lose more. */
   readonly gaps: readonly Gap[];
+  /** The deployments whose unknown failover times add to its downtime. */
+  readonly untimed: readonly number[];
+  /** The smallest disaster that automatic failovers aren't enough for. */
+  stopping(): Course | null;
 }
 
-/** What one set of failures does to a service. `time` is infinite if it never comes back. */
-export interface Course extends Wait {
-  readonly faults: FaultSet;
+/** What one disaster does to a service. */
+export interface Course extends FaultWitness {
+  /** How long it is down, in ns. It is infinite if it never comes back. */
+  readonly time: number;
+  readonly steps: readonly RecoveryStep[];
   /** Whether automatic failovers aren't enough. */
   readonly stops: boolean;
   /** The worst first. */
   readonly losses: readonly LostData[];
-  /** Null for faults other than crashes and outages, and for a bound over many sets of failures. */
-  readonly details: {
-    readonly schedule: RecoverySchedule;
-    readonly lostDomains: readonly number[];
-    readonly stops: ReadonlyMap<number, Harm>;
-  } | null;
+  /** Null for a bound over many disasters. */
+  readonly details: (() => CourseDetails) | null;
+}
+
+export interface CourseDetails {
+  readonly timeline: Timeline;
+  /** The harms that stop deployments although enough of their members are up. */
+  readonly stops: ReadonlyMap<number, Harm>;
+  readonly conflict: Conflict | null;
+}
+
+/** Another plan would meet the goals of a service, but others would then miss theirs. */
+export interface Conflict {
+  /** The copies that it would use. Without any, it waits. */
+  readonly copies: readonly Copy[];
+  readonly misses: readonly { readonly service: number; readonly goal: 'rto' | 'rpo' }[];
 }
 
 export interface LostData {
@@ -92,6 +112,8 @@ export interface LostData {
   readonly amount: number | Harm;
   /** The backup and the standbys that have the rest, in the order of their use. */
   readonly copies?: readonly Copy[];
+  /** Set if a harm loses no more than the deployment's replicas lag: the ns that a promotion loses on top of that. */
+  readonly besidesLag?: number;
   readonly isAccepted: boolean;
 }
 
@@ -121,6 +143,8 @@ export type Cause =
   | { readonly kind: 'leader'; readonly faults: FaultSet; readonly leader: number; readonly needs: readonly Condition[] }
   /** A `corrupt` fault, which is the outage of this domain, damages its data. */
   | { readonly kind: 'corruption'; readonly domain: number }
+  /** Only its timeline shows the stop: an outage outlasts a `grace(…)`, or a promotion for another service takes a need away. */
+  | { readonly kind: 'timeline'; readonly course: Course }
   /** It is down for longer, or loses more, than its `survives` line allows. */
   | { readonly kind: 'rto' | 'rpo'; readonly goal: RecoveryGoal; readonly course: Course };
 
@@ -165,10 +189,14 @@ export type Gap =
   | { readonly kind: 'member-dependencies'; readonly origin: number; readonly outcomes: readonly OutcomeName[] }
   /** Nothing says how long a deployment takes to fail over, how long a stop that it risks lasts, or how many writes it loses. */
   | { readonly kind: 'failover-time' | 'risked-stop' | 'loss-amount'; readonly origin: number }
+  /** A goal is met if this unknown figure is at most `limit` ns for each of these deployments. */
+  | { readonly kind: 'condition'; readonly figure: 'failover' | 'lag'; readonly origins: readonly number[]; readonly limit: number }
+  /** A goal is met unless a freeze or partition causes a failover that outlasts it. It is then down for `time` ns. */
+  | { readonly kind: 'election'; readonly time: number }
   /** A service uses a standby in place of its original without waiting for the promotion, which only works for reads. */
   | { readonly kind: 'unpromoted'; readonly origin: number }
-  /** Recoveries are timed only for crashes and outages, and only for so many combinations of them. */
-  | { readonly kind: 'recovery'; readonly limit: 'kinds' | 'combinations' }
+  /** Timelines don't cover cut links, lost relays and faults in sequence, and only so many disasters and plans. */
+  | { readonly kind: 'recovery'; readonly limit: 'kinds' | 'combinations' | 'plans' }
   /** There are too many sets of Byzantine nodes to try, or no requirement decides what deceived members do. */
   | { readonly kind: 'deception'; readonly origin: number; readonly isTooLarge: boolean }
   /** A leader may lose its `leader needs` in a way that the search doesn't cover, such as a partition. */
@@ -230,7 +258,7 @@ export function staysUp(assessment: Assessment): boolean | 'undecided' {
 export function witnessOf({ cause }: Harm): FaultWitness | null {
   if ('breach' in cause) return cause.breach;
   if ('faults' in cause) return cause.faults && { faults: cause.faults };
-  if ('course' in cause) return { faults: cause.course.faults };
+  if ('course' in cause) return cause.course;
   if (cause.kind === 'corruption') return { faults: { ...noFaults, outages: [cause.domain] } };
   if (cause.kind !== 'requirement') return null;
   const { failure, facts } = cause;
@@ -273,7 +301,7 @@ export type Survival =
 /** Whether more effort may close a gap. */
 export function isWorkLimit(gap: Gap): boolean {
   if (gap.kind === 'deception') return gap.isTooLarge;
-  if (gap.kind === 'recovery') return gap.limit === 'combinations';
+  if (gap.kind === 'recovery') return gap.limit !== 'kinds';
   return gap.kind === 'work-limit' || (gap.kind === 'sequence' && gap.result instanceof OutOfWork);
 }
 

@@ -4,7 +4,7 @@ import { zonesOfBudget } from '../../language/model/domains.ts';
 import { goalUnder } from '../../language/model/service.ts';
 import type { Deployment, FaultModel, System, Zone } from '../../language/model/system.ts';
 import { componentAt, deploymentsNeededBy, directNeedsOf, neededBy } from '../services/graph.ts';
-import { copiesOf, needOn, reliedOnBy, routesOf } from '../services/stores.ts';
+import { copiesOf, reliedOnBy, routesOf } from '../services/stores.ts';
 import type { Assessment, EvaluatedRequirement, Gap, Harm, Pause, Stranding, TemporaryStop } from './assessment.ts';
 import { isRisk, outcomesOf, type Recovery, worstHarmsFirst } from './assessment.ts';
 import { isBrief } from './disruptions.ts';
@@ -23,6 +23,7 @@ import { type Verdict, verdictOf } from './verdict.ts';
 export class ComponentAssessment implements Assessment {
   /** Null unless it is a deployment. */
   private readonly rules: DeploymentRules | null;
+  private knownSearch: NeedsResult | undefined;
   private knownNeeds: NeedsResult | undefined;
   private knownHarms: readonly Harm[] | undefined;
   private knownRecovery: Recovery | undefined;
@@ -61,7 +62,10 @@ export class ComponentAssessment implements Assessment {
   get recovery(): Recovery | null {
     const { searches, component, faults } = this;
     if (faults === null || componentAt(searches.graph, component).kind !== 'service') return null;
-    this.knownRecovery ??= searches.recoveries().of(this, faults);
+    if (this.knownRecovery) return this.knownRecovery;
+    const { searched } = this;
+    const pause = (): Pause => this.pauseWith(searched.briefStop);
+    this.knownRecovery = searches.recoveries().of(component, faults, { ...searched, gaps: [...this.gapsWith(searched)], pause });
     return this.knownRecovery;
   }
 
@@ -74,8 +78,9 @@ export class ComponentAssessment implements Assessment {
     const { slowest, lossiest, missesTime, missesData } = this.recovery as Recovery;
     if (missesTime) {
       const hasCopies = slowest.details && [...reliedOnBy(graph, [component])].some((each) => copiesOf(graph, each).length > 0);
+      const isTimed = hasCopies || stop?.cause.kind === 'disruption' || stop?.cause.kind === 'timeline';
       // If nothing could bring it back, the stop says it all.
-      const isPlainStop = stop && stop.cause.kind !== 'disruption' && !hasCopies && (goal.rto === null || slowest.time === Infinity);
+      const isPlainStop = stop && !isTimed && (goal.rto === null || slowest.time === Infinity);
       yield isPlainStop ? stop : { outcomes: ['stops'], origin: component, cause: { kind: 'rto', goal, course: slowest } };
     }
     if (missesData) yield { outcomes: ['lost_writes'], origin: component, cause: { kind: 'rpo', goal, course: lossiest } };
@@ -90,14 +95,14 @@ export class ComponentAssessment implements Assessment {
       const { fault } = system.zones[zone] as Zone;
       return fault !== undefined && componentOfStore(system, graph, fault.store) === origin;
     });
-    const hasBackup = routesOf(graph, needOn(graph, origin)).some(({ backup }) => backup);
+    const hasBackup = routesOf(graph, origin).some(({ restore }) => restore);
     return domain === undefined
       ? []
       : [{ outcomes: [hasBackup ? 'lost_writes' : 'data_loss'], origin, cause: { kind: 'corruption', domain } }];
   }
 
   get gaps(): readonly Gap[] {
-    this.knownGaps ??= [...this.findGaps()];
+    this.knownGaps ??= [...this.gapsWith(this.needs)];
     return this.knownGaps;
   }
 
@@ -127,10 +132,13 @@ export class ComponentAssessment implements Assessment {
   }
 
   get pause(): Pause {
+    return this.pauseWith(this.briefStop);
+  }
+
+  private pauseWith(briefStop: TemporaryStop | null): Pause {
     if (this.faults === null) return noPause;
     const { searches, component, faults } = this;
     const failover = searches.pauses.of(component, faults);
-    const { briefStop } = this;
     const length = briefStop?.disruption.length ?? 0;
     const known = briefStop && length > failover.least ? { time: length, least: length, witness: briefStop.breach } : failover;
     const losesMembers = deploymentsNeededBy(searches.graph, component).some((need) => searches.dependentMembers(need, faults).length > 0);
@@ -142,8 +150,18 @@ export class ComponentAssessment implements Assessment {
   }
 
   private get needs(): NeedsResult {
-    this.knownNeeds ??= this.isDecidedByRules() ? needsMet : this.searches.needsOf(this.component, this.faults);
+    const { searches, component, faults, searched } = this;
+    this.knownNeeds ??=
+      faults !== null && searches.canFailLate(component)
+        ? searches.withTimelines(component, faults, searched, () => this.recovery as Recovery)
+        : searched;
     return this.knownNeeds;
+  }
+
+  /** What the quorum searches find, which know nothing of time. */
+  private get searched(): NeedsResult {
+    this.knownSearch ??= this.isDecidedByRules() ? needsMet : this.searches.needsOf(this.component, this.faults);
+    return this.knownSearch;
   }
 
   /** The requirements of a deployment are more exact than its conditions in the graph, which only add its needs and cut links. */
@@ -223,11 +241,11 @@ export class ComponentAssessment implements Assessment {
     if (outcomes.length > 0) yield { kind: 'member-dependencies', origin: component, outcomes };
   }
 
-  private *findGaps(): Generator<Gap> {
+  private *gapsWith(needs: NeedsResult): Generator<Gap> {
     const { component, faults } = this;
     const { system, graph } = this.searches;
     yield* this.rules?.gaps ?? [];
-    yield* this.needs.gaps.filter((gap) => !('origin' in gap) || gap.origin !== component);
+    yield* needs.gaps.filter((gap) => !('origin' in gap) || gap.origin !== component);
     yield* this.gapsOfMembers();
     yield* this.searches.throughMembers(component, faults).gaps;
     if (needsUnplaced(system, graph, component, faults)) yield { kind: 'unplaced' };

@@ -12,7 +12,7 @@ import { nodesBehind } from './needs/needed-nodes.ts';
 import { componentOf, deploymentAt } from './needs/service-graph.ts';
 import type { Survivals } from './needs/survival.ts';
 import { failuresIn } from './needs/what-if.ts';
-import { disastersOf, interchangeableNodes } from './recovery/disasters.ts';
+import { interchangeableNodes, spendingsOf } from './recovery/disasters.ts';
 import type { DeploymentRules } from './rules.ts';
 
 export const harmless: Verdicts = { harms: [], gaps: [] };
@@ -114,7 +114,7 @@ export class Deceptions {
       const budgets = choice.budgets.filter(isByzantine);
       for (let size = 1; size <= sources.length; size++) {
         work.spend(system.nodes.length);
-        for (const spent of disastersOf(budgets, classes, size)) {
+        for (const spent of spendingsOf(budgets, classes, size)) {
           work.spend(workPerChoice + 20 * system.nodes.length);
           const left = budgets.flatMap((budget) => {
             const nodes = budget.nodes.filter((node) => !isSource.has(node));

@@ -5,9 +5,11 @@ import type { Deployment, FaultModel, System } from '../../language/model/system
 import type { FactsOptions } from '../facts/facts.ts';
 import { overloadsUnder } from '../facts/overload.ts';
 import type { ServiceGraph } from '../services/graph.ts';
-import { awaitedBy, componentAt, deploymentsNeededBy, neededBy } from '../services/graph.ts';
-import { stuckAtColdStart } from '../services/what-if.ts';
-import type { Assessment, Cause, Disruption, FoundSequence, Gap, Harm, Stranding, Survival, Verdicts } from './assessment.ts';
+import { awaitedBy, componentAt, deploymentsNeededBy, hasGrace, neededBy, withConditions } from '../services/graph.ts';
+import { Outage, stuckAtColdStart } from '../services/what-if.ts';
+import { always } from '../services/what-if-map.ts';
+import type { Assessment, Cause, Disruption, FoundSequence, Gap, Harm, Recovery, Stranding, Survival, Verdicts } from './assessment.ts';
+import { isWorkLimit } from './assessment.ts';
 import { Deceptions, harmless } from './deceptions.ts';
 import { disruptionsOf, isBrief } from './disruptions.ts';
 import { unreadyLeaders } from './leaders.ts';
@@ -26,6 +28,11 @@ import type { DeploymentRules } from './rules.ts';
 export type NeedsResult = Pick<Assessment, 'stop' | 'briefStop' | 'gaps'>;
 
 export const needsMet: NeedsResult = { stop: null, briefStop: null, gaps: [] };
+
+/** The gaps of a recovery that don't bear on whether a service stops. */
+const aboutGoals: readonly Gap['kind'][] = ['failover-time', 'loss-amount', 'condition', 'election', 'unpromoted', 'risked-stop'];
+
+const inSequence: Gap = { kind: 'recovery', limit: 'kinds' };
 
 /** The searches over the service graph, which the assessments of all components share. */
 export class Searches {
@@ -51,7 +58,47 @@ export class Searches {
     this.pauses = new Pauses(this.survivals);
   }
 
-  readonly recoveries: () => Recoveries = once(() => new Recoveries(this.survivals, this.rulesOf, (model) => overloadsUnder(this, model)));
+  readonly recoveries: () => Recoveries = once(() => new Recoveries(this));
+
+  deceivedAt(deployment: number, faults: FaultModel): Verdicts {
+    if (this.system.dependencies.length === 0) return harmless;
+    const { harms, gaps } = this.throughMembers(deployment, faults);
+    return { harms: harms.filter(({ cause }) => cause.kind === 'deception'), gaps: gaps.filter(({ kind }) => kind === 'deception') };
+  }
+
+  /** Whether a service can stop after a disaster has begun. Without goals, no store moves at the cost of a service. */
+  canFailLate(component: number): boolean {
+    return this.hasLateOutages() && componentAt(this.graph, component).kind === 'service' && this.recoveries().canFailLate(component);
+  }
+
+  private readonly hasLateOutages = once(
+    () =>
+      this.graph.components.some(hasGrace) || (this.system.standbys !== undefined && this.system.services.some(({ survives }) => survives)),
+  );
+
+  /** Corrects the searches by the timelines of a service whose outages can begin late, or be ridden out. */
+  withTimelines(service: number, faults: FaultModel, found: NeedsResult, recoveryOf: () => Recovery): NeedsResult {
+    const cause = found.stop?.cause;
+    if (cause && !('breach' in cause && this.isOnlyGraceMissing(service, cause.breach))) return found;
+    const { stopping, gaps } = recoveryOf();
+    const course = stopping();
+    if (course) return stopped(service, { kind: 'timeline', course });
+    if (!cause) return { ...found, gaps: [...found.gaps, ...gaps.filter(isWorkLimit)] };
+    const mayAddUp = this.sequences.waitingParts(service, faults).length > 0;
+    return { ...needsMet, gaps: [...gaps.filter(({ kind }) => !aboutGoals.includes(kind)), ...(mayAddUp ? [inSequence] : [])] };
+  }
+
+  private isOnlyGraceMissing(service: number, { faults, sides }: Breach): boolean {
+    const { nodes = [], domains } = failuresIn(this.system, faults);
+    const beyond = sides.length === 0 ? [[]] : sides.map((side) => sides.filter((other) => other !== side).flat());
+    const isUp = (graph: ServiceGraph): boolean =>
+      beyond.some((lost) => new Outage(graph, { nodes: [...nodes, ...lost], domains }).isUp(service));
+    return isUp(this.withoutGraceItems()) && !isUp(this.graph);
+  }
+
+  private readonly withoutGraceItems = once(() =>
+    withConditions(this.graph, (need) => (need.kind === 'atleast' && need.grace !== undefined ? always : undefined)),
+  );
 
   /** Tries the faults at once, then one after another, and then those that end by themselves. */
   needsOf(component: number, faults: FaultModel | null): NeedsResult {

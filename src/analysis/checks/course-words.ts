@@ -1,9 +1,13 @@
+import { formatRate } from '../../base/units.ts';
 import type { RecoveryGoal } from '../../language/model/service.ts';
-import type { Course, Harm, LostData } from '../assess/assessment.ts';
-import { exceeds } from '../assess/recovery/recoveries.ts';
-import { componentAt, hasWorkingSite, type ServiceGraph } from '../services/graph.ts';
-import { openEnded } from '../services/recovery.ts';
+import type { Course, FaultWitness, Harm, LostData } from '../assess/assessment.ts';
+import type { Breach } from '../assess/needs/gate-faults.ts';
+import { exceeds } from '../assess/recovery/goals.ts';
+import { componentAt, hasWorkingSite, type Restore, type ServiceGraph, type StandbyCopy } from '../services/graph.ts';
 import { copiesOf, needOn } from '../services/stores.ts';
+import { openEnded } from '../services/timeline/incident.ts';
+import { chainOf, outageAtStart, waitOf } from '../services/timeline/steps.ts';
+import type { Timeline } from '../services/timeline/timeline.ts';
 import { conditionText, downText, hoursText, pathText, stepText } from '../wording/recovery-words.ts';
 import { chainText, nameOf } from '../wording/service-words.ts';
 
@@ -16,6 +20,11 @@ interface Words {
 export function amountText({ amount }: LostData): string {
   if (typeof amount !== 'number') return 'some writes';
   return amount === Infinity ? 'all' : `the last ${hoursText(amount)}`;
+}
+
+/** The disaster of a course, in the form in which the searches describe theirs. */
+export function breachOf({ faults, sides }: FaultWitness): Breach {
+  return { faults, how: sides ? 'partition' : 'too-few', sides: sides ?? [] };
 }
 
 /** Says why a service is down for so long after some failures, or loses so much. */
@@ -31,17 +40,19 @@ export class CourseWords {
   time(): Words {
     const { graph, course } = this;
     const predicate = `is down ${downText(course.time)}`;
-    const chain = course.details?.schedule.chainOf(this.service) ?? [];
+    const details = course.details?.();
+    const chain = details ? chainOf(details.timeline, this.service) : [];
     const last = chain.at(-1);
     if (last === undefined)
       return { predicate, detail: course.steps.length > 0 && course.time < Infinity ? pathText(graph, course) : this.stuckText() };
-    const stop = course.details?.stops.get(last.component);
+    const stop = details?.stops.get(last.component);
     const stores = [
       ...chain.map(({ component }) => component),
       ...(last.reason.kind === 'nodes' ? [graph.nodes[last.reason.nodes[0] ?? -1]?.component ?? -1] : []),
     ];
     const copies = course.time < openEnded ? [] : stores.flatMap((store) => this.uselessCopies(store));
-    const cause = chainText(graph, chain, stop && `stops because ${this.harmDetail(stop)}`);
+    const isCutOff = course.faults.crashed.length + course.faults.outages.length === 0;
+    const cause = chainText(graph, chain, stop && `stops because ${this.harmDetail(stop)}`, isCutOff ? "doesn't answer" : undefined);
     return { predicate, detail: [cause, ...copies].join('; ') };
   }
 
@@ -51,32 +62,72 @@ export class CourseWords {
     const { store, amount } = loss;
     const predicate = `${typeof amount === 'number' ? 'loses' : 'can lose'} ${amountText(loss)} of ${nameOf(graph, store)}`;
     if (typeof amount !== 'number') return { predicate, detail: this.harmDetail(amount) };
-    if (amount < Infinity)
-      return { predicate, detail: (loss.copies ?? []).map((copy) => stepText(graph, { kind: 'copy', copy })).join(', and then ') };
+    const steps = (loss.copies ?? []).map((copy) => stepText(graph, { kind: 'copy', copy }));
+    if (amount < Infinity) return { predicate, detail: steps.join(', and then ') || 'it fails over to a replica that lags' };
     const hasBackup = copiesOf(graph, store).some(({ kind }) => kind === 'backup');
     return { predicate, detail: [...this.uselessCopies(store), ...(hasBackup ? [] : ['it has no backup'])].join(', and ') };
   }
 
+  /** Why it is down although it has all of its needs. */
   private stuckText(): string {
-    return this.course.details ? "it can't start again, because a `starts_after` item stays down" : '';
+    const { graph } = this;
+    const timeline = this.course.details?.().timeline;
+    if (timeline === undefined) return '';
+    const { state, end } = timeline;
+    for (const [deployment, needs] of state.leaderNeeds) {
+      const lacking = needs.find((need) => !end.holds(need));
+      if (lacking && !state.stopped.has(deployment))
+        return `the leader of ${nameOf(graph, deployment)} can't work without ${conditionText(graph, lacking)}`;
+    }
+    for (const [store, route] of state.moved) {
+      const unmet = timeline.scope.stores.get(store)?.needs.some(({ need }) => !end.holds(need));
+      const isOverloaded = state.addedLoadOn(route.host) > 0 && timeline.scope.loads.has(route.host);
+      if (!route.restore && (unmet || isOverloaded))
+        return `${nameOf(graph, route.host)} takes over from ${nameOf(graph, store)}, and ${this.shortfallOf(timeline, store, route.host)}`;
+    }
+    return "it can't start again, because a `starts_after` item stays down";
   }
 
   /** Why each copy of a store can't take over. */
   private uselessCopies(store: number): string[] {
-    const { graph, course } = this;
-    const { outages } = course.faults;
-    const corrupted = outages.filter((domain) => graph.domains[domain]?.fault?.kind === 'corruption');
-    return copiesOf(graph, store).map((copy) => {
-      const name = `the ${copy.kind} \`${copy.name}\``;
-      if (copy.kind === 'standby') {
-        if (!hasWorkingSite(componentAt(graph, copy.component).sites, corrupted)) return `${name} copies the damage`;
-        return `${name} ${course.details?.schedule.outage.holds(needOn(graph, copy.component)) ? 'is too small' : 'is down too'}`;
-      }
-      if (hasWorkingSite(copy.sites, outages) && !hasWorkingSite(copy.targets, outages))
-        return `no zone is left in which to restore ${name}`;
-      const lacking = copy.needs.find((need) => (course.details?.schedule.waitFor(need).time ?? 0) >= openEnded);
-      if (lacking && hasWorkingSite(copy.sites, outages)) return `${name} can't be restored without ${conditionText(graph, lacking)}`;
-      return `${name} ${hasWorkingSite(copy.sites, course.details?.lostDomains ?? []) ? 'is out of reach' : 'is lost with it'}`;
-    });
+    const timeline = this.course.details?.().timeline;
+    if (timeline === undefined) return [];
+    return copiesOf(this.graph, store).map((copy) =>
+      copy.kind === 'standby' ? this.standbyText(timeline, copy) : this.restoreText(timeline, copy),
+    );
+  }
+
+  private standbyText(timeline: Timeline, { name, original, component }: StandbyCopy): string {
+    const { graph } = this;
+    const subject = `the standby \`${name}\``;
+    const corrupted = this.course.faults.outages.filter((domain) => graph.domains[domain]?.fault?.kind === 'corruption');
+    if (!hasWorkingSite(componentAt(graph, component).sites, corrupted)) return `${subject} copies the damage`;
+    if (!outageAtStart(timeline).holds(needOn(graph, component))) return `${subject} is down too`;
+    return `${subject} ${this.shortfallOf(timeline, original, component)}`;
+  }
+
+  /** What a standby lacks for the needs on its original, to follow its name. */
+  private shortfallOf({ scope, end }: Timeline, store: number, standby: number): string {
+    const { graph } = this;
+    const rate = (scope.loads.get(store) ?? 0) + (scope.loads.get(standby) ?? 0);
+    const all = needOn(graph, standby);
+    if (all.kind !== 'atleast') return "isn't promoted";
+    const capacity = end.capacityOf(all);
+    if (capacity < rate && capacity > 0) return `would have to serve ${formatRate(rate)}, but can serve ${formatRate(capacity)}`;
+    const asked = (scope.stores.get(store)?.needs ?? []).map(({ need }) => needOn(graph, standby, need)).find((need) => !end.holds(need));
+    if (asked?.kind !== 'atleast') return "isn't promoted";
+    if (asked.of.length === 0) return 'has no `capacity`';
+    return `is too small: it has ${all.of.filter(end.holds).length} of the ${asked.count} nodes that are needed`;
+  }
+
+  private restoreText(timeline: Timeline, { kind, name, sites, targets, needs }: Restore): string {
+    const { outages } = this.course.faults;
+    const [subject, verb, done] =
+      kind === 'backup' ? [`the backup \`${name}\``, 'restore', 'restored'] : [`\`${name}\``, 'rebuild', 'rebuilt'];
+    if (!hasWorkingSite(sites, timeline.incident.lostDomains)) return `${subject} is lost with it`;
+    if (!hasWorkingSite(sites, outages)) return `${subject} is out of reach`;
+    if (!hasWorkingSite(targets, outages)) return `no zone is left in which to ${verb} ${subject}`;
+    const lacking = needs.find((need) => waitOf(timeline, need).time >= openEnded);
+    return lacking ? `${subject} can't be ${done} without ${conditionText(this.graph, lacking)}` : `${subject} isn't ${done}`;
   }
 }

@@ -6,6 +6,7 @@ import { deploymentAt } from '../assess/needs/service-graph.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';
 import { componentAt, neededBy } from '../services/graph.ts';
 import { primaryOf } from '../services/stores.ts';
+import { limitText, timeText } from '../wording/recovery-words.ts';
 import { nameOf } from '../wording/service-words.ts';
 import { openSequenceText } from './services/sequence-findings.ts';
 
@@ -22,6 +23,19 @@ const loadDoubts = {
   spare: 'has members that are overloaded',
   overloaded: 'is overloaded, and it is unknown where its load goes then',
 } as const;
+
+const recoveryLimits = {
+  kinds: "dsys doesn't time recoveries after cut links, lost relays, overloads, faults in sequence or so many splits",
+  combinations: 'there are too many combinations of faults',
+  plans: 'there are too many ways to combine its standbys and backups',
+} as const;
+
+/** "if `Queue` fails over within 4 h" */
+export function conditionClause(graph: ServiceGraph, { figure, origins, limit }: Extract<Gap, { kind: 'condition' }>): string {
+  const names = listed(origins.map((origin) => componentAt(graph, origin).name));
+  const verbs = { failover: ['fails over within', 'each fail over within'], lag: ['lags by at most', 'each lag by at most'] } as const;
+  return `if ${names} ${verbs[figure][origins.length === 1 ? 0 : 1]} ${limitText(limit)}`;
+}
 
 /** Why something is unknown, as a clause. */
 export function gapReason(graph: ServiceGraph, gap: Gap): string {
@@ -65,9 +79,11 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
     case 'loss-amount':
       return `${name} can lose its latest writes, and nothing says how many`;
     case 'recovery':
-      return gap.limit === 'kinds'
-        ? 'dsys times recoveries only after crashes and outages that begin together'
-        : 'there are too many combinations of faults';
+      return recoveryLimits[gap.limit];
+    case 'condition':
+      return `it is only met ${conditionClause(graph, gap)}`;
+    case 'election':
+      return `a freeze or partition may cause a failover, and it is then down for up to ${timeText(gap.time)}`;
     case 'stopped-alternative':
       return `${name} can stop, and it is unknown what else fails then`;
     case 'requirement':

@@ -16,7 +16,7 @@ import { nameOf } from '../wording/service-words.ts';
 import { faultSetWitness } from '../wording/witnesses.ts';
 import { faultPhrase } from '../wording/words.ts';
 import { acceptHead, orAccept } from './accept-lines.ts';
-import { CourseWords } from './course-words.ts';
+import { breachOf, CourseWords } from './course-words.ts';
 import { headlineOf, interpolated } from './requirements/headline.ts';
 import { sequenceDetail, sequenceText } from './services/sequence-findings.ts';
 import { breachDetail, breachPhrase, modelLabels, narrowest } from './services/stop-findings.ts';
@@ -77,14 +77,15 @@ export function describeHarm(
       const faults = { ...noFaults, outages: [cause.domain] };
       return { ...plain, faults, cause: 'it is corrupted', detail: 'replication copies the damage' };
     }
+    case 'timeline':
     case 'rto':
     case 'rpo': {
       const faults = unplanned(cause.course.faults);
       const words = new CourseWords(engine.graph, component, cause.course, (harm) => describeHarm(engine, harm.origin, model, harm).detail);
       return {
         faults,
-        cause: hasFaults(faults) ? faultPhrase(system, faults) : null,
-        ...(cause.kind === 'rto' ? words.time() : words.data(cause.goal)),
+        cause: breachPhrase(system, breachOf({ ...cause.course, faults }), model),
+        ...(cause.kind === 'rpo' ? words.data(cause.goal) : words.time()),
       };
     }
     case 'no-quorum':
@@ -131,6 +132,7 @@ export function harmText({ predicate, cause, detail }: Description, model: Fault
 const remedies: Partial<Record<Harm['cause']['kind'], string>> = {
   corruption: 'Add a `backup`, and a service that `survives` this with an `rpo`',
   overloaded: 'Add nodes',
+  timeline: 'Give that dependency an alternative, or shorten its outage',
   deception:
     'Wait for more matching answers than there can be Byzantine nodes (`atleast`), check each answer (`verifies` instead of `needs`)',
   leader: 'Let this dependency survive the failure, stop a member while it lacks this dependency (`needs` instead of `leader needs`)',

@@ -24,17 +24,40 @@ export interface Threshold {
   readonly failover?: { readonly after: number; readonly active: 'first' | 'any' };
   /** Set if the parts are nodes that must serve this many requests per second. */
   readonly rate?: number;
+  /** Set if its only part may be out for this many ns. Only a timeline counts that time; elsewhere it is a plain need. */
+  readonly grace?: number;
+  /** Set if the need names the function that gave `count`. */
+  readonly rule?: 'majority' | 'atleast';
 }
 
 /** Where something without nodes of its own is. It works while one of these lists has no domain that is down. */
 export type Sites = readonly (readonly number[])[];
 
 /** A way to recover a store, which is a deployment, node group or external service. Times are in ns. */
-export type Copy = { readonly name: string; readonly original: number; readonly time: number; readonly loss: number } & (
-  | { readonly kind: 'standby'; readonly component: number }
-  /** `targets` are the zones in which it can be restored. */
-  | { readonly kind: 'backup'; readonly sites: Sites; readonly targets: Sites; readonly needs: readonly Condition[] }
-);
+export type Copy = StandbyCopy | Restore;
+
+interface CopyFigures {
+  readonly name: string;
+  readonly original: number;
+  readonly time: number;
+  readonly loss: number;
+}
+
+export interface StandbyCopy extends CopyFigures {
+  readonly kind: 'standby';
+  readonly component: number;
+}
+
+/** It starts new nodes. A `rebuild` needs no data for that, so it has no place of its own and loses nothing. */
+export interface Restore extends CopyFigures {
+  readonly kind: 'backup' | 'rebuild';
+  readonly sites: Sites;
+  /** The zones in which the new nodes can run. */
+  readonly targets: Sites;
+  /** What it waits for, and the part of that which the new nodes keep needing. */
+  readonly needs: readonly Condition[];
+  readonly lastingNeeds: readonly Condition[];
+}
 
 /**
  * Something that is up or down. A `group` stands for a node group with dependencies or copies: it is up while their needs are met, and its
@@ -58,10 +81,14 @@ export interface Component {
   readonly chance: Chance | null;
   /** The components among its needs that a deployment `uses`. Its protocol says how their pauses affect it. */
   readonly uses: readonly number[];
+  /** For some of `uses`, how long they may be out without stopping it, in ns. */
+  readonly tolerates?: Readonly<Record<number, number>>;
   /** Why `needs` may lack a condition of a deployment. */
   readonly unmodelled: Unmodelled | null;
   /** Set if domains take it down directly: the place of an external service, its outage, or a `corrupt` fault. */
   readonly sites?: Sites;
+  /** The mean length of an outage of an external service, in ns. */
+  readonly repair?: number;
   /** How long an external service pauses if it loses one of its sites, in ns. */
   readonly failover?: number;
 }
@@ -222,7 +249,7 @@ export function switchesOf(graph: ServiceGraph): readonly Threshold[] {
       if (condition.failover) found.push(condition);
       condition.of.forEach(visit);
     };
-    for (const { needs } of graph.components) needs.forEach(visit);
+    for (const each of graph.components) [...each.needs, ...leaderNeedsOf(each)].forEach(visit);
     return found;
   });
 }
@@ -232,9 +259,19 @@ export function activeParts({ of, failover }: Threshold): readonly Condition[] {
   return failover?.active === 'first' ? of.slice(0, 1) : of;
 }
 
-/** Whether `failover` times of needs or external services can pause a component. */
+/** Whether the times that needs or external services declare can change how long a component is down. */
 export function hasDeclaredFailovers(graph: ServiceGraph): boolean {
-  return switchesOf(graph).length > 0 || graph.components.some(({ failover }) => failover !== undefined);
+  return switchesOf(graph).length > 0 || graph.components.some((each) => each.failover !== undefined || hasGrace(each));
+}
+
+export function hasGrace({ kind, needs }: Component): boolean {
+  const includesGrace = (need: Condition): boolean => need.kind === 'atleast' && (need.grace !== undefined || need.of.some(includesGrace));
+  return kind === 'service' && needs.some(includesGrace);
+}
+
+/** What a deployment needs because some of its members may lead. */
+export function leaderNeedsOf({ leaders = [] }: Component): Condition[] {
+  return leaders.flatMap(({ needs }) => needs);
 }
 
 /** A graph in which some conditions of `needs` and `starts_after` lines are replaced. The function returns undefined for the others. */

@@ -1,23 +1,51 @@
+import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
-import { type Condition, type Copy, componentAt, componentsIn, type ServiceGraph } from './graph.ts';
+import {
+  type Condition,
+  type Copy,
+  componentAt,
+  componentsIn,
+  leaderNeedsOf,
+  type Restore,
+  type ServiceGraph,
+  type StandbyCopy,
+  type Threshold,
+} from './graph.ts';
 import { atLeastUp, never } from './what-if-map.ts';
 
 /* Which needs a standby or a backup can meet in place of its original. */
 
-/** One way to meet a need on a store: promote the `standbys` in turn, starting from a working `source` or from a backup of it. */
+/** One way to replace a store for all of its users: promote the `standbys` in turn, starting from the `host` or from a restore of it. */
 export interface Route {
-  readonly store: number;
-  readonly source: Condition;
-  readonly backup: Extract<Copy, { readonly kind: 'backup' }> | null;
-  readonly standbys: readonly Copy[];
-  /** The writes that are lost, in ns. */
+  readonly host: number;
+  readonly restore: Restore | null;
+  readonly standbys: readonly StandbyCopy[];
+  /** How long it takes, and the writes that it loses, in ns. */
+  readonly time: number;
   readonly loss: number;
+}
+
+interface StoreIndex {
+  readonly copies: ReadonlyMap<number, readonly Copy[]>;
+  readonly originals: ReadonlyMap<number, number>;
+  readonly nodes: ReadonlyMap<number, readonly number[]>;
+}
+
+const indices = new WeakMemo<ServiceGraph, StoreIndex>();
+
+function indexOf(graph: ServiceGraph): StoreIndex {
+  return indices.get(graph, ({ copies = [], nodes }) => ({
+    copies: groupBy(copies, ({ original }) => original),
+    originals: new Map(copies.flatMap((copy) => (copy.kind === 'standby' ? [[copy.component, copy.original]] : []))),
+    nodes: groupBy(nodes.keys(), (node) => nodes[node]?.component ?? -1),
+  }));
 }
 
 /** The component whose data a condition is about, or -1. */
 export function storeOf(graph: ServiceGraph, condition: Condition): number {
   if (condition.kind === 'component') return componentAt(graph, condition.component).kind === 'service' ? -1 : condition.component;
   if (condition.kind === 'node') return graph.nodes[condition.node]?.component ?? -1;
+  if (condition.grace !== undefined) return -1;
   const [first = -1, ...others] = condition.of.map((part) => (part.kind === 'node' ? storeOf(graph, part) : -1));
   return others.every((store) => store === first) ? first : -1;
 }
@@ -36,8 +64,13 @@ export function storeNeeds(graph: ServiceGraph, conditions: readonly Condition[]
   });
 }
 
-export function copiesOf({ copies = [] }: ServiceGraph, store: number): Copy[] {
-  return copies.filter(({ original }) => original === store);
+export function copiesOf(graph: ServiceGraph, store: number): readonly Copy[] {
+  return (graph.copies && indexOf(graph).copies.get(store)) ?? [];
+}
+
+/** Empty unless the component is a node group. */
+export function nodesOfGroup(graph: ServiceGraph, group: number): readonly number[] {
+  return indexOf(graph).nodes.get(group) ?? [];
 }
 
 export function standbysOf(graph: ServiceGraph, store: number): number[] {
@@ -46,55 +79,56 @@ export function standbysOf(graph: ServiceGraph, store: number): number[] {
 
 /** The store at the start of a chain of standbys. */
 export function primaryOf(graph: ServiceGraph, store: number): number {
-  const standby = graph.copies?.find((copy) => copy.kind === 'standby' && copy.component === store);
-  return standby ? primaryOf(graph, standby.original) : store;
+  const original = graph.copies && indexOf(graph).originals.get(store);
+  return original === undefined ? store : primaryOf(graph, original);
 }
 
-/** The same need on another store: the same rate, or as many nodes if it has that many. */
+/** The rule of a need, applied afresh to another store. Without a need, any one node will do. */
 export function needOn(graph: ServiceGraph, store: number, need?: Condition): Condition {
   if (componentAt(graph, store).kind !== 'group') return { kind: 'component', component: store };
-  const nodes = [...graph.nodes.keys()].filter((node) => graph.nodes[node]?.component === store);
+  const nodes = nodesOfGroup(graph, store);
   if (need?.kind !== 'atleast') return atLeastUp(1, nodes);
-  if (need.rate === undefined) return atLeastUp(Math.min(need.count, nodes.length), nodes);
+  if (need.rate === undefined) return atLeastUp(countAmong(graph, need, nodes.length), nodes);
   const capacity = graph.nodes[nodes[0] ?? -1]?.capacity;
-  return capacity === undefined ? never : atLeastUp(Math.ceil(need.rate / capacity), nodes);
+  return capacity === undefined ? never : { ...(atLeastUp(Math.ceil(need.rate / capacity), nodes) as Threshold), rate: need.rate };
 }
 
-/** All routes for a need on a store. The first one is the store itself. */
-export function routesOf(graph: ServiceGraph, need: Condition, store: number = storeOf(graph, need)): Route[] {
-  const own: Route = { store, source: need, backup: null, standbys: [], loss: 0 };
-  const others = copiesOf(graph, store).flatMap((copy): Route[] => {
-    if (copy.kind === 'backup') return [{ ...own, backup: copy, loss: copy.loss }];
-    const behind = routesOf(graph, needOn(graph, copy.component, need), copy.component);
-    return behind.map((route) => ({ ...route, standbys: [...route.standbys, copy], loss: route.loss + copy.loss }));
+/** How many of `size` nodes a need asks for. */
+function countAmong(graph: ServiceGraph, need: Threshold, size: number): number {
+  const { count, of, rule, weights } = need;
+  if (rule === 'majority') return Math.floor(size / 2) + 1;
+  if (rule === 'atleast' || (count === 1 && !weights)) return count;
+  const total = weights?.reduce((sum, weight) => sum + weight, 0) ?? of.length;
+  const isFixedPart = count === total && of.length < nodesOfGroup(graph, storeOf(graph, need)).length;
+  return isFixedPart ? Math.min(of.length, size) : Math.ceil((size * count) / total);
+}
+
+/** The routes of a store, those that lose the least first. */
+export function routesOf(graph: ServiceGraph, store: number): Route[] {
+  const routes = copiesOf(graph, store).flatMap((copy): Route[] => {
+    const { time, loss } = copy;
+    if (copy.kind !== 'standby') return [{ host: store, restore: copy, standbys: [], time, loss }];
+    const direct: Route = { host: copy.component, restore: null, standbys: [], time: 0, loss: 0 };
+    return [direct, ...routesOf(graph, copy.component)].map((route) => ({
+      ...route,
+      standbys: [...route.standbys, copy],
+      time: route.time + time,
+      loss: route.loss + loss,
+    }));
   });
-  return [own, ...others];
+  return routes.sort((a, b) => a.loss - b.loss);
 }
 
-const recoverable = new WeakMemo<ServiceGraph, ReadonlyMap<Condition, readonly Route[]>>();
-
-/** The needs of a graph whose stores have copies, with their routes. */
-export function recoverableNeeds(graph: ServiceGraph): ReadonlyMap<Condition, readonly Route[]> {
-  return recoverable.get(graph, () => {
-    const needs = graph.copies
-      ? storeNeeds(
-          graph,
-          graph.components.flatMap((_, component) => linesOf(graph, component)),
-        )
-      : [];
-    return new Map(needs.filter((need) => copiesOf(graph, storeOf(graph, need)).length > 0).map((need) => [need, routesOf(graph, need)]));
-  });
+/** The copies of a route, in the order of their use. */
+export function copiesAlong({ restore, standbys }: Route): Copy[] {
+  return restore ? [restore, ...standbys] : [...standbys];
 }
 
-/** Everything that a component needs, prefers or starts after, and what its restores need. */
+/** Everything that a component or its leader needs, that it prefers or starts after, and that its restores need. */
 export function linesOf(graph: ServiceGraph, component: number): Condition[] {
-  const { needs, prefers, startsAfter } = componentAt(graph, component);
-  return [
-    ...needs,
-    ...prefers,
-    ...startsAfter,
-    ...copiesOf(graph, component).flatMap((copy) => (copy.kind === 'backup' ? copy.needs : [])),
-  ];
+  const own = componentAt(graph, component);
+  const ofRestores = copiesOf(graph, component).flatMap((copy) => (copy.kind === 'standby' ? [] : copy.needs));
+  return [...own.needs, ...leaderNeedsOf(own), ...own.prefers, ...own.startsAfter, ...ofRestores];
 }
 
 const targets = new WeakMemo<ServiceGraph, readonly (readonly number[])[]>();

@@ -4,8 +4,10 @@ import { once } from '../../base/once.ts';
 import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
 import { formatDuration, formatNumber, formatRate } from '../../base/units.ts';
 import { type Condition, componentAt, type Failures, hasWorkingSite, isMet, neededBy, type ServiceGraph } from './graph.ts';
-import { lastingIncident, RecoverySchedule } from './recovery.ts';
 import { down } from './status-words.ts';
+import { fixedPauses, lastingIncident } from './timeline/incident.ts';
+import { wholeScopeOf } from './timeline/scope.ts';
+import { downtimeOf, type Timeline, timelineOf } from './timeline/timeline.ts';
 import { type ComponentState, Outage, type Shortfall, statesAcross } from './what-if.ts';
 import type { AssessedOutage, MapRow, WhatIfMap } from './what-if-map.ts';
 
@@ -40,7 +42,7 @@ export function answersTo(map: WhatIfMap, selection: Selection): Answer[] {
 /** The answers, with the steps by which each component recovers if nothing is repaired. */
 export interface WhatIfResult {
   readonly answers: readonly Answer[];
-  readonly schedule: RecoverySchedule;
+  readonly timeline: Timeline;
   rtoOf(component: number): number | null;
 }
 
@@ -48,7 +50,7 @@ export function resultOf(map: WhatIfMap, selection: Selection): WhatIfResult {
   const evaluation = new Evaluation(map, selection);
   return {
     answers: map.rows.map((row) => evaluation.answerOf(row)),
-    schedule: evaluation.schedule(),
+    timeline: evaluation.timeline(),
     rtoOf: (component) => evaluation.goalOf(component)?.rto ?? null,
   };
 }
@@ -72,7 +74,7 @@ interface Harm {
 }
 
 class Evaluation {
-  readonly schedule: () => RecoverySchedule;
+  readonly timeline: () => Timeline;
   private readonly failed: ReadonlySet<number>;
   private readonly failures: Required<Failures>;
   private readonly rowOf: ReadonlyMap<number, MapRow>;
@@ -106,7 +108,7 @@ class Evaluation {
       this.mayStop(row, outage),
     );
     this.outage = certain.outage;
-    this.schedule = once(() => new RecoverySchedule(map.graph, lastingIncident(certain.failures, this.pauseOf)));
+    this.timeline = once(() => this.timelineAfter(certain.failures));
     this.worstOutage = possible.outage;
     this.states = statesAcross(map.graph, map.network, certain.failures, this.pauseOf);
     const isSame = unplaced.length === 0 && possible.failures.components?.length === certain.failures.components?.length;
@@ -125,10 +127,21 @@ class Evaluation {
     const { graph } = this.map;
     const goal = this.goalOf(row.component);
     const mayRecover = graph.copies && !this.outage.isUp(row.component) && !this.selection.isByzantine && this.map.network === null;
-    const time = mayRecover ? this.schedule().waitOf(row.component).time : Infinity;
+    const time = mayRecover ? downtimeOf(this.timeline(), row.component) : Infinity;
     const text = time < Infinity ? `down ${pauseLengthText(time)}` : answer.text;
     if (goal?.isMet === false) return { ...answer, tone: 'stops', text: `${text}, misses its goal` };
     return { ...answer, text, ...(goal && time < Infinity && { tone: 'pause' }) };
+  }
+
+  private timelineAfter(failures: Failures): Timeline {
+    const scope = wholeScopeOf(this.map.graph);
+    const fastest = new Map([...scope.stores].map(([store, { routes }]) => [store, routes]));
+    return timelineOf(
+      scope,
+      lastingIncident(failures),
+      fastest,
+      fixedPauses((component) => this.pauseOf(component - this.firstDeployment)),
+    );
   }
 
   goalOf(component: number): AssessedOutage['goal'] {

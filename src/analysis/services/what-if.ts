@@ -6,11 +6,13 @@ import {
   activeParts,
   type Condition,
   componentAt,
+  componentsIn,
   directNeedsOf,
   type Failures,
   hasWorkingSite,
   isMet,
   isUseOf,
+  leaderNeedsOf,
   leavesOf,
   type ServiceGraph,
   switchesOf,
@@ -173,6 +175,17 @@ export function neededFirst(graph: ServiceGraph): readonly number[] {
   });
 }
 
+const servingOrders = new WeakMemo<ServiceGraph, readonly (readonly number[])[]>();
+
+/** The cycles of components, each after those that it or a leader in it needs. */
+function servingOrder(graph: ServiceGraph): readonly (readonly number[])[] {
+  return servingOrders.get(graph, () => {
+    const direct = directNeedsOf(graph);
+    const ofLeaders = (component: number): number[] => componentsIn(graph, leaderNeedsOf(componentAt(graph, component)));
+    return [...strongComponents(direct.keys(), (component) => [...(direct[component] ?? []), ...ofLeaders(component)])];
+  });
+}
+
 /**
  * One set of failures and its consequences. What keeps working is the greatest fixed point: components whose needs aren't met are
  * removed until none is left to remove. What comes back after the repair is the least fixed point above it.
@@ -317,7 +330,8 @@ export class Outage {
       if (condition.kind === 'component') return this.isUp(condition.component) ? (pauses[condition.component] as number) : Infinity;
       if (condition.kind === 'node') return this.isNodeUp(condition.node) ? (pauses[this.groupOf(condition.node)] ?? 0) : Infinity;
       const waits = condition.of.map(waitFor);
-      const { failover } = condition;
+      const { failover, grace } = condition;
+      if (grace !== undefined) return Math.max(0, (waits[0] ?? 0) - grace);
       if (!failover && waits.every((wait) => wait === 0)) return 0;
       const isChoice = failover !== undefined || condition.count !== waits.length;
       const sure =
@@ -328,11 +342,19 @@ export class Outage {
       const withoutSwitch = sure.slice(0, activeParts(condition).length).reduce((most, wait) => Math.max(most, wait));
       return Math.min(withoutSwitch, Math.max(failover.after, soonest));
     };
-    for (const component of neededFirst(graph)) {
-      if (!this.isUp(component)) continue;
-      const { needs, uses } = componentAt(graph, component);
-      const waits = needs.map((need) => (isUseOf(uses, need) ? 0 : waitFor(need)));
-      pauses[component] = (own[component] as number) + Math.max(0, ...waits);
+    const finite = (wait: number): number => (wait < Infinity ? wait : 0);
+    const waitsOf = (component: number): number => {
+      const each = componentAt(graph, component);
+      // The failover of a used deployment is a part of the user's own, but the time for which it waits for its needs isn't.
+      const ofUsed = each.uses.map((used) => (this.isUp(used) ? (pauses[used] as number) - (own[used] as number) : 0));
+      const lines = [...each.needs.filter((need) => !isUseOf(each.uses, need)), ...leaderNeedsOf(each)];
+      return Math.max(0, ...ofUsed, ...lines.map((need) => finite(waitFor(need))));
+    };
+    for (const cycle of servingOrder(graph)) {
+      const members = cycle.filter(this.isUp);
+      // The parts of a cycle wait for each other, and so for the longest pause that reaches any of them.
+      const outside = members.length > 1 ? Math.max(...members.map(waitsOf)) + Math.max(...members.map((each) => own[each] as number)) : 0;
+      for (const component of members) pauses[component] = outside || (own[component] as number) + waitsOf(component);
     }
     return pauses;
   }

@@ -2,7 +2,8 @@ import { enumerated } from '../../base/units.ts';
 import { yearlyTimeText } from '../../theory/probability/downtime.ts';
 import type { Condition } from '../services/graph.ts';
 import { leavesOf, type ServiceGraph } from '../services/graph.ts';
-import { criticalPath, openEnded, type RecoveryAction, type Wait } from '../services/recovery.ts';
+import { openEnded } from '../services/timeline/incident.ts';
+import { criticalPath, type RecoveryAction, type Wait } from '../services/timeline/steps.ts';
 import { failuresText, nameOf, nodesText } from './service-words.ts';
 
 /** "53 min", for a time in ns. */
@@ -15,6 +16,13 @@ export function hoursText(time: number): string {
   const [hours, rest] = [Math.floor(time / 3600e9), time % 3600e9];
   if (hours === 0 || hours > 72) return timeText(time);
   return rest === 0 ? `${hours} h` : `${hours} h ${timeText(rest)}`;
+}
+
+/** As `hoursText`, but never rounded up, because it is the most that something may take. */
+export function limitText(time: number): string {
+  const unit = [3600e9, 60e9, 1e9, 1e6].find((size) => time >= (size === 3600e9 ? 24 : 60) * size) ?? 1e6;
+  const rounded = time < 60e9 && time >= 1e9 ? Math.floor(time / 1e8) * 1e8 : Math.floor(time / unit) * unit;
+  return hoursText(rounded);
 }
 
 /** "for 15 min", to follow "down". */
@@ -36,8 +44,11 @@ export function stepText(graph: ServiceGraph, step: RecoveryAction): string {
         : `it switches to ${conditionText(graph, step.to)}`;
     case 'repair':
       return `${failuresText(graph, step.failures)} is repaired`;
+    case 'reconnect':
+      return `${failuresText(graph, step.failures)} answers again`;
     case 'copy': {
       const { kind, name, original } = step.copy;
+      if (kind === 'rebuild') return `${nameOf(graph, original)} is rebuilt`;
       return kind === 'standby' ? `\`${name}\` takes over` : `${nameOf(graph, original)} is restored from \`${name}\``;
     }
   }

@@ -74,6 +74,7 @@ export function diagramOf({ graph, rows }: WhatIfMap): Diagram {
   });
   const ofCopies = (graph.copies ?? []).flatMap((copy): Arrow[] => {
     const [from, time] = [boxIdOf(copy.original), hoursText(copy.loss)];
+    if (copy.kind === 'rebuild') return [];
     if (copy.kind === 'standby') return [{ from, to: boxIdOf(copy.component), kind: 'copy', label: `${time} behind` }];
     return [
       { from, to: `backup ${copy.name}`, kind: 'copy', label: `every ${time}` },

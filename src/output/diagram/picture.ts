@@ -1,5 +1,6 @@
 import { toneSigns } from '../../analysis/overview/signs.ts';
 import { componentAt, hasWorkingSite } from '../../analysis/services/graph.ts';
+import { waitOf } from '../../analysis/services/timeline/steps.ts';
 import type { Answer, Selection, Tone, WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import { failedNodesOf } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
@@ -39,7 +40,7 @@ export class Picture {
   private statusOf({ component, nodes, copy }: PlacedBox): Status {
     const { map, result } = this;
     const isUsed = map.rows.some(
-      (row) => copy && result.schedule.waitOf(row.component).steps.some((step) => step.kind === 'copy' && step.copy === copy),
+      (row) => copy && waitOf(result.timeline, row.component).steps.some((step) => step.kind === 'copy' && step.copy === copy),
     );
     if (isUsed) return { tone: 'pause', text: copy?.kind === 'backup' ? 'is restored' : 'takes over' };
     if (copy?.kind === 'backup')

@@ -1,6 +1,6 @@
 import type { ServiceGraph } from '../../analysis/services/graph.ts';
-import type { Wait } from '../../analysis/services/recovery.ts';
-import { criticalPath } from '../../analysis/services/recovery.ts';
+import type { Wait } from '../../analysis/services/timeline/steps.ts';
+import { criticalPath } from '../../analysis/services/timeline/steps.ts';
 import { pauseLengthText } from '../../analysis/services/what-if-answers.ts';
 import { hoursText, stepText } from '../../analysis/wording/recovery-words.ts';
 import { sizes } from './layout.ts';

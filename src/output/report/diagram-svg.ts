@@ -1,3 +1,4 @@
+import { outageAtStart, waitOf } from '../../analysis/services/timeline/steps.ts';
 import { resultOf } from '../../analysis/services/what-if-answers.ts';
 import { counted } from '../../base/units.ts';
 import type { MappedOverview } from '../../pipeline/mapped-overview.ts';
@@ -43,8 +44,8 @@ function partsOf({ overview, map }: MappedOverview): Shape[] {
   if (map === null) return [title];
   const selection = selectionOf(map, openingFailure(overview, map));
   const [result, root] = [resultOf(map, selection), openingComponent(overview)];
-  const diagram = focusedOn(diagramOf(map), root, result.schedule.outage);
-  const timeline = recoveryTimeline(map.graph, result.schedule.waitOf(root), result.rtoOf(root), palette);
+  const diagram = focusedOn(diagramOf(map), root, outageAtStart(result.timeline));
+  const timeline = recoveryTimeline(map.graph, waitOf(result.timeline, root), result.rtoOf(root), palette);
   return [
     title,
     new Picture(map, layoutOf(map.graph, diagram), selection, result, palette).draw(),

@@ -1,5 +1,5 @@
 import type { LostData, Recovery } from '../../analysis/assess/assessment.ts';
-import { sizeOfLoss } from '../../analysis/assess/recovery/recoveries.ts';
+import { sizeOfLoss } from '../../analysis/assess/recovery/goals.ts';
 import { amountText } from '../../analysis/checks/course-words.ts';
 import { downText, hoursText } from '../../analysis/wording/recovery-words.ts';
 import { nameOf } from '../../analysis/wording/service-words.ts';

@@ -67,6 +67,7 @@ function buildGraph(system: System): ServiceGraph {
       prefers: conditions(prefers),
       startsAfter: conditions(startsAfter),
       chance: external === null ? null : worseChance(external),
+      ...(typeof external?.mttr === 'number' && { repair: external.mttr }),
       ...(external?.failover !== undefined && { failover: external.failover }),
     };
   });
@@ -98,6 +99,7 @@ function buildGraph(system: System): ServiceGraph {
       index,
       members,
       uses: used.uses,
+      ...(used.uses.length > 0 && { tolerates: used.tolerates }),
       believes,
       ...(leaders.length > 0 && { leaders }),
       chance,
@@ -105,10 +107,10 @@ function buildGraph(system: System): ServiceGraph {
       startsAfter: [...used.startsAfter, ...startsAfter],
     };
   });
+  const stores = new Set(storesOf(system).flatMap((store) => (store.kind === 'group' ? store.group : [])));
   const groups = system.groups.flatMap(({ name, index }): Component[] => {
     const own = declared((of) => of.kind === 'group' && of.group === name);
-    const isStore = storesOf(system).some((store) => store.kind === 'group' && store.group === name);
-    return own.needs.length + own.startsAfter.length === 0 && !isStore ? [] : [{ ...plain, ...own, kind: 'group', name, index }];
+    return own.needs.length + own.startsAfter.length === 0 && !stores.has(name) ? [] : [{ ...plain, ...own, kind: 'group', name, index }];
   });
   const ofGroup = new Map(groups.map(({ index }, at) => [index, services.length + deployments.length + at]));
   const chances = system.groups.map(({ attributes }) => declaredChance(attributes));
@@ -147,12 +149,14 @@ function leadersOf(system: System, deployment: Deployment): NonNullable<Componen
 }
 
 /** A deployment needs those that it uses. If it tolerates the outage of one, a quorum can stand in for that one until the next stop. */
-function usedBy(system: System, deployment: Deployment): Pick<Component, 'uses' | 'needs' | 'startsAfter'> {
+function usedBy(system: System, deployment: Deployment): Pick<Component, 'uses' | 'tolerates' | 'needs' | 'startsAfter'> {
+  const tolerates: Record<number, number> = {};
   const [uses, needs, startsAfter] = [new Set<number>(), [] as Condition[], [] as Condition[]];
-  for (const { deployment: other, fallback } of pausesOf(system, deployment).dependencies) {
+  for (const { deployment: other, fallback, tolerated } of pausesOf(system, deployment).dependencies) {
     const component = componentOf(system, other);
     const isUp: Condition = { kind: 'component', component };
     uses.add(component);
+    if (tolerated > 0) tolerates[component] = tolerated;
     // The quorum of a sharded deployment would cover only the partition that is simulated.
     if (fallback === null || deployment.sharding !== undefined) needs.push(isUp);
     else {
@@ -160,11 +164,12 @@ function usedBy(system: System, deployment: Deployment): Pick<Component, 'uses' 
       startsAfter.push(isUp);
     }
   }
-  return { uses: [...uses], needs, startsAfter };
+  return { uses: [...uses], tolerates, needs, startsAfter };
 }
 
 function conditionOf(system: System, need: Need): Condition {
-  if (need.kind === 'nodes') return { ...formulaCondition(compile(need.quorum)), ...(need.rate && { rate: need.rate }) };
+  if (need.kind === 'nodes')
+    return { ...formulaCondition(compile(need.quorum)), ...(need.rate && { rate: need.rate }), ...(need.rule && { rule: need.rule }) };
   if (need.kind === 'service') return { kind: 'component', component: need.service };
   if (need.kind === 'deployment') return { kind: 'component', component: componentOf(system, { index: need.deployment }) };
   return { ...need, of: need.of.map((part) => conditionOf(system, part)) };

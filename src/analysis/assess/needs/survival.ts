@@ -218,7 +218,7 @@ function mentionsFaults(condition: Expression): boolean {
 }
 
 /** Whether a clause depends on the fault model only through the members that are down, so that the graph has all that it says. */
-function isAboutMembers(clause: Expression): boolean {
+export function isAboutMembers(clause: Expression): boolean {
   if (clause.kind === 'intrinsic' && clause.name === 'available') return isPlain(clause.arguments);
   if (clause.kind === 'binary' && (clause.operator === 'and' || clause.operator === 'or')) {
     return isAboutMembers(clause.left) && isAboutMembers(clause.right);

@@ -1,117 +1,179 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { isLoss } from '../../../base/outcomes.ts';
+import { OutOfWork } from '../../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
-import { type FaultSet, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { membersWithDisk } from '../../facts/lost-disks.ts';
-import { unknownPauses } from '../../facts/pause-times.ts';
-import { withUsedDeployments } from '../../facts/pauses.ts';
-import { pauseBound } from '../../facts/worst-pause.ts';
-import { componentAt, hasWorkingSite, type ServiceGraph } from '../../services/graph.ts';
-import { type Incident, openEnded } from '../../services/recovery.ts';
-import { copiesOf, primaryOf } from '../../services/stores.ts';
-import { Outage } from '../../services/what-if.ts';
-import type { Harm } from '../assessment.ts';
+import { componentAt, hasWorkingSite, isMet, type ServiceGraph } from '../../services/graph.ts';
+import { copiesOf, nodesOfGroup, primaryOf } from '../../services/stores.ts';
+import { type Incident, openEnded } from '../../services/timeline/incident.ts';
+import type { Scope } from '../../services/timeline/scope.ts';
+import { type Harm, worstHarmsFirst } from '../assessment.ts';
 import type { PlannedFaults } from '../faults.ts';
-import { componentOf } from '../needs/service-graph.ts';
-import { failuresIn, pausesAfter } from '../needs/what-if.ts';
+import { deploymentAt } from '../needs/service-graph.ts';
+import { isAboutMembers } from '../needs/survival.ts';
 import type { DeploymentRules } from '../rules.ts';
-import { type Disaster, faultsOfDisaster, isPlanned, modelOfDisaster, type StopBudget } from './disasters.ts';
+import { type CountedBudget, type Disaster, isPlanned, isStopBudget, takesAway } from './disasters.ts';
 
 export type RulesOf = (deployment: Deployment, faults: FaultModel | null) => DeploymentRules;
 
-/** What one disaster does before anything recovers, as the graph and the requirements of the deployments say. */
-export class Damage implements Incident {
-  readonly faults: FaultSet;
-  readonly nodes = new Map<number, number>();
-  readonly domains = new Map<number, number>();
-  readonly components = new Map<number, number>();
+/** Where a disaster comes from. */
+export interface Setting {
+  readonly system: System;
+  readonly model: PlannedFaults;
+  /** Null to leave out the requirements of deployments, beyond what the graph says. */
+  readonly rulesOf: RulesOf | null;
+  /** The fault model that allows only this disaster. */
+  exactModelOf(disaster: Disaster): PlannedFaults;
+}
+
+/** What one disaster does to a scope before anything recovers, as the graph and the requirements of the deployments say. */
+export class Damage {
+  /** One for each side of a partition. */
+  readonly incidents: readonly Incident[];
   readonly destroyed = new Set<number>();
-  /** The harms by which deployments lose writes. */
-  readonly losses = new Map<number, Harm>();
   /** The harms that stop deployments although enough of their members are up. */
   readonly stops = new Map<number, Harm>();
-  /** The nodes and domains that don't come back with their data. */
-  readonly lostDomains: number[] = [];
-  private readonly lost = new Set<number>();
-  /** Those of the lost nodes that come back empty. */
-  private readonly wiped = new Set<number>();
-  private readonly outage: Outage;
-  private readonly pauses: (deployment: number) => number;
-  private readonly knownPauses = new Map<number, number>();
+  /** Whether faults such as message loss reach deployments that lose no member. */
+  readonly reachesAll: boolean;
+  private readonly graph: ServiceGraph;
+  private readonly nodes = new Map<number, number>();
+  private readonly domains = new Map<number, number>();
+  private readonly components = new Map<number, number>();
+  private readonly unreachable = new Map<number, number>();
+  /** The nodes and domains that don't come back with their data, and whether they come back empty. */
+  private readonly lostNodes = new Map<number, boolean>();
+  private readonly lostDomains = new Map<number, boolean>();
+  private readonly losses = new Map<number, Harm | null>();
 
   constructor(
-    private readonly system: System,
-    private readonly graph: ServiceGraph,
-    model: PlannedFaults,
-    disaster: Disaster,
-    rulesOf: RulesOf,
+    private readonly setting: Setting,
+    readonly scope: Scope,
+    readonly disaster: Disaster,
   ) {
-    this.faults = faultsOfDisaster(disaster);
-    for (const { budget, targets } of disaster) for (const target of targets) this.fail(budget, target, isPlanned(model, budget));
-    this.outage = new Outage(graph, failuresIn(system, this.faults));
-    const { crashed } = this.faults;
-    const silent = [...graph.nodes.keys()].filter((node) => !this.outage.isNodeUp(node) && !crashed.includes(node));
-    this.pauses = pausesAfter(system, { ...noFaults, crashed, omitting: silent });
-    const exact = modelOfDisaster(model, disaster);
-    for (const deployment of system.deployments.filter((each) => this.isHit(each))) {
-      // Whatever holds under the whole fault model holds under a part of it.
-      const { harms, risks } = rulesOf(deployment, model);
-      if (harms.length + risks.length > 0) this.apply(deployment, rulesOf(deployment, exact));
+    const { system, model } = setting;
+    this.graph = scope.graph;
+    this.reachesAll = disaster.split !== null || model.budgets.some((budget) => budget.kind !== 'partition' && !takesAway(budget));
+    for (const { budget, targets } of disaster.spending) for (const target of targets) this.fail(budget, target);
+    if (disaster.external !== undefined)
+      this.components.set(disaster.external, componentAt(this.graph, disaster.external).repair ?? openEnded);
+    for (const component of scope.components) {
+      const deployment = deploymentAt(system, component);
+      if (deployment) this.applyRules(component, deployment);
+      if (!this.keepsData(component)) this.destroyed.add(component);
     }
-    for (const component of graph.components.keys()) if (!this.keepsData(component)) this.destroyed.add(component);
+    this.incidents = this.cutOffSides().map((beyond) => this.incidentWithout(beyond));
   }
 
-  pauseOf(index: number, hasStopped: boolean): number | 'unknown' {
-    const { system } = this;
-    const deployment = system.deployments[index] as Deployment;
-    if (!hasStopped && !withUsedDeployments(system, [deployment]).some((each) => this.isHit(each))) return 0;
-    if (unknownPauses(system, [deployment]).length > 0) return 'unknown';
-    // After a stop it still has to elect its leaders, for which its longest failover stands in.
-    return hasStopped ? pauseBound(system, deployment) : getOrInsert(this.knownPauses, index, () => this.pauses(index));
+  /** The worst harm by which a deployment loses writes, if it loses members. */
+  lossOf(component: number): Harm | null {
+    return getOrInsert(this.losses, component, () => {
+      const deployment = deploymentAt(this.setting.system, component);
+      const rules = deployment && this.rulesOf(deployment, true);
+      const losses = rules ? [...rules.harms, ...rules.risks].filter(({ outcomes }) => outcomes.some(isLoss)) : [];
+      return losses.find(({ outcomes }) => outcomes.includes('data_loss')) ?? worstHarmsFirst(losses)[0] ?? null;
+    });
   }
 
-  private isHit({ members }: Deployment): boolean {
-    return !members.every(this.outage.isNodeUp);
+  /** Whether a failover is all that can lose writes. An isolated leader keeps accepting them, and a disk can lose older ones. */
+  get losesOnlyLag(): boolean {
+    const { spending, split } = this.disaster;
+    return split === null && spending.every(({ budget }) => budget.kind === 'timing' || (isStopBudget(budget) && !budget.loses));
   }
 
-  private fail({ kind, recovers, loses }: StopBudget, target: number, isOnPurpose: boolean): void {
-    const { graph, lost } = this;
-    const [failed, declared] = kind === 'outage' ? [this.domains, graph.domains[target]] : [this.nodes, graph.nodes[target]];
-    const repair = isOnPurpose ? openEnded : (declared?.repair ?? openEnded);
+  private fail(budget: CountedBudget, target: number): void {
+    const { kind, recovers, loses } = budget;
+    const { graph } = this;
+    if (kind !== 'crash' && kind !== 'outage') {
+      this.unreachable.set(target, kind === 'timing' ? (budget.pause ?? 0) : Infinity);
+      return;
+    }
+    const isZone = kind === 'outage';
+    const [failed, lost] = isZone ? [this.domains, this.lostDomains] : [this.nodes, this.lostNodes];
+    const declared = (isZone ? graph.domains : graph.nodes)[target];
+    const repair = isPlanned(this.setting.model, budget) ? openEnded : (declared?.repair ?? openEnded);
     failed.set(target, Math.max(failed.get(target) ?? 0, recovers ? repair : Infinity));
-    if (recovers && loses !== 'all') return;
-    if (kind === 'outage') this.lostDomains.push(target);
-    for (const node of kind === 'outage' ? (graph.domains[target]?.nodes ?? []) : [target]) {
-      lost.add(node);
-      if (recovers) this.wiped.add(node);
-    }
+    if (!recovers || loses === 'all') lost.set(target, recovers);
   }
 
-  private apply(deployment: Deployment, { harms, risks }: DeploymentRules): void {
-    const component = componentOf(this.system, deployment);
-    const stop = harms.find(({ outcomes }) => outcomes.includes('stops'));
+  /** For each side, the nodes beyond it. */
+  private cutOffSides(): (readonly number[])[] {
+    const { split } = this.disaster;
+    if (split === null) return [[]];
+    return split.sides?.toReversed() ?? [[...this.scope.nodes.keys()]];
+  }
+
+  private incidentWithout(beyond: readonly number[]): Incident {
+    const { nodes, domains, components, destroyed } = this;
+    const unreachable = new Map(this.unreachable);
+    for (const node of beyond) unreachable.set(node, Math.max(unreachable.get(node) ?? 0, this.disaster.split?.heals ?? 0));
+    return { nodes, domains, components, unreachable, destroyed, lostDomains: [...this.lostDomains.keys()] };
+  }
+
+  private readonly isFailed = (node: number): boolean =>
+    this.nodes.has(node) || this.unreachable.has(node) || this.domainsOf(node).some((domain) => this.domains.has(domain));
+
+  private readonly isLost = (node: number): boolean =>
+    this.lostNodes.has(node) || this.domainsOf(node).some((domain) => this.lostDomains.has(domain));
+
+  private readonly isWiped = (node: number): boolean =>
+    this.lostNodes.get(node) === true || this.domainsOf(node).some((domain) => this.lostDomains.get(domain));
+
+  private domainsOf(node: number): readonly number[] {
+    return this.scope.nodes.get(node) ?? [];
+  }
+
+  /** Null if nothing can be wrong: whatever holds under the whole fault model holds under a part of it. */
+  private rulesOf(deployment: Deployment, isHit: boolean): DeploymentRules | null {
+    const { rulesOf, model, exactModelOf } = this.setting;
+    const whole = rulesOf?.(deployment, model);
+    if (!rulesOf || !whole || (whole.harms.length + whole.risks.length === 0 && whole.temporaryStop === null)) return null;
+    return rulesOf(deployment, isHit ? exactModelOf(this.disaster) : null);
+  }
+
+  private applyRules(component: number, deployment: Deployment): void {
+    const { members } = deployment;
+    const rules = this.rulesOf(deployment, this.reachesAll || members.some(this.isFailed));
+    if (rules === null) return;
+    const { needs, unmodelled } = componentAt(this.graph, component);
+    const stops = rules.harms.filter((harm) => harm.outcomes.includes('stops') && !this.isInTimeline(harm, unmodelled === null));
+    const keepsQuorum = needs.every((need) =>
+      isMet(
+        need,
+        (node) => !this.isFailed(node),
+        () => true,
+      ),
+    );
     // A repair is only known to end a stop that is for lack of members.
-    const isWiped = (node: number): boolean => this.wiped.has(node);
-    if (stop && (this.outage.isUp(component) || deployment.members.some(isWiped))) this.stop(component, stop);
-    const loss = [...harms, ...risks].find(({ outcomes }) => outcomes.some(isLoss));
-    if (loss === undefined) return;
-    this.losses.set(component, loss);
-    const disks = membersWithDisk(this.system, deployment);
-    if ((disks.length > 0 ? disks : deployment.members).every((node) => this.lost.has(node))) this.destroyed.add(component);
+    const stop = stops.find((harm) => keepsQuorum || members.some(this.isWiped) || !isLackOfMembers(harm));
+    if (stop) {
+      this.components.set(component, Infinity);
+      this.stops.set(component, stop);
+    } else if (unmodelled !== null && rules.temporaryStop && !(rules.temporaryStop instanceof OutOfWork)) {
+      this.components.set(component, rules.temporaryStop.disruption.length ?? Infinity);
+    }
+    const disks = membersWithDisk(this.setting.system, deployment);
+    if ((disks.length > 0 ? disks : members).every(this.isLost) && this.lossOf(component)) this.destroyed.add(component);
   }
 
-  private stop(component: number, harm: Harm): void {
-    this.components.set(component, Infinity);
-    this.stops.set(component, harm);
+  /** The rules speak of the worst split and of whole freezes, whereas the timeline follows the quorums of this one. */
+  private isInTimeline({ cause }: Harm, isModelled: boolean): boolean {
+    if (cause.kind === 'disruption') return true;
+    const failure = cause.kind === 'requirement' ? cause.failure.cause : null;
+    return isModelled && failure?.kind === 'available' && failure.loss.how === 'partition';
   }
 
   /** A node group or an external service is only known to hold data if it has a copy, is one, or can be corrupted. */
   private keepsData(component: number): boolean {
-    const { graph, lost } = this;
+    const { graph } = this;
     const { kind, sites } = componentAt(graph, component);
     const canBeCorrupted = sites?.[0]?.some((domain) => graph.domains[domain]?.fault?.kind === 'corruption');
-    if (!canBeCorrupted && copiesOf(graph, primaryOf(graph, component)).length === 0) return true;
-    if (!hasWorkingSite(sites, this.lostDomains)) return false;
-    return kind !== 'group' || graph.nodes.some((node, index) => node.component === component && !lost.has(index));
+    if (!canBeCorrupted && copiesOf(graph, primaryOf(graph, component)).every((copy) => copy.kind === 'rebuild')) return true;
+    if (!hasWorkingSite(sites, [...this.lostDomains.keys()])) return false;
+    return kind !== 'group' || !nodesOfGroup(graph, component).every(this.isLost);
   }
+}
+
+/** Whether a stop ends when enough members are back. An expired deadline or a restart that needs a person doesn't. */
+function isLackOfMembers({ cause }: Harm): boolean {
+  return cause.kind !== 'requirement' || cause.failure.cause.kind === 'available' || isAboutMembers(cause.requirement.condition);
 }

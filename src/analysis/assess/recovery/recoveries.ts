@@ -1,297 +1,177 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
-import { isLoss, type OutcomeName } from '../../../base/outcomes.ts';
-import { ifDecided } from '../../../base/work.ts';
-import type { RecoveryGoal, Service } from '../../../language/model/service.ts';
-import { goalUnder } from '../../../language/model/service.ts';
-import type { FaultModel, System } from '../../../language/model/system.ts';
+import { once } from '../../../base/once.ts';
+import { Work } from '../../../base/work.ts';
+import { goalUnder, type RecoveryGoal, type Service } from '../../../language/model/service.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
-import type { Overload } from '../../facts/overload.ts';
-import type { Condition } from '../../services/graph.ts';
-import { componentAt, leavesOf, neededBy, type ServiceGraph, withLeaderNeeds } from '../../services/graph.ts';
-import { openEnded, RecoverySchedule } from '../../services/recovery.ts';
-import { copiesOf, linesOf, needOn, primaryOf, reliedOnBy, storeNeeds, storeOf } from '../../services/stores.ts';
-import { acceptanceOf } from '../accept.ts';
-import type { Assessment, Course, Gap, Harm, LostData, Recovery } from '../assessment.ts';
-import { outcomesOf } from '../assessment.ts';
-import { unplacedNodes } from '../gaps/unplaced-nodes.ts';
+import { defaultLimit } from '../../facts/facts.ts';
+import { withLeaderNeeds } from '../../services/graph.ts';
+import type { Course, Gap, LostData, Recovery } from '../assessment.ts';
 import { needsRelays, nodesBehind } from '../needs/needed-nodes.ts';
-import { deploymentAt } from '../needs/service-graph.ts';
-import type { Survivals } from '../needs/survival.ts';
-import { Damage, type RulesOf } from './damage.ts';
-import { type Disaster, disastersOf, interchangeableNodes, isStopBudget } from './disasters.ts';
-
-/** The disasters of one fault model, the smallest first. All services share them. */
-interface Disasters {
-  readonly damages: readonly Damage[];
-  readonly isComplete: boolean;
-}
-
-/** One service under one fault model. */
-interface Question {
-  readonly service: number;
-  readonly model: FaultModel;
-  readonly goal: RecoveryGoal | null;
-  /** Its needs on the stores whose data counts. */
-  readonly needs: readonly Condition[];
-}
+import { verdictOf } from '../verdict.ts';
+import { boundOf, type Searched } from './bounds.ts';
+import { type Cluster, Clusters } from './clusters.ts';
+import { interchangeableNodes } from './disasters.ts';
+import { exceeds, highest, type Limits, missesData, missesTime, rankOfLoss, sizeOfLoss, worstLossesFirst } from './goals.ts';
+import { gapsOfParts } from './open-parts.ts';
+import { StatedPauses } from './pause-times.ts';
+import { Planner } from './planner.ts';
+import { type Trials, tryDisasters } from './search.ts';
+import { ServiceTrials, type Share } from './service-trials.ts';
+import type { Surroundings } from './surroundings.ts';
 
 const unharmed: Course = { faults: noFaults, time: 0, steps: [], stops: false, losses: [], details: null };
 
-/** The steps that a disaster counts as, besides those for each node. It allows about a thousand while the user types. */
-const workPerDisaster = 15_000;
+/** The combinations of routes that are tried for one disaster while the user types. */
+export const mostPlans = 64;
 
-/** Finds the worst recoveries of services by trying each disaster. */
+/** The stops that the searches find, and that no timeline shows. */
+const untimedStops: readonly string[] = ['sequence', 'overloaded', 'deception'];
+
+/** The search of one fault model, which all services share. */
+interface ModelSearch {
+  readonly planner: Planner;
+  trialsOf(cluster: Cluster): Trials;
+}
+
+/** Answers the goals of services from the timelines of all disasters. */
 export class Recoveries {
-  private readonly system: System;
-  private readonly graph: ServiceGraph;
-  private readonly disasters = new Map<FaultModel, Disasters>();
-  private readonly schedules = new Map<Damage, Map<number | null, RecoverySchedule>>();
+  private readonly searches = new Map<FaultModel, ModelSearch>();
+  private readonly clusters = new Map<boolean, Clusters>();
+  private readonly pauses: StatedPauses;
 
-  constructor(
-    private readonly survivals: Survivals,
-    private readonly rulesOf: RulesOf,
-    private readonly overloadsOf: (model: FaultModel) => readonly Overload[],
-  ) {
-    this.system = survivals.system;
-    this.graph = survivals.graph;
+  constructor(private readonly around: Surroundings) {
+    this.pauses = new StatedPauses(around.system);
   }
 
-  /** @param assessment what the faults do to the service without standbys and backups. */
-  of(assessment: Assessment, model: FaultModel): Recovery {
-    const { system, graph } = this;
-    const { component: service } = assessment;
+  /** Whether a service can stop after the disaster has begun, which the quorum searches don't see. */
+  canFailLate(service: number): boolean {
+    return this.clustersFor(false).canFailLate(service);
+  }
+
+  of(service: number, model: FaultModel, searched: Searched): Recovery {
+    const { system, survivals, rulesOf } = this.around;
     const goal = goalUnder(system.services[service] as Service, model.name);
-    const question = { service, model, goal, needs: this.dataOf(service) };
-    const { damages, isComplete } = getOrInsert(this.disasters, model, () => this.list(model));
-    const courses = damages.map((damage) => this.bestCourse(question, damage));
-    const gaps = this.gapsOfParts(question);
-    const hasOtherFaults = !model.budgets.every(isStopBudget) || model.cuts || needsRelays(system, nodesBehind(graph, service));
-    const stop = assessment.stop?.cause.kind;
-    if (hasOtherFaults || !isComplete || stop === 'sequence' || stop === 'overloaded' || stop === 'leader') {
-      const bound = this.bound(question, assessment);
-      if (bound === null) gaps.push({ kind: 'recovery', limit: isComplete ? 'kinds' : 'combinations' });
-      else courses.push(bound);
-    }
-    // Another stop, from which the service recovers, can hide that of a leader.
-    if (stop && stop !== 'leader')
-      gaps.push(...withLeaderNeeds(graph, service).map((each): Gap => ({ kind: 'leader', origin: graph.components.indexOf(each) })));
-    const slowest = worstOf(courses, (course) => [
-      Number(missesTime(course, goal)),
-      course.time,
-      Number(course.stops),
-      Number(course.steps.length > 0),
+    const { planner, trialsOf } = getOrInsert(this.searches, model, () => this.searchOf(model));
+    const all = planner.clusters.of(service).map(trialsOf);
+    const trials = new ServiceTrials(planner, service, goal, all);
+    const isLate = (share: Pick<Share, 'time' | 'stops'>): boolean => goal !== null && missesTime(share, goal);
+    // An upper figure that misses the goal proves nothing, so the lower one is reported.
+    const doubted = trials.least.some(isLate) ? undefined : trials.most.find(isLate);
+    const shares = trials.most.some(isLate) ? trials.least : trials.most;
+    const limit = this.limitOf(service, model, searched, all, doubted);
+    const bound = limit && boundOf(survivals, rulesOf, service, model, goal?.rto ?? null, searched);
+    const bounds: Course[] = bound ? [{ ...bound, losses: worstLossesFirst(bound.losses.map((loss) => trials.accepting(loss))) }] : [];
+    const worstOf = (rankOf: (course: Share | Course) => number[]): Course => {
+      const worst = highest([unharmed, ...shares, ...bounds], rankOf) ?? unharmed;
+      return 'choice' in worst ? trials.courseOf(worst) : worst;
+    };
+    const slowest = worstOf((each) => [Number(isLate(each)), each.time, Number(each.stops)]);
+    const lossiest = worstOf(({ losses }) => [
+      Number(goal !== null && losses.some((loss) => exceeds(loss, goal))),
+      ...rankOfLoss(losses[0]),
     ]);
-    const lossiest = worstOf(courses, (course) => [Number(missesData(course, goal)), ...rankOf(course.losses[0])]);
-    const unknowns = uniqueBy(
-      courses.flatMap((course) => [...this.unpromoted(question, course), ...unknownsIn(course, goal)]),
-      (gap) => JSON.stringify(gap),
-    );
+    const losses = [...shares, ...bounds].flatMap((each) => each.losses).sort((a, b) => Math.sign(sizeOfLoss(b) - sizeOfLoss(a) || 0));
+
+    const isUnproved = shares.some((share) => !share.choice.isExhaustive);
+    const common: Gap[] = [
+      ...searched.gaps.filter((gap) => gap.kind !== 'leader'),
+      ...gapsOfParts(this.around, service, model),
+      ...(limit ? this.gapsOfBound(service, limit, bound !== null, searched) : []),
+      ...(isUnproved ? [{ kind: 'recovery', limit: 'plans' } as const] : []),
+    ];
+    const election: Gap[] = doubted?.disaster.split?.sides === null || !doubted ? [] : [{ kind: 'election', time: doubted.time }];
+    const ofTime = [...trials.unpromoted(), ...election, ...unknownTimes(trials, goal, isLate(slowest) || doubted !== undefined)];
+    const isTimeMissed = !isUnproved && isLate(slowest);
+    const missed = goal === null || isUnproved ? [] : worstLossesFirst(losses).filter((loss) => missesData(loss, goal));
+    const open = losses.filter(({ isAccepted }) => !isAccepted);
     return {
       goal,
       slowest,
       lossiest,
-      losses: uniqueBy(
-        courses.flatMap(({ losses }) => losses).sort((a, b) => compareRanks([sizeOfLoss(b)], [sizeOfLoss(a)])),
-        ({ store }) => store,
+      losses: uniqueBy(losses, ({ store }) => store),
+      downtime: verdictOf(isTimeMissed ? [slowest] : [], [...ofTime, ...common]),
+      loss: verdictOf(missed, [...unknownLosses(losses, goal), ...common.filter(({ kind }) => kind !== 'risked-stop')]),
+      missesTime: isTimeMissed,
+      missesData: missed.some(({ isAccepted }) => !isAccepted),
+      gaps: [...ofTime, ...unknownLosses(open, goal), ...common].sort(
+        (a, b) => Number(a.kind === 'condition') - Number(b.kind === 'condition'),
       ),
-      missesTime: missesTime(slowest, goal),
-      missesData: missesData(lossiest, goal),
-      gaps: [...unknowns, ...assessment.gaps, ...gaps],
+      untimed: trials.untimed(),
+      stopping: () => {
+        const share = trials.least.find(({ stops }) => stops);
+        return share ? trials.courseOf(share) : null;
+      },
     };
   }
 
-  private list(model: FaultModel): Disasters {
-    const { system, graph } = this;
-    const budgets = model.budgets.filter(isStopBudget);
-    const classes = budgets.some(({ kind }) => kind === 'crash') ? interchangeableNodes(system, graph, model) : [];
-    const work = this.survivals.work().again();
-    const found: Disaster[] = [];
-    const isComplete = ifDecided(() => {
-      for (let size = 0, before = -1; before < found.length; size++) {
-        before = found.length;
-        for (const disaster of disastersOf(budgets, classes, size)) {
-          work.spend(workPerDisaster + 100 * system.nodes.length);
-          found.push(disaster);
-        }
-      }
-      return true;
-    });
-    return { damages: found.map((disaster) => new Damage(system, graph, model, disaster, this.rulesOf)), isComplete: isComplete === true };
+  /** Why the timelines don't cover everything that the fault model allows. Null if they do. */
+  private limitOf(
+    service: number,
+    model: FaultModel,
+    { stop }: Searched,
+    all: readonly Trials[],
+    doubted: Share | undefined,
+  ): 'kinds' | 'combinations' | null {
+    const { system, graph } = this.around.survivals;
+    if (all.some(({ isComplete }) => !isComplete)) return 'combinations';
+    const hasOtherFaults = model.cuts !== undefined || needsRelays(system, nodesBehind(graph, service));
+    return hasOtherFaults || untimedStops.includes(stop?.cause.kind ?? '') || doubted?.disaster.split?.sides === null ? 'kinds' : null;
   }
 
-  /** A standby holds no data of its own, and a deployment that a protocol `uses` holds none of the service's. */
-  private dataOf(service: number): Condition[] {
-    const { graph } = this;
-    const reached = reliedOnBy(graph, [service], false);
-    const needs = storeNeeds(
-      graph,
-      [...reached].flatMap((component) => linesOf(graph, component)),
-    ).flatMap((need) => {
-      const store = storeOf(graph, need);
-      if (!reached.has(store)) return [];
-      return primaryOf(graph, store) === store ? need : needOn(graph, primaryOf(graph, store));
-    });
-    return uniqueBy(needs, (need) => (need.kind === 'component' ? need.component : need));
+  /** The searches end at the first stop, which can hide that of a leader. */
+  private gapsOfBound(service: number, limit: 'kinds' | 'combinations', isDecided: boolean, { stop, gaps }: Searched): Gap[] {
+    const { graph } = this.around.survivals;
+    const hidden = stop && stop.cause.kind !== 'leader' ? withLeaderNeeds(graph, service) : [];
+    return [
+      ...gaps.filter(({ kind }) => kind === 'leader'),
+      ...(isDecided ? [] : [{ kind: 'recovery', limit } as const]),
+      ...hidden.map((each): Gap => ({ kind: 'leader', origin: graph.components.indexOf(each) })),
+    ];
   }
 
-  /** One that meets both goals, or else the fastest. */
-  private bestCourse(question: Question, damage: Damage): Course {
-    const { goal } = question;
-    const fastest = this.course(question, damage, Infinity);
-    if (goal === null || !missesData(fastest, goal)) return fastest;
-    const careful = this.course(question, damage, goal.rpo);
-    return missesTime(careful, goal) || missesData(careful, goal) ? fastest : careful;
+  private clustersFor(isSplit: boolean): Clusters {
+    return getOrInsert(this.clusters, isSplit, () => new Clusters(this.around.survivals.graph, isSplit));
   }
 
-  private course({ service, model, goal, needs }: Question, damage: Damage, rpo: number | null): Course {
-    const { graph } = this;
-    const known = getOrInsert(this.schedules, damage, () => new Map<number | null, RecoverySchedule>());
-    const mostLoss = (store: number): number => rpo ?? (this.accepts(store, ['lost_writes'], model) ? Infinity : 0);
-    const schedule = getOrInsert(known, rpo, () => new RecoverySchedule(graph, damage, mostLoss));
-    const losses = needs.flatMap((need): LostData[] => {
-      const store = storeOf(graph, need);
-      if (!damage.losses.has(store) && schedule.outage.holds(need)) return [];
-      // A standby that is too small to take over still has the data.
-      const route = schedule.routeOf(schedule.waitFor(need).time < Infinity ? need : needOn(graph, store));
-      const harm = route.backup ? undefined : damage.losses.get(route.store);
-      const amount = !route.backup && damage.destroyed.has(route.store) ? Infinity : route.loss;
-      // An `rpo` is about the stores that have copies, so an `accept` line only waives it for the others.
-      const mayWaive = (goal?.rpo ?? null) === null || copiesOf(graph, store).length === 0;
-      const isAccepted = mayWaive && (this.accepts(store, ['lost_writes'], model) || this.accepts(store, ['data_loss'], model));
-      const copies = [...(route.backup ? [route.backup] : []), ...route.standbys];
-      return [
-        ...(amount > 0 ? [{ store, amount, copies, isAccepted }] : []),
-        ...(harm && amount < Infinity ? [this.lossBy(harm, model)] : []),
-      ];
-    });
-    const { faults, lostDomains, stops } = damage;
-    return {
-      ...schedule.waitOf(service),
-      faults,
-      stops: !schedule.outage.isUp(service),
-      losses: worstFirst(losses),
-      details: { schedule, lostDomains, stops },
-    };
-  }
-
-  /** The standbys that a service falls back to without a promotion, while their original is out for longer than the goal allows. */
-  private unpromoted({ service, goal, needs }: Question, { time, steps, details }: Course): Gap[] {
-    const { graph } = this;
-    if (time === Infinity || details === null) return [];
-    const { schedule } = details;
-    const limit = Math.max(time, goal?.rto ?? Infinity);
-    const isLate = (need: Condition): boolean => {
-      const wait = schedule.waitFor(need);
-      const isUntimed = wait.steps.some((step) => 'isUnknown' in step && step.isUnknown && !steps.includes(step));
-      return !schedule.outage.holds(need) || (isUntimed ? openEnded : wait.time) > limit;
-    };
-    return (graph.copies ?? []).flatMap((copy): Gap | [] => {
-      if (copy.kind !== 'standby' || steps.some((step) => step.kind === 'copy' && step.copy.original === copy.original)) return [];
-      const own = [needOn(graph, copy.original), ...needs.filter((need) => storeOf(graph, need) === copy.original)];
-      if (!own.some(isLate)) return [];
-      const needed = neededBy(graph, service);
-      return needed.includes(copy.original) && needed.includes(copy.component) ? { kind: 'unpromoted', origin: copy.component } : [];
-    });
-  }
-
-  private lossBy(harm: Harm, model: FaultModel): LostData {
-    return { store: harm.origin, amount: harm, isAccepted: this.accepts(harm.origin, harm.outcomes.filter(isLoss), model) };
-  }
-
-  private accepts(store: number, outcomes: readonly OutcomeName[], { name }: FaultModel): boolean {
-    return acceptanceOf(this.system.acceptances ?? [], componentAt(this.graph, store).name, outcomes, [name]).isAccepted;
-  }
-
-  /** What the searches over the whole fault model say. Null if that can't decide the goal, because a copy or a repair may matter. */
-  private bound({ model, goal, needs }: Question, { stop, briefStop, pause }: Assessment): Course | null {
-    const { system, graph, survivals } = this;
-    const isSpecial = (store: number): boolean => copiesOf(graph, store).length > 0 || componentAt(graph, store).sites !== undefined;
-    const usesCopies = needs.some((need) => isSpecial(storeOf(graph, need)) && survivals.canFail(need, model));
-    if (usesCopies) return null;
-    const deployments = needs.flatMap((need) => deploymentAt(system, storeOf(graph, need)) ?? []);
-    const harms = deployments.map((each) => this.rulesOf(each, model)).flatMap(({ harms, risks }) => [...harms, ...risks]);
-    const losses = worstFirst(harms.filter(({ outcomes }) => outcomes.some(isLoss)).map((harm) => this.lossBy(harm, model)));
-    const rto = goal?.rto ?? null;
-    if (stop !== null && stop.cause.kind !== 'disruption') {
-      const mayBeRepaired =
-        rto !== null && stop.cause.kind === 'needs' && model.budgets.some((budget) => isStopBudget(budget) && budget.recovers);
-      return mayBeRepaired ? null : { ...unharmed, time: Infinity, stops: true, losses };
-    }
-    const length = stop?.cause.kind === 'disruption' ? (stop.cause.disruption.length ?? Infinity) : 0;
-    const time = length + pause.least;
-    // The pause is only an upper bound.
-    const isOpen = rto !== null && Math.max(length, briefStop?.disruption.length ?? 0) <= rto && (pause.time === 'unknown' || time > rto);
-    return isOpen ? null : { ...unharmed, time, stops: stop !== null, losses };
-  }
-
-  /** An assessment ends at the first stop, but a recovery relies on everything that is left. */
-  private gapsOfParts({ service, model }: Question): Gap[] {
-    const { system, graph } = this;
-    return [...reliedOnBy(graph, [service])].flatMap((origin): Gap[] => {
-      const unplaced: Gap[] = primaryOf(graph, origin) !== origin && this.isUnplaced(origin, model) ? [{ kind: 'unplaced' }] : [];
-      const deployment = deploymentAt(system, origin);
-      if (deployment === undefined) return unplaced;
-      const { gaps, risks } = this.rulesOf(deployment, model);
-      const risked: Gap[] = outcomesOf(risks).includes('stops') ? [{ kind: 'risked-stop', origin }] : [];
-      const loads = this.overloadsOf(model).flatMap((overload): Gap | [] =>
-        overload.deployment === deployment.index ? { kind: 'load', origin, overload } : [],
-      );
-      return [...unplaced, ...loads, ...gaps.filter((gap) => !('isTested' in gap && gap.isTested)), ...risked];
-    });
-  }
-
-  private isUnplaced(store: number, model: FaultModel): boolean {
-    const { system, graph } = this;
-    const nodes = [...componentAt(graph, store).members, ...leavesOf([needOn(graph, store)]).nodes];
-    return nodes.some((node) => unplacedNodes(system, model).has(node));
+  private searchOf(model: FaultModel): ModelSearch {
+    const { system, survivals, rulesOf, options } = this.around;
+    const { limit = defaultLimit, effort = 1, shouldStop } = options;
+    const clusters = this.clustersFor(model.budgets.some(({ kind }) => kind === 'partition'));
+    const planner = new Planner(system, model, rulesOf, clusters, this.pauses, mostPlans * effort);
+    const work = new Work(limit * effort, shouldStop);
+    const classes = once(
+      () => new Map(interchangeableNodes(system, survivals.graph, model).flatMap((nodes, at) => nodes.map((node) => [node, at]))),
+    );
+    const known = new Map<Cluster, Trials>();
+    const trialsOf = (cluster: Cluster): Trials =>
+      getOrInsert(known, cluster, () => tryDisasters(planner, cluster, (node) => classes().get(node) ?? -1, work));
+    return { planner, trialsOf };
   }
 }
 
-function missesTime({ time, stops }: Course, goal: RecoveryGoal | null): boolean {
-  if (goal === null) return false;
-  return goal.rto === null ? stops : time > goal.rto;
+/** A goal that is met without the unknown pauses becomes a condition on them. */
+function unknownTimes(trials: ServiceTrials, goal: RecoveryGoal | null, isInDoubt: boolean): Gap[] {
+  const origins = trials.untimed();
+  if (origins.length === 0 || goal?.rto === null) return [];
+  const limit = goal === null || isInDoubt ? 0 : trials.longestUnknown(goal.rto);
+  if (limit === Infinity) return [];
+  return limit > 0
+    ? [{ kind: 'condition', figure: 'failover', origins, limit }]
+    : origins.map((origin) => ({ kind: 'failover-time', origin }));
 }
 
-function missesData({ losses }: Course, goal: RecoveryGoal | null): boolean {
-  return goal !== null && losses.some((loss) => exceeds(loss, goal));
-}
-
-/** A protocol that loses its latest writes may stay within an `rpo`, which is then a gap. */
-export function exceeds({ amount, isAccepted }: LostData, { rpo }: RecoveryGoal): boolean {
-  if (isAccepted) return false;
-  return typeof amount === 'number' ? amount > (rpo ?? 0) : !rpo || amount.outcomes.includes('data_loss');
-}
-
-function unknownsIn({ steps, losses }: Course, goal: RecoveryGoal | null): Gap[] {
-  const times = steps.flatMap((step): Gap | [] =>
-    'isUnknown' in step && step.isUnknown ? { kind: 'failover-time', origin: step.component } : [],
-  );
-  const amounts = losses.flatMap(({ store, amount, isAccepted }): Gap | [] =>
-    typeof amount === 'number' || isAccepted ? [] : { kind: 'loss-amount', origin: store },
-  );
-  return [...(goal?.rto === null ? [] : times), ...(goal?.rpo ? amounts : [])];
-}
-
-/** An unknown amount ranks between all that are known and everything. */
-export function sizeOfLoss({ amount }: LostData): number {
-  return typeof amount === 'number' ? amount : openEnded;
-}
-
-function rankOf(loss: LostData | undefined): number[] {
-  return loss === undefined ? [0, 0] : [Number(!loss.isAccepted), sizeOfLoss(loss)];
-}
-
-function compareRanks(first: readonly number[], second: readonly number[]): number {
-  const at = first.findIndex((rank, index) => rank !== second[index]);
-  return at < 0 ? 0 : (first[at] as number) - (second[at] as number);
-}
-
-function worstFirst(losses: readonly LostData[]): LostData[] {
-  return losses.toSorted((a, b) => compareRanks(rankOf(b), rankOf(a)));
-}
-
-/** Among equals it is the first, which has the fewest failures. */
-function worstOf(courses: readonly Course[], rank: (course: Course) => number[]): Course {
-  return courses.reduce((worst, course) => (compareRanks(rank(course), rank(worst)) > 0 ? course : worst), unharmed);
+function unknownLosses(losses: readonly LostData[], goal: Limits | null): Gap[] {
+  const rpo = goal?.rpo;
+  if (!rpo) return [];
+  const unknown = losses.filter(({ amount }) => typeof amount !== 'number');
+  const isLag = ({ besidesLag = Infinity }: LostData): boolean => besidesLag < rpo;
+  const lagging = unknown.filter(isLag);
+  const limit = lagging.reduce((least, { besidesLag = 0 }) => Math.min(least, rpo - besidesLag), rpo);
+  const storesOf = (some: readonly LostData[]): number[] => [...new Set(some.map(({ store }) => store))];
+  return [
+    ...storesOf(unknown.filter((loss) => !isLag(loss))).map((origin): Gap => ({ kind: 'loss-amount', origin })),
+    ...(lagging.length > 0 ? [{ kind: 'condition', figure: 'lag', origins: storesOf(lagging), limit } as const] : []),
+  ];
 }

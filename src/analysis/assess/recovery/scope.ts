@@ -3,7 +3,7 @@ import { WeakMemo } from '../../../base/memo.ts';
 import { isLoss, type OutcomeName } from '../../../base/outcomes.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { System } from '../../../language/model/system.ts';
-import { componentAt } from '../../services/graph.ts';
+import { componentAt, type ServiceGraph } from '../../services/graph.ts';
 import { reliedOnBy } from '../../services/stores.ts';
 import { serviceGraphOf } from '../needs/service-graph.ts';
 
@@ -18,7 +18,12 @@ export function judgedByGoals(system: System): ReadonlySet<string> {
     const graph = owners.length === 0 ? null : ifDecided(() => serviceGraphOf(system));
     if (graph === null) return new Set<string>();
     const reached = reliedOnBy(graph, owners);
-    const hasOwnGoal = (component: number): boolean => !owners.includes(component) && Boolean(system.services[component]?.goals.downtime);
+    const indispensable = reliedOnBy(withoutPreferences(graph), owners);
+    // No goal notices the stop of a service that is only preferred, so that service has to stay up by itself.
+    const hasOwnGoal = (component: number): boolean =>
+      !owners.includes(component) &&
+      componentAt(graph, component).kind === 'service' &&
+      (!indispensable.has(component) || Boolean(system.services[component]?.goals.downtime));
     const others = reliedOnBy(
       graph,
       [...graph.components.keys()].filter((component) => !reached.has(component) || hasOwnGoal(component)),
@@ -27,6 +32,11 @@ export function judgedByGoals(system: System): ReadonlySet<string> {
     const shared = new Set([...others].map(nameAt));
     return new Set([...owners.map(nameAt), ...[...reached].map(nameAt).filter((name) => !shared.has(name))]);
   });
+}
+
+function withoutPreferences(graph: ServiceGraph): ServiceGraph {
+  if (graph.components.every(({ prefers }) => prefers.length === 0)) return graph;
+  return { ...graph, components: graph.components.map((each) => ({ ...each, prefers: [] })) };
 }
 
 /** Whether `survives` lines decide if these outcomes of a service or deployment matter. They never excuse wrong answers. */

@@ -5,54 +5,69 @@ import { durationLiteral, listed } from '../../../base/units.ts';
 import type { RecoveryGoal, Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
-import type { Course, Gap, Harm, LostData, Recovery } from '../../assess/assessment.ts';
+import type { Conflict, Course, Gap, Harm, LostData, Recovery } from '../../assess/assessment.ts';
 import type { Engine } from '../../assess/engine.ts';
 import { deploymentAt } from '../../assess/needs/service-graph.ts';
-import { exceeds } from '../../assess/recovery/recoveries.ts';
+import { exceeds } from '../../assess/recovery/goals.ts';
+import { asAnswer, gapsOf, type Verdict } from '../../assess/verdict.ts';
 import { componentAt, type ServiceGraph } from '../../services/graph.ts';
-import { criticalPath, openEnded } from '../../services/recovery.ts';
-import { copiesOf, standbysOf } from '../../services/stores.ts';
-import { downText, hoursText, pathText, timeText } from '../../wording/recovery-words.ts';
+import { copiesOf, primaryOf, standbysOf } from '../../services/stores.ts';
+import { openEnded } from '../../services/timeline/incident.ts';
+import { chainOf, criticalPath, outageAtStart } from '../../services/timeline/steps.ts';
+import type { Reason } from '../../services/what-if.ts';
+import { downText, hoursText, pathText, stepText, timeText } from '../../wording/recovery-words.ts';
 import { chainText, nameOf } from '../../wording/service-words.ts';
-import { faultSetWitness } from '../../wording/witnesses.ts';
+import { joined } from '../../wording/words.ts';
 import { acceptHead } from '../accept-lines.ts';
-import { amountText } from '../course-words.ts';
-import { gapReason } from '../gap-words.ts';
+import { amountText, breachOf } from '../course-words.ts';
+import { conditionClause, gapReason } from '../gap-words.ts';
 import { describeHarm, harmText } from '../harm-words.ts';
 import { failoverSettings } from './goal-findings.ts';
-import type { StopReport } from './stop-findings.ts';
+import { breachWitness, type StopReport } from './stop-findings.ts';
 
 type GoalHarm = Harm & { readonly cause: { readonly kind: 'rto' | 'rpo' } };
 
 export function isGoalHarm(harm: Harm): harm is GoalHarm {
-  return 'course' in harm.cause;
+  return 'goal' in harm.cause;
 }
 
-export function recoveryRow(
-  graph: ServiceGraph,
-  model: FaultModel,
-  { goal, slowest, lossiest, missesTime, missesData, gaps }: Recovery,
-): RecoveryRow {
-  const isTimeOpen = gaps.some(({ kind }) => kind !== 'loss-amount');
-  const isDataOpen = gaps.some(({ kind }) => kind !== 'failover-time' && kind !== 'unpromoted' && kind !== 'risked-stop');
-  const verdict = (misses: boolean, isOpen: boolean): RecoveryFigure['meetsGoal'] => goal && !misses && (!isOpen || 'undecided');
-  const isUntimed = isTimeOpen || slowest.steps.some((step) => 'isUnknown' in step && step.isUnknown);
+export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Recovery): RecoveryRow {
+  const { goal, slowest, lossiest, downtime, loss, untimed } = recovery;
+  const judged = (verdict: Verdict<unknown, Gap>, figure: Figure): RecoveryFigure => {
+    const [gap, ...others] = verdict.kind === 'open' ? verdict.gaps : [];
+    const meetsGoal = goal && asAnswer(verdict);
+    if (gap?.kind !== 'condition' || others.length > 0) return { ...figure, meetsGoal };
+    const metIf = { names: gap.origins.map((origin) => componentAt(graph, origin).name), limit: gap.limit };
+    return { ...figure, text: `met ${conditionClause(graph, gap)}`, meetsGoal, metIf };
+  };
+  const isAccepted =
+    !recovery.missesData && gapsOf(loss).every((gap) => 'figure' in gap || gap.kind === 'loss-amount') && !hasOpenLoss(recovery);
+  const failovers = untimed.map((component) => stepText(graph, { kind: 'failover', component }));
   return {
     faultModel: model.name,
     goal: goal && { rto: goal.rto, rpo: goal.rpo },
-    downtime: { ...timeFigure(slowest.time, isUntimed), meetsGoal: verdict(missesTime, isTimeOpen) },
-    loss: { ...lossFigure(graph, lossiest, isDataOpen), meetsGoal: verdict(missesData, isDataOpen) },
-    how: slowest.time < openEnded ? pathText(graph, slowest) : '',
+    downtime: judged(downtime, timeFigure(slowest.time, gapsOf(downtime).length + untimed.length > 0)),
+    loss: {
+      ...judged(loss, lossFigure(graph, lossiest, gapsOf(loss).length > 0)),
+      ...(loss.kind !== 'holds' && isAccepted && { isAccepted }),
+    },
+    how: slowest.time < openEnded ? pathText(graph, slowest) || joined(failovers) : '',
   };
 }
 
-function timeFigure(time: number, isOpen: boolean): Omit<RecoveryFigure, 'meetsGoal'> {
+type Figure = Pick<RecoveryFigure, 'value' | 'text'>;
+
+function hasOpenLoss({ gaps }: Recovery): boolean {
+  return gaps.some((gap) => gap.kind === 'loss-amount' || (gap.kind === 'condition' && gap.figure === 'lag'));
+}
+
+function timeFigure(time: number, isOpen: boolean): Figure {
   if (time >= openEnded) return { value: 'unbounded', text: downText(time) };
   if (isOpen) return { value: 'unknown', text: time === 0 ? 'not checked' : `${timeText(time)} or more` };
   return { value: time, text: timeText(time) };
 }
 
-function lossFigure(graph: ServiceGraph, { losses }: Course, isOpen: boolean): Omit<RecoveryFigure, 'meetsGoal'> {
+function lossFigure(graph: ServiceGraph, { losses }: Course, isOpen: boolean): Figure {
   const [worst] = losses;
   if (worst === undefined) return isOpen ? { value: 'unknown', text: 'not checked' } : { value: 0, text: 'nothing' };
   const { amount, isAccepted } = worst;
@@ -71,12 +86,15 @@ function lossFigure(graph: ServiceGraph, { losses }: Course, isOpen: boolean): O
 /** Why a goal is open, and what would decide it. */
 export function goalGapText({ system, graph }: Engine, gap: Gap): string {
   const reason = gapReason(graph, gap);
-  const deployment = 'origin' in gap ? deploymentAt(system, gap.origin) : undefined;
-  if (deployment && gap.kind === 'loss-amount')
-    return `${reason}; if its replicas lag less than the \`rpo\`, write \`${acceptHead('lost_writes', deployment.called)} because "…"\``;
-  if (!deployment || gap.kind !== 'failover-time') return reason;
-  const hasSetting = system.protocols[deployment.protocol]?.parameters.some(({ name }) => name === 'failover');
-  return `${reason}; measure it, and ${hasSetting ? 'set its `failover`' : 'state it in a `pauses` line or as `failover(NODES, after: …)`'}`;
+  const origin = gap.kind === 'condition' ? gap.origins[0] : 'origin' in gap && gap.origin;
+  const deployment = typeof origin === 'number' ? deploymentAt(system, origin) : undefined;
+  if (deployment === undefined) return reason;
+  const assume = (figure: string): string => `${reason}; measure it, and write \`assume ${deployment.called} (${figure}: …) because "…"\``;
+  if (gap.kind === 'condition') return assume(gap.figure);
+  if (gap.kind === 'failover-time') return assume('failover');
+  return gap.kind === 'loss-amount'
+    ? `${reason}; if you can afford that, write \`${acceptHead('lost_writes', deployment.called)} because "…"\``
+    : reason;
 }
 
 /** DS3906. If the same failures miss both goals, the findings share their cause. */
@@ -88,7 +106,8 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
   const loss = kind === 'rpo' ? course.losses.find((each) => exceeds(each, goal)) : undefined;
   const amount = loss ? loss.amount : course.time;
   const isBounded = typeof amount === 'number' && amount < openEnded;
-  const chain = loss ? [] : (course.details?.schedule.chainOf(service.index) ?? []);
+  const details = course.details?.();
+  const chain = loss || !details ? [] : chainOf(details.timeline, service.index);
   const root = chain.at(-1)?.reason;
   // If a store has copies, its nodes are meant to fail together, and moving them to another region is no fix.
   const parts = loss
@@ -102,8 +121,11 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
   const other = engine
     .assess(service.index, model)
     .problems.filter(isGoalHarm)
-    .find((each) => each.cause.kind !== kind && each.cause.course === course);
-  const notes = other ? [`Besides, it ${describeHarm(engine, service.index, model, other).predicate}.`] : [];
+    .find((each) => each.cause.kind !== kind && isSameDisaster(each.cause.course, course));
+  const notes = [
+    ...(other ? [`Besides, it ${describeHarm(engine, service.index, model, other).predicate}.`] : []),
+    ...(details?.conflict ? [conflictText(graph, details.conflict)] : []),
+  ];
   const finding: Finding = {
     code: 'DS3906',
     severity: 'error',
@@ -113,11 +135,12 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
     outcome: harm.outcomes[0],
     outcomes: harm.outcomes,
     faultModel: model.name,
-    help: standbyHelp(engine, course, parts) ?? (loss ? lossHelp(graph, loss, goal) : timeHelp(engine, course, goal)),
+    help:
+      standbyHelp(engine, course, parts) ??
+      (loss ? lossHelp(graph, loss, goal) : timeHelp(engine, course, goal, plainGroupOf(engine, root))),
     notes,
     keyNotes: notes,
-
-    ...(hasFaults(course.faults) && { witness: faultSetWitness(system, course.faults) }),
+    ...((hasFaults(course.faults) || course.sides) && { witness: breachWitness(system, model, breachOf(course)) }),
     numbers: { ...(isBounded && { [loss ? 'loss' : 'downtime']: amount }), ...(limit !== null && { goal: limit }) },
     sharedCause: `${system.name} ${model.name} goal ${service.name} ${other ? '' : kind}`,
     sharedRank: loss ? (amount === Infinity ? 3 : 1) : 2,
@@ -132,9 +155,29 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
   return { finding, related, nodes: root?.kind === 'nodes' && !hasCopies ? root.nodes : [], course };
 }
 
+/** The node group that a chain ends in, if no deployment runs on it and it has no copy. */
+function plainGroupOf({ system, graph }: Engine, root: Reason | undefined): string | undefined {
+  const [first = -1] = root?.kind === 'nodes' ? root.nodes : [];
+  const node = graph.nodes[first];
+  if (node === undefined || copiesOf(graph, primaryOf(graph, node.component)).length > 0) return undefined;
+  return system.deployments.some(({ members }) => members.includes(first)) ? undefined : node.group;
+}
+
+function isSameDisaster(first: Course, second: Course): boolean {
+  return JSON.stringify([first.faults, first.sides]) === JSON.stringify([second.faults, second.sides]);
+}
+
+function conflictText(graph: ServiceGraph, { copies, misses }: Conflict): string {
+  const way = copies.length === 0 ? 'nothing takes over' : joined(copies.map((copy) => stepText(graph, { kind: 'copy', copy })));
+  const harms = misses.map(
+    ({ service, goal }) => `${componentAt(graph, service).name} ${goal === 'rto' ? 'is down too long' : 'loses too much'}`,
+  );
+  return `No recovery meets all goals, because a store recovers in one way for all its users: if ${way} instead, ${joined([...new Set(harms)])}.`;
+}
+
 /** Null unless the standbys of one of these stores, or of a restored one, fail together with it. Corruption always reaches them. */
 function standbyHelp({ system, graph }: Engine, course: Course, stores: readonly number[]): string | null {
-  const outage = course.details?.schedule.outage;
+  const outage = course.details && outageAtStart(course.details().timeline);
   if (!outage || course.faults.outages.some((zone) => system.zones[zone]?.fault?.kind === 'corruption')) return null;
   const restored = criticalPath(course).flatMap((step) => (step.kind === 'copy' ? step.copy.original : []));
   const lost = [...stores, ...restored].filter((store) => ![store, ...standbysOf(graph, store)].some(outage.isUp));
@@ -143,7 +186,10 @@ function standbyHelp({ system, graph }: Engine, course: Course, stores: readonly
   return `The standby ${nameOf(graph, standby)} can't take over: ${chainText(graph, outage.chainOf(standby))}. Put it and its needs in a place that survives this.`;
 }
 
-function timeHelp({ system, graph }: Engine, course: Course, { rto }: RecoveryGoal): string {
+/** @param stateless a node group that the service lacks, and that may hold no data. */
+function timeHelp({ system, graph }: Engine, course: Course, { rto }: RecoveryGoal, stateless: string | undefined): string {
+  if (course.time === Infinity && stateless !== undefined)
+    return `Give that need an alternative in a place that survives this. If \`${stateless}\` holds no data, you can write \`rebuild ${stateless} (takes: …)\`.`;
   if (course.time === Infinity) return 'Give that need an alternative or a `standby` in a place that survives this.';
   if (course.time >= openEnded) return 'Add a `standby` in a place that survives this, or state the time of the repair with `mttr`.';
   if (rto === null)
@@ -154,6 +200,8 @@ function timeHelp({ system, graph }: Engine, course: Course, { rto }: RecoveryGo
     return `Make \`${deployment.called}\` fail over faster, or raise the \`rto\`.${failoverSettings(system, deployment.index)}`;
   if (step?.kind === 'switch') return 'Shorten the switch (`after`), or raise the `rto`.';
   if (step?.kind !== 'copy') return 'Add a `standby` in a place that survives this, or raise the `rto`.';
+  if (step.copy.kind === 'rebuild')
+    return `Keep nodes running in a place that survives this, rebuild \`${step.copy.name}\` faster, or raise the \`rto\`.`;
   if (step.copy.kind === 'standby')
     return `Let ${nameOf(graph, step.copy.original)} survive this by itself, promote \`${step.copy.name}\` sooner, or raise the \`rto\`.`;
   const isCorrupt = course.faults.outages.some((zone) => system.zones[zone]?.fault?.kind === 'corruption');
@@ -162,12 +210,18 @@ function timeHelp({ system, graph }: Engine, course: Course, { rto }: RecoveryGo
 
 function lossHelp(graph: ServiceGraph, { store, amount, copies = [] }: LostData, { rpo }: RecoveryGoal): string {
   const { name, kind } = componentAt(graph, store);
-  const accept = `\`${acceptHead('lost_writes', name)} because "…"\``;
+  const isAll = typeof amount === 'number' ? amount === Infinity : amount.outcomes.includes('data_loss');
+  const accept = `\`${acceptHead(isAll ? 'data_loss' : 'lost_writes', name)} because "…"\``;
   if (typeof amount !== 'number') return `Change the settings or the placement of \`${name}\`, or write ${accept}.`;
   if (amount < Infinity) {
     if (rpo === null)
       return `Without an \`rpo\`, no write may be lost. If this loss is acceptable, add \`rpo: ${durationLiteral(amount)}\`.`;
-    return `${copies[0]?.kind === 'backup' ? 'Back up more often' : 'Lower the lag'}, or raise the \`rpo\`.`;
+    if (copies[0]?.kind !== 'backup') return 'Lower the lag, or raise the `rpo`.';
+    const stateless =
+      kind === 'group'
+        ? ` If \`${name}\` holds no data, replace its backup with \`rebuild ${name} (takes: ${durationLiteral(copies[0].time)})\`.`
+        : '';
+    return `Back up more often, or raise the \`rpo\`.${stateless}`;
   }
   const own = copiesOf(graph, store);
   if (own.some((copy) => copy.kind === 'backup'))

@@ -235,7 +235,7 @@ function storeHelp(chain: readonly Link[], graph: ServiceGraph, model: FaultMode
   const groups = last.reason.kind === 'nodes' ? last.reason.nodes.map((node) => graph.nodes[node]?.component ?? -1) : [];
   const goals = `\`survives ${model.name} with (rto: …, rpo: …)\``;
   if (graph.copies && [...chain.map(({ component }) => component), ...groups].some((store) => copiesOf(graph, store).length > 0))
-    return `To count on standbys and backups, write ${goals}`;
+    return `To count on standbys, backups and rebuilds, write ${goals}`;
   if (last.reason.kind !== 'failed') return null;
   const primary = primaryOf(graph, last.component);
   if (primary !== last.component) return `Nothing rebuilds a standby, so let the service also use ${nameOf(graph, primary)}`;

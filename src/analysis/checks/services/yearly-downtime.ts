@@ -8,6 +8,7 @@ import { withPauses } from '../../../theory/probability/downtime.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import { memberGroupsOf, needsRelays, needsUnplaced, nodesBehind } from '../../assess/needs/needed-nodes.ts';
 import { componentOf, serviceGraphOf } from '../../assess/needs/service-graph.ts';
+import { type YearlyChange, YearlyRecoveries } from '../../assess/recovery/yearly.ts';
 import { ownPausesOf, type YearlyPauses, yearlyPauses } from '../../facts/pause-times.ts';
 import { pauseBound } from '../../facts/worst-pause.ts';
 import {
@@ -23,7 +24,6 @@ import { type DowntimeCause, type Interval, Unavailability } from '../../service
 import { coldStartOf, Outage } from '../../services/what-if.ts';
 import { failuresText, nameOf, nodesText } from '../../wording/service-words.ts';
 import { unmodelledText } from '../gap-words.ts';
-import { type YearlyChange, YearlyRecoveries } from './yearly-recoveries.ts';
 
 /** A part of a service's yearly downtime. */
 export interface YearlyCause {

@@ -1,6 +1,7 @@
 // The diagram of places and dependencies, and the timeline of the recovery.
 
 import { componentAt } from '../../../analysis/services/graph.ts';
+import { outageAtStart, waitOf } from '../../../analysis/services/timeline/steps.ts';
 import type { Selection, WhatIfResult } from '../../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
 import { counted } from '../../../base/units.ts';
@@ -75,14 +76,14 @@ export class DiagramView {
     picture.style.minWidth = `${leastScale * this.layout.width}px`;
     this.picture.replaceChildren(picture);
     this.moveTo(this.current, hadFocus);
-    const timeline = selection.isByzantine ? null : recoveryTimeline(map.graph, result.schedule.waitOf(root), result.rtoOf(root), palette);
+    const timeline = selection.isByzantine ? null : recoveryTimeline(map.graph, waitOf(result.timeline, root), result.rtoOf(root), palette);
     this.timeline.replaceChildren(
       ...(timeline ? [h('b', {}, `How ${componentAt(map.graph, root).name} recovers`), this.build(timeline)] : []),
     );
   }
 
-  private arrange({ schedule }: WhatIfResult): Layout {
-    const shown = focusedOn(this.diagram, this.root, schedule.outage);
+  private arrange({ timeline }: WhatIfResult): Layout {
+    const shown = focusedOn(this.diagram, this.root, outageAtStart(timeline));
     this.omitted.textContent = shown.omitted === 0 ? '' : `The grid has ${counted(shown.omitted, 'more part')}.`;
     return layoutOf(this.map.graph, shown);
   }

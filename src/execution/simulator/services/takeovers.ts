@@ -1,9 +1,10 @@
 import type { Condition, ServiceGraph, Threshold } from '../../../analysis/services/graph.ts';
-import { activeParts, hasWorkingSite, neededBy, rewritten, switchesOf, withConditions } from '../../../analysis/services/graph.ts';
+import { activeParts, hasWorkingSite, neededBy, rewritten, withConditions } from '../../../analysis/services/graph.ts';
 import type { Route } from '../../../analysis/services/stores.ts';
-import { recoverableNeeds, reliedOnBy } from '../../../analysis/services/stores.ts';
+import { needOn, reliedOnBy } from '../../../analysis/services/stores.ts';
+import { type Scope, wholeScopeOf } from '../../../analysis/services/timeline/scope.ts';
+import { Timers } from '../../../analysis/services/timeline/timers.ts';
 import { always, never } from '../../../analysis/services/what-if-map.ts';
-import { getOrInsert } from '../../../base/get-or-insert.ts';
 
 /** The components whose state decides the downtime of a service in a run. */
 export function measuredFor(graph: ServiceGraph, service: number): number[] {
@@ -20,12 +21,13 @@ export interface Observation {
 
 /** Plays the operators and health checks of a run: it switches `failover(…)` needs, promotes standbys and restores backups. */
 export class Takeovers {
-  /** What stands in for a need on a store. There is no way back, because the original lacks the newer writes. */
-  private readonly replaced = new Map<Condition, Route>();
+  /** What has replaced each store. There is no way back, because the original lacks the newer writes. */
+  private readonly replaced = new Map<number, Route>();
+  private readonly expiredGraces = new Set<Threshold>();
   /** For each `failover(…)`, the parts that may be the active one. */
   private readonly active = new Map<Condition, readonly Condition[]>();
-  /** When each switch or recovery that is in progress ends. */
-  private readonly deadlines = new Map<Threshold | Route, number>();
+  private readonly timers = new Timers();
+  private readonly scope: Scope;
   /** When each external service ends its failover, and which domains were down before. */
   private readonly pausedUntil = new Map<number, number>();
   private domains: readonly number[] = [];
@@ -36,13 +38,14 @@ export class Takeovers {
     private readonly graph: ServiceGraph,
     private readonly mostLoss: number,
   ) {
-    for (const each of switchesOf(graph)) this.active.set(each, activeParts(each));
-    this.isIdle = !graph.copies && this.active.size === 0 && !graph.components.some(({ sites }) => sites);
+    this.scope = wholeScopeOf(graph);
+    for (const each of this.scope.switches) this.active.set(each, activeParts(each));
+    this.isIdle = !graph.copies && this.active.size + this.scope.graces.length === 0 && !graph.components.some(({ sites }) => sites);
   }
 
   /** The first time after `time` at which something ends. */
   nextAfter(time: number): number {
-    return Math.min(...[...this.deadlines.values(), ...this.pausedUntil.values()].filter((end) => end > time));
+    return Math.min(this.timers.nextAfter(time), ...[...this.pausedUntil.values()].filter((end) => end > time));
   }
 
   /** The external services that are failing over. */
@@ -71,14 +74,20 @@ export class Takeovers {
 
   /** Returns whether anything has taken over, so that the caller has to look again. */
   advance(seen: Observation): boolean {
-    const recovered = [...recoverableNeeds(this.graph)].filter(([need, routes]) => this.recover(need, routes, seen));
-    return recovered.length + switchesOf(this.graph).filter((each) => this.switchOver(each, seen)).length > 0;
+    const { stores, switches, graces } = this.scope;
+    const changes = [
+      ...[...stores.keys()].map((store) => this.recover(store, seen)),
+      ...switches.map((each) => this.switchOver(each, seen)),
+      ...graces.map((each) => this.useUpGrace(each, seen)),
+    ];
+    return changes.includes(true);
   }
 
   private inUse(whole: Condition, withSwitches: boolean): Condition {
     return rewritten(whole, (condition) => {
-      const route = this.replaced.get(condition);
-      if (route) return route.backup ? always : route.source;
+      const route = this.replaced.get(this.scope.storeOfNeed.get(condition) ?? -1);
+      if (route) return route.restore ? always : needOn(this.graph, route.host, condition);
+      if (condition.kind === 'atleast' && condition.grace !== undefined && !this.expiredGraces.has(condition)) return always;
       const parts = withSwitches ? this.active.get(condition) : undefined;
       return parts && { kind: 'atleast', count: parts.length, of: parts.map((part) => this.inUse(part, true)) };
     });
@@ -88,7 +97,7 @@ export class Takeovers {
     const active = this.active.get(among) ?? [];
     const serving = among.of.filter((part) => seen.serves(this.inUse(part, true)));
     const isBroken = active.some((part) => !serving.includes(part));
-    const isDue = this.isDue(among, isBroken, among.failover?.after ?? 0, seen.time);
+    const isDue = this.timers.isDue(among, isBroken, among.failover?.after ?? 0, seen.time);
     // Going back to a part that has returned interrupts nothing.
     const next = activeParts({ ...among, of: serving });
     const isSame = next.length === active.length && next.every((part) => active.includes(part));
@@ -97,25 +106,31 @@ export class Takeovers {
     return true;
   }
 
-  private recover(need: Condition, [, ...routes]: readonly Route[], seen: Observation): boolean {
-    const hasStopped = !seen.isIntact(this.inUse(need, false));
+  private useUpGrace(item: Threshold, seen: Observation): boolean {
+    const isMissing = !item.of.every((part) => seen.serves(this.inUse(part, true)));
+    const isExpired = this.timers.isDue(item, isMissing, item.grace ?? 0, seen.time);
+    if (isExpired === this.expiredGraces.has(item)) return false;
+    if (isExpired) this.expiredGraces.add(item);
+    else this.expiredGraces.delete(item);
+    return true;
+  }
+
+  private recover(store: number, seen: Observation): boolean {
+    const { needs = [], routes = [] } = this.scope.stores.get(store) ?? {};
+    const isMissing = (condition: Condition): boolean => !seen.isIntact(this.inUse(condition, false));
+    const lacked = needs.filter(({ need, line }) => isMissing(need) && isMissing(line)).map(({ need }) => need);
     const [done] = routes.filter((route) => {
-      const { backup, source, standbys, loss } = route;
-      const isReady = (): boolean =>
-        backup
-          ? [backup.sites, backup.targets].every((sites) => hasWorkingSite(sites, this.domains)) &&
-            backup.needs.every((each) => seen.serves(this.inUse(each, true)))
-          : seen.serves(source) && seen.isIntact(source);
-      const length = standbys.reduce((sum, { time }) => sum + time, backup?.time ?? 0);
-      return this.isDue(route, hasStopped && loss <= this.mostLoss && route !== this.replaced.get(need) && isReady(), length, seen.time);
+      const isWanted = lacked.length > 0 && route.loss <= this.mostLoss && route !== this.replaced.get(store);
+      return this.timers.isDue(route, isWanted && this.canTake(route, lacked, seen), route.time, seen.time);
     });
-    if (done) this.replaced.set(need, done);
+    if (done) this.replaced.set(store, done);
     return done !== undefined;
   }
 
-  /** Whether something has been in progress for its whole length without a break. */
-  private isDue(key: Threshold | Route, isUnderWay: boolean, length: number, time: number): boolean {
-    if (!isUnderWay) this.deadlines.delete(key);
-    return isUnderWay && getOrInsert(this.deadlines, key, () => time + length) <= time;
+  private canTake({ restore, host }: Route, lacked: readonly Condition[], seen: Observation): boolean {
+    if (restore === null)
+      return lacked.map((need) => needOn(this.graph, host, need)).some((source) => seen.serves(source) && seen.isIntact(source));
+    const hasPlaces = [restore.sites, restore.targets].every((sites) => hasWorkingSite(sites, this.domains));
+    return hasPlaces && restore.needs.every((each) => seen.serves(this.inUse(each, true)));
   }
 }

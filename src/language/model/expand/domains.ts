@@ -37,7 +37,7 @@ function zonesIn(context: ExpandContext, code: Expression): number[] {
   if (code.kind === 'all-nodes') return context.zones.flatMap(({ index, domainKind }) => (domainKind === undefined ? index : []));
   if (code.kind !== 'binary') return [];
   const [left, right] = [zonesIn(context, code.left), zonesIn(context, code.right)];
-  if (code.operator === '+') return [...new Set([...left, ...right])];
+  if (code.operator === '|') return [...new Set([...left, ...right])];
   if (code.operator === '&') return left.filter((zone) => right.includes(zone));
   return left.filter((zone) => !withInnerZones(context, zone).some((inner) => right.includes(inner)));
 }

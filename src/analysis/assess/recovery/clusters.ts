@@ -1,0 +1,199 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { once } from '../../../base/once.ts';
+import { strongComponents } from '../../../base/strong-components.ts';
+import { type Condition, componentAt, componentsIn, hasGrace, type ServiceGraph } from '../../services/graph.ts';
+import { copiesOf, linesOf, needOn, primaryOf, reliedOnBy, standbysOf, storeNeeds, storeOf } from '../../services/stores.ts';
+import { type GraphIndex, graphIndexOf, type Scope, scopeOf } from '../../services/timeline/scope.ts';
+
+/*
+ * Divides the needs of all services into clusters that recover independently. If all outages begin with the disaster, a service is
+ * down for as long as its slowest need. Each cluster can then be searched alone, and independent stores cost linear time.
+ */
+
+export interface Cluster {
+  readonly scope: Scope;
+  /** The services that rely on it, each with the parts that it needs. Some only prefer it, and need none. */
+  readonly users: ReadonlyMap<number, readonly Condition[]>;
+  /** The zones and domains whose outage can reach it. */
+  readonly zones: readonly number[];
+  /** Whether the best route of one store can depend on that of another, or differ between its users. */
+  readonly isEntangled: boolean;
+}
+
+/** What a service needs, and what it only prefers. */
+interface Parts {
+  readonly needed: readonly Condition[];
+  readonly preferred: readonly Condition[];
+}
+
+export class Clusters {
+  private readonly index: GraphIndex;
+  private readonly parts = new Map<number, Parts>();
+  private readonly wholes = new Map<number, Condition>();
+  private readonly data = new Map<number, ReadonlySet<number>>();
+  private readonly services: readonly number[];
+
+  /** @param keepsWhole whether to leave each service in one piece, as under a partition, where its needs must meet on one side. */
+  constructor(
+    readonly graph: ServiceGraph,
+    private readonly keepsWhole: boolean,
+  ) {
+    this.index = graphIndexOf(graph);
+    this.services = [...graph.components.keys()].filter((component) => this.isService(component));
+  }
+
+  of(service: number): readonly Cluster[] {
+    return this.byService().get(service) ?? [];
+  }
+
+  /** The stores whose data counts for a service. A standby holds no data of its own, and a used deployment none of the service's. */
+  dataOf(service: number): ReadonlySet<number> {
+    const { graph } = this;
+    const stores = (): number[] => [...reliedOnBy(graph, [service], false)].filter((component) => !this.isService(component));
+    return getOrInsert(this.data, service, () => new Set(stores().map((store) => primaryOf(graph, store))));
+  }
+
+  /** Whether an outage of a component can begin after the disaster has: when a grace ends, or when a store moves for another user. */
+  canFailLate(component: number): boolean {
+    return this.late().has(component);
+  }
+
+  /** One scope for a service and all of its clusters. */
+  scopeOf(service: number): Scope {
+    return scopeOf(
+      this.graph,
+      this.of(service).flatMap(({ scope }) => scope.watched),
+      [service],
+      this.index,
+    );
+  }
+
+  private isService(component: number): boolean {
+    return componentAt(this.graph, component).kind === 'service';
+  }
+
+  /** The node groups with a standby whose users may want different things of it. */
+  private readonly contested = once((): ReadonlySet<number> => {
+    const { graph } = this;
+    const lines = graph.copies ? graph.components.flatMap((_, component) => linesOf(graph, component)) : [];
+    const families = groupBy(storeNeeds(graph, lines), (need) => primaryOf(graph, storeOf(graph, need)));
+    const votes = new Set(
+      [...this.index.loads.keys()].flatMap((group) => (group === primaryOf(graph, group) ? [] : primaryOf(graph, group))),
+    );
+    const differ = (needs: readonly Condition[]): boolean => new Set(needs.map((need) => JSON.stringify(need))).size > 1;
+    const hasNodes = (store: number): boolean =>
+      [store, ...standbysOf(graph, store)].some((each) => componentAt(graph, each).kind === 'group');
+    return new Set([
+      ...votes,
+      ...[...families].flatMap(([store, needs]) => (standbysOf(graph, store).length > 0 && hasNodes(store) && differ(needs) ? store : [])),
+    ]);
+  });
+
+  private readonly late = once((): ReadonlySet<number> => {
+    const { graph, index } = this;
+    const contested = this.contested();
+    const late = new Set(graph.components.flatMap((each, at) => (hasGrace(each) || contested.has(primaryOf(graph, at)) ? at : [])));
+    if (late.size === 0) return late;
+    const users = groupBy(
+      index.reliedOn.flatMap((all, user) => all.map((used) => ({ user, used }))),
+      ({ used }) => used,
+    );
+    for (const component of late) for (const { user } of users.get(component) ?? []) late.add(user);
+    return late;
+  });
+
+  private readonly cyclic = once((): ReadonlySet<number> => {
+    const cycles = [...strongComponents(this.services, (component) => this.index.reliedOn[component] ?? [])];
+    return new Set(cycles.filter(({ length }) => length > 1).flat());
+  });
+
+  private partsOf(service: number): Parts {
+    return getOrInsert(this.parts, service, () => {
+      const { needs, prefers, startsAfter } = componentAt(this.graph, service);
+      const staysWhole = this.keepsWhole || startsAfter.length > 0 || this.canFailLate(service) || this.cyclic().has(service);
+      if (staysWhole) return { needed: [this.wholeOf(service)], preferred: [] };
+      const [hard, soft] = [needs.map((line) => this.partsIn(line)), prefers.map((line) => this.partsIn(line))];
+      return {
+        needed: [...new Set(hard.flatMap(({ needed }) => needed))],
+        preferred: [...new Set([...soft.flatMap(({ needed }) => needed), ...[...hard, ...soft].flatMap(({ preferred }) => preferred)])],
+      };
+    });
+  }
+
+  private partsIn(line: Condition): Parts {
+    if (line.kind !== 'component') return { needed: [line], preferred: [] };
+    return this.isService(line.component) ? this.partsOf(line.component) : { needed: [this.wholeOf(line.component)], preferred: [] };
+  }
+
+  /** One condition for all lines that name a component. */
+  private wholeOf(component: number): Condition {
+    return getOrInsert(this.wholes, component, () => ({ kind: 'component', component }));
+  }
+
+  private readonly byService = once((): ReadonlyMap<number, readonly Cluster[]> => {
+    const uses = this.services.flatMap((service) => {
+      const { needed, preferred } = this.partsOf(service);
+      return [
+        ...needed.map((part) => ({ service, part, isNeeded: true })),
+        ...preferred.map((part) => ({ service, part, isNeeded: false })),
+      ];
+    });
+    const leaderOf = this.joined([...new Set(uses.map(({ part }) => part))]);
+    const byService = new Map<number, Cluster[]>();
+    for (const own of groupBy(uses, ({ part }) => leaderOf(part)).values()) {
+      const users = new Map(
+        [...groupBy(own, ({ service }) => service)].map(([service, all]) => [
+          service,
+          all.flatMap(({ part, isNeeded }) => (isNeeded ? part : [])),
+        ]),
+      );
+      const cluster = this.clusterOf([...new Set(own.map(({ part }) => part))], users);
+      for (const service of users.keys()) getOrInsert(byService, service, () => []).push(cluster);
+    }
+    return byService;
+  });
+
+  /** Joins the parts that share a store, because it has one route. Those that share a service are joined to save work. */
+  private joined(parts: readonly Condition[]): (part: Condition) => Condition {
+    const { graph, index } = this;
+    const above = new Map<Condition, Condition>();
+    const leaderOf = (part: Condition): Condition => {
+      let leader = part;
+      for (let next = above.get(leader); next !== undefined; next = above.get(leader)) leader = next;
+      if (leader !== part) above.set(part, leader);
+      return leader;
+    };
+    const owners = new Map<number, Condition>();
+    for (const part of parts) {
+      const reached = new Set(componentsIn(graph, [part]));
+      for (const component of reached) {
+        const primary = primaryOf(graph, component);
+        const owner = owners.get(component);
+        if (owner !== undefined && leaderOf(owner) !== leaderOf(part)) above.set(leaderOf(part), leaderOf(owner));
+        if (owner !== undefined) continue;
+        if (this.isService(component) || copiesOf(graph, primary).length > 0) owners.set(component, part);
+        for (const next of [primary, ...(index.reliedOn[component] ?? [])]) reached.add(next);
+      }
+    }
+    return leaderOf;
+  }
+
+  private clusterOf(parts: readonly Condition[], users: Cluster['users']): Cluster {
+    const { graph, index } = this;
+    let scope = scopeOf(graph, parts, [], index);
+    // The data of a store has to be recovered even if no line needs the store itself.
+    const unneeded = (): number[] =>
+      [...new Set(scope.components.map((each) => primaryOf(graph, each)))].filter(
+        (store) => copiesOf(graph, store).length > 0 && !scope.stores.has(store),
+      );
+    for (let more = unneeded(); more.length > 0; more = unneeded())
+      scope = scopeOf(graph, [...scope.watched, ...more.map((store) => needOn(graph, store))], [], index);
+    const places = scope.components.flatMap((component) => [
+      ...(componentAt(graph, component).sites ?? []),
+      ...copiesOf(graph, component).flatMap((copy) => (copy.kind === 'standby' ? [] : [...copy.sites, ...copy.targets])),
+    ]);
+    const zones = [...new Set([...scope.nodes.values(), ...places].flat())].sort((a, b) => a - b);
+    return { scope, users, zones, isEntangled: [...scope.stores.keys()].some((store) => this.contested().has(primaryOf(graph, store))) };
+  }
+}

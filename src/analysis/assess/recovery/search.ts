@@ -1,0 +1,79 @@
+import { groupBy } from '../../../base/group-by.ts';
+import { ifDecided, type Work } from '../../../base/work.ts';
+import { domainChoices } from '../../../language/model/domains.ts';
+import { longestPartition } from '../../facts/longest-partition.ts';
+import type { Cluster } from './clusters.ts';
+import { type Disaster, type Spending, spendingsOf, splitsOf, takesAway } from './disasters.ts';
+import type { Figures } from './pause-times.ts';
+import type { Choice, Planner } from './planner.ts';
+
+/** One disaster in one cluster. A goal that `least` misses is missed. One that `most` meets is met, if no pause is unknown. */
+export interface Trial {
+  readonly disaster: Disaster;
+  readonly most: Choice;
+  /** Null if the disaster only stands for an upper bound. */
+  readonly least: Choice | null;
+}
+
+/** The disasters of one cluster, the smallest first. */
+export interface Trials {
+  readonly cluster: Cluster;
+  readonly trials: readonly Trial[];
+  readonly isComplete: boolean;
+}
+
+export const cautious: Figures = { unknown: 0, isCautious: true };
+export const hopeful: Figures = { unknown: 0, isCautious: false };
+
+/** The steps that a timeline counts as. They allow about two thousand small ones while the user types. */
+const work = { perTimeline: 2_000, perComponent: 100, perNode: 50 };
+
+/** Each cluster may play this many timelines even when the shared limit is used up, so that small ones never starve. */
+const freeTimelines = 24;
+
+/**
+ * Plays each disaster that the fault model allows, up to interchangeable nodes.
+ * @param classOf equal for interchangeable nodes.
+ */
+export function tryDisasters(planner: Planner, cluster: Cluster, classOf: (node: number) => number, limit: Work): Trials {
+  const { components, nodes } = cluster.scope;
+  const price = work.perTimeline + work.perComponent * components.length + work.perNode * nodes.size;
+  const trials: Trial[] = [];
+  let played = 0;
+  const isComplete = ifDecided(() => {
+    for (const disaster of disastersIn(planner, cluster, classOf)) {
+      const most = planner.choose(cluster, disaster, cautious);
+      const least = most.hasDoubt ? planner.choose(cluster, disaster, hopeful) : most;
+      trials.push({ disaster, most, least: disaster.split?.sides === null ? null : least });
+      const cost = most.cost + (least === most ? 0 : least.cost);
+      played += cost;
+      if (played > freeTimelines) limit.spend(price * cost);
+    }
+    return true;
+  });
+  return { cluster, trials, isComplete: isComplete === true };
+}
+
+function* disastersIn({ system, model }: Planner, { scope, zones }: Cluster, classOf: (node: number) => number): Generator<Disaster> {
+  const nodes = [...scope.nodes.keys()].sort((a, b) => a - b);
+  const heals = longestPartition({ model }) ?? Infinity;
+  const countsNodes = heals > 0 || model.budgets.some((budget) => budget.kind !== 'outage' && takesAway(budget));
+  const classes = countsNodes ? [...groupBy(nodes, classOf).values()] : [];
+  const spendings: Spending[] = [];
+  for (const choice of domainChoices(system.zones, model.budgets, nodes)) {
+    const budgets = choice.budgets.filter(takesAway);
+    for (let size = 0, before = -1; before < spendings.length; size++) {
+      before = spendings.length;
+      for (const spending of spendingsOf(budgets, classes, size, zones)) {
+        spendings.push(spending);
+        yield { spending, split: null };
+      }
+    }
+  }
+  for (const spending of heals === 0 ? [] : spendings) {
+    const budgetOf = (node: number): number =>
+      spending.findIndex(({ budget, targets }) => budget.kind !== 'outage' && targets.includes(node));
+    const alike = [...groupBy(nodes, (node) => `${classOf(node)} ${budgetOf(node)}`).values()];
+    for (const split of splitsOf(alike, heals)) yield { spending, split };
+  }
+}

@@ -1,0 +1,150 @@
+import { uniqueBy } from '../../../base/group-by.ts';
+import { once } from '../../../base/once.ts';
+import { withDomains } from '../../../theory/quorums/domain-faults.ts';
+import { type Condition, neededBy } from '../../services/graph.ts';
+import { needOn } from '../../services/stores.ts';
+import { openEnded } from '../../services/timeline/incident.ts';
+import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
+import type { Course, CourseDetails, Gap, LostData } from '../assessment.ts';
+import type { Cluster } from './clusters.ts';
+import { type Disaster, faultsOfDisaster } from './disasters.ts';
+import { highest, isLossAccepted, type Limits, missesTime, worstLossesFirst } from './goals.ts';
+import { longestAllowed } from './limits.ts';
+import type { Downtime, Loss } from './outcome.ts';
+import type { Figures } from './pause-times.ts';
+import type { Choice, Planner } from './planner.ts';
+import { cautious, hopeful, type Trial, type Trials } from './search.ts';
+
+/** What one choice means for a service, as far as one cluster goes. */
+export interface Share extends Downtime {
+  readonly cluster: Cluster;
+  readonly disaster: Disaster;
+  readonly figures: Figures;
+  readonly choice: Choice;
+  readonly losses: readonly LostData[];
+}
+
+/** The queries of one service on the disasters of one fault model. */
+export class ServiceTrials {
+  /** The lower and the upper figures of each disaster, the smallest disasters first. */
+  readonly least: readonly Share[];
+  readonly most: readonly Share[];
+
+  constructor(
+    private readonly planner: Planner,
+    private readonly service: number,
+    private readonly goal: Limits | null,
+    all: readonly Trials[],
+  ) {
+    const sizeOf = ({ disaster: { spending, split } }: Trial): number =>
+      spending.reduce((sum, { targets }) => sum + targets.length, split ? 0.5 : 0);
+    const trials = all.flatMap(({ cluster, trials }) => trials.map((trial) => ({ ...trial, cluster, size: sizeOf(trial) })));
+    trials.sort((a, b) => a.size - b.size);
+    this.most = trials.map(({ cluster, disaster, most }) => this.shareOf(cluster, disaster, cautious, most));
+    this.least = trials.flatMap(({ cluster, disaster, most, least }, at) => {
+      if (least === null) return [];
+      return least === most ? (this.most[at] as Share) : this.shareOf(cluster, disaster, hopeful, least);
+    });
+  }
+
+  accepting(loss: Loss): LostData {
+    const { system, model, clusters } = this.planner;
+    return { ...loss, isAccepted: isLossAccepted(system, clusters.graph, loss, this.goal?.rpo ?? null, model.name) };
+  }
+
+  /** What the disaster of a share does to the whole service. */
+  courseOf({ disaster, figures }: Share): Course {
+    const { planner, service } = this;
+    const shares = planner.clusters.of(service).map((cluster) => this.shareOf(cluster, disaster, figures));
+    const slowest = highest(shares.toReversed(), ({ time }) => [time]) as Share;
+    const { outcome } = slowest.choice;
+    const part = highest(this.partsIn(slowest.cluster).toReversed(), (each) => [outcome.downtimeOf(each).time]);
+    const details = once((): CourseDetails => {
+      const whole = planner.outcomeFor(service, disaster, figures);
+      const [conflict = null] = shares.flatMap(({ choice }) => choice.conflictOf(service) ?? []);
+      return { timeline: whole.timelineFor(service), stops: whole.damage.stops, conflict };
+    });
+    const losses = uniqueBy(
+      shares.flatMap((share) => share.losses),
+      ({ store, amount }) => `${store} ${typeof amount}`,
+    );
+    return {
+      faults: withDomains(planner.system, planner.model, faultsOfDisaster(disaster)),
+      ...(disaster.split && { sides: disaster.split.sides ?? [] }),
+      time: slowest.time,
+      stops: shares.some(({ stops }) => stops),
+      steps: part ? waitOf(outcome.timelineFor(part), part).steps : [],
+      losses: worstLossesFirst(losses),
+      details,
+    };
+  }
+
+  /** The deployments whose unknown pauses can add to the downtime. */
+  readonly untimed = once((): readonly number[] => {
+    const found = this.withUnknowns().flatMap(({ share, worst }) => {
+      if (worst.time <= share.time) return [];
+      const { outcome, untimed } = worst.choice;
+      const steps = this.partsIn(share.cluster).flatMap((part) => waitOf(outcome.timelineFor(part), part).steps);
+      const paused = steps.flatMap((step) => ('component' in step ? neededBy(outcome.damage.scope.graph, step.component) : []));
+      const named = [...untimed].filter((deployment) => paused.includes(deployment));
+      return named.length > 0 ? named : [...untimed];
+    });
+    return [...new Set(found)].sort((a, b) => a - b);
+  });
+
+  /** How long each unknown pause may be, in ns, if the goal is met without them. */
+  longestUnknown(rto: number): number {
+    return this.withUnknowns().reduce((limit, { share: { cluster, disaster } }) => {
+      const isMet = (unknown: number): boolean => {
+        const share = this.shareOf(cluster, disaster, { ...cautious, unknown });
+        return !missesTime(share, { rto, rpo: null });
+      };
+      return longestAllowed(isMet, limit, rto);
+    }, Infinity);
+  }
+
+  /** The standbys that the service falls back to without a promotion, while their original is out for longer than the goal allows. */
+  unpromoted(): Gap[] {
+    const { graph } = this.planner.clusters;
+    const needed = graph.copies ? neededBy(graph, this.service) : [];
+    return (graph.copies ?? []).flatMap((copy): Gap | [] => {
+      if (copy.kind !== 'standby' || !needed.includes(copy.original) || !needed.includes(copy.component)) return [];
+      const isLate = ({ cluster, disaster, time }: Share): boolean => {
+        const needs = cluster.scope.stores.get(copy.original)?.needs.map(({ need }) => need);
+        if (time === Infinity || needs === undefined) return false;
+        const worst = this.shareOf(cluster, disaster, { ...cautious, unknown: openEnded });
+        const limit = Math.max(worst.time, this.goal?.rto ?? Infinity);
+        const { home } = worst.choice.outcome;
+        const parts = this.partsIn(cluster);
+        const isPromoted = parts.some((part) =>
+          waitOf(home, part).steps.some((step) => step.kind === 'copy' && step.copy.original === copy.original),
+        );
+        const { holds } = outageAtStart(home);
+        return !isPromoted && [needOn(graph, copy.original), ...needs].some((need) => !holds(need) || waitOf(home, need).time > limit);
+      };
+      return this.most.some(isLate) ? { kind: 'unpromoted', origin: copy.component } : [];
+    });
+  }
+
+  /** The disasters with unknown pauses, each also with pauses that outlast every goal. */
+  private readonly withUnknowns = once((): readonly { readonly share: Share; readonly worst: Share }[] =>
+    this.most
+      .filter(({ choice }) => choice.untimed.size > 0)
+      .map((share) => ({ share, worst: this.shareOf(share.cluster, share.disaster, { ...cautious, unknown: openEnded }) })),
+  );
+
+  private partsIn({ users }: Cluster): readonly Condition[] {
+    return users.get(this.service) ?? [];
+  }
+
+  private shareOf(
+    cluster: Cluster,
+    disaster: Disaster,
+    figures: Figures,
+    choice: Choice = this.planner.choose(cluster, disaster, figures),
+  ): Share {
+    const { outcome } = choice;
+    const losses = outcome.lossesOf(this.planner.clusters.dataOf(this.service)).map((loss) => this.accepting(loss));
+    return { ...outcome.downtimeOfAll(this.partsIn(cluster)), cluster, disaster, figures, choice, losses: worstLossesFirst(losses) };
+  }
+}

@@ -1,0 +1,131 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { WeakMemo } from '../../../base/memo.ts';
+import { strongComponents } from '../../../base/strong-components.ts';
+import {
+  allConditions,
+  type Condition,
+  componentAt,
+  componentsIn,
+  leaderNeedsOf,
+  leavesOf,
+  type ServiceGraph,
+  type Threshold,
+} from '../graph.ts';
+import { copiesOf, linesOf, nodesOfGroup, type Route, routesOf, standbysOf, storeNeeds, storeOf } from '../stores.ts';
+
+/** A need that a copy can meet, and the item of a `needs` or similar line that it is a part of. */
+export interface StoreNeed {
+  readonly need: Condition;
+  readonly line: Condition;
+}
+
+/** The part of a graph that some conditions rely on. A timeline visits nothing else, so independent parts cost linear time. */
+export interface Scope {
+  readonly graph: ServiceGraph;
+  /** The conditions whose outages are recorded, besides those of the components. */
+  readonly watched: readonly Condition[];
+  /** Each comes after those that it needs, as far as cycles allow. */
+  readonly components: readonly number[];
+  /** For each component that needs itself, its cycle. */
+  readonly cycles: ReadonlyMap<number, ReadonlySet<number>>;
+  /** Each node, with the domains that contain it. */
+  readonly nodes: ReadonlyMap<number, readonly number[]>;
+  /** The `failover(…)` and `grace(…)` items. */
+  readonly switches: readonly Threshold[];
+  readonly graces: readonly Threshold[];
+  /** The stores with copies, and the store of each need on them. */
+  readonly stores: ReadonlyMap<number, { readonly needs: readonly StoreNeed[]; readonly routes: readonly Route[] }>;
+  readonly storeOfNeed: ReadonlyMap<Condition, number>;
+  /** The rate that each node group serves before any promotion. */
+  readonly loads: ReadonlyMap<number, number>;
+}
+
+/** What all scopes of a graph share. */
+export interface GraphIndex {
+  /** For each component, all that it relies on directly, and the part of that which it needs in order to serve. */
+  readonly reliedOn: readonly (readonly number[])[];
+  readonly needed: readonly (readonly number[])[];
+  readonly domainsOfNode: readonly (readonly number[])[];
+  readonly loads: ReadonlyMap<number, number>;
+}
+
+const indices = new WeakMemo<ServiceGraph, GraphIndex>();
+
+export function graphIndexOf(graph: ServiceGraph): GraphIndex {
+  return indices.get(graph, () => {
+    const needed = graph.components.map((each, at) => {
+      const ofRestores = copiesOf(graph, at).flatMap((copy) => (copy.kind === 'standby' ? [] : copy.lastingNeeds));
+      const members = each.members.map((node): Condition => ({ kind: 'node', node }));
+      return [...componentsIn(graph, [...each.needs, ...leaderNeedsOf(each), ...ofRestores, ...members]), ...standbysOf(graph, at)];
+    });
+    const domainsOfNode = graph.nodes.map((): number[] => []);
+    for (const [domain, { nodes }] of graph.domains.entries()) for (const node of nodes) domainsOfNode[node]?.push(domain);
+    const reliedOn = needed.map((own, at) => [...new Set([...own, ...componentsIn(graph, linesOf(graph, at))])]);
+    return { needed, reliedOn, domainsOfNode, loads: loadsOf(graph) };
+  });
+}
+
+/** The rate of a `serving` need already includes the other needs on its nodes, so the largest one is the load of a group. */
+function loadsOf(graph: ServiceGraph): Map<number, number> {
+  const loads = new Map<number, number>();
+  for (const need of graph.copies ? allConditions(graph.components.flatMap(({ needs, prefers }) => [...needs, ...prefers])) : []) {
+    if (need.kind !== 'atleast' || need.rate === undefined) continue;
+    for (const group of componentsIn(graph, [need])) loads.set(group, Math.max(need.rate, loads.get(group) ?? 0));
+  }
+  return loads;
+}
+
+/** @param roots components to include besides those of the conditions. */
+export function scopeOf(
+  graph: ServiceGraph,
+  watched: readonly Condition[],
+  roots: Iterable<number> = [],
+  index: GraphIndex = graphIndexOf(graph),
+): Scope {
+  const reached = new Set([...roots, ...componentsIn(graph, watched)]);
+  for (const component of reached) for (const next of index.reliedOn[component] ?? []) reached.add(next);
+  const ordered = [...strongComponents(reached, (component) => index.needed[component] ?? [])];
+  const cycles = new Map<number, ReadonlySet<number>>();
+  for (const cycle of ordered.filter(({ length }) => length > 1).map((members) => new Set(members)))
+    for (const component of cycle) cycles.set(component, cycle);
+  const components = ordered.flatMap((cycle) => cycle.reverse());
+  const lines = [...new Set([...watched, ...components.flatMap((component) => linesOf(graph, component))])];
+  const own = components.flatMap((component) => [...componentAt(graph, component).members, ...nodesOfGroup(graph, component)]);
+  const nodes = new Map([...leavesOf(lines).nodes, ...own].map((node) => [node, index.domainsOfNode[node] ?? []]));
+  const thresholds = allConditions(lines).filter((each) => each.kind === 'atleast');
+  return {
+    graph,
+    watched,
+    components,
+    cycles,
+    nodes,
+    switches: thresholds.filter(({ failover }) => failover !== undefined),
+    graces: thresholds.filter(({ grace }) => grace !== undefined),
+    ...storesIn(graph, lines),
+    loads: index.loads,
+  };
+}
+
+const wholeScopes = new WeakMemo<ServiceGraph, Scope>();
+
+export function wholeScopeOf(graph: ServiceGraph): Scope {
+  return wholeScopes.get(graph, () => scopeOf(graph, [], graph.components.keys()));
+}
+
+function storesIn(graph: ServiceGraph, lines: readonly Condition[]): Pick<Scope, 'stores' | 'storeOfNeed'> {
+  const stores = new Map<number, { readonly needs: StoreNeed[]; readonly routes: readonly Route[] }>();
+  const storeOfNeed = new Map<Condition, number>();
+  // Operators don't wait for a grace to run out, so its item counts as a line of its own.
+  const items = allConditions(graph.copies ? lines : []).flatMap((each) =>
+    each.kind === 'atleast' && each.grace !== undefined ? each.of : [],
+  );
+  for (const line of graph.copies ? [...lines, ...items] : []) {
+    for (const need of storeNeeds(graph, [line])) {
+      const store = storeOf(graph, need);
+      if (copiesOf(graph, store).length === 0) continue;
+      getOrInsert(stores, store, () => ({ needs: [], routes: routesOf(graph, store) })).needs.push({ need, line });
+      storeOfNeed.set(need, store);
+    }
+  }
+  return { stores, storeOfNeed };
+}

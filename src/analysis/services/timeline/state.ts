@@ -1,0 +1,172 @@
+import { activeParts, type Component, type Condition, componentAt, isUseOf, type Restore, type Threshold } from '../graph.ts';
+import { needOn, type Route } from '../stores.ts';
+import type { Incident } from './incident.ts';
+import type { Scope } from './scope.ts';
+
+/** A failover, or the election after an outage. */
+export interface PendingPause {
+  readonly kind: 'failover' | 'restart';
+  readonly length: number;
+}
+
+/** Everything that a timeline remembers from one moment to the next. What works at a moment follows from it, through a `View`. */
+export class State {
+  now = 0;
+  /** What has stopped and not started again. */
+  readonly stoppedNodes = new Set<number>();
+  readonly stopped = new Set<number>();
+  /** The pauses that components have yet to finish. */
+  readonly pauses = new Map<number, PendingPause>();
+  /** The `leader needs` that count, because a member that has them may lead. */
+  readonly leaderNeeds = new Map<number, readonly Condition[]>();
+  /** The parts that a `failover(…)` has switched to. */
+  readonly active = new Map<Threshold, readonly Condition[]>();
+  readonly expiredGraces = new Set<Threshold>();
+  /** The route that has replaced each store. There is no way back, because the original lacks the newer writes. */
+  readonly moved = new Map<number, Route>();
+
+  /** @param isTolerated whether a deployment rides out the outages of one that it uses. */
+  constructor(
+    readonly scope: Scope,
+    readonly incident: Incident,
+    readonly isTolerated: (user: number, used: number) => boolean,
+  ) {}
+
+  isReachable(node: number): boolean {
+    return (this.incident.unreachable.get(node) ?? 0) <= this.now;
+  }
+
+  /** The rate that promotions have added to a node group. */
+  addedLoadOn(group: number): number {
+    let sum = 0;
+    for (const [store, { host, restore }] of this.moved) if (host === group && !restore) sum += this.scope.loads.get(store) ?? 0;
+    return sum;
+  }
+}
+
+/**
+ * How much a view asks of a component. `running`: it hasn't stopped. `reachable`: its needs also answer, so at most a failover is
+ * missing. `serving`: it works.
+ */
+export type Level = 'running' | 'reachable' | 'serving';
+
+const noComponents: ReadonlySet<number> = new Set();
+
+/** What works in a state, at one level. It is the greatest fixed point, so a cycle works unless something outside it is missing. */
+export class View {
+  /** The components that lack a need, or have stopped. */
+  readonly lacking: Set<number>;
+  private readonly asked: Restore[] = [];
+
+  /** @param unpaused components whose own pauses don't count. */
+  constructor(
+    private readonly state: State,
+    private readonly level: Level,
+    private readonly unpaused: ReadonlySet<number> = noComponents,
+  ) {
+    const lacking = new Set(state.stopped);
+    this.lacking = lacking;
+    for (let before = -1; before < lacking.size; ) {
+      before = lacking.size;
+      for (const component of state.scope.components) if (!lacking.has(component) && !this.hasNeeds(component)) lacking.add(component);
+    }
+  }
+
+  isUp(component: number): boolean {
+    if (this.lacking.has(component)) return false;
+    return this.level !== 'serving' || !this.state.pauses.has(component) || this.unpaused.has(component);
+  }
+
+  isNodeUp(node: number): boolean {
+    const { state } = this;
+    if (state.stoppedNodes.has(node) || (this.level !== 'running' && !state.isReachable(node))) return false;
+    const group = state.scope.graph.nodes[node]?.component ?? -1;
+    return group < 0 || this.isUp(group);
+  }
+
+  readonly holds = (condition: Condition): boolean => {
+    const { moved, scope } = this.state;
+    const route = moved.size === 0 ? undefined : moved.get(scope.storeOfNeed.get(condition) ?? -1);
+    return route ? this.holdsAfter(route, condition) : this.holdsInPlace(condition);
+  };
+
+  /** Whether a need on a store would be met if a route replaced the store now. */
+  wouldHold(store: number, route: Route, need: Condition): boolean {
+    return this.holdsAfter(route, need, this.state.scope.loads.get(store));
+  }
+
+  /** Whether a need of a deployment is met. The failover of a deployment that it uses is a part of its own. */
+  holdsFor(user: number, need: Condition): boolean {
+    const { state } = this;
+    if (this.holds(need)) return true;
+    if (this.level === 'running' || !isUseOf(componentAt(state.scope.graph, user).uses, need)) return false;
+    const [first] = need.kind === 'atleast' ? need.of : [need];
+    const used = first?.kind === 'component' ? first.component : -1;
+    if (state.stopped.has(used) || state.moved.has(used)) return false;
+    return state.isTolerated(user, used) || (!this.lacking.has(used) && state.pauses.get(used)?.kind === 'failover');
+  }
+
+  private hasNeeds(index: number): boolean {
+    const { needs, uses }: Component = componentAt(this.state.scope.graph, index);
+    if (!needs.every(uses.length === 0 ? this.holds : (need) => this.holdsFor(index, need))) return false;
+    // A leader that can't work still answers its peers, so it stops nothing for good.
+    return this.level === 'running' || (this.state.leaderNeeds.get(index)?.every(this.holds) ?? true);
+  }
+
+  /** @param arriving the load of the store, if the state doesn't include it yet. */
+  private holdsAfter({ host, restore }: Route, need: Condition, arriving: number = 0): boolean {
+    const { graph, loads } = this.state.scope;
+    if (restore) return this.works(restore);
+    const onHost = needOn(graph, host, need);
+    if (onHost.kind !== 'atleast' || onHost.rate === undefined) return this.holdsInPlace(onHost);
+    return this.carries(onHost, (loads.get(host) ?? 0) + this.state.addedLoadOn(host) + arriving);
+  }
+
+  /** New nodes work while their own needs do, which can lead back to them. */
+  private works(restore: Restore): boolean {
+    if (this.asked.includes(restore)) return true;
+    this.asked.push(restore);
+    const isMet = restore.lastingNeeds.every(this.holds);
+    this.asked.pop();
+    return isMet;
+  }
+
+  private holdsInPlace(condition: Condition): boolean {
+    if (condition.kind === 'node') return this.isNodeUp(condition.node);
+    if (condition.kind === 'component') return this.isUp(condition.component);
+    if (condition.grace !== undefined && !this.state.expiredGraces.has(condition)) return true;
+    if (condition.failover && this.level === 'serving') return this.isSwitchedOn(condition);
+    const added = condition.rate === undefined ? 0 : this.addedLoadOf(condition);
+    if (added > 0) return this.carries(condition, (condition.rate ?? 0) + added);
+    let missing = condition.count;
+    for (let at = 0; at < condition.of.length && missing > 0; at++) {
+      if (this.holds(condition.of[at] as Condition)) missing -= condition.weights?.[at] ?? 1;
+    }
+    return missing <= 0;
+  }
+
+  /** Going back to a part that has returned interrupts nothing. */
+  isSwitchedOn(among: Threshold): boolean {
+    return activeParts(among).every(this.holds) || (this.state.active.get(among)?.every(this.holds) ?? false);
+  }
+
+  private addedLoadOf({ of }: Threshold): number {
+    const { state } = this;
+    if (state.moved.size === 0) return 0;
+    const groups = new Set(of.map((part) => (part.kind === 'node' ? (state.scope.graph.nodes[part.node]?.component ?? -1) : -1)));
+    return [...groups].reduce((sum, group) => sum + state.addedLoadOn(group), 0);
+  }
+
+  /** The capacity of the nodes of a need that are up, per second. */
+  capacityOf({ of }: Threshold): number {
+    const { nodes } = this.state.scope.graph;
+    return of.reduce((sum, part) => (part.kind === 'node' && this.isNodeUp(part.node) ? sum + (nodes[part.node]?.capacity ?? 0) : sum), 0);
+  }
+
+  private carries(need: Threshold, rate: number): boolean {
+    return this.capacityOf(need) >= rate * (1 - roundingError);
+  }
+}
+
+/** Sums of rates such as 1/min aren't exact. */
+const roundingError = 1e-12;

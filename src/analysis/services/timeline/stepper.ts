@@ -1,0 +1,300 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import {
+  activeParts,
+  type Condition,
+  componentAt,
+  hasWorkingSite,
+  isUseOf,
+  leavesOf,
+  type ServiceGraph,
+  type Threshold,
+} from '../graph.ts';
+import type { Route } from '../stores.ts';
+import type { Incident, PauseTimes, Plan } from './incident.ts';
+import type { Scope, StoreNeed } from './scope.ts';
+import { type Level, type PendingPause, State, View } from './state.ts';
+import { Timers } from './timers.ts';
+
+/** When something was under way. */
+export interface Period {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** What has ended in a timeline, by the node, component, switch or store that it brought back. The latest of each counts. */
+export class Log {
+  readonly nodeStarts = new Map<number, number>();
+  readonly starts = new Map<number, number>();
+  readonly pauses = new Map<number, Period & Pick<PendingPause, 'kind'>>();
+  readonly switches = new Map<Threshold, Period & { readonly to: Condition }>();
+  readonly takeovers = new Map<number, Period>();
+  /** The nodes that have been missing from each deployment and from those that it uses. */
+  readonly missed = new Map<number, Set<number>>();
+  /** The `grace(…)` items whose time has run out at some point. */
+  readonly expired = new Set<Threshold>();
+  /** The stores for which a route could have been taken, because some line lacked them. */
+  readonly lackedStores = new Set<number>();
+  /** Whether `PauseTimes.isCautious` made a difference. */
+  hasDoubt = false;
+}
+
+/** Moves a state from one event to the next, and applies at each the rules by which things stop, pause and come back. */
+export class Stepper {
+  readonly state: State;
+  readonly log = new Log();
+  private readonly graph: ServiceGraph;
+  private readonly timers = new Timers();
+  /** When each stopped node is repaired. */
+  private readonly repairs = new Map<number, number>();
+  private readonly faultEnds: number[];
+  /** The deployments without a quorum. Any member that is up when it returns may lead. */
+  private readonly leaderless = new Set<number>();
+  private readonly views = new Map<Level | ReadonlySet<number>, View>();
+
+  constructor(
+    private readonly scope: Scope,
+    private readonly incident: Incident,
+    private readonly plan: Plan,
+    private readonly times: PauseTimes,
+    isTolerated: State['isTolerated'],
+  ) {
+    this.graph = scope.graph;
+    this.state = new State(scope, incident, isTolerated);
+    const { nodes, domains, components, unreachable } = incident;
+    this.faultEnds = [...new Set([nodes, domains, components, unreachable].flatMap((ends) => [...ends.values()]))];
+    for (const [node, around] of scope.nodes) {
+      const repair = around.reduce((latest, domain) => Math.max(latest, domains.get(domain) ?? -1), nodes.get(node) ?? -1);
+      if (repair < 0) continue;
+      this.repairs.set(node, repair);
+      this.state.stoppedNodes.add(node);
+    }
+    for (const component of scope.components) this.strike(component);
+  }
+
+  view(level: Level): View {
+    return getOrInsert(this.views, level, () => new View(this.state, level));
+  }
+
+  /** Applies the rules until nothing changes. The order breaks ties: what returns in time needs no switch, and uses up no grace. */
+  settle(): void {
+    do this.views.clear();
+    while (this.stop() || this.interrupt() || this.resume() || this.switchOver() || this.takeOver() || this.expireGraces());
+  }
+
+  /** Returns false if nothing will happen any more. */
+  advance(): boolean {
+    const { state } = this;
+    const next = this.faultEnds.reduce((first, end) => (end > state.now ? Math.min(first, end) : first), this.timers.nextAfter(state.now));
+    if (next === Infinity) return false;
+    state.now = next;
+    return true;
+  }
+
+  /** What the disaster does to a component directly. */
+  private strike(component: number): void {
+    const { incident } = this;
+    const { sites, failover } = componentAt(this.graph, component);
+    const failed = sites ? [...incident.domains.keys()] : [];
+    if (incident.components.has(component) || incident.destroyed.has(component) || !hasWorkingSite(sites, failed)) this.halt(component);
+    else if (failover && sites?.some((site) => !hasWorkingSite([site], failed))) this.pause(component, 'failover', failover);
+    this.chooseLeaders(component);
+  }
+
+  private halt(component: number): void {
+    this.state.stopped.add(component);
+    if (componentAt(this.graph, component).kind === 'deployment') this.pause(component, 'restart', this.times.election(component));
+  }
+
+  private pause(component: number, kind: PendingPause['kind'], length: number | null): boolean {
+    if (length === null) return false;
+    this.state.pauses.set(component, { kind, length });
+    this.timers.cancel(component);
+    return true;
+  }
+
+  /** The worst member that is left leads. Returns whether it matters. */
+  private chooseLeaders(component: number): boolean {
+    const { state } = this;
+    const { leaders } = componentAt(this.graph, component);
+    const canLead = (node: number): boolean =>
+      !state.stoppedNodes.has(node) && state.isReachable(node) && !state.stopped.has(this.graph.nodes[node]?.component ?? -1);
+    if (leaders)
+      state.leaderNeeds.set(
+        component,
+        leaders.flatMap(({ candidates, needs }) => (candidates.some(canLead) ? needs : [])),
+      );
+    return leaders !== undefined;
+  }
+
+  private stop(): boolean {
+    const { stopped } = this.state;
+    const lacking = [...this.view('running').lacking].filter((component) => !stopped.has(component));
+    for (const component of lacking) this.halt(component);
+    for (const component of lacking.length > 0 ? this.scope.components : []) this.chooseLeaders(component);
+    return lacking.length > 0;
+  }
+
+  /** Starts the failovers of deployments that have lost nodes, and the elections of those that have lost their quorum for a while. */
+  private interrupt(): boolean {
+    let hasChanged = false;
+    for (const component of this.scope.components) {
+      if (componentAt(this.graph, component).kind !== 'deployment') continue;
+      const view = this.viewFor(component);
+      if (this.lacksQuorum(component, view)) this.leaderless.add(component);
+      else if (this.leaderless.delete(component)) hasChanged = this.chooseLeaders(component) || hasChanged;
+      const missing = this.nodesBehind(component).filter((node) => !view.isNodeUp(node));
+      const missed = getOrInsert(this.log.missed, component, () => new Set());
+      const isNew = missing.some((node) => !missed.has(node));
+      for (const node of missing) missed.add(node);
+      if (this.state.pauses.get(component)?.kind === 'restart') continue;
+      if (this.needsElection(component)) hasChanged = this.pause(component, 'restart', this.times.election(component)) || hasChanged;
+      else if (isNew) hasChanged = this.pause(component, 'failover', this.times.failover(component, missing)) || hasChanged;
+    }
+    return hasChanged;
+  }
+
+  private needsElection(component: number): boolean {
+    if (!this.leaderless.has(component) || this.times.election(component) === null) return false;
+    this.log.hasDoubt = true;
+    return this.times.isCautious;
+  }
+
+  /** Whether it lacks members, or a deployment that it uses. Other needs only make it wait. */
+  private lacksQuorum(component: number, view: View): boolean {
+    if (!view.lacking.has(component)) return false;
+    const { needs, uses, members } = componentAt(this.graph, component);
+    const isOwn = (need: Condition): boolean => isUseOf(uses, need) || leavesOf([need]).nodes.some((node) => members.includes(node));
+    return needs.some((need) => !view.holdsFor(component, need) && isOwn(need));
+  }
+
+  /** The members of a deployment and of those that it uses. */
+  private nodesBehind(deployment: number): number[] {
+    const { members, uses } = componentAt(this.graph, deployment);
+    return [...members, ...uses.flatMap((used) => this.nodesBehind(used))];
+  }
+
+  /** A component in a cycle doesn't wait for the pauses of that cycle, which include its own. */
+  private viewFor(component: number): View {
+    const cycle = this.scope.cycles.get(component);
+    return cycle ? getOrInsert(this.views, cycle, () => new View(this.state, 'serving', cycle)) : this.view('serving');
+  }
+
+  /** Starts what has been repaired and has its needs, and ends pauses. */
+  private resume(): boolean {
+    const { state, log } = this;
+    const { holds } = this.view('serving');
+    const nodes = [...state.stoppedNodes].filter((node) => (this.repairs.get(node) ?? 0) <= state.now && this.startsOf(node).every(holds));
+    const components = [...state.stopped].filter((component) => this.canStart(component));
+    const unpaused = [...state.pauses].filter(([component, pause]) => this.isOver(component, pause));
+    for (const node of nodes) {
+      state.stoppedNodes.delete(node);
+      log.nodeStarts.set(node, state.now);
+    }
+    for (const component of components) {
+      state.stopped.delete(component);
+      log.starts.set(component, state.now);
+    }
+    for (const component of components) this.chooseLeaders(component);
+    for (const [component] of unpaused) {
+      state.pauses.delete(component);
+      this.timers.cancel(component);
+    }
+    return nodes.length + components.length + unpaused.length > 0;
+  }
+
+  private startsOf(node: number): readonly Condition[] {
+    return this.graph.components[this.graph.nodes[node]?.component ?? -1]?.startsAfter ?? [];
+  }
+
+  /** The `starts_after` items of a group concern only those of its nodes that have failed. */
+  private canStart(component: number): boolean {
+    const { components, destroyed } = this.incident;
+    const { kind, needs, startsAfter, sites } = componentAt(this.graph, component);
+    const { holds } = this.view('serving');
+    if (destroyed.has(component) || (components.get(component) ?? 0) > this.state.now) return false;
+    return hasWorkingSite(sites, this.failedDomains()) && needs.every(holds) && (kind === 'group' || startsAfter.every(holds));
+  }
+
+  private failedDomains(): number[] {
+    return [...this.incident.domains].flatMap(([domain, end]) => (end > this.state.now ? domain : []));
+  }
+
+  /** A deployment can't fail over while it lacks a need. */
+  private isOver(component: number, { kind, length }: PendingPause): boolean {
+    const { now } = this.state;
+    const view = this.viewFor(component);
+    if (this.timers.isDue(component, !view.lacking.has(component), length, now)) {
+      this.log.pauses.set(component, { kind, start: this.timers.startOf(component) ?? now, end: now });
+      return true;
+    }
+    const missed = [...(this.log.missed.get(component) ?? [])];
+    const areBack = kind === 'failover' && missed.length > 0 && missed.every((node) => !this.repairs.has(node) && view.isNodeUp(node));
+    this.log.hasDoubt ||= areBack;
+    return areBack && !this.times.isCautious;
+  }
+
+  private switchOver(): boolean {
+    const { state, timers } = this;
+    const view = this.view('serving');
+    const switches = this.scope.switches.flatMap((among) => {
+      const length = among.failover?.after ?? 0;
+      const serving = timers.isDue(among, !view.isSwitchedOn(among), length, state.now) ? among.of.filter(view.holds) : [];
+      return serving[0] ? { among, length, serving, to: serving[0] } : [];
+    });
+    for (const { among, length, serving, to } of switches) {
+      const start = timers.startOf(among) ?? 0;
+      state.active.set(among, activeParts({ ...among, of: serving }));
+      this.log.switches.set(among, { start, end: start + length, to });
+      timers.cancel(among);
+    }
+    return switches.length > 0;
+  }
+
+  /** One store at a time, because a promotion moves load. */
+  private takeOver(): boolean {
+    const { state, timers } = this;
+    for (const [store, { needs }] of this.scope.stores) {
+      if (state.moved.has(store)) continue;
+      const routes = this.plan.get(store) ?? [];
+      const isUnderWay = routes.some((route) => timers.startOf(route) !== undefined);
+      const lacked = needs.filter((each) => this.isLacked(store, each, isUnderWay)).map(({ need }) => need);
+      if (lacked.length > 0) this.log.lackedStores.add(store);
+      const [done] = routes.filter((route) => timers.isDue(route, this.canTake(store, route, lacked), route.time, state.now));
+      if (done === undefined) continue;
+      state.moved.set(store, done);
+      this.log.takeovers.set(store, { start: timers.startOf(done) ?? 0, end: state.now });
+      for (const route of routes) timers.cancel(route);
+      return true;
+    }
+    return false;
+  }
+
+  /** Nobody replaces a store that only fails over, or that an alternative covers. A route that is under way goes on until the store serves. */
+  private isLacked(store: number, { need, line }: StoreNeed, isUnderWay: boolean): boolean {
+    const { holds } = this.view(isUnderWay ? 'serving' : 'reachable');
+    return this.incident.destroyed.has(store) || (!holds(need) && !holds(line));
+  }
+
+  private canTake(store: number, route: Route, lacked: readonly Condition[]): boolean {
+    const { restore } = route;
+    if (lacked.length === 0) return false;
+    const view = this.view('serving');
+    if (restore === null) return lacked.some((need) => view.wouldHold(store, route, need));
+    const failed = this.failedDomains();
+    const hasSource = hasWorkingSite(restore.sites, [...failed, ...this.incident.lostDomains]);
+    return hasSource && hasWorkingSite(restore.targets, failed) && restore.needs.every(view.holds);
+  }
+
+  private expireGraces(): boolean {
+    const { expiredGraces, now } = this.state;
+    const { holds } = this.view('serving');
+    const expired = this.scope.graces.filter((each) => this.timers.isDue(each, !each.of.every(holds), each.grace ?? 0, now));
+    const isSame = expired.length === expiredGraces.size && expired.every((each) => expiredGraces.has(each));
+    expiredGraces.clear();
+    for (const each of expired) {
+      expiredGraces.add(each);
+      this.log.expired.add(each);
+    }
+    return !isSame;
+  }
+}
