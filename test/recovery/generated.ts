@@ -92,12 +92,12 @@ export const failureSets = (design: Design) =>
 export const horizon = 110;
 
 /** Plays one set of failures second by second, with operators who lose at most `mostLoss` seconds of writes. */
-function play(design: Design, failed: string[], mostLoss: number) {
+function play(design: Design, failed: string[], mostLoss: number, restoresVault: boolean) {
   const { nodes, standby, dbBackup, vaultBackup, vaultIsFor } = design;
   const isCorrupt = failed.includes('corrupt');
   const progress = { standby: 0, db: 0, vault: 0 };
   const lost: { db?: number; vault?: number } = {};
-  let [time, stops] = [Infinity, false];
+  let [time, dbTime, stops] = [Infinity, Infinity, false];
   for (let now = 0; now <= horizon; now++) {
     const down = now < (design.mttr ?? Infinity) ? failed.flatMap(zonesOf) : [];
     const works = (where: string | null) => where === null || zonesOf(where).some((zone) => !down.includes(zone));
@@ -109,7 +109,7 @@ function play(design: Design, failed: string[], mostLoss: number) {
     };
     settle('vault', [
       left('vault') > 0 && 0,
-      vaultBackup && isDone('vault', works(vaultBackup.place), vaultBackup.restore) && vaultBackup.every,
+      restoresVault && vaultBackup && isDone('vault', works(vaultBackup.place), vaultBackup.restore) && vaultBackup.every,
     ]);
     const isIntact = !isCorrupt && left('db') > 0;
     const hasKey = vaultIsFor !== 'restore' || 'vault' in lost;
@@ -118,6 +118,7 @@ function play(design: Design, failed: string[], mostLoss: number) {
       standby && isDone('standby', !isCorrupt && left('replica') > 0, standby.failover) && !isIntact && standby.lag,
       dbBackup && isDone('db', works(dbBackup.place) && hasKey, dbBackup.restore) && !isIntact && dbBackup.every,
     ]);
+    if ('db' in lost) dbTime = Math.min(dbTime, now);
     const [first, second] = [left('web') >= design.servers, left('spare') >= design.servers];
     stops ||= !isIntact || !(first || second) || !works(design.provider);
     const canStart = !stops || vaultIsFor !== 'start' || 'vault' in lost;
@@ -127,11 +128,23 @@ function play(design: Design, failed: string[], mostLoss: number) {
   const dbCounts = standby || dbBackup || design.model.includes('corruption');
   const vaultCounts = vaultBackup && (vaultIsFor === 'start' || dbBackup);
   const loss = Math.max(dbCounts ? (lost.db ?? Infinity) : 0, vaultCounts ? (lost.vault ?? Infinity) : 0);
-  return { time, loss, meets: (design.rto === null ? !stops : time <= design.rto) && loss <= (design.rpo ?? 0) };
+  return {
+    time,
+    dbTime,
+    loss,
+    hasVault: 'vault' in lost,
+    meets: (design.rto === null ? !stops : time <= design.rto) && loss <= (design.rpo ?? 0),
+  };
+}
+
+/** The vault is only restored if its data is gone, or if something is back sooner that way. */
+function recover(design: Design, failed: string[], mostLoss: number) {
+  const [eager, patient] = [play(design, failed, mostLoss, true), play(design, failed, mostLoss, false)];
+  return patient.hasVault && patient.time === eager.time && patient.dbTime === eager.dbTime ? patient : eager;
 }
 
 /** A recovery that meets both goals, or else the fastest. */
 export function bruteForce(design: Design, failed: string[]) {
-  const careful = play(design, failed, design.rpo ?? 0);
-  return careful.meets ? careful : play(design, failed, Infinity);
+  const careful = recover(design, failed, design.rpo ?? 0);
+  return careful.meets ? careful : recover(design, failed, Infinity);
 }

@@ -110,18 +110,23 @@ export class Planner implements Setting {
       plans.flatMap((plan) => damage.incidents.map((_, side) => judged(new Outcome(this.system, damage, plan, side, times))));
     const bestOf = (all: readonly Candidate[]): Candidate => highest(all, (each) => costOf(each, scope).map((cost) => -cost)) as Candidate;
     const candidates = [judged(waited), ...tried(this.usualPlans(scope, demands))];
-    const others =
+    const mixed =
       bestOf(candidates).misses.length === 0
         ? []
         : combinations(scope, cluster.isEntangled ? [...scope.stores.keys()] : lacked, this.mostPlans);
-    candidates.push(...tried(others ?? []));
-    const best = bestOf(candidates);
+    candidates.push(...tried(mixed ?? []));
+    let best = bestOf(candidates);
+    // Nobody gives up writes for a store whose repair comes soon enough for all its users.
+    for (const store of [...best.outcome.home.state.moved.keys()].filter((each) => !damage.destroyed.has(each))) {
+      const others = new Map([...best.outcome.plan].filter(([each]) => each !== store));
+      if (best.outcome.home.state.moved.size > 1) best = bestOf([best, ...tried([others])]);
+    }
     const rivals = best.misses.length === 0 ? [] : candidates;
     return {
       outcome: best.outcome,
       untimed,
       hasDoubt: candidates.some(({ outcome }) => hasDoubt(outcome)),
-      isExhaustive: others !== null || !cluster.isEntangled,
+      isExhaustive: mixed !== null || !cluster.isEntangled,
       cost: candidates.length * damage.incidents.length,
       conflictOf: (service) => conflictAmong(rivals, service),
     };
