@@ -33,9 +33,27 @@ export function declarationChanges(match: SystemMatch): LocalChange[] {
     const after = now.deployments[match.partner('old', 'deployments', before.index) ?? -1];
     if (!after) return [worse(`The deployment ${shortName(old, before)} was deleted, so it is no longer checked`, now.nameSpan)];
     const protocols = { old: old.protocols[before.protocol] as ProtocolCode, now: now.protocols[after.protocol] as ProtocolCode };
-    return [...changedSettings(match, { old: before, now: after }), ...(isLibraryUri(protocols.now.uri) ? [] : propertyChanges(protocols))];
+    const versions = { old: before, now: after };
+    return [
+      ...changedSettings(match, versions),
+      ...changedAssumptions(versions),
+      ...(isLibraryUri(protocols.now.uri) ? [] : propertyChanges(protocols)),
+    ];
   });
   return [...services, ...deployments, ...droppedDependencies(match), ...changedRates(match)];
+}
+
+/** An assumed figure can turn an open or missed goal into a met one although the design is the same, so the reviewer has to confirm it. */
+function changedAssumptions({ old, now }: Versions<Deployment>): LocalChange[] {
+  return (['failover', 'lag'] as const).flatMap((figure): LocalChange | [] => {
+    const [before, after] = [old.assumed?.[figure] ?? null, now.assumed?.[figure] ?? null];
+    if (before === after) return [];
+    const subject = `The \`${figure}\` of \`${now.called}\``;
+    const former = before === null ? '' : ` instead of \`${formatDuration(before)}\``;
+    const text =
+      after === null ? `${subject} is no longer assumed` : `${subject} is now assumed to be \`${formatDuration(after)}\`${former}`;
+    return { effect: 'neutral', kind: 'declaration', text, span: now.assumed?.span ?? now.nameSpan };
+  });
 }
 
 /** An edited failure rate changes the downtime although the design is the same, so the reviewer has to confirm it. */

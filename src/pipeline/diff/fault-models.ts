@@ -2,9 +2,9 @@ import { groupsAndNodes } from '../../analysis/checks/summary/names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { formatDuration } from '../../base/units.ts';
 import type { Budget, CutBudget } from '../../language/model/budget.ts';
-import { isDomain, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
+import { isDomain, isEmptyZone, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
 import type { StoreFault } from '../../language/model/service.ts';
-import type { FaultModel, System, Timing } from '../../language/model/system.ts';
+import type { FaultModel, System, Timing, Zone } from '../../language/model/system.ts';
 import { fitted, inBoth, type LocalChange } from './change.ts';
 import { storeId } from './copies.ts';
 import { clauseOf } from './sentences.ts';
@@ -69,7 +69,8 @@ function allows(match: SystemMatch, old: Line, now: Line): boolean {
       return zones.now.some((listed) => isSame(all[listed]?.fault));
     }
     const zone = match.partner('old', 'zones', before);
-    if (zone !== undefined) return isEmpty(match.systems.now, zone) || zones.now.some((listed) => isZoneWithin(all, zone, listed));
+    if (zone !== undefined)
+      return isEmptyZone(match.systems.now, all[zone] as Zone) || zones.now.some((listed) => isZoneWithin(all, zone, listed));
     // The nodes of a deleted zone have moved elsewhere, but those of a deleted domain could still fail together.
     const deleted = match.systems.old.zones[before];
     const nodes = isDomain(deleted) ? match.nodesInOther('old', deleted?.nodes ?? []) : [];
@@ -83,12 +84,6 @@ function allows(match: SystemMatch, old: Line, now: Line): boolean {
     modeOf(old) === modeOf(now) &&
     (sides.size === 1 || ('side' in now && now.side === 'both'))
   );
-}
-
-function isEmpty({ zones, services, backups = [] }: System, zone: number): boolean {
-  const places = [...backups.map(({ place }) => place), ...services.flatMap(({ external }) => external?.place ?? [])];
-  const isHit = (place: number): boolean => isZoneWithin(zones, place, zone) || isZoneWithin(zones, zone, place);
-  return zones[zone]?.nodes.length === 0 && !places.some(isHit);
 }
 
 /** The attributes of a line, as numbers of which more allows more. */
