@@ -1,0 +1,211 @@
+/* Writes a design as dsys source. */
+import {
+  type Budget,
+  type Deployment,
+  type Design,
+  type Fallible,
+  type Group,
+  innermostZones,
+  type Line,
+  type Need,
+  named,
+  type Service,
+  type Zone,
+} from './design.ts';
+import { protocols } from './protocols.ts';
+
+export const textOf = (design: Design): string => new Printer(design).file();
+
+type Optional = string | null | false;
+
+const list = (items: readonly Optional[], between = ', ') => items.filter(Boolean).join(between);
+const words = (...items: Optional[]) => list(items, ' ');
+const attributes = (...items: Optional[]) => list(items) && `(${list(items)})`;
+const withAttributes = (...items: Optional[]) => list(items) && `with ${attributes(...items)}`;
+const time = (name: string, seconds: number | null) => seconds !== null && `${name}: ${seconds}s`;
+const ratesOf = ({ rates, extras }: Fallible) => [rates && `mtbf: ${rates.mtbf / 86_400}d, mttr: ${rates.mttr}s`, ...extras];
+
+class Printer {
+  private readonly constants: string[] = [];
+  private state: number;
+
+  constructor(private readonly design: Design) {
+    this.state = design.spelling;
+  }
+
+  file(): string {
+    const { design } = this;
+    const used = [...new Set(design.deployments.map(({ protocol }) => protocol))];
+    const heads = used.map((name) => protocols[name].source ?? `import ${name} from "dsys/products"`);
+    // A domain can name only earlier ones.
+    const domains = design.domains.map((each) =>
+      words('domain', this.either('', 'provider'), each.name, '=', each.members.join(' + '), withAttributes(...ratesOf(each))),
+    );
+    const members = [...this.infrastructure(), ...this.recoveries(), ...this.demands()];
+    const lines = [...this.constants, ...this.either(members, members.toReversed()), ...domains];
+    return [...heads, 'system Generated {', ...lines.map((line) => `  ${line}`), '}'].join('\n');
+  }
+
+  /** One of several equivalent spellings. */
+  private either<Spelling>(...spellings: Spelling[]): Spelling {
+    this.state = (this.state * 48_271) % 2_147_483_647;
+    return spellings[this.state % spellings.length]!;
+  }
+
+  private infrastructure(): string[] {
+    const { zones, groups, externals, deployments, scenery } = this.design;
+    return [
+      ...this.zones(zones.filter(({ parent }) => parent === null)),
+      ...groups.map((group) => this.group(group)),
+      ...externals.map((each) =>
+        words('external', each.name, each.place && `in ${each.place}`, attributes(...ratesOf(each), time('failover', each.failover))),
+      ),
+      ...deployments.map((deployment) => this.deployment(deployment)),
+      ...scenery.map(({ text }) => text),
+    ];
+  }
+
+  private recoveries(): string[] {
+    const { standbys, backups, rebuilds, assumptions } = this.design;
+    return [
+      ...standbys.map(
+        ({ name, original, lag, takes }) => `standby ${name} of ${original} (lag: ${lag}s, failover: ${this.duration(takes)})`,
+      ),
+      ...backups.map(
+        (each) => `backup ${each.name} of ${each.original} in ${each.keptIn} (every: ${each.every}s, restore: ${each.takes}s)`,
+      ),
+      ...rebuilds.map(({ original, place, takes }) => words('rebuild', original, place && `in ${place}`, `(takes: ${takes}s)`)),
+      ...assumptions.map(
+        ({ name, maxLag, failover }) => `assume ${name} ${attributes(time('lag', maxLag), time('failover', failover))} because "Measured."`,
+      ),
+    ];
+  }
+
+  private demands(): string[] {
+    const { models, services, dependencies, accepts } = this.design;
+    return [
+      ...models.map(({ name, budgets }) => `faults ${name} { ${budgets.map((budget) => this.budget(budget)).join('  ')} }`),
+      ...services.map((service) => this.service(service)),
+      ...dependencies.map(({ name, lines }) => `dependencies of ${name} { ${this.lines(lines).join('  ')} }`),
+      ...accepts.map(({ outcome, name, under }) =>
+        words(`accept ${outcome} of ${name}`, under && `under ${under}`, 'because "It is rare."'),
+      ),
+    ];
+  }
+
+  private duration(seconds: number): string {
+    const form = this.either('seconds', 'seconds', 'milliseconds', 'constant');
+    if (form !== 'constant') return form === 'seconds' ? `${seconds}s` : `${seconds * 1000}ms`;
+    const name = `delay${this.constants.length}`;
+    this.constants.push(`const ${name}${this.either('', ': Duration')} = ${this.either(`${seconds}s`, `${2 * seconds + 2}s / 2 - 1s`)}`);
+    return name;
+  }
+
+  private zones(zones: readonly Zone[]): string[] {
+    const texts = zones.map((zone) => {
+      const inner = this.zones(this.design.zones.filter(({ parent }) => parent === zone.name));
+      return words(
+        zone.name,
+        zone.region && `= ${zone.region}`,
+        attributes(...ratesOf(zone)),
+        inner.length > 0 && `{ ${inner.join('  ')} }`,
+      );
+    });
+    // The attributes at the end of a list would apply to all its zones.
+    const mayJoin = zones.length > 1 && zones.every((zone) => list(ratesOf(zone)) === '');
+    return (mayJoin ? this.either(texts, [list(texts)]) : texts).map((text) => `zone ${text}`);
+  }
+
+  private placement({ zones }: Group): string {
+    if (zones.length === 0) return '';
+    const whole = this.design.zones.find(({ name }) => String(innermostZones(this.design, name)) === String(zones));
+    const plain = zones.length === 1 ? `in ${zones[0]}` : `in [${list(zones)}]`;
+    return this.either(plain, `across ${whole?.name ?? `[${list(zones)}]`}`, `in spread(${list(zones)})`);
+  }
+
+  private group(group: Group): string {
+    const { name, size, capacity, weight } = group;
+    const weights = weight !== null && `${this.either('weight', 'stake')}: [${[weight, ...Array(size - 1).fill(1)]}]`;
+    const head = size === 1 ? name : `${name}[${size}]`;
+    return words('node', head, this.placement(group), attributes(`capacity: ${capacity}/s`, weights, ...ratesOf(group)));
+  }
+
+  private deployment(deployment: Deployment): string {
+    const { name, protocol, group, uses } = deployment;
+    const nodes = protocol === 'Postgres' ? `postgres: ${group}, etcd: ${named(this.design.deployments, uses)?.group}` : group;
+    return `run ${protocol}${attributes(protocols[protocol].settings?.(deployment) ?? null)} as ${name} on ${nodes}`;
+  }
+
+  private budget(budget: Budget): string {
+    const { kind, count, targets, recovers, loses, length, extras } = budget;
+    const nodes = targets.join(' + ');
+    if (kind === 'corrupt') return `corrupt ${nodes}`;
+    if (kind === 'partition') return words(kind, withAttributes(time('heals', length)));
+    if (kind === 'loss' || kind === 'duplicate') return words(kind, '1%', nodes && `on ${nodes}`);
+    const more = withAttributes(recovers !== null && `recovers: ${recovers}`, loses && `loses: ${loses}`, time('pause', length), ...extras);
+    return words(budget.isOfPlaces ? this.placeBudget(budget) : `${kind} ${count} of ${nodes || 'nodes'}`, more);
+  }
+
+  private placeBudget({ kind, count, targets }: Budget): string {
+    const places = `of [${list(targets.length > 0 ? targets : innermostZones(this.design))}]`;
+    const unit = count === 1 ? this.either('zone', 'domain') : this.either('zones', 'domains');
+    const spellings = [kind === 'outage' ? `outage ${count} ${places}` : `${kind} ${count} ${unit} ${places}`];
+    if (targets.length === 0) spellings.push(count === 1 ? `${kind} any zone` : `${kind} ${count} zones`);
+    if (kind === 'outage' && !targets.some((name) => named(this.design.externals, name)))
+      spellings.push(`crash ${count} ${unit} ${places}`);
+    return this.either(...spellings);
+  }
+
+  private service({ name, lines, survives, availability, downtime, serves }: Service): string {
+    const goals = survives.map(({ model, rto, rpo }) => ({ model, limits: withAttributes(time('rto', rto), time('rpo', rpo)) }));
+    const modelsWith = (limits: string) => list(goals.filter((goal) => goal.limits === limits).map(({ model }) => model));
+    const body = [
+      ...this.lines(lines),
+      ...new Set(goals.map(({ limits }) => words('survives', modelsWith(limits), limits))),
+      availability && `requires availability >= ${availability}%`,
+      downtime !== null && `requires downtime <= ${downtime}s`,
+      serves && words(`requires serves ${serves.side} when cut off`, serves.from && `from ${serves.from}`),
+    ];
+    return `service ${name} { ${list(body, '  ')} }`;
+  }
+
+  private lines(lines: readonly Line[]): string[] {
+    const items = lines.map(({ edge, need }) => ({ edge, text: this.need(need) }));
+    const edges = [...new Set(lines.map(({ edge }) => edge))];
+    const joined = edges.map((edge) => `${edge} ${list(items.filter((item) => item.edge === edge).map(({ text }) => text))}`);
+    return this.either(joined, items.map(({ edge, text }) => `${edge} ${text}`).toReversed());
+  }
+
+  private need(need: Need): string {
+    switch (need.kind) {
+      case 'part':
+      case 'all':
+        return need.name;
+      case 'majority':
+        return `majority(${need.name})`;
+      case 'atleast':
+        return `atleast(${need.count}, ${need.name})`;
+      case 'weighted':
+        return `weighted(${need.name}, threshold: ${need.count})`;
+      case 'serving':
+        return `serving(${need.rate}/s, ${need.name})`;
+      case 'active':
+        return `failover(${need.name}, after: ${this.duration(need.after)})`;
+      case 'failover':
+        return `failover(${list(need.of.map((item) => this.need(item)))}, after: ${this.duration(need.after)})`;
+      case 'grace':
+        return `grace(${list(need.of.map((item) => this.need(item)))}, for: ${this.duration(need.lasts)})`;
+      case 'some':
+        return this.some(need.count, need.of);
+    }
+  }
+
+  private some(count: number, of: readonly Need[]): string {
+    const items = of.map((item) => this.need(item));
+    const spellings = [`atleast(${count}, [${list(items)}])`];
+    if (count === 1) spellings.push(`(${items.join(' or ')})`);
+    if (count === items.length) spellings.push(`(${items.join(' and ')})`);
+    if (count === Math.floor(items.length / 2) + 1) spellings.push(`majority([${list(items)}])`);
+    return this.either(...spellings);
+  }
+}

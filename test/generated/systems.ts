@@ -1,0 +1,82 @@
+/* The generator as a fast-check arbitrary. A failing system shrinks by losing one part at a time, as long as it stays valid. */
+import fc from 'fast-check';
+import { allLines, type Design, partsOf } from './design.ts';
+import { Dice } from './dice.ts';
+import { draw, type Feature } from './draw.ts';
+import { textOf } from './print.ts';
+import { answersOf } from './verdicts.ts';
+
+/** The errors that say that the text makes no sense, rather than that the system is weak. */
+export function languageErrorsOf(design: Design): string[] {
+  try {
+    return answersOf(design).errors.flatMap(({ code, message }) => (code < 'DS2100' ? `${code} ${message}` : []));
+  } catch (error) {
+    // `check` throws a plain error with the findings if there is no system. Anything else is a crash.
+    if (error instanceof Error && error.constructor === Error) return [error.message];
+    throw error;
+  }
+}
+
+export const isValid = (design: Design) => languageErrorsOf(design).length === 0;
+
+/** The properties that may be null. */
+const optional = new Set(
+  'rates region weight place failover availability downtime serves from rto rpo maxLag recovers loses length under'.split(' '),
+);
+
+function* simpler(value: unknown, key = ''): Generator<unknown> {
+  if (value === null) return;
+  if (optional.has(key)) yield null;
+  if (typeof value === 'number') yield* smaller(value, key);
+  else if (Array.isArray(value)) {
+    for (const at of value.keys()) yield value.toSpliced(at, 1);
+    for (const [at, item] of value.entries()) for (const other of simpler(item)) yield value.with(at, other);
+  } else if (typeof value === 'object') {
+    if ('of' in value) yield* value.of as unknown[];
+    for (const [name, field] of Object.entries(value).toReversed())
+      for (const other of simpler(field, name)) yield { ...value, [name]: other };
+  }
+}
+
+function smaller(value: number, key: string): number[] {
+  if (key === 'spelling') return value === 0 ? [] : [0];
+  if (key === 'mtbf' || key === 'capacity' || key === 'rate') return [];
+  return [...new Set([1, Math.ceil(value / 2), value - 1])].filter((other) => other >= 1 && other < value);
+}
+
+/** The language accepts a `failover` with one node group, but that means something else. */
+const hasAlternatives = (design: Design) =>
+  allLines(design).every(({ need }) => partsOf(need).every((part) => !('of' in part) || part.kind === 'grace' || part.of.length > 1));
+
+class Systems extends fc.Arbitrary<Design> {
+  constructor(private readonly without: readonly Feature[]) {
+    super();
+  }
+
+  generate(random: fc.Random): fc.Value<Design> {
+    return this.printable(draw(new Dice(random), this.without));
+  }
+
+  canShrinkWithoutContext(_: unknown): _ is Design {
+    return false;
+  }
+
+  shrink(design: Design): fc.Stream<fc.Value<Design>> {
+    return fc
+      .stream(simpler(design) as Generator<Design>)
+      .filter((other) => hasAlternatives(other) && isValid(other))
+      .map((other) => this.printable(other));
+  }
+
+  /** Makes fast-check show a counterexample as source text. */
+  private printable(design: Design): fc.Value<Design> {
+    return new fc.Value(Object.defineProperty(design, fc.toStringMethod, { value: () => `\n${textOf(design)}\n` }), undefined);
+  }
+}
+
+/** Whatever the generator writes. One test shows that the language accepts all of it. */
+export const drafts: fc.Arbitrary<Design> = new Systems([]);
+
+export const systemsWithout = (...features: Feature[]): fc.Arbitrary<Design> => new Systems(features).filter(isValid);
+
+export const systems = systemsWithout();

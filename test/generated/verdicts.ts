@@ -1,0 +1,40 @@
+/* What `check` says about a design. */
+import type { RecoveryFigure } from '../../src/base/recovery-row.ts';
+import { check } from '../assess/commands.ts';
+import type { Design } from './design.ts';
+import { textOf } from './print.ts';
+
+export type Verdict = boolean | 'undecided';
+
+export function allHold(verdicts: readonly Verdict[]): Verdict {
+  if (verdicts.includes(false)) return false;
+  return verdicts.includes('undecided') ? 'undecided' : true;
+}
+
+export const conditionOf = (figure: RecoveryFigure) => (figure as { metIf?: { names: string[]; limit: number } }).metIf;
+
+function ask(design: Design) {
+  const { checked, system, errors } = check(textOf(design));
+  const rows = checked.services.flatMap(({ name, recovery = [] }) => recovery.map((row) => ({ service: name, ...row })));
+  return {
+    system,
+    errors,
+    rows,
+    services: checked.services,
+    /** Whether all `survives` lines are met. */
+    meetsGoals: allHold(rows.flatMap(({ downtime, loss }) => [downtime.meetsGoal ?? true, loss.meetsGoal ?? true])),
+    service: (name: string) => checked.services.find((each) => each.name === name)!,
+    row: (service: string, model: string) => rows.find((row) => row.service === service && row.faultModel === model),
+    errorsOf: (service: string) => errors.filter((error) => error.service === service),
+    hasCondition: (model: string) => rows.some((row) => row.faultModel === model && (conditionOf(row.downtime) ?? conditionOf(row.loss))),
+  };
+}
+
+export type Answers = ReturnType<typeof ask>;
+
+let latest: { readonly design: Design; readonly answers: Answers } | undefined;
+
+export function answersOf(design: Design): Answers {
+  if (latest?.design !== design) latest = { design, answers: ask(design) };
+  return latest.answers;
+}
