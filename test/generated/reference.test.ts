@@ -1,0 +1,28 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { casesOf, isSoak } from '../support/tries.ts';
+import { compare } from './disagreements.ts';
+import { drafts, languageErrorsOf, systems } from './systems.ts';
+
+test('the language accepts every generated system', () => {
+  fc.assert(
+    fc.property(drafts, (design) => expect(languageErrorsOf(design)).toEqual([]) ?? true),
+    casesOf(isSoak ? 2000 : 500),
+  );
+});
+
+test('`check` agrees with the reference, which decides most goals', async ({ annotate }) => {
+  const counts = new Map<string, number>();
+  fc.assert(
+    fc.property(systems, (design) => {
+      const { disagreements, knowledge } = compare(design);
+      for (const each of knowledge) counts.set(each, (counts.get(each) ?? 0) + 1);
+      if (disagreements.length > 0) throw new Error(disagreements.join('\n'));
+    }),
+    casesOf(isSoak ? 20_000 : 1500),
+  );
+  await annotate(`What the reference knows about the goals: ${[...counts].map((entry) => entry.join(' ')).join(', ')}`);
+  const shareOf = (kind: string) => (counts.get(kind) ?? 0) / [...counts.values()].reduce((sum, count) => sum + count);
+  expect(shareOf('met')).toBeGreaterThan(0.15);
+  expect(shareOf('met') + shareOf('missed')).toBeGreaterThan(0.6);
+});

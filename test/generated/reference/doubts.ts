@@ -1,0 +1,21 @@
+/* What the reference doesn't know. It can only make things worse, so the reference's lower bounds still hold. */
+import { allLines, type Design, leavesOf, type Model, named } from '../design.ts';
+import { isProduct } from '../protocols.ts';
+
+export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): string[] {
+  const { deployments, dependencies, groups, standbys, scenery } = design;
+  const has = (...kinds: string[]) => budgets.some(({ kind }) => kinds.includes(kind));
+  const runsProtocols = deployments.length > 0;
+  const fallsBack = allLines(design).some(({ need }) => 'of' in need && leavesOf(need).some(({ name }) => named(standbys, name)));
+  const doubts = {
+    products: deployments.some(isProduct),
+    'unplaced nodes':
+      groups.some(({ zones }) => zones.length === 0) || scenery.some(({ text }) => /\bnode /.test(text) && has('partition')),
+    'cut links': has('cut'),
+    lies: has('byzantine') && (runsProtocols || dependencies.length > 0),
+    'elections without a crash': runsProtocols && has('timing', 'partition', 'omission', 'loss', 'duplicate'),
+    'sequences of failures': dependencies.some(({ lines }) => lines.some(({ edge }) => edge === 'starts_after')),
+    'writes to a standby': fallsBack,
+  };
+  return [...Object.entries(doubts).flatMap(([doubt, applies]) => (applies ? doubt : [])), ...scenery.flatMap(({ doubt }) => doubt ?? [])];
+}

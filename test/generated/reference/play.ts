@@ -1,0 +1,365 @@
+/*
+ * Plays faults under one plan, second by second. Where the manual leaves a choice, `either` states the hopeful and the wary reading,
+ * and the truth is taken to lie between the two plays.
+ */
+import { type Deployment, type Edge, innermostZones, type Leaf, leavesOf, type Need, named, needsOf } from '../design.ts';
+import { protocols } from '../protocols.ts';
+import { type Fault, long, reachOf, zonesIn } from './disasters.ts';
+import type { Layout, Part, Route } from './layout.ts';
+
+/** A store that has no route, or null, waits. */
+export type Plan = ReadonlyMap<string, Route | null>;
+
+/** `lucky` is hopeful, and besides, no fault hits a leader or an active node. */
+export type Reading = 'lucky' | 'hopeful' | 'wary';
+
+/** A way to look at the system: who counts as up, and whether switches and elections take their time. */
+interface View {
+  readonly isUp: (name: string) => boolean;
+  readonly waits: boolean;
+}
+
+const starting: readonly Edge[] = ['needs', 'verifies', 'starts_after'];
+
+export class Play {
+  /** The seconds in which each service doesn't serve. */
+  readonly downtime = new Map<string, number>();
+  /** The stores that could have used a route. */
+  readonly wanted = new Set<string>();
+  readonly takeovers = new Map<string, Route>();
+  /** Whether the other reading could differ. */
+  isAmbiguous = false;
+
+  private now = 0;
+  /** When a fault or the pause of an external service ends, and when an unknown pause does. */
+  private readonly ends: number[];
+  private readonly stopped = new Set<string>();
+  /** What crashes and outages hold down now, and what no message reaches. */
+  private down = new Set<string>();
+  private silent = new Set<string>();
+  private readonly destroyed: Set<string>;
+  private readonly corrupted: Set<string>;
+  /** How long each switch, grace period, election and route has been running. */
+  private readonly timers = new Map<unknown, number>();
+  private isTicking = false;
+  private hasChanged = false;
+  /** Who serves, and who would without switches and elections. Both stay as they are until a timer or a fault ends. */
+  private views: { serving: View; withoutWaits?: View } | null = null;
+  private readonly activeItems = new Map<Need, number>();
+  /** The deployments that have been out for another reason than an election. */
+  private readonly disturbed = new Set<string>();
+  private readonly alive: View = { isUp: (name) => !this.stopped.has(name), waits: false };
+
+  constructor(
+    private readonly layout: Layout,
+    private readonly faults: readonly Fault[],
+    private readonly plan: Plan,
+    private readonly reading: Reading,
+  ) {
+    this.ends = [...faults.map(({ end }) => end), ...layout.design.externals.map(({ failover }) => failover ?? 0), long];
+    this.destroyed = this.reach(({ effect }) => effect === 'destroyed');
+    this.corrupted = new Set(faults.flatMap(({ effect, target }) => (effect === 'corrupted' ? [...layout.copiesOf(target)] : [])));
+    while (this.now < Infinity) this.playSecond();
+  }
+
+  /** How many seconds of writes the store has lost. */
+  lossOf(store: string): number {
+    const { design } = this.layout;
+    const route = this.takeovers.get(store);
+    if (route) return route.loses;
+    if (this.corrupted.has(store)) return named(design.standbys, store) ? this.either(0, Infinity) : Infinity;
+    const deployment = named(design.deployments, store);
+    const isStandby = named(design.standbys, store) !== undefined;
+    const holdsData = !isStandby && (deployment ? !protocols[deployment.protocol].isStateless : this.layout.isDeclaredStore(store));
+    if (this.isDestroyed(store) && (holdsData || isStandby || deployment)) return holdsData ? Infinity : this.either(0, Infinity);
+    if (deployment === undefined || !protocols[deployment.protocol].lags) return 0;
+    const hasFailedOver = this.nodesOf(store).some((node) => this.destroyed.has(node));
+    return hasFailedOver ? (named(design.assumptions, store)?.maxLag ?? this.either(0, long)) : 0;
+  }
+
+  private either<Value>(hopeful: Value, wary: Value): Value {
+    this.isAmbiguous ||= hopeful !== wary;
+    return this.reading === 'wary' ? wary : hopeful;
+  }
+
+  private reach(test: (fault: Fault) => boolean): Set<string> {
+    return reachOf(this.layout.design, this.faults.filter(test));
+  }
+
+  private playSecond(): void {
+    const { now, faults, ends, layout } = this;
+    if (now === 0 || faults.some(({ end }) => end === now)) {
+      this.down = this.reach(({ effect, end }) => end > now && (effect === 'stopped' || effect === 'destroyed'));
+      this.silent = this.reach(({ effect, end }) => end > now && effect === 'unreachable');
+    }
+    if (ends.includes(now)) this.views = null;
+    this.views ??= { serving: this.settle() };
+    const { serving } = this.views;
+    this.isTicking = false;
+    this.hasChanged = false;
+    for (const { deployment } of layout.parts) if (deployment) this.advanceElection(deployment, serving);
+    for (const store of layout.routes.keys()) this.advanceRoute(store, serving);
+    for (const need of layout.timed) this.advanceNeed(need, serving);
+    // While no timer runs, all seconds are alike until a fault or a pause ends.
+    this.now = this.isTicking ? now + 1 : Math.min(...ends.filter((end) => end > now));
+    for (const { name } of layout.design.services)
+      this.downtime.set(name, (this.downtime.get(name) ?? 0) + (serving.isUp(name) ? 0 : this.now - now));
+    for (const [store, route] of this.plan) if (route && this.timer(route) >= route.takes) this.takeovers.set(store, route);
+    if (this.hasChanged) this.views = null;
+  }
+
+  /** Stops whatever has lost its needs, starts whatever can start, and returns who serves then. */
+  private settle(): View {
+    const { parts } = this.layout;
+    const { stopped } = this;
+    const mustStop = (part: Part) => !stopped.has(part.name) && (this.isBroken(part) || !this.hasNeeds(part, this.alive));
+    for (let part = parts.find(mustStop); part; part = parts.find(mustStop)) stopped.add(part.name);
+    for (;;) {
+      const serving = this.serving(true);
+      const canStart = (part: Part) =>
+        stopped.has(part.name) && !this.isBroken(part) && this.hasNeeds(part, serving) && this.areMet(part.startsAfter, serving);
+      const starters = parts.filter(canStart);
+      if (starters.length === 0) return serving;
+      for (const { name } of starters) stopped.delete(name);
+    }
+  }
+
+  /** Everything that runs serves, unless something keeps it from that. So a cycle serves unless it has a cause outside. */
+  private serving(waits: boolean, ignoredElection?: Deployment): View {
+    const { parts } = this.layout;
+    const isOut = (part: Part) =>
+      this.stopped.has(part.name) ||
+      (this.silent.has(part.name) && !this.isRenewed(part.store)) ||
+      (waits && (ignoredElection === undefined || part.deployment !== ignoredElection) && this.isFailingOver(part));
+    const up = new Set(parts.filter((part) => !isOut(part)).map(({ name }) => name));
+    const view: View = { isUp: (name) => up.has(name), waits };
+    const lacksNeeds = (part: Part) => up.has(part.name) && !this.hasNeeds(part, view);
+    for (let part = parts.find(lacksNeeds); part; part = parts.find(lacksNeeds)) up.delete(part.name);
+    return view;
+  }
+
+  private withoutWaits(): View {
+    this.views!.withoutWaits ??= this.serving(false);
+    return this.views!.withoutWaits;
+  }
+
+  private nodesOf(store: string): readonly string[] {
+    return this.layout.nodes.get(store) ?? [store];
+  }
+
+  /** The nodes of a group, or else the store itself. */
+  private partsOf(store: string): readonly string[] {
+    return named(this.layout.design.groups, store) ? this.nodesOf(store) : [store];
+  }
+
+  private isDestroyed(store: string): boolean {
+    return this.nodesOf(store).every((node) => this.destroyed.has(node));
+  }
+
+  /** Whether the store runs on new nodes. */
+  private isRenewed(store: string): boolean {
+    const route = this.takeovers.get(store);
+    return route !== undefined && route.kind !== 'promote';
+  }
+
+  private hasLostData(store: string): boolean {
+    if (this.corrupted.has(store)) return true;
+    if (this.destroyed.size === 0 || !this.isDestroyed(store)) return false;
+    const { standbys, deployments } = this.layout.design;
+    if (this.layout.isDeclaredStore(store) || named(standbys, store)) return true;
+    return named(deployments, store) !== undefined && this.down.size === 0 ? this.either(false, true) : false;
+  }
+
+  private isBroken({ name, store }: Part): boolean {
+    return !this.isRenewed(store) && (this.down.has(name) || this.hasLostData(store));
+  }
+
+  /** The store that answers in place of this one. */
+  private holderOf(store: string): string {
+    const route = this.takeovers.get(store);
+    return route?.kind === 'promote' ? this.holderOf(route.standby) : store;
+  }
+
+  private hasNeeds({ needs, leaderNeeds, deployment }: Part, view: View): boolean {
+    if (deployment === undefined) return this.areMet(needs, view);
+    const { name, protocol } = deployment;
+    const canLead = this.areMet(leaderNeeds, view) || (view === this.alive && this.either(true, false));
+    if (this.isRenewed(name)) return canLead && this.areMet(this.layout.declaredNeeds(name, ['needs', 'verifies']), view);
+    const members = this.nodesOf(name);
+    const hasQuorum = members.filter(view.isUp).length >= protocols[protocol].quorum(members.length);
+    return hasQuorum && canLead && this.areMet(needs, view) && this.hasUsed(deployment, view);
+  }
+
+  private hasUsed({ name, uses, protocol }: Deployment, view: View): boolean {
+    if (uses === null || view.isUp(this.holderOf(uses))) return true;
+    const isTolerated = this.timer(`${name} uses`) < (protocols[protocol].tolerates ?? 0);
+    return isTolerated && this.alive.isUp(this.holderOf(uses)) && this.either(true, false);
+  }
+
+  private areMet(needs: readonly Need[], view: View): boolean {
+    return needs.every((need) => this.isMet(need, view));
+  }
+
+  private isMet(need: Need, view: View): boolean {
+    if (!('of' in need)) return this.isMetBy(need, this.holderOf(need.name), view);
+    const met = need.of.map((item) => this.isMet(item, view));
+    switch (need.kind) {
+      case 'some':
+        return met.filter(Boolean).length >= need.count;
+      case 'grace':
+        return met[0]! || this.timer(need) < need.lasts;
+      case 'failover':
+        return met[this.activeItems.get(need) ?? 0]! || (met.includes(true) && (!view.waits || this.timer(need) >= need.after));
+    }
+  }
+
+  private isMetBy(leaf: Leaf, holder: string, view: View): boolean {
+    if (leaf.kind === 'part') return view.isUp(holder);
+    const { capacity, weight } = named(this.layout.design.groups, holder)!;
+    const nodes = this.nodesOf(holder);
+    const up = nodes.filter(view.isUp).length;
+    if (leaf.kind === 'serving') return this.either(this.loadOn(holder, leaf) <= up * capacity, this.loadOn(holder) <= up * capacity);
+    const hasTakenOver =
+      this.takeovers.size > 0 && [...this.takeovers.keys()].some((store) => store !== holder && this.holderOf(store) === holder);
+    if (hasTakenOver && this.loadOn(holder) > up * capacity && this.either(false, true)) return false;
+    switch (leaf.kind) {
+      case 'all':
+        return this.nodesOf(leaf.name).length === 1 ? up > 0 : up === nodes.length;
+      case 'majority':
+        return 2 * up > nodes.length;
+      case 'atleast':
+        return up >= leaf.count;
+      case 'weighted':
+        return up + (view.isUp(nodes[0]!) ? (weight ?? 1) - 1 : 0) >= leaf.count;
+      case 'active': {
+        const isSwitching = up < nodes.length && holder === leaf.name && this.timer(leaf) < leaf.after;
+        return up > 0 && !(isSwitching && view.waits && this.reading !== 'lucky');
+      }
+    }
+  }
+
+  /** With `own`, only the load that is certain while that need is in use. */
+  private loadOn(holder: string, own?: Leaf): number {
+    const loads = this.layout.loads.filter(
+      ({ leaf, isCertain }) => leaf === own || (this.holderOf(leaf.name) === holder && (isCertain || own === undefined)),
+    );
+    return loads.reduce((sum, { leaf }) => sum + leaf.rate, 0);
+  }
+
+  private timer(key: unknown): number {
+    return this.timers.get(key) ?? 0;
+  }
+
+  private tick(key: unknown, limit: number): void {
+    if (this.timer(key) >= limit) return;
+    this.timers.set(key, this.timer(key) + 1);
+    this.isTicking = true;
+    this.hasChanged ||= this.timer(key) === limit;
+  }
+
+  private reset(key: unknown): void {
+    if (this.timers.delete(key)) this.hasChanged = true;
+  }
+
+  private advanceNeed(need: Need, serving: View): void {
+    if (need.kind === 'active') {
+      if (this.nodesOf(need.name).every(serving.isUp)) this.reset(need);
+      else if (this.nodesOf(need.name).some(serving.isUp) || this.either(true, false)) this.tick(need, need.after);
+    } else if (need.kind === 'grace') {
+      if (this.areMet(need.of, serving)) this.reset(need);
+      else this.tick(need, need.lasts);
+    } else if (need.kind === 'failover') {
+      const met = need.of.map((item) => this.isMet(item, serving));
+      if (met.includes(true) && this.timer(need) >= need.after) this.activeItems.set(need, met.indexOf(true));
+      if (met[this.activeItems.get(need) ?? 0]) this.reset(need);
+      else if (met.includes(true) || this.either(true, false)) this.tick(need, need.after);
+    }
+  }
+
+  /** Null if it isn't known. */
+  private pauseOf({ name, protocol, pause }: Deployment): number | null {
+    const assumed = named(this.layout.design.assumptions, name)?.failover;
+    return assumed ?? { given: pause, never: 0, unknown: null }[protocols[protocol].pause];
+  }
+
+  private isFailingOver({ name, deployment }: Part): boolean {
+    const { design } = this.layout;
+    if (this.isRenewed(name)) return false;
+    if (deployment) {
+      const lacksMember = this.nodesOf(name).some((node) => this.stopped.has(node) || this.silent.has(node));
+      if (this.reading === 'lucky' || !this.either(lacksMember, lacksMember || this.disturbed.has(name))) return false;
+      const pause = this.pauseOf(deployment);
+      return pause === null ? this.either(false, this.now < long) : this.timer(deployment) < pause;
+    }
+    const { place, failover } = named(design.externals, name) ?? {};
+    if (!place || !failover || this.now >= failover) return false;
+    const zones = zonesIn(design, place);
+    const wasHit = this.faults.some(
+      ({ target, effect }) => effect !== 'unreachable' && zonesIn(design, target).some((zone) => zones.includes(zone)),
+    );
+    return this.either(
+      zones.some((zone) => this.down.has(zone)),
+      wasHit,
+    );
+  }
+
+  private advanceElection(deployment: Deployment, serving: View): void {
+    const { name, uses, protocol } = deployment;
+    const part = named(this.layout.parts, name)!;
+    const isElecting = this.isFailingOver(part);
+    if (uses === null || serving.isUp(this.holderOf(uses))) this.reset(`${name} uses`);
+    else this.tick(`${name} uses`, protocols[protocol].tolerates ?? 0);
+    const isBlocked = this.stopped.has(name) || !this.hasNeeds(part, serving);
+    if ((isElecting || isBlocked) && !this.disturbed.has(name)) {
+      this.disturbed.add(name);
+      this.hasChanged = true;
+    }
+    if (isBlocked && this.either(false, true)) this.reset(deployment);
+    else if (isElecting) {
+      // In a cycle, its needs wait only for this election.
+      const others = isBlocked && !this.stopped.has(name) ? this.serving(true, deployment) : serving;
+      if (this.areMet(part.needs, others) && this.hasUsed(deployment, others)) this.tick(deployment, this.pauseOf(deployment) ?? 0);
+    }
+  }
+
+  private advanceRoute(store: string, serving: View): void {
+    if (this.takeovers.has(store)) return;
+    const lines = this.layout.lines.filter(({ names }) => names.includes(store));
+    const isWanted = this.hasLostData(store) || lines.some(({ need }) => !this.areMet(need.kind === 'grace' ? need.of : [need], serving));
+    if (isWanted) this.wanted.add(store);
+    const route = this.plan.get(store);
+    if (!route) return;
+    if (isWanted && this.either(this.hasSource(store, route, serving), this.isSureToProceed(store, route, serving)))
+      this.tick(route, route.takes);
+    else if (this.timer(route) > 0 && this.either(false, true)) this.reset(route);
+  }
+
+  private hasSource(store: string, route: Route, serving: View): boolean {
+    const { design } = this.layout;
+    if (route.kind === 'promote') return this.partsOf(route.standby).some(this.withoutWaits().isUp);
+    if (!this.areMet(this.layout.declaredNeeds(store, starting), serving)) return false;
+    const zones = innermostZones(design, route.kind === 'rebuild' ? route.place : null);
+    if (zones.length > 0 && zones.every((zone) => this.down.has(zone))) return false;
+    if (route.kind === 'rebuild') return true;
+    const { name, keptIn } = route.backup;
+    return !this.down.has(keptIn) && !this.destroyed.has(keptIn) && this.areMet(needsOf(design, name, starting), serving);
+  }
+
+  /** Whether the route proceeds in every reading: the store itself fails a running need, and the route would mend that. */
+  private isSureToProceed(store: string, route: Route, serving: View): boolean {
+    if (!this.hasSource(store, route, serving)) return false;
+    const settled = this.withoutWaits();
+    const unmet = this.layout.lines
+      .filter(({ edge, need }) => (edge === 'needs' || edge === 'verifies' || edge === 'prefers') && !this.isMet(need, settled))
+      .flatMap(({ need }) => leavesOf(need).filter((leaf) => leaf.name === store && !this.isMet(leaf, settled)));
+    if (unmet.length === 0 && !this.hasLostData(store)) return false;
+    if (route.kind === 'promote')
+      return unmet.length === 0
+        ? this.partsOf(route.standby).every(serving.isUp)
+        : unmet.every((leaf) => this.isMetBy(leaf, route.standby, serving));
+    if (!this.areMet(this.layout.declaredNeeds(store, ['leader needs']), serving)) return false;
+    if (route.kind === 'rebuild') return true;
+    const { original, keptIn } = route.backup;
+    return original === store && (!named(this.layout.design.externals, keptIn) || serving.isUp(keptIn));
+  }
+}
