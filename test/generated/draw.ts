@@ -37,7 +37,7 @@ const shares = {
   externals: 35,
   deployments: 50,
   products: 30,
-  dependencies: 45,
+  dependencies: 55,
   startsAfter: 30,
   cycles: 20,
   standbys: 55,
@@ -163,15 +163,11 @@ class Drawing {
     const protocol = this.features.has('products')
       ? dice.pick(['Etcd', 'Postgres', 'SQS', 'Memorystore', 'Memorystore'])
       : dice.pick(['Vote', 'Vote', 'Pair', 'Pair', 'Steady', 'Opaque', 'Front', 'Front']);
-    const own: Deployment = { name: `${group}_run`, protocol, group, pause: dice.seconds(), uses: null };
     const { uses } = protocols[protocol];
-    if (uses === undefined) return this.add('deployments', [own]);
-    const used: Deployment = { name: `${group}_log`, protocol: uses, group, pause: dice.seconds(), uses: null };
-    if (protocol === 'Postgres') this.add('groups', [this.group(`${group}_etcd`)]);
-    this.add('deployments', [
-      { ...used, group: protocol === 'Postgres' ? `${group}_etcd` : group },
-      { ...own, uses: used.name },
-    ]);
+    const usedGroup = protocol === 'Postgres' ? `${group}_etcd` : group;
+    if (usedGroup !== group) this.add('groups', [this.group(usedGroup)]);
+    if (uses) this.add('deployments', [{ name: `${group}_log`, protocol: uses, group: usedGroup, pause: dice.seconds(), uses: null }]);
+    this.add('deployments', [{ name: `${group}_run`, protocol, group, pause: dice.seconds(), uses: uses ? `${group}_log` : null }]);
   }
 
   private plainGroups(): string[] {
@@ -279,33 +275,34 @@ class Drawing {
     const name = names.includes(this.focus) && dice.chance(45) ? this.focus : dice.pick(names);
     const group = named(design.groups, name);
     if (group === undefined) return { kind: 'part', name };
-    if (mayServe && this.features.has('capacity') && dice.chance(65)) return { kind: 'serving', name, rate: dice.pick([40, 60, 100, 150]) };
+    if (mayServe && this.features.has('capacity') && dice.chance(65)) return { kind: 'serving', name, rate: dice.pick([40, 60, 100, 100]) };
     const hasStandby = design.standbys.some(({ original }) => original === name);
     if (group.weight !== null && !hasStandby) return { kind: 'weighted', name, count: 2 };
     return dice.pick<Leaf>([
       { kind: 'all', name },
       { kind: 'majority', name },
       { kind: 'atleast', name, count: dice.between(1, group.size) },
-      { kind: 'atleast', name, count: 1 },
+      { kind: 'atleast', name, count: dice.pick([1, Math.min(2, group.size)]) },
       { kind: 'active', name, after: dice.seconds() },
     ]);
   }
 
-  private need(names: readonly string[], mayServe: boolean, depth = 0): Need {
+  /** @param percentOfLeaves how likely it is to have no alternatives. */
+  private need(names: readonly string[], mayServe: boolean, percentOfLeaves = 60): Need {
     const { dice } = this;
-    if (names.length < 2 || dice.chance(depth === 0 ? 60 : 90)) return this.leaf(names, mayServe);
-    const first = names.includes(this.focus) && dice.chance(50) ? this.focus : dice.pick(names);
+    if (names.length < 2 || dice.chance(percentOfLeaves)) return this.leaf(names, mayServe);
+    const first = names.includes(this.focus) && dice.chance(65) ? this.focus : dice.pick(names);
     const others = dice.several(
       names.filter((name) => name !== first),
       dice.pick([1, 1, 1, 2]),
     );
     const rest = names.filter((name) => !others.includes(name));
-    const of = [this.need(dice.chance(50) ? [first] : rest, mayServe, depth + 1), ...others.map((name) => this.leaf([name], mayServe))];
+    const of = [this.need(dice.chance(50) ? [first] : rest, mayServe, 90), ...others.map((name) => this.leaf([name], mayServe))];
     return dice.chance(60) ? { kind: 'failover', of, after: dice.seconds() } : { kind: 'some', of, count: dice.between(1, of.length) };
   }
 
-  private line(edge: Edge, names: readonly string[]): Line {
-    return { edge, need: this.need(names, edge === 'needs' || edge === 'prefers') };
+  private line(edge: Edge, names: readonly string[], percentOfLeaves?: number): Line {
+    return { edge, need: this.need(names, edge === 'needs' || edge === 'prefers', percentOfLeaves) };
   }
 
   private readonly withGrace = ({ edge, need }: Line): Line => {
@@ -332,6 +329,11 @@ class Drawing {
     ];
     const edgeToOther = () => (features.has('cycles') ? 'needs' : dice.pick(['needs', 'prefers']));
     const onOthers = dice.each(features.has('cycles') ? 70 : 30, others).map((other) => this.line(edgeToOther(), [other]));
+    const bystanders = [
+      ...namesOf(design.deployments.filter((each) => each.name.endsWith('_run'))),
+      ...(features.has('capacity') ? namesOf(design.standbys) : []),
+    ];
+    const onBystander = dice.several(bystanders, dice.between(0, 1)).map((other) => this.line('needs', [other]));
     const goalUnder = (model: string) => ({
       model,
       rto: dice.maybe(85, dice.pick([dice.between(1, 12), dice.between(1, 25), 60, 60])),
@@ -340,7 +342,7 @@ class Drawing {
     const [side, from] = dice.several(namesOf(design.groups), 2);
     return {
       name,
-      lines: [...edges.map((edge) => this.line(edge, names)), ...onOthers].map(this.withGrace),
+      lines: [...edges.map((edge) => this.line(edge, names)), ...onOthers, ...onBystander].map(this.withGrace),
       survives: dice.chance(at === 0 ? 92 : 70) ? dice.each(90, namesOf(design.models)).map(goalUnder) : [],
       availability: dice.maybe(features.has('yearly') ? 80 : 2, dice.pick(['99.99', '99.999', '99.9999'])),
       downtime: dice.maybe(10, dice.between(1, 25)),
@@ -352,7 +354,8 @@ class Drawing {
     const { dice, features, design } = this;
     const { groups, deployments, backups } = design;
     const members = deployments.map(({ group }) => group);
-    const owners = [...namesOf([...groups, ...deployments, ...deployments, ...backups, ...backups]), ...members];
+    const likely = [...namesOf([...deployments, ...backups]), ...members];
+    const owners = [...namesOf(groups), ...likely, ...likely, ...likely];
     return [...new Set(dice.several(owners, dice.between(1, 3)))].flatMap((name) => {
       const isBackup = named(backups, name) !== undefined;
       const isApart = (other: string) => other !== name && !reachable([other], (each) => targetsOf(design, each, [])).has(name);
@@ -360,9 +363,9 @@ class Drawing {
       const names = [...this.targets().filter(isApart), ...services];
       const edges: Edge[] = ['needs', 'needs'];
       if (!isBackup) edges.push('verifies');
-      if (members.includes(name)) edges.push('leader needs', 'leader needs');
+      if (members.includes(name)) edges.push('leader needs', 'leader needs', 'leader needs');
       if (features.has('startsAfter')) edges.push('starts_after', 'starts_after');
-      const lineOf = (edge: Edge) => (isBackup ? { edge, need: this.need(names, false) } : this.line(edge, names));
+      const lineOf = (edge: Edge) => (isBackup ? { edge, need: this.need(names, false) } : this.line(edge, names, 35));
       return names.length === 0 ? [] : { name, lines: dice.times(1, dice.pick([1, 1, 2]), () => lineOf(dice.pick(edges))) };
     });
   }
