@@ -229,3 +229,9 @@ export function innermostZones({ zones }: Pick<Design, 'zones'>, zone: string | 
 }
 
 export const nodesOf = ({ name, size }: Group) => Array.from({ length: size }, (_, at) => (size === 1 ? name : `${name}[${at}]`));
+
+/** The node groups on which no deployment runs. */
+export const plainGroupsOf = ({ groups, deployments }: Design) =>
+  namesOf(groups).filter((name) => !deployments.some(({ group }) => group === name));
+
+export const storesOf = (design: Design) => [...plainGroupsOf(design), ...namesOf(design.deployments), ...namesOf(design.externals)];

@@ -4,58 +4,22 @@
  */
 import {
   type Accept,
-  allLines,
   type Budget,
-  type Dependencies,
-  type Deployment,
   type Design,
-  type Edge,
   type Fallible,
   type Group,
   innermostZones,
-  type Leaf,
-  type Line,
-  leavesOf,
-  type Need,
   named,
   namesOf,
-  reachable,
-  requiredLeavesOf,
-  type Service,
+  plainGroupsOf,
   type Standby,
-  targetsOf,
-  withLines,
+  storesOf,
 } from './design.ts';
 import type { Dice } from './dice.ts';
+import { NeedDrawing, withEnoughCapacity, withoutAlternativeCycles } from './draw-needs.ts';
+import { type Feature, shares } from './features.ts';
 import { protocols } from './protocols.ts';
 import { budgetExtras, nodeExtras, regions, sceneryOf } from './scenery.ts';
-
-/** The percentage of systems that have each feature. */
-const shares = {
-  nestedZones: 40,
-  domains: 30,
-  externals: 35,
-  deployments: 50,
-  products: 30,
-  dependencies: 55,
-  startsAfter: 30,
-  cycles: 20,
-  standbys: 55,
-  backups: 45,
-  rebuilds: 20,
-  grace: 20,
-  assumptions: 25,
-  capacity: 40,
-  repairs: 40,
-  yearly: 25,
-  unreachable: 30,
-  partitions: 12,
-  oddFaults: 10,
-  accepts: 25,
-  extras: 15,
-};
-
-export type Feature = keyof typeof shares;
 
 const empty: Design = {
   zones: [],
@@ -96,16 +60,17 @@ class Drawing {
     this.add('groups', groups.map(this.group));
     if (features.has('domains')) for (const name of ['cloud', 'vendor'].slice(0, dice.between(1, 2))) this.addDomain(name);
     if (features.has('externals')) for (const name of ['Pay', 'Vault'].slice(0, dice.between(1, 2))) this.addExternal(name);
-    if (features.has('deployments')) for (const group of dice.several(groups.slice(1), dice.between(1, 2))) this.addDeployment(group);
+    if (features.has('deployments')) for (const group of dice.several(groups, dice.between(1, 2))) this.addDeployment(group);
     const onDb = this.design.deployments.findLast(({ group }) => group === 'db')?.name ?? 'db';
-    this.focus = dice.chance(80) ? onDb : dice.pick(this.stores());
+    this.focus = dice.chance(80) ? onDb : dice.pick(storesOf(this.design));
     if (features.has('standbys')) this.addStandbys();
     if (features.has('backups')) for (const at of dice.times(1, 2, (each) => each)) this.addBackup(`copy${at}`);
     this.add('models', ['Bad', 'Worse'].slice(0, dice.pick([1, 1, 2])).map(this.model));
     if (features.has('rebuilds')) this.addRebuild();
     if (features.has('assumptions')) this.addAssumptions();
-    this.add('services', this.serviceNames.map(this.service));
-    if (features.has('dependencies')) this.add('dependencies', this.dependencies());
+    const needs = new NeedDrawing(dice, features, this.design, this.focus, this.serviceNames);
+    this.add('services', this.serviceNames.map(needs.service));
+    if (features.has('dependencies')) this.add('dependencies', needs.dependencies());
     if (features.has('accepts')) this.add('accepts', dice.times(1, 3, this.accept));
     this.design = { ...this.design, scenery: sceneryOf(dice, this.design), spelling: dice.between(0, 999) };
   }
@@ -170,16 +135,8 @@ class Drawing {
     this.add('deployments', [{ name: `${group}_run`, protocol, group, pause: dice.seconds(), uses: uses ? `${group}_log` : null }]);
   }
 
-  private plainGroups(): string[] {
-    return namesOf(this.design.groups).filter((name) => !this.design.deployments.some(({ group }) => group === name));
-  }
-
-  private stores(): string[] {
-    return [...this.plainGroups(), ...namesOf(this.design.deployments), ...namesOf(this.design.externals)];
-  }
-
   private store(): string {
-    return this.dice.chance(65) ? this.focus : this.dice.pick(this.stores());
+    return this.dice.chance(65) ? this.focus : this.dice.pick(storesOf(this.design));
   }
 
   /** Gives a store a new standby of its own kind, which may get one too. */
@@ -213,7 +170,7 @@ class Drawing {
     const { standbys, backups, models, zones } = this.design;
     const corrupted = models.flatMap(({ budgets }) => budgets.flatMap(({ kind, targets }) => (kind === 'corrupt' ? targets : [])));
     const stateful = [...[...standbys, ...backups].map(({ original }) => original), ...namesOf(standbys), ...corrupted];
-    const stateless = this.plainGroups().filter((name) => !stateful.includes(name));
+    const stateless = plainGroupsOf(this.design).filter((name) => !stateful.includes(name));
     for (const original of dice.several(stateless, 1))
       this.add('rebuilds', [{ original, place: dice.maybe(60, dice.pick(namesOf(zones))), takes: dice.seconds() }]);
   }
@@ -270,130 +227,10 @@ class Drawing {
     };
   };
 
-  private leaf(names: readonly string[], mayServe: boolean): Leaf {
-    const { dice, design } = this;
-    const name = names.includes(this.focus) && dice.chance(45) ? this.focus : dice.pick(names);
-    const group = named(design.groups, name);
-    if (group === undefined) return { kind: 'part', name };
-    if (mayServe && this.features.has('capacity') && dice.chance(65)) return { kind: 'serving', name, rate: dice.pick([40, 60, 100, 100]) };
-    const hasStandby = design.standbys.some(({ original }) => original === name);
-    if (group.weight !== null && !hasStandby) return { kind: 'weighted', name, count: 2 };
-    return dice.pick<Leaf>([
-      { kind: 'all', name },
-      { kind: 'majority', name },
-      { kind: 'atleast', name, count: dice.between(1, group.size) },
-      { kind: 'atleast', name, count: dice.pick([1, Math.min(2, group.size)]) },
-      { kind: 'active', name, after: dice.seconds() },
-    ]);
-  }
-
-  /** @param percentOfLeaves how likely it is to have no alternatives. */
-  private need(names: readonly string[], mayServe: boolean, percentOfLeaves = 60): Need {
-    const { dice } = this;
-    if (names.length < 2 || dice.chance(percentOfLeaves)) return this.leaf(names, mayServe);
-    const first = names.includes(this.focus) && dice.chance(65) ? this.focus : dice.pick(names);
-    const others = dice.several(
-      names.filter((name) => name !== first),
-      dice.pick([1, 1, 1, 2]),
-    );
-    const rest = names.filter((name) => !others.includes(name));
-    const of = [this.need(dice.chance(50) ? [first] : rest, mayServe, 90), ...others.map((name) => this.leaf([name], mayServe))];
-    return dice.chance(60) ? { kind: 'failover', of, after: dice.seconds() } : { kind: 'some', of, count: dice.between(1, of.length) };
-  }
-
-  private line(edge: Edge, names: readonly string[], percentOfLeaves?: number): Line {
-    return { edge, need: this.need(names, edge === 'needs' || edge === 'prefers', percentOfLeaves) };
-  }
-
-  private readonly withGrace = ({ edge, need }: Line): Line => {
-    const hasGrace = edge === 'needs' && this.features.has('grace') && this.dice.chance(50);
-    return { edge, need: hasGrace ? { kind: 'grace', of: [need], lasts: this.dice.seconds() } : need };
-  };
-
-  /** The stores that a line may name. Standbys, used deployments and the nodes of deployments are rare. */
-  private targets(): string[] {
-    const { standbys, deployments, groups } = this.design;
-    const rare = [...namesOf(standbys), ...deployments.flatMap(({ uses }) => uses ?? [])];
-    const usual = this.stores().filter((name) => !rare.includes(name));
-    return [...new Set([...usual, ...this.dice.each(25, rare), ...this.dice.each(5, namesOf(groups))])];
-  }
-
-  private readonly service = (name: string, at: number): Service => {
-    const { dice, features, design } = this;
-    const others = this.serviceNames.filter((other, index) => (features.has('cycles') ? other !== name : index > at));
-    const names = [...this.targets(), ...others];
-    const edges = [
-      ...dice.times(1, dice.pick([1, 2]), (): Edge => 'needs'),
-      ...dice.each<Edge>(20, ['prefers']),
-      ...dice.each<Edge>(features.has('startsAfter') ? 50 : 0, ['starts_after']),
-    ];
-    const edgeToOther = () => (features.has('cycles') ? 'needs' : dice.pick(['needs', 'prefers']));
-    const onOthers = dice.each(features.has('cycles') ? 70 : 30, others).map((other) => this.line(edgeToOther(), [other]));
-    const bystanders = [
-      ...namesOf(design.deployments.filter((each) => each.name.endsWith('_run'))),
-      ...(features.has('capacity') ? namesOf(design.standbys) : []),
-    ];
-    const onBystander = dice.several(bystanders, dice.between(0, 1)).map((other) => this.line('needs', [other]));
-    const goalUnder = (model: string) => ({
-      model,
-      rto: dice.maybe(85, dice.pick([dice.between(1, 12), dice.between(1, 25), 60, 60])),
-      rpo: dice.maybe(75, dice.pick([dice.between(0, 9), dice.between(1, 12), 60, 60])),
-    });
-    const [side, from] = dice.several(namesOf(design.groups), 2);
-    return {
-      name,
-      lines: [...edges.map((edge) => this.line(edge, names)), ...onOthers, ...onBystander].map(this.withGrace),
-      survives: dice.chance(at === 0 ? 92 : 70) ? dice.each(90, namesOf(design.models)).map(goalUnder) : [],
-      availability: dice.maybe(features.has('yearly') ? 80 : 2, dice.pick(['99.99', '99.999', '99.9999'])),
-      downtime: dice.maybe(10, dice.between(1, 25)),
-      serves: dice.maybe(8, { side: side!, from: dice.maybe(70, from!) }),
-    };
-  };
-
-  private dependencies(): Dependencies[] {
-    const { dice, features, design } = this;
-    const { groups, deployments, backups } = design;
-    const members = deployments.map(({ group }) => group);
-    const likely = [...namesOf([...deployments, ...backups]), ...members];
-    const owners = [...namesOf(groups), ...likely, ...likely, ...likely];
-    return [...new Set(dice.several(owners, dice.between(1, 3)))].flatMap((name) => {
-      const isBackup = named(backups, name) !== undefined;
-      const isApart = (other: string) => other !== name && !reachable([other], (each) => targetsOf(design, each, [])).has(name);
-      const services = features.has('cycles') ? this.serviceNames : dice.each(30, this.serviceNames.slice(1));
-      const names = [...this.targets().filter(isApart), ...services];
-      const edges: Edge[] = ['needs', 'needs'];
-      if (!isBackup) edges.push('verifies');
-      if (members.includes(name)) edges.push('leader needs', 'leader needs', 'leader needs');
-      if (features.has('startsAfter')) edges.push('starts_after', 'starts_after');
-      const lineOf = (edge: Edge) => (isBackup ? { edge, need: this.need(names, false) } : this.line(edge, names, 35));
-      return names.length === 0 ? [] : { name, lines: dice.times(1, dice.pick([1, 1, 2]), () => lineOf(dice.pick(edges))) };
-    });
-  }
-
   private readonly accept = (): Accept => {
     const { dice, design } = this;
     const under = dice.maybe(30, dice.pick(namesOf(design.models)));
     if (design.deployments.length === 0 || dice.chance(30)) return { outcome: 'stops', name: dice.pick(this.serviceNames), under };
     return { outcome: dice.pick(['stops', 'lost_writes', 'lost_writes', 'data_loss']), name: dice.pick(design.deployments).name, under };
   };
-}
-
-/** A cycle must not pass through an alternative, so such a line keeps only its first item. */
-function withoutAlternativeCycles(design: Design): Design {
-  const leadsTo = (from: string, to: string) => reachable([from], (name) => targetsOf(design, name, ['needs', 'verifies'])).has(to);
-  return withLines(design, (lines, owner) =>
-    lines.map(({ edge, need }) => {
-      const optional = leavesOf(need).filter((leaf) => !requiredLeavesOf(need).includes(leaf));
-      const isRejected = (edge === 'needs' || edge === 'verifies') && optional.some(({ name }) => leadsTo(name, owner));
-      return { edge, need: isRejected ? leavesOf(need)[0]! : need };
-    }),
-  );
-}
-
-/** No node is overloaded while nothing fails. */
-function withEnoughCapacity(design: Design): Design {
-  const leaves = allLines(design).flatMap(({ need }) => leavesOf(need));
-  const loadOn = (group: string) => leaves.reduce((sum, leaf) => sum + (leaf.kind === 'serving' && leaf.name === group ? leaf.rate : 0), 0);
-  const raised = (group: Group) => ({ ...group, capacity: Math.max(group.capacity, Math.ceil(loadOn(group.name) / group.size)) });
-  return { ...design, groups: design.groups.map(raised) };
 }

@@ -22,7 +22,7 @@ const one = () => 1;
 const pauseSetting = ({ pause }: Deployment) => `takes: ${pause}s`;
 const election = 'pauses "election" when one of members fails with (mean: takes, p99: takes)';
 const unknownFailover = 'pauses "failover" when one of members fails with (mean: 1s, p99: 1s, known: false)';
-const data = 'durable stored = 0  operation Put(key: Int)  on op: Put { stored = op.key  reply }';
+const data = 'durable stored = 0  operation Put(key: Int)  on op: Put { stored = max(stored, op.key)  reply }';
 
 const sourceOf = (head: string, quorum: string, ...lines: string[]) =>
   `protocol ${head} { quorum Enough = ${quorum}  requires liveness available(Enough)  ${lines.join('  ')} }`;

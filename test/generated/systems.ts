@@ -2,7 +2,8 @@
 import fc from 'fast-check';
 import { allLines, type Design, partsOf } from './design.ts';
 import { Dice } from './dice.ts';
-import { draw, type Feature } from './draw.ts';
+import { draw } from './draw.ts';
+import type { Feature } from './features.ts';
 import { textOf } from './print.ts';
 import { answersOf } from './verdicts.ts';
 

@@ -108,12 +108,20 @@ export class Play {
     if (this.hasChanged) this.views = null;
   }
 
-  /** Stops whatever has lost its needs, starts whatever can start, and returns who serves then. */
+  /** Returns who serves in this second. What is repaired starts first, so an outage as long as a grace period stops nothing. */
   private settle(): View {
     const { parts } = this.layout;
     const { stopped } = this;
+    if (stopped.size > 0) this.start();
     const mustStop = (part: Part) => !stopped.has(part.name) && (this.isBroken(part) || !this.hasNeeds(part, this.alive));
     for (let part = parts.find(mustStop); part; part = parts.find(mustStop)) stopped.add(part.name);
+    return this.start();
+  }
+
+  /** Starts whatever can start, and returns who serves then. */
+  private start(): View {
+    const { parts } = this.layout;
+    const { stopped } = this;
     for (;;) {
       const serving = this.serving(true);
       const canStart = (part: Part) =>
