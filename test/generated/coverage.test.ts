@@ -1,0 +1,47 @@
+// Whatever a `system` can declare must be generated, so that no feature stays outside the comparison with the reference.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { constructsOfBuiltIns, constructsOfGrammar, constructsOfText, unlistedTables } from './constructs.ts';
+import { textOf } from './print.ts';
+import { drafts } from './systems.ts';
+
+/** What only these rules contain doesn't count either. */
+const skippedRules = ['Scenario', 'Exploration', 'Change'];
+
+/** The constructs that are never generated, by the reason. A type of node stands for its properties and keywords too. */
+const leftOut: Readonly<Record<string, readonly string[]>> = {
+  'they describe runs, explorations and migrations, which change no verdict of `check` on the system': skippedRules,
+  'it names a scenario': ['AcceptUnchecked.scenario', "AcceptUnchecked 'in'"],
+  'it hides findings, which the tests compare': ['ExpectFinding'],
+  'it reads a file, and then acts like `channel` lines': ['Latencies'],
+  'they are parsed only to get an error with a quick fix': [
+    ...['RegionPart', 'RegionUse.parts', "RegionUse '-'"],
+    ...['Goal.operator=>', 'Goal.operator=<', 'Goal.isLimited', 'Goal.faults'],
+  ],
+  'they only compute or type a constant, of which the analysis sees the value': [
+    ...['Lambda', 'LambdaParameter', 'Quantifier', 'Binding', 'BoundVariable'],
+    ...['Unary', 'Carried', 'Member', 'NoneLiteral', 'BraceLiteral', 'BraceEntry', 'Conditional'],
+    ...'leads_to implies == != <= < >= > in mod ^'.split(' ').map((operator) => `Binary.operator=${operator}`),
+    ...['Type.qualifier', 'Type.arguments', 'Type.optional', "Type '.'", "Type '<'", "Type ','", "Type '>'"],
+  ],
+};
+
+const excused = Object.values(leftOut).flat();
+const possible = new Set([...constructsOfGrammar(skippedRules), ...constructsOfBuiltIns()]);
+// The seed is fixed, because another one could miss a rare construct.
+const generated = new Set(fc.sample(drafts, { numRuns: 1500, seed: 1 }).flatMap((design) => constructsOfText(textOf(design))));
+
+const isPartOf = (construct: string, whole: string) =>
+  construct === whole || (construct.startsWith(whole) && /^[ .=]/.test(construct.slice(whole.length)));
+
+test('every construct of a system is generated, unless there is a reason', () => {
+  expect([...possible].filter((each) => !generated.has(each) && !excused.some((whole) => isPartOf(each, whole)))).toEqual([]);
+});
+
+test('every construct with a reason exists, and is never generated', () => {
+  expect(excused.filter((each) => !possible.has(each) || generated.has(each))).toEqual([]);
+});
+
+test('every table of attributes is counted, except for those of protocols and runs', () => {
+  expect(unlistedTables().sort()).toEqual(['explorationAttributes', 'scalingAttributes', 'scenarioAttributes', 'scenarioCallAttributes']);
+});
