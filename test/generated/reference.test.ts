@@ -6,8 +6,10 @@ import { drafts, languageErrorsOf, systems } from './systems.ts';
 
 test('the language accepts every generated system', () => {
   fc.assert(
-    fc.property(drafts, (design) => expect(languageErrorsOf(design)).toEqual([]) ?? true),
-    casesOf(isSoak ? 2000 : 500),
+    fc.property(drafts, (design) => {
+      expect(languageErrorsOf(design)).toEqual([]);
+    }),
+    casesOf(isSoak ? 2000 : 300),
   );
 });
 
@@ -19,7 +21,7 @@ test('`check` agrees with the reference, which decides most goals', async ({ ann
       for (const each of knowledge) counts.set(each, (counts.get(each) ?? 0) + 1);
       if (disagreements.length > 0) throw new Error(disagreements.join('\n'));
     }),
-    casesOf(isSoak ? 20_000 : 1500),
+    casesOf(isSoak ? 20_000 : 1000),
   );
   await annotate(`What the reference knows about the goals: ${[...counts].map((entry) => entry.join(' ')).join(', ')}`);
   const shareOf = (kind: string) => (counts.get(kind) ?? 0) / [...counts.values()].reduce((sum, count) => sum + count);

@@ -1,0 +1,213 @@
+// Laws that relate the answers of `check` to each other, so they hold even where the reference abstains. The law that one plan must
+// meet all goals is part of the comparison with the reference.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { RecoveryFigure } from '../../src/base/recovery-row.ts';
+import { casesOf, isSoak } from '../support/tries.ts';
+import {
+  type Assumption,
+  allLines,
+  type Budget,
+  type Deployment,
+  type Design,
+  type Goal,
+  leavesOf,
+  type Need,
+  named,
+  namesOf,
+  needsOf,
+  requiredLeavesOf,
+  withLines,
+} from './design.ts';
+import { isValid, systems, systemsWithout } from './systems.ts';
+import { answersOf, conditionOf } from './verdicts.ts';
+
+const cases = casesOf(isSoak ? 2000 : 200);
+
+const lengthOf = ({ value }: RecoveryFigure) => (value === 'unbounded' ? Infinity : value);
+
+function withGoals(design: Design, change: (goal: Goal) => Goal): Design {
+  return { ...design, services: design.services.map((service) => ({ ...service, survives: service.survives.map(change) })) };
+}
+
+const hasPartition = ({ models }: Design, model: string) => named(models, model)!.budgets.some(({ kind }) => kind === 'partition');
+
+const crashOf = (group: string, count: number): Budget => ({
+  kind: 'crash',
+  count,
+  isOfPlaces: false,
+  targets: [group],
+  recovers: null,
+  loses: null,
+  length: null,
+  extras: [],
+});
+
+/** The design with one fault model, under which every service has generous goals. */
+function under(design: Design, ...budgets: Budget[]): Design {
+  const survives = [{ model: 'Only', rto: 1000, rpo: 1000 }];
+  const services = design.services.map((service) => ({ ...service, survives, downtime: null }));
+  return { ...design, services, models: [{ name: 'Only', budgets }], accepts: [] };
+}
+
+test('equivalent spellings and orders give one verdict', () => {
+  fc.assert(
+    fc.property(systems, fc.nat(999), (design, spelling) => {
+      const reversed = { ...design, spelling, services: design.services.toReversed(), backups: design.backups.toReversed() };
+      const [first, second] = [answersOf(design), answersOf(reversed)];
+      expect(second.meetsGoals).toBe(first.meetsGoals);
+      expect(second.errors.length > 0).toBe(first.errors.length > 0);
+    }),
+    cases,
+  );
+});
+
+test('nothing recovers before what it needs', () => {
+  fc.assert(
+    fc.property(systems, (drawn) => {
+      // Without an `rto`, a row shows a short stop rather than a longer failover.
+      const design = withGoals(drawn, (goal) => ({ ...goal, rto: goal.rto ?? 60 }));
+      const { rows, row } = answersOf(design);
+      for (const { service, faultModel, downtime } of rows.filter((each) => each.goal && !hasPartition(design, each.faultModel))) {
+        for (const { name } of needsOf(design, service, ['needs']).flatMap(requiredLeavesOf)) {
+          const needed = row(name, faultModel);
+          const [own, other] = [lengthOf(downtime), needed?.goal ? lengthOf(needed.downtime) : 'unknown'];
+          if (own !== 'unknown' && other !== 'unknown') expect(own, `${service} needs ${name}`).toBeGreaterThanOrEqual(other);
+        }
+      }
+    }),
+    cases,
+  );
+});
+
+test('`accept` never makes a goal met', () => {
+  fc.assert(
+    fc.property(systems, (design) => {
+      const outcomes = ['stops', 'lost_writes', 'data_loss'] as const;
+      const accepts = [
+        ...namesOf(design.deployments).flatMap((name) => outcomes.map((outcome) => ({ outcome, name, under: null }))),
+        ...namesOf([...design.services, ...design.externals]).map((name) => ({ outcome: 'stops' as const, name, under: null })),
+      ];
+      const verdictsOf = (of: Design) => answersOf(of).rows.map((row) => [row.service, row.downtime.meetsGoal, row.loss.meetsGoal]);
+      expect(verdictsOf({ ...design, accepts })).toEqual(verdictsOf({ ...design, accepts: [] }));
+    }),
+    cases,
+  );
+});
+
+test('`prefers` hides no error', () => {
+  fc.assert(
+    fc.property(systemsWithout('accepts', 'cycles'), (design) => {
+      const need: Need = { kind: 'part', name: design.services[0]?.name ?? '' };
+      const survives = design.models.map(({ name }) => ({ model: name, rto: 1000, rpo: 1000 }));
+      const lines = [{ edge: 'needs', need: { kind: 'part', name: 'Steadfast' } } as const, { edge: 'prefers', need } as const];
+      const fan = { name: 'Fan', lines, survives, availability: null, downtime: null, serves: null };
+      const steadfast = { name: 'Steadfast', place: null, failover: null, rates: null, extras: [] };
+      const preferred = { ...design, services: [...design.services, fan], externals: [...design.externals, steadfast] };
+      fc.pre(isValid(preferred));
+      const failsIn = (of: Design) => answersOf(of).errors.some(({ service }) => service !== undefined && service !== 'Fan');
+      if (!failsIn(preferred)) expect(failsIn(design)).toBe(false);
+    }),
+    cases,
+  );
+});
+
+test('looser goals never hurt', () => {
+  fc.assert(
+    fc.property(systems, fc.nat(9), fc.nat(9), (design, time, loss) => {
+      const looser = withGoals(design, ({ model, rto, rpo }) => ({ model, rto: rto && rto + time, rpo: (rpo ?? 0) + loss }));
+      const [before, after] = [answersOf(design).meetsGoals, answersOf(looser).meetsGoals];
+      if (before !== false) expect([true, before]).toContain(after);
+    }),
+    cases,
+  );
+});
+
+test('another backup never hurts', () => {
+  fc.assert(
+    fc.property(systems, fc.nat(9), fc.nat(9), fc.nat(9), (design, place, every, takes) => {
+      // The first copy of a node group says that it holds data, which can then be lost.
+      const original = [...design.standbys, ...design.backups][0]?.original;
+      const keptIn = design.zones[place % design.zones.length]?.name;
+      fc.pre(original !== undefined && keptIn !== undefined);
+      const more = { ...design, backups: [...design.backups, { name: 'extra', original, keptIn, every, takes: takes + 1 }] };
+      const [before, after] = [answersOf(design).meetsGoals, answersOf(more).meetsGoals];
+      if (before !== false) expect([true, before]).toContain(after);
+    }),
+    cases,
+  );
+});
+
+test('an endless freeze causes at least the downtime of a crash', () => {
+  fc.assert(
+    // What a crash has stopped must start again, so it can take longer if starting has conditions.
+    fc.property(systemsWithout('startsAfter', 'cycles', 'dependencies'), fc.nat(9), fc.integer({ min: 1, max: 2 }), (design, at, count) => {
+      const crash = crashOf(design.groups[at % design.groups.length]?.name ?? '', count);
+      const [crashed, frozen] = [under(design, crash), under(design, { ...crash, kind: 'timing', length: 1_000_000 })];
+      fc.pre(isValid(crashed));
+      const { rows } = answersOf(crashed);
+      if (answersOf(frozen).meetsGoals !== true || rows.some(({ loss }) => loss.meetsGoal !== true)) return;
+      expect(rows.filter(({ downtime }) => downtime.meetsGoal === false)).toEqual([]);
+      if (design.standbys.length + design.backups.length + design.rebuilds.length > 0) return;
+      for (const { service, downtime } of rows) {
+        const [ofCrash, ofFreeze] = [lengthOf(downtime), lengthOf(answersOf(frozen).row(service, 'Only')!.downtime)];
+        if (ofCrash !== 'unknown' && ofFreeze !== 'unknown') expect(ofFreeze).toBeGreaterThanOrEqual(ofCrash);
+      }
+    }),
+    cases,
+  );
+});
+
+test('a promotion preserves the load and the rules of the needs', () => {
+  const plain = systemsWithout('deployments', 'externals', 'dependencies', 'backups', 'rebuilds');
+  fc.assert(
+    fc.property(plain, fc.nat(1), (design, lost) => {
+      fc.pre(design.standbys.length === 1);
+      const { name: standby, original } = design.standbys[0]!;
+      const { size } = named(design.groups, original)!;
+      const moved = (need: Need): Need => {
+        if ('of' in need) return { ...need, of: need.of.map(moved) };
+        if (need.name !== original) return need;
+        return need.kind === 'all' && size === 1 ? { kind: 'atleast', name: standby, count: 1 } : { ...need, name: standby };
+      };
+      const isOptional = allLines(design).some(({ edge, need }) =>
+        leavesOf(need).some((leaf) => leaf.name === original && (edge !== 'needs' || !requiredLeavesOf(need).includes(leaf))),
+      );
+      const promoted = under(design, crashOf(original, size), ...(lost > 0 ? [crashOf(standby, lost)] : []));
+      const direct = withLines({ ...promoted, standbys: [] }, (lines) => lines.map(({ edge, need }) => ({ edge, need: moved(need) })));
+      fc.pre(!isOptional && isValid(direct));
+      if (answersOf(direct).rows.some(({ downtime }) => downtime.value === 'unbounded')) expect(answersOf(promoted).meetsGoals).toBe(false);
+    }),
+    cases,
+  );
+});
+
+test('the limit of a condition meets the goal once it is assumed, and a second more misses it', () => {
+  const assuming = (design: Design, name: string, figure: Partial<Assumption>): Design => {
+    const assumption = { name, maxLag: null, failover: null, ...named(design.assumptions, name), ...figure };
+    return { ...design, assumptions: [...design.assumptions.filter((each) => each.name !== name), assumption] };
+  };
+  fc.assert(
+    fc.property(systemsWithout('unreachable', 'partitions', 'oddFaults'), (drawn) => {
+      const isTimed = ({ protocol }: Deployment) => protocol === 'Pair' || protocol === 'Steady';
+      const deployments = drawn.deployments.map((each): Deployment => (isTimed(each) ? { ...each, protocol: 'Opaque' } : each));
+      const design = { ...drawn, deployments };
+      for (const { service, faultModel, ...row } of answersOf(design).rows) {
+        for (const figure of ['downtime', 'loss'] as const) {
+          const condition = conditionOf(row[figure]);
+          if (condition === undefined) continue;
+          expect(row[figure].meetsGoal).toBe('undecided');
+          const assumed = (seconds: number) => {
+            const figureOf = (at: number) => ({ [figure === 'loss' ? 'maxLag' : 'failover']: at === 0 ? seconds : 0 });
+            return answersOf(condition.names.reduce((of, name, at) => assuming(of, name, figureOf(at)), design as Design));
+          };
+          const atLimit = assumed(condition.limit / 1e9);
+          // If the limit makes other goals fail, any of them may take the blame.
+          if (atLimit.meetsGoals !== false) expect(atLimit.row(service, faultModel)![figure].meetsGoal).toBe(true);
+          if (condition.names.length === 1) expect(assumed(condition.limit / 1e9 + 1).meetsGoals).toBe(false);
+        }
+      }
+    }),
+    cases,
+  );
+});
