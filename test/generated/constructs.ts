@@ -90,7 +90,7 @@ function ownTokensOf(node: AstNode, text: string): string[] {
 }
 
 function attributeOwnerOf(node: AstNode): string {
-  const owner = node.$container!.$container as ast.Budget | ast.Timing | ast.NameUse | ast.Channel;
+  const owner = node.$container!.$container as ast.SystemMember | ast.Budget | ast.NameUse;
   if (owner.$type === 'Budget') return owner.kind;
   if (owner.$type === 'Timing') return owner.model;
   if (owner.$type === 'Channel') return 'Link';

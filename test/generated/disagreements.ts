@@ -90,8 +90,10 @@ class Comparer {
     const isSafe = (each: Case) => isSurelyMet(each) || each.courses.every((course) => surelyMeets(course, demand));
     if (cases.every(isSafe)) yield `${verdict === false ? 'wrongly missed' : 'needlessly open'}: ${demandText(demand)}`;
     else if (verdict === 'undecided' && demand.isStated && !this.answers.hasCondition(demand.model)) {
-      const isUnknownTime = (each: Case) =>
-        each.courses.length === 1 && figureOf(each.courses[0]!.outcomes.get(demand.service)!, demand.figure).high < Infinity;
+      const isUnknownTime = ({ courses }: Case) => {
+        const { low, high } = figureOf(courses[0]!.outcomes.get(demand.service)!, demand.figure);
+        return courses.length === 1 && low < long / 2 && high > long / 2 && high < Infinity;
+      };
       if (cases.every((each) => isSafe(each) || isUnknownTime(each))) yield `no condition: for ${demandText(demand)}`;
     }
   }

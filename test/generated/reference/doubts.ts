@@ -1,12 +1,18 @@
 /* What the reference doesn't know. It can only make things worse, so the reference's lower bounds still hold. */
-import { allLines, type Design, leavesOf, type Model, named } from '../design.ts';
+import { allEdges, type Design, type Model, needsOf, reachable, targetsOf } from '../design.ts';
 import { isProduct } from '../protocols.ts';
 
 export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): string[] {
   const { deployments, dependencies, groups, standbys, scenery } = design;
   const has = (...kinds: string[]) => budgets.some(({ kind }) => kinds.includes(kind));
   const runsProtocols = deployments.length > 0;
-  const fallsBack = allLines(design).some(({ need }) => 'of' in need && leavesOf(need).some(({ name }) => named(standbys, name)));
+  const fallsBack = design.services.some((service) => {
+    const needed = reachable([service.name], (name) => targetsOf(design, name, allEdges));
+    const hasOriginal = (copy: string): boolean =>
+      standbys.some(({ name, original }) => name === copy && (needed.has(original) || hasOriginal(original)));
+    const hasChoice = [...needed].some((name) => needsOf(design, name, allEdges).some((need) => 'of' in need));
+    return hasChoice && [...needed].some(hasOriginal);
+  });
   const doubts = {
     products: deployments.some(isProduct),
     'unplaced nodes':

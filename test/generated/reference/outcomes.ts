@@ -55,6 +55,10 @@ class Plays {
     return [...this.hopeful.wanted, ...this.other.wanted];
   }
 
+  get hasTakeover(): boolean {
+    return this.hopeful.takeovers.size + this.other.takeovers.size > 0;
+  }
+
   time(service: string): Range {
     return rangeOf(this.hopeful.downtime.get(service)!, this.other.downtime.get(service)!);
   }
@@ -98,7 +102,9 @@ export function coursesOf(layout: Layout, disaster: Disaster, best: Reading = 'h
     const slowest = (bound: keyof Range, met: Plays[]) =>
       Math.max(...(met.length > 0 ? met : [chosen]).map((side) => side.time(service)[bound]));
     const [sure, possible] = [sidesWith('high'), sidesWith('low')];
-    const time = rangeOf(slowest('low', sure), slowest('low', possible), slowest('high', sure), slowest('high', possible));
+    const times = [sure, possible].flatMap((met) => [slowest('low', met), slowest('high', met)]);
+    // After a takeover, the service may have to follow the store to the other side.
+    const time = rangeOf(...times, ...(chosen.hasTakeover ? [Math.max(...times, chosen.time(service).high)] : []));
     const losses = (possible.length > 0 ? sides : [chosen]).map((side) => side.loss(service));
     const alone = (bound: keyof Range) => automatic.map((side) => side.time(service)[bound]);
     const hasGrace = layout.timed.some(({ kind }) => kind === 'grace');

@@ -172,10 +172,16 @@ export class Play {
 
   private hasLostData(store: string): boolean {
     if (this.corrupted.has(store)) return true;
-    if (this.destroyed.size === 0 || !this.isDestroyed(store)) return false;
+    if (this.destroyed.size === 0) return false;
     const { standbys, deployments } = this.layout.design;
-    if (this.layout.isDeclaredStore(store) || named(standbys, store)) return true;
-    return named(deployments, store) !== undefined && this.down.size === 0 ? this.either(false, true) : false;
+    if (this.isDestroyed(store) && (this.layout.isDeclaredStore(store) || named(standbys, store))) return true;
+    const deployment = named(deployments, store);
+    if (deployment === undefined) return false;
+    // Members that come back empty may or may not form a quorum.
+    const members = this.nodesOf(store);
+    const wiped = members.filter((node) => this.destroyed.has(node));
+    const lacksQuorum = members.length - wiped.length < protocols[deployment.protocol].quorum(members.length);
+    return lacksQuorum && wiped.some((node) => !this.down.has(node)) && this.either(false, true);
   }
 
   private isBroken({ name, store }: Part): boolean {
