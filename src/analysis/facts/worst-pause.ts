@@ -6,7 +6,7 @@ import { FaultFamily, type FaultSet, goneNodes, noFaults, unresponsive } from '.
 import { defaultLimit } from './facts.ts';
 import { NodeSubset } from './node-subset.ts';
 import { type Interruption, longestPause, pauseSignatures } from './pause-times.ts';
-import { pauseLength, pausesOf, turnsInARow, withUsedDeployments } from './pauses.ts';
+import { type Pause, pauseLength, pausesOf, turnsInARow, withUsedDeployments } from './pauses.ts';
 import { mostFailing } from './quorum-facts.ts';
 
 export interface WorstPause extends Interruption {
@@ -36,9 +36,14 @@ export function worstPause(
 
 /** An upper bound on `worstPause` under any faults, which needs no search: all pauses at their longest, one after the other. */
 export function pauseBound(system: System, deployment: Deployment): number {
-  return withUsedDeployments(system, [deployment])
-    .flatMap((each) => pausesOf(system, each).pauses)
-    .reduce((sum, pause) => sum + Math.max(pauseLength(pause, 'killed', Infinity).p99, pauseLength(pause, 'silent', Infinity).p99), 0);
+  return withUsedDeployments(system, [deployment]).reduce((sum, each) => sum + ownPauseBound(system, each), 0);
+}
+
+/** The same without the deployments that it uses. */
+export function ownPauseBound(system: System, deployment: Deployment): number {
+  const longest = (pause: Pause): number =>
+    Math.max(pauseLength(pause, 'killed', Infinity).p99, pauseLength(pause, 'silent', Infinity).p99);
+  return pausesOf(system, deployment).pauses.reduce((sum, pause) => sum + longest(pause), 0);
 }
 
 /** The part of a fault model that consists of crashes and zone outages. */

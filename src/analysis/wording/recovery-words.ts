@@ -39,6 +39,7 @@ export function stepText(graph: ServiceGraph, step: RecoveryAction): string {
     case 'restart':
       return `${nameOf(graph, step.component)} starts again`;
     case 'switch':
+      if (step.to === null) return 'a switch begins';
       return step.among.failover?.active === 'any'
         ? `${conditionText(graph, step.among)} fails over`
         : `it switches to ${conditionText(graph, step.to)}`;

@@ -2,7 +2,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { longestPause, unknownPauses } from '../../facts/pause-times.ts';
-import { pauseBound } from '../../facts/worst-pause.ts';
+import { ownPauseBound } from '../../facts/worst-pause.ts';
 import type { PauseTimes } from '../../services/timeline/incident.ts';
 import { componentOf, deploymentAt } from '../needs/service-graph.ts';
 
@@ -50,8 +50,8 @@ export class StatedPauses {
       election: (component) => {
         const deployment = deploymentAt(system, component) as Deployment;
         return total(
-          getOrInsert(this.known, `${component}`, () => pauseBound(system, deployment)),
-          unknownOf(deployment),
+          getOrInsert(this.known, `${component}`, () => ownPauseBound(system, deployment)),
+          unknownOf(deployment).filter((each) => each === deployment),
         );
       },
     };

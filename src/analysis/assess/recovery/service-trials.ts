@@ -1,8 +1,8 @@
 import { uniqueBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { withDomains } from '../../../theory/quorums/domain-faults.ts';
-import { type Condition, neededBy } from '../../services/graph.ts';
-import { needOn } from '../../services/stores.ts';
+import { type Condition, componentAt, neededBy } from '../../services/graph.ts';
+import { storeNeeds, storeOf } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
 import type { Course, CourseDetails, Gap, LostData } from '../assessment.ts';
@@ -109,18 +109,18 @@ export class ServiceTrials {
     const needed = graph.copies ? neededBy(graph, this.service) : [];
     return (graph.copies ?? []).flatMap((copy): Gap | [] => {
       if (copy.kind !== 'standby' || !needed.includes(copy.original) || !needed.includes(copy.component)) return [];
-      const isLate = ({ cluster, disaster, time }: Share): boolean => {
-        const needs = cluster.scope.stores.get(copy.original)?.needs.map(({ need }) => need);
-        if (time === Infinity || needs === undefined) return false;
+      const needs = storeNeeds(
+        graph,
+        needed.flatMap((component) => componentAt(graph, component).needs),
+      ).filter((need) => storeOf(graph, need) === copy.original);
+      const isLate = ({ cluster, disaster }: Share): boolean => {
+        if (!cluster.scope.stores.has(copy.original)) return false;
         const worst = this.shareOf(cluster, disaster, { ...cautious, unknown: openEnded });
-        const limit = Math.max(worst.time, this.goal?.rto ?? Infinity);
         const { home } = worst.choice.outcome;
-        const parts = this.partsIn(cluster);
-        const isPromoted = parts.some((part) =>
-          waitOf(home, part).steps.some((step) => step.kind === 'copy' && step.copy.original === copy.original),
-        );
-        const { holds } = outageAtStart(home);
-        return !isPromoted && [needOn(graph, copy.original), ...needs].some((need) => !holds(need) || waitOf(home, need).time > limit);
+        const steps = this.partsIn(cluster).flatMap((part) => waitOf(home, part).steps);
+        if (steps.some((step) => step.kind === 'copy' && step.copy.original === copy.original)) return false;
+        const bypassed = needs.filter((need) => waitOf(home, need).time > worst.time);
+        return bypassed.some((need) => waitOf(home, need).time > (this.goal?.rto ?? Infinity) || !outageAtStart(home).holds(need));
       };
       return this.most.some(isLate) ? { kind: 'unpromoted', origin: copy.component } : [];
     });

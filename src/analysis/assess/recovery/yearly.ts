@@ -67,7 +67,10 @@ export class YearlyRecoveries {
     }
     if (time === 0) return null;
     const steps = parts.flatMap(({ timeline, part }) => waitOf(timeline, part).steps);
-    const length = parts.some(({ stops }) => stops) && planner.clusters.canFailLate(service) ? time : this.declaredPause(steps, failures);
+    const length =
+      parts.some(({ stops }) => stops) && planner.clusters.canFailLate(service)
+        ? time
+        : Math.min(time, this.declaredPause(steps, failures));
     if (length === 0) return null;
     return { failures, saved: 0, added: repair && length < openEnded ? (down * yearNs * length) / repair : null };
   }

@@ -103,6 +103,7 @@ export class View {
     const [first] = need.kind === 'atleast' ? need.of : [need];
     const used = first?.kind === 'component' ? first.component : -1;
     if (state.stopped.has(used) || state.moved.has(used)) return false;
+    if (this.level === 'serving' && state.pauses.get(user)?.kind === 'restart') return false;
     return state.isTolerated(user, used) || (!this.lacking.has(used) && state.pauses.get(used)?.kind === 'failover');
   }
 

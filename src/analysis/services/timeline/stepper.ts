@@ -26,7 +26,8 @@ export class Log {
   readonly nodeStarts = new Map<number, number>();
   readonly starts = new Map<number, number>();
   readonly pauses = new Map<number, Period & Pick<PendingPause, 'kind'>>();
-  readonly switches = new Map<Threshold, Period & { readonly to: Condition }>();
+  /** `to` is null if the active part returned first. */
+  readonly switches = new Map<Threshold, Period & { readonly to: Condition | null }>();
   readonly takeovers = new Map<number, Period>();
   /** The nodes that have been missing from each deployment and from those that it uses. */
   readonly missed = new Map<number, Set<number>>();
@@ -238,7 +239,9 @@ export class Stepper {
     const view = this.view('serving');
     const switches = this.scope.switches.flatMap((among) => {
       const length = among.failover?.after ?? 0;
-      const serving = timers.isDue(among, !view.isSwitchedOn(among), length, state.now) ? among.of.filter(view.holds) : [];
+      const [start, isOn] = [timers.startOf(among) ?? state.now, view.isSwitchedOn(among)];
+      if (isOn && start < state.now) this.log.switches.set(among, { start, end: Math.min(state.now, start + length), to: null });
+      const serving = timers.isDue(among, !isOn, length, state.now) ? among.of.filter(view.holds) : [];
       return serving[0] ? { among, length, serving, to: serving[0] } : [];
     });
     for (const { among, length, serving, to } of switches) {

@@ -19,7 +19,8 @@ import { returnOf, type Subject, type Timeline } from './timeline.ts';
 
 export type RecoveryAction =
   | { readonly kind: 'failover' | 'restart'; readonly component: number }
-  | { readonly kind: 'switch'; readonly among: Threshold; readonly to: Condition }
+  /** `to` is null if the active part returns before the switch ends. */
+  | { readonly kind: 'switch'; readonly among: Threshold; readonly to: Condition | null }
   | { readonly kind: 'copy'; readonly copy: Copy }
   /** `reconnect` is the end of a freeze or a partition. */
   | { readonly kind: 'repair' | 'reconnect'; readonly failures: Failures };
@@ -161,9 +162,10 @@ class Waits {
     const met = together(taken.map((at) => waits[at] as Wait));
     if (!condition.failover) return met;
     const switched = log.switches.get(condition);
-    if (!switched) return together(waits.slice(0, activeParts(condition).length));
-    const action = { kind: 'switch', among: condition, to: switched.to } as const;
-    return together([followedBy(atOnce, switched.start, switched.end, action), met]);
+    const active = together(waits.slice(0, activeParts(condition).length));
+    if (!switched) return active;
+    const step = followedBy(atOnce, switched.start, switched.end, { kind: 'switch', among: condition, to: switched.to });
+    return together([step, switched.to ? met : active]);
   }
 
   private ofNode(node: number): Wait {
