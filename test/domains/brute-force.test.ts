@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { YearlyDowntime } from '../../src/analysis/checks/services/yearly-downtime.ts';
+import { Engine } from '../../src/analysis/assess/engine.ts';
+import { YearlyDowntime } from '../../src/analysis/assess/goals/yearly-downtime.ts';
 import { Facts } from '../../src/analysis/facts/facts.ts';
 import { separationOf } from '../../src/analysis/facts/network-facts.ts';
 import { Random } from '../../src/base/random.ts';
@@ -172,7 +173,7 @@ test('the availability of a quorum and of a service equals brute force', () => {
 }, 120_000);
 
 function serviceDowntime(system: System): number {
-  return new YearlyDowntime(system, () => new Work()).of(0).low;
+  return new YearlyDowntime(new Engine(system), () => new Work()).of(0).low;
 }
 
 test('the Byzantine nodes of a scenario exceed the fault model exactly if no choice of domains covers them', () => {

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { Engine } from '../../src/analysis/assess/engine.ts';
+import { YearlyDowntime } from '../../src/analysis/assess/goals/yearly-downtime.ts';
 import { serviceGraphOf } from '../../src/analysis/assess/needs/service-graph.ts';
 import { whatIf } from '../../src/analysis/assess/needs/what-if.ts';
-import { YearlyDowntime } from '../../src/analysis/checks/services/yearly-downtime.ts';
 import { Unavailability } from '../../src/analysis/services/unavailability.ts';
 import { startOrder } from '../../src/analysis/services/what-if.ts';
 import { chainText } from '../../src/analysis/wording/service-words.ts';
@@ -73,7 +74,7 @@ describe('the shop', () => {
     const [checkout, , db, orders] = whatIf(system, { domains: [0] });
     expect(checkout?.pause).toBe(Math.max(db?.pause ?? 0, orders?.pause ?? 0));
     expect(checkout?.pause).toBeGreaterThan(20e9);
-    const yearly = new YearlyDowntime(system, () => new Work());
+    const yearly = new YearlyDowntime(new Engine(system), () => new Work());
     for (const need of [2, 3]) expect(verdicts[0]?.availability?.down.low).toBeGreaterThan(yearly.of(need).high);
     const total = yearly.causes(0).reduce((sum, { time }) => sum + time, 0);
     expect(total / (365 * 86_400e9) / yearly.of(0).high).toBeCloseTo(1, 9);

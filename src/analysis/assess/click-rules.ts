@@ -1,5 +1,6 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { WeakMemo } from '../../base/memo.ts';
 import type { OutcomeName } from '../../base/outcomes.ts';
 import { ifDecided } from '../../base/work.ts';
 import { isQuestion } from '../../language/model/builtins/questions.ts';
@@ -13,7 +14,9 @@ import { type Condition, componentAt, isMet, leavesOf } from '../services/graph.
 import { sampledRule } from '../services/sampled-rule.ts';
 import { always, type Rule, uncheckedRule } from '../services/what-if-map.ts';
 import { outcomesOf } from './assessment.ts';
+import type { Engine } from './engine.ts';
 import { hasUnknownByzantine, hasUnknownLostDisks } from './gaps/unknown-safety.ts';
+import { needsRelays } from './needs/needed-nodes.ts';
 import { componentOf, formulaCondition, serviceGraphOf } from './needs/service-graph.ts';
 import { faultless } from './questions/index.ts';
 import { type Clause, readClauses } from './requirements/clauses.ts';
@@ -46,15 +49,24 @@ const predictable: readonly GivenName[] = [
 ];
 const aboutDisks: readonly GivenName[] = ['wiped', 'wiped_weight', 'lost'];
 
-/**
- * The rules of a deployment for one kind of fault.
- * @param isShaped whether some nodes reach each other only through others. Any node can then matter.
- */
-export function rulesOf(system: System, deployment: Deployment, fault: ClickedFault, isShaped: boolean): Rule[] {
+const shapes = new WeakMemo<System, boolean>();
+
+/** Whether some nodes that components need reach each other only through others. Any node can then matter. */
+export function isShaped(system: System): boolean {
+  return shapes.get(system, () => {
+    const needed = serviceGraphOf(system).components.flatMap(({ kind, index, needs, prefers }) =>
+      kind === 'deployment' ? nodesOf(system.deployments[index] as Deployment, needs) : leavesOf([...needs, ...prefers]).nodes,
+    );
+    return needsRelays(system, [...new Set(needed)]);
+  });
+}
+
+/** The `requires` and `risks` lines of a deployment, for one kind of fault. */
+export function requirementRules({ system }: Engine, deployment: Deployment, fault: ClickedFault): Rule[] {
   const protocol = system.protocols[deployment.protocol];
   if (protocol === undefined) return [];
   const component = componentAt(serviceGraphOf(system), componentOf(system, deployment));
-  const scope = isShaped ? [...system.nodes.keys()] : nodesOf(deployment, component.needs);
+  const scope = isShaped(system) ? [...system.nodes.keys()] : nodesOf(deployment, component.needs);
   const unfailed = new Facts(system, deployment, null);
   const budgets = budgetsLike(system, deployment, fault);
   const known = new Map<string, readonly Facts[]>();

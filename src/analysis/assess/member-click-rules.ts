@@ -4,13 +4,15 @@ import { type Condition, componentAt } from '../services/graph.ts';
 import { sampledRule } from '../services/sampled-rule.ts';
 import { always, type Rule } from '../services/what-if-map.ts';
 import { outcomesOf, type Verdicts } from './assessment.ts';
+import type { ClickedFault } from './click-rules.ts';
 import type { Engine } from './engine.ts';
 import { modelOf, nodeBudget } from './faults.ts';
 import { componentOf } from './needs/service-graph.ts';
 
-/* What `deceptions.ts` and `leaders.ts` decide, as rules for the what-if map. */
+/* What `deceptions.ts` and `leaders.ts` decide, as conditions on nodes. */
 
-export function deceptionRules(engine: Engine, deployment: Deployment): Rule[] {
+export function deceptionRules(engine: Engine, deployment: Deployment, fault: ClickedFault): Rule[] {
+  if (fault !== 'byzantine') return [];
   const { system, deceptions } = engine;
   const sources = deceptions.sourcesOf(deployment);
   if (sources.length === 0) return [];
@@ -34,9 +36,11 @@ export function deceptionRules(engine: Engine, deployment: Deployment): Rule[] {
   });
 }
 
-/** A rule can't ask whether a leader is down, so a click that takes away any leader's needs stays undecided. */
+/** A rule can't ask whether a leader is down, so the stop is certain only if every member has these needs when it leads. */
 export function leaderRules({ system, graph }: Engine, deployment: Deployment): Rule[] {
-  const of = (componentAt(graph, componentOf(system, deployment)).leaders ?? []).flatMap(({ needs }) => needs);
-  const holdsIf: Condition = { kind: 'atleast', count: of.length, of };
-  return of.length === 0 ? [] : [{ outcomes: ['stops'], holdsIf, failsUnless: always }];
+  return (componentAt(graph, componentOf(system, deployment)).leaders ?? []).map(({ candidates, needs }) => {
+    const holdsIf: Condition = { kind: 'atleast', count: needs.length, of: needs };
+    const isCertain = deployment.members.every((member) => candidates.includes(member));
+    return { outcomes: ['stops'], cause: 'leader', holdsIf, failsUnless: isCertain ? holdsIf : always };
+  });
 }

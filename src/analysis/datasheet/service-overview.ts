@@ -6,6 +6,7 @@ import { ifDecided, Work } from '../../base/work.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { yearNs } from '../../theory/probability/durability.ts';
+import { YearlyDowntime } from '../assess/goals/yearly-downtime.ts';
 import { needsRelays, nodesBehind } from '../assess/needs/needed-nodes.ts';
 import { serviceGraphOf } from '../assess/needs/service-graph.ts';
 import { whatIf } from '../assess/needs/what-if.ts';
@@ -13,7 +14,7 @@ import type { Expand } from '../checks/fixes/fixes.ts';
 import { unmodelledText } from '../checks/gap-words.ts';
 import { allowanceText, yearlyText } from '../checks/services/goal-findings.ts';
 import type { ServiceVerdict, Verdict } from '../checks/services/service-verdict.ts';
-import { type YearlyCause, YearlyDowntime } from '../checks/services/yearly-downtime.ts';
+import { type YearlyCause, yearlyCauses, yearlyOmissions } from '../checks/services/yearly-words.ts';
 import { defaultLimit } from '../facts/facts.ts';
 import { Cells } from '../overview/cells.ts';
 import type { ColumnPlan } from '../overview/columns.ts';
@@ -122,7 +123,7 @@ class OverviewMaker {
     this.cells = new Cells({ ...input, services: verdicts });
     this.columns = columnsOf(system, graph);
     this.search = new CutSetSearch(graph);
-    this.yearly = new YearlyDowntime(system, this.work);
+    this.yearly = new YearlyDowntime(this.cells.engine, this.work);
     this.savings = new Savings(code, system, expand, effort);
     this.start = startOrder(graph);
     this.needed = new Set(graph.components.flatMap(({ kind, needs }) => (kind === 'service' ? componentsIn(graph, needs) : [])));
@@ -200,9 +201,9 @@ class OverviewMaker {
   private downtimeOf({ service, availability }: ServiceVerdict, { sets }: CutSets): DowntimeOverview | null {
     const { graph, yearly } = this;
     const down = yearly.of(service);
-    const omissions = yearly.omissions(service);
+    const omissions = yearlyOmissions(yearly, service);
     if (down.high === 0 && omissions.length > 0 && availability === null) return null;
-    const causes = ifDecided(() => yearly.causes(service)) ?? [];
+    const causes = ifDecided(() => yearlyCauses(yearly, service)) ?? [];
     const weakNodes = ({ failures: { nodes = [], domains: [domain] = [] } }: YearlyCause): readonly number[] => {
       if (domain === undefined) return nodes;
       const outage = new Outage(graph, { domains: [domain] });

@@ -7,6 +7,7 @@ import type { Deployment, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { yearNs } from '../../theory/probability/durability.ts';
 import { Engine } from '../assess/engine.ts';
+import { YearlyDowntime } from '../assess/goals/yearly-downtime.ts';
 import { type FixCandidate, sizeFixes } from '../checks/fixes/candidates.ts';
 import type { Expand } from '../checks/fixes/fixes.ts';
 import { goalsOf } from '../checks/fixes/goals.ts';
@@ -15,7 +16,7 @@ import { nodeMoves } from '../checks/fixes/moves.ts';
 import { placementFixes } from '../checks/fixes/placement-fixes.ts';
 import { groupsOf } from '../checks/services/service-fixes.ts';
 import { harmCheckFor } from '../checks/services/service-harm.ts';
-import { type YearlyCause, YearlyDowntime } from '../checks/services/yearly-downtime.ts';
+import type { YearlyCause } from '../checks/services/yearly-words.ts';
 import { defaultLimit } from '../facts/facts.ts';
 import { nodesOfGroup } from '../wording/words.ts';
 
@@ -106,7 +107,7 @@ export class Savings {
   private apply({ overrides, change }: FixCandidate): { system: System; downtime: YearlyDowntime } | null {
     const expanded = overrides === null ? this.system : this.expand(overrides);
     const system = expanded && change ? change(expanded) : expanded;
-    const downtime = system && ifDecided(() => new YearlyDowntime(system, () => new Work(defaultLimit)));
+    const downtime = system && ifDecided(() => new YearlyDowntime(new Engine(system), () => new Work(defaultLimit)));
     // A change that hides failures from the figure, such as a move to a zone without an `mtbf`, only seems to save downtime.
     const isHidden = (node: number): boolean => zoneFails(this.system, node) && system !== null && !zoneFails(system, node);
     const hides = system?.nodes.length === this.system.nodes.length && system.nodes.some(({ index }) => isHidden(index));

@@ -1,9 +1,10 @@
 import { groupBy } from '../../base/group-by.ts';
 import { ifDecided } from '../../base/work.ts';
 import { yearNs } from '../../theory/probability/durability.ts';
+import type { YearlyDowntime } from '../assess/goals/yearly-downtime.ts';
 import { allowanceText, yearlyText } from '../checks/services/goal-findings.ts';
 import type { ServiceVerdict } from '../checks/services/service-verdict.ts';
-import type { YearlyCause, YearlyDowntime } from '../checks/services/yearly-downtime.ts';
+import { type YearlyCause, yearlyCauses, yearlyOmissions } from '../checks/services/yearly-words.ts';
 import type { ServiceGraph } from '../services/graph.ts';
 import { failuresText } from '../wording/service-words.ts';
 import type { OverviewRow, YearlyOverview } from './system-overview.ts';
@@ -16,7 +17,7 @@ export function yearlyOverview(
   availability: ServiceVerdict['availability'],
 ): YearlyOverview | null {
   const down = ifDecided(() => yearly.of(component));
-  const omissions = yearly.omissions(component);
+  const omissions = yearlyOmissions(yearly, component);
   if (down === null || down.low === 1 || (down.high === 0 && availability === null)) return null;
   return {
     row: id,
@@ -25,7 +26,7 @@ export function yearlyOverview(
     low: down.low * yearNs,
     high: down.high * yearNs,
     goal: availability && { text: allowanceText(availability.goal), time: (1 - availability.goal) * yearNs, holds: availability.holds },
-    causes: merged(graph, ifDecided(() => yearly.causes(component)) ?? []),
+    causes: merged(graph, ifDecided(() => yearlyCauses(yearly, component)) ?? []),
     omissions,
   };
 }

@@ -5,8 +5,9 @@ import { ifDecided, Work } from '../../base/work.ts';
 import { displayName } from '../../language/model/product.ts';
 import { hasGoal } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
+import { Engine } from '../assess/engine.ts';
+import { YearlyDowntime } from '../assess/goals/yearly-downtime.ts';
 import { serviceGraphOf } from '../assess/needs/service-graph.ts';
-import { YearlyDowntime } from '../checks/services/yearly-downtime.ts';
 import { shortName } from '../checks/summary/names.ts';
 import { defaultLimit } from '../facts/facts.ts';
 import { componentAt, componentsIn, isMet, leavesOf, neededBy, type ServiceGraph } from '../services/graph.ts';
@@ -223,7 +224,7 @@ function downtimeOf(input: OverviewInput & CheckResults, graph: ServiceGraph, ro
   const goals = new Map(services.map(({ service, availability }) => [service, availability]));
   const rank = ({ component }: OverviewRow): number => [false, 'undecided', true, undefined].indexOf(goals.get(component)?.holds);
   const kind = services.length > 0 ? 'service' : 'deployment';
-  const yearly = new YearlyDowntime(system, () => new Work(defaultLimit * effort));
+  const yearly = new YearlyDowntime(new Engine(system, { effort }), () => new Work(defaultLimit * effort));
   return rows
     .filter(
       (row) => row.kind === kind && componentAt(graph, row.component).unmodelled === null && (row.depth === 0 || goals.get(row.component)),

@@ -2,19 +2,22 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import { type OutcomeName, outcomeNames } from '../../base/outcomes.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import { displayName } from '../../language/model/product.ts';
-import { goalUnder } from '../../language/model/service.ts';
+import { goalUnder, type Service } from '../../language/model/service.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { graphOf } from '../../theory/graphs/graph.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
-import { isRisk } from '../assess/assessment.ts';
-import { nodesOf, rulesOf } from '../assess/click-rules.ts';
+import { alikeNodes } from '../assess/alike-nodes.ts';
+import { isRisk, type Recovery } from '../assess/assessment.ts';
+import { isShaped, nodesOf } from '../assess/click-rules.ts';
+import { conditionsOf } from '../assess/conditions.ts';
+import type { Engine } from '../assess/engine.ts';
 import { modelOf, modelsOf } from '../assess/faults.ts';
 import { isUnplaced } from '../assess/gaps/unplaced-nodes.ts';
-import { deceptionRules, leaderRules } from '../assess/member-click-rules.ts';
-import { needsRelays } from '../assess/needs/needed-nodes.ts';
+import { uncheckedGoal } from '../assess/goals/recovery-rules.ts';
 import { serviceGraphOf } from '../assess/needs/service-graph.ts';
 import { pausesAfter } from '../assess/needs/what-if.ts';
 import { unmodelledText } from '../checks/gap-words.ts';
+import type { ServiceVerdict } from '../checks/services/service-verdict.ts';
 import { pauseSignatures, unknownPauses } from '../facts/pause-times.ts';
 import { componentAt, leavesOf } from '../services/graph.ts';
 import type { AssessedOutage } from '../services/what-if-map.ts';
@@ -29,18 +32,37 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
   const { system } = input;
   const graph = serviceGraphOf(system);
   const hasByzantine = system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'));
-  const needed = graph.components.flatMap(({ kind, index, needs, prefers }) =>
-    kind === 'deployment' ? nodesOf(system.deployments[index] as Deployment, needs) : leavesOf([...needs, ...prefers]).nodes,
-  );
-  const isShaped = needsRelays(system, [...new Set(needed)]);
   const cells = new Cells(input);
   const outages = plannedOutages(system);
+  const crashes = plannedCrashes(system);
+  const verdicts = new Map(input.services.map((verdict) => [verdict.service, verdict]));
   const rows = overviewRows.map(({ component, name, depth, isOptional, isAlternative }): MapRow => {
-    const assessed = Object.fromEntries([...outages].map(([zone, cases]) => [zone, assessedOutage(cells, component, cases)]));
-    const place = { assessed, component, name, depth, isOptional, ...(isAlternative && { isAlternative }) };
+    const verdict = verdicts.get(component);
+    const assess = (cases: readonly FaultCase[]): AssessedOutage => assessedOutage(cells, component, cases, verdict);
+    const assessed = Object.fromEntries([...outages].map(([zone, cases]) => [zone, assess(cases)]));
+    const assessedNodes = Object.fromEntries(
+      crashes.flatMap(({ nodes, cases }) => {
+        const answer = assess(cases);
+        return nodes.map((node) => [node, answer]);
+      }),
+    );
+    const unmet = verdict?.downtime && verdict.downtime.holds !== true ? [uncheckedGoal(cells.engine, component)] : [];
+    const rules = [...conditionsOf(cells.engine, component, 'crash'), ...unmet];
+    const byzantineRules = hasByzantine ? [...conditionsOf(cells.engine, component, 'byzantine'), ...unmet] : [];
+    const place = {
+      assessed,
+      assessedNodes,
+      rules,
+      byzantineRules,
+      component,
+      name,
+      depth,
+      isOptional,
+      ...(isAlternative && { isAlternative }),
+    };
     const { kind, index, needs, prefers } = componentAt(graph, place.component);
     const deployment = kind === 'deployment' ? system.deployments[index] : undefined;
-    if (deployment) return { ...place, ...deploymentRow(cells, deployment, place.component, isShaped, hasByzantine) };
+    if (deployment) return { ...place, ...deploymentRow(cells, deployment, place.component) };
     const own = kind === 'group' ? [...graph.nodes.keys()].filter((node) => graph.nodes[node]?.component === place.component) : [];
     const nodes = kind === 'group' ? own : leavesOf([...needs, ...prefers]).nodes.sort((a, b) => a - b);
     const groups = [...new Set(nodes.map((node) => graph.nodes[node]?.group))];
@@ -48,8 +70,7 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
       ...place,
       note: kind === 'external' ? 'external' : kind === 'service' && groups.length > 0 ? `on ${groups.join(', ')}` : '',
       nodes,
-      rules: [],
-      byzantineRules: hasByzantine && nodes.length > 0 ? [uncheckedRule('unsafe', nodes)] : [],
+      byzantineRules: hasByzantine && nodes.length > 0 ? [...byzantineRules, uncheckedRule('unsafe', nodes)] : byzantineRules,
       violated: [],
       accepted: [],
       doubt: null,
@@ -60,7 +81,7 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
   const columns = columnsOf(system);
   return {
     graph,
-    network: isShaped ? graphOf(system.network, graph.nodes.length) : null,
+    network: isShaped(system) ? graphOf(system.network, graph.nodes.length) : null,
     rows,
     columns,
     elsewhere: columns.length > 0 ? 'in no zone' : 'nodes',
@@ -71,8 +92,8 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
   };
 }
 
-/** With more zones, the rules answer for each of them. */
-const maxAssessedZones = 32;
+/** With more zones, or more classes of nodes, the rules answer for each of them. */
+const maxAssessed = 32;
 
 /** For each zone, its outage as each fault model describes it. */
 function plannedOutages({ faultModels }: System): Map<number, FaultCase[]> {
@@ -87,26 +108,50 @@ function plannedOutages({ faultModels }: System): Map<number, FaultCase[]> {
         });
     }
   }
-  return outages.size > maxAssessedZones ? new Map() : outages;
+  return outages.size > maxAssessed ? new Map() : outages;
 }
 
-function assessedOutage(cells: Cells, component: number, cases: readonly FaultCase[]): AssessedOutage {
+/** For each class of interchangeable nodes, the crash of one of them as each fault model describes it. */
+function plannedCrashes(system: System): { readonly nodes: readonly number[]; readonly cases: readonly FaultCase[] }[] {
+  const crashes = alikeNodes(system).flatMap((nodes) => {
+    const [first = -1] = nodes;
+    const cases = system.faultModels.flatMap((declared) =>
+      declared.budgets.flatMap((budget): FaultCase | [] => {
+        if (budget.kind !== 'crash' || budget.count === 0 || !budget.nodes.includes(first)) return [];
+        return { declared, model: modelOf(declared, [{ ...budget, count: 1, nodes: [first] }], declared.name) };
+      }),
+    );
+    return cases.length === 0 ? [] : { nodes, cases };
+  });
+  return crashes.length > maxAssessed ? [] : crashes;
+}
+
+function assessedOutage(cells: Cells, component: number, cases: readonly FaultCase[], checked: ServiceVerdict | undefined): AssessedOutage {
   const problems = cells.problemsOf(component, cases);
   const isStop = ({ outcome, harm }: Problem): boolean => outcome === 'stops' && !isRisk(harm);
   const own = problems.filter((problem) => problem.harm.origin === component && !isStop(problem));
   const unsafe = own.filter(({ harm, isAccepted }) => !isRisk(harm) && !isAccepted);
-  const service = cells.engine.system.services[component];
-  const goals = cases.flatMap(
-    ({ model }) => (service && goalUnder(service, model.name) && cells.engine.assess(component, model).recovery) || [],
-  );
-  const isMet = goals.every(({ missesTime, missesData }) => !missesTime && !missesData);
+  const goals = checked ? cases.flatMap((each) => goalAfter(cells.engine, checked, each)) : [];
+  const [goal] = ['breaks', 'open', 'holds'].flatMap((worst) => goals.filter(({ verdict }) => verdict === worst));
   return {
-    ...(goals[0] && { goal: { isMet, rto: goals[0].goal?.rto ?? null } }),
+    ...(goal && { goal }),
     stops: problems.some(isStop),
     isOpen: cells.isOpen(component, cases),
     unsafe: namesOf(unsafe),
     risks: namesOf(own),
   };
+}
+
+/** A downtime goal that holds is left out, because it doesn't excuse a stop as a `survives` line does. */
+function goalAfter(engine: Engine, { service, downtime }: ServiceVerdict, { model }: FaultCase): NonNullable<AssessedOutage['goal']>[] {
+  const survives = goalUnder(engine.system.services[service] as Service, model.name);
+  const unmet = downtime?.holds === true ? null : downtime;
+  if (!survives && !unmet) return [];
+  const { slowest, missesTime, missesData, gaps } = engine.assess(service, model).recovery as Recovery;
+  const rto = survives?.rto ?? unmet?.goal ?? null;
+  if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal)) return [{ verdict: 'breaks', rto }];
+  if (gaps.length > 0 || (unmet?.holds === 'undecided' && slowest.time > 0)) return [{ verdict: 'open', rto }];
+  return survives ? [{ verdict: 'holds', rto }] : [];
 }
 
 function namesOf(problems: readonly Problem[]): OutcomeName[] {
@@ -117,9 +162,7 @@ function deploymentRow(
   cells: Cells,
   deployment: Deployment,
   component: number,
-  isShaped: boolean,
-  hasByzantine: boolean,
-): Omit<MapRow, 'component' | 'name' | 'depth' | 'isOptional'> {
+): Pick<MapRow, 'note' | 'nodes' | 'violated' | 'accepted' | 'doubt' | 'pauses'> {
   const { system, graph } = cells.engine;
   const { needs, unmodelled } = componentAt(graph, component);
   const protocol = system.protocols[deployment.protocol];
@@ -137,14 +180,6 @@ function deploymentRow(
   return {
     note: name === deployment.called ? '' : name,
     nodes: nodes.length > 0 ? nodes : all,
-    rules: [...rulesOf(system, deployment, 'crash', isShaped), ...leaderRules(cells.engine, deployment)],
-    byzantineRules: hasByzantine
-      ? [
-          ...rulesOf(system, deployment, 'byzantine', isShaped),
-          ...deceptionRules(cells.engine, deployment),
-          ...leaderRules(cells.engine, deployment),
-        ]
-      : [],
     violated,
     accepted: namesOf(known).filter((outcome) => !violated.includes(outcome)),
     doubt: unmodelled && !protocol?.requirements.length ? unmodelledText(componentAt(graph, component)) : null,

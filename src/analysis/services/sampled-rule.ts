@@ -7,6 +7,8 @@ export interface Sampled {
   readonly scope: readonly number[];
   /** Sets of nodes that fail together, such as zones. */
   readonly domains: readonly (readonly number[])[];
+  /** Sets of interchangeable nodes. One sample stands for all subsets of one size. */
+  readonly classes?: readonly (readonly number[])[];
   /** Whether it holds if any `count` of the nodes `among` fail. Null if that is undecided. */
   readonly holds: (count: number, among: readonly number[]) => boolean | null;
   /** Whether the answer for these failures matters. It doesn't if they stop the deployment anyway. */
@@ -23,7 +25,7 @@ const maxScanned = 8;
  * Brackets a requirement by how many failures it always tolerates, and by its value for each domain and for small sets of nodes.
  * Returns null if no failures violate it.
  */
-export function sampledRule({ scope, domains, holds, matters }: Sampled): Omit<Rule, 'outcomes'> | null {
+export function sampledRule({ scope, domains, classes = [], holds, matters }: Sampled): Omit<Rule, 'outcomes'> | null {
   const unfailed = holds(0, scope);
   if (unfailed !== true) return { holdsIf: never, failsUnless: unfailed === null ? always : never };
   const tolerated = toleranceOf(scope.length, (count) => holds(count, scope) === true);
@@ -46,6 +48,8 @@ export function sampledRule({ scope, domains, holds, matters }: Sampled): Omit<R
     samples += sets.length;
     if (sets.filter((set) => matters(set) && sample(set)).length === 0) break;
   }
+  const tooFew = classes.filter((nodes) => nodes.length > tolerated && holds(tolerated + 1, nodes) === false);
+  const needed = [...fatal.map((set) => atLeastUp(1, set)), ...tooFew.map((nodes) => atLeastUp(nodes.length - tolerated, nodes))];
   const outside = safe.map((set) => scope.filter((node) => !set.includes(node)));
   return {
     holdsIf: {
@@ -53,7 +57,7 @@ export function sampledRule({ scope, domains, holds, matters }: Sampled): Omit<R
       count: 1,
       of: [atLeastUp(scope.length - tolerated, scope), ...outside.map((nodes) => atLeastUp(nodes.length, nodes))],
     },
-    failsUnless: { kind: 'atleast', count: fatal.length, of: fatal.map((set) => atLeastUp(1, set)) },
+    failsUnless: { kind: 'atleast', count: needed.length, of: needed },
   };
 }
 

@@ -7,7 +7,7 @@ import { type Condition, componentAt, type Failures, hasWorkingSite, isMet, need
 import { lastingIncident, RecoverySchedule } from './recovery.ts';
 import { down } from './status-words.ts';
 import { type ComponentState, Outage, type Shortfall, statesAcross } from './what-if.ts';
-import type { AssessedOutage, MapRow, WhatIfMap } from './what-if-map.ts';
+import type { AssessedOutage, MapRow, Rule, WhatIfMap } from './what-if-map.ts';
 
 /** From the worst to the best. Only `ok` and `pause` claim that a component works. */
 export const tones = ['stops', 'unsafe', 'risk', 'unknown', 'degraded', 'pause', 'ok'] as const;
@@ -127,8 +127,22 @@ class Evaluation {
     const mayRecover = graph.copies && !this.outage.isUp(row.component) && !this.selection.isByzantine && this.map.network === null;
     const time = mayRecover ? this.schedule().waitOf(row.component).time : Infinity;
     const text = time < Infinity ? `down ${pauseLengthText(time)}` : answer.text;
-    if (goal?.isMet === false) return { ...answer, tone: 'stops', text: `${text}, misses its goal` };
-    return { ...answer, text, ...(goal && time < Infinity && { tone: 'pause' }) };
+    const verdict = goal?.verdict ?? this.goalByRules(row);
+    if (verdict === 'breaks') return { ...answer, tone: 'stops', text: `${text}, misses its goal` };
+    const tone = goal && time < Infinity ? 'pause' : answer.tone;
+    const isGreener = verdict === 'open' && tones.indexOf(tone) > tones.indexOf('unknown');
+    return isGreener ? { ...answer, tone: 'unknown', text: `${text}, goal not checked` } : { ...answer, tone, text };
+  }
+
+  /** More failures can bring a faster standby into play, so the rules only judge a row that stays up. */
+  private goalByRules(row: MapRow): 'holds' | 'open' | 'breaks' {
+    if (this.assessedOf(row) || !this.outage.isUp(row.component)) return 'holds';
+    const { nodes, domains } = this.failures;
+    const alone = [...nodes.map((node) => row.assessedNodes?.[node]), ...domains.map((domain) => row.assessed?.[domain])];
+    const isMissed = ({ cause }: Rule): boolean => cause === 'goal';
+    if (alone.some((each) => each?.goal?.verdict === 'breaks') || this.unmetRules(row, 'failsUnless', this.outage).some(isMissed))
+      return 'breaks';
+    return this.unmetRules(row, 'holdsIf', this.worstOutage).some(isMissed) ? 'open' : 'holds';
   }
 
   goalOf(component: number): AssessedOutage['goal'] {
@@ -166,10 +180,10 @@ class Evaluation {
     };
   }
 
-  private assessedOf({ assessed }: MapRow): AssessedOutage | undefined {
+  private assessedOf({ assessed, assessedNodes }: MapRow): AssessedOutage | undefined {
     const { nodes, domains, components } = this.failures;
-    const isOneOutage = domains.length === 1 && nodes.length + components.length === 0 && !this.selection.isByzantine;
-    return isOneOutage ? assessed?.[domains[0] as number] : undefined;
+    if (domains.length + nodes.length !== 1 || components.length > 0 || this.selection.isByzantine) return undefined;
+    return assessed?.[domains[0] ?? -1] ?? assessedNodes?.[nodes[0] ?? -1];
   }
 
   private mayStop(row: MapRow, outage: Outage): boolean {
@@ -184,25 +198,33 @@ class Evaluation {
       const outage = new Outage(this.map.graph, failures);
       const more = this.map.rows.filter((row) => outage.isUp(row.component) && stops(row, outage)).map(({ component }) => component);
       if (more.length === 0) return { failures, outage };
-      failures = { ...failures, components: [...failures.components, ...more] };
+      // What needs one of the others may go down with it, which is the better explanation.
+      const roots = more.filter((each) => !more.some((other) => other !== each && needsOf(this.map.graph, each).has(other)));
+      failures = { ...failures, components: [...failures.components, ...(roots.length > 0 ? roots : more)] };
     }
   }
 
   /** The outcomes of the requirements, or of the risks, whose condition isn't met. */
-  private outcomesOf(row: MapRow, condition: 'holdsIf' | 'failsUnless', { isNodeUp, isUp }: Outage, ofRisks = false): OutcomeName[] {
-    const rules = (this.selection.isByzantine ? row.byzantineRules : row.rules).filter(({ isRisk = false }) => isRisk === ofRisks);
-    if (rules.length === 0) return [];
+  private outcomesOf(row: MapRow, condition: 'holdsIf' | 'failsUnless', outage: Outage, ofRisks = false): OutcomeName[] {
+    const found = this.unmetRules(row, condition, outage).flatMap(({ outcomes, isRisk = false }) => (isRisk === ofRisks ? outcomes : []));
+    return outcomeNames.filter((outcome) => found.includes(outcome));
+  }
+
+  private unmetRules(row: MapRow, condition: 'holdsIf' | 'failsUnless', { isNodeUp, isUp }: Outage): Rule[] {
+    const rules = this.selection.isByzantine ? row.byzantineRules : row.rules;
     // A node whose dependencies are Byzantine may only be down, so it can't show that a rule about Byzantine nodes is broken.
     const isUnaffected =
       this.selection.isByzantine && condition === 'failsUnless' ? (node: number): boolean => !this.failed.has(node) : isNodeUp;
-    const found = rules.flatMap((rule) => (isMet(rule[condition], isUnaffected, isUp) ? [] : rule.outcomes));
-    return outcomeNames.filter((outcome) => found.includes(outcome));
+    return rules.filter((rule) => !isMet(rule[condition], isUnaffected, isUp));
   }
 
   private harmOf(row: MapRow): Harm | null {
     const assessed = this.assessedOf(row);
     if (assessed?.unsafe.length) return { tone: 'unsafe', text: predicateOf(assessed.unsafe) };
-    if (assessed) return assessed.risks.length > 0 ? { tone: 'risk', text: predicateOf(assessed.risks) } : null;
+    if (assessed) {
+      const risks = new Set([...assessed.risks, ...(this.failures.domains.length === 0 ? row.violated : [])]);
+      return risks.size > 0 ? { tone: 'risk', text: predicateOf([...risks]) } : null;
+    }
     const harms = (condition: 'holdsIf' | 'failsUnless', outage: Outage): OutcomeName[] =>
       this.outcomesOf(row, condition, outage).filter((outcome) => outcome !== 'stops');
     const certain = harms('failsUnless', this.outage);
@@ -251,7 +273,11 @@ class Evaluation {
       )
         return 'corrupted';
       if (components.includes(component) || !hasWorkingSite(sites, domains)) return null;
-      return this.failed.size === 0 ? 'as configured' : `at worst, with ${this.leftIn(this.rowOf.get(component) as MapRow)}`;
+      const row = this.rowOf.get(component) as MapRow;
+      const causes = this.unmetRules(row, 'failsUnless', this.outage).map(({ cause }) => cause);
+      if (causes.includes('overloaded')) return 'overloaded';
+      if (causes.includes('leader')) return "its leader can't work";
+      return this.failed.size === 0 ? 'as configured' : `at worst, with ${this.leftIn(row)}`;
     }
     if (reason.kind === 'needs') return `needs ${this.nameOf(reason.component)}`;
     if (reason.total === 0) return 'as configured';

@@ -37,11 +37,13 @@ export interface MapRow {
   readonly note: string;
   /** The nodes that are drawn in it. */
   readonly nodes: readonly number[];
-  /** The requirements that crashes can violate and that the graph doesn't express. */
+  /** The harms that crashes can cause and that the graph doesn't express. */
   readonly rules: readonly Rule[];
   readonly byzantineRules: readonly Rule[];
   /** For each zone whose outage a fault model allows: the engine's answer, which takes the place of the rules if only that zone fails. */
   readonly assessed?: Readonly<Record<number, AssessedOutage>>;
+  /** The same for the crash of one node. */
+  readonly assessedNodes?: Readonly<Record<number, AssessedOutage>>;
   /** Outcomes that the checks found under the fault models, perhaps for other faults than crashes. */
   readonly violated: readonly OutcomeName[];
   /** Outcomes that the file accepts. */
@@ -55,8 +57,8 @@ export interface MapRow {
 export interface AssessedOutage {
   readonly stops: boolean;
   readonly isOpen: boolean;
-  /** Set if a service has goals for this outage. */
-  readonly goal?: { readonly isMet: boolean; readonly rto: number | null };
+  /** Set if a `survives` line covers this outage, or if a downtime goal is missed or open. */
+  readonly goal?: { readonly verdict: 'holds' | 'open' | 'breaks'; readonly rto: number | null };
   /** The other outcomes that start in this row: those of open violations, and those that are accepted or only risked. */
   readonly unsafe: readonly OutcomeName[];
   readonly risks: readonly OutcomeName[];
@@ -67,6 +69,8 @@ export interface Rule {
   readonly outcomes: readonly OutcomeName[];
   /** Set if the protocol allows these outcomes by design. */
   readonly isRisk?: true;
+  /** Set unless it comes from the protocol. A missed goal has no outcomes, because it doesn't affect other components. */
+  readonly cause?: 'overloaded' | 'leader' | 'goal';
   readonly holdsIf: Condition;
   readonly failsUnless: Condition;
 }

@@ -1,7 +1,8 @@
 /* Compares the yearly downtime and the pauses of services and deployments, and what single failures leave degraded. */
 
+import { YearlyDowntime } from '../../analysis/assess/goals/yearly-downtime.ts';
 import { whatIf } from '../../analysis/assess/needs/what-if.ts';
-import { YearlyDowntime } from '../../analysis/checks/services/yearly-downtime.ts';
+import { yearlyOmissions } from '../../analysis/checks/services/yearly-words.ts';
 import { pauseSignatures } from '../../analysis/facts/pause-times.ts';
 import { crashesOf, worstPause } from '../../analysis/facts/worst-pause.ts';
 import { componentAt, componentsIn, type Failures, leavesOf } from '../../analysis/services/graph.ts';
@@ -40,7 +41,7 @@ export class FigureComparison {
     private readonly match: SystemMatch,
     private readonly subjects: Versions<Subjects>,
   ) {
-    this.yearly = inBoth(subjects, ({ system, engine }) => new YearlyDowntime(system, engine.survivals.work));
+    this.yearly = inBoth(subjects, ({ engine }) => new YearlyDowntime(engine, engine.survivals.work));
     this.singles = inBoth(subjects, singleFailures);
   }
 
@@ -57,7 +58,7 @@ export class FigureComparison {
   private downtime(subject: Versions<Subject>): [Effect, string][] {
     const measure = (side: Side) => ({
       ...this.yearly[side].of(subject[side].component),
-      omissions: this.yearly[side].omissions(subject[side].component),
+      omissions: yearlyOmissions(this.yearly[side], subject[side].component),
     });
     const { old, now } = { old: measure('old'), now: measure('now') };
     const isKnown = ({ high, omissions }: typeof old): boolean => high > 0 || omissions.length === 0;

@@ -18,7 +18,7 @@ import type { DowntimeVerdict } from './downtime-goal.ts';
 import { scenarioNote, sequenceNote } from './reproduction.ts';
 import { sequenceText, sequenceWitness } from './sequence-findings.ts';
 import { breachText, breachWitness, disruptionCause, modelLabels } from './stop-findings.ts';
-import type { YearlyCause } from './yearly-downtime.ts';
+import type { YearlyCause } from './yearly-words.ts';
 
 /** "down 53 min a year (99.99%)". Bounds that differ by more than 1% are shown as bounds. */
 export function yearlyText({ low, high }: Interval, isComplete: boolean): string {

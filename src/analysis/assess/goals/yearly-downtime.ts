@@ -1,45 +1,59 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
+import { once } from '../../../base/once.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
-import { enumerated, listed } from '../../../base/units.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { withPauses } from '../../../theory/probability/downtime.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
-import { memberGroupsOf, needsRelays, needsUnplaced, nodesBehind } from '../../assess/needs/needed-nodes.ts';
-import { componentOf, serviceGraphOf } from '../../assess/needs/service-graph.ts';
 import { ownPausesOf, type YearlyPauses, yearlyPauses } from '../../facts/pause-times.ts';
 import { pauseBound } from '../../facts/worst-pause.ts';
 import {
   type Component,
   componentAt,
+  deploymentsNeededBy,
   directNeedsOf,
   type Failures,
   neededBy,
   type ServiceGraph,
-  withLeaderNeeds,
 } from '../../services/graph.ts';
 import { type DowntimeCause, type Interval, Unavailability } from '../../services/unavailability.ts';
 import { coldStartOf, Outage } from '../../services/what-if.ts';
-import { failuresText, nameOf, nodesText } from '../../wording/service-words.ts';
-import { unmodelledText } from '../gap-words.ts';
+import type { Rule } from '../../services/what-if-map.ts';
+import { stopConditionsOf } from '../conditions.ts';
+import type { Engine } from '../engine.ts';
+import { memberGroupsOf, needsRelays, needsUnplaced, nodesBehind } from '../needs/needed-nodes.ts';
+import { componentOf, serviceGraphOf } from '../needs/service-graph.ts';
 import { type YearlyChange, YearlyRecoveries } from './yearly-recoveries.ts';
 
-/** A part of a service's yearly downtime. */
-export interface YearlyCause {
-  /** `outage`: too little is left until a repair. `failover`: a deployment pauses. */
-  readonly kind: 'outage' | 'failover';
-  /** A noun phrase, such as "outages of zone `a`". */
-  readonly text: string;
-  /** The zone, nodes or components whose failures cause it. */
-  readonly failures: Failures;
-  /** In ns a year. */
-  readonly time: number;
-}
+/** A part of a service's yearly downtime, which `failures` cause. `time` is in ns a year. */
+export type YearlyPart = { readonly failures: Failures; readonly time: number } & /** Too little is left until a repair. */
+(
+  | { readonly kind: 'outage'; readonly isSingle: boolean }
+  | { readonly kind: 'failover'; readonly deployments: readonly number[] }
+  | { readonly kind: 'switch' }
+);
+
+/** Something that a figure leaves out, so that it is only a lower bound. */
+export type Omission =
+  /** These node groups, zones or external services lack failure rates, or the failovers of these deployments can't be counted. */
+  | {
+      readonly kind: 'groups' | 'zones' | 'externals' | 'failover-rates' | 'failover-times' | 'member-needs' | 'start-waits';
+      readonly names: readonly string[];
+    }
+  /** Not every stop of this deployment has a condition. */
+  | { readonly kind: 'unmodelled' | 'overloaded' | 'leader'; readonly component: number }
+  /** Nothing says how often these failures cause a switch. */
+  | { readonly kind: 'switches'; readonly failures: readonly Failures[] }
+  | { readonly kind: 'relays' | 'unplaced' | 'restart-cycle' };
+
+/** Figures that differ by a smaller factor are the same, apart from rounding. */
+const sameFigure = 1 + 1e-9;
 
 /** The share of time that services are down, failovers included. Results are shared between the services of one system. */
 export class YearlyDowntime {
-  private readonly graph: ServiceGraph;
+  private readonly system: System;
+  readonly graph: ServiceGraph;
   private readonly unavailability: Unavailability;
   private readonly recoveries: YearlyRecoveries;
   /** Whether the system says everything that any figure needs. */
@@ -47,19 +61,34 @@ export class YearlyDowntime {
   private readonly outages = new Map<number, Outage>();
   /** Whether any component waits for another when it restarts, or is part of a restart cycle. */
   private hasWaits: boolean | undefined;
-  private alwaysWaiting: YearlyDowntime | undefined;
   private readonly pauses = new Map<string, YearlyPauses>();
 
-  /** @param work creates the limit of one search. */
+  /**
+   * @param work creates the limit of one search.
+   * @param bound whether only the certain stops count, or also those that are not checked.
+   */
   constructor(
-    private readonly system: System,
+    private readonly engine: Engine,
     private readonly work: () => Work,
-    graph = serviceGraphOf(system),
+    graph: ServiceGraph = serviceGraphOf(engine.system),
+    bound: keyof Pick<Rule, 'failsUnless' | 'holdsIf'> = 'failsUnless',
   ) {
-    this.graph = graph;
-    this.recoveries = new YearlyRecoveries(system, graph);
+    const components = graph.components.map((each, at) => {
+      const stops = stopConditionsOf(engine, at).map((rule) => rule[bound]);
+      return stops.length === 0 ? each : { ...each, needs: [...each.needs, ...stops] };
+    });
+    this.system = engine.system;
+    this.graph = components.every((each, at) => each === graph.components[at]) ? graph : { ...graph, components };
+    this.recoveries = new YearlyRecoveries(this.system, graph);
     this.unavailability = new Unavailability(this.graph);
   }
+
+  /** As if `starts_after` items were needed all the time, and every stop that is not checked happened. */
+  private readonly atWorst = once((): YearlyDowntime => {
+    const graph = serviceGraphOf(this.system);
+    const components = graph.components.map((each) => ({ ...each, needs: [...each.needs, ...each.startsAfter], startsAfter: [] }));
+    return new YearlyDowntime(this.engine, this.work, { ...graph, components }, 'holdsIf');
+  });
 
   /** @param isEnough whether bounds that are quicker to compute than the exact figure will do. */
   of(service: number, isEnough: (down: Interval) => boolean = () => false): Interval {
@@ -85,7 +114,7 @@ export class YearlyDowntime {
   }
 
   /** The causes, the largest first. Throws OutOfWork. */
-  causes(service: number): YearlyCause[] {
+  causes(service: number): YearlyPart[] {
     const outages = this.unavailability.causes(service, this.work());
     const up = 1 - outages.reduce((sum, { share }) => sum + share, 0);
     const failovers = this.failovers(service);
@@ -95,9 +124,9 @@ export class YearlyDowntime {
     const scale = (up * yearNs) / failovers.reduce((sum, { time }) => sum + time, yearNs);
     return [
       ...outages.map(
-        (cause): YearlyCause => ({
+        (cause): YearlyPart => ({
           kind: 'outage',
-          text: this.textOf(cause),
+          isSingle: cause.isSingle,
           failures: cause.failures,
           time: Math.max(0, cause.share * yearNs - savedIn(cause)),
         }),
@@ -106,32 +135,27 @@ export class YearlyDowntime {
     ].sort((a, b) => b.time - a.time);
   }
 
-  /** What the figure of a service leaves out, as phrases to follow "without". */
-  omissions(service: number): string[] {
-    const unrated = this.recoveries
-      .of(service)
-      .flatMap(({ failures, added }) => (added === null ? failuresText(this.graph, failures) : []));
-    const switches = unrated.length > 0 ? [`failovers after failures of ${enumerated(unrated)}, for lack of an \`mttr\``] : [];
-    const leaders = withLeaderNeeds(this.graph, service).map(({ name }) => `the \`leader needs\` in \`${name}\``);
-    return [...this.missingFigures(service), ...switches, ...leaders, ...this.missingRestarts(service), ...this.missingPlacements(service)];
+  omissions(service: number): Omission[] {
+    const failures = this.recoveries.of(service).flatMap((change) => (change.added === null ? [change.failures] : []));
+    const switches: Omission[] = failures.length > 0 ? [{ kind: 'switches', failures }] : [];
+    return [
+      ...this.missingFigures(service),
+      ...switches,
+      ...this.missingStops(service),
+      ...this.missingRestarts(service),
+      ...this.missingPlacements(service),
+    ];
   }
 
-  /**
-   * An upper bound that includes the waits for `starts_after` items, as if they were needed all the time. Null if nothing waits, or
-   * if that figure isn't an upper bound either.
-   */
-  mostWithWaits(service: number, isEnough: (down: Interval) => boolean): number | null {
-    if (this.missingRestarts(service).length === 0 || this.missingPlacements(service).length > 0) return null;
-    if (withLeaderNeeds(this.graph, service).length > 0) return null;
-    this.alwaysWaiting ??= new YearlyDowntime(this.system, this.work, {
-      ...this.graph,
-      components: this.graph.components.map((each) => ({ ...each, needs: [...each.needs, ...each.startsAfter], startsAfter: [] })),
-    });
-    const { graph } = this.alwaysWaiting;
-    const direct = directNeedsOf(graph);
+  /** An upper bound that includes waits and unchecked stops. Null if there are none, or if that figure isn't an upper bound either. */
+  upperBound(service: number, isEnough: (down: Interval) => boolean): number | null {
+    if (this.missingRestarts(service).length + this.missingStops(service).length === 0) return null;
+    if (this.missingPlacements(service).length > 0) return null;
+    const worst = this.atWorst();
+    const direct = directNeedsOf(worst.graph);
     const parts = [...strongComponents([service], (component) => direct[component] ?? [])];
     const hasCycle = parts.some((part) => part.length > 1 || part.some((component) => direct[component]?.includes(component)));
-    return hasCycle || this.alwaysWaiting.missingFigures(service).length > 0 ? null : this.alwaysWaiting.of(service, isEnough).high;
+    return hasCycle || worst.missingFigures(service).length > 0 ? null : worst.of(service, isEnough).high;
   }
 
   /** The zones and domains without failure rates that hold nodes of a service. Its figure takes them to be perfect. */
@@ -154,25 +178,36 @@ export class YearlyDowntime {
     return this.perfectDomains(service).filter((domain) => isPlanned(domain) || stops(domain));
   }
 
-  private missingPlacements(service: number): string[] {
-    const isOpen = this.system.faultModels.some((model) => needsUnplaced(this.system, this.graph, service, model));
-    return isOpen ? ['the zone outages of nodes whose zone is unknown'] : [];
+  /** The stops whose two conditions differ by enough to change the figure. */
+  private missingStops(service: number): Omission[] {
+    const open = deploymentsNeededBy(this.graph, service).flatMap((component) =>
+      stopConditionsOf(this.engine, component).flatMap(({ cause, holdsIf, failsUnless }): Omission | [] =>
+        holdsIf === failsUnless ? [] : { kind: cause === 'leader' ? cause : 'overloaded', component },
+      ),
+    );
+    if (open.length === 0) return [];
+    const worst = this.atWorst();
+    const hasSameInputs = JSON.stringify(worst.missingFigures(service)) === JSON.stringify(this.missingFigures(service));
+    return hasSameInputs && worst.of(service).high <= sameFigure * this.of(service).high ? [] : open;
   }
 
-  private missingRestarts(service: number): string[] {
+  private missingPlacements(service: number): Omission[] {
+    const isOpen = this.system.faultModels.some((model) => needsUnplaced(this.system, this.graph, service, model));
+    return isOpen ? [{ kind: 'unplaced' }] : [];
+  }
+
+  private missingRestarts(service: number): Omission[] {
     const { graph } = this;
     const coldStart = coldStartOf(graph);
     this.hasWaits ??= graph.components.some(({ startsAfter }, at) => startsAfter.length > 0 || coldStart.cycleOf(at).length > 0);
     if (!this.hasWaits) return [];
     const needed = neededBy(graph, service);
-    if (needed.some((component) => coldStart.cycleOf(component).length > 0)) return ['the time until a person breaks a restart cycle'];
+    if (needed.some((component) => coldStart.cycleOf(component).length > 0)) return [{ kind: 'restart-cycle' }];
     const waiting = needed.map((component) => componentAt(graph, component)).filter(({ startsAfter }) => startsAfter.length > 0);
-    return waiting.length === 0
-      ? []
-      : [`the time that restarts of ${listed(waiting.map(({ name }) => name))} wait for \`starts_after\` items`];
+    return waiting.length === 0 ? [] : [{ kind: 'start-waits', names: waiting.map(({ name }) => name) }];
   }
 
-  private missingFigures(service: number): string[] {
+  private missingFigures(service: number): Omission[] {
     const { graph } = this;
     const domains = this.missingDomains(service);
     this.isComplete ??= this.omissionsIn(graph.components, [...graph.nodes.keys()], []).length === 0;
@@ -185,7 +220,7 @@ export class YearlyDowntime {
         );
   }
 
-  private omissionsIn(components: readonly Component[], nodes: readonly number[], domains: readonly number[]): string[] {
+  private omissionsIn(components: readonly Component[], nodes: readonly number[], domains: readonly number[]): Omission[] {
     const { graph, system } = this;
     const groups = new Set(nodes.flatMap((node) => (graph.nodes[node]?.chance === null ? [graph.nodes[node].group] : [])));
     const externals = components.flatMap(({ kind, name, chance }) => (kind === 'external' && chance === null ? [name] : []));
@@ -200,19 +235,19 @@ export class YearlyDowntime {
     const dependent = components
       .filter(({ kind, index }) => kind === 'deployment' && this.failsOverWithNeeds(index))
       .map(({ name }) => name);
-    const lacking = (names: Iterable<string>, text: (list: string, have: string) => string): string[] => {
+    const lacking = (kind: Extract<Omission, { readonly names: unknown }>['kind'], names: Iterable<string>): Omission[] => {
       const distinct = [...new Set(names)];
-      return distinct.length === 0 ? [] : [text(listed(distinct), distinct.length === 1 ? 'has' : 'have')];
+      return distinct.length === 0 ? [] : [{ kind, names: distinct }];
     };
     return [
-      ...lacking(groups, (list, have) => `failures of ${list}, which ${have} no \`mtbf\` and \`mttr\``),
-      ...lacking(zones, (list, have) => `outages of ${list}, which ${have} no \`mtbf\` and \`mttr\``),
-      ...lacking(externals, (list, have) => `outages of ${list}, which ${have} no \`availability\``),
-      ...lacking(uncounted, (list, have) => `failovers after failures of ${list}, which ${have} no \`mtbf\``),
-      ...lacking(unknown, (list) => `failovers of ${list}, whose length isn't known`),
-      ...lacking(dependent, (list) => `failovers of ${list} when members lose the needs of their node group`),
-      ...components.flatMap((each) => (each.unmodelled ? `some outages of \`${each.name}\`, because ${unmodelledText(each)}` : [])),
-      ...(needsRelays(system, nodes) ? ['failures that only cut the routes between its nodes'] : []),
+      ...lacking('groups', groups),
+      ...lacking('zones', zones),
+      ...lacking('externals', externals),
+      ...lacking('failover-rates', uncounted),
+      ...lacking('failover-times', unknown),
+      ...lacking('member-needs', dependent),
+      ...components.flatMap((each): Omission | [] => (each.unmodelled ? { kind: 'unmodelled', component: componentOf(system, each) } : [])),
+      ...(needsRelays(system, nodes) ? [{ kind: 'relays' } as const] : []),
     ];
   }
 
@@ -244,29 +279,28 @@ export class YearlyDowntime {
     return getOrInsert(this.pauses, `${deployments.map(({ index }) => index)}`, () => yearlyPauses(this.system, deployments));
   }
 
-  private failovers(service: number): YearlyCause[] {
+  private failovers(service: number): YearlyPart[] {
     return [...this.deploymentFailovers(service), ...this.switches(service)];
   }
 
-  private switches(service: number): YearlyCause[] {
+  private switches(service: number): YearlyPart[] {
     const { graph } = this;
-    const nameOfFailure = ({ failures }: YearlyChange): string =>
-      failures.nodes ? `a node of \`${graph.nodes[failures.nodes[0] ?? -1]?.group}\`` : failuresText(graph, failures);
+    const keyOf = ({ failures }: YearlyChange): string | undefined =>
+      failures.nodes ? graph.nodes[failures.nodes[0] ?? -1]?.group : JSON.stringify(failures);
     return [
       ...groupBy(
         this.recoveries.of(service).filter(({ added }) => added),
-        nameOfFailure,
+        keyOf,
       ),
-    ].map(([name, same]) => ({
-      kind: 'failover',
-      text: `switches when ${name} fails`,
+    ].map(([, same]) => ({
+      kind: 'switch',
       failures: same[0]?.failures ?? {},
       time: same.reduce((sum, { added }) => sum + (added ?? 0), 0),
     }));
   }
 
   /** The failovers of the deployments that a service can't do without, and those that one failure causes in all of its alternatives. */
-  private deploymentFailovers(service: number): YearlyCause[] {
+  private deploymentFailovers(service: number): YearlyPart[] {
     const { graph, system } = this;
     const deploymentsOf = (components: readonly number[]): Deployment[] =>
       components.toSorted((a, b) => a - b).flatMap((component) => system.deployments[componentAt(graph, component).index] ?? []);
@@ -284,27 +318,11 @@ export class YearlyDowntime {
       if (components.length + domains.length < 2 || new Outage(graph, { components, domains }).isUp(service)) continue;
       causes.set(keyOf(cause), cause);
     }
-    return [...causes].map(([key, { kind, index, time }]): YearlyCause => {
-      if (kind === 'zone') {
-        const failures = { domains: [index] };
-        return { kind: 'failover', text: `failovers when ${failuresText(graph, failures)} fails`, failures, time };
-      }
-      const { name = '', first = 0, size = 0 } = system.groups[index] ?? {};
-      const names = hitBy(key, [...essential, ...alternatives]).map((component) => componentAt(graph, component).name);
-      const failures = { nodes: Array.from({ length: size }, (_, at) => first + at) };
-      return { kind: 'failover', text: `failovers of ${listed(names)} when a node of \`${name}\` fails`, failures, time };
+    return [...causes].map(([key, { kind, index, time }]): YearlyPart => {
+      const { first = 0, size = 0 } = system.groups[index] ?? {};
+      const failures = kind === 'zone' ? { domains: [index] } : { nodes: Array.from({ length: size }, (_, at) => first + at) };
+      return { kind: 'failover', deployments: hitBy(key, [...essential, ...alternatives]), failures, time };
     });
-  }
-
-  private textOf({ failures, isSingle }: DowntimeCause): string {
-    const { graph } = this;
-    const { domains, nodes, components } = failures;
-    if (domains.length > 0) return `outages of ${failuresText(graph, failures)}${isSingle ? '' : ' together with another failure'}`;
-    if (nodes.length === 0) {
-      const names = components.map((component) => nameOf(graph, component)).join(' and ');
-      return `outages of ${names}${isSingle ? '' : ' at the same time'}`;
-    }
-    return `${isSingle ? '' : 'overlapping '}failures of ${nodesText(graph, nodes)}`;
   }
 }
 

@@ -1,0 +1,80 @@
+import type { System } from '../../../language/model/system.ts';
+import { noFaults } from '../../../theory/quorums/fault-sets.ts';
+import { awaitedBy } from '../../services/graph.ts';
+import type { Interval } from '../../services/unavailability.ts';
+import { outcomesOf, witnessOf } from '../assessment.ts';
+import type { Engine } from '../engine.ts';
+import { modelsOf } from '../faults.ts';
+import { deploymentAt } from '../needs/service-graph.ts';
+import { failuresIn } from '../needs/what-if.ts';
+import { type Verdict, verdictOf } from '../verdict.ts';
+import type { Omission, YearlyDowntime } from './yearly-downtime.ts';
+
+export type AvailabilityGap =
+  | Omission
+  /** A deployment declares a risk of stopping, which has no length. */
+  | { readonly kind: 'risked-stops' }
+  /** Crashes violate a requirement of this deployment, although enough of its members are left or come back. */
+  | { readonly kind: 'untimed-stop'; readonly origin: number }
+  /** The goal lies between the bounds that the work limit allowed. */
+  | { readonly kind: 'imprecise' };
+
+export interface Availability {
+  /** The harm is the share of time that the service is down. */
+  readonly verdict: Verdict<Interval, AvailabilityGap>;
+  /** It is only a lower bound unless `isComplete`. */
+  readonly down: Interval;
+  readonly isComplete: boolean;
+}
+
+/** Figures and goals are rounded differently, so a service that meets its goal exactly must not miss it by a rounding error. */
+const roundingError = 1e-15;
+
+/** The share of time that a goal lets a service be down. */
+export function allowedDowntime(goal: number): number {
+  return 1 - goal + (goal === 1 ? 0 : roundingError);
+}
+
+/** With so many services, availability is computed only as precisely as the goals need. */
+export function hasManyServices({ services }: System): boolean {
+  return services.length > 20;
+}
+
+/** Compares the yearly downtime of a service with its goal. */
+export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: number, goal: number): Availability {
+  const allowed = allowedDowntime(goal);
+  const isLarge = hasManyServices(engine.system);
+  const stops = modelsOf(engine.system).some((model) => engine.assess(service, model).stop !== null);
+  const figure = yearly.of(service, ({ low, high }) => isLarge && (high <= allowed || (stops && low > allowed)));
+  const most = figure.high > allowed ? null : yearly.upperBound(service, ({ high }) => isLarge && high <= allowed);
+  const isBounded = most !== null && most <= allowed;
+  const down = isBounded ? { low: figure.low, high: Math.max(figure.high, most) } : figure;
+  const omitted: AvailabilityGap[] = [
+    ...(isBounded ? [] : yearly.omissions(service)),
+    ...riskedStops(engine, service),
+    ...(down.low > allowed ? [] : untimedStops(engine, service)),
+  ];
+  const imprecise: AvailabilityGap[] = down.low <= allowed && down.high > allowed ? [{ kind: 'imprecise' }] : [];
+  return { verdict: verdictOf(down.low > allowed ? [down] : [], [...omitted, ...imprecise]), down, isComplete: omitted.length === 0 };
+}
+
+function riskedStops(engine: Engine, service: number): AvailabilityGap[] {
+  const { system, graph } = engine;
+  const mayStop = (component: number): boolean => {
+    const deployment = deploymentAt(system, component);
+    if (!deployment || !outcomesOf(system.protocols[deployment.protocol]?.risks ?? []).includes('stops')) return false;
+    return modelsOf(system).some((model) => outcomesOf(engine.rulesOf(deployment, model).risks).includes('stops'));
+  };
+  return system.deployments.length > 0 && awaitedBy(graph, service).some(mayStop) ? [{ kind: 'risked-stops' }] : [];
+}
+
+/** The figure counts the time until enough nodes are up again, which doesn't end such a stop. */
+function untimedStops(engine: Engine, service: number): AvailabilityGap[] {
+  const { system } = engine;
+  return system.faultModels.flatMap((model): AvailabilityGap | [] => {
+    const { stop } = engine.assess(service, model);
+    if (stop?.cause.kind !== 'requirement') return [];
+    const { nodes = [], domains = [] } = failuresIn(system, witnessOf(stop)?.faults ?? noFaults);
+    return nodes.length + domains.length > 0 ? { kind: 'untimed-stop', origin: stop.origin } : [];
+  });
+}
