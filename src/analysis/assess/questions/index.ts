@@ -7,6 +7,7 @@ import { intersect } from './intersect.ts';
 import { canLose, canRestart, keepsData, keepsDisks, keepsWrites } from './keeps-disks.ts';
 import { failOnlyWith, keepsLast, latestUp } from './keeps-last.ts';
 import { capacity, load } from './load.ts';
+import { longestRepair } from './longest-repair.ts';
 import { masking } from './masking.ts';
 import { electionTimeAsked, messageTime, roundTrip } from './message-time.ts';
 import { networkAnswerers } from './network.ts';
@@ -43,6 +44,7 @@ const answerers: Readonly<Record<QuestionName, Answerer>> = {
   splitting,
   quorum_delay: quorumDelayAsked,
   longest_pause: longestPause,
+  longest_repair: longestRepair,
   largest_skew: largestSkew,
   message_time: messageTime,
   round_trip: roundTrip,

@@ -142,6 +142,12 @@ export const timeQuestions = {
       'The longest time that one of these nodes can be paused: the largest `pause` of a `timing` budget, or 0s without one. A paused node keeps acting on its lease until it resumes and checks its clock.',
     example: 'requires safety longest_pause(members) <= 1s',
   },
+  longest_repair: {
+    signature: 'longest_repair(quorum: Quorum): Duration',
+    summary:
+      'How long failed nodes and zones can keep a quorum unavailable, by their `mttr`, or 0s if a quorum is always left. It exceeds every duration if faults that no `mttr` limits are enough. Partitions and pauses do not count.',
+    example: 'requires liveness longest_repair(Majority) < 14d',
+  },
   largest_skew: {
     signature: 'largest_skew(of: Set<Node>): Duration',
     summary: 'How far the clock of one of these nodes can jump: the largest `skew` of a `timing` budget, 0s without one.',
