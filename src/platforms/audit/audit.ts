@@ -12,7 +12,7 @@ import type { Edge } from './application/topology.ts';
 import { asDeployed, timingOf, withDefaultTiming } from './catalogue.ts';
 import type { Proviso, SurvivedLoss } from './cluster.ts';
 import { fileNameOf } from './input.ts';
-import { anyOf, Judge, type Violation } from './judge.ts';
+import { anyOf, Judge, type Loss, type Violation } from './judge.ts';
 import { patchesIn } from './kubernetes/kustomization.ts';
 import { checkPlaces } from './places.ts';
 import type { ReadOptions } from './reader.ts';
@@ -118,6 +118,32 @@ function readingOf(reader: Reader, files: readonly InputFile[], judge: Judge, op
   }
 }
 
+/**
+ * The product's `risks` lines, apart from the outcomes that are reported anyway. A risk that it has with its default settings too is part
+ * of choosing the product, so it is only an assumption and doesn't fail `--strict`.
+ */
+function productRisks(cluster: Cluster, judge: Judge, loss: Loss, hasSlowFailover: boolean): AuditStatement[] {
+  const { name, at, replicaSets = [], losesWrites } = cluster;
+  const { harms, outcomes: violated } = judge.lose(cluster, loss);
+  const reported = [...violated, ...(losesWrites ? ['lost_writes'] : []), ...(hasSlowFailover ? ['stops'] : [])];
+  const risks = harms.filter(({ isRisk, outcomes }) => isRisk && !outcomes.every((outcome) => reported.includes(outcome)));
+  if (risks.length === 0) return [];
+  // The judge files its gaps under `at`, and those of the defaults don't concern the cluster.
+  const defaults = {
+    ...cluster,
+    at: { uri: at.uri, start: at.start, end: at.end },
+    settings: {},
+    replicaSets: replicaSets.map((set) => ({ ...set, settings: {} })),
+  };
+  const usual = judge.lose(defaults, loss).harms.map(({ topic }) => topic.name);
+  return uniqueBy(risks, ({ topic }) => topic.name).map(({ outcomes, reason, topic }) => {
+    const risk = explained(name, `\`${name}\` ${predicateOf(outcomes)}`, { text: reason === null ? '' : `: ${reason}`, topic });
+    const because = reasonFor(cluster, outcomes);
+    if (because === undefined && usual.includes(topic.name)) return assumedAt(at, `it is acceptable that ${risk.text}`);
+    return statementAt(at, 'risk', risk, because);
+  });
+}
+
 function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'statements'> & Partial<Pick<AuditedCluster, 'survived'>> {
   const { name, members, possible, at } = whole;
   const notChecked = (gap: Clause): AuditStatement => statementAt(at, 'not-checked', gap);
@@ -127,7 +153,8 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
   const findings = [...sizeFindings(whole, judge), ...places.findings];
   if (whole.product === null) return { findings };
   const hasSpare = judge.tolerance(whole) > 0;
-  const { harms } = judge.lose(whole, anyOf(hasSpare ? 1 : 0, whole));
+  const loss = anyOf(hasSpare ? 1 : 0, whole);
+  const harms = judge.lose(whole, loss).harms.filter(({ isRisk }) => !isRisk);
   const gaps = [...(whole.doubts ?? []), ...judge.gapsOf(whole)].map((gap) =>
     notChecked(explained(name, `whether \`${name}\` survives a failure, because `, gap)),
   );
@@ -142,7 +169,8 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
   const risks = uniqueBy(harms, ({ outcomes, isUndecided }) => `${outcomes} ${isUndecided}`).map(riskOf);
   const pause = hasSpare && timingOf(whole) ? judge.pause(whole) : 0;
   // Popular charts raise timeouts a little, so a failover is only mentioned if it takes more than twice as long as by default.
-  if (pause > 0 && pause > 2 * judge.pause(withDefaultTiming(whole))) {
+  const isSlow = pause > 0 && pause > 2 * judge.pause(withDefaultTiming(whole));
+  if (isSlow) {
     const text = `\`${name}\` can stop ${pauseText(pause)}, because of its timeouts`;
     const slow = clause('slow-failover', [name], text, [Number(pause.toPrecision(3))]);
     risks.push(pause > maxBriefStop ? risk(['stops'], slow) : assumedAt(at, `it is acceptable that ${text}`));
@@ -179,6 +207,7 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
       ...(whole.waived ?? []).map((waiver) => statementAt(at, 'assumed', waiver, waiver.reason)),
       ...gaps,
       ...(unknown.length > 0 ? [notChecked(clause(`unknown-places ${unknown}`, [name], unplaced))] : []),
+      ...productRisks(whole, judge, loss, isSlow && pause > maxBriefStop),
     ],
   };
 }

@@ -2,6 +2,7 @@ import type { Assessment } from '../../analysis/assess/assessment.ts';
 import { isWorkLimit } from '../../analysis/assess/assessment.ts';
 import { Engine } from '../../analysis/assess/engine.ts';
 import { modelOf, nodeBudget } from '../../analysis/assess/faults.ts';
+import { describeHarm } from '../../analysis/checks/harm-words.ts';
 import { headlineOf } from '../../analysis/checks/requirements/headline.ts';
 import { figuresIn } from '../../analysis/checks/requirements/reported-numbers.ts';
 import { pauseBound } from '../../analysis/facts/worst-pause.ts';
@@ -42,7 +43,7 @@ export interface Verdict {
   readonly reason: string | null;
   /** The replica sets that stop. */
   readonly affected: readonly ReplicaSet[];
-  /** The violated requirements that don't stop it. */
+  /** The violated requirements that don't stop it, and then the product's `risks` lines that apply. */
   readonly harms: readonly Violation[];
 }
 
@@ -52,6 +53,8 @@ export interface Violation {
   readonly topic: Topic;
   /** Set if the requirement may hold after all. This never concerns one that would stop the cluster. */
   readonly isUndecided?: true;
+  /** Set if the product only declares it as a risk, so that not even `stops` is certain. */
+  readonly isRisk?: true;
 }
 
 /** An expanded system, with the violations under each loss that was asked about. A clause says why there is no system or no answer. */
@@ -124,7 +127,8 @@ export class Judge {
     const stopping = [...violated].filter(isStop);
     if (stopping.length === 0 && this.gaps.has(cluster.at)) return lossOfAll(cluster, shares);
     const outcomes = new Set<OutcomeName>(stopping.length > 0 ? ['stops'] : []);
-    for (const violation of violated) for (const outcome of violation.isUndecided ? [] : violation.outcomes) outcomes.add(outcome);
+    for (const violation of violated)
+      for (const outcome of violation.isUndecided || violation.isRisk ? [] : violation.outcomes) outcomes.add(outcome);
     const harms = [...violated].filter((violation) => !isStop(violation));
     return { stops: stopping.length > 0, outcomes: [...outcomes], reason: stopping[0]?.reason ?? null, affected, harms };
   }
@@ -272,8 +276,8 @@ function systemText(product: Cluster['product'], cluster: Deployed, roles: Produ
   ].join('\n');
 }
 
-function isStop({ outcomes }: Pick<Violation, 'outcomes'>): boolean {
-  return outcomes.includes('stops');
+function isStop({ outcomes, isRisk }: Pick<Violation, 'outcomes' | 'isRisk'>): boolean {
+  return !isRisk && outcomes.includes('stops');
 }
 
 /** Without a quorum rule or an answer, only the loss of every member is known to stop a cluster. */
@@ -313,7 +317,8 @@ function violationsOf(system: System, loss: Loss): readonly Violation[] | Clause
   const deployment = system.deployments[0] as Deployment;
   const budgets = loss.map(({ count, among }) => nodeBudget(deployment, 'crash', among, count));
   const model = budgets.length === 0 ? null : modelOf(deployment, budgets, 'Loss');
-  const { facts, requirements } = new Engine(system, { effort: 4 }).rulesOf(deployment, model);
+  const engine = new Engine(system, { effort: 4 });
+  const { facts, requirements, risks } = engine.rulesOf(deployment, model);
   const violations: Violation[] = [];
   let gap: Clause | null = null;
   for (const { requirement, outcome } of requirements) {
@@ -325,13 +330,21 @@ function violationsOf(system: System, loss: Loss): readonly Violation[] | Clause
       gap = clause(`no-value ${requirement.text}`, [], `the requirement \`${requirement.text}\` has no value`);
     else if (!outcome.holds) {
       const { detail } = headlineOf(requirement, outcome, facts);
-      // The user doesn't know the model's names for nodes and quorums.
-      const reason = /audited|`[A-Z]/.test(detail) ? null : detail;
       const part = conjuncts(requirement.condition).indexOf(outcome.part);
       const sentence = requirement.sentences[part] ?? requirement.sentences[0];
       const figures = [part, ...(sentence ? figuresIn([sentence], facts) : figuresIn([], facts, outcome.part))];
-      violations.push({ outcomes: requirement.outcomes, reason, topic: { ...topic, figures } });
+      violations.push({ outcomes: requirement.outcomes, reason: asReason(detail), topic: { ...topic, figures } });
     }
   }
+  for (const harm of risks) {
+    const reason = asReason(describeHarm(engine, harm.origin, model, harm).detail);
+    const line = harm.cause.kind === 'risk' ? harm.cause.risk?.text.sentence : undefined;
+    violations.push({ outcomes: harm.outcomes, reason, topic: { name: `risk ${line ?? harm.outcomes}`, subjects: [] }, isRisk: true });
+  }
   return gap === null || violations.some(isStop) ? violations : gap;
+}
+
+/** The user doesn't know the model's names for nodes and quorums. */
+function asReason(detail: string): string | null {
+  return /audited|`[A-Z]/.test(detail) ? null : detail;
 }

@@ -129,7 +129,9 @@ function rowOf(cluster: Cluster, { findings, replaced }: ShownAudit, judge: Judg
   const ruleFor = (outcome: OutcomeName): Rule[] => {
     const holds = (count: number, among: readonly number[]): boolean | null => {
       const { outcomes, harms } = judge.lose(cluster, [{ count, among }], 'now');
-      return outcomes.includes(outcome) ? false : harms.some((harm) => harm.outcomes.includes(outcome)) ? null : true;
+      const own = harms.filter((harm) => harm.outcomes.includes(outcome));
+      if (outcomes.includes(outcome) || (outcome !== 'stops' && own.some(({ isRisk }) => isRisk))) return false;
+      return own.length === 0 || null;
     };
     const rule = sampledRule({ scope, domains, holds, matters: (failed) => outcome === 'stops' || !stops(failed) });
     return rule === null ? [] : [{ outcomes: [outcome], ...rule, ...(outcome !== 'stops' && { isRisk: true }) }];
