@@ -20,6 +20,7 @@ import { unmodelledText } from '../checks/gap-words.ts';
 import type { ServiceVerdict } from '../checks/services/service-verdict.ts';
 import { pauseSignatures, unknownPauses } from '../facts/pause-times.ts';
 import { componentAt, leavesOf } from '../services/graph.ts';
+import { Outage } from '../services/what-if.ts';
 import type { AssessedOutage } from '../services/what-if-map.ts';
 import { type MapRow, maxColumns, type Pauses, uncheckedRule, type WhatIfMap } from '../services/what-if-map.ts';
 import type { CheckResults, Problem } from './cells.ts';
@@ -46,7 +47,7 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
         return nodes.map((node) => [node, answer]);
       }),
     );
-    const unmet = verdict?.downtime && verdict.downtime.holds !== true ? [uncheckedGoal(cells.engine, component)] : [];
+    const unmet = verdict && (verdict.downtime?.holds === false || hasOpenGoal(verdict)) ? [uncheckedGoal(cells.engine, component)] : [];
     const rules = [...conditionsOf(cells.engine, component, 'crash'), ...unmet];
     const byzantineRules = hasByzantine ? [...conditionsOf(cells.engine, component, 'byzantine'), ...unmet] : [];
     const place = {
@@ -142,15 +143,26 @@ function assessedOutage(cells: Cells, component: number, cases: readonly FaultCa
   };
 }
 
+function hasOpenGoal({ downtime, recovery, faultModels }: ServiceVerdict): boolean {
+  const isGoal = (model: string | null): boolean => recovery?.some(({ faultModel, goal }) => goal && faultModel === model) ?? false;
+  return downtime?.holds === 'undecided' || faultModels.some(({ name, survives }) => survives === 'undecided' && isGoal(name));
+}
+
 /** A downtime goal that holds is left out, because it doesn't excuse a stop as a `survives` line does. */
-function goalAfter(engine: Engine, { service, downtime }: ServiceVerdict, { model }: FaultCase): NonNullable<AssessedOutage['goal']>[] {
+function goalAfter(engine: Engine, checked: ServiceVerdict, { model }: FaultCase): NonNullable<AssessedOutage['goal']>[] {
+  const { service, downtime } = checked;
   const survives = goalUnder(engine.system.services[service] as Service, model.name);
   const unmet = downtime?.holds === true ? null : downtime;
   if (!survives && !unmet) return [];
   const { slowest, missesTime, missesData, gaps } = engine.assess(service, model).recovery as Recovery;
   const rto = survives?.rto ?? unmet?.goal ?? null;
   if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal)) return [{ verdict: 'breaks', rto }];
-  if (gaps.length > 0 || (unmet?.holds === 'undecided' && slowest.time > 0)) return [{ verdict: 'open', rto }];
+  const nodes = model.budgets.flatMap((budget) => ('nodes' in budget ? (budget.nodes ?? []) : []));
+  const outage = new Outage(engine.graph, {
+    nodes,
+    domains: model.budgets.flatMap((budget) => (budget.kind === 'outage' ? budget.zones : [])),
+  });
+  if (gaps.length > 0 || (hasOpenGoal(checked) && !outage.holds(uncheckedGoal(engine, service).holdsIf))) return [{ verdict: 'open', rto }];
   return survives ? [{ verdict: 'holds', rto }] : [];
 }
 

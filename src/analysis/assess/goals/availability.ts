@@ -1,12 +1,10 @@
 import type { System } from '../../../language/model/system.ts';
-import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { awaitedBy } from '../../services/graph.ts';
 import type { Interval } from '../../services/unavailability.ts';
-import { outcomesOf, witnessOf } from '../assessment.ts';
+import { outcomesOf } from '../assessment.ts';
 import type { Engine } from '../engine.ts';
 import { modelsOf } from '../faults.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
-import { failuresIn } from '../needs/what-if.ts';
 import { type Verdict, verdictOf } from '../verdict.ts';
 import type { Omission, YearlyDowntime } from './yearly-downtime.ts';
 
@@ -70,11 +68,9 @@ function riskedStops(engine: Engine, service: number): AvailabilityGap[] {
 
 /** The figure counts the time until enough nodes are up again, which doesn't end such a stop. */
 function untimedStops(engine: Engine, service: number): AvailabilityGap[] {
-  const { system } = engine;
-  return system.faultModels.flatMap((model): AvailabilityGap | [] => {
+  const models = engine.system.faultModels.filter(({ budgets }) => budgets.some(({ kind }) => kind === 'crash' || kind === 'outage'));
+  return models.flatMap((model): AvailabilityGap | [] => {
     const { stop } = engine.assess(service, model);
-    if (stop?.cause.kind !== 'requirement') return [];
-    const { nodes = [], domains = [] } = failuresIn(system, witnessOf(stop)?.faults ?? noFaults);
-    return nodes.length + domains.length > 0 ? { kind: 'untimed-stop', origin: stop.origin } : [];
+    return stop?.cause.kind === 'requirement' ? { kind: 'untimed-stop', origin: stop.origin } : [];
   });
 }

@@ -27,8 +27,7 @@ import { componentOf, serviceGraphOf } from '../needs/service-graph.ts';
 import { type YearlyChange, YearlyRecoveries } from './yearly-recoveries.ts';
 
 /** A part of a service's yearly downtime, which `failures` cause. `time` is in ns a year. */
-export type YearlyPart = { readonly failures: Failures; readonly time: number } & /** Too little is left until a repair. */
-(
+export type YearlyPart = { readonly failures: Failures; readonly time: number } /** Too little is left until a repair. */ & (
   | { readonly kind: 'outage'; readonly isSingle: boolean }
   | { readonly kind: 'failover'; readonly deployments: readonly number[] }
   | { readonly kind: 'switch' }
