@@ -50,6 +50,8 @@ interface Said<Kind extends string> {
   readonly service?: string;
   /** Set on a claim about a service with a `survives` line. */
   readonly recovery?: readonly RecoveryRow[];
+  /** Set on a claim about a service with an open or missed goal, to its gaps. A gap's statement can have further subjects. */
+  readonly unmetGoals?: readonly GapId[];
   /** Set on a claim that leaves out the stops that are listed as risks. */
   readonly excludesRisks?: boolean;
   /** The text that an accepted statement would have without its acceptance. */

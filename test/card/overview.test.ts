@@ -225,11 +225,11 @@ test.each([
   ['downtime-externals', 'needs Raft, P  requires downtime <= 1min'],
   ['downtime-switch', 'needs atleast(1, r)  requires downtime <= 1min'],
   ['availability-inputs', 'needs Raft  requires availability >= 99%'],
-])('a service gets no tick while `%s` leaves its goal open, unless that is accepted', (gap, service) => {
+])('a service gets no tick while `%s` leaves its goal open, even if that is accepted', (gap, service) => {
   const verdictOf = (more: string) =>
     overviewOf(raft(`node r[3]  faults F { crash 1 of r }  run Raft on r  external P  service Api { ${service} }  ${more}`)).headline
       .verdict;
-  expect([verdictOf(''), verdictOf(`accept unchecked "${gap}" because "we know"`)]).toEqual(['not-checked', 'holds']);
+  expect([verdictOf(''), verdictOf(`accept unchecked "${gap}" because "we know"`)]).toEqual(['not-checked', 'accepted']);
 });
 
 describe('a service whose need is unsafe', () => {

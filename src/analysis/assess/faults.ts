@@ -9,6 +9,12 @@ export interface PlannedFaults extends FaultModel {
   readonly plan?: { readonly absent: readonly number[]; readonly unplanned: FaultModel | null };
 }
 
+/** What one side of a partition sees. */
+export interface CutOffFaults extends FaultModel {
+  /** The nodes on the other side, none of which can lead on this one. */
+  readonly unreachable?: readonly number[];
+}
+
 /** The declared fault models, or no faults if there are none. */
 export function modelsOf(system: System): readonly (FaultModel | null)[] {
   return system.faultModels.length > 0 ? system.faultModels : [null];
@@ -39,4 +45,19 @@ export function withAbsent(system: System, model: FaultModel | null, nodes: read
     budgets: [...base.budgets, nodeBudget(system, 'crash', absent, absent.length, true)],
     plan: { absent, unplanned: model },
   };
+}
+
+/** Nodes that are cut off don't restart, so requirements about restarts don't apply. */
+export function cutOffFrom(place: Placed, unreachable: readonly number[]): CutOffFaults {
+  return { ...modelOf(place, [nodeBudget(place, 'crash', unreachable, unreachable.length)], `cut off ${unreachable}`), unreachable };
+}
+
+/** A frozen node can cause the same failovers as one that drops all messages. */
+export function freezesAsOmissions(model: FaultModel): FaultModel {
+  const budgets = model.budgets.map((budget): Budget => (isFreeze(budget) ? { ...budget, kind: 'omission' } : budget));
+  return { ...model, budgets };
+}
+
+export function isFreeze(budget: Budget): budget is Extract<Budget, { readonly slowdown: number }> & { readonly pause: number } {
+  return budget.kind === 'timing' && budget.count > 0 && (budget.pause ?? 0) > 0;
 }

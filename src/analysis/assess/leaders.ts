@@ -1,8 +1,9 @@
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Budget } from '../../language/model/budget.ts';
-import type { FaultModel, System } from '../../language/model/system.ts';
+import type { System } from '../../language/model/system.ts';
 import { componentAt, componentsIn, leavesOf } from '../services/graph.ts';
 import type { Verdicts } from './assessment.ts';
+import type { CutOffFaults } from './faults.ts';
 import { unplacedNodes } from './gaps/unplaced-nodes.ts';
 import { needsRelays } from './needs/needed-nodes.ts';
 import type { Survivals } from './needs/survival.ts';
@@ -12,12 +13,12 @@ import { failuresIn } from './needs/what-if.ts';
  * Whether a deployment can have a leader that lacks its `leader needs`. Such a leader still answers its peers, so nobody replaces it.
  * A member that fails together with its needs does no harm, which is why no condition of the monotone graph can express this.
  */
-export function unreadyLeaders(survivals: Survivals, origin: number, model: FaultModel | null): Verdicts {
+export function unreadyLeaders(survivals: Survivals, origin: number, model: CutOffFaults | null): Verdicts {
   const { system, graph } = survivals;
   let isOpen = false;
   for (const { candidates, needs } of componentAt(graph, origin).leaders ?? []) {
     const { nodes } = leavesOf(needs);
-    for (const leader of candidates) {
+    for (const leader of candidates.filter((node) => !model?.unreachable?.includes(node))) {
       const spared = model && { ...model, budgets: model.budgets.flatMap((budget) => sparing(system, budget, leader)) };
       const breach = orOutOfWork(() => survivals.breachOfNeeds(needs, spared));
       if (breach !== null && !(breach instanceof OutOfWork) && survivals.outageOf(failuresIn(system, breach.faults)).isNodeUp(leader)) {

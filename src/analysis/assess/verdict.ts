@@ -30,7 +30,9 @@ export function gapsOf<Gap>(verdict: Verdict<unknown, Gap>): readonly Gap[] {
 }
 
 /** The form that JSON reports and the API use. */
-export function asAnswer({ kind }: Verdict<unknown, unknown>): boolean | 'undecided' {
+export type Answer = boolean | 'undecided';
+
+export function asAnswer({ kind }: Verdict<unknown, unknown>): Answer {
   return kind === 'open' ? 'undecided' : kind === 'holds';
 }
 

@@ -2,9 +2,8 @@ import { listed } from '../../base/units.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { Gap } from '../assess/assessment.ts';
 import type { Engine } from '../assess/engine.ts';
-import { deploymentAt } from '../assess/needs/service-graph.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';
-import { componentAt, neededBy } from '../services/graph.ts';
+import { componentAt } from '../services/graph.ts';
 import { primaryOf } from '../services/stores.ts';
 import { nameOf } from '../wording/service-words.ts';
 import { openSequenceText } from './services/sequence-findings.ts';
@@ -94,17 +93,4 @@ export function serviceDoubt({ system, graph }: Engine, model: FaultModel | null
   }
   const during = gap.kind === 'work-limit' && gap.search === 'disruptions' ? 'during the partitions and pauses of' : 'under';
   return `${question} ${during} \`${model.name}\`: ${reason}`;
-}
-
-/** Says so if a service needs a deployment whose requirements don't describe one of the faults, so that its pause is unknown. */
-export function unknownPauseReason(engine: Engine, service: number, model: FaultModel): string | null {
-  if (model.budgets.every(({ kind }) => kind === 'crash' || kind === 'outage')) return null;
-  for (const deployment of neededBy(engine.graph, service, false).flatMap((need) => deploymentAt(engine.system, need) ?? [])) {
-    for (const gap of engine.rulesOf(deployment, model).gaps) {
-      if (gap.kind !== 'uncovered' && gap.kind !== 'deafness') continue;
-      const cause = gap.kind === 'deafness' ? "if a member sends but can't receive" : `with ${gap.fault}`;
-      return `the pause of \`${deployment.called}\` is unknown ${cause} (\`${model.name}\`); measure it in a scenario with \`expect downtime(…)\`, and then accept this gap`;
-    }
-  }
-  return null;
 }

@@ -9,10 +9,11 @@ import { yearNs } from '../../theory/probability/durability.ts';
 import { needsRelays, nodesBehind } from '../assess/needs/needed-nodes.ts';
 import { serviceGraphOf } from '../assess/needs/service-graph.ts';
 import { whatIf } from '../assess/needs/what-if.ts';
+import type { Answer } from '../assess/verdict.ts';
 import type { Expand } from '../checks/fixes/fixes.ts';
 import { unmodelledText } from '../checks/gap-words.ts';
 import { allowanceText, yearlyText } from '../checks/services/goal-findings.ts';
-import type { ServiceVerdict, Verdict } from '../checks/services/service-verdict.ts';
+import type { ServiceVerdict } from '../checks/services/service-verdict.ts';
 import { type YearlyCause, YearlyDowntime } from '../checks/services/yearly-downtime.ts';
 import { defaultLimit } from '../facts/facts.ts';
 import { Cells } from '../overview/cells.ts';
@@ -32,7 +33,7 @@ import { type Ranking, Savings } from './service-savings.ts';
 export interface ServiceOverview {
   readonly system: string;
   readonly name: string;
-  readonly holds: Verdict;
+  readonly holds: Answer;
   /** The worst thing that is true of it, without a full stop. */
   readonly headline: string;
   /** The title of the best fix for the headline. */

@@ -6,7 +6,7 @@ import type { SystemCode } from '../../language/model/system-code.ts';
 import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import { acceptanceOf } from '../assess/accept.ts';
 import type { FaultWitness, Harm } from '../assess/assessment.ts';
-import { type Recovery, witnessOf } from '../assess/assessment.ts';
+import { type Recovery, witnessOf, worstOutcomesFirst } from '../assess/assessment.ts';
 import { Engine } from '../assess/engine.ts';
 import { hasOtherPartitions } from '../assess/needs/service-graph.ts';
 import { failuresIn } from '../assess/needs/what-if.ts';
@@ -59,7 +59,7 @@ export class Cells {
   of(component: number, cases: readonly FaultCase[], isPlain: boolean = false): OverviewCell {
     const recovered = this.recoveryCell(component, cases);
     if (recovered !== null) return recovered;
-    const problems = this.problemsOf(component, cases).sort((a, b) => Number(a.isAccepted) - Number(b.isAccepted));
+    const problems = this.problemsOf(component, cases).sort(worstProblemFirst);
     const stop = problems.find(({ outcome }) => outcome === 'stops');
     const unsafe = problems.find(({ outcome }) => outcome !== 'stops');
     const outcomes = outcomeNames.filter((name) => problems.some(({ outcome }) => outcome === name));
@@ -134,9 +134,9 @@ export class Cells {
       pause: typeof downtime.value === 'number' ? downtime.value : null,
       failure: this.failureOf(component, faults, missesData && !missesTime ? lossiest : slowest),
     };
-    const unsafe = this.problemsOf(component, [faults]).find(
-      ({ outcome, isAccepted }) => !isAccepted && outcome !== 'stops' && !isLoss(outcome),
-    );
+    const unsafe = this.problemsOf(component, [faults])
+      .sort(worstProblemFirst)
+      .find(({ outcome, isAccepted }) => !isAccepted && outcome !== 'stops' && !isLoss(outcome));
     return unsafe ? { ...this.withUnsafe(cell, component, unsafe), outcomes: [...cell.outcomes, unsafe.outcome] } : cell;
   }
 
@@ -211,6 +211,11 @@ export class Cells {
     const text = own.every((node) => gone.has(node)) ? down(`0 of ${own.length} left`) : 'degraded';
     return { status: 'degraded', text, outcomes: [], isAccepted: false, pause: null, failure };
   }
+}
+
+/** An accepted problem never hides an open one. */
+function worstProblemFirst(a: Problem, b: Problem): number {
+  return Number(a.isAccepted) - Number(b.isAccepted) || worstOutcomesFirst.indexOf(a.outcome) - worstOutcomesFirst.indexOf(b.outcome);
 }
 
 /** A target for the yearly availability is about no failure in particular. */

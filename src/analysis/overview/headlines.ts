@@ -1,5 +1,5 @@
 import type { Finding } from '../../base/finding.ts';
-import type { GapName } from '../../base/gap-names.ts';
+import type { GapId } from '../../base/gap-names.ts';
 import type { OutcomeName } from '../../base/outcomes.ts';
 import type { Statement } from '../../base/statement.ts';
 import { acceptHead } from '../checks/accept-lines.ts';
@@ -20,16 +20,6 @@ export interface HeadlineInput {
 }
 
 export const plainHeadline = { cause: null, fix: null, help: null, code: null, row: null, column: null } as const;
-
-/** The gaps that keep a goal of a service from being decided. */
-const goalGaps: ReadonlySet<GapName> = new Set([
-  'downtime-goal',
-  'downtime-externals',
-  'downtime-switch',
-  'recovery-goal',
-  'availability-goal',
-  'availability-inputs',
-]);
 
 /** The open problems, the worst first. If there are none, the accepted ones, and then what is survived, starting with the top row. */
 export function headlinesOf(input: HeadlineInput): Headline[] {
@@ -55,29 +45,29 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
   });
   const places = new Map(rows.flatMap(({ kind, name }, at) => (kind === 'service' ? [[name, at]] : [])));
   const placeOf = (service: string = ''): number => places.get(service) ?? rows.length;
-  const riskGaps = statements.filter(({ gap }) => gap?.name === 'downtime-risks' || gap?.name === 'availability-risks');
-  const openGoals = statements.filter(({ kind, gap }) => kind === 'not-checked' && gap && goalGaps.has(gap.name));
   const claims = statements
     .filter(({ kind }) => kind === 'holds')
     .toSorted((a, b) => placeOf(a.service) - placeOf(b.service))
-    .map(({ text, span, service, excludesRisks }): Headline => {
-      const row = rows[placeOf(service)];
-      // A service gets no tick if one of its goals is open. If a risk is the cause, accepting the gap doesn't change that.
-      const own = [...openGoals, ...riskGaps].find((each) => row && each.gap?.subjects.includes(row.name));
-      const gap = own ?? (excludesRisks ? riskGaps[0] : undefined);
-      return {
-        ...plainHeadline,
-        verdict: gap ? (gap.kind === 'accepted' ? 'accepted' : 'not-checked') : 'holds',
-        text,
-        span,
-        row: row?.id ?? null,
-      };
+    .map((claim): Headline => {
+      const { text, span, service } = claim;
+      return { ...plainHeadline, verdict: signOf(claim, statements), text, span, row: rows[placeOf(service)]?.id ?? null };
     });
   // If the first service survives something, a file that passes leads with that, and not with a decision that it has made.
   const hasClaim = rows[0]?.kind === 'service' && claims[0]?.row === rows[0].id;
   const isMinor = ({ row }: Headline): boolean => hasClaim || rows.some(({ id, isOptional }) => id === row && isOptional);
   const known = [...accepted, ...acceptedRisks];
   return [...singlePointOfFailure(input), ...known.filter((each) => !isMinor(each)), ...claims, ...known.filter(isMinor)];
+}
+
+/** A service gets a tick only if it meets all of its goals, whatever the file accepts. */
+function signOf({ unmetGoals, excludesRisks }: Statement, statements: readonly Statement[]): Headline['verdict'] {
+  const isAccepted = ({ name, subjects }: GapId): boolean =>
+    statements.some(({ kind, gap }) => kind === 'accepted' && gap?.name === name && subjects.every((each) => gap.subjects.includes(each)));
+  if (unmetGoals) return unmetGoals.every(isAccepted) ? 'accepted' : 'not-checked';
+  // The risks that keep the goal of one service open also qualify the claims about the others.
+  const risk = excludesRisks && statements.find(({ gap }) => gap?.name === 'downtime-risks' || gap?.name === 'availability-risks');
+  if (!risk) return 'holds';
+  return risk.kind === 'accepted' ? 'accepted' : 'not-checked';
 }
 
 /** If Byzantine members make a system both unsafe and stop, a fix for the stop alone would leave it unsafe, so it isn't offered. */

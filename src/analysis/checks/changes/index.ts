@@ -8,11 +8,12 @@ import type { PartitionGoal } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { ChangeCode } from '../../../language/model/system-code.ts';
 import { Engine } from '../../assess/engine.ts';
+import type { Answer } from '../../assess/verdict.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import { capitalised, joined } from '../../wording/words.ts';
 import { type CaveatReporter, reportingTo } from '../caveats.ts';
 import { checkServices } from '../services/index.ts';
-import type { ServiceVerdict, Verdict } from '../services/service-verdict.ts';
+import type { ServiceVerdict } from '../services/service-verdict.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { assumptionsOf, faultGapsOf } from './coverage.ts';
 import { Assessor } from './exposure.ts';
@@ -297,7 +298,7 @@ class ChangeCheck {
         last.voters.some((node) => !named.includes(node) && !voters.includes(node))
       );
     };
-    const goalsOf = (verdict?: ServiceVerdict): [goal: string, holds: Verdict | undefined, code: string][] => [
+    const goalsOf = (verdict?: ServiceVerdict): [goal: string, holds: Answer | undefined, code: string][] => [
       ['availability goal', verdict?.availability?.holds, 'DS3903'],
       ['downtime goal', verdict?.downtime?.holds, 'DS3904'],
       ['`requires serves` goal', verdict?.servesCutOff ?? undefined, 'DS3911'],

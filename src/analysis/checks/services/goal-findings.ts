@@ -2,10 +2,11 @@ import type { Finding } from '../../../base/finding.ts';
 import { formatDuration, formatRatio, listed } from '../../../base/units.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { shareText } from '../../../theory/probability/downtime.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
-import type { FaultSet } from '../../../theory/quorums/fault-sets.ts';
-import type { Breach } from '../../assess/needs/gate-faults.ts';
+import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
+import type { LongOutage, LongPause } from '../../assess/goals/long-outages.ts';
 import type { Survivals } from '../../assess/needs/survival.ts';
 import { mentioned, withDependencies } from '../../facts/mentions.ts';
 import { componentAt } from '../../services/graph.ts';
@@ -13,9 +14,8 @@ import type { Interval } from '../../services/unavailability.ts';
 import { pathText, timeText } from '../../wording/recovery-words.ts';
 import { nameOf } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
-import { capitalised, faultPhrase, finiteOnes } from '../../wording/words.ts';
-import type { DowntimeVerdict } from './downtime-goal.ts';
-import { scenarioNote, sequenceNote } from './reproduction.ts';
+import { capitalised, faultPhrase, finiteOnes, joined } from '../../wording/words.ts';
+import { freezeNote, scenarioNote, sequenceNote } from './reproduction.ts';
 import { sequenceText, sequenceWitness } from './sequence-findings.ts';
 import { breachText, breachWitness, disruptionCause, modelLabels } from './stop-findings.ts';
 import type { YearlyCause } from './yearly-downtime.ts';
@@ -80,12 +80,25 @@ export function availabilityFinding(
 }
 
 /** The search for pauses uses silent nodes for those that a partition cuts off, which a scenario has to turn back into a partition. */
-function failoverCause({ nodes }: System, model: FaultModel | null, faults: FaultSet): Breach {
-  const kinds = model?.budgets.map(({ kind }) => kind) ?? [];
-  const isCutOff = faults.omitting.length > 0 && kinds.includes('partition') && !kinds.includes('omission');
-  if (!isCutOff) return { faults, how: 'too-few', sides: [] };
-  const rest = [...nodes.keys()].filter((node) => !faults.omitting.includes(node));
-  return { faults: { ...faults, omitting: [] }, how: 'partition', sides: [faults.omitting, rest] };
+function failoverNote(system: System, service: Service, { faults, silence }: LongPause): string {
+  if (silence.kind === 'freeze') return freezeNote(system, service, faults, silence.length);
+  if (silence.kind === 'omission') return scenarioNote(system, service, { faults, how: 'too-few', sides: [] }, 'failover');
+  const sides = [faults.omitting, [...system.nodes.keys()].filter((node) => !faults.omitting.includes(node))];
+  return scenarioNote(system, service, { faults: { ...faults, omitting: [] }, how: 'partition', sides }, 'failover');
+}
+
+/** "`etcd[0]` freezes for 4s" */
+function pausePhrase(system: System, { faults, silence }: LongPause): string {
+  if (silence.kind === 'omission') return faultPhrase(system, faults);
+  const others = { ...faults, omitting: [], domains: faults.domains?.filter(({ kind }) => kind !== 'omission') ?? [] };
+  const [isCut, freezes] = faults.omitting.length === 1 ? ['is cut off', 'freezes'] : ['are cut off', 'freeze'];
+  const verb = silence.kind === 'freeze' ? `${freezes} for ${formatDuration(silence.length)}` : isCut;
+  return joined([...(hasFaults(others) ? [faultPhrase(system, others)] : []), `${listed(nodeNames(system, faults.omitting))} ${verb}`]);
+}
+
+function waitText({ length, silence }: LongPause, name: string): string {
+  if (silence.kind !== 'freeze' || silence.failover <= length) return `up to ${timeText(length)} for ${name} to fail over`;
+  return `${timeText(length)} for the freeze to end, and up to ${timeText(silence.failover)} if ${name} starts to fail over`;
 }
 
 /** A sentence that names the settings from which a deployment's failover time is computed, if it has any. */
@@ -109,7 +122,7 @@ export function downtimeFinding(
   service: Service,
   { limit, span }: Goal<number>,
   model: FaultModel | null,
-  verdict: Extract<DowntimeVerdict, { readonly length: number }>,
+  verdict: LongOutage,
 ): Finding {
   const { system, graph } = survivals;
   const { length } = verdict;
@@ -134,16 +147,12 @@ export function downtimeFinding(
   }
   if (verdict.kind === 'pause') {
     const name = nameOf(graph, verdict.deployment);
-    const phrase = faultPhrase(system, verdict.faults);
-    // Without an omission budget, silent nodes stand for those that a partition or a pause cuts off.
-    const mayOmit = model?.budgets.some(({ kind }) => kind === 'omission');
-    const when = mayOmit ? phrase : phrase.replace('drops messages', 'is cut off').replace('drop messages', 'are cut off');
     return {
       ...finding,
-      message: `${missed} if ${when}: it waits up to ${timeText(length)} for ${name} to fail over.`,
+      message: `${missed} if ${pausePhrase(system, verdict)}: it waits ${waitText(verdict, name)}.`,
       why: 'A service is down while a deployment that it needs fails over. The figure is the 99th percentile.',
       help: `Make ${name} fail over faster, or relax the goal.${failoverSettings(system, componentAt(graph, verdict.deployment).index)}`,
-      notes: [scenarioNote(system, service, failoverCause(system, model, verdict.faults), 'failover')],
+      notes: [failoverNote(system, service, verdict)],
       witness: breachWitness(system, model, { faults: verdict.faults, how: 'too-few', sides: [] }),
       sharedCause: `${system.name} ${model?.name} failover ${verdict.deployment} ${limit}`,
     };

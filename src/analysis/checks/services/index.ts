@@ -1,40 +1,40 @@
 import type { Finding } from '../../../base/finding.ts';
-import { type GapId, type GapName, gapId } from '../../../base/gap-names.ts';
-import { formatDuration, listed } from '../../../base/units.ts';
+import { gapId } from '../../../base/gap-names.ts';
+import { formatDuration } from '../../../base/units.ts';
 import { Cancelled, OutOfWork } from '../../../base/work.ts';
+import { zonesPhrase } from '../../../language/model/domains.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
 import { goalUnder } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { acceptanceOfFinding } from '../../assess/accept.ts';
-import type { Assessment, Gap, Harm, TemporaryStop } from '../../assess/assessment.ts';
+import type { Assessment, Harm, TemporaryStop } from '../../assess/assessment.ts';
 import { isWorkLimit, type Recovery, staysUp } from '../../assess/assessment.ts';
 import { modelsOf } from '../../assess/faults.ts';
+import { DowntimeGoals } from '../../assess/goals/downtime.ts';
+import { Restarts } from '../../assess/goals/restart.ts';
+import { recoveryVerdict, stopVerdict } from '../../assess/goals/stops.ts';
 import { acceptsOutagesOf, externalFailures } from '../../assess/needs/external-failures.ts';
 import { componentOf } from '../../assess/needs/service-graph.ts';
 import type { Survivals } from '../../assess/needs/survival.ts';
 import { failuresIn } from '../../assess/needs/what-if.ts';
 import { judgedByGoals } from '../../assess/recovery/scope.ts';
-import { CutSetSearch } from '../../services/cut-sets.ts';
-import { withLeaderNeeds } from '../../services/graph.ts';
-import { coldStartOf } from '../../services/what-if.ts';
-import { timeText } from '../../wording/recovery-words.ts';
-import { acceptHead } from '../accept-lines.ts';
-import { serviceDoubt, unknownPauseReason } from '../gap-words.ts';
+import { type Answer, allOf, asAnswer, gapsOf, harmsOf, holds, type Verdict } from '../../assess/verdict.ts';
+import { serviceDoubt } from '../gap-words.ts';
 import { harmFinding } from '../harm-words.ts';
 import { longerFailover } from '../temporary-stops.ts';
 import { AvailabilityGoals } from './availability-goal.ts';
 import { checkDependencies } from './dependency-findings.ts';
 import { DowntimeExceptions } from './downtime-exceptions.ts';
-import { DowntimeGoals, switchVerdict } from './downtime-goal.ts';
 import { downtimeFinding } from './goal-findings.ts';
+import { gapUnder } from './goal-gaps.ts';
 import { PartitionGoals } from './partition-goals.ts';
 import { goalGapText, goalReport, isGoalHarm, recoveryRow } from './recovery-findings.ts';
-import { coldStartFinding, strandedFinding, strandedInTurnFinding } from './restart-findings.ts';
+import { coldStartFinding, strandedFinding } from './restart-findings.ts';
 import { sequenceFinding } from './sequence-findings.ts';
 import { survivalFixes } from './service-fixes.ts';
 import { bypassedBy, reportGoalAssumptions, reportServiceGaps } from './service-gaps.ts';
 import { type Case, ServiceReport, type ServicesUnderCheck } from './service-report.ts';
-import { allHold, claimOf, type ServiceVerdict, type Verdict } from './service-verdict.ts';
+import { claimOf, type ServiceVerdict } from './service-verdict.ts';
 import { breachPhrase, breachReport, disruptionFinding, type StopReport, violationReport } from './stop-findings.ts';
 
 export interface ServiceResults {
@@ -73,7 +73,7 @@ class ServiceCheck {
   private readonly partitionGoals: PartitionGoals;
   private readonly availability: AvailabilityGoals;
   private readonly report: ServiceReport;
-  private readonly cutSets: CutSetSearch;
+  private readonly restarts: Restarts;
   /** By service and cause. */
   private readonly stops = new Map<string, ServiceStop>();
   private readonly briefStops = new Map<Service, number>();
@@ -84,12 +84,13 @@ class ServiceCheck {
   ) {
     const { engine } = checked;
     this.survivals = engine.survivals;
-    this.goals = new DowntimeGoals(engine.survivals, engine.sequences);
     this.exceptions = new DowntimeExceptions(engine);
+    const isAccepted = ({ name }: Service): boolean => checked.code.acceptances.some((line) => acceptsOutagesOf(line, name));
+    this.goals = new DowntimeGoals(engine, this.exceptions, isAccepted);
     this.report = new ServiceReport(checked);
     this.partitionGoals = new PartitionGoals(checked, (finding) => this.report.findings.push(finding));
     this.availability = new AvailabilityGoals(checked, this.report, this.exceptions);
-    this.cutSets = new CutSetSearch(this.survivals.graph);
+    this.restarts = new Restarts(engine);
   }
 
   run(): ServiceResults {
@@ -103,7 +104,8 @@ class ServiceCheck {
       if (isStopped) stopped.push(componentOf(checked.system, deployment));
     }
     this.report.flushGaps();
-    reportServiceGaps(checked.system, this.survivals.graph, checked, stopped);
+    const zones = [...this.report.zones].sort((a, b) => a - b);
+    reportServiceGaps(checked.system, this.survivals.graph, checked, stopped, zones);
     if (services.some(({ availability }) => availability !== null)) checked.assumed('nodes and zones fail independently of each other');
     reportGoalAssumptions(checked.system, this.survivals.graph, [...this.availability.perfectDomains], checked);
     return { findings: [...this.others, ...this.report.findings].map((finding) => this.report.current(finding)), services };
@@ -117,50 +119,39 @@ class ServiceCheck {
     const isJudged = judgedByGoals(system).has(service.name) && this.survivals.outageOf({}).isUp(service.index);
     const cases = isJudged ? all.flatMap((each) => this.goalCase(service, each) ?? []) : all.map((each) => this.caseOf(service, each));
     const recovery = service.survives && all.map((each) => recoveryRow(engine.graph, each.faults as FaultModel, each.recovery as Recovery));
-    const mayAddUp = cases.some(({ assessment }) => assessment.gaps.some(isAboutSequences));
-    const comesBack = allHold([this.checkRestart(service, cases), !mayAddUp || 'undecided']);
+    const comesBack = this.checkRestart(service, cases);
     const faultModels = all.map((each) => ({
       name: each.faults?.name ?? null,
-      survives: cases.find(({ assessment }) => assessment === each)?.survives ?? staysUp(each),
+      survives: asAnswer(cases.find(({ assessment }) => assessment === each)?.survives ?? stopVerdict(each)),
     }));
     const { availability: slo, downtime: rto } = service.goals;
     const availability = slo && this.availability.of(service, slo, cases);
-    const inModels =
-      rto && allHold([comesBack, ...cases.map((each) => (isJudged ? each.survives : this.checkDowntime(service, rto, each)))]);
-    const recovers = rto && (inModels === true ? this.checkBeyondModels(service, rto, cases) : inModels);
-    const risked = recovers ? this.exceptions.riskedStops(service.index) : [];
-    for (const stops of risked)
-      this.report.gap(
-        service,
-        gapId('downtime-risks', this.exceptions.riskyBehind(service.index, modelsOf(system))),
-        (names) => `the downtime goal of ${names} during ${stops}, because dsys doesn't know how long they last`,
-      );
-    const downtime = rto && { goal: rto.limit, holds: allHold([recovers ?? true, risked.length === 0 || 'undecided']) };
-    const servesCutOff = service.partitionGoals?.length ? this.partitionGoals.of(service) : null;
-    const holds = allHold([
-      servesCutOff ?? true,
-      ...cases.map(({ survives }) => survives),
-      comesBack,
-      availability?.holds ?? true,
-      downtime?.holds ?? true,
-    ]);
+    const recovering = rto && this.checkDowntime(service, rto, cases, isJudged, comesBack);
+    const downtime = rto && recovering && { goal: rto.limit, holds: asAnswer(recovering.verdict) };
+    const cutOff = (service.partitionGoals ?? []).map((goal) => this.report.listing(service, this.partitionGoals.of(service, goal)));
+    const servesCutOff = cutOff.length > 0 ? asAnswer(allOf(cutOff)) : null;
+    const survivals = cases.map(({ survives }) => survives);
+    const goals = allOf([...cutOff, recovering?.verdict ?? holds, ...(isJudged ? survivals : [])]);
+    const meetsGoals = withAvailability(goals, availability?.holds ?? true) === true;
+    const answer = withAvailability(allOf([goals, comesBack, ...survivals]), availability?.holds ?? true);
     const briefStop = this.briefStops.get(service);
     const { index, name } = service;
-    const exceptions = rto && recovers === true ? [...this.exceptions.externalOutages(index, rto.limit), ...risked] : null;
+    const exceptions = recovering?.exceptions ?? null;
+    const recovers = exceptions !== null;
     const needed = externalFailures(this.survivals.graph).flatMap(({ external, stopped }) => (stopped.has(index) ? [external.name] : []));
     const survived = cases.flatMap(({ assessment }) => (staysUp(assessment) === true ? [assessment.faults] : []));
     const risky = this.exceptions.riskyBehind(index, survived);
     const caveats = { ...(needed.length > 0 && { externals: needed }), ...(risky.length > 0 && { risky }), ...(recovery && { recovery }) };
-    const hasFigure = availability?.holds === true || recovers === true;
+    const hasFigure = availability?.holds === true || recovers;
     const bypassed = hasFigure ? bypassedBy(this.survivals.graph, index) : [];
-    const isTimed = recovers === true || recovery?.some(({ goal }) => goal && goal.rto !== null);
+    const isTimed = recovers || recovery?.some(({ goal }) => goal && goal.rto !== null);
     const active = isTimed ? this.exceptions.instantChoices(index) : [];
     const claim = claimOf({ name, faultModels, availability, downtime, servesCutOff, ...caveats }, briefStop, exceptions, bypassed, active);
     const own = this.report.findings.slice(first);
     const worst = own.find(({ code, severity }) => code === 'DS3905' && severity === 'error') ?? own.find(isError) ?? own[0];
     const headline = worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up`;
-    const verdict = { service: index, name, holds, faultModels, availability, downtime, servesCutOff, claim, headline, ...caveats };
-    return briefStop === undefined ? verdict : { ...verdict, briefStop };
+    const verdict = { service: index, name, holds: answer, faultModels, availability, downtime, servesCutOff, claim, headline, ...caveats };
+    return { ...verdict, ...(briefStop !== undefined && { briefStop }), ...(!meetsGoals && { unmetGoals: this.report.gapsOf(name) }) };
   }
 
   /** Null unless a `survives` line of the service names the fault model. */
@@ -178,37 +169,17 @@ class ServiceCheck {
         gapUnder('recovery-goal', model),
         (names) => `the goals of ${names} for \`${goal.faultModel}\`: ${goalGapText(this.checked.engine, gap)}`,
       );
-    if (stop !== null || gap) return { assessment, stop, survives: stop === null && 'undecided' };
-    return { assessment, stop, survives: goal.rto === null || slowest.time > 0 || this.checkSwitches(service) };
-  }
-
-  /** A goal that would hold whatever its limit rests on nothing but instant switches. */
-  private checkSwitches(service: Service): Verdict {
-    const choices = this.exceptions.isUntimed(service.index) ? this.exceptions.instantChoices(service.index) : [];
-    if (choices.length === 0) return true;
-    const reason = `nothing says how long a switch among ${listed(choices, 3)} takes; write \`failover(…, after: …)\`, or \`serving(…)\` if all are active`;
-    this.report.gap(service, gapId('downtime-switch'), (names) => `the downtime goal of ${names}: ${reason}`);
-    return 'undecided';
-  }
-
-  /** What can still break a downtime goal that holds under every fault model. */
-  private checkBeyondModels(service: Service, { limit }: Goal<number>, cases: readonly Case[]): Verdict {
-    const isAccepted = ({ name }: Service): boolean => this.checked.code.acceptances.some((line) => acceptsOutagesOf(line, name));
-    const slow = this.exceptions.slowExternals(service.index, limit).filter((each) => !isAccepted(each));
-    for (const { name, external } of slow) {
-      const length = external?.mttr ? `last ${timeText(external.mttr)} and so miss it` : 'have no `mttr`';
-      const text = `during outages of \`${name}\`, which ${length}; to leave them out, write \`${acceptHead('stops', name)} because "…"\``;
-      this.report.gap(service, gapId('downtime-externals', [name]), (names) => `the downtime goal of ${names} ${text}`);
-    }
-    const hasTimedStop = cases.some(({ assessment }) => assessment.stop ?? assessment.briefStop);
-    return allHold([slow.length === 0 || 'undecided', hasTimedStop || this.checkSwitches(service)]);
+    const verdict = recoveryVerdict(assessment);
+    if (verdict.kind !== 'holds' || goal.rto === null || slowest.time > 0) return { assessment, stop, survives: verdict };
+    return { assessment, stop, survives: this.report.listing(service, this.goals.instantSwitches(service.index)) };
   }
 
   private caseOf(service: Service, assessment: Assessment): Case {
     const { gaps, briefStop, stop, faults: model } = assessment;
-    for (const gap of gaps) this.reportGap(service, model, gap, 'stop');
+    const own = gaps.filter((gap) => serviceDoubt(this.checked.engine, model, gap, 'stop') !== null);
+    for (const gap of own) this.report.goalGap(service, { kind: 'stop', model, gap });
     if (briefStop !== null) this.reportBriefStop(service, briefStop);
-    return { assessment, stop: stop && this.reportStop(service, model, stop), survives: staysUp(assessment) };
+    return { assessment, stop: stop && this.reportStop(service, model, stop), survives: stopVerdict(assessment) };
   }
 
   private reportStop(service: Service, model: FaultModel | null, harm: Harm): StopReport | null {
@@ -247,94 +218,64 @@ class ServiceCheck {
     if (length > (service.goals.downtime?.limit ?? length)) return;
     const stop = `\`${service.name}\` stops for up to ${formatDuration(length)} if ${breachPhrase(this.checked.system, breach, disruption.model)}`;
     this.checked.assumedHere(
-      `you can tolerate short outages (${stop}${longerFailover(this.goals.boundsOfPauses()[service.index] ?? 0, length)})`,
+      `you can tolerate short outages (${stop}${longerFailover(this.goals.outages.boundsOfPauses()[service.index] ?? 0, length)})`,
     );
   }
 
-  private reportGap(service: Service, model: FaultModel | null, gap: Gap, question: 'stop' | 'restart'): void {
-    const doubt = serviceDoubt(this.checked.engine, model, gap, question);
-    if (isWorkLimit(gap) || gap.kind === 'requirement') this.checked.leaveOpen();
-    const name: GapName = isAboutSequences(gap) ? 'service-sequence' : `service-${question}`;
-    if (doubt !== null) this.report.gap(service, gapUnder(name, model), (names) => `whether ${names} can ${doubt}`);
-  }
-
-  private checkRestart(service: Service, cases: readonly Case[]): Verdict {
+  private checkRestart(service: Service, cases: readonly Case[]): Verdict<unknown, unknown> {
     const { survivals } = this;
-    if (coldStartOf(survivals.graph).comesBack(service.index) || !survivals.outageOf({}).isUp(service.index)) return true;
-    const verdicts = cases.map(({ assessment, stop }): Verdict => {
-      const { stranding, faults: model } = assessment;
-      if (model === null || stranding === null) return true;
-      if (stranding.kind === 'undecided') {
-        this.reportGap(service, model, stranding.gap, 'restart');
-        return 'undecided';
-      }
-      const finding =
-        stranding.kind === 'needs'
-          ? strandedFinding(survivals, service, model, stranding.breach)
-          : strandedInTurnFinding(survivals, service, model, stranding.sequence);
-      if (finding === null) return true;
+    const assessments = cases.map(({ assessment }) => assessment);
+    const { verdict, coldStart } = this.restarts.of(service.index, assessments);
+    for (const stranded of harmsOf(verdict)) {
+      const { assessment, stop } = cases.find((each) => each.assessment.faults === stranded.model) as Case;
+      const finding = strandedFinding(survivals, service, stranded);
       // The cycle is the worse news, so it leads the report of the stop that closes it.
       const cause = assessment.stop?.cause;
       const isSameStop =
         cause?.kind === 'needs'
           ? !survivals.outageOf(failuresIn(survivals.system, cause.breach.faults)).comesBack(service.index)
-          : stranding.kind === 'sequence';
+          : stranded.cause.kind === 'sequence';
       this.report.findings.push({ ...finding, sharedRank: 1_000 + (finding.sharedRank ?? 0) });
       for (const other of isSameStop && stop ? [stop.finding, ...stop.related] : []) this.report.share(other, finding);
-      return false;
-    });
-    if (verdicts.includes(false)) return false;
-    const warning = coldStartFinding(survivals, this.cutSets, service);
-    if (warning === null) {
-      this.report.leaveOpen(
-        service,
-        gapId('service-restart'),
-        (names) => `whether ${names} can start, because a \`starts_after\` line can never be met`,
-      );
-      return 'undecided';
     }
-    this.report.findings.push(warning);
-    return allHold(verdicts);
+    if (coldStart !== null) this.report.findings.push(coldStartFinding(survivals, service, coldStart));
+    return this.report.listing(service, verdict);
   }
 
-  private checkDowntime(service: Service, goal: Goal<number>, under: Case): Verdict {
-    const { faults: model, gaps } = under.assessment;
-    // Nothing says when an overload ends.
-    if (under.assessment.stop?.cause.kind === 'overloaded' || gaps.some(({ kind }) => kind === 'load')) return 'undecided';
-    const mayBeStuck = (under.stop !== null || gaps.length > 0) && withLeaderNeeds(this.survivals.graph, service.index).length > 0;
-    if (mayBeStuck || under.assessment.stop?.cause.kind === 'deception') {
-      this.report.gap(
-        service,
-        gapUnder('downtime-goal', model),
-        (names) => `the downtime goal of ${names} while members are up but can't work`,
-      );
-      return 'undecided';
+  /** `exceptions` are phrases for the only outages that can exceed the goal, or null if others may exceed it too. */
+  private checkDowntime(
+    service: Service,
+    goal: Goal<number>,
+    cases: readonly Case[],
+    isJudged: boolean,
+    comesBack: Verdict<unknown, unknown>,
+  ): { readonly verdict: Verdict<unknown, unknown>; readonly exceptions: readonly string[] | null } {
+    const { index } = service;
+    const inModels = allOf([comesBack, ...cases.map((each) => (isJudged ? each.survives : this.checkOutages(service, goal, each)))]);
+    const assessments = cases.map(({ assessment }) => assessment);
+    const beyond = this.report.listing(service, this.goals.beyond(index, goal.limit, assessments, inModels));
+    const verdict = allOf([inModels, beyond]);
+    const gaps = gapsOf(beyond);
+    if (inModels.kind !== 'holds' || gaps.some(({ kind }) => kind !== 'risks' && kind !== 'zones')) return { verdict, exceptions: null };
+    const zones = gaps.flatMap((gap) => (gap.kind === 'zones' ? `outages of ${zonesPhrase(this.checked.system, gap.zones)}` : []));
+    return {
+      verdict,
+      exceptions: [...this.exceptions.externalOutages(index, goal.limit), ...zones, ...this.exceptions.riskedStops(index)],
+    };
+  }
+
+  private checkOutages(service: Service, goal: Goal<number>, { assessment, stop }: Case): Verdict<unknown, unknown> {
+    const verdict = this.report.listing(service, this.goals.under(assessment, goal.limit));
+    for (const { model, outage } of harmsOf(verdict)) {
+      const finding = downtimeFinding(this.survivals, service, goal, model, outage);
+      this.report.findings.push(finding);
+      if (outage.kind !== 'pause' && outage.kind !== 'switch')
+        this.report.followsFrom(stop, finding, `The outage also breaks its downtime goal of ${formatDuration(goal.limit)}.`);
     }
-    const survival = this.survivals.of(service.index, model);
-    const found = this.goals.of(service.index, goal.limit, model, survival);
-    const verdict = found.kind === 'holds' ? switchVerdict(this.survivals.graph, under.assessment, goal.limit) : found;
-    if (verdict.kind === 'holds') {
-      if (under.stop !== null) this.checked.assumed('every failure that stops a service is repaired within its `mttr`');
-      if (under.stop !== null || this.briefStops.has(service)) this.checked.assumed('no further failure prolongs an outage');
-      const unknown = model && unknownPauseReason(this.checked.engine, service.index, model);
-      // A scenario doesn't close this gap, because its expectation can be looser than the goal.
-      if (unknown) this.report.gap(service, gapUnder('downtime-goal', model), (names) => `the downtime goal of ${names}: ${unknown}`);
-      return (model !== null && !unknown && !gaps.some(({ kind }) => kind === 'unplaced')) || 'undecided';
-    }
-    if (verdict.kind === 'undecided') {
-      if (
-        survival.kind === 'undecided' ||
-        gaps.some((gap) => gap.kind === 'waiting-restart' || (gap.kind === 'sequence' && isWorkLimit(gap)))
-      )
-        return 'undecided';
-      this.report.leaveOpen(service, gapUnder('downtime-goal', model), (names) => `the downtime goal of ${names}: ${verdict.reason}`);
-      return 'undecided';
-    }
-    const finding = downtimeFinding(this.survivals, service, goal, model, verdict);
-    this.report.findings.push(finding);
-    if (verdict.kind !== 'pause' && verdict.kind !== 'switch')
-      this.report.followsFrom(under.stop, finding, `The outage also breaks its downtime goal of ${formatDuration(goal.limit)}.`);
-    return false;
+    if (verdict.kind !== 'holds') return verdict;
+    if (stop !== null) this.checked.assumed('every failure that stops a service is repaired within its `mttr`');
+    if (stop !== null || this.briefStops.has(service)) this.checked.assumed('no further failure prolongs an outage');
+    return verdict;
   }
 
   /** Looks for fixes once for each root cause. Those of a deployment with the same cause will do if none makes the service survive. */
@@ -364,14 +305,10 @@ class ServiceCheck {
   }
 }
 
-function gapUnder(name: GapName, model: FaultModel | null): GapId {
-  return gapId(name, model ? [model.name] : []);
+function withAvailability(others: Verdict<unknown, unknown>, availability: Answer): Answer {
+  return availability === true || others.kind === 'breaks' ? asAnswer(others) : availability;
 }
 
 function isError({ severity }: Finding): boolean {
   return severity === 'error';
-}
-
-function isAboutSequences({ kind }: Gap): boolean {
-  return kind === 'sequence' || kind === 'waiting-restart';
 }

@@ -1,94 +1,47 @@
 import type { Finding } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
 import { predicateOf } from '../../../base/outcomes.ts';
-import { linksAmong } from '../../../language/model/cut-links.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import type { PartitionGoal, Service } from '../../../language/model/service.ts';
-import type { FaultModel, System } from '../../../language/model/system.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { acceptanceOf } from '../../assess/accept.ts';
 import type { Harm } from '../../assess/assessment.ts';
 import { newHarms } from '../../assess/compare.ts';
-import { nodeBudget } from '../../assess/faults.ts';
-import type { Survivals } from '../../assess/needs/survival.ts';
+import type { Engine } from '../../assess/engine.ts';
+import type { GoalGap } from '../../assess/goals/goal-gap.ts';
+import { nodesBeyond, partitionVerdict, type UnservedSide } from '../../assess/goals/partition.ts';
 import type { DeploymentRules } from '../../assess/rules.ts';
-import { chainText, nodesText } from '../../wording/service-words.ts';
+import type { Verdict } from '../../assess/verdict.ts';
+import { chainText, nameOf, nodesText } from '../../wording/service-words.ts';
 import { joined } from '../../wording/words.ts';
-import { gapReason } from '../gap-words.ts';
+import { describeHarm } from '../harm-words.ts';
 import { shortName } from '../summary/names.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { scenarioNote } from './reproduction.ts';
-import { allHold, type Verdict } from './service-verdict.ts';
 
-/** Checks `requires serves … when cut off`. For the side that must serve, the nodes beyond the partition are as good as crashed. */
+type Goal = PartitionGoal<readonly number[]>;
+
+/** Reports the harms and assumptions of `requires serves … when cut off`. */
 export class PartitionGoals {
   constructor(
     private readonly checked: Omit<SystemUnderCheck, 'trials'>,
     private readonly report: (finding: Finding) => void,
   ) {}
 
-  of(service: Service): Verdict {
-    return allHold((service.partitionGoals ?? []).map((goal) => this.check(service, goal)));
-  }
-
-  private check(service: Service, goal: PartitionGoal<readonly number[]>): Verdict {
-    const { system, notChecked, assumed } = this.checked;
-    const { survivals } = this.checked.engine;
-    const { graph } = survivals;
-    const all = [...system.nodes.keys()];
-    const beyond = new Set(goal.from ?? all.filter((node) => !goal.side.includes(node)));
-    const place = `${placeText(survivals, goal.side)} when cut off${goal.from ? ` from ${placeText(survivals, goal.from)}` : ''}`;
-    const near = all.filter((node) => !beyond.has(node));
+  of(service: Service, goal: Goal): Verdict<UnservedSide, GoalGap> {
+    const { system, engine, assumed, assumedHere } = this.checked;
+    const beyond = nodesBeyond(system, goal);
     this.reportUncheckedSafety(service, beyond);
-    let verdict: Verdict = true;
-    for (const side of connectedParts(system, near).filter((part) => part.some((node) => goal.side.includes(node)))) {
-      const lost = all.filter((node) => !side.includes(node));
-      // Nodes that are cut off don't restart, so requirements about restarts don't apply.
-      const model: FaultModel = { ...service, name: `cut off ${lost}`, budgets: [nodeBudget(goal, 'crash', lost, lost.length)] };
-      const survival = survivals.of(service.index, model);
-      if (survival.kind === 'holds') continue;
-      const outage = survivals.outageOf({ nodes: lost });
-      if (survival.kind === 'undecided' && outage.isUp(service.index)) {
-        notChecked(
-          gapId('service-partition', [service.name]),
-          `whether \`${service.name}\` serves ${place}: ${gapReason(graph, survival.gap)}`,
-        );
-        verdict = 'undecided';
-        continue;
-      }
-      const stopped = survival.kind === 'violation' ? survival.violation.component : -1;
-      const cause = !outage.isUp(service.index)
-        ? `on that side, ${chainText(graph, outage.chainOf(service.index), 'is unreachable', 'is unreachable')}`
-        : stopped >= 0
-          ? `a liveness requirement of \`${graph.components[stopped]?.name}\` doesn't hold on that side`
-          : "the nodes on that side can't all reach each other";
-      const others = lost.filter((node) => !beyond.has(node));
-      const servesElsewhere = survivals.outageOf({ nodes: side }).isUp(service.index);
-      this.report({
-        code: 'DS3911',
-        severity: 'error',
-        span: goal.span,
-        message: `${service.name} doesn't serve ${place}: ${cause}.`,
-        service: service.name,
-        why: 'During a partition, a side can use only its own nodes, so it needs a quorum of every deployment.',
-        help: 'Move a quorum of each need to that side, give the side an alternative of its own, or move the need to `prefers`.',
-        notes: [
-          ...(others.length > 0 ? [`The partition also leaves no route to ${nodesText(graph, others)}.`] : []),
-          servesElsewhere
-            ? `${scenarioNote(system, service, { faults: { ...noFaults, crashed: lost }, how: 'too-few', sides: [] }, 'stop')} It crashes the other side, because a run counts a service as up while any side of a partition serves.`
-            : scenarioNote(system, service, { faults: noFaults, how: 'partition', sides: [side, lost] }, 'stop'),
-        ],
-        witness: { kind: 'cut', nodes: [], sides: [nodeNames(system, side), nodeNames(system, lost)] },
-      });
-      return false;
-    }
-    if (verdict === true) assumed('in a partition, each side treats the other as crashed, and still reaches external services');
-    const unlisted = near.filter((node) => !goal.side.includes(node));
-    if (verdict === true && unlisted.length > 0) {
-      this.checked.assumedHere(`${service.name} can still use ${placeText(survivals, unlisted)} to serve ${place}`);
-    }
+    const verdict = partitionVerdict(engine, service, goal);
+    if (verdict.kind === 'breaks') this.report(unservedFinding(engine, service, goal, verdict.harms[0]));
+    if (verdict.kind !== 'holds') return verdict;
+    assumed('in a partition, each side treats the other as crashed, and still reaches external services');
+    const unlisted = [...system.nodes.keys()].filter((node) => !beyond.has(node) && !goal.side.includes(node));
+    if (unlisted.length > 0)
+      assumedHere(`${service.name} can still use ${placeText(engine, unlisted)} to serve ${cutOffText(engine, goal)}`);
     return verdict;
   }
 
@@ -113,27 +66,56 @@ export class PartitionGoals {
   }
 }
 
+function unservedFinding(engine: Engine, service: Service, goal: Goal, unserved: UnservedSide): Finding {
+  const { system, graph, survivals } = engine;
+  const { side, lost, stop } = unserved;
+  const beyond = nodesBeyond(system, goal);
+  const others = lost.filter((node) => !beyond.has(node));
+  const servesElsewhere = survivals.outageOf({ nodes: side }).isUp(service.index);
+  const scenario = servesElsewhere
+    ? `${scenarioNote(system, service, { faults: { ...noFaults, crashed: lost }, how: 'too-few', sides: [] }, 'stop')} It crashes the other side, because a run counts a service as up while any side of a partition serves.`
+    : scenarioNote(system, service, { faults: noFaults, how: 'partition', sides: [side, lost] }, 'stop');
+  // The probes of a run ignore `leader needs`, and the offered scenario has no workloads.
+  const showsInRun = stop?.cause.kind !== 'leader' && stop?.cause.kind !== 'overloaded';
+  return {
+    code: 'DS3911',
+    severity: 'error',
+    span: goal.span,
+    message: `${service.name} doesn't serve ${cutOffText(engine, goal)}: ${causeText(engine, service, unserved)}.`,
+    service: service.name,
+    why: 'During a partition, a side can use only its own nodes, so it needs a quorum of every deployment.',
+    help: 'Move a quorum of each need to that side, give the side an alternative of its own, or move the need to `prefers`.',
+    notes: [
+      ...(others.length > 0 ? [`The partition also leaves no route to ${nodesText(graph, others)}.`] : []),
+      ...(showsInRun ? [scenario] : []),
+    ],
+    witness: { kind: 'cut', nodes: [], sides: [nodeNames(system, side), nodeNames(system, lost)] },
+  };
+}
+
+function causeText(engine: Engine, { index }: Service, { lost, stop }: UnservedSide): string {
+  const { graph, survivals } = engine;
+  const outage = survivals.outageOf({ nodes: lost });
+  if (stop === null || !outage.isUp(index))
+    return `on that side, ${chainText(graph, outage.chainOf(index), 'is unreachable', 'is unreachable')}`;
+  if (stop.cause.kind === 'requirement') return `a liveness requirement of ${nameOf(graph, stop.origin)} doesn't hold on that side`;
+  if (stop.cause.kind === 'needs') return "the nodes on that side can't all reach each other";
+  return `on that side, ${describeHarm(engine, index, null, stop).detail}`;
+}
+
+/** "zone `b` when cut off from zone `a`" */
+export function cutOffText(engine: Engine, { side, from }: Goal): string {
+  return `${placeText(engine, side)} when cut off${from ? ` from ${placeText(engine, from)}` : ''}`;
+}
+
 /** "zones `a` and `b`" if the nodes are exactly those of some zones, and otherwise their names. */
-function placeText({ system, graph }: Survivals, nodes: readonly number[]): string {
+function placeText({ system, graph }: Engine, nodes: readonly number[]): string {
   const inside = system.zones.filter(
     (zone) => !isDomain(zone) && zone.nodes.length > 0 && zone.nodes.every((node) => nodes.includes(node)),
   );
   const zones = inside.filter(({ parent }) => !inside.some(({ index }) => index === parent));
   if (zones.flatMap((zone) => zone.nodes).length < nodes.length) return nodesText(graph, nodes);
   return `${zones.length === 1 ? 'zone' : 'zones'} ${joined(zones.map(({ name }) => `\`${name}\``))}`;
-}
-
-/** The sets of these nodes that links among themselves connect. */
-function connectedParts(system: System, nodes: readonly number[]): (readonly number[])[] {
-  if (system.network.complete) return [nodes];
-  const parts = new Map(nodes.map((node) => [node, [node]]));
-  for (const [a, b] of linksAmong(system, nodes)) {
-    const [smaller = [], larger = []] = [parts.get(a) ?? [], parts.get(b) ?? []].sort((x, y) => x.length - y.length);
-    if (smaller === larger) continue;
-    larger.push(...smaller);
-    for (const node of smaller) parts.set(node, larger);
-  }
-  return [...new Set(parts.values())];
 }
 
 /** The safety requirements that are no longer known to hold, and the further risks. */

@@ -3,7 +3,7 @@ import { outageAction } from '../../../language/model/domains.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { System, Zone } from '../../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../../language/model/text/node-names.ts';
-import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
+import { type FaultSet, goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import type { Breach } from '../../assess/needs/gate-faults.ts';
 import type { Fault, Sequence } from '../../services/sequences.ts';
 
@@ -36,6 +36,20 @@ export function scenarioNote(system: System, service: Service, { faults, how, si
     service,
     actions.map((action) => [warmUp, action]),
     symptom,
+  );
+}
+
+/** The same for nodes that freeze for this many ns, during the other faults. */
+export function freezeNote(system: System, service: Service, { outages, crashed, omitting }: FaultSet, length: number): string {
+  const actions = [
+    ...outages.map((zone) => outageAction(system.zones[zone] as Zone, '')),
+    ...(crashed.length > 0 ? [`crash(${setText(system, crashed)})`] : []),
+    `pause(${setText(system, omitting)}, for: ${durationLiteral(length)})`,
+  ];
+  return noteWith(
+    service,
+    actions.map((action) => [warmUp, action]),
+    'failover',
   );
 }
 

@@ -1,14 +1,10 @@
 import type { Finding, Label } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Service } from '../../../language/model/service.ts';
-import type { FaultModel, System } from '../../../language/model/system.ts';
-import type { Breach } from '../../assess/needs/gate-faults.ts';
+import type { System } from '../../../language/model/system.ts';
+import type { ColdStart, Stranded } from '../../assess/goals/restart.ts';
 import type { Survivals } from '../../assess/needs/survival.ts';
-import { failuresIn } from '../../assess/needs/what-if.ts';
-import type { CutSetSearch } from '../../services/cut-sets.ts';
 import { type Component, componentAt, type Failures } from '../../services/graph.ts';
-import { RestartRules } from '../../services/restarts.ts';
-import { type Sequence, stoppedAfter } from '../../services/sequences.ts';
 import { cycleText, failuresText, nameOf, shortened } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { faultPhrase } from '../../wording/words.ts';
@@ -16,60 +12,32 @@ import { scenarioNote, sequenceNote } from './reproduction.ts';
 import { sequenceText, sequenceWitness } from './sequence-findings.ts';
 import { modelLabels } from './stop-findings.ts';
 
-/** DS3905 as an error: a fault model allows faults after which the service stays down. */
-export function strandedFinding(survivals: Survivals, service: Service, model: FaultModel, breach: Breach): Finding | null {
+/** DS3905 as an error: a fault model allows faults after which the service stays down, at once or one after another. */
+export function strandedFinding(survivals: Survivals, service: Service, { model, cause, failures }: Stranded): Finding {
   const { system } = survivals;
-  const { faults } = breach;
-  const finding = restartFinding(survivals, service, failuresIn(system, faults), faultPhrase(system, faults));
-  if (finding === null) return null;
+  const when = cause.kind === 'needs' ? faultPhrase(system, cause.breach.faults) : sequenceText(system, cause.sequence);
+  const finding = restartFinding(survivals, service, failures, when);
   const labels = [...(finding.labels ?? []), ...modelLabels(model)];
-  const notes = [scenarioNote(system, service, breach, 'no restart')];
-  return { ...finding, severity: 'error', faultModel: model.name, labels, notes, witness: faultSetWitness(system, faults) };
+  const evidence =
+    cause.kind === 'needs'
+      ? { notes: [scenarioNote(system, service, cause.breach, 'no restart')], witness: faultSetWitness(system, cause.breach.faults) }
+      : { notes: [sequenceNote(system, service, cause.sequence, 'no restart')], witness: sequenceWitness(system, cause.sequence) };
+  return { ...finding, severity: 'error', faultModel: model.name, labels, ...evidence };
 }
-
-/** DS3905 as an error, for faults that close the cycle only if they follow each other. */
-export function strandedInTurnFinding(survivals: Survivals, service: Service, model: FaultModel, sequence: Sequence): Finding | null {
-  const { system, graph } = survivals;
-  const rules = new RestartRules(graph);
-  const stopped = stoppedAfter(rules, sequence);
-  const failures = {
-    nodes: rules.nodes.filter((node) => stopped[node] === 1),
-    components: rules.components.filter((component) => !rules.isUp(stopped, component)),
-  };
-  const finding = restartFinding(survivals, service, failures, sequenceText(system, sequence));
-  if (finding === null) return null;
-  const labels = [...(finding.labels ?? []), ...modelLabels(model)];
-  const notes = [sequenceNote(system, service, sequence, 'no restart')];
-  return { ...finding, severity: 'error', faultModel: model.name, labels, notes, witness: sequenceWitness(system, sequence) };
-}
-
-/** The most failures at once that the warning about a cycle names. Beyond that, it speaks of a cold start. */
-const maxNamedFailures = 3;
 
 /** DS3905 as a warning: no fault model closes the cycle, but more failures do. */
-export function coldStartFinding(survivals: Survivals, search: CutSetSearch, service: Service): Finding | null {
-  const { graph } = survivals;
-  let smallest: Required<Failures> | undefined;
-  for (let size = 1; size <= maxNamedFailures && smallest === undefined; size++) {
-    const found = search.stranding(service.index, size, survivals.work());
-    [smallest] = found.sets;
-    if (found.size < size) break;
-  }
-  const count = Object.values(smallest ?? {}).flat().length;
-  const everything = { nodes: [...graph.nodes.keys()], components: [...graph.components.keys()] };
-  const when = smallest ? `${failuresText(graph, smallest)} ${count === 1 ? 'fails' : 'fail'}` : 'everything has to restart';
-  const finding = restartFinding(survivals, service, smallest ?? everything, when);
-  return finding && { ...finding, notes: ['No fault model allows these failures, but a power cut or a bad rollout can cause them.'] };
+export function coldStartFinding(survivals: Survivals, service: Service, { failures, isEverything }: ColdStart): Finding {
+  const verb = Object.values(failures).flat().length === 1 ? 'fails' : 'fail';
+  const when = isEverything ? 'everything has to restart' : `${failuresText(survivals.graph, failures)} ${verb}`;
+  const finding = restartFinding(survivals, service, failures, when);
+  return { ...finding, notes: ['No fault model allows these failures, but a power cut or a bad rollout can cause them.'] };
 }
 
-/** Null if no cycle is the cause, because a need can never be met. */
-function restartFinding({ system, graph, outageOf }: Survivals, service: Service, failures: Failures, when: string): Finding | null {
+function restartFinding({ system, graph, outageOf }: Survivals, service: Service, failures: Failures, when: string): Finding {
   const outage = outageOf(failures);
   const cycle = outage.cycleOf(service.index);
-  const [first] = cycle;
-  if (first === undefined) return null;
   const path = outage.waitsOf(service.index);
-  const approach = path.slice(1, path.indexOf(first) + 1).map((component) => nameOf(graph, component));
+  const approach = path.slice(1, path.indexOf(cycle[0] as number) + 1).map((component) => nameOf(graph, component));
   const waits = approach.length === 0 ? '' : `it waits for ${shortened(approach).join(', which waits for ')}, but `;
   const areOnlyCalls =
     cycle.length > 1 &&

@@ -1,12 +1,12 @@
 import { gapId } from '../../../base/gap-names.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
 import { capacityOfNode } from '../../../language/model/capacity.ts';
-import { isDomain, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../../language/model/domains.ts';
+import { isDomain, zonesOfBudget, zonesPhrase } from '../../../language/model/domains.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { zoneNames } from '../../../language/model/text/node-names.ts';
 import { reaches, targetsOf } from '../../assess/gaps/fault-coverage.ts';
 import { isUnplaced, unplacedMembers } from '../../assess/gaps/unplaced-nodes.ts';
-import { callingNodes, nodesBehind, reachedByServices } from '../../assess/needs/needed-nodes.ts';
+import { callingNodes, reachedByServices } from '../../assess/needs/needed-nodes.ts';
 import { pausesOf } from '../../facts/pauses.ts';
 import { allConditions, awaitedBy, type Condition, componentAt, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { joined } from '../../wording/words.ts';
@@ -17,12 +17,14 @@ import { sparedDomains, sparedNodes, sparedZones, unplacedGap } from '../summary
 /**
  * Reports what the checks of services take for granted, and the parts of the system that no fault model tests.
  * @param stopped the deployments that have an error because of their dependencies.
+ * @param zones the zones whose outages leave a downtime goal open.
  */
 export function reportServiceGaps(
   system: System,
   graph: ServiceGraph,
   { assumed, assumedHere, notChecked }: CaveatReporter,
   stopped: readonly number[],
+  zones: readonly number[],
 ): void {
   const { components } = graph;
   const budgets = system.faultModels.flatMap((model) => model.budgets);
@@ -51,7 +53,6 @@ export function reportServiceGaps(
   }
   const domains = system.faultModels.length === 0 ? [] : sparedDomains(system, new Set(bare));
   for (const { gap, text } of domains) notChecked(gap, text);
-  const zones = zonesOutsideDowntimeGoals(system, graph);
   if (zones.length > 0)
     notChecked(
       gapId('downtime-zones', zoneNames(system, zones)),
@@ -142,18 +143,6 @@ export function bypassedBy(graph: ServiceGraph, service: number): string[] {
   return graph.components
     .filter(({ kind, members }, index) => kind === 'deployment' && !needed.has(index) && members.some((node) => nodes.has(node)))
     .map(({ name }) => name);
-}
-
-/** Zones that are declared to fail and hold nodes behind a downtime goal. The goal only covers failures that a fault model allows. */
-function zonesOutsideDowntimeGoals(system: System, graph: ServiceGraph): number[] {
-  if (system.faultModels.length === 0) return [];
-  const failing = system.faultModels.flatMap((model) => model.budgets).flatMap(zonesOfBudget);
-  const spared = system.zones.filter(
-    (zone) => !isDomain(zone) && zone.mtbf !== null && !failing.some((outer) => isZoneWithin(system.zones, zone.index, outer)),
-  );
-  if (spared.length === 0) return [];
-  const needed = new Set(system.services.flatMap(({ index, goals }) => (goals.downtime === null ? [] : nodesBehind(graph, index))));
-  return spared.filter(({ nodes }) => nodes.some((node) => needed.has(node))).map(({ index }) => index);
 }
 
 /** Reports what the goals take for granted. `perfect` are the zones and domains that count as never failing. */

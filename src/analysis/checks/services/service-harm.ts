@@ -2,11 +2,11 @@ import { once } from '../../../base/once.ts';
 import { hasGoal } from '../../../language/model/service.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import type { Engine } from '../../assess/engine.ts';
+import type { Answer } from '../../assess/verdict.ts';
 import type { FactsOptions } from '../../facts/facts.ts';
 import { reportingTo } from '../caveats.ts';
 import { HarmCheck } from '../fixes/harm.ts';
 import { checkServices } from './index.ts';
-import type { Verdict } from './service-verdict.ts';
 
 /** The harm check for changes to a system. It also rejects a change after which a service does worse on one of its goals. */
 export function harmCheckFor(code: SystemCode, original: Engine, options: FactsOptions): HarmCheck {
@@ -19,7 +19,7 @@ export function harmCheckFor(code: SystemCode, original: Engine, options: FactsO
 }
 
 /** The verdicts on all goals, in an order that no fix changes. */
-function verdictsOf(code: SystemCode, engine: Engine, { shouldStop }: FactsOptions): Verdict[] {
+function verdictsOf(code: SystemCode, engine: Engine, { shouldStop }: FactsOptions): Answer[] {
   const { services } = checkServices(
     { code, system: engine.system, engine, effort: 1, shouldStop, leaveOpen: () => {}, ...reportingTo([]) },
     [],
@@ -32,6 +32,6 @@ function verdictsOf(code: SystemCode, engine: Engine, { shouldStop }: FactsOptio
   ]);
 }
 
-function rankOf(verdict: Verdict): number {
+function rankOf(verdict: Answer): number {
   return verdict === 'undecided' ? 0.5 : Number(verdict);
 }

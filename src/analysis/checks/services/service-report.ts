@@ -3,10 +3,14 @@ import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
+import { zoneNames } from '../../../language/model/text/node-names.ts';
 import { acceptanceOfFinding } from '../../assess/accept.ts';
 import type { Assessment } from '../../assess/assessment.ts';
+import type { GoalGap } from '../../assess/goals/goal-gap.ts';
+import type { Verdict } from '../../assess/verdict.ts';
+import { gapsOf } from '../../assess/verdict.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
-import type { Verdict } from './service-verdict.ts';
+import { goalGapItem } from './goal-gaps.ts';
 import type { StopReport } from './stop-findings.ts';
 
 /** Without `trials`, findings get no fixes. */
@@ -17,7 +21,7 @@ export interface Case {
   readonly assessment: Assessment;
   /** The report of a stop that doesn't end by itself. */
   readonly stop: StopReport | null;
-  readonly survives: Verdict;
+  readonly survives: Verdict<unknown, unknown>;
 }
 
 /** Collects the findings and gaps of all services, and links those with one cause. */
@@ -27,6 +31,9 @@ export class ServiceReport {
   private readonly amended = new Map<Finding, Finding>();
   /** The services for which something wasn't checked, by what that is and why. */
   private readonly gaps = new Map<string, { readonly gap: GapId; readonly text: (names: string) => string; readonly names: string[] }>();
+  private readonly gapsByService = new Map<string, GapId[]>();
+  /** The zones whose outages leave a downtime goal open. */
+  readonly zones = new Set<number>();
 
   constructor(private readonly checked: ServicesUnderCheck) {}
 
@@ -53,6 +60,29 @@ export class ServiceReport {
   gap({ name }: Service, gap: GapId, text: (names: string) => string): void {
     const { names } = getOrInsert(this.gaps, text(''), () => ({ gap, text, names: [] }));
     if (names.at(-1) !== name) names.push(name);
+    this.gapsOf(name).push(gapId(gap.name, [name, ...gap.subjects]));
+  }
+
+  gapsOf(service: string): GapId[] {
+    return getOrInsert(this.gapsByService, service, () => []);
+  }
+
+  /** Lists every gap of a verdict under "Not checked", and returns the verdict. */
+  listing<Harm>(service: Service, verdict: Verdict<Harm, GoalGap>): Verdict<Harm, GoalGap> {
+    for (const gap of gapsOf(verdict)) this.goalGap(service, gap);
+    return verdict;
+  }
+
+  goalGap(service: Service, gap: GoalGap): void {
+    const { system, engine } = this.checked;
+    if (gap.kind === 'zones') {
+      for (const zone of gap.zones) this.zones.add(zone);
+      this.gapsOf(service.name).push(gapId('downtime-zones', zoneNames(system, gap.zones)));
+      return;
+    }
+    const { id, text, isLimit } = goalGapItem(engine, gap);
+    if (isLimit) this.checked.leaveOpen();
+    this.gap(service, id, text);
   }
 
   /** Records a gap that more effort may close. */

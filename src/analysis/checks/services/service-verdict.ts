@@ -1,11 +1,11 @@
+import type { GapId } from '../../../base/gap-names.ts';
 import type { RecoveryRow } from '../../../base/recovery-row.ts';
 import type { Statement } from '../../../base/statement.ts';
 import { formatDuration, formatRatio, listed } from '../../../base/units.ts';
+import type { Answer } from '../../assess/verdict.ts';
 import type { Interval } from '../../services/unavailability.ts';
 import { riskedStopsOf } from './downtime-exceptions.ts';
 import { yearlyText } from './goal-findings.ts';
-
-export type Verdict = boolean | 'undecided';
 
 /** What the checks have found out about one service. It is plain data, for summaries, hovers and reports. */
 export interface ServiceVerdict {
@@ -17,15 +17,17 @@ export interface ServiceVerdict {
   /** What has been established, in the same form. Null if nothing has. */
   readonly claim: string | null;
   /** Whether it survives every fault model, comes back by itself and meets its goals. */
-  readonly holds: Verdict;
+  readonly holds: Answer;
+  /** Set unless it meets all of its goals, to the gaps that the summary lists for it. */
+  readonly unmetGoals?: readonly GapId[];
   /** One entry with a null name if the system has no fault model. */
-  readonly faultModels: readonly { readonly name: string | null; readonly survives: Verdict }[];
+  readonly faultModels: readonly { readonly name: string | null; readonly survives: Answer }[];
   /** `down` is the share of time. It is only a lower bound unless `isComplete`. Null without a goal. */
-  readonly availability: { readonly goal: number; readonly holds: Verdict; readonly down: Interval; readonly isComplete: boolean } | null;
+  readonly availability: { readonly goal: number; readonly holds: Answer; readonly down: Interval; readonly isComplete: boolean } | null;
   /** The goal is in ns. Null without a goal. */
-  readonly downtime: { readonly goal: number; readonly holds: Verdict } | null;
+  readonly downtime: { readonly goal: number; readonly holds: Answer } | null;
   /** Whether it meets all of its `requires serves` lines. Null without any. */
-  readonly servesCutOff: Verdict | null;
+  readonly servesCutOff: Answer | null;
   /** One row for each fault model, if it has a `survives` line. */
   readonly recovery?: readonly RecoveryRow[];
   /** The longest stop during a partition or pause that is short enough to count as survived, in ns. */
@@ -34,11 +36,6 @@ export interface ServiceVerdict {
   readonly externals?: readonly string[];
   /** The deployments that it needs and that declare a risk of stopping under a fault model that it survives otherwise. */
   readonly risky?: readonly string[];
-}
-
-/** False if any is false, and true if all are true. */
-export function allHold(verdicts: readonly Verdict[]): Verdict {
-  return verdicts.includes(false) ? false : verdicts.includes('undecided') ? 'undecided' : true;
 }
 
 /**
@@ -98,10 +95,13 @@ const anyOf = (names: readonly string[]): string => `${names.length > 1 ? 'any o
 /** A summary has a sentence for each of this many services. */
 const maxClaims = 10;
 
-type ServiceClaim = Pick<Statement, 'text' | 'service' | 'excludesRisks' | 'recovery'>;
+type ServiceClaim = Pick<Statement, 'text' | 'service' | 'excludesRisks' | 'recovery' | 'unmetGoals'>;
 
-function ownClaim({ name, claim, risky, recovery }: ServiceVerdict): ServiceClaim[] {
-  return claim === null ? [] : [{ text: claim, service: name, excludesRisks: risky !== undefined, ...(recovery && { recovery }) }];
+function ownClaim({ name, claim, risky, recovery, unmetGoals }: ServiceVerdict): ServiceClaim[] {
+  if (claim === null) return [];
+  return [
+    { text: claim, service: name, excludesRisks: risky !== undefined, ...(recovery && { recovery }), ...(unmetGoals && { unmetGoals }) },
+  ];
 }
 
 /** What holds for the services of a system. If there are many, those without any problem share one sentence. */

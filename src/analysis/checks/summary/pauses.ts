@@ -2,6 +2,7 @@ import { formatDuration } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { Engine } from '../../assess/engine.ts';
+import { freezesAsOmissions, isFreeze } from '../../assess/faults.ts';
 import { reaches } from '../../assess/gaps/fault-coverage.ts';
 import { unknownPauses } from '../../facts/pause-times.ts';
 import { pausesOf } from '../../facts/pauses.ts';
@@ -15,7 +16,7 @@ export interface Survived {
   readonly deployments: readonly Deployment[];
 }
 
-/** "Failover takes up to 2.9s (99th percentile)", without a full stop. It is empty if no crash or outage reaches the deployments. */
+/** "Failover takes up to 2.9s (99th percentile)", without a full stop. It is empty if no crash, outage or freeze reaches the deployments. */
 export function pauseSentence(system: System, survived: readonly Survived[]): string {
   const deployments = [...new Set(survived.flatMap((each) => each.deployments))];
   const members = new Set(deployments.flatMap((deployment) => deployment.members));
@@ -23,12 +24,14 @@ export function pauseSentence(system: System, survived: readonly Survived[]): st
   const kinds = [
     ...(budgets.some(({ kind }) => kind === 'crash') ? ['a crash'] : []),
     ...(budgets.some(({ kind }) => kind === 'outage') ? ['an outage'] : []),
+    ...(budgets.some(isFreeze) ? ['a freeze'] : []),
   ];
   if (kinds.length === 0) return '';
   const engine = new Engine(system);
   const pausesUnder = (each: Survived): number[] => {
-    const crashes = crashesOf(each.model);
-    return each.deployments.map((deployment) => engine.failoverOf(deployment, crashes));
+    const budgets = [...crashesOf(each.model).budgets, ...each.model.budgets.filter(isFreeze)];
+    const faults = freezesAsOmissions({ ...each.model, budgets });
+    return each.deployments.map((deployment) => engine.failoverOf(deployment, faults));
   };
   const time = ifDecided(() => Math.max(...survived.flatMap(pausesUnder)));
   if (time === null) return 'The failover time takes too long to compute';

@@ -2,48 +2,58 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { OutOfWork, orOutOfWork } from '../../../base/work.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
 import { FaultFamily, type FaultSet, unresponsive } from '../../../theory/quorums/fault-sets.ts';
-import type { Assessment, Course, Gap, Recovery, Survival } from '../../assess/assessment.ts';
-import { nodeBudget } from '../../assess/faults.ts';
-import { faultLengths, outlasting } from '../../assess/needs/fault-lengths.ts';
-import type { FaultSequences } from '../../assess/needs/fault-sequences.ts';
-import type { Breach } from '../../assess/needs/gate-faults.ts';
-import type { Survivals } from '../../assess/needs/survival.ts';
-import { failuresIn, pausesAfter } from '../../assess/needs/what-if.ts';
-import { unknownPauses } from '../../facts/pause-times.ts';
+import { type UnknownPauses, unknownPauses } from '../../facts/pause-times.ts';
 import { pausesOf, withUsedDeployments } from '../../facts/pauses.ts';
 import { pauseBound, worstPause } from '../../facts/worst-pause.ts';
-import {
-  awaitedBy,
-  type Component,
-  type Condition,
-  componentAt,
-  componentsIn,
-  hasDeclaredFailovers,
-  isUseOf,
-  neededBy,
-  type ServiceGraph,
-} from '../../services/graph.ts';
+import { awaitedBy, type Component, type Condition, componentAt, componentsIn, isUseOf, neededBy } from '../../services/graph.ts';
 import type { Sequence } from '../../services/sequences.ts';
-import { gapReason } from '../gap-words.ts';
-import { openSequenceText } from './sequence-findings.ts';
+import type { Course, Survival } from '../assessment.ts';
+import { freezesAsOmissions, isFreeze, nodeBudget } from '../faults.ts';
+import { faultLengths, outlasting } from '../needs/fault-lengths.ts';
+import type { FaultSequences } from '../needs/fault-sequences.ts';
+import type { Breach } from '../needs/gate-faults.ts';
+import type { Survivals } from '../needs/survival.ts';
+import { failuresIn, pausesAfter } from '../needs/what-if.ts';
+import { holds, type Verdict, verdictOf } from '../verdict.ts';
+import type { OutageDoubt } from './goal-gap.ts';
 import { lengthAfter, stopLength } from './start-waits.ts';
 
-/** Whether every outage of a service under one fault model ends within its goal. Lengths are in ns, and can be infinite. */
-export type DowntimeVerdict =
-  | { readonly kind: 'holds' }
-  | { readonly kind: 'undecided'; readonly reason: string }
+/** An outage that outlasts a downtime goal. Lengths are in ns, and can be infinite. */
+export type LongOutage =
   /** It stops until a repair, or until a partition or a pause ends. The breach is null if the survival verdict has the cause. */
-  | { readonly kind: 'stop'; readonly breach: Breach | null; readonly model: FaultModel | null; readonly length: number }
+  | { readonly kind: 'stop'; readonly breach: Breach | null; readonly length: number }
   /** It stops, and can't start again until a `starts_after` item has been repaired. */
   | { readonly kind: 'wait'; readonly breach: Breach; readonly length: number }
   /** The same, where the faults follow each other or differ in length. */
   | { readonly kind: 'sequence'; readonly sequence: Sequence; readonly length: number }
   /** A `failover(…)` need or an external service takes too long. */
   | { readonly kind: 'switch'; readonly course: Course; readonly length: number }
-  | { readonly kind: 'pause'; readonly faults: FaultSet; readonly deployment: number; readonly length: number };
+  | LongPause;
 
-/** Checks `requires downtime` for the services of one system. */
-export class DowntimeGoals {
+/** It waits for the failover of a deployment. */
+export interface LongPause {
+  readonly kind: 'pause';
+  readonly faults: FaultSet;
+  readonly deployment: number;
+  readonly length: number;
+  /** What the nodes in `faults.omitting` stand for. With a freeze that ends before the failover, `length` is that of the freeze. */
+  readonly silence:
+    | { readonly kind: 'omission' | 'partition' }
+    | { readonly kind: 'freeze'; readonly length: number; readonly failover: number };
+}
+
+export type OutageVerdict = Verdict<LongOutage, OutageDoubt>;
+
+export function missed(outage: LongOutage): OutageVerdict {
+  return verdictOf([outage], []);
+}
+
+export function open(doubt: OutageDoubt): OutageVerdict {
+  return verdictOf([], [doubt]);
+}
+
+/** Searches for repairs, restarts and failovers that take longer than a downtime goal. */
+export class LongOutages {
   private readonly system: System;
   private readonly lasting = new Map<string, FaultModel>();
   private readonly isolating = new Map<string, FaultModel | null>();
@@ -60,46 +70,45 @@ export class DowntimeGoals {
     this.system = survivals.system;
   }
 
-  of(service: number, goal: number, model: FaultModel | null, survival: Survival): DowntimeVerdict {
-    const undecided = (gap: Gap): DowntimeVerdict => ({ kind: 'undecided', reason: gapReason(this.survivals.graph, gap) });
-    if (survival.kind === 'undecided' && survival.gap.kind !== 'uncovered') return undecided(survival.gap);
+  of(service: number, goal: number, model: FaultModel | null, survival: Survival): OutageVerdict {
+    if (survival.kind === 'undecided' && survival.gap.kind !== 'uncovered') return open({ kind: 'may-stop', gap: survival.gap });
     if (survival.kind === 'violation' || (survival.kind === 'breach' && model === null)) {
-      return { kind: 'stop', breach: null, model, length: Infinity };
+      return missed({ kind: 'stop', breach: null, length: Infinity });
     }
-    if (model === null) return { kind: 'holds' };
+    if (model === null) return holds;
     if (survival.kind === 'breach' && survival.breach.cut) {
       const length = lengthOf(this.system, model, survival.breach);
-      if (length > goal) return { kind: 'stop', breach: survival.breach, model, length };
+      if (length > goal) return missed({ kind: 'stop', breach: survival.breach, length });
     }
     const mayStop = survival.kind !== 'holds' || model.budgets.some(({ kind }) => kind === 'partition' || kind === 'timing');
     const found = orOutOfWork(() => {
       const stop = (mayStop ? this.stopOf(service, goal, model) : null) ?? this.waitOf(service, goal, model, survival);
-      if (stop !== null && stop.kind !== 'undecided') return stop;
+      if (stop !== null && stop.kind === 'breaks') return stop;
       const pause = this.pauseOf(service, goal, model);
-      return pause.kind === 'holds' ? (stop ?? this.slowRecoveryOf(service, goal, model, mayStop) ?? pause) : pause;
+      return pause.kind === 'holds'
+        ? (stop ?? this.slowRecoveryOf(service, goal, model, mayStop) ?? this.shortFreezeOf(service, goal, model))
+        : pause;
     });
-    if (found instanceof OutOfWork) return { kind: 'undecided', reason: found.reason };
-    if (found.kind === 'holds' && survival.kind === 'breach' && model.cuts) {
-      return { kind: 'undecided', reason: 'a cut link can last for any time, and its effect is unknown' };
-    }
-    return found.kind === 'holds' && survival.kind === 'undecided' ? undecided(survival.gap) : found;
+    if (found instanceof OutOfWork) return open({ kind: 'work-limit', limit: found });
+    if (found.kind === 'holds' && survival.kind === 'breach' && model.cuts) return open({ kind: 'cut-link' });
+    return found.kind === 'holds' && survival.kind === 'undecided' ? open({ kind: 'may-stop', gap: survival.gap }) : found;
   }
 
   /** A stop outlasts the goal exactly if the faults that each outlast it are enough to cause it. */
-  private stopOf(service: number, goal: number, model: FaultModel): DowntimeVerdict | null {
+  private stopOf(service: number, goal: number, model: FaultModel): OutageVerdict | null {
     const lasting = getOrInsert(this.lasting, `${goal} ${model.name}`, () => outlasting(this.system, model, goal));
     const breach = this.survivals.breachOf(service, lasting);
     if (breach === null) return null;
     const length = lengthOf(this.system, model, breach);
     const waited = breach.how === 'too-few' && this.starting(service).length > 0 ? stopLength(this.survivals, service, model, breach) : 0;
-    return Number.isFinite(waited) && waited > length ? { kind: 'wait', breach, length: waited } : { kind: 'stop', breach, model, length };
+    return missed(Number.isFinite(waited) && waited > length ? { kind: 'wait', breach, length: waited } : { kind: 'stop', breach, length });
   }
 
   /**
    * After a stop, deployments still have to elect their leaders. Their longest failover stands in for that time, and a restart can
    * first have to wait for the failover of a `starts_after` item.
    */
-  private slowRecoveryOf(service: number, goal: number, model: FaultModel, mayStop: boolean): DowntimeVerdict | null {
+  private slowRecoveryOf(service: number, goal: number, model: FaultModel, mayStop: boolean): OutageVerdict | null {
     const { graph } = this.survivals;
     if (!mayStop && this.sequences.stopping(service, model) === null) return null;
     const bounds = this.boundsOfPauses();
@@ -109,7 +118,7 @@ export class DowntimeGoals {
     const limit = goal - recovery;
     const lasting = getOrInsert(this.lasting, `${limit} ${model.name}`, () => outlasting(this.system, model, limit));
     if (this.survivals.breachOf(service, lasting) === null && this.sequences.outlasting(service, model, limit) === null) return null;
-    return { kind: 'undecided', reason: 'the fault ends within the goal, but the recovery that follows it may take longer' };
+    return open({ kind: 'slow-recovery' });
   }
 
   /** The components with `starts_after` lines among a service and its needs. */
@@ -119,23 +128,18 @@ export class DowntimeGoals {
   }
 
   /** A short stop outlasts the goal too if the restart has to wait. A restart cycle has its own finding. */
-  private waitOf(service: number, goal: number, model: FaultModel, survival: Survival): DowntimeVerdict | null {
+  private waitOf(service: number, goal: number, model: FaultModel, survival: Survival): OutageVerdict | null {
     const { survivals, sequences } = this;
     const { graph } = survivals;
     const found = sequences.outlasting(service, model, goal);
     if (found !== null) {
-      if (found instanceof OutOfWork || found.premise !== 'stated') {
-        return { kind: 'undecided', reason: openSequenceText(this.system, model, found, 'it is down for longer') };
-      }
+      if (found instanceof OutOfWork || found.premise !== 'stated') return open({ kind: 'sequence', result: found });
       const length = lengthAfter(graph, service, found.sequence);
-      return length === null ? null : { kind: 'sequence', sequence: found.sequence, length };
+      return length === null ? null : missed({ kind: 'sequence', sequence: found.sequence, length });
     }
     const [waiting] = sequences.waitingParts(service, model);
     if (waiting !== undefined && neededBy(graph, service, false).some((part) => this.isAlternativeSlow(service, part, goal, model))) {
-      return {
-        kind: 'undecided',
-        reason: `a slow failover may have no alternative while \`${componentAt(graph, waiting).name}\` waits to start`,
-      };
+      return open({ kind: 'waiting-alternative', component: waiting });
     }
     const [first] = survival.kind === 'breach' || sequences.stopping(service, model) !== null ? this.starting(service) : [];
     if (first === undefined) return null;
@@ -149,10 +153,7 @@ export class DowntimeGoals {
         ['violation', 'undecided'].includes(survivals.of(component, model).kind));
     const isSplit = outlasting(null, model, goal).budgets.some(({ kind }) => kind === 'partition');
     if (!isSplit && !awaitedBy(graph, service).some(mayDelay)) return null;
-    return {
-      kind: 'undecided',
-      reason: `it is unknown how long \`${componentAt(graph, first).name}\` can wait for its \`starts_after\` items`,
-    };
+    return open({ kind: 'start-wait', component: first });
   }
 
   /** Whether a deployment that the service can do without takes longer than the goal to fail over. */
@@ -161,48 +162,60 @@ export class DowntimeGoals {
     return (worst.lengths[part] ?? 0) > goal && this.survivals.outageOf({ components: [part] }).isUp(service);
   }
 
-  private pauseOf(service: number, goal: number, model: FaultModel): DowntimeVerdict {
+  private pauseOf(service: number, goal: number, model: FaultModel): OutageVerdict {
     this.longestPossible ??= this.pauseBound();
-    if (this.longestPossible < goal) return { kind: 'holds' };
+    if (this.longestPossible < goal) return holds;
     const indirect = this.indirectFailoverOf(service, goal, model);
     const direct = this.directPauseOf(service, goal, model);
     return direct.kind === 'holds' ? (indirect ?? direct) : direct;
   }
 
+  /** A freeze that ends within the goal can still start a failover, which may go on afterwards. */
+  private shortFreezeOf(service: number, goal: number, model: FaultModel): OutageVerdict {
+    if (!model.budgets.some((budget) => isFreeze(budget) && budget.pause <= goal)) return holds;
+    const silent = getOrInsert(this.lasting, `frozen ${model.name}`, () => ({
+      ...freezesAsOmissions(model),
+      name: `frozen ${model.name}`,
+    }));
+    return this.pauseOf(service, goal, silent).kind === 'holds' ? holds : open({ kind: 'short-freeze' });
+  }
+
   /** A member also stops when the needs of its node group do. The search for pauses only sees the faults of the members themselves. */
-  private indirectFailoverOf(service: number, goal: number, model: FaultModel): DowntimeVerdict | null {
+  private indirectFailoverOf(service: number, goal: number, model: FaultModel): OutageVerdict | null {
     const { survivals, sequences, system } = this;
     const { graph } = survivals;
     if (system.dependencies.length === 0) return null;
     for (const part of neededBy(graph, service, false)) {
-      const { name, members } = componentAt(graph, part);
+      const { members } = componentAt(graph, part);
       if ((this.boundsOfPauses()[part] ?? 0) <= goal) continue;
       const groups = [...new Set(members.map((node) => graph.nodes[node]?.component ?? -1))].filter((group) => group >= 0);
       const lost = groups.find((group) => survivals.of(group, model).kind !== 'holds' || sequences.stopping(group, model) !== null);
       if (lost === undefined) continue;
-      return {
-        kind: 'undecided',
-        reason: `\`${name}\` may need a longer failover when the needs of \`${componentAt(graph, lost).name}\` are down`,
-      };
+      return open({ kind: 'member-failover', component: part, group: lost });
     }
     return null;
   }
 
-  private directPauseOf(service: number, goal: number, model: FaultModel): DowntimeVerdict {
+  private directPauseOf(service: number, goal: number, model: FaultModel): OutageVerdict {
     const { survivals, system } = this;
     const { graph } = survivals;
     const isolating = getOrInsert(this.isolating, `${goal} ${model.name}`, () => withIsolation(system, model, goal));
     const key = `${model.name} ${isolating === null ? '' : goal}`;
     const worst = getOrInsert(this.worst, key, () => this.worstPauses(isolating ?? model));
-    if (worst.longest <= goal && !worst.hasUnknown) return { kind: 'holds' };
+    if (worst.longest <= goal && !worst.hasUnknown) return holds;
     const needed = neededBy(graph, service, false).filter((component) => componentAt(graph, component).kind === 'deployment');
     const isSlow = (component: number): boolean => (worst.lengths[component] ?? 0) > goal;
     const slow = needed.filter(isSlow).sort((a, b) => (worst.lengths[b] ?? 0) - (worst.lengths[a] ?? 0));
-    const verdictAfter = (faults: FaultSet | undefined): DowntimeVerdict | null => {
+    const verdictAfter = (faults: FaultSet | undefined): OutageVerdict | null => {
       const pauses = faults === undefined ? [] : this.pausesOf(faults);
       const length = pauses[service] ?? 0;
       const deployment = slow.find((component) => pauses[component] === length) ?? slow[0];
-      return faults && deployment !== undefined && length > goal ? { kind: 'pause', faults, deployment, length } : null;
+      if (faults === undefined || deployment === undefined || length <= goal) return null;
+      const silence = silenceOf(model, goal, faults, length);
+      if (silence.kind !== 'freeze') return missed({ kind: 'pause', faults, deployment, length, silence });
+      // A freeze doesn't shorten the failover that a crash causes.
+      const crashes = { ...faults, omitting: [], domains: [] };
+      return verdictAfter(crashes) ?? missed({ kind: 'pause', faults, deployment, length: Math.min(length, silence.length), silence });
     };
     for (const component of slow) {
       const chain = neededBy(graph, component, false).flatMap((each) => worst.faults[each] ?? []);
@@ -215,11 +228,10 @@ export class DowntimeGoals {
         survivals.withNeeds(isolating ?? model, (component, index) => this.undisturbed(component, isSlow(index))),
       );
       const breach = search(service);
-      const reason = `a failover of \`${componentAt(graph, slow[0] as number).name}\` can take longer, and no alternative may be up meanwhile`;
-      if (breach !== null) return verdictAfter(breach.faults) ?? { kind: 'undecided', reason };
+      if (breach !== null) return verdictAfter(breach.faults) ?? open({ kind: 'slow-failover', component: slow[0] as number });
     }
-    const unknown = needed.map((component) => worst.unknown[component]).find((reason) => reason !== undefined);
-    return unknown === undefined ? { kind: 'holds' } : { kind: 'undecided', reason: unknown };
+    const unknown = needed.map((component) => worst.unknown[component]).find((each) => each !== undefined);
+    return unknown === undefined ? holds : open({ kind: 'unknown-pause', pauses: unknown });
   }
 
   /** The needs of a component that also keep it from a slow failover. */
@@ -260,10 +272,10 @@ export class DowntimeGoals {
     const deployments = components.map(({ kind, index }) => (kind === 'deployment' ? system.deployments.slice(index, index + 1) : []));
     const found = deployments.map((own) => (own.length === 0 ? undefined : worstPause(system, own, model, survivals.work())));
     const lengths = survivals.outageOf({}).pauses((index) => found[system.services.length + index]?.time ?? 0);
-    const unknown = deployments.map((own) => unknownPauses(system, own)[0]?.reason);
+    const unknown = deployments.map((own) => unknownPauses(system, own)[0]);
     return {
       longest: lengths.reduce((most, length) => Math.max(most, length), 0),
-      hasUnknown: unknown.some((reason) => reason !== undefined),
+      hasUnknown: unknown.some((each) => each !== undefined),
       lengths: lengths.map((length, component) => (found[component]?.time ? length : 0)),
       faults: found.map((each) => each?.faults),
       unknown,
@@ -277,7 +289,7 @@ interface WorstPauses {
   readonly hasUnknown: boolean;
   readonly lengths: readonly number[];
   readonly faults: readonly (FaultSet | undefined)[];
-  readonly unknown: readonly (string | undefined)[];
+  readonly unknown: readonly (UnknownPauses | undefined)[];
 }
 
 /** The crashes of these fault sets at once, if the model allows that. */
@@ -299,16 +311,16 @@ function withIsolation(system: System, model: FaultModel, goal: number): FaultMo
   return { ...model, budgets: budgets.map((budget) => (budget.kind === 'partition' ? isolated(budget) : budget)) };
 }
 
+/** Which fault of the model silences the nodes that `withIsolation` lets drop their messages. */
+function silenceOf({ budgets }: FaultModel, goal: number, { omitting }: FaultSet, failover: number): LongPause['silence'] {
+  if (omitting.length === 0 || budgets.some(({ kind }) => kind === 'omission')) return { kind: 'omission' };
+  if (budgets.some((budget) => budget.kind === 'partition' && (budget.heals ?? Infinity) > goal)) return { kind: 'partition' };
+  const freezes = budgets.filter(isFreeze).filter(({ nodes }) => nodes.some((node) => omitting.includes(node)));
+  return { kind: 'freeze', length: Math.max(...freezes.map(({ pause }) => pause)), failover };
+}
+
 /** The time until the first of the faults ends. */
 function lengthOf(system: System, model: FaultModel, { faults, how }: Breach): number {
   const split = Math.max(0, ...model.budgets.map((budget) => (budget.kind === 'partition' ? (budget.heals ?? Infinity) : 0)));
   return Math.min(...faultLengths(system, model, faults).map(({ length }) => length), how === 'partition' ? split : Infinity);
-}
-
-/** What the declared `failover` times add to a goal that the deployments and repairs meet. */
-export function switchVerdict(graph: ServiceGraph, assessment: Assessment, goal: number): DowntimeVerdict {
-  if (!hasDeclaredFailovers(graph) || assessment.pause.least <= goal) return { kind: 'holds' };
-  const { slowest: course, gaps } = assessment.recovery as Recovery;
-  if (course.stops || !course.details || gaps.length > 0) return { kind: 'undecided', reason: 'a `failover` may take longer' };
-  return course.time > goal ? { kind: 'switch', course, length: course.time } : { kind: 'holds' };
 }

@@ -1,11 +1,11 @@
 import type { FaultModel } from '../../../language/model/system.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
-import { faultLengths } from '../../assess/needs/fault-lengths.ts';
-import type { Breach } from '../../assess/needs/gate-faults.ts';
-import type { Survivals } from '../../assess/needs/survival.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import { RestartRules, type Stopped } from '../../services/restarts.ts';
 import { activeAfter, type Sequence, stoppedAfter } from '../../services/sequences.ts';
+import { faultLengths } from '../needs/fault-lengths.ts';
+import type { Breach } from '../needs/gate-faults.ts';
+import type { Survivals } from '../needs/survival.ts';
 
 /** How long a service is down if these faults begin together, and each is repaired in its own time. */
 export function stopLength({ system, graph }: Survivals, service: number, model: FaultModel, { faults }: Breach): number {

@@ -1,0 +1,59 @@
+import { linksAmong } from '../../../language/model/cut-links.ts';
+import type { PartitionGoal, Service } from '../../../language/model/service.ts';
+import type { System } from '../../../language/model/system.ts';
+import type { Gap, Harm } from '../assessment.ts';
+import type { Engine } from '../engine.ts';
+import { cutOffFrom } from '../faults.ts';
+import { allOf, type Verdict, verdictOf } from '../verdict.ts';
+import type { GoalGap } from './goal-gap.ts';
+import { isAboutSequences } from './restart.ts';
+
+type Goal = PartitionGoal<readonly number[]>;
+
+/** A connected part of the side that must serve, and on which the service is down. */
+export interface UnservedSide {
+  readonly side: readonly number[];
+  /** All other nodes. */
+  readonly lost: readonly number[];
+  /** Null if the search gave up, although the side plainly lacks a need. */
+  readonly stop: Harm | null;
+}
+
+/** Decides `requires serves … when cut off`. For the side that must serve, the nodes beyond the partition are as good as crashed. */
+export function partitionVerdict(engine: Engine, service: Service, goal: Goal): Verdict<UnservedSide, GoalGap> {
+  const { system } = engine;
+  const beyond = nodesBeyond(system, goal);
+  const near = [...system.nodes.keys()].filter((node) => !beyond.has(node));
+  const sides = connectedParts(system, near).filter((part) => part.some((node) => goal.side.includes(node)));
+  return allOf(sides.map((side) => sideVerdict(engine, service, goal, side)));
+}
+
+export function nodesBeyond({ nodes }: System, { side, from }: Goal): ReadonlySet<number> {
+  return new Set(from ?? [...nodes.keys()].filter((node) => !side.includes(node)));
+}
+
+function sideVerdict(engine: Engine, service: Service, goal: Goal, side: readonly number[]): Verdict<UnservedSide, GoalGap> {
+  const { system, survivals } = engine;
+  const lost = [...system.nodes.keys()].filter((node) => !side.includes(node));
+  const { stop, gaps } = engine.assess(service.index, cutOffFrom(goal, lost));
+  const open = (gap: Gap): GoalGap => ({ kind: 'cut-off', goal, gap });
+  // An assessment keeps all clients up, whereas those beyond the partition put no load on this side.
+  if (stop?.cause.kind === 'overloaded' && system.workloads.some(({ clients }) => clients.some((node) => lost.includes(node))))
+    return verdictOf([], [open({ kind: 'load', origin: stop.origin, overload: stop.cause })]);
+  if (stop !== null || !survivals.outageOf({ nodes: lost }).isUp(service.index)) return verdictOf([{ side, lost, stop }], []);
+  // Nodes that are cut off don't restart.
+  return verdictOf([], gaps.filter((gap) => !isAboutSequences(gap)).map(open));
+}
+
+/** The sets of these nodes that links among themselves connect. */
+function connectedParts(system: System, nodes: readonly number[]): (readonly number[])[] {
+  if (system.network.complete) return [nodes];
+  const parts = new Map(nodes.map((node) => [node, [node]]));
+  for (const [a, b] of linksAmong(system, nodes)) {
+    const [smaller = [], larger = []] = [parts.get(a) ?? [], parts.get(b) ?? []].sort((x, y) => x.length - y.length);
+    if (smaller === larger) continue;
+    larger.push(...smaller);
+    for (const node of smaller) parts.set(node, larger);
+  }
+  return [...new Set(parts.values())];
+}

@@ -1,0 +1,119 @@
+import { type GapId, type GapName, gapId } from '../../../base/gap-names.ts';
+import { listed } from '../../../base/units.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
+import { isWorkLimit } from '../../assess/assessment.ts';
+import type { Engine } from '../../assess/engine.ts';
+import type { GoalGap, OutageDoubt } from '../../assess/goals/goal-gap.ts';
+import { isAboutSequences } from '../../assess/goals/restart.ts';
+import { timeText } from '../../wording/recovery-words.ts';
+import { nameOf } from '../../wording/service-words.ts';
+import { acceptHead } from '../accept-lines.ts';
+import { gapReason, serviceDoubt } from '../gap-words.ts';
+import { riskedStopsOf } from './downtime-exceptions.ts';
+import { cutOffText } from './partition-goals.ts';
+import { openSequenceText } from './sequence-findings.ts';
+
+/** An item of "Not checked", which the services with the same text share. */
+export interface GapItem {
+  readonly id: GapId;
+  readonly text: (names: string) => string;
+  /** Whether more effort may close it. */
+  readonly isLimit?: boolean;
+}
+
+/** Every gap of a goal has an item. The zones of all services share one, which names no service. */
+export function goalGapItem(engine: Engine, found: Exclude<GoalGap, { readonly kind: 'zones' }>): GapItem {
+  switch (found.kind) {
+    case 'stop':
+    case 'restart': {
+      const { kind, model, gap } = found;
+      const doubt = serviceDoubt(engine, model, gap, kind) ?? `${kind}: ${gapReason(engine.graph, gap)}`;
+      const id = gapUnder(isAboutSequences(gap) ? 'service-sequence' : `service-${kind}`, model);
+      return { id, text: (names) => `whether ${names} can ${doubt}`, isLimit: isWorkLimit(gap) || gap.kind === 'requirement' };
+    }
+    case 'never-starts': {
+      const text = (names: string): string => `whether ${names} can start, because a \`starts_after\` line can never be met`;
+      return { id: gapId('service-restart'), text, isLimit: true };
+    }
+    case 'cut-off': {
+      const rest = `${cutOffText(engine, found.goal)}: ${gapReason(engine.graph, found.gap)}`;
+      return { id: gapId('service-partition'), text: (names) => `whether ${names} serves ${rest}` };
+    }
+    case 'outage':
+      return outageItem(engine, found.model, found.doubt);
+    case 'instant-switch': {
+      const reason = `nothing says how long a switch among ${listed(found.choices, 3)} takes; write \`failover(…, after: …)\`, or \`serving(…)\` if all are active`;
+      return downtimeItem(gapId('downtime-switch'), `: ${reason}`);
+    }
+    case 'external': {
+      const { name, external } = found.external;
+      const length = external?.mttr ? `last ${timeText(external.mttr)} and so miss it` : 'have no `mttr`';
+      const rest = ` during outages of \`${name}\`, which ${length}; to leave them out, write \`${acceptHead('stops', name)} because "…"\``;
+      return downtimeItem(gapId('downtime-externals', [name]), rest);
+    }
+    case 'risks': {
+      const rest = ` during ${riskedStopsOf} ${listed(found.deployments)}, because dsys doesn't know how long they last`;
+      return downtimeItem(gapId('downtime-risks', found.deployments), rest);
+    }
+  }
+}
+
+export function gapUnder(name: GapName, model: FaultModel | null): GapId {
+  return gapId(name, model ? [model.name] : []);
+}
+
+function downtimeItem(id: GapId, rest: string): GapItem {
+  return { id, text: (names) => `the downtime goal of ${names}${rest}` };
+}
+
+function outageItem(engine: Engine, model: FaultModel | null, doubt: OutageDoubt): GapItem {
+  // The item that asks whether the service stops covers its goal too.
+  if (doubt.kind === 'may-stop' && serviceDoubt(engine, model, doubt.gap, 'stop') !== null)
+    return goalGapItem(engine, { kind: 'stop', model, gap: doubt.gap });
+  const separator = doubt.kind === 'stuck' ? ' ' : ': ';
+  const item = downtimeItem(gapUnder('downtime-goal', model), `${separator}${doubtText(engine, model, doubt)}`);
+  return { ...item, isLimit: !lastingDoubts.includes(doubt.kind) };
+}
+
+/** The doubts that no search is behind. */
+const lastingDoubts: readonly OutageDoubt['kind'][] = ['no-faults', 'may-stop', 'overloaded', 'stuck', 'uncovered'];
+
+function doubtText({ system, graph }: Engine, model: FaultModel | null, doubt: OutageDoubt): string {
+  switch (doubt.kind) {
+    case 'no-faults':
+      return 'no fault model says what can fail';
+    case 'may-stop':
+      return gapReason(graph, doubt.gap);
+    case 'overloaded':
+      return 'nothing says when an overload ends';
+    case 'stuck':
+      return "while members are up but can't work";
+    case 'uncovered': {
+      const { kind, origin, fault } = doubt.gap;
+      const cause = kind === 'deafness' ? "if a member sends but can't receive" : `with ${fault}`;
+      return `the pause of ${nameOf(graph, origin)} is unknown ${cause} (\`${model?.name}\`); measure it in a scenario with \`expect downtime(…)\`, and then accept this gap`;
+    }
+    case 'work-limit':
+      return doubt.limit.reason;
+    case 'sequence':
+      return openSequenceText(system, model as FaultModel, doubt.result, 'it is down for longer');
+    case 'unknown-pause':
+      return doubt.pauses.reason;
+    case 'cut-link':
+      return 'a cut link can last for any time, and its effect is unknown';
+    case 'slow-recovery':
+      return 'the fault ends within the goal, but the recovery that follows it may take longer';
+    case 'slow-switch':
+      return 'a `failover` may take longer';
+    case 'short-freeze':
+      return 'a freeze ends within the goal, but it may start a failover that takes longer';
+    case 'waiting-alternative':
+      return `a slow failover may have no alternative while ${nameOf(graph, doubt.component)} waits to start`;
+    case 'start-wait':
+      return `it is unknown how long ${nameOf(graph, doubt.component)} can wait for its \`starts_after\` items`;
+    case 'slow-failover':
+      return `a failover of ${nameOf(graph, doubt.component)} can take longer, and no alternative may be up meanwhile`;
+    case 'member-failover':
+      return `${nameOf(graph, doubt.component)} may need a longer failover when the needs of ${nameOf(graph, doubt.group)} are down`;
+  }
+}
