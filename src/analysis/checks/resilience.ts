@@ -7,17 +7,18 @@ import { canCutBetween } from '../../language/model/cut-links.ts';
 import { displayName } from '../../language/model/product.ts';
 import type { Deployment, FaultModel, NodeFault, System } from '../../language/model/system.ts';
 import { FaultFamily, unresponsive } from '../../theory/quorums/fault-sets.ts';
-import type { EvaluatedRequirement } from '../assess/assessment.ts';
-import { isWorkLimit, outcomesOf } from '../assess/assessment.ts';
+import type { EvaluatedRequirement, Gap, Harm } from '../assess/assessment.ts';
+import { outcomesOf } from '../assess/assessment.ts';
 import type { Engine } from '../assess/engine.ts';
-import { coversByzantine, hasUnknownByzantine, hasUnknownLostDisks } from '../assess/gaps/unknown-safety.ts';
+import { coversByzantine } from '../assess/gaps/unknown-safety.ts';
 import { componentOf } from '../assess/needs/service-graph.ts';
 import { breakingPhrase, failurePhrase } from '../assess/requirements/breaking-faults.ts';
 import { evaluateRequirement, type RequirementOutcome, requirementEnvironment } from '../assess/requirements/evaluate.ts';
 import { namedValues, withNumbers } from '../assess/requirements/print.ts';
-import { toleranceAlone } from '../assess/requirements/tolerance.ts';
-import { quorumsThatCannotForm } from '../assess/requirements/unformable-quorums.ts';
+import { type DeploymentVerdict, deploymentVerdict, toleranceAlone, verdictOnNeeds } from '../assess/tolerance.ts';
+import { gapsOf, harmsOf } from '../assess/verdict.ts';
 import { Facts } from '../facts/facts.ts';
+import { gapReason } from './gap-words.ts';
 import { describeHarm, harmText } from './harm-words.ts';
 import { headlineOf } from './requirements/headline.ts';
 import { reportedNumbers } from './requirements/reported-numbers.ts';
@@ -30,7 +31,7 @@ export interface ResilienceCard {
   /** Null where the system has no fault model. */
   readonly faultModel: string | null;
   readonly requirements: readonly RequirementVerdict[];
-  /** Whether all requirements hold under every allowed fault set, or null if the protocol has no requirements. */
+  /** Whether it survives every allowed fault set, given its needs and its load, or null if the protocol has no requirements. */
   readonly survives: boolean | 'undecided' | null;
   /** What can happen to it, apart from its risks. This includes a stop because of its dependencies. */
   readonly outcomes: readonly OutcomeName[];
@@ -71,41 +72,31 @@ export interface RequirementVerdict {
   readonly detail: string;
 }
 
-export const requirementsIgnoreCuts: string = "its requirements hold, but they don't cover cut links";
+const requirementsIgnoreCuts: string = "its requirements hold, but they don't cover cut links";
 
 export function makeCard(engine: Engine, deployment: Deployment, model: FaultModel | null): ResilienceCard {
   const { system } = engine;
-  const { facts, requirements: outcomes, harms, gaps } = engine.rulesOf(deployment, model);
-  const stop = stopByDependencies(engine, deployment, model);
-  const component = componentOf(system, deployment);
-  const deceptions = system.dependencies.length === 0 ? [] : (ifDecided(() => engine.assess(component, model).deceptions) ?? []);
-  const harm = deceptions[0] ? harmText(describeHarm(engine, component, model, deceptions[0]), model) : stop;
+  const { facts, requirements: outcomes, harms } = engine.rulesOf(deployment, model);
+  const needs = verdictOnNeeds(engine, deployment, model);
   const used = new Set<GivenName>();
   for (const { outcome } of outcomes) if ('used' in outcome) for (const name of outcome.used) used.add(name);
   const requirements = outcomes.map(({ requirement }) => requirement);
   const numbers = once(() => reportedNumbers(requirements, used, facts));
-  const conclusion = harm === null ? conclusionOf(facts, outcomes) : { survives: false, summary: harm, toleratesNoCrash: false };
-  const isOpen = conclusion.survives === true && gaps.some(({ kind }) => kind === 'cut-links');
+  const conclusion = conclusionOf(engine, facts, deploymentVerdict(engine, deployment, model));
   return {
     deployment: deployment.index,
     protocol: displayName(system.protocols[deployment.protocol]),
     faultModel: facts.model?.name ?? null,
     requirements: outcomes.map((evaluated) => verdictOf(evaluated, facts)),
-    outcomes: outcomesOf([...harms, ...deceptions, ...(stop === null ? [] : [{ outcomes: ['stops'] } as const])]),
-    hasOpenDependencies:
-      system.dependencies.length > 0 &&
-      ifDecided(() =>
-        engine
-          .assess(component, model)
-          .gaps.some((gap) => isWorkLimit(gap) || ['member-dependencies', 'deception', 'leader'].includes(gap.kind)),
-      ) !== false,
-    survives: isOpen ? 'undecided' : conclusion.survives,
+    outcomes: outcomesOf([...harms, ...harmsOf(needs)]),
+    hasOpenDependencies: gapsOf(needs).length > 0,
+    survives: conclusion.survives,
     // Only JSON reports read these, so the editor doesn't pay for them at each keystroke.
     get numbers() {
       return numbers();
     },
     get summary() {
-      return isOpen ? requirementsIgnoreCuts : conclusion.summary;
+      return conclusion.summary;
     },
     get isFragile() {
       return mayBeFragile(system, deployment) && conclusion.toleratesNoCrash;
@@ -113,13 +104,23 @@ export function makeCard(engine: Engine, deployment: Deployment, model: FaultMod
   };
 }
 
-/** Says so if `dependencies of` lines or cut links stop a deployment whose own requirements keep it up. */
-export function stopByDependencies(engine: Engine, deployment: Deployment, model: FaultModel | null): string | null {
-  if (engine.system.dependencies.length === 0 && !model?.cuts) return null;
-  const component = componentOf(engine.system, deployment);
-  const stop = ifDecided(() => engine.assess(component, model).stop);
-  if (stop === null || engine.rulesOf(deployment, model).harms.includes(stop)) return null;
-  return harmText(describeHarm(engine, component, model, stop), model);
+/** Why a deployment doesn't survive, in a few words. */
+export function harmSummary(engine: Engine, { system, deployment, model }: Facts, harm: Harm): string {
+  const { cause, origin } = harm;
+  const component = componentOf(system, deployment);
+  if (cause.kind === 'no-quorum') return `\`${cause.quorum}\` can never form a quorum`;
+  if (cause.kind !== 'requirement' || origin !== component) return harmText(describeHarm(engine, component, model, harm), model);
+  const { requirement, failure, facts } = cause;
+  return `${failurePhrase(requirement, failure, facts)}: ${headlineOf(requirement, failure, facts).detail}`;
+}
+
+/** Why it is unknown whether a deployment survives, in a few words. */
+export function gapSummary(engine: Engine, gap: Gap): string {
+  if (gap.kind === 'requirement') return 'some requirements are undecided';
+  if (gap.kind === 'lost-disks') return 'unknown: no requirement covers lost disks';
+  if (gap.kind === 'byzantine') return 'unknown: no safety requirement covers Byzantine members';
+  if (gap.kind === 'cut-links') return requirementsIgnoreCuts;
+  return `unknown: ${ifDecided(() => gapReason(engine.graph, gap)) ?? 'the service graph is too large'}`;
 }
 
 /** Whether it has several members, and no fault model says that they fail. */
@@ -197,19 +198,11 @@ interface Conclusion extends Pick<ResilienceCard, 'survives' | 'summary'> {
 }
 
 /** Whether the deployment survives, with a short summary of the reason or of the remaining margin. */
-function conclusionOf(facts: Facts, outcomes: readonly EvaluatedRequirement[]): Conclusion {
+function conclusionOf(engine: Engine, facts: Facts, verdict: DeploymentVerdict): Conclusion {
   const conclude = (survives: Conclusion['survives'], summary: string): Conclusion => ({ survives, summary, toleratesNoCrash: false });
-  const failure = outcomes.find(({ outcome }) => outcome.holds === false);
-  if (failure !== undefined && failure.outcome.holds === false) {
-    const { requirement, outcome } = failure;
-    return conclude(false, `${failurePhrase(requirement, outcome, facts)}: ${headlineOf(requirement, outcome, facts).detail}`);
-  }
-  if (outcomes.length === 0) return conclude(null, 'has no requirements');
-  const [formless] = quorumsThatCannotForm(facts);
-  if (formless !== undefined) return conclude(false, `\`${formless}\` can never form a quorum`);
-  if (outcomes.some(({ outcome }) => outcome.holds !== true)) return conclude('undecided', 'some requirements are undecided');
-  if (hasUnknownLostDisks(facts)) return conclude('undecided', 'unknown: no requirement covers lost disks');
-  if (hasUnknownByzantine(facts)) return conclude('undecided', 'unknown: no safety requirement covers Byzantine members');
+  if (verdict.kind === 'breaks') return conclude(false, harmSummary(engine, facts, verdict.harms[0]));
+  if (engine.rulesOf(facts.deployment, facts.model).requirements.length === 0) return conclude(null, 'has no requirements');
+  if (verdict.kind === 'open') return conclude('undecided', gapSummary(engine, verdict.gaps[0]));
   const { model } = facts;
   const survives = model === null ? 'all requirements hold with no faults' : 'meets its requirements under the allowed faults';
   // The margin takes a search, which the summary of a check doesn't need.
@@ -247,8 +240,8 @@ function marginOf(facts: Facts): string | null {
   return parts.length === 0 ? null : `if nothing else fails, ${parts.join(' or ')}`;
 }
 
-/** The most faults of one kind among the members, nothing else failing, under which all requirements hold; null when undecided. */
+/** The most faults of one kind among the members, nothing else failing, that it survives; null when undecided. */
 function tolerated(system: System, deployment: Deployment, kind: NodeFault): number | null {
-  const found = toleranceAlone(system, deployment, kind, { limit: 200_000 });
-  return found?.exact ? found.tolerated : null;
+  const found = toleranceAlone(system, deployment, kind);
+  return found === null || found.next.kind === 'open' ? null : found.count;
 }

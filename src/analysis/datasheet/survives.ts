@@ -1,28 +1,20 @@
 import { alwaysPhrase } from '../../base/outcomes.ts';
 import { counted, listed } from '../../base/units.ts';
+import { ifDecided } from '../../base/work.ts';
 import type { Requirement } from '../../language/model/code.ts';
-import { canCutBetween } from '../../language/model/cut-links.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../language/model/text/node-names.ts';
 import { type FaultSet, hasFaults, noFaults } from '../../theory/quorums/fault-sets.ts';
-import type { EvaluatedRequirement } from '../assess/assessment.ts';
+import type { Gap, Harm } from '../assess/assessment.ts';
 import { Engine } from '../assess/engine.ts';
-import { coversByzantine, hasUnknownByzantine, hasUnknownLostDisks } from '../assess/gaps/unknown-safety.ts';
-import { breakingPhrase, outcomeWords } from '../assess/requirements/breaking-faults.ts';
-import { evaluateRequirement } from '../assess/requirements/evaluate.ts';
-import {
-  type FirstFailure,
-  memberBudget,
-  type Tolerance,
-  toleranceAlone,
-  toleranceOf,
-  withBudget,
-  zoneBudget,
-} from '../assess/requirements/tolerance.ts';
-import { quorumsThatCannotForm } from '../assess/requirements/unformable-quorums.ts';
+import { coversByzantine } from '../assess/gaps/unknown-safety.ts';
+import { componentOf } from '../assess/needs/service-graph.ts';
+import { breakingPhrase, breakWords, fewestBreakingFaults, outcomeWords } from '../assess/requirements/breaking-faults.ts';
+import { memberBudget, withBudget, zoneBudget } from '../assess/requirements/tolerance.ts';
+import { deploymentVerdict, marginEngine, partialVerdict, type Tolerance, toleranceAlone, toleranceOf } from '../assess/tolerance.ts';
+import { describeHarm } from '../checks/harm-words.ts';
 import { headlineOf as violationHeadline } from '../checks/requirements/headline.ts';
-import { type RequirementVerdict, requirementsIgnoreCuts, stopByDependencies, verdictOf } from '../checks/resilience.ts';
-import type { FactsOptions } from '../facts/facts.ts';
+import { gapSummary, harmSummary, type RequirementVerdict, verdictOf } from '../checks/resilience.ts';
 import { capitalised, faultPhrase, onOneLine } from '../wording/words.ts';
 import type { CardData, CardRow, CardSection, CardSubject } from './section.ts';
 import { type ZoneLevel, zoneLevels } from './zone-levels.ts';
@@ -52,17 +44,14 @@ export function survives(subject: CardSubject): CardSection | null {
     rows.push(...more);
     subject.onGrowth?.({ ...about, rows }, open);
   };
-  const verdicts = requirements.map((requirement) => {
-    const evaluated = { requirement, outcome: evaluateRequirement(requirement, facts) };
-    found(verdictRow(verdictOf(evaluated, facts)));
-    return evaluated;
-  });
+  const engine = new Engine(system, facts.options);
+  for (const evaluated of engine.rulesOf(deployment, subject.model).requirements) found(verdictRow(verdictOf(evaluated, facts)));
   const margins = marginsOf(subject);
   if (margins !== null) {
     found(...margins.rows);
-    found(...firstRows(subject, requirements));
+    found(...firstRows(subject, engine, requirements));
   }
-  return { ...about, rows, headline: headlineOf(subject, verdicts, margins) };
+  return { ...about, rows, headline: headlineOf(subject, engine, margins) };
 }
 
 const about = {
@@ -92,15 +81,62 @@ function verdictRow({ kind, text, holds, detail }: RequirementVerdict): CardRow 
   };
 }
 
+/** The harm that some faults cause. */
+interface FirstFailure {
+  readonly kind: Requirement['kind'];
+  /** Null if its needs or its load are the cause. */
+  readonly requirement: Requirement | null;
+  /** The requirement in backticks, or else the cause. */
+  readonly clause: string;
+  /** Null where no fault set can be named. */
+  readonly faults: FaultSet | null;
+  readonly breaks: string;
+}
+
+/** A tolerance in the terms of the rows. Unless it is `exact`, more faults may be survived. */
+interface Margin {
+  readonly tolerated: number;
+  readonly exact: boolean;
+  readonly first: FirstFailure | null;
+}
+
+function marginOf(subject: CardSubject, { count, next }: Tolerance): Margin {
+  return { tolerated: count, exact: next.kind !== 'open', first: next.kind === 'breaks' ? failureOf(subject, next.harms[0]) : null };
+}
+
+function marginAlone(subject: CardSubject, faults: Parameters<typeof toleranceAlone>[2]): Margin | null {
+  const tolerance = toleranceAlone(subject.system, subject.deployment, faults, subject);
+  return tolerance && marginOf(subject, tolerance);
+}
+
+function failureOf(subject: CardSubject, harm: Harm): FirstFailure {
+  const { system, deployment } = subject;
+  const { cause, origin, outcomes } = harm;
+  const component = componentOf(system, deployment);
+  if (cause.kind === 'requirement' && origin === component) {
+    const { requirement, failure, facts } = cause;
+    const faults = ifDecided(() => fewestBreakingFaults(requirement, failure, facts));
+    return {
+      kind: requirement.kind,
+      requirement,
+      clause: `\`${onOneLine(requirement.text)}\``,
+      faults,
+      breaks: breakWords(requirement, failure),
+    };
+  }
+  const { faults, detail, predicate } = describeHarm(marginEngine(system, subject), component, null, harm);
+  return { kind: outcomes.includes('stops') ? 'liveness' : 'safety', requirement: null, clause: detail, faults, breaks: predicate };
+}
+
 interface Margins {
-  readonly crashes: Tolerance;
-  readonly byzantine: Tolerance;
+  readonly crashes: Margin;
+  readonly byzantine: Margin;
   /** The outermost level with more than one zone. */
   readonly zones: LevelMargin | null;
   readonly rows: readonly CardRow[];
 }
 
-function memberValue({ may, one, what, unknown }: MemberWords, total: number, { tolerated, exact }: Tolerance): string {
+function memberValue({ may, one, what, unknown }: MemberWords, total: number, { tolerated, exact }: Margin): string {
   if (unknown !== undefined) return unknown;
   if (tolerated >= total) return `no requirement limits the number of ${what}`;
   if (tolerated > 0) return `${exact ? 'any' : 'at least'} ${tolerated} of ${counted(total, 'member')} ${may}`;
@@ -109,7 +145,7 @@ function memberValue({ may, one, what, unknown }: MemberWords, total: number, { 
 
 interface LevelMargin {
   readonly level: ZoneLevel;
-  readonly tolerance: Tolerance;
+  readonly tolerance: Margin;
   /** If some single zone outage is fatal, lists which zones are fatal to lose and which are not. */
   readonly single: { readonly deadly: readonly number[]; readonly harmless: readonly number[] } | null;
 }
@@ -119,8 +155,8 @@ function marginsOf(subject: CardSubject): Margins | null {
   const { system, deployment } = subject;
   const { members } = deployment;
   if (members.length === 0 || members.length > maxMembers) return null;
-  const crashes = toleranceAlone(system, deployment, 'crash', optionsOf(subject));
-  const byzantineAlone = toleranceAlone(system, deployment, 'byzantine', optionsOf(subject));
+  const crashes = marginAlone(subject, 'crash');
+  const byzantineAlone = marginAlone(subject, 'byzantine');
   if (crashes === null || byzantineAlone === null) return null;
   const isCovered = coversByzantine(system, deployment);
   const byzantine = isCovered ? byzantineAlone : { tolerated: 0, exact: false, first: null };
@@ -143,10 +179,6 @@ function marginsOf(subject: CardSubject): Margins | null {
   return { crashes, byzantine, zones: levels.find(({ level }) => level.zones.length > 1) ?? null, rows };
 }
 
-function optionsOf({ effort, shouldStop }: CardSubject): FactsOptions {
-  return { limit: 200_000, effort, shouldStop };
-}
-
 interface MemberWords {
   readonly label: string;
   readonly may: string;
@@ -156,7 +188,7 @@ interface MemberWords {
   readonly unknown?: string;
 }
 
-function memberRow(subject: CardSubject, words: MemberWords, tolerance: Tolerance): CardRow {
+function memberRow(subject: CardSubject, words: MemberWords, tolerance: Margin): CardRow {
   const { members } = subject.deployment;
   return {
     label: words.label,
@@ -168,7 +200,7 @@ function memberRow(subject: CardSubject, words: MemberWords, tolerance: Toleranc
 
 function levelMargin(subject: CardSubject, level: ZoneLevel): LevelMargin[] {
   const { zones } = level;
-  const tolerance = toleranceAlone(subject.system, subject.deployment, { zones }, optionsOf(subject));
+  const tolerance = marginAlone(subject, { zones });
   if (tolerance === null) return [];
   const wanted = tolerance.exact && tolerance.tolerated === 0 && zones.length > 1 && zones.length <= maxZones;
   return [{ level, tolerance, single: wanted ? oneByOne(subject, zones) : null }];
@@ -212,29 +244,27 @@ function oneByOne(
   subject: CardSubject,
   zones: readonly number[],
 ): { readonly deadly: readonly number[]; readonly harmless: readonly number[] } {
-  const harmless = zones.filter(
-    (zone) => toleranceAlone(subject.system, subject.deployment, { zones: [zone] }, optionsOf(subject))?.tolerated === 1,
-  );
+  const harmless = zones.filter((zone) => toleranceAlone(subject.system, subject.deployment, { zones: [zone] }, subject)?.count === 1);
   return { deadly: zones.filter((zone) => !harmless.includes(zone)), harmless };
 }
 
 /** "Stops if zones `a` and `b` fail (`available(Majority)`)." */
-function notesOf(subject: CardSubject, { first }: Tolerance): { readonly notes?: readonly string[] } {
+function notesOf(subject: CardSubject, { first }: Margin): { readonly notes?: readonly string[] } {
   if (first === null) return {};
   const { faults, breaks } = first;
   const when = faults === null || !hasFaults(faults) ? 'with one more fault' : `if ${faultPhrase(subject.system, faults)}`;
-  return { notes: [`${capitalised(breaks)} ${when} (${clauseOf(first)}).`] };
+  return { notes: [`${capitalised(breaks)} ${when} (${first.clause}).`] };
 }
 
-function toleranceData(subject: CardSubject, { tolerated, exact, first }: Tolerance): { readonly [name: string]: CardData } {
+function toleranceData(subject: CardSubject, { tolerated, exact, first }: Margin): { readonly [name: string]: CardData } {
   return { tolerated, exact, first: first === null ? null : failureData(subject, first) };
 }
 
-function failureData({ system }: CardSubject, { requirement, faults }: FirstFailure): CardData {
+function failureData({ system }: CardSubject, { kind, requirement, faults }: FirstFailure): CardData {
   const { outages, crashed, omitting, byzantine, slow } = faults ?? noFaults;
   return {
-    kind: requirement.kind,
-    requirement: requirement.text,
+    kind,
+    requirement: requirement?.text ?? null,
     outages: zoneNames(system, outages),
     crashed: nodeNames(system, crashed),
     omitting: nodeNames(system, omitting),
@@ -243,8 +273,8 @@ function failureData({ system }: CardSubject, { requirement, faults }: FirstFail
   };
 }
 
-function clauseOf({ requirement }: FirstFailure): string {
-  return `\`${onOneLine(requirement.text)}\``;
+function causeNote({ requirement, clause }: FirstFailure): string {
+  return requirement === null ? `${capitalised(clause)}.` : `This breaks ${clause}.`;
 }
 
 /** A way to break a requirement by exceeding the fault model with one kind of fault. */
@@ -256,28 +286,30 @@ interface Step {
 }
 
 /** The smallest excess over the fault budgets that breaks safety, and the smallest that breaks liveness. */
-function firstRows(subject: CardSubject, requirements: readonly Requirement[]): CardRow[] {
-  return (['safety', 'liveness'] as const).flatMap((kind) => {
-    const wanted = requirements.filter((requirement) => requirement.kind === kind);
-    return wanted.length === 0 ? [] : [firstRow(subject, kind, wanted)];
-  });
+function firstRows(subject: CardSubject, engine: Engine, requirements: readonly Requirement[]): CardRow[] {
+  const kinds = (['safety', 'liveness'] as const).filter((kind) => requirements.some((requirement) => requirement.kind === kind));
+  return kinds.map((kind) => firstRow(subject, engine, kind));
 }
 
-function firstRow(subject: CardSubject, kind: 'safety' | 'liveness', requirements: readonly Requirement[]): CardRow {
+function firstRow(subject: CardSubject, engine: Engine, kind: Requirement['kind']): CardRow {
   const label = firstLabels[kind];
-  for (const requirement of requirements) {
-    const outcome = evaluateRequirement(requirement, subject.facts);
-    if (outcome.holds !== false) continue;
-    const first = withinBudget(subject, requirement);
-    const phrase = breakingPhrase(outcome, subject.facts, first.faults);
+  const verdict = partialVerdict(engine, subject.deployment, subject.model, kind);
+  if (verdict.kind === 'breaks') {
+    const [harm] = verdict.harms;
+    const { cause } = harm;
+    const first = failureOf(subject, harm);
+    const phrase =
+      cause.kind === 'requirement'
+        ? breakingPhrase(cause.failure, cause.facts, first.faults)
+        : describeHarm(engine, componentOf(subject.system, subject.deployment), subject.model, harm).cause;
     return {
       label,
       value: `faults within the fault model${phrase === null ? '' : `: ${phrase}`}`,
-      notes: [`This breaks ${clauseOf(first)}.`],
+      notes: [causeNote(first)],
       data: { beyond: false, more: 0, fault: null, ...(failureData(subject, first) as object) },
     };
   }
-  const { steps, exact } = stepsBeyond(subject, requirements);
+  const { steps, exact } = stepsBeyond(subject, kind);
   const [least, ...others] = steps;
   if (least === undefined) {
     return {
@@ -289,31 +321,17 @@ function firstRow(subject: CardSubject, kind: 'safety' | 'liveness', requirement
   return {
     label,
     value: stepPhrase(subject, least),
-    notes: [
-      `This breaks ${clauseOf(least.first)}.`,
-      ...others.filter(({ kind }) => kind !== 'byzantine').map((step) => `Or ${stepPhrase(subject, step)}.`),
-    ],
+    notes: [causeNote(least.first), ...others.filter(({ kind }) => kind !== 'byzantine').map((step) => `Or ${stepPhrase(subject, step)}.`)],
     data: { beyond: true, more: least.more, fault: least.kind, ...(failureData(subject, least.first) as object) },
   };
 }
 
-/** The fault set that breaks a requirement under the fault model itself. */
-function withinBudget(subject: CardSubject, requirement: Requirement): FirstFailure {
-  const { system, deployment, model } = subject;
-  const modelWith = (count: number): FaultModel =>
-    count === 0 || model === null ? { ...withBudget(null, deployment, memberBudget(deployment, 'crash', 0)) } : model;
-  const found = toleranceOf({ system, deployment, requirements: [requirement], most: 1, modelWith, options: optionsOf(subject) });
-  return found?.first ?? { requirement, faults: null, breaks: outcomeWords(requirement.outcomes) };
-}
-
 /** The smallest breaking excess for each kind of fault, in ascending order. */
-function stepsBeyond(
-  subject: CardSubject,
-  requirements: readonly Requirement[],
-): { readonly steps: readonly Step[]; readonly exact: boolean } {
+function stepsBeyond(subject: CardSubject, part: Requirement['kind']): { readonly steps: readonly Step[]; readonly exact: boolean } {
   const { system, deployment, model } = subject;
   const { members } = deployment;
   const outer = zoneLevels(system, deployment).find(({ zones }) => zones.length > 1)?.zones ?? [];
+  const engine = marginEngine(system, subject);
   const steps: Step[] = [];
   let exact = true;
   for (const kind of ['crash', 'outage', 'byzantine'] as const) {
@@ -321,7 +339,8 @@ function stepsBeyond(
     if (most === 0) continue;
     const modelWith = (count: number): FaultModel =>
       withBudget(model, deployment, kind === 'outage' ? zoneBudget(deployment, outer, count) : memberBudget(deployment, kind, count));
-    const found = toleranceOf({ system, deployment, requirements, most, modelWith, options: optionsOf(subject) });
+    const tolerance = toleranceOf(most, (count) => partialVerdict(engine, deployment, modelWith(count), part));
+    const found = tolerance && marginOf(subject, tolerance);
     if (found === null || !found.exact) exact = false;
     if (found?.first) steps.push({ kind, more: found.tolerated + 1, first: found.first });
   }
@@ -342,29 +361,29 @@ function stepPhrase({ system, model }: CardSubject, { kind, more, first }: Step)
   return faults === null || !hasFaults(faults) ? step : `${step}: ${faultPhrase(system, faults)}`;
 }
 
-/** The short summary for the inlay hint on the `run` line. */
-function headlineOf(
-  { system, model, deployment, facts }: CardSubject,
-  verdicts: readonly EvaluatedRequirement[],
-  margins: Margins | null,
-): string {
-  const broken = verdicts
-    .flatMap(({ requirement, outcome }) => (outcome.holds === false ? [{ requirement, outcome }] : []))
-    .sort((a, b) => Number(b.requirement.kind === 'safety') - Number(a.requirement.kind === 'safety'));
+const gapHeadlines: Partial<Record<Gap['kind'], string>> = {
+  'lost-disks': 'safety after disk loss is unknown',
+  byzantine: 'safety with Byzantine members is unknown',
+};
+
+/** Safety comes first, and the outcomes are those of all violated requirements. */
+function brokenHeadline({ deployment, model, facts }: CardSubject, engine: Engine, harm: Harm): string {
+  const broken = engine
+    .rulesOf(deployment, model)
+    .violations.toSorted((a, b) => Number(b.requirement.kind === 'safety') - Number(a.requirement.kind === 'safety'));
   const [first] = broken;
-  if (first !== undefined) {
-    const outcomes = [...new Set(broken.flatMap(({ requirement }) => requirement.outcomes))];
-    const when = model === null ? alwaysPhrase(outcomes) : `under ${model.name}`;
-    return `${outcomeWords(outcomes)} ${when}: ${violationHeadline(first.requirement, first.outcome, facts).detail}`;
-  }
-  const [formless] = quorumsThatCannotForm(facts);
-  if (formless !== undefined) return `\`${formless}\` can never form a quorum`;
-  const stop = stopByDependencies(new Engine(system, facts.options), deployment, model);
-  if (stop !== null) return stop;
-  if (verdicts.some(({ outcome }) => outcome.holds !== true)) return 'some requirements are undecided';
-  if (hasUnknownLostDisks(facts)) return 'safety after disk loss is unknown';
-  if (hasUnknownByzantine(facts)) return 'safety with Byzantine members is unknown';
-  if (canCutBetween(system, model, deployment.members)) return requirementsIgnoreCuts;
+  if (first === undefined) return harmSummary(engine, facts, harm);
+  const outcomes = [...new Set(broken.flatMap(({ requirement }) => requirement.outcomes))];
+  const when = model === null ? alwaysPhrase(outcomes) : `under ${model.name}`;
+  return `${outcomeWords(outcomes)} ${when}: ${violationHeadline(first.requirement, first.failure, facts).detail}`;
+}
+
+/** The short summary for the inlay hint on the `run` line. */
+function headlineOf(subject: CardSubject, engine: Engine, margins: Margins | null): string {
+  const { system, model, deployment } = subject;
+  const verdict = deploymentVerdict(engine, deployment, model);
+  if (verdict.kind === 'breaks') return brokenHeadline(subject, engine, verdict.harms[0]);
+  if (verdict.kind === 'open') return gapHeadlines[verdict.gaps[0].kind] ?? gapSummary(engine, verdict.gaps[0]);
   const otherwise = model === null ? 'all requirements hold with no faults' : `survives ${model.name}`;
   if (margins === null) return otherwise;
   const { crashes, byzantine, zones } = margins;
@@ -380,7 +399,7 @@ function headlineOf(
     return `survives ${all}${zones === null || survived > 0 ? '' : deadlyZones(system, zones)}`;
   }
   if (crashes.tolerated > 0 || !crashes.exact) return otherwise;
-  return crashes.first?.requirement.kind === 'safety' ? `${crashes.first.breaks} after one crash` : 'one crash can stop it';
+  return crashes.first?.kind === 'safety' ? `${crashes.first.breaks} after one crash` : 'one crash can stop it';
 }
 
 /** A suffix such as ", but not zone eu failing", for zone outages that the deployment doesn't survive. */

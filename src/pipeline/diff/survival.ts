@@ -7,8 +7,8 @@ import type { Assessment } from '../../analysis/assess/assessment.ts';
 import type { Guarantee } from '../../analysis/assess/compare.ts';
 import { commonGuarantees } from '../../analysis/assess/compare.ts';
 import { nodeBudget, outageBudget } from '../../analysis/assess/faults.ts';
+import { mostSurvived } from '../../analysis/assess/tolerance.ts';
 import type { Condition } from '../../analysis/services/graph.ts';
-import { lastWhere } from '../../base/bisect.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { type OutcomeName, outcomes } from '../../base/outcomes.ts';
@@ -161,8 +161,7 @@ export class SurvivalComparison {
       getOrInsert(known, count, () => this.assess(side, count === 0 ? [] : [budget(this.match.systems[side], items[side], count)]));
     return (guarantee) => {
       const survives = (count: number): boolean => this.holdsIn(side, guarantee, under(count));
-      if (!survives(0)) return -1;
-      return survives(length) ? Infinity : lastWhere(0, length, survives);
+      return survives(0) && survives(length) ? Infinity : mostSurvived(length - 1, survives);
     };
   }
 
