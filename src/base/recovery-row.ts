@@ -16,8 +16,13 @@ export interface RecoveryFigure {
   readonly text: string;
   /** Null without a goal. */
   readonly meetsGoal: boolean | 'undecided' | null;
-  /** Set if the goal is met provided that the unknown failover time, or lag, of each of these deployments is at most `limit`. */
-  readonly metIf?: { readonly names: readonly string[]; readonly limit: number };
+  readonly metIf?: Proviso;
   /** Set if `accept` lines cover all that keeps the goal from being met. */
   readonly isAccepted?: true;
+}
+
+/** A goal is met provided that the unknown failover time, or lag, of each of these deployments is at most `limit`. */
+export interface Proviso {
+  readonly names: readonly string[];
+  readonly limit: number;
 }

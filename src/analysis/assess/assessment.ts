@@ -53,6 +53,8 @@ export interface Assessment {
   readonly isDegraded: boolean;
   /** How a service gets through the worst of the faults, with standbys and backups. Null for other components, and without faults. */
   readonly recovery: Recovery | null;
+  /** Whether each timeline of a service ends within `limit` ns if its faults are repaired, and no store is replaced. */
+  outagesWithin(limit: number): Verdict<Course, Gap>;
 }
 
 /** What one search adds to an assessment. */

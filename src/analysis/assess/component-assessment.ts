@@ -5,7 +5,7 @@ import { goalUnder } from '../../language/model/service.ts';
 import type { Deployment, FaultModel, System, Zone } from '../../language/model/system.ts';
 import { componentAt, deploymentsNeededBy, directNeedsOf, neededBy } from '../services/graph.ts';
 import { copiesOf, reliedOnBy, routesOf } from '../services/stores.ts';
-import type { Assessment, EvaluatedRequirement, Gap, Harm, Pause, Stranding, TemporaryStop } from './assessment.ts';
+import type { Assessment, Course, EvaluatedRequirement, Gap, Harm, Pause, Stranding, TemporaryStop } from './assessment.ts';
 import { isRisk, outcomesOf, type Recovery, worstHarmsFirst } from './assessment.ts';
 import { isBrief } from './disruptions.ts';
 import { nodeBudget } from './faults.ts';
@@ -13,11 +13,12 @@ import { needsUnplaced, reachedByServices } from './needs/needed-nodes.ts';
 import { deploymentAt } from './needs/service-graph.ts';
 import { componentOfStore } from './needs/store-graph.ts';
 import { noPause } from './pauses.ts';
+import type { Searched } from './recovery/bounds.ts';
 import { isExcused, judgedByGoals } from './recovery/scope.ts';
 import type { DeploymentRules } from './rules.ts';
 import type { NeedsResult } from './searches.ts';
 import { needsMet, type Searches } from './searches.ts';
-import { type Verdict, verdictOf } from './verdict.ts';
+import { holds, type Verdict, verdictOf } from './verdict.ts';
 
 /** Combines what the protocols say with what the service graph says. */
 export class ComponentAssessment implements Assessment {
@@ -62,11 +63,18 @@ export class ComponentAssessment implements Assessment {
   get recovery(): Recovery | null {
     const { searches, component, faults } = this;
     if (faults === null || componentAt(searches.graph, component).kind !== 'service') return null;
-    if (this.knownRecovery) return this.knownRecovery;
-    const { searched } = this;
-    const pause = (): Pause => this.pauseWith(searched.briefStop);
-    this.knownRecovery = searches.recoveries().of(component, faults, { ...searched, gaps: [...this.gapsWith(searched)], pause });
+    this.knownRecovery ??= searches.recoveries().of(component, faults, this.forTimelines());
     return this.knownRecovery;
+  }
+
+  outagesWithin(limit: number): Verdict<Course, Gap> {
+    const { searches, component, faults } = this;
+    return faults === null ? holds : searches.recoveries().outagesOf(component, faults, limit, this.forTimelines());
+  }
+
+  private forTimelines(): Searched {
+    const { searched } = this;
+    return { ...searched, gaps: [...this.gapsWith(searched)], pause: () => this.pauseWith(searched.briefStop) };
   }
 
   private *missedGoals(): Generator<Harm> {

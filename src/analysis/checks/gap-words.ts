@@ -1,3 +1,4 @@
+import type { Proviso } from '../../base/recovery-row.ts';
 import { listed } from '../../base/units.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { Gap } from '../assess/assessment.ts';
@@ -5,7 +6,7 @@ import type { Engine } from '../assess/engine.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';
 import { componentAt } from '../services/graph.ts';
 import { primaryOf } from '../services/stores.ts';
-import { limitText, timeText } from '../wording/recovery-words.ts';
+import { provisoText, timeText } from '../wording/recovery-words.ts';
 import { nameOf } from '../wording/service-words.ts';
 import { openSequenceText } from './services/sequence-findings.ts';
 
@@ -29,11 +30,8 @@ const recoveryLimits = {
   plans: 'there are too many ways to combine its standbys and backups',
 } as const;
 
-/** "if `Queue` fails over within 4 h" */
-export function conditionClause(graph: ServiceGraph, { figure, origins, limit }: Extract<Gap, { kind: 'condition' }>): string {
-  const names = listed(origins.map((origin) => componentAt(graph, origin).name));
-  const verbs = { failover: ['fails over within', 'each fail over within'], lag: ['lags by at most', 'each lag by at most'] } as const;
-  return `if ${names} ${verbs[figure][origins.length === 1 ? 0 : 1]} ${limitText(limit)}`;
+export function conditionOf(graph: ServiceGraph, { origins, limit }: Extract<Gap, { kind: 'condition' }>): Proviso {
+  return { names: origins.map((origin) => componentAt(graph, origin).name), limit };
 }
 
 /** Why something is unknown, as a clause. */
@@ -80,7 +78,7 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
     case 'recovery':
       return recoveryLimits[gap.limit];
     case 'condition':
-      return `it is only met ${conditionClause(graph, gap)}`;
+      return `it depends on whether ${provisoText(gap.figure, conditionOf(graph, gap))}`;
     case 'election':
       return `a freeze or partition may cause a failover, and it is then down for up to ${timeText(gap.time)}`;
     case 'stopped-alternative':

@@ -5,7 +5,7 @@ import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import { acceptanceOf } from '../assess/accept.ts';
-import type { FaultWitness, Harm } from '../assess/assessment.ts';
+import type { Course, FaultWitness, Harm, LostData } from '../assess/assessment.ts';
 import { type Recovery, witnessOf, worstOutcomesFirst } from '../assess/assessment.ts';
 import { Engine } from '../assess/engine.ts';
 import { hasOtherPartitions } from '../assess/needs/service-graph.ts';
@@ -109,28 +109,30 @@ export class Cells {
     if (!faults || kind !== 'service' || !judgedByGoals(system).has(name)) return null;
     const { recovery, isDegraded } = this.engine.assess(component, faults.model);
     const { slowest, lossiest, missesTime, missesData, gaps, goal } = recovery as Recovery;
-    const { downtime } = recoveryRow(graph, faults.model, recovery as Recovery);
+    const { downtime, loss: lossFigure } = recoveryRow(graph, faults.model, recovery as Recovery);
     const [loss] = lossiest.losses;
-    const calm = isDegraded ? 'degraded' : 'fine';
     const own = (this.findings.get(name) ?? []).filter(({ faultModel, outcomes }) => outcomes && faultModel === faults.model.name);
     const isDown = missesTime || (goal === null && slowest.stops);
-    const within = gaps.length > 0 ? 'not-checked' : slowest.time > 0 ? 'pauses' : calm;
-    const parts = [
-      slowest.stops
-        ? `down ${downText(slowest.time)}`
-        : slowest.time > 0
-          ? `pauses ${timeText(slowest.time)}`
-          : isDegraded
-            ? 'degraded'
-            : 'up',
-      ...(loss ? [typeof loss.amount === 'number' && loss.amount < Infinity ? `loses ${hoursText(loss.amount)}` : 'loses data'] : []),
-      ...(gaps.length > 0 ? ['not checked'] : []),
+    const isOpen =
+      gaps.length > 0 ||
+      this.verdicts
+        .get(component)
+        ?.faultModels.some(({ name, survives }) => goal && name === goal.faultModel && survives === 'undecided' && !lossFigure.isAccepted);
+    const statuses: readonly (readonly [OverviewCell['status'], boolean | undefined])[] = [
+      ['unsafe', missesData],
+      ['stops', isDown],
+      ['not-checked', isOpen],
+      ['unsafe', lossFigure.isAccepted],
+      ['pauses', slowest.time > 0],
+      ['degraded', isDegraded],
     ];
+    const [status = 'fine'] = statuses.find(([, applies]) => applies) ?? [];
+    const openText = gaps.length > 0 && gaps.every(({ kind }) => kind === 'condition') ? 'met on a condition' : 'not checked';
     const cell: OverviewCell = {
-      status: missesData ? 'unsafe' : isDown ? 'stops' : within,
-      text: parts.join(', '),
+      status,
+      text: [courseText(slowest, isDegraded), ...(loss ? [lossText(loss)] : []), ...(isOpen ? [openText] : [])].join(', '),
       outcomes: [...(isDown || slowest.stops ? (['stops'] as const) : []), ...(loss ? (['lost_writes'] as const) : [])],
-      isAccepted: (isDown || missesData) && own.every(({ expected }) => expected),
+      isAccepted: (status === 'stops' || status === 'unsafe') && own.every(({ expected }) => expected),
       pause: typeof downtime.value === 'number' ? downtime.value : null,
       failure: this.failureOf(component, faults, missesData && !missesTime ? lossiest : slowest),
     };
@@ -154,6 +156,7 @@ export class Cells {
     const { cause, origin } = harm;
     if (cause.kind === 'overloaded') return down(isPlain ? null : 'overloaded');
     if (cause.kind === 'sequence') return down('if repeated');
+    if (cause.kind === 'timeline') return `down ${downText(cause.course.time)}`;
     if (cause.kind === 'disruption') return cause.disruption.length === null ? down() : `down ${timeText(cause.disruption.length)}`;
     if (cause.kind === 'requirement' && origin !== component) return down(isPlain ? null : `needs ${nameOf(graph, origin)}`);
     const witness = witnessOf(harm);
@@ -211,6 +214,16 @@ export class Cells {
     const text = own.every((node) => gone.has(node)) ? down(`0 of ${own.length} left`) : 'degraded';
     return { status: 'degraded', text, outcomes: [], isAccepted: false, pause: null, failure };
   }
+}
+
+function courseText({ stops, time }: Course, isDegraded: boolean): string {
+  if (stops) return `down ${downText(time)}`;
+  if (time > 0) return `pauses ${timeText(time)}`;
+  return isDegraded ? 'degraded' : 'up';
+}
+
+function lossText({ amount }: LostData): string {
+  return typeof amount === 'number' && amount < Infinity ? `loses ${hoursText(amount)}` : 'loses data';
 }
 
 /** An accepted problem never hides an open one. */

@@ -14,6 +14,7 @@ import type { Engine } from '../assess/engine.ts';
 import { modelOf, modelsOf } from '../assess/faults.ts';
 import { isUnplaced } from '../assess/gaps/unplaced-nodes.ts';
 import { uncheckedGoal } from '../assess/goals/recovery-rules.ts';
+import { isOnlyAcceptedLoss } from '../assess/goals/stops.ts';
 import { serviceGraphOf } from '../assess/needs/service-graph.ts';
 import { pausesAfter } from '../assess/needs/what-if.ts';
 import { unmodelledText } from '../checks/gap-words.ts';
@@ -133,7 +134,7 @@ function assessedOutage(cells: Cells, component: number, cases: readonly FaultCa
   const own = problems.filter((problem) => problem.harm.origin === component && !isStop(problem));
   const unsafe = own.filter(({ harm, isAccepted }) => !isRisk(harm) && !isAccepted);
   const goals = checked ? cases.flatMap((each) => goalAfter(cells.engine, checked, each)) : [];
-  const [goal] = ['breaks', 'open', 'holds'].flatMap((worst) => goals.filter(({ verdict }) => verdict === worst));
+  const [goal] = ['breaks', 'open', 'accepted', 'holds'].flatMap((worst) => goals.filter(({ verdict }) => verdict === worst));
   return {
     ...(goal && { goal }),
     stops: problems.some(isStop),
@@ -154,16 +155,20 @@ function goalAfter(engine: Engine, checked: ServiceVerdict, { model }: FaultCase
   const survives = goalUnder(engine.system.services[service] as Service, model.name);
   const unmet = downtime?.holds === true ? null : downtime;
   if (!survives && !unmet) return [];
-  const { slowest, missesTime, missesData, gaps } = engine.assess(service, model).recovery as Recovery;
+  const recovery = engine.assess(service, model).recovery as Recovery;
+  const { slowest, missesTime, missesData, gaps } = recovery;
+  const copies = slowest.steps.flatMap((step) => (step.kind === 'copy' ? step.copy.name : []));
   const rto = survives?.rto ?? unmet?.goal ?? null;
-  if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal)) return [{ verdict: 'breaks', rto }];
+  if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal)) return [{ verdict: 'breaks', rto, copies }];
   const nodes = model.budgets.flatMap((budget) => ('nodes' in budget ? (budget.nodes ?? []) : []));
   const outage = new Outage(engine.graph, {
     nodes,
     domains: model.budgets.flatMap((budget) => (budget.kind === 'outage' ? budget.zones : [])),
   });
-  if (gaps.length > 0 || (hasOpenGoal(checked) && !outage.holds(uncheckedGoal(engine, service).holdsIf))) return [{ verdict: 'open', rto }];
-  return survives ? [{ verdict: 'holds', rto }] : [];
+  if (gaps.length > 0 || (hasOpenGoal(checked) && !outage.holds(uncheckedGoal(engine, service).holdsIf)))
+    return [{ verdict: 'open', rto, copies }];
+  if (isOnlyAcceptedLoss(recovery)) return [{ verdict: 'accepted', rto, copies }];
+  return survives ? [{ verdict: 'holds', rto, copies }] : [];
 }
 
 function namesOf(problems: readonly Problem[]): OutcomeName[] {

@@ -5,6 +5,7 @@ import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes
 import { formatDuration, formatNumber, formatRate } from '../../base/units.ts';
 import { type Condition, componentAt, type Failures, hasWorkingSite, isMet, neededBy, type ServiceGraph } from './graph.ts';
 import { down } from './status-words.ts';
+import { copiesAlong, type Route } from './stores.ts';
 import { fixedPauses, lastingIncident } from './timeline/incident.ts';
 import { wholeScopeOf } from './timeline/scope.ts';
 import { downtimeOf, type Timeline, timelineOf } from './timeline/timeline.ts';
@@ -132,6 +133,8 @@ class Evaluation {
     const verdict = goal?.verdict ?? this.goalByRules(row);
     if (verdict === 'breaks') return { ...answer, tone: 'stops', text: `${text}, misses its goal` };
     const tone = goal && time < Infinity ? 'pause' : answer.tone;
+    if (verdict === 'accepted' && tones.indexOf(tone) > tones.indexOf('risk'))
+      return { ...answer, tone: 'risk', text: `${text}, accepted loss` };
     const isGreener = verdict === 'open' && tones.indexOf(tone) > tones.indexOf('unknown');
     return isGreener ? { ...answer, tone: 'unknown', text: `${text}, goal not checked` } : { ...answer, tone, text };
   }
@@ -147,13 +150,16 @@ class Evaluation {
     return this.unmetRules(row, 'holdsIf', this.worstOutage).some(isMissed) ? 'open' : 'holds';
   }
 
+  /** Where the engine has judged the goals, stores take the routes that it has chosen. Otherwise they take the fastest. */
   private timelineAfter(failures: Failures): Timeline {
     const scope = wholeScopeOf(this.map.graph);
-    const fastest = new Map([...scope.stores].map(([store, { routes }]) => [store, routes]));
+    const goals = this.map.rows.flatMap((row) => this.assessedOf(row)?.goal ?? []);
+    const isChosen = (route: Route): boolean => copiesAlong(route).every(({ name }) => goals.some(({ copies }) => copies.includes(name)));
+    const plan = new Map([...scope.stores].map(([store, { routes }]) => [store, routes.some(isChosen) ? routes.filter(isChosen) : routes]));
     return timelineOf(
       scope,
       lastingIncident(failures),
-      fastest,
+      plan,
       fixedPauses((component) => this.pauseOf(component - this.firstDeployment)),
     );
   }

@@ -58,7 +58,11 @@ export interface AssessedOutage {
   readonly stops: boolean;
   readonly isOpen: boolean;
   /** Set if a `survives` line covers this outage, or if a downtime goal is missed or open. */
-  readonly goal?: { readonly verdict: 'holds' | 'open' | 'breaks'; readonly rto: number | null };
+  readonly goal?: {
+    readonly verdict: 'holds' | 'accepted' | 'open' | 'breaks';
+    readonly rto: number | null;
+    readonly copies: readonly string[];
+  };
   /** The other outcomes that start in this row: those of open violations, and those that are accepted or only risked. */
   readonly unsafe: readonly OutcomeName[];
   readonly risks: readonly OutcomeName[];

@@ -1,4 +1,5 @@
-import { enumerated } from '../../base/units.ts';
+import type { Proviso } from '../../base/recovery-row.ts';
+import { enumerated, listed } from '../../base/units.ts';
 import { yearlyTimeText } from '../../theory/probability/downtime.ts';
 import type { Condition } from '../services/graph.ts';
 import { leavesOf, type ServiceGraph } from '../services/graph.ts';
@@ -18,8 +19,14 @@ export function hoursText(time: number): string {
   return rest === 0 ? `${hours} h` : `${hours} h ${timeText(rest)}`;
 }
 
+/** "`Queue` fails over within 4 h" */
+export function provisoText(figure: 'failover' | 'lag', { names, limit }: Proviso): string {
+  const verbs = { failover: ['fails over within', 'each fail over within'], lag: ['lags by at most', 'each lag by at most'] } as const;
+  return `${listed(names)} ${verbs[figure][names.length === 1 ? 0 : 1]} ${limitText(limit)}`;
+}
+
 /** As `hoursText`, but never rounded up, because it is the most that something may take. */
-export function limitText(time: number): string {
+function limitText(time: number): string {
   const unit = [3600e9, 60e9, 1e9, 1e6].find((size) => time >= (size === 3600e9 ? 24 : 60) * size) ?? 1e6;
   const rounded = time < 60e9 && time >= 1e9 ? Math.floor(time / 1e8) * 1e8 : Math.floor(time / unit) * unit;
   return hoursText(rounded);

@@ -1,13 +1,15 @@
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
-import { hasDeclaredFailovers, neededBy, type ServiceGraph, withLeaderNeeds } from '../../services/graph.ts';
-import type { Assessment, Cause, Recovery } from '../assessment.ts';
+import { componentAt, hasDeclaredFailovers, hasGrace, neededBy, withLeaderNeeds } from '../../services/graph.ts';
+import { openEnded } from '../../services/timeline/incident.ts';
+import { criticalPath } from '../../services/timeline/steps.ts';
+import type { Assessment, Cause, Course, Gap } from '../assessment.ts';
 import { isWorkLimit } from '../assessment.ts';
 import type { Engine } from '../engine.ts';
 import { modelsOf } from '../faults.ts';
 import { outlasting } from '../needs/fault-lengths.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
-import { allOf, holds, type Verdict, verdictOf } from '../verdict.ts';
+import { allOf, gapsOf, holds, type Verdict, verdictOf } from '../verdict.ts';
 import type { GoalGap, OutageDoubt } from './goal-gap.ts';
 import { type LongOutage, LongOutages, missed, type OutageVerdict, open } from './long-outages.ts';
 import type { UncountedOutages } from './uncounted-outages.ts';
@@ -16,6 +18,11 @@ export type DowntimeVerdict = Verdict<{ readonly model: FaultModel | null; reado
 
 /** The stops whose length follows from the lengths of the faults. */
 const timedCauses: readonly Cause['kind'][] = ['needs', 'requirement', 'sequence', 'disruption'];
+
+/** A store that moves for another service is no part of the timelines of a downtime goal. */
+function isTimed(cause: Cause): boolean {
+  return cause.kind === 'timeline' ? cause.course.details?.().timeline.state.moved.size === 0 : timedCauses.includes(cause.kind);
+}
 
 /** Decides `requires downtime` for the services of one system. Limits are in ns. */
 export class DowntimeGoals {
@@ -64,13 +71,13 @@ export class DowntimeGoals {
   }
 
   private outageVerdict(assessment: Assessment, limit: number): OutageVerdict {
-    const { graph, survivals } = this.engine;
+    const { survivals } = this.engine;
     const { component, faults: model, gaps } = assessment;
     const untimed = this.untimedStop(assessment);
     if (untimed !== null) return open(untimed);
     const survival = survivals.of(component, model);
     const found = this.outages.of(component, limit, model, survival);
-    const verdict = found.kind === 'holds' ? switchVerdict(graph, assessment, limit) : found;
+    const verdict = withTimelines(this.engine, assessment, limit, found);
     if (verdict.kind === 'breaks') return verdict;
     if (verdict.kind === 'holds') return this.remainingDoubt(assessment, limit);
     // If it is unknown whether the service stops, that says more than why the length is unknown.
@@ -83,7 +90,7 @@ export class DowntimeGoals {
     if (stop?.cause.kind === 'overloaded') return { kind: 'overloaded' };
     const load = gaps.find(({ kind }) => kind === 'load');
     if (load !== undefined) return { kind: 'may-stop', gap: load };
-    if (stop !== null && !timedCauses.includes(stop.cause.kind)) return { kind: 'stuck' };
+    if (stop !== null && !isTimed(stop.cause)) return { kind: 'stuck' };
     const mayHideLeader = (stop !== null && stop.cause.kind !== 'disruption') || gaps.length > 0;
     return mayHideLeader && withLeaderNeeds(this.engine.graph, component).length > 0 ? { kind: 'stuck' } : null;
   }
@@ -113,10 +120,30 @@ export class DowntimeGoals {
   }
 }
 
-/** What the declared `failover` times add to a goal that the deployments and repairs meet. */
-function switchVerdict(graph: ServiceGraph, assessment: Assessment, goal: number): OutageVerdict {
-  if (!hasDeclaredFailovers(graph) || assessment.pause.least <= goal) return holds;
-  const { slowest: course, gaps } = assessment.recovery as Recovery;
-  if (course.stops || !course.details || gaps.length > 0) return open({ kind: 'slow-switch' });
-  return course.time > goal ? missed({ kind: 'switch', course, length: course.time }) : holds;
+/** The gaps of a timeline that no search has. */
+const ofTimelines: readonly Gap['kind'][] = ['condition', 'failover-time', 'election', 'recovery'];
+
+/** The doubts of the searches that a complete set of timelines settles. */
+const settled: readonly OutageDoubt['kind'][] = ['slow-failover', 'member-failover', 'short-freeze', 'unknown-pause'];
+
+/** The searches choose the longest repairs and failovers. Only timelines add switches, graces and waits along dependencies to them. */
+function withTimelines({ system, graph }: Engine, assessment: Assessment, limit: number, found: OutageVerdict): OutageVerdict {
+  const ridesOut = neededBy(graph, assessment.component).some((each) => hasGrace(componentAt(graph, each)));
+  const isSettled = found.kind === 'open' && settled.includes(found.gaps[0].kind);
+  const mayBeLonger = hasDeclaredFailovers(graph) || system.dependencies.length > 0;
+  const isWanted = found.kind === 'breaks' ? ridesOut && found.harms[0].kind !== 'sequence' : isSettled || mayBeLonger;
+  if (!isWanted) return found;
+  const verdict = assessment.outagesWithin(limit);
+  if (verdict.kind === 'breaks') return longOutageIn(verdict.harms[0], found);
+  if (found.kind === 'open' && !isSettled) return found;
+  const gap = gapsOf(verdict).find(({ kind }) => ofTimelines.includes(kind));
+  if (gap === undefined) return holds;
+  return found.kind === 'open' && gap.kind !== 'condition' ? found : open({ kind: 'timeline', gap });
+}
+
+/** An outage without an end has a finding of its own, and the length of an election after a stop is only an estimate. */
+function longOutageIn(course: Course, found: OutageVerdict): OutageVerdict {
+  const isEstimate = criticalPath(course).some(({ kind }) => kind === 'restart');
+  if (course.time < openEnded && course.details && !isEstimate) return missed({ kind: 'switch', course, length: course.time });
+  return found.kind === 'holds' ? open({ kind: isEstimate ? 'slow-recovery' : 'slow-switch' }) : found;
 }

@@ -11,6 +11,7 @@ export type GoalGap =
   /** A `starts_after` line can never be met. */
   | { readonly kind: 'never-starts' }
   | { readonly kind: 'cut-off'; readonly goal: PartitionGoal<readonly number[]>; readonly gap: Gap }
+  | { readonly kind: 'recovery'; readonly model: FaultModel; readonly gap: Gap }
   | { readonly kind: 'outage'; readonly model: FaultModel | null; readonly doubt: OutageDoubt }
   /** It would meet any downtime goal, because nothing says how long a switch among these alternatives takes. */
   | { readonly kind: 'instant-switch'; readonly choices: readonly string[] }
@@ -30,6 +31,8 @@ export type OutageDoubt =
   | { readonly kind: 'overloaded' | 'stuck' }
   /** No requirement of a deployment describes one of the faults. */
   | { readonly kind: 'uncovered'; readonly gap: Extract<Gap, { readonly kind: 'uncovered' | 'deafness' }> }
+  /** Its timelines leave it open, or meet the goal only under a condition. */
+  | { readonly kind: 'timeline'; readonly gap: Gap }
   | { readonly kind: 'work-limit'; readonly limit: OutOfWork }
   | { readonly kind: 'sequence'; readonly result: FoundSequence | OutOfWork }
   | { readonly kind: 'unknown-pause'; readonly pauses: UnknownPauses }

@@ -26,7 +26,7 @@ export type LongOutage =
   | { readonly kind: 'wait'; readonly breach: Breach; readonly length: number }
   /** The same, where the faults follow each other or differ in length. */
   | { readonly kind: 'sequence'; readonly sequence: Sequence; readonly length: number }
-  /** A `failover(…)` need or an external service takes too long. */
+  /** A timeline takes too long, for example because of a `failover(…)` need or an external service. */
   | { readonly kind: 'switch'; readonly course: Course; readonly length: number }
   | LongPause;
 

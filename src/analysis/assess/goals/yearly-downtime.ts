@@ -10,16 +10,20 @@ import { ownPausesOf, type YearlyPauses, yearlyPauses } from '../../facts/pause-
 import { pauseBound } from '../../facts/worst-pause.ts';
 import {
   type Component,
+  type Condition,
   componentAt,
+  componentsIn,
   deploymentsNeededBy,
   directNeedsOf,
   type Failures,
+  hasGrace,
   neededBy,
   type ServiceGraph,
+  withConditions,
 } from '../../services/graph.ts';
 import { type DowntimeCause, type Interval, Unavailability } from '../../services/unavailability.ts';
 import { coldStartOf, Outage } from '../../services/what-if.ts';
-import type { Rule } from '../../services/what-if-map.ts';
+import { always, type Rule } from '../../services/what-if-map.ts';
 import { stopConditionsOf } from '../conditions.ts';
 import type { Engine } from '../engine.ts';
 import { memberGroupsOf, needsRelays, needsUnplaced, nodesBehind } from '../needs/needed-nodes.ts';
@@ -27,7 +31,7 @@ import { componentOf, serviceGraphOf } from '../needs/service-graph.ts';
 import { type YearlyChange, YearlyRecoveries } from '../recovery/yearly.ts';
 
 /** A part of a service's yearly downtime, which `failures` cause. `time` is in ns a year. */
-export type YearlyPart = { readonly failures: Failures; readonly time: number } /** Too little is left until a repair. */ & (
+export type YearlyPart = { readonly failures: Failures; readonly time: number } & (
   | { readonly kind: 'outage'; readonly isSingle: boolean }
   | { readonly kind: 'failover'; readonly deployments: readonly number[] }
   | { readonly kind: 'switch' }
@@ -257,10 +261,20 @@ export class YearlyDowntime {
     );
   }
 
+  /** The graph without the items whose longest failover a `grace(…)` rides out. */
+  private readonly pausingGraph = once((): ServiceGraph => {
+    const { graph, system } = this;
+    if (!graph.components.some(hasGrace)) return graph;
+    const longest = new Outage(graph, {}).pauses((index) => pauseBound(system, system.deployments[index] as Deployment));
+    const isRiddenOut = (need: Condition): boolean =>
+      need.kind === 'atleast' && componentsIn(graph, [need]).every((each) => (longest[each] ?? 0) <= (need.grace ?? -1));
+    return withConditions(graph, (need) => ('grace' in need && isRiddenOut(need) ? always : undefined));
+  });
+
   /** An upper bound on the yearly time in failovers, as if they never overlapped. */
   private mostPauses(service: number): number {
     const switches = this.switches(service).reduce((sum, { time }) => sum + time, 0);
-    return neededBy(this.graph, service, false).reduce((sum, component) => sum + this.pausesAlone(component), switches);
+    return neededBy(this.pausingGraph(), service, false).reduce((sum, component) => sum + this.pausesAlone(component), switches);
   }
 
   private failoverTime(service: number): number {
@@ -303,7 +317,7 @@ export class YearlyDowntime {
     const { graph, system } = this;
     const deploymentsOf = (components: readonly number[]): Deployment[] =>
       components.toSorted((a, b) => a - b).flatMap((component) => system.deployments[componentAt(graph, component).index] ?? []);
-    const pausing = neededBy(graph, service, false).filter((component) => this.pausesAlone(component) > 0);
+    const pausing = neededBy(this.pausingGraph(), service, false).filter((component) => this.pausesAlone(component) > 0);
     const isEssential = new Set(this.unavailability.essentialDeployments(service, this.work()));
     const essential = deploymentsOf(pausing.filter((component) => isEssential.has(component)));
     const alternatives = deploymentsOf(pausing.filter((component) => !isEssential.has(component)));
@@ -315,7 +329,9 @@ export class YearlyDowntime {
       const components = hitBy(keyOf(cause), alternatives);
       const domains = cause.kind === 'zone' ? [cause.index] : [];
       if (components.length + domains.length < 2 || new Outage(graph, { components, domains }).isUp(service)) continue;
-      causes.set(keyOf(cause), cause);
+      // If the zone stops the service anyway, it waits for these failovers only if it still needs them afterwards.
+      const isCovered = !new Outage(graph, { domains }).isUp(service) && new Outage(graph, { components }).isUp(service);
+      if (!isCovered) causes.set(keyOf(cause), cause);
     }
     return [...causes].map(([key, { kind, index, time }]): YearlyPart => {
       const { first = 0, size = 0 } = system.groups[index] ?? {};

@@ -22,6 +22,8 @@ export interface Setting {
   readonly model: PlannedFaults;
   /** Null to leave out the requirements of deployments, beyond what the graph says. */
   readonly rulesOf: RulesOf | null;
+  /** Whether to ask what `requires downtime` asks: every failure is repaired unless its budget forbids it, and no store is replaced. */
+  readonly waitsForRepairs: boolean;
   /** The fault model that allows only this disaster. */
   exactModelOf(disaster: Disaster): PlannedFaults;
 }
@@ -81,7 +83,8 @@ export class Damage {
   }
 
   private fail(budget: CountedBudget, target: number): void {
-    const { kind, recovers, loses } = budget;
+    const { kind, loses } = budget;
+    const recovers = this.setting.waitsForRepairs ? !budget.isPermanent : budget.recovers;
     const { graph } = this;
     if (kind !== 'crash' && kind !== 'outage') {
       this.unreachable.set(target, kind === 'timing' ? (budget.pause ?? 0) : Infinity);

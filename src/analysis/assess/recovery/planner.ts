@@ -57,6 +57,7 @@ export class Planner implements Setting {
     readonly clusters: Clusters,
     private readonly pauses: StatedPauses,
     private readonly mostPlans: number,
+    readonly waitsForRepairs: boolean = false,
   ) {}
 
   readonly exactModelOf = (disaster: Disaster): PlannedFaults =>
@@ -94,7 +95,7 @@ export class Planner implements Setting {
     const lacked = [...new Set(waited.timelines.flatMap(({ log }) => [...log.lackedStores]))];
     const hasDoubt = (outcome: Outcome): boolean => outcome.timelines.some(({ log }) => log.hasDoubt);
     // Under the bound for all splits, nobody knows what operators can reach.
-    if (lacked.length === 0 || disaster.split?.sides === null)
+    if (lacked.length === 0 || this.waitsForRepairs || disaster.split?.sides === null)
       return {
         outcome: waited,
         untimed,

@@ -38,6 +38,7 @@ interface ModelSearch {
 /** Answers the goals of services from the timelines of all disasters. */
 export class Recoveries {
   private readonly searches = new Map<FaultModel, ModelSearch>();
+  private readonly repairSearches = new Map<FaultModel, ModelSearch>();
   private readonly clusters = new Map<boolean, Clusters>();
   private readonly pauses: StatedPauses;
 
@@ -50,10 +51,23 @@ export class Recoveries {
     return this.clustersFor(false).canFailLate(service);
   }
 
+  /** How a service gets through a fault model, with its standbys and backups. */
   of(service: number, model: FaultModel, searched: Searched): Recovery {
-    const { system, survivals, rulesOf } = this.around;
-    const goal = goalUnder(system.services[service] as Service, model.name);
-    const { planner, trialsOf } = getOrInsert(this.searches, model, () => this.searchOf(model));
+    const goal = goalUnder(this.around.system.services[service] as Service, model.name);
+    const search = getOrInsert(this.searches, model, () => this.searchOf(model, false));
+    return this.recoveryIn(search, service, goal, searched);
+  }
+
+  /** Whether each outage ends within `limit` ns through failovers and repairs alone. */
+  outagesOf(service: number, model: FaultModel, limit: number, searched: Searched): Recovery['downtime'] {
+    const goal = { faultModel: model.name, rto: limit, rpo: Infinity, span: model.span };
+    const search = getOrInsert(this.repairSearches, model, () => this.searchOf(model, true));
+    return this.recoveryIn(search, service, goal, searched).downtime;
+  }
+
+  private recoveryIn({ planner, trialsOf }: ModelSearch, service: number, goal: RecoveryGoal | null, searched: Searched): Recovery {
+    const { survivals, rulesOf } = this.around;
+    const { model } = planner;
     const all = planner.clusters.of(service).map(trialsOf);
     const trials = new ServiceTrials(planner, service, goal, all);
     const isLate = (share: Pick<Share, 'time' | 'stops'>): boolean => goal !== null && missesTime(share, goal);
@@ -135,11 +149,11 @@ export class Recoveries {
     return getOrInsert(this.clusters, isSplit, () => new Clusters(this.around.survivals.graph, isSplit));
   }
 
-  private searchOf(model: FaultModel): ModelSearch {
+  private searchOf(model: FaultModel, waitsForRepairs: boolean): ModelSearch {
     const { system, survivals, rulesOf, options } = this.around;
     const { limit = defaultLimit, effort = 1, shouldStop } = options;
     const clusters = this.clustersFor(model.budgets.some(({ kind }) => kind === 'partition'));
-    const planner = new Planner(system, model, rulesOf, clusters, this.pauses, mostPlans * effort);
+    const planner = new Planner(system, model, rulesOf, clusters, this.pauses, mostPlans * effort, waitsForRepairs);
     const work = new Work(limit * effort, shouldStop);
     const classes = once(
       () => new Map(interchangeableNodes(system, survivals.graph, model).flatMap((nodes, at) => nodes.map((node) => [node, at]))),

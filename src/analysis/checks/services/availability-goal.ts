@@ -3,7 +3,13 @@ import { once } from '../../../base/once.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
 import { modelsOf } from '../../assess/faults.ts';
-import { type AvailabilityGap, allowedDowntime, availabilityOf, hasManyServices } from '../../assess/goals/availability.ts';
+import {
+  type Availability,
+  type AvailabilityGap,
+  allowedDowntime,
+  availabilityOf,
+  hasManyServices,
+} from '../../assess/goals/availability.ts';
 import { YearlyDowntime } from '../../assess/goals/yearly-downtime.ts';
 import { asAnswer, gapsOf } from '../../assess/verdict.ts';
 import { nameOf } from '../../wording/service-words.ts';
@@ -25,7 +31,11 @@ export class AvailabilityGoals {
     private readonly exceptions: DowntimeExceptions,
   ) {}
 
-  of(service: Service, goal: Goal<number>, cases: readonly Case[]): NonNullable<ServiceVerdict['availability']> {
+  of(
+    service: Service,
+    goal: Goal<number>,
+    cases: readonly Case[],
+  ): { readonly verdict: Availability['verdict']; readonly figures: ServiceVerdict['availability'] } {
     const { engine, system } = this.checked;
     const yearly = this.yearly();
     const allowed = allowedDowntime(goal.limit);
@@ -44,7 +54,7 @@ export class AvailabilityGoals {
       this.report.findings.push(finding);
       this.report.followsFrom(cause?.stop, finding, `It is ${missedText(down, isComplete)}, but its goal of ${allowanceText(goal.limit)}.`);
     }
-    return { goal: goal.limit, holds: asAnswer(verdict), down, isComplete };
+    return { verdict, figures: { goal: goal.limit, holds: asAnswer(verdict), down, isComplete } };
   }
 
   private reportGap(service: Service, gap: AvailabilityGap): void {

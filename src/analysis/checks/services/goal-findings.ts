@@ -15,9 +15,10 @@ import { pathText, timeText } from '../../wording/recovery-words.ts';
 import { nameOf } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { capitalised, faultPhrase, finiteOnes, joined } from '../../wording/words.ts';
+import { breachOf } from '../course-words.ts';
 import { freezeNote, scenarioNote, sequenceNote } from './reproduction.ts';
 import { sequenceText, sequenceWitness } from './sequence-findings.ts';
-import { breachText, breachWitness, disruptionCause, modelLabels } from './stop-findings.ts';
+import { breachPhrase, breachText, breachWitness, disruptionCause, modelLabels } from './stop-findings.ts';
 import type { YearlyCause } from './yearly-words.ts';
 
 /** "down 53 min a year (99.99%)". Bounds that differ by more than 1% are shown as bounds. */
@@ -140,9 +141,9 @@ export function downtimeFinding(
     const { course } = verdict;
     return {
       ...finding,
-      message: `${missed} if ${faultPhrase(system, course.faults)}: it waits ${timeText(length)} until ${pathText(graph, course)}.`,
-      help: 'Shorten that failover, or relax the goal.',
-      witness: faultSetWitness(system, course.faults),
+      message: `${missed} if ${breachPhrase(system, breachOf(course), model)}: it waits ${timeText(length)} until ${pathText(graph, course)}.`,
+      help: `Shorten that ${course.stops ? 'outage' : 'failover'}, or relax the goal.`,
+      witness: breachWitness(system, model, breachOf(course)),
     };
   }
   if (verdict.kind === 'pause') {

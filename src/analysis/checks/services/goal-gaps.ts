@@ -11,6 +11,7 @@ import { acceptHead } from '../accept-lines.ts';
 import { gapReason, serviceDoubt } from '../gap-words.ts';
 import { riskedStopsOf } from './downtime-exceptions.ts';
 import { cutOffText } from './partition-goals.ts';
+import { goalGapText } from './recovery-findings.ts';
 import { openSequenceText } from './sequence-findings.ts';
 
 /** An item of "Not checked", which the services with the same text share. */
@@ -38,6 +39,11 @@ export function goalGapItem(engine: Engine, found: Exclude<GoalGap, { readonly k
     case 'cut-off': {
       const rest = `${cutOffText(engine, found.goal)}: ${gapReason(engine.graph, found.gap)}`;
       return { id: gapId('service-partition'), text: (names) => `whether ${names} serves ${rest}` };
+    }
+    case 'recovery': {
+      const { model, gap } = found;
+      const text = (names: string): string => `the goals of ${names} for \`${model.name}\`: ${goalGapText(engine, gap)}`;
+      return { id: gapUnder('recovery-goal', model), text, isLimit: isWorkLimit(gap) };
     }
     case 'outage':
       return outageItem(engine, found.model, found.doubt);
@@ -78,12 +84,15 @@ function outageItem(engine: Engine, model: FaultModel | null, doubt: OutageDoubt
 /** The doubts that no search is behind. */
 const lastingDoubts: readonly OutageDoubt['kind'][] = ['no-faults', 'may-stop', 'overloaded', 'stuck', 'uncovered'];
 
-function doubtText({ system, graph }: Engine, model: FaultModel | null, doubt: OutageDoubt): string {
+function doubtText(engine: Engine, model: FaultModel | null, doubt: OutageDoubt): string {
+  const { system, graph } = engine;
   switch (doubt.kind) {
     case 'no-faults':
       return 'no fault model says what can fail';
     case 'may-stop':
       return gapReason(graph, doubt.gap);
+    case 'timeline':
+      return goalGapText(engine, doubt.gap);
     case 'overloaded':
       return 'nothing says when an overload ends';
     case 'stuck':

@@ -18,7 +18,7 @@ import { componentOf } from '../../assess/needs/service-graph.ts';
 import type { Survivals } from '../../assess/needs/survival.ts';
 import { failuresIn } from '../../assess/needs/what-if.ts';
 import { judgedByGoals } from '../../assess/recovery/scope.ts';
-import { type Answer, allOf, asAnswer, gapsOf, harmsOf, holds, type Verdict } from '../../assess/verdict.ts';
+import { allOf, asAnswer, gapsOf, harmsOf, holds, type Verdict } from '../../assess/verdict.ts';
 import { serviceDoubt } from '../gap-words.ts';
 import { harmFinding } from '../harm-words.ts';
 import { longerFailover } from '../temporary-stops.ts';
@@ -26,9 +26,8 @@ import { AvailabilityGoals } from './availability-goal.ts';
 import { checkDependencies } from './dependency-findings.ts';
 import { DowntimeExceptions } from './downtime-exceptions.ts';
 import { downtimeFinding } from './goal-findings.ts';
-import { gapUnder } from './goal-gaps.ts';
 import { PartitionGoals } from './partition-goals.ts';
-import { goalGapText, goalReport, isGoalHarm, recoveryRow } from './recovery-findings.ts';
+import { goalReport, isGoalHarm, recoveryRow } from './recovery-findings.ts';
 import { coldStartFinding, strandedFinding } from './restart-findings.ts';
 import { sequenceFinding } from './sequence-findings.ts';
 import { survivalFixes } from './service-fixes.ts';
@@ -125,15 +124,15 @@ class ServiceCheck {
       survives: asAnswer(cases.find(({ assessment }) => assessment === each)?.survives ?? stopVerdict(each)),
     }));
     const { availability: slo, downtime: rto } = service.goals;
-    const availability = slo && this.availability.of(service, slo, cases);
+    const { figures: availability = null, verdict: yearly = holds } = slo ? this.availability.of(service, slo, cases) : {};
     const recovering = rto && this.checkDowntime(service, rto, cases, isJudged, comesBack);
     const downtime = rto && recovering && { goal: rto.limit, holds: asAnswer(recovering.verdict) };
     const cutOff = (service.partitionGoals ?? []).map((goal) => this.report.listing(service, this.partitionGoals.of(service, goal)));
     const servesCutOff = cutOff.length > 0 ? asAnswer(allOf(cutOff)) : null;
     const survivals = cases.map(({ survives }) => survives);
-    const goals = allOf([...cutOff, recovering?.verdict ?? holds, ...(isJudged ? survivals : [])]);
-    const meetsGoals = withAvailability(goals, availability?.holds ?? true) === true;
-    const answer = withAvailability(allOf([goals, comesBack, ...survivals]), availability?.holds ?? true);
+    const goals = allOf<unknown, unknown>([...cutOff, yearly, recovering?.verdict ?? holds, ...(isJudged ? survivals : [])]);
+    const meetsGoals = goals.kind === 'holds';
+    const answer = asAnswer(allOf([goals, comesBack, ...survivals]));
     const briefStop = this.briefStops.get(service);
     const { index, name } = service;
     const exceptions = recovering?.exceptions ?? null;
@@ -161,17 +160,14 @@ class ServiceCheck {
     if (goal === null) return null;
     const [stop = null] = assessment.problems.map((harm) => this.reportStop(service, model, harm));
     const { gaps, slowest } = assessment.recovery as Recovery;
-    const [gap] = gaps;
+    // One reason is enough for an open goal, but each condition has to be met.
+    const listed = gaps.every(({ kind }) => kind === 'condition') ? gaps : gaps.slice(0, 1);
+    for (const gap of listed) this.report.goalGap(service, { kind: 'recovery', model: model as FaultModel, gap });
     if (gaps.some(isWorkLimit)) this.checked.leaveOpen();
-    if (gap)
-      this.report.gap(
-        service,
-        gapUnder('recovery-goal', model),
-        (names) => `the goals of ${names} for \`${goal.faultModel}\`: ${goalGapText(this.checked.engine, gap)}`,
-      );
     const verdict = recoveryVerdict(assessment);
-    if (verdict.kind !== 'holds' || goal.rto === null || slowest.time > 0) return { assessment, stop, survives: verdict };
-    return { assessment, stop, survives: this.report.listing(service, this.goals.instantSwitches(service.index)) };
+    const isInstant = stop === null && gaps.length === 0 && goal.rto !== null && slowest.time === 0;
+    const switches = isInstant ? this.report.listing(service, this.goals.instantSwitches(service.index)) : holds;
+    return { assessment, stop, survives: allOf<unknown, unknown>([verdict, switches]) };
   }
 
   private caseOf(service: Service, assessment: Assessment): Case {
@@ -251,7 +247,7 @@ class ServiceCheck {
     comesBack: Verdict<unknown, unknown>,
   ): { readonly verdict: Verdict<unknown, unknown>; readonly exceptions: readonly string[] | null } {
     const { index } = service;
-    const inModels = allOf([comesBack, ...cases.map((each) => (isJudged ? each.survives : this.checkOutages(service, goal, each)))]);
+    const inModels = allOf([comesBack, ...cases.map((each) => (isJudged ? timeVerdict(each) : this.checkOutages(service, goal, each)))]);
     const assessments = cases.map(({ assessment }) => assessment);
     const beyond = this.report.listing(service, this.goals.beyond(index, goal.limit, assessments, inModels));
     const verdict = allOf([inModels, beyond]);
@@ -305,8 +301,10 @@ class ServiceCheck {
   }
 }
 
-function withAvailability(others: Verdict<unknown, unknown>, availability: Answer): Answer {
-  return availability === true || others.kind === 'breaks' ? asAnswer(others) : availability;
+/** The part of a `survives` line that is about time. */
+function timeVerdict({ assessment, survives }: Case): Verdict<unknown, unknown> {
+  const { downtime, loss } = assessment.recovery as Recovery;
+  return loss.kind === 'holds' ? survives : downtime;
 }
 
 function isError({ severity }: Finding): boolean {

@@ -7,6 +7,7 @@ import type { FaultModel } from '../../../language/model/system.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { Conflict, Course, Gap, Harm, LostData, Recovery } from '../../assess/assessment.ts';
 import type { Engine } from '../../assess/engine.ts';
+import { isOnlyAcceptedLoss } from '../../assess/goals/stops.ts';
 import { deploymentAt } from '../../assess/needs/service-graph.ts';
 import { exceeds } from '../../assess/recovery/goals.ts';
 import { asAnswer, gapsOf, type Verdict } from '../../assess/verdict.ts';
@@ -15,12 +16,12 @@ import { copiesOf, primaryOf, standbysOf } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { chainOf, criticalPath, outageAtStart } from '../../services/timeline/steps.ts';
 import type { Reason } from '../../services/what-if.ts';
-import { downText, hoursText, pathText, stepText, timeText } from '../../wording/recovery-words.ts';
+import { downText, hoursText, pathText, provisoText, stepText, timeText } from '../../wording/recovery-words.ts';
 import { chainText, nameOf } from '../../wording/service-words.ts';
 import { joined } from '../../wording/words.ts';
 import { acceptHead } from '../accept-lines.ts';
 import { amountText, breachOf } from '../course-words.ts';
-import { conditionClause, gapReason } from '../gap-words.ts';
+import { conditionOf, gapReason } from '../gap-words.ts';
 import { describeHarm, harmText } from '../harm-words.ts';
 import { failoverSettings } from './goal-findings.ts';
 import { breachWitness, type StopReport } from './stop-findings.ts';
@@ -37,11 +38,9 @@ export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Re
     const [gap, ...others] = verdict.kind === 'open' ? verdict.gaps : [];
     const meetsGoal = goal && asAnswer(verdict);
     if (gap?.kind !== 'condition' || others.length > 0) return { ...figure, meetsGoal };
-    const metIf = { names: gap.origins.map((origin) => componentAt(graph, origin).name), limit: gap.limit };
-    return { ...figure, text: `met ${conditionClause(graph, gap)}`, meetsGoal, metIf };
+    const metIf = conditionOf(graph, gap);
+    return { ...figure, text: `met if ${provisoText(gap.figure, metIf)}`, meetsGoal, metIf };
   };
-  const isAccepted =
-    !recovery.missesData && gapsOf(loss).every((gap) => 'figure' in gap || gap.kind === 'loss-amount') && !hasOpenLoss(recovery);
   const failovers = untimed.map((component) => stepText(graph, { kind: 'failover', component }));
   return {
     faultModel: model.name,
@@ -49,17 +48,13 @@ export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Re
     downtime: judged(downtime, timeFigure(slowest.time, gapsOf(downtime).length + untimed.length > 0)),
     loss: {
       ...judged(loss, lossFigure(graph, lossiest, gapsOf(loss).length > 0)),
-      ...(loss.kind !== 'holds' && isAccepted && { isAccepted }),
+      ...(isOnlyAcceptedLoss(recovery) && { isAccepted: true }),
     },
     how: slowest.time < openEnded ? pathText(graph, slowest) || joined(failovers) : '',
   };
 }
 
 type Figure = Pick<RecoveryFigure, 'value' | 'text'>;
-
-function hasOpenLoss({ gaps }: Recovery): boolean {
-  return gaps.some((gap) => gap.kind === 'loss-amount' || (gap.kind === 'condition' && gap.figure === 'lag'));
-}
 
 function timeFigure(time: number, isOpen: boolean): Figure {
   if (time >= openEnded) return { value: 'unbounded', text: downText(time) };

@@ -1,9 +1,11 @@
 import type { GapId } from '../../../base/gap-names.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import type { RecoveryRow } from '../../../base/recovery-row.ts';
 import type { Statement } from '../../../base/statement.ts';
 import { formatDuration, formatRatio, listed } from '../../../base/units.ts';
 import type { Answer } from '../../assess/verdict.ts';
 import type { Interval } from '../../services/unavailability.ts';
+import { provisoText } from '../../wording/recovery-words.ts';
 import { riskedStopsOf } from './downtime-exceptions.ts';
 import { yearlyText } from './goal-findings.ts';
 
@@ -65,9 +67,15 @@ export function claimOf(
     model.survives === true && model.name !== null && isRequired(model.name) ? [model.name] : [],
   );
   const exception = apartFrom(risky, briefStop);
+  const provided = groupBy(
+    (recovery ?? []).filter(({ goal }) => goal),
+    provisoOf,
+  );
+  provided.delete(null);
   const external = exceptions?.length ? ` (except from ${exceptions.join(', and from ')})` : '';
   const [first, ...others] = [
     ...(survived.length > 0 ? [`${recovery ? 'meets its goals for' : 'stays up under'} ${listed(survived)}${exception}`] : []),
+    ...[...provided].map(([proviso, rows]) => `meets its goals for ${listed(rows.map(({ faultModel }) => faultModel))}${proviso}`),
     ...(availability?.holds === true
       ? [`is ${yearlyText(availability.down, true)}, which meets its goal of ${formatRatio(availability.goal)}`]
       : []),
@@ -79,6 +87,17 @@ export function claimOf(
   const instant = active.length > 0 ? `. This counts no time to switch among ${listed(active, 3)}` : '';
   if (first) return `${[`${name} ${first}${but}`, ...others].join('. It ')}${ignoring}${instant}`;
   return faultModels.every((model) => model.survives === true) ? `${name} is up when nothing fails${exception}${but}` : null;
+}
+
+/** What a row's goals are met apart from, or on condition of. Null if they are simply met, or not met. */
+function provisoOf({ downtime, loss }: RecoveryRow): string | null {
+  const isNearlyMet = [downtime, loss].every(({ meetsGoal, metIf, isAccepted }) => meetsGoal === true || metIf || isAccepted);
+  const conditions = [
+    ...(downtime.metIf ? [provisoText('failover', downtime.metIf)] : []),
+    ...(loss.metIf && !loss.isAccepted ? [provisoText('lag', loss.metIf)] : []),
+  ];
+  const proviso = `${loss.isAccepted ? ' (apart from accepted losses)' : ''}${conditions.length > 0 ? ` if ${conditions.join(' and ')}` : ''}`;
+  return (isNearlyMet && proviso) || null;
 }
 
 /** The stops that a claim to stay up doesn't cover, in parentheses, or ''. */

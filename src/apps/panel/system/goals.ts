@@ -31,8 +31,9 @@ export function goalTables({ overview }: SystemView, actionOf: (failure: Concret
   });
 }
 
-function figureCell({ text, meetsGoal }: RecoveryFigure, limit: number | null = null): HTMLElement {
+function figureCell({ text, meetsGoal, isAccepted }: RecoveryFigure, limit: number | null = null): HTMLElement {
   if (meetsGoal === null) return h('td', {}, ...rich(text));
+  if (isAccepted) return h('td', {}, mark('risk'), ' ', ...rich(text));
   if (meetsGoal) return h('td', {}, mark(meetsGoal === true ? 'ok' : 'unknown'), ' ', ...rich(text));
   return h('td', { class: 'answer tone-stops' }, mark('stops'), ' ', ...rich(limit === null ? text : `${text} (goal ${hoursText(limit)})`));
 }
