@@ -20,6 +20,7 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
     'cut links': has('cut'),
     lies: has('byzantine') && (runsProtocols || dependencies.length > 0),
     'elections without a crash': runsProtocols && has('timing', 'partition', 'omission', 'loss', 'duplicate'),
+    'members that lose their disks': runsProtocols && budgets.some(({ loses }) => loses !== null),
     'sequences of failures': dependencies.some(({ lines }) => lines.some(({ edge }) => edge === 'starts_after')),
     'writes to a standby': fallsBack,
   };
