@@ -3,7 +3,7 @@ import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import { type Condition, componentAt, componentsIn, hasGrace, type ServiceGraph } from '../../services/graph.ts';
-import { copiesOf, linesOf, needOn, primaryOf, reliedOnBy, standbysOf, storeNeeds, storeOf } from '../../services/stores.ts';
+import { copiesOf, linesOf, primaryOf, reliedOnBy, standbysOf, storeNeeds, storeOf } from '../../services/stores.ts';
 import { type GraphIndex, graphIndexOf, type Scope, scopeOf } from '../../services/timeline/scope.ts';
 
 /*
@@ -47,11 +47,20 @@ export class Clusters {
     return this.byService().get(service) ?? [];
   }
 
-  /** The stores whose data counts for a service. A standby holds no data of its own, and a used deployment none of the service's. */
+  /** The stores whose data counts for a service, and the standbys that it reads. A used deployment holds none of the service's data. */
   dataOf(service: number): ReadonlySet<number> {
     const { graph } = this;
-    const stores = (): number[] => [...reliedOnBy(graph, [service], false)].filter((component) => !this.isService(component));
-    return getOrInsert(this.data, service, () => new Set(stores().map((store) => primaryOf(graph, store))));
+    return getOrInsert(this.data, service, () => {
+      const reached = [...reliedOnBy(graph, [service], false)];
+      const stores = reached.filter((component) => !this.isService(component));
+      const named = graph.copies
+        ? componentsIn(
+            graph,
+            reached.flatMap((component) => linesOf(graph, component)),
+          )
+        : [];
+      return new Set([...stores.map((store) => primaryOf(graph, store)), ...named.filter((each) => primaryOf(graph, each) !== each)]);
+    });
   }
 
   /** Whether an outage of a component can begin after the disaster has: when a grace ends, or when a store moves for another user. */
@@ -181,14 +190,7 @@ export class Clusters {
 
   private clusterOf(parts: readonly Condition[], users: Cluster['users']): Cluster {
     const { graph, index } = this;
-    let scope = scopeOf(graph, parts, [], index);
-    // The data of a store has to be recovered even if no line needs the store itself.
-    const unneeded = (): number[] =>
-      [...new Set(scope.components.map((each) => primaryOf(graph, each)))].filter(
-        (store) => copiesOf(graph, store).length > 0 && !scope.stores.has(store),
-      );
-    for (let more = unneeded(); more.length > 0; more = unneeded())
-      scope = scopeOf(graph, [...scope.watched, ...more.map((store) => needOn(graph, store))], [], index);
+    const scope = scopeOf(graph, parts, [], index);
     const places = scope.components.flatMap((component) => [
       ...(componentAt(graph, component).sites ?? []),
       ...copiesOf(graph, component).flatMap((copy) => (copy.kind === 'standby' ? [] : [...copy.sites, ...copy.targets])),

@@ -61,7 +61,8 @@ export class Outcome {
   /** What is lost of these stores. */
   lossesOf(stores: ReadonlySet<number>): Loss[] {
     const { graph, components } = this.damage.scope;
-    const own = components.filter((store) => stores.has(store) && primaryOf(graph, store) === store);
+    // A standby holds no data of its own, so its readers only lose what its replacement lacks.
+    const own = components.filter((store) => stores.has(store) && (primaryOf(graph, store) === store || this.home.state.moved.has(store)));
     return own.flatMap((store) => getOrInsert(this.losses, store, () => this.lossesOfStore(store)));
   }
 

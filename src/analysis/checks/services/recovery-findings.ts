@@ -33,7 +33,7 @@ export function isGoalHarm(harm: Harm): harm is GoalHarm {
 }
 
 export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Recovery): RecoveryRow {
-  const { goal, slowest, lossiest, downtime, loss, untimed } = recovery;
+  const { goal, slowest, downtime, loss, untimed } = recovery;
   const judged = (verdict: Verdict<unknown, Gap>, figure: Figure): RecoveryFigure => {
     const [gap, ...others] = verdict.kind === 'open' ? verdict.gaps : [];
     const meetsGoal = goal && asAnswer(verdict);
@@ -47,7 +47,7 @@ export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Re
     goal: goal && { rto: goal.rto, rpo: goal.rpo },
     downtime: judged(downtime, timeFigure(slowest.time, gapsOf(downtime).length + untimed.length > 0)),
     loss: {
-      ...judged(loss, lossFigure(graph, lossiest, gapsOf(loss).length > 0)),
+      ...judged(loss, lossFigure(graph, recovery, gapsOf(loss).length > 0)),
       ...(isOnlyAcceptedLoss(recovery) && { isAccepted: true }),
     },
     how: slowest.time < openEnded ? pathText(graph, slowest) || joined(failovers) : '',
@@ -62,18 +62,23 @@ function timeFigure(time: number, isOpen: boolean): Figure {
   return { value: time, text: timeText(time) };
 }
 
-function lossFigure(graph: ServiceGraph, { losses }: Course, isOpen: boolean): Figure {
+function lossFigure(graph: ServiceGraph, { lossiest: { losses }, losses: all }: Recovery, isOpen: boolean): Figure {
   const [worst] = losses;
   if (worst === undefined) return isOpen ? { value: 'unknown', text: 'not checked' } : { value: 0, text: 'nothing' };
-  const { amount, isAccepted } = worst;
+  const { isAccepted } = worst;
   const alike = losses.filter((each) => amountText(each) === amountText(worst) && each.isAccepted === isAccepted);
   const others = new Set(
     losses
       .filter((each) => !each.isAccepted && !alike.some(({ store }) => store === each.store))
       .map(({ store }) => componentAt(graph, store).name),
   );
-  const rest = others.size > 0 ? `, less of ${listed([...others], 2)}` : '';
+  const accepted = all.flatMap((each) => (each.isAccepted ? componentAt(graph, each.store).name : []));
+  const rest = [
+    ...(others.size > 0 ? [`, less of ${listed([...others], 2)}`] : []),
+    ...(accepted.length > 0 ? [`, besides accepted losses of ${listed(accepted, 2)}`] : []),
+  ].join('');
   const text = `${amountText(worst)} of ${listed([...new Set(alike.map(({ store }) => componentAt(graph, store).name))], 3)}${isAccepted ? ' (accepted)' : rest}`;
+  const { amount } = all[0] ?? worst;
   if (amount === Infinity) return { value: 'unbounded', text };
   return { value: typeof amount === 'number' && !isOpen ? amount : 'unknown', text };
 }

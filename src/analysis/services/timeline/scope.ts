@@ -11,7 +11,8 @@ import {
   type ServiceGraph,
   type Threshold,
 } from '../graph.ts';
-import { copiesOf, linesOf, nodesOfGroup, type Route, routesOf, standbysOf, storeNeeds, storeOf } from '../stores.ts';
+import { copiesOf, linesOf, needOn, nodesOfGroup, primaryOf, type Route, routesOf, standbysOf, storeNeeds, storeOf } from '../stores.ts';
+import { always } from '../what-if-map.ts';
 
 /** A need that a copy can meet, and the item of a `needs` or similar line that it is a part of. */
 export interface StoreNeed {
@@ -83,7 +84,8 @@ export function scopeOf(
   index: GraphIndex = graphIndexOf(graph),
 ): Scope {
   const reached = new Set([...roots, ...componentsIn(graph, watched)]);
-  for (const component of reached) for (const next of index.reliedOn[component] ?? []) reached.add(next);
+  for (const component of reached)
+    for (const next of [primaryOf(graph, component), ...(index.reliedOn[component] ?? [])]) reached.add(next);
   const ordered = [...strongComponents(reached, (component) => index.needed[component] ?? [])];
   const cycles = new Map<number, ReadonlySet<number>>();
   for (const cycle of ordered.filter(({ length }) => length > 1).map((members) => new Set(members)))
@@ -101,7 +103,7 @@ export function scopeOf(
     nodes,
     switches: thresholds.filter(({ failover }) => failover !== undefined),
     graces: thresholds.filter(({ grace }) => grace !== undefined),
-    ...storesIn(graph, lines),
+    ...storesIn(graph, components, lines),
     loads: index.loads,
   };
 }
@@ -112,7 +114,7 @@ export function wholeScopeOf(graph: ServiceGraph): Scope {
   return wholeScopes.get(graph, () => scopeOf(graph, [], graph.components.keys()));
 }
 
-function storesIn(graph: ServiceGraph, lines: readonly Condition[]): Pick<Scope, 'stores' | 'storeOfNeed'> {
+function storesIn(graph: ServiceGraph, components: readonly number[], lines: readonly Condition[]): Pick<Scope, 'stores' | 'storeOfNeed'> {
   const stores = new Map<number, { readonly needs: StoreNeed[]; readonly routes: readonly Route[] }>();
   const storeOfNeed = new Map<Condition, number>();
   // Operators don't wait for a grace to run out, so its item counts as a line of its own.
@@ -127,5 +129,8 @@ function storesIn(graph: ServiceGraph, lines: readonly Condition[]): Pick<Scope,
       storeOfNeed.set(need, store);
     }
   }
+  // The data of a store has to be recovered even if no line needs the store itself.
+  for (const store of components.filter((each) => copiesOf(graph, each).length > 0 && primaryOf(graph, each) === each))
+    getOrInsert(stores, store, () => ({ needs: [{ need: needOn(graph, store), line: always }], routes: routesOf(graph, store) }));
   return { stores, storeOfNeed };
 }

@@ -15,6 +15,7 @@ import { expandConstants, expandNodes, expandSeed } from './nodes.ts';
 import { replaceLiterals } from './replace-literals.ts';
 import { expandExplorations, expandScenarios } from './scenarios.ts';
 import { expandServices } from './services.ts';
+import { withSharedLoads } from './shared-loads.ts';
 
 /*
  * Expansion turns a type-checked system (`SystemCode`) into the concrete `System` that the checks, the simulator and
@@ -54,11 +55,11 @@ export function expand(written: SystemCode, overrides: Overrides = {}): Expansio
     !code.timing && code.runs.some(({ product }) => product) ? derivedTiming(network, context.nodes.length) : expandTiming(context);
   const faultModels = expandFaultModels(context);
   const deployments = withAssumedFigures(context, expandDeployments(context, timing, network));
-  const { services, dependencies } = expandServices(context);
+  const declared = expandServices(context);
   const copies = expandCopies(context, deployments);
-  if (!context.broken)
-    rejectAlternativeCycles(context, { services, dependencies, deployments, groups: context.groups, nodes: context.nodes });
+  if (!context.broken) rejectAlternativeCycles(context, { ...declared, deployments, groups: context.groups, nodes: context.nodes });
   if (context.broken) return { system: null, findings: context.findings };
+  const { services, dependencies } = withSharedLoads(context, declared.services, declared.dependencies);
   const workloads = expandWorkloads(context, deployments);
   const scenarios = expandScenarios(context, faultModels, deployments, network);
 

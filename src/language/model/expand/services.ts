@@ -9,7 +9,7 @@ import type { CountingRule, Dependencies, External, Goal, Need, NeedCode, Partit
 import type { AttributeCode, SurvivesCode } from '../system-code.ts';
 import type { QuorumSystem } from '../values.ts';
 import type { ExpandContext } from './context.ts';
-import { hasCapacities, withSharedLoads } from './shared-loads.ts';
+import { hasCapacities } from './shared-loads.ts';
 
 /** Expands services and `dependencies of` blocks. A need without a value breaks the system, since dropping it would hide outages. */
 export function expandServices(context: ExpandContext): { services: Service[]; dependencies: Dependencies[] } {
@@ -40,7 +40,7 @@ export function expandServices(context: ExpandContext): { services: Service[]; d
       ...(leaderNeeds && { leaderNeeds: expanded(leaderNeeds) }),
     }),
   );
-  return withSharedLoads(context, services, dependencies);
+  return { services, dependencies };
 }
 
 function expandExternal(context: ExpandContext, attributes: readonly AttributeCode[], place: string | undefined): External {
