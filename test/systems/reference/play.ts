@@ -31,6 +31,8 @@ export class Play {
   isAmbiguous = false;
 
   private now = 0;
+  /** The routes that were given up while their store didn't serve yet. They may have been finished all the same. */
+  private readonly abandoned = new Map<string, Route>();
   /** When a fault or the pause of an external service ends, and when an unknown pause does. */
   private readonly ends: number[];
   private readonly stopped = new Set<string>();
@@ -65,7 +67,7 @@ export class Play {
   /** How many seconds of writes the store has lost. */
   lossOf(store: string): number {
     const { design } = this.layout;
-    const route = this.takeovers.get(store);
+    const route = this.takeovers.get(store) ?? this.abandoned.get(store);
     if (route) return route.loses;
     if (this.corrupted.has(store)) return named(design.standbys, store) ? this.either(0, Infinity) : Infinity;
     const deployment = named(design.deployments, store);
@@ -345,7 +347,10 @@ export class Play {
     if (!route) return;
     if (isWanted && this.either(this.hasSource(store, route, serving), this.isSureToProceed(store, route, serving)))
       this.tick(route, route.takes);
-    else if (this.timer(route) > 0 && this.either(false, true)) this.reset(route);
+    else if (this.timer(route) > 0 && this.either(false, true)) {
+      if (isWanted && !this.hasLostData(store) && this.hasSource(store, route, serving)) this.abandoned.set(store, route);
+      this.reset(route);
+    }
   }
 
   private hasSource(store: string, route: Route, serving: View): boolean {

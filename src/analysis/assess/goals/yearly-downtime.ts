@@ -105,7 +105,7 @@ export class YearlyDowntime {
     const down = this.unavailability.of(service, this.work(), (bounds) => isEnough(plus(bounds, 0, most)));
     if (isEnough(plus(down, 0, most))) return plus(down, 0, most);
     const time = ifDecided(() => this.failoverTime(service));
-    return plus(down, time ?? 0, time ?? most);
+    return plus(down, time === null ? 0 : Math.max(0, time - this.gracedPauses(service)), time ?? most);
   }
 
   /** Whether the share would be at most `allowed` if these nodes and zones only ever caused failovers. Throws OutOfWork. */
@@ -270,6 +270,18 @@ export class YearlyDowntime {
       need.kind === 'atleast' && componentsIn(graph, [need]).every((each) => (longest[each] ?? 0) <= (need.grace ?? -1));
     return withConditions(graph, (need) => ('grace' in need && isRiddenOut(need) ? always : undefined));
   });
+
+  private readonly gracelessGraph = once(
+    (): ServiceGraph => withConditions(this.graph, (need) => ('grace' in need && need.grace !== undefined ? always : undefined)),
+  );
+
+  /** The yearly time in failovers that outlast a `grace(…)`, which covers some of each. */
+  gracedPauses(service: number): number {
+    if (!this.graph.components.some(hasGrace)) return 0;
+    const felt = new Set(neededBy(this.gracelessGraph(), service, false));
+    const graced = neededBy(this.pausingGraph(), service, false).filter((component) => !felt.has(component));
+    return graced.reduce((sum, component) => sum + this.pausesAlone(component), 0);
+  }
 
   /** An upper bound on the yearly time in failovers, as if they never overlapped. */
   private mostPauses(service: number): number {

@@ -76,14 +76,18 @@ export function* spendingsOf(
 /** With more ways to split the nodes, one upper bound stands for all of them. */
 const maxSplits = 150;
 
-/** The ways to put these nodes on two sides, up to interchangeable nodes. */
-export function splitsOf(classes: readonly (readonly number[])[], heals: number): Split[] {
+/**
+ * The ways to put these nodes on two sides, up to interchangeable nodes.
+ * @param hasOthers whether the system has more nodes, from which all of these can be cut off together.
+ */
+export function splitsOf(classes: readonly (readonly number[])[], heals: number, hasOthers: boolean): Split[] {
   const count = classes.reduce((product, { length }) => product * (length + 1), 1);
   if (count > 2 * maxSplits) return [{ sides: null, heals }];
   // The second half of the numbers are the same splits with their sides swapped.
-  return Array.from({ length: Math.ceil(count / 2) - 1 }, (_, at) => {
+  const first = hasOthers && classes.length > 0 ? 0 : 1;
+  return Array.from({ length: Math.ceil(count / 2) - first }, (_, at) => {
     const sides: [number[], number[]] = [[], []];
-    let digits = at + 1;
+    let digits = at + first;
     for (const nodes of classes) {
       const taken = digits % (nodes.length + 1);
       sides[0].push(...nodes.slice(0, taken));

@@ -106,6 +106,7 @@ export class ServiceTrials {
   /** The standbys that the service falls back to without a promotion, while their original is out for longer than the goal allows. */
   unpromoted(): Gap[] {
     const { graph } = this.planner.clusters;
+    const rto = this.goal?.rto ?? Infinity;
     const needed = graph.copies ? neededBy(graph, this.service) : [];
     return (graph.copies ?? []).flatMap((copy): Gap | [] => {
       if (copy.kind !== 'standby' || !needed.includes(copy.original) || !needed.includes(copy.component)) return [];
@@ -116,11 +117,12 @@ export class ServiceTrials {
       const isLate = ({ cluster, disaster }: Share): boolean => {
         if (!cluster.scope.stores.has(copy.original)) return false;
         const worst = this.shareOf(cluster, disaster, { ...cautious, unknown: openEnded });
-        const { home } = worst.choice.outcome;
-        const steps = this.partsIn(cluster).flatMap((part) => waitOf(home, part).steps);
-        if (steps.some((step) => step.kind === 'copy' && step.copy.original === copy.original)) return false;
-        const bypassed = needs.filter((need) => waitOf(home, need).time > worst.time);
-        return bypassed.some((need) => waitOf(home, need).time > (this.goal?.rto ?? Infinity) || !outageAtStart(home).holds(need));
+        return this.partsIn(cluster).some((part) => {
+          const timeline = worst.choice.outcome.timelineFor(part);
+          if (waitOf(timeline, part).steps.some((step) => step.kind === 'copy' && step.copy.original === copy.original)) return false;
+          const bypassed = needs.filter((need) => waitOf(timeline, need).time > worst.time);
+          return bypassed.some((need) => waitOf(timeline, need).time > rto || !outageAtStart(timeline).holds(need));
+        });
       };
       return this.most.some(isLate) ? { kind: 'unpromoted', origin: copy.component } : [];
     });

@@ -4,7 +4,7 @@ import type { System } from '../../../language/model/system.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import { componentAt, type Failures, hasDeclaredFailovers, leavesOf, type ServiceGraph } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
-import { type RecoveryStep, waitOf } from '../../services/timeline/steps.ts';
+import { criticalPath, type RecoveryStep, type Wait, waitOf } from '../../services/timeline/steps.ts';
 import { Outage } from '../../services/what-if.ts';
 import { modelOf, nodeBudget, outageBudget } from '../faults.ts';
 import { Clusters } from './clusters.ts';
@@ -66,20 +66,24 @@ export class YearlyRecoveries {
       return repair && time < repair ? { failures, saved: alone * (1 - time / repair) * yearNs, added: 0 } : null;
     }
     if (time === 0) return null;
-    const steps = parts.flatMap(({ timeline, part }) => waitOf(timeline, part).steps);
-    const length =
-      parts.some(({ stops }) => stops) && planner.clusters.canFailLate(service)
-        ? time
-        : Math.min(time, this.declaredPause(steps, failures));
+    const pauses = parts.map(({ timeline, part }) => this.declaredPause(waitOf(timeline, part), failures));
+    const length = parts.some(({ stops }) => stops) && planner.clusters.canFailLate(service) ? time : Math.min(time, Math.max(...pauses));
     if (length === 0) return null;
     return { failures, saved: 0, added: repair && length < openEnded ? (down * yearNs * length) / repair : null };
   }
 
   /** The failovers of deployments have a figure of their own. */
-  private declaredPause(steps: readonly RecoveryStep[], failures: Failures): number {
+  private declaredPause(wait: Wait, failures: Failures): number {
     const isDeclared = (step: RecoveryStep): boolean =>
       step.kind === 'switch' || (step.kind === 'failover' && componentAt(this.graph, step.component).kind === 'external');
-    return steps.filter(isDeclared).reduce((most, step) => Math.max(most, (step.end - step.start) / activeAmong(step, failures)), 0);
+    const lengthOf = ({ start, end }: RecoveryStep): number => end - start;
+    const declared = wait.steps.filter(isDeclared).map((step) => lengthOf(step) / activeAmong(step, failures));
+    if (declared.length === 0) return 0;
+    const uncounted = criticalPath(wait).map((step) => {
+      if (isDeclared(step)) return lengthOf(step) * (1 - 1 / activeAmong(step, failures));
+      return 'component' in step ? lengthOf(step) : 0;
+    });
+    return Math.max(...declared, wait.time - uncounted.reduce((sum, length) => sum + length, 0));
   }
 
   private readonly planner = once((): Planner => {

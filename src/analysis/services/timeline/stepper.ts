@@ -259,10 +259,14 @@ export class Stepper {
     for (const [store, { needs }] of this.scope.stores) {
       if (state.moved.has(store)) continue;
       const routes = this.plan.get(store) ?? [];
-      const isUnderWay = routes.some((route) => timers.startOf(route) !== undefined);
-      const lacked = needs.filter((each) => this.isLacked(store, each, isUnderWay)).map(({ need }) => need);
+      const lackedIn = (mode: 'serving' | 'reachable'): Condition[] =>
+        needs.filter((each) => this.isLacked(store, each, mode)).map(({ need }) => need);
+      const lacked = lackedIn('reachable');
       if (lacked.length > 0) this.log.lackedStores.add(store);
-      const [done] = routes.filter((route) => timers.isDue(route, this.canTake(store, route, lacked), route.time, state.now));
+      const [done] = routes.filter((route) => {
+        const unmet = timers.startOf(route) === undefined ? lacked : lackedIn('serving');
+        return timers.isDue(route, this.canTake(store, route, unmet), route.time, state.now);
+      });
       if (done === undefined) continue;
       state.moved.set(store, done);
       this.log.takeovers.set(store, { start: timers.startOf(done) ?? 0, end: state.now });
@@ -273,8 +277,8 @@ export class Stepper {
   }
 
   /** Nobody replaces a store that only fails over, or that an alternative covers. A route that is under way goes on until the store serves. */
-  private isLacked(store: number, { need, line }: StoreNeed, isUnderWay: boolean): boolean {
-    const { holds } = this.view(isUnderWay ? 'serving' : 'reachable');
+  private isLacked(store: number, { need, line }: StoreNeed, mode: 'serving' | 'reachable'): boolean {
+    const { holds } = this.view(mode);
     return this.incident.destroyed.has(store) || (!holds(need) && !holds(line));
   }
 
