@@ -1,30 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { failsStrict } from '../../src/base/statement.ts';
-import { summaryOf } from '../../src/pipeline/summary.ts';
 import { analyze, check, plan } from '../assess/commands.ts';
 import { changesOf } from '../diff/compare.ts';
 import { prepared } from '../services/runs.ts';
+import { answer, hour, minute, withLines } from './answer.ts';
 
 const example = readFileSync(new URL('../../examples/disaster-recovery.dsys', import.meta.url), 'utf8');
-const [minute, hour] = [60, 3600];
-const seconds = (value: number | string) => (typeof value === 'number' ? value / 1e9 : value);
-const withLines = (text: string, lines: string) => text.replace(/\}\s*$/, `${lines}\n}`);
-
-function answer(text: string) {
-  const { checked, report } = check(text);
-  const rows = checked.services.at(-1)?.recovery ?? [];
-  return {
-    ...Object.fromEntries(rows.map(({ faultModel, downtime, loss }) => [faultModel, [seconds(downtime.value), seconds(loss.value)]])),
-    errors: report.findings
-      .filter(({ severity }) => severity === 'error' || severity === 'warning')
-      .map(({ code, faultModel }) => `${code} ${faultModel}`),
-    open: summaryOf(report, { scenarios: 'run' })
-      .filter(failsStrict)
-      .map(({ gap, kind }) => gap?.name ?? kind),
-  };
-}
-
 const firstEdit = (text: string) => check(text, true).report.findings.find(({ fixes }) => fixes?.length)?.fixes?.[0]?.edits[0]?.text;
 
 describe('the example', () => {

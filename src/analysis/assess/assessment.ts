@@ -79,6 +79,8 @@ export interface Recovery {
   readonly untimed: readonly number[];
   /** The smallest disaster that automatic failovers aren't enough for. */
   stopping(): Course | null;
+  /** Whether they are enough for every disaster, even in the worst case. */
+  readonly isAutomatic: boolean;
 }
 
 /** What one disaster does to a service. */
@@ -206,7 +208,7 @@ export type Gap =
   /** A deployment may be overloaded. */
   | { readonly kind: 'load'; readonly origin: number; readonly overload: Overload }
   /** An alternative stops, and the faults that stop it may take the others too. */
-  | { readonly kind: 'stopped-alternative'; readonly origin: number }
+  | { readonly kind: 'stopped-alternative'; readonly origin: number; readonly isLeader?: boolean }
   | { readonly kind: 'requirement'; readonly origin: number; readonly requirement: Requirement };
 
 /** Times are in ns (99th percentile). */

@@ -159,10 +159,7 @@ export class ComponentAssessment implements Assessment {
 
   private get needs(): NeedsResult {
     const { searches, component, faults, searched } = this;
-    this.knownNeeds ??=
-      faults !== null && searches.canFailLate(component)
-        ? searches.withTimelines(component, faults, searched, () => this.recovery as Recovery)
-        : searched;
+    this.knownNeeds ??= faults === null ? searched : searches.withTimelines(component, faults, searched, () => this.recovery as Recovery);
     return this.knownNeeds;
   }
 

@@ -2,7 +2,7 @@ import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Budget } from '../../language/model/budget.ts';
 import type { System } from '../../language/model/system.ts';
 import { componentAt, componentsIn, leavesOf } from '../services/graph.ts';
-import type { Verdicts } from './assessment.ts';
+import type { Gap, Verdicts } from './assessment.ts';
 import type { CutOffFaults } from './faults.ts';
 import { unplacedNodes } from './gaps/unplaced-nodes.ts';
 import { needsRelays } from './needs/needed-nodes.ts';
@@ -31,6 +31,11 @@ export function unreadyLeaders(survivals: Survivals, origin: number, model: CutO
     isOpen ||= hasOtherFaults || isUnplaced || needsRelays(system, [...new Set([...candidates, ...nodes])]);
   }
   return { harms: [], gaps: isOpen ? [{ kind: 'leader', origin }] : [] };
+}
+
+/** Whether a gap only stands for `leader needs`, which timelines follow. */
+export function isAboutLeaders(gap: Gap): boolean {
+  return gap.kind === 'leader' || (gap.kind === 'stopped-alternative' && gap.isLeader === true);
 }
 
 /** The part of a budget that takes down other nodes than this one. */

@@ -12,7 +12,7 @@ import type { Assessment, Cause, Disruption, FoundSequence, Gap, Harm, Recovery,
 import { isWorkLimit } from './assessment.ts';
 import { Deceptions, harmless } from './deceptions.ts';
 import { disruptionsOf, isBrief } from './disruptions.ts';
-import { unreadyLeaders } from './leaders.ts';
+import { isAboutLeaders, unreadyLeaders } from './leaders.ts';
 import { outlasting } from './needs/fault-lengths.ts';
 import { FaultSequences } from './needs/fault-sequences.ts';
 import type { Breach } from './needs/gate-faults.ts';
@@ -67,17 +67,22 @@ export class Searches {
   }
 
   /** Whether a service can stop after a disaster has begun. Without goals, no store moves at the cost of a service. */
-  canFailLate(component: number): boolean {
-    return this.hasLateOutages() && componentAt(this.graph, component).kind === 'service' && this.recoveries().canFailLate(component);
-  }
-
   private readonly hasLateOutages = once(
     () =>
       this.graph.components.some(hasGrace) || (this.system.standbys !== undefined && this.system.services.some(({ survives }) => survives)),
   );
 
-  /** Corrects the searches by the timelines of a service whose outages can begin late, or be ridden out. */
-  withTimelines(service: number, faults: FaultModel, found: NeedsResult, recoveryOf: () => Recovery): NeedsResult {
+  /** Corrects the searches, which know nothing of time and can't always tell who leads, by the timelines of a service. */
+  withTimelines(component: number, faults: FaultModel, found: NeedsResult, recoveryOf: () => Recovery): NeedsResult {
+    if (componentAt(this.graph, component).kind !== 'service') return found;
+    const canFailLate = this.hasLateOutages() && this.recoveries().canFailLate(component);
+    const timed = canFailLate ? this.withLateOutages(component, faults, found, recoveryOf) : found;
+    const gaps = timed.gaps.filter((gap) => !isAboutLeaders(gap));
+    return gaps.length < timed.gaps.length && recoveryOf().isAutomatic ? { ...timed, gaps } : timed;
+  }
+
+  /** For a service whose outages can begin late, or be ridden out. */
+  private withLateOutages(service: number, faults: FaultModel, found: NeedsResult, recoveryOf: () => Recovery): NeedsResult {
     const cause = found.stop?.cause;
     if (cause && !('breach' in cause && this.isOnlyGraceMissing(service, cause.breach))) return found;
     const { stopping, gaps } = recoveryOf();
@@ -131,7 +136,7 @@ export class Searches {
       const found = this.throughMembers(origin, faults);
       const stop = found.harms.find(({ outcomes }) => outcomes.includes('stops'));
       if (stop && !this.survivals.outageOf({ components: [origin] }).isUp(component)) return stopped(origin, stop.cause);
-      if (stop) gaps.push({ kind: 'stopped-alternative', origin });
+      if (stop) gaps.push({ kind: 'stopped-alternative', origin, isLeader: stop.cause.kind === 'leader' });
       gaps.push(...found.gaps);
     }
     return { ...needsMet, gaps };

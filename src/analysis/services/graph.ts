@@ -26,6 +26,8 @@ export interface Threshold {
   readonly rate?: number;
   /** Set if its only part may be out for this many ns. Only a timeline counts that time; elsewhere it is a plain need. */
   readonly grace?: number;
+  /** Set if its parts belong to other lines, and only tell whether those have their usual load. */
+  readonly isGuard?: true;
   /** Set if the need names the function that gave `count`. */
   readonly rule?: 'majority' | 'atleast';
 }

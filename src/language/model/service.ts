@@ -16,6 +16,8 @@ export type Need =
       readonly of: readonly Need[];
       readonly failover?: Failover;
       readonly grace?: number;
+      /** Set if its parts belong to other lines, and only tell whether those have their usual load. */
+      readonly isGuard?: true;
     };
 
 /** The function with which a need counts nodes. On a standby of another size, `majority` gives another number than `atleast`. */

@@ -21,6 +21,9 @@ interface View {
 
 const starting: readonly Edge[] = ['needs', 'verifies', 'starts_after'];
 
+/** The backup of a standby is restored as that standby, which then takes over. */
+const hostOf = (store: string, route: Route | undefined): string => (route?.kind === 'restore' ? route.backup.original : store);
+
 export class Play {
   /** The seconds in which each service doesn't serve. */
   readonly downtime = new Map<string, number>();
@@ -168,8 +171,7 @@ export class Play {
 
   /** Whether the store runs on new nodes. */
   private isRenewed(store: string): boolean {
-    const route = this.takeovers.get(store);
-    return route !== undefined && route.kind !== 'promote';
+    return [...this.takeovers].some(([each, route]) => route.kind !== 'promote' && hostOf(each, route) === store);
   }
 
   private hasLostData(store: string): boolean {
@@ -193,7 +195,7 @@ export class Play {
   /** The store that answers in place of this one. */
   private holderOf(store: string): string {
     const route = this.takeovers.get(store);
-    return route?.kind === 'promote' ? this.holderOf(route.standby) : store;
+    return route?.kind === 'promote' ? this.holderOf(route.standby) : hostOf(store, route);
   }
 
   private hasNeeds({ needs, leaderNeeds, deployment }: Part, view: View): boolean {
@@ -356,7 +358,7 @@ export class Play {
   private hasSource(store: string, route: Route, serving: View): boolean {
     const { design } = this.layout;
     if (route.kind === 'promote') return this.partsOf(route.standby).some(this.withoutWaits().isUp);
-    if (!this.areMet(this.layout.declaredNeeds(store, starting), serving)) return false;
+    if (!this.areMet(this.layout.declaredNeeds(hostOf(store, route), starting), serving)) return false;
     const zones = innermostZones(design, route.kind === 'rebuild' ? route.place : null);
     if (zones.length > 0 && zones.every((zone) => this.down.has(zone))) return false;
     if (route.kind === 'rebuild') return true;

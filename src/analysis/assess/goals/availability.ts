@@ -14,8 +14,6 @@ export type AvailabilityGap =
   | { readonly kind: 'risked-stops' }
   /** Crashes violate a requirement of this deployment, although enough of its members are left or come back. */
   | { readonly kind: 'untimed-stop'; readonly origin: number }
-  /** The goal depends on how much a `grace(…)` covers of the failovers that outlast it. */
-  | { readonly kind: 'graced-failovers' }
   /** The goal lies between the bounds that the work limit allowed. */
   | { readonly kind: 'imprecise' };
 
@@ -54,8 +52,7 @@ export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: 
     ...riskedStops(engine, service),
     ...(down.low > allowed ? [] : untimedStops(engine, service)),
   ];
-  const isBetween = down.low <= allowed && down.high > allowed;
-  const imprecise: AvailabilityGap[] = isBetween ? [{ kind: yearly.gracedPauses(service) > 0 ? 'graced-failovers' : 'imprecise' }] : [];
+  const imprecise: AvailabilityGap[] = down.low <= allowed && down.high > allowed ? [{ kind: 'imprecise' }] : [];
   return { verdict: verdictOf(down.low > allowed ? [down] : [], [...omitted, ...imprecise]), down, isComplete: omitted.length === 0 };
 }
 

@@ -82,7 +82,8 @@ export class YearlyDowntime {
     });
     this.system = engine.system;
     this.graph = components.every((each, at) => each === graph.components[at]) ? graph : { ...graph, components };
-    this.recoveries = new YearlyRecoveries(this.system, graph);
+    const overloaded = [...components.keys()].filter((at) => stopConditionsOf(engine, at).some(({ cause }) => cause === 'overloaded'));
+    this.recoveries = new YearlyRecoveries(this.system, graph, this.graph, new Set(overloaded));
     this.unavailability = new Unavailability(this.graph);
   }
 
@@ -105,7 +106,7 @@ export class YearlyDowntime {
     const down = this.unavailability.of(service, this.work(), (bounds) => isEnough(plus(bounds, 0, most)));
     if (isEnough(plus(down, 0, most))) return plus(down, 0, most);
     const time = ifDecided(() => this.failoverTime(service));
-    return plus(down, time === null ? 0 : Math.max(0, time - this.gracedPauses(service)), time ?? most);
+    return plus(down, time ?? 0, time ?? most);
   }
 
   /** Whether the share would be at most `allowed` if these nodes and zones only ever caused failovers. Throws OutOfWork. */
@@ -271,18 +272,6 @@ export class YearlyDowntime {
     return withConditions(graph, (need) => ('grace' in need && isRiddenOut(need) ? always : undefined));
   });
 
-  private readonly gracelessGraph = once(
-    (): ServiceGraph => withConditions(this.graph, (need) => ('grace' in need && need.grace !== undefined ? always : undefined)),
-  );
-
-  /** The yearly time in failovers that outlast a `grace(…)`, which covers some of each. */
-  gracedPauses(service: number): number {
-    if (!this.graph.components.some(hasGrace)) return 0;
-    const felt = new Set(neededBy(this.gracelessGraph(), service, false));
-    const graced = neededBy(this.pausingGraph(), service, false).filter((component) => !felt.has(component));
-    return graced.reduce((sum, component) => sum + this.pausesAlone(component), 0);
-  }
-
   /** An upper bound on the yearly time in failovers, as if they never overlapped. */
   private mostPauses(service: number): number {
     const switches = this.switches(service).reduce((sum, { time }) => sum + time, 0);
@@ -304,8 +293,11 @@ export class YearlyDowntime {
     return getOrInsert(this.pauses, `${deployments.map(({ index }) => index)}`, () => yearlyPauses(this.system, deployments));
   }
 
+  /** Failovers and switches can overlap or cut each other short, so the timelines limit their sum. */
   private failovers(service: number): YearlyPart[] {
-    return [...this.deploymentFailovers(service), ...this.switches(service)];
+    const parts = [...this.deploymentFailovers(service), ...this.switches(service)];
+    const [total, most] = [parts.reduce((sum, { time }) => sum + time, 0), this.recoveries.mostPauses(service)];
+    return total <= most ? parts : parts.map((part) => ({ ...part, time: (part.time * most) / total }));
   }
 
   private switches(service: number): YearlyPart[] {

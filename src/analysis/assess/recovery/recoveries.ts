@@ -8,6 +8,7 @@ import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import { withLeaderNeeds } from '../../services/graph.ts';
 import type { Course, Gap, LostData, Recovery } from '../assessment.ts';
+import { isAboutLeaders } from '../leaders.ts';
 import { needsRelays, nodesBehind } from '../needs/needed-nodes.ts';
 import { verdictOf } from '../verdict.ts';
 import { boundOf, type Searched } from './bounds.ts';
@@ -90,7 +91,7 @@ export class Recoveries {
 
     const isUnproved = shares.some((share) => !share.choice.isExhaustive);
     const common: Gap[] = [
-      ...searched.gaps.filter((gap) => gap.kind !== 'leader'),
+      ...searched.gaps.filter((gap) => !isAboutLeaders(gap)),
       ...gapsOfParts(this.around, service, model),
       ...(limit ? this.gapsOfBound(service, limit, bound !== null, searched) : []),
       ...(isUnproved ? [{ kind: 'recovery', limit: 'plans' } as const] : []),
@@ -113,6 +114,7 @@ export class Recoveries {
         (a, b) => Number(a.kind === 'condition') - Number(b.kind === 'condition'),
       ),
       untimed: trials.untimed(),
+      isAutomatic: limit === null && !trials.most.some(({ stops }) => stops),
       stopping: () => {
         const share = trials.least.find(({ stops }) => stops);
         return share ? trials.courseOf(share) : null;
@@ -139,7 +141,7 @@ export class Recoveries {
     const { graph } = this.around.survivals;
     const hidden = stop && stop.cause.kind !== 'leader' ? withLeaderNeeds(graph, service) : [];
     return [
-      ...gaps.filter(({ kind }) => kind === 'leader'),
+      ...gaps.filter(isAboutLeaders),
       ...(isDecided ? [] : [{ kind: 'recovery', limit } as const]),
       ...hidden.map((each): Gap => ({ kind: 'leader', origin: graph.components.indexOf(each) })),
     ];

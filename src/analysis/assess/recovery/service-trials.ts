@@ -1,10 +1,20 @@
 import { uniqueBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { withDomains } from '../../../theory/quorums/domain-faults.ts';
-import { type Condition, componentAt, neededBy } from '../../services/graph.ts';
+import {
+  allConditions,
+  type Condition,
+  componentAt,
+  componentsIn,
+  neededBy,
+  type ServiceGraph,
+  type StandbyCopy,
+  withConditions,
+} from '../../services/graph.ts';
 import { storeNeeds, storeOf } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
+import { always } from '../../services/what-if-map.ts';
 import type { Course, CourseDetails, Gap, LostData } from '../assessment.ts';
 import type { Cluster } from './clusters.ts';
 import { type Disaster, faultsOfDisaster } from './disasters.ts';
@@ -106,14 +116,14 @@ export class ServiceTrials {
   /** The standbys that the service falls back to without a promotion, while their original is out for longer than the goal allows. */
   unpromoted(): Gap[] {
     const { graph } = this.planner.clusters;
+    const unguarded = once(() => withConditions(graph, (need) => ('isGuard' in need ? always : undefined)));
     const rto = this.goal?.rto ?? Infinity;
     const needed = graph.copies ? neededBy(graph, this.service) : [];
     return (graph.copies ?? []).flatMap((copy): Gap | [] => {
       if (copy.kind !== 'standby' || !needed.includes(copy.original) || !needed.includes(copy.component)) return [];
-      const needs = storeNeeds(
-        graph,
-        needed.flatMap((component) => componentAt(graph, component).needs),
-      ).filter((need) => storeOf(graph, need) === copy.original);
+      if (!fallsBack(unguarded(), this.service, copy)) return [];
+      const lines = needed.flatMap((component) => componentAt(graph, component).needs);
+      const needs = storeNeeds(graph, lines).filter((need) => storeOf(graph, need) === copy.original);
       const isLate = ({ cluster, disaster }: Share): boolean => {
         if (!cluster.scope.stores.has(copy.original)) return false;
         const worst = this.shareOf(cluster, disaster, { ...cautious, unknown: openEnded });
@@ -149,4 +159,14 @@ export class ServiceTrials {
     const losses = outcome.lossesOf(this.planner.clusters.dataOf(this.service)).map((loss) => this.accepting(loss));
     return { ...outcome.downtimeOfAll(this.partsIn(cluster)), cluster, disaster, figures, choice, losses: worstLossesFirst(losses) };
   }
+}
+
+/** Whether a service has a need with one alternative that leads to the original, and a different one that leads to its standby. */
+function fallsBack(graph: ServiceGraph, service: number, { original, component }: StandbyCopy): boolean {
+  const lines = neededBy(graph, service).flatMap((each) => componentAt(graph, each).needs);
+  return allConditions(lines).some((need) => {
+    if (need.kind !== 'atleast' || (need.weights === undefined && need.count >= need.of.length)) return false;
+    const reached = need.of.map((part) => componentsIn(graph, [part]).flatMap((each) => neededBy(graph, each)));
+    return reached.some((one) => one.includes(original) && reached.some((other) => other.includes(component) && `${other}` !== `${one}`));
+  });
 }

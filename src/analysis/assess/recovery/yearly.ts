@@ -1,12 +1,21 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { once } from '../../../base/once.ts';
-import type { System } from '../../../language/model/system.ts';
+import type { Deployment, System } from '../../../language/model/system.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
-import { componentAt, type Failures, hasDeclaredFailovers, leavesOf, type ServiceGraph } from '../../services/graph.ts';
+import { pausesOf } from '../../facts/pauses.ts';
+import {
+  componentAt,
+  deploymentsNeededBy,
+  type Failures,
+  hasDeclaredFailovers,
+  leavesOf,
+  type ServiceGraph,
+} from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { criticalPath, type RecoveryStep, type Wait, waitOf } from '../../services/timeline/steps.ts';
 import { Outage } from '../../services/what-if.ts';
 import { modelOf, nodeBudget, outageBudget } from '../faults.ts';
+import { deploymentAt } from '../needs/service-graph.ts';
 import { Clusters } from './clusters.ts';
 import type { CountedBudget, Disaster } from './disasters.ts';
 import { StatedPauses } from './pause-times.ts';
@@ -29,27 +38,53 @@ interface SingleFailure {
   /** Null without an `mttr`. */
   readonly repair: number | null;
   readonly disaster: Disaster;
-  readonly outage: () => Outage;
+  readonly outageIn: (graph: ServiceGraph) => Outage;
+}
+
+/** What one failure does to a service. */
+interface Effect {
+  readonly change: YearlyChange | null;
+  /** The downtime besides the wait for the repair, in ns a year. */
+  readonly pauses: number;
 }
 
 /** Weights the timelines of single failures, with the plans that their goals call for. Failures that overlap last until a repair. */
 export class YearlyRecoveries {
-  private readonly known = new Map<number, YearlyChange[]>();
+  private readonly known = new Map<number, Effect[]>();
 
+  /**
+   * @param counted the graph whose outages the figure counts, with the stops by `leader needs` and overloads.
+   * @param overloaded the deployments that have such overloads, which no timeline shows.
+   */
   constructor(
     private readonly system: System,
     private readonly graph: ServiceGraph,
+    private readonly counted: ServiceGraph,
+    private readonly overloaded: ReadonlySet<number>,
   ) {}
 
   of(service: number): YearlyChange[] {
+    return this.effectsOn(service).flatMap(({ change }) => change ?? []);
+  }
+
+  /** An upper bound on all failovers and switches, in ns a year. A timeline doesn't show pauses that repeat until the repair. */
+  mostPauses(service: number): number {
+    const { system } = this;
+    const repeats = (component: number): boolean =>
+      pausesOf(system, deploymentAt(system, component) as Deployment).pauses.some(({ every }) => every !== null);
+    if (this.singles().length === 0 || deploymentsNeededBy(this.graph, service).some(repeats)) return Infinity;
+    return this.effectsOn(service).reduce((sum, { pauses }) => sum + pauses, 0);
+  }
+
+  private effectsOn(service: number): Effect[] {
     return getOrInsert(this.known, service, () => {
       const singles = this.singles();
       const allUp = singles.reduce((product, { down }) => product * (1 - down), 1);
-      return singles.flatMap((single) => this.changeBy(single, service, allUp) ?? []);
+      return singles.flatMap((single) => this.effectOf(single, service, allUp) ?? []);
     });
   }
 
-  private changeBy({ failures, down, repair, disaster, outage }: SingleFailure, service: number, allUp: number): YearlyChange | null {
+  private effectOf({ failures, down, repair, disaster, outageIn }: SingleFailure, service: number, allUp: number): Effect | null {
     const planner = this.planner();
     const parts = planner.clusters
       .of(service)
@@ -60,25 +95,29 @@ export class YearlyRecoveries {
       });
     if (parts.length === 0) return null;
     const time = parts.reduce((most, part) => Math.max(most, part.time), 0);
-    if (!outage().isUp(service)) {
+    const inYear = (length: number): number | null => (repair && length < openEnded ? (down * yearNs * length) / repair : null);
+    if (!outageIn(this.counted).isUp(service)) {
       const alone = down === 1 ? 0 : (allUp * down) / (1 - down);
       // Without an `mttr`, nothing says how much of an outage a recovery saves.
-      return repair && time < repair ? { failures, saved: alone * (1 - time / repair) * yearNs, added: 0 } : null;
+      const mayBeOverloaded = (): boolean => deploymentsNeededBy(this.graph, service).some((each) => this.overloaded.has(each));
+      const isCutShort = repair && time < repair && !(mayBeOverloaded() && outageIn(this.graph).isUp(service));
+      const change = isCutShort ? { failures, saved: alone * (1 - time / repair) * yearNs, added: 0 } : null;
+      return { change, pauses: inYear(Math.max(0, time - (repair ?? 0))) ?? Infinity };
     }
     if (time === 0) return null;
-    const pauses = parts.map(({ timeline, part }) => this.declaredPause(waitOf(timeline, part), failures));
-    const length = parts.some(({ stops }) => stops) && planner.clusters.canFailLate(service) ? time : Math.min(time, Math.max(...pauses));
-    if (length === 0) return null;
-    return { failures, saved: 0, added: repair && length < openEnded ? (down * yearNs * length) / repair : null };
+    const declared = parts.map(({ timeline, part, stops }) => this.declaredPause(waitOf(timeline, part), failures, stops));
+    const isLate = parts.some(({ stops }) => stops) && planner.clusters.canFailLate(service);
+    const length = isLate ? time : Math.min(time, Math.max(...declared));
+    return { change: length > 0 ? { failures, saved: 0, added: inYear(length) } : null, pauses: inYear(time) ?? Infinity };
   }
 
   /** The failovers of deployments have a figure of their own. */
-  private declaredPause(wait: Wait, failures: Failures): number {
+  private declaredPause(wait: Wait, failures: Failures, stops: boolean): number {
     const isDeclared = (step: RecoveryStep): boolean =>
       step.kind === 'switch' || (step.kind === 'failover' && componentAt(this.graph, step.component).kind === 'external');
     const lengthOf = ({ start, end }: RecoveryStep): number => end - start;
     const declared = wait.steps.filter(isDeclared).map((step) => lengthOf(step) / activeAmong(step, failures));
-    if (declared.length === 0) return 0;
+    if (declared.length === 0 && stops) return 0;
     const uncounted = criticalPath(wait).map((step) => {
       if (isDeclared(step)) return lengthOf(step) * (1 - 1 / activeAmong(step, failures));
       return 'component' in step ? lengthOf(step) : 0;
@@ -113,9 +152,11 @@ export class YearlyRecoveries {
         disaster: ofExternal(index),
       })),
     ];
-    return all.flatMap(({ chance, repair, failures, disaster }) =>
-      chance?.down ? { failures, down: chance.down, repair, disaster, outage: once(() => new Outage(graph, failures)) } : [],
-    );
+    return all.flatMap(({ chance, repair, failures, disaster }) => {
+      const outages = new Map<ServiceGraph, Outage>();
+      const outageIn = (each: ServiceGraph): Outage => getOrInsert(outages, each, () => new Outage(each, failures));
+      return chance?.down ? { failures, down: chance.down, repair, disaster, outageIn } : [];
+    });
   });
 }
 

@@ -64,8 +64,6 @@ export class AvailabilityGoals {
     if (gap.kind === 'imprecise') {
       const text = (names: string): string => `the availability goal of ${names}, because the exact figure would take too long to compute`;
       report.leaveOpen(service, gapId('availability-goal'), text);
-    } else if (gap.kind === 'graced-failovers') {
-      report.leaveOpen(service, gapId('availability-goal'), affectedBy('failovers that can outlast a `grace`'));
     } else if (gap.kind === 'risked-stops') {
       const id = gapId('availability-risks', exceptions.riskyBehind(service.index, modelsOf(system)));
       for (const stops of exceptions.riskedStops(service.index)) report.gap(service, id, affectedBy(stops));

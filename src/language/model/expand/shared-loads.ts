@@ -56,7 +56,8 @@ class SharedLoads {
       if (usual.rate === heaviest.rate || !allNeeds([firstChoice(line)]).includes(need)) return heaviest;
       const choices = this.connectedTo(line).filter((other) => allNeeds([other]).some(isChoice));
       const guards = choices.map((other) => mapServing(firstChoice(other), (each) => this.withOthers(each, firstParts)));
-      return { kind: 'atleast', count: 1, of: [heaviest, { kind: 'atleast', count: guards.length + 1, of: [usual, ...guards] }] };
+      const guard: Need = { kind: 'atleast', count: guards.length, of: guards, isGuard: true };
+      return { kind: 'atleast', count: 1, of: [heaviest, { kind: 'atleast', count: 2, of: [usual, guard] }] };
     });
   }
 

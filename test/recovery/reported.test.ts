@@ -1,0 +1,89 @@
+/* Systems in which two features meet. Each file says what must happen. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { check } from '../assess/commands.ts';
+import { answer, hour, minute, withLines } from './answer.ts';
+
+const reported = (name: string) => readFileSync(new URL(`reported/${name}.dsys`, import.meta.url), 'utf8');
+const forever = 'unbounded';
+
+test.each([
+  ['two-goals', 'RegionLoss', [5 * minute, hour], 'DS3906'],
+  ['two-primaries', 'ZoneLoss', [10, minute], 'DS3906'],
+  ['domain-backup', 'ProviderLoss', [forever, forever], 'DS3906'],
+  ['backup-inside-domain', 'ProviderLoss', [forever, forever], 'DS3906'],
+  ['domain-external', 'ProviderLoss', [forever, 0], 'DS3901'],
+  ['leader-switch', 'ZoneLoss', [20 * minute, 0], 'DS3906'],
+  ['uses-switch', 'ZoneLoss', [20 * minute, 0], 'DS3906'],
+  ['uses-restore', 'RegionLoss', [forever, forever], 'DS3906'],
+  ['mutual-needs', 'RegionLoss', [20 * minute, 0], 'DS3906'],
+  ['freeze-switch', 'Freeze', [10 * minute, 0], 'DS3906'],
+  ['accept-rpo', 'RegionLoss', [0, forever], 'DS3906'],
+  ['prefers-hides', 'ZoneLoss', [0, 0], 'DS3901'],
+  ['standby-majority', 'Disaster', [forever, 5], 'DS3906'],
+])('%s fails under %s', (name, model, figures, code) => {
+  expect(answer(reported(name))).toMatchObject({ [model]: figures, errors: expect.arrayContaining([`${code} ${model}`]) });
+});
+
+test.each([
+  ['freeze-standby', 'Freeze', [5 * minute, 5]],
+  ['partition-short', 'Split', [20, 0]],
+])('%s meets its goals for %s', (name, model, figures) => {
+  const { open, ...rest } = answer(reported(name));
+  expect(rest).toMatchObject({ [model]: figures, errors: [] });
+  expect(open).not.toContain('recovery-goal');
+});
+
+test('a promoted standby carries the load of its readers too', () => {
+  const errorsAt = (rate: number) => answer(reported('standby-load').replace('800/s, replica', `${rate}/s, replica`)).errors;
+  expect([errorsAt(200), errorsAt(201)]).toEqual([[], ['DS3906 RegionLoss']]);
+});
+
+test('the year counts the recovery that the goals call for', () => {
+  const { availability } = check(reported('yearly-route')).checked.services[0]!;
+  expect(availability).toMatchObject({ holds: false, down: { low: expect.closeTo(0.00137, 5) } });
+});
+
+test('a backup is only moved to a place outside the failed domain', () => {
+  const editsOf = (name: string) => check(reported(name), true).errors.flatMap(({ fixes = [] }) => fixes.flatMap(({ edits }) => edits));
+  expect(new Set(editsOf('domain-backup').map(({ text }) => text))).toEqual(new Set(['office']));
+  expect(editsOf('backup-fix-stays-inside')).toEqual([]);
+});
+
+describe('an unknown failover time', () => {
+  const text = reported('unknown-time');
+  const assuming = (time: string) => withLines(text, `assume Queue (failover: ${time}) because "Measured."`);
+
+  test('is a condition, which fails --strict', () => {
+    const { downtime } = check(text).checked.services[0]!.recovery![0]!;
+    expect(downtime).toMatchObject({ meetsGoal: 'undecided', metIf: { names: ['Queue'], limit: 4 * hour * 1e9 } });
+    expect(answer(text)).toMatchObject({ errors: [], open: ['recovery-goal'] });
+  });
+
+  test('decides the goal at the limit of the condition, once it is supplied', () => {
+    expect(answer(assuming('4h'))).toEqual({ ZoneLoss: [4 * hour, 0], errors: [], open: [] });
+    expect(answer(assuming('241min')).errors).toEqual(['DS3906 ZoneLoss']);
+  });
+});
+
+describe('stateless nodes', () => {
+  test('come back with a `rebuild`, and lose nothing', () => {
+    const text = reported('stateless-rebuild');
+    expect(answer(text).RegionLoss).toEqual([forever, hour]);
+    expect(answer(withLines(text, 'rebuild web in us (takes: 30min)'))).toEqual({ RegionLoss: [2 * hour, hour], errors: [], open: [] });
+    expect(answer(withLines(text, 'rebuild web in us (takes: 3h)')).RegionLoss).toEqual([3 * hour, hour]);
+    expect(answer(withLines(text, 'rebuild web in eu (takes: 30min)')).RegionLoss).toEqual([forever, hour]);
+  });
+
+  test('need no backup, as the help says', () => {
+    const text = reported('stateless-image');
+    const [, line] = /`(rebuild .*)`/.exec(check(text).errors[0]!.help!)!;
+    expect(answer(text.replace(/backup image.*/, line!))).toEqual({ RegionLoss: [2 * hour, hour], errors: [], open: [] });
+  });
+});
+
+test('a service rides out an outage that ends within its `grace`', () => {
+  const errorsWith = (time: string) =>
+    answer(reported('rides-out-dependency').replace(', Identity }', `, grace(Identity, for: ${time}) }`)).errors;
+  expect([errorsWith('1h'), errorsWith('2min'), errorsWith('119s')]).toEqual([[], [], ['DS3901 Blip']]);
+});
