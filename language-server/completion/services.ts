@@ -56,7 +56,7 @@ export function serviceItems(
     ...declaredBy('external'),
     ...variables(at.ofSystem('group', 'quorum')),
     ...(callee === 'failover' && index > 0 && !names?.has('after') ? [namedItem('after', failoverArguments.after, at)] : []),
-    ...thresholds,
+    ...thresholds.filter(({ label }) => label !== 'grace' || (block === 'service' && statement === 'needs')),
   ];
 }
 

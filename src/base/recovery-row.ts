@@ -19,6 +19,8 @@ export interface RecoveryFigure {
   readonly metIf?: Proviso;
   /** Set if `accept` lines cover all that keeps the goal from being met. */
   readonly isAccepted?: true;
+  /** The stores whose losses `accept` lines cover. */
+  readonly acceptedStores?: readonly string[];
 }
 
 /** A goal is met provided that the unknown failover time, or lag, of each of these deployments is at most `limit`. */

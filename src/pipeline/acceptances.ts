@@ -4,7 +4,8 @@ import { serviceGraphOf } from '../analysis/assess/needs/service-graph.ts';
 import { acceptHead, reasonsOf } from '../analysis/checks/accept-lines.ts';
 import { acceptanceOfRisk, risksOf } from '../analysis/checks/summary/risks.ts';
 import type { Finding } from '../base/finding.ts';
-import { alwaysPhrase, outcomes } from '../base/outcomes.ts';
+import { alwaysPhrase, isLoss, outcomes } from '../base/outcomes.ts';
+import type { RecoveryRow } from '../base/recovery-row.ts';
 import { listed } from '../base/units.ts';
 import { ifDecided } from '../base/work.ts';
 import type { System } from '../language/model/system.ts';
@@ -12,13 +13,21 @@ import type { Acceptance, SystemCode } from '../language/model/system-code.ts';
 
 /**
  * Applies a system's `accept` lines. A finding becomes information once all of its outcomes are accepted, and a line that
- * matches neither a finding nor a `risks` line gets a warning.
+ * matches no finding, `risks` line or loss of a recovery gets a warning.
  */
-export function applyAcceptances({ acceptances }: SystemCode, system: System, findings: readonly Finding[]): readonly Finding[] {
+export function applyAcceptances(
+  { acceptances }: SystemCode,
+  system: System,
+  findings: readonly Finding[],
+  recoveries: readonly RecoveryRow[],
+): readonly Finding[] {
   if (acceptances.length === 0) return findings;
   const used = new Set(findings.flatMap((finding) => acceptanceOfFinding(acceptances, finding).lines));
   const unmatched = acceptances.filter(
-    (line) => !used.has(line) && !findings.some((finding) => mayCover(line, finding) || coversFinalState(line, finding)),
+    (line) =>
+      !used.has(line) &&
+      !recoveries.some((row) => coversLoss(line, row)) &&
+      !findings.some((finding) => mayCover(line, finding) || coversFinalState(line, finding)),
   );
   const risks = unmatched.length === 0 ? [] : risksOf(system);
   const graph = unmatched.length > 0 && system.services.some(({ external }) => external) && ifDecided(() => serviceGraphOf(system));
@@ -38,6 +47,12 @@ export function applyAcceptances({ acceptances }: SystemCode, system: System, fi
 
 const concerns = (line: Acceptance, { deployment, service, outcomes: possible }: Finding): boolean =>
   (deployment ?? service) === line.deployment && possible?.includes(line.outcome) === true;
+
+const coversLoss = ({ outcome, deployment, faultModel }: Acceptance, row: RecoveryRow): boolean =>
+  isLoss(outcome) &&
+  row.goal !== null &&
+  (faultModel ?? row.faultModel) === row.faultModel &&
+  row.loss.acceptedStores?.includes(deployment) === true;
 
 /** While a requirement of the deployment is undecided or has no value, nobody knows whether the line is needed. */
 const mayCover = (line: Acceptance, { code, deployment }: Finding): boolean =>

@@ -146,9 +146,10 @@ export function checkSystem(code: SystemCode, options: CheckOptions, computer: C
     };
   const analysis = analysisOf(code, { ...expansion, system }, overrides, options, computer);
   const unexplored = system.explorations.flatMap((exploration) => unsupportedFeatures(system, exploration));
+  const recoveries = analysis.services.flatMap(({ recovery = [] }) => recovery);
   const findings = applyExpectedFindings(
     code,
-    applyAcceptances(code, system, [...expansion.findings, ...analysis.findings, ...unexplored]).filter(
+    applyAcceptances(code, system, [...expansion.findings, ...analysis.findings, ...unexplored], recoveries).filter(
       (finding) => finding.isAccepted || !isExcusedFinding(system, finding),
     ),
   );

@@ -58,7 +58,7 @@ describe('advice', () => {
   it('names pauses, and vouches for no clock skew that no requirement reads', () => {
     const faults = 'faults F { timing 1 of n with (slowdown: 1, pause: 2s, skew: 1h) }';
     const { summary } = check(vote('requires safety longest_pause(members) < 5s'), `node n[3]  ${faults}  run Vote on n`);
-    expect(summary[0]).toBe('`S` survives 1 node with process freezes of up to 2s');
+    expect(summary[0]).toBe("`S` survives 1 node with process freezes of up to 2s. dsys doesn't know how long a failover takes");
     expect(summary).toContainEqual(expect.stringContaining('how `Vote` copes with clock skew'));
   });
 });

@@ -52,6 +52,7 @@ describe('completion', () => {
         'Site',
         'atleast',
         'failover',
+        ...(line.startsWith('needs') ? ['grace'] : []),
         'kv',
         'majority',
         'serving',

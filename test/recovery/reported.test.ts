@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { check } from '../assess/commands.ts';
 import { answer, hour, minute, withLines } from './answer.ts';
+import { tenants } from './tenants.ts';
 
 const reported = (name: string) => readFileSync(new URL(`reported/${name}.dsys`, import.meta.url), 'utf8');
 const forever = 'unbounded';
@@ -86,4 +87,29 @@ test('a service rides out an outage that ends within its `grace`', () => {
   const errorsWith = (time: string) =>
     answer(reported('rides-out-dependency').replace(', Identity }', `, grace(Identity, for: ${time}) }`)).errors;
   expect([errorsWith('1h'), errorsWith('2min'), errorsWith('119s')]).toEqual([[], [], ['DS3901 Blip']]);
+});
+
+test.each([40, 400])('%i independent stores are decided within the step limit, and one weak one is found', (count) => {
+  expect(answer(tenants(count))).toEqual({ TwoCrashes: [5 * minute, 5], errors: [], open: [] });
+  expect(answer(tenants(count).replace(/(far37 of db37.*)5min/, (_, start) => `${start}11min`)).errors).toEqual(['DS3906 TwoCrashes']);
+});
+
+test.each([
+  ['mtbf: 90d, mttr: 10min', true],
+  ['mtbf: 7d, mttr: 29min', 'undecided'],
+  ['mtbf: 90d, mttr: 10min, availability: 99%', 'undecided'],
+  ['mtbf: 7d, mttr: 1h', false],
+])('behind a `grace`, outages with (%s) may vary in length', (rates, holds) => {
+  const text = `system S { external Keys (${rates}) \n node web (mtbf: 365d, mttr: 1s)
+    service A { needs web, grace(Keys, for: 30min) \n requires availability >= 99.95% } }`;
+  expect(check(text).checked.services.find(({ name }) => name === 'A')?.availability?.holds).toBe(holds);
+});
+
+test('the `accept` line that a goal asks for is needed', () => {
+  const text = `import SQS from "dsys/products"
+    system S { zone eu, us \n node q in eu \n node spare in us \n run SQS as first on q \n run SQS as second on spare
+      faults Region { outage 1 of [eu] }
+      service Mail { needs failover(first, second, after: 5min) \n survives Region with (rto: 4h) } }`;
+  expect(answer(text).errors).toEqual(['DS3906 Region']);
+  expect(answer(withLines(text, 'accept data_loss of first because "They are sent again."')).errors).toEqual([]);
 });

@@ -73,7 +73,7 @@ test("a failover that the needs of a member's group cause counts against the dow
   const goalUnder = (faults: string) =>
     check(`node e[2]  node last  node disk  node other  faults F { crash 1 of ${faults} }  run Etcd(election_timeout: 10s) on e + last
       dependencies of last { needs disk }  service S { needs Etcd  requires downtime <= 2s }`).verdict?.downtime?.holds;
-  expect([goalUnder('disk'), goalUnder('other')]).toEqual(['undecided', true]);
+  expect([goalUnder('disk'), goalUnder('other')]).toEqual([false, true]);
 });
 
 test.each([

@@ -21,7 +21,7 @@ test('`check` agrees with the reference, which decides most goals', async ({ ann
       for (const each of knowledge) counts.set(each, (counts.get(each) ?? 0) + 1);
       if (disagreements.length > 0) throw new Error(disagreements.join('\n'));
     }),
-    casesOf(isSoak ? 20_000 : 1000),
+    casesOf(isSoak ? 20_000 : 6000),
   );
   await annotate(`What the reference knows about the goals: ${[...counts].map((entry) => entry.join(' ')).join(', ')}`);
   const shareOf = (kind: string) => (counts.get(kind) ?? 0) / [...counts.values()].reduce((sum, count) => sum + count);

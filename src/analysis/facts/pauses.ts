@@ -65,6 +65,8 @@ export interface DeploymentPauses {
   readonly unknown: string | null;
   /** Set if a pause says `known: false`, so that its length in a run proves nothing. */
   readonly hasPlaceholder?: true;
+  /** The parameters without a value that would make them known. */
+  readonly unset?: readonly string[];
 }
 
 const known = new WeakMemo<Deployment, DeploymentPauses & { readonly system: System }>();
@@ -180,7 +182,7 @@ function evaluateCode(system: System, deployment: Deployment, { own, tolerated, 
   const dependencies = dependenciesOf(system, deployment, toleranceOf);
   const untimed = applying.find(({ attributes }) => !holds(attributes.known));
   if (!untimed) return { pauses, dependencies, unknown: null };
-  return { pauses: [], dependencies, unknown: untimedReason(system, deployment, untimed), hasPlaceholder: true };
+  return { pauses: [], dependencies, ...whyUntimed(system, deployment, untimed), hasPlaceholder: true };
 }
 
 function sharesOf(system: System, nodes: readonly number[]): Map<number, number> {
@@ -194,11 +196,12 @@ export function turnsInARow(share: number): number {
   return share >= 1 ? Infinity : Math.max(1, Math.ceil(Math.log(0.01) / Math.log(share)));
 }
 
-function untimedReason({ protocols }: System, deployment: Deployment, pause: PauseCode): string {
+function whyUntimed({ protocols }: System, deployment: Deployment, pause: PauseCode): Pick<DeploymentPauses, 'unknown' | 'unset'> {
   const protocol = protocols[deployment.protocol];
   const isUnset = (name: string): boolean => deployment.arguments.some((each) => each.name === name && each.value === null);
   const unset = (protocol?.parameters ?? []).filter(({ name, isDerived }) => !isDerived && isUnset(name)).map(({ name }) => name);
-  return `the ${pause.name} time of \`${displayName(protocol)}\` is unknown${unset.length > 0 ? ` until you set ${listed(unset)}` : ''}`;
+  const until = unset.length > 0 ? ` until you set ${listed(unset)}` : '';
+  return { unknown: `the ${pause.name} time of \`${displayName(protocol)}\` is unknown${until}`, unset };
 }
 
 /** Every small count, and ever larger steps beyond them, so that large deployments stay cheap. */

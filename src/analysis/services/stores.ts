@@ -1,6 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import {
+  allConditions,
   type Condition,
   type Copy,
   componentAt,
@@ -10,8 +11,9 @@ import {
   type ServiceGraph,
   type StandbyCopy,
   type Threshold,
+  withConditions,
 } from './graph.ts';
-import { atLeastUp, never } from './what-if-map.ts';
+import { always, atLeastUp, never } from './what-if-map.ts';
 
 /* Which needs a standby or a backup can meet in place of its original. */
 
@@ -145,4 +147,14 @@ export function reliedOnBy(graph: ServiceGraph, roots: readonly number[], follow
   for (const each of found)
     for (const next of direct[each] ?? []) if (followsUses || !componentAt(graph, each).uses.includes(next)) found.add(next);
   return found;
+}
+
+const unguarded = new WeakMemo<ServiceGraph, ServiceGraph>();
+
+/** The graph without the conditions that only tell how much load other lines cause. */
+export function withoutGuards(graph: ServiceGraph): ServiceGraph {
+  return unguarded.get(graph, () => {
+    const hasGuards = graph.components.some((_, at) => allConditions(linesOf(graph, at)).some((need) => 'isGuard' in need));
+    return hasGuards ? withConditions(graph, (need) => ('isGuard' in need ? always : undefined)) : graph;
+  });
 }

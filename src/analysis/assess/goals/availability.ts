@@ -14,6 +14,8 @@ export type AvailabilityGap =
   | { readonly kind: 'risked-stops' }
   /** Crashes violate a requirement of this deployment, although enough of its members are left or come back. */
   | { readonly kind: 'untimed-stop'; readonly origin: number }
+  /** The goal is met only if no outage is much longer than its `mttr`, because those would outlast a `grace(…)`. */
+  | { readonly kind: 'overruns' }
   /** The goal lies between the bounds that the work limit allowed. */
   | { readonly kind: 'imprecise' };
 
@@ -52,7 +54,8 @@ export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: 
     ...riskedStops(engine, service),
     ...(down.low > allowed ? [] : untimedStops(engine, service)),
   ];
-  const imprecise: AvailabilityGap[] = down.low <= allowed && down.high > allowed ? [{ kind: 'imprecise' }] : [];
+  const isBetween = down.low <= allowed && down.high > allowed;
+  const imprecise: AvailabilityGap[] = isBetween ? [{ kind: yearly.overruns(service) > 0 ? 'overruns' : 'imprecise' }] : [];
   return { verdict: verdictOf(down.low > allowed ? [down] : [], [...omitted, ...imprecise]), down, isComplete: omitted.length === 0 };
 }
 

@@ -97,16 +97,25 @@ export class YearlyDowntime {
   /** @param isEnough whether bounds that are quicker to compute than the exact figure will do. */
   of(service: number, isEnough: (down: Interval) => boolean = () => false): Interval {
     const saved = this.recoveries.of(service).reduce((sum, change) => sum + change.saved, 0) / yearNs;
+    const overruns = this.overruns(service);
     const total = (outages: number, pauses: number): number => {
       const down = Math.max(0, outages - saved);
       return withPauses({ up: 1 - down, down }, pauses).down;
     };
-    const plus = ({ low, high }: Interval, least: number, most: number): Interval => ({ low: total(low, least), high: total(high, most) });
+    const plus = ({ low, high }: Interval, least: number, most: number): Interval => ({
+      low: total(low, least),
+      high: total(high + overruns, most),
+    });
     const most = this.mostPauses(service);
     const down = this.unavailability.of(service, this.work(), (bounds) => isEnough(plus(bounds, 0, most)));
     if (isEnough(plus(down, 0, most))) return plus(down, 0, most);
     const time = ifDecided(() => this.failoverTime(service));
     return plus(down, time ?? 0, time ?? most);
+  }
+
+  /** What the upper bound adds for outages that outlast a `grace`, although their `mttr` doesn't. */
+  overruns(service: number): number {
+    return this.recoveries.overruns(service) / yearNs;
   }
 
   /** Whether the share would be at most `allowed` if these nodes and zones only ever caused failovers. Throws OutOfWork. */
@@ -296,7 +305,16 @@ export class YearlyDowntime {
   /** Failovers and switches can overlap or cut each other short, so the timelines limit their sum. */
   private failovers(service: number): YearlyPart[] {
     const parts = [...this.deploymentFailovers(service), ...this.switches(service)];
-    const [total, most] = [parts.reduce((sum, { time }) => sum + time, 0), this.recoveries.mostPauses(service)];
+    const essential = this.unavailability.essentialDeployments(service, this.work());
+    const alternatives = parts
+      .flatMap((part) => (part.kind === 'failover' ? part.deployments : []))
+      .filter((each) => !essential.includes(each));
+    const bound = this.recoveries.mostPauses(service, alternatives.length > 0);
+    if (bound === Infinity) return parts;
+    // The outages already include the failovers of an alternative without which the others don't suffice.
+    const included = [...new Set(alternatives)].filter((each) => !new Outage(this.graph, { components: [each] }).isUp(service));
+    const most = Math.max(0, bound - included.reduce((sum, each) => sum + this.pausesAlone(each), 0));
+    const total = parts.reduce((sum, { time }) => sum + time, 0);
     return total <= most ? parts : parts.map((part) => ({ ...part, time: (part.time * most) / total }));
   }
 

@@ -3,7 +3,7 @@ import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import { type Condition, componentAt, componentsIn, hasGrace, type ServiceGraph } from '../../services/graph.ts';
-import { copiesOf, linesOf, primaryOf, reliedOnBy, standbysOf, storeNeeds, storeOf } from '../../services/stores.ts';
+import { copiesOf, linesOf, primaryOf, reliedOnBy, standbysOf, storeNeeds, storeOf, withoutGuards } from '../../services/stores.ts';
 import { type GraphIndex, graphIndexOf, type Scope, scopeOf } from '../../services/timeline/scope.ts';
 
 /*
@@ -49,8 +49,8 @@ export class Clusters {
 
   /** The stores whose data counts for a service, and the standbys that it reads. A used deployment holds none of the service's data. */
   dataOf(service: number): ReadonlySet<number> {
-    const { graph } = this;
     return getOrInsert(this.data, service, () => {
+      const graph = withoutGuards(this.graph);
       const reached = [...reliedOnBy(graph, [service], false)];
       const stores = reached.filter((component) => !this.isService(component));
       const named = graph.copies

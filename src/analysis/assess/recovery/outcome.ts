@@ -1,4 +1,5 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { once } from '../../../base/once.ts';
 import type { System } from '../../../language/model/system.ts';
 import { type Condition, componentAt } from '../../services/graph.ts';
 import { copiesAlong, needOn, primaryOf, type Route, routesOf } from '../../services/stores.ts';
@@ -29,7 +30,7 @@ export class Outcome {
     readonly damage: Damage,
     readonly plan: Plan,
     readonly side: number,
-    times: PauseTimes,
+    private readonly times: PauseTimes,
   ) {
     const { scope, incidents } = damage;
     this.home = timelineOf(scope, incidents[side] as Incident, plan, times);
@@ -41,15 +42,27 @@ export class Outcome {
 
   /** The side that decides the downtime: the worst of those that have all needs, since any may have the clients, or else the soonest. */
   timelineFor(subject: Subject): Timeline {
-    if (this.timelines.length === 1) return this.home;
-    const soonestFirst = this.timelines.toSorted((a, b) => Math.sign(downtimeOf(a, subject) - downtimeOf(b, subject) || 0));
-    return soonestFirst.findLast((each) => downtimeOf(each, subject, ['stopped', 'blocked']) === 0) ?? (soonestFirst[0] as Timeline);
+    const own = this.sideFor(subject);
+    const isSlower = (each: Timeline): boolean => hasNeeds(each, subject) && downtimeOf(each, subject) > downtimeOf(own, subject);
+    return this.abandonedSides().find(isSlower) ?? own;
   }
 
+  private sideFor(subject: Subject): Timeline {
+    if (this.timelines.length === 1) return this.home;
+    const soonestFirst = this.timelines.toSorted((a, b) => Math.sign(downtimeOf(a, subject) - downtimeOf(b, subject) || 0));
+    return soonestFirst.findLast((each) => hasNeeds(each, subject)) ?? (soonestFirst[0] as Timeline);
+  }
+
+  /** The other side as if it kept its stores. A takeover doesn't bring the clients there back any sooner. */
+  private readonly abandonedSides = once((): Timeline[] => {
+    const { scope, incidents } = this.damage;
+    if (this.home.state.moved.size === 0) return [];
+    return incidents.filter((_, at) => at !== this.side).map((incident) => timelineOf(scope, incident, waiting, this.times));
+  });
+
   downtimeOf(subject: Subject): Downtime {
-    const timeline = this.timelineFor(subject);
-    const time = downtimeOf(timeline, subject);
-    return { time, stops: time > 0 && stops(timeline, subject) };
+    const time = downtimeOf(this.timelineFor(subject), subject);
+    return { time, stops: time > 0 && stops(this.sideFor(subject), subject) };
   }
 
   /** The downtime of something that needs all of these parts. */
@@ -91,6 +104,10 @@ export class Outcome {
     const missed = this.home.log.missed.get(deployment);
     return this.damage.reachesAll || members.some((node) => missed?.has(node));
   }
+}
+
+function hasNeeds(timeline: Timeline, subject: Subject): boolean {
+  return downtimeOf(timeline, subject, ['stopped', 'blocked']) === 0;
 }
 
 /** A freeze or partition of up to a minute counts as a failover. */

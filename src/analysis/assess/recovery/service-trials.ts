@@ -9,12 +9,10 @@ import {
   neededBy,
   type ServiceGraph,
   type StandbyCopy,
-  withConditions,
 } from '../../services/graph.ts';
-import { storeNeeds, storeOf } from '../../services/stores.ts';
+import { storeNeeds, storeOf, withoutGuards } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
-import { always } from '../../services/what-if-map.ts';
 import type { Course, CourseDetails, Gap, LostData } from '../assessment.ts';
 import type { Cluster } from './clusters.ts';
 import { type Disaster, faultsOfDisaster } from './disasters.ts';
@@ -116,12 +114,11 @@ export class ServiceTrials {
   /** The standbys that the service falls back to without a promotion, while their original is out for longer than the goal allows. */
   unpromoted(): Gap[] {
     const { graph } = this.planner.clusters;
-    const unguarded = once(() => withConditions(graph, (need) => ('isGuard' in need ? always : undefined)));
     const rto = this.goal?.rto ?? Infinity;
     const needed = graph.copies ? neededBy(graph, this.service) : [];
     return (graph.copies ?? []).flatMap((copy): Gap | [] => {
       if (copy.kind !== 'standby' || !needed.includes(copy.original) || !needed.includes(copy.component)) return [];
-      if (!fallsBack(unguarded(), this.service, copy)) return [];
+      if (!fallsBack(withoutGuards(graph), this.service, copy)) return [];
       const lines = needed.flatMap((component) => componentAt(graph, component).needs);
       const needs = storeNeeds(graph, lines).filter((need) => storeOf(graph, need) === copy.original);
       const isLate = ({ cluster, disaster }: Share): boolean => {

@@ -13,6 +13,7 @@ import {
 } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { criticalPath, type RecoveryStep, type Wait, waitOf } from '../../services/timeline/steps.ts';
+import type { Timeline } from '../../services/timeline/timeline.ts';
 import { Outage } from '../../services/what-if.ts';
 import { modelOf, nodeBudget, outageBudget } from '../faults.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
@@ -37,15 +38,21 @@ interface SingleFailure {
   readonly down: number;
   /** Null without an `mttr`. */
   readonly repair: number | null;
+  readonly mtbf: number | null;
   readonly disaster: Disaster;
   readonly outageIn: (graph: ServiceGraph) => Outage;
 }
+
+/** In larger systems, the bound for alternatives that fail over together isn't worth a timeline for each node. */
+const maxNodes = 100;
 
 /** What one failure does to a service. */
 interface Effect {
   readonly change: YearlyChange | null;
   /** The downtime besides the wait for the repair, in ns a year. */
   readonly pauses: number;
+  /** What it adds if its outages vary in length, so that some outlast a `grace`. */
+  readonly overruns?: number;
 }
 
 /** Weights the timelines of single failures, with the plans that their goals call for. Failures that overlap last until a repair. */
@@ -64,16 +71,22 @@ export class YearlyRecoveries {
   ) {}
 
   of(service: number): YearlyChange[] {
-    return this.effectsOn(service).flatMap(({ change }) => change ?? []);
+    return !this.hasTimes() ? [] : this.effectsOn(service).flatMap(({ change }) => change ?? []);
   }
 
   /** An upper bound on all failovers and switches, in ns a year. A timeline doesn't show pauses that repeat until the repair. */
-  mostPauses(service: number): number {
+  mostPauses(service: number, hasAlternatives: boolean): number {
     const { system } = this;
+    if (!this.hasTimes() && !(hasAlternatives && system.nodes.length <= maxNodes)) return Infinity;
     const repeats = (component: number): boolean =>
       pausesOf(system, deploymentAt(system, component) as Deployment).pauses.some(({ every }) => every !== null);
-    if (this.singles().length === 0 || deploymentsNeededBy(this.graph, service).some(repeats)) return Infinity;
+    if (deploymentsNeededBy(this.graph, service).some(repeats)) return Infinity;
     return this.effectsOn(service).reduce((sum, { pauses }) => sum + pauses, 0);
+  }
+
+  /** In ns a year. */
+  overruns(service: number): number {
+    return !this.hasTimes() ? 0 : this.effectsOn(service).reduce((sum, { overruns = 0 }) => sum + overruns, 0);
   }
 
   private effectsOn(service: number): Effect[] {
@@ -84,7 +97,7 @@ export class YearlyRecoveries {
     });
   }
 
-  private effectOf({ failures, down, repair, disaster, outageIn }: SingleFailure, service: number, allUp: number): Effect | null {
+  private effectOf({ failures, down, repair, mtbf, disaster, outageIn }: SingleFailure, service: number, allUp: number): Effect | null {
     const planner = this.planner();
     const parts = planner.clusters
       .of(service)
@@ -97,12 +110,15 @@ export class YearlyRecoveries {
     const time = parts.reduce((most, part) => Math.max(most, part.time), 0);
     const inYear = (length: number): number | null => (repair && length < openEnded ? (down * yearNs * length) / repair : null);
     if (!outageIn(this.counted).isUp(service)) {
-      const alone = down === 1 ? 0 : (allUp * down) / (1 - down);
-      // Without an `mttr`, nothing says how much of an outage a recovery saves.
+      const alone = down === 1 ? 0 : (yearNs * allUp * down) / (1 - down);
       const mayBeOverloaded = (): boolean => deploymentsNeededBy(this.graph, service).some((each) => this.overloaded.has(each));
-      const isCutShort = repair && time < repair && !(mayBeOverloaded() && outageIn(this.graph).isUp(service));
-      const change = isCutShort ? { failures, saved: alone * (1 - time / repair) * yearNs, added: 0 } : null;
-      return { change, pauses: inYear(Math.max(0, time - (repair ?? 0))) ?? Infinity };
+      // Without an `mttr`, nothing says how much of an outage a recovery saves.
+      if (!repair || time >= repair || (mayBeOverloaded() && outageIn(this.graph).isUp(service)))
+        return { change: null, pauses: inYear(Math.max(0, time - (repair ?? 0))) ?? Infinity };
+      const meanLength = Math.max(repair, ((mtbf ?? Infinity) * down) / (1 - down));
+      const beyond = Math.max(...parts.map(({ timeline }) => shareBeyondGrace(timeline, meanLength)));
+      const change = { failures, saved: alone * (1 - time / repair), added: 0 };
+      return { change, pauses: 0, overruns: alone * Math.max(0, beyond - time / repair) };
     }
     if (time === 0) return null;
     const declared = parts.map(({ timeline, part, stops }) => this.declaredPause(waitOf(timeline, part), failures, stops));
@@ -125,6 +141,8 @@ export class YearlyRecoveries {
     return Math.max(...declared, wait.time - uncounted.reduce((sum, length) => sum + length, 0));
   }
 
+  private readonly hasTimes = once((): boolean => this.graph.copies !== undefined || hasDeclaredFailovers(this.graph));
+
   private readonly planner = once((): Planner => {
     const { system, graph } = this;
     return new Planner(system, modelOf(system, []), null, new Clusters(graph, false), new StatedPauses(system), mostPlans);
@@ -132,7 +150,6 @@ export class YearlyRecoveries {
 
   private readonly singles = once((): SingleFailure[] => {
     const { graph, system } = this;
-    if (!graph.copies && !hasDeclaredFailovers(graph)) return [];
     const crash = nodeBudget(system, 'crash', [], 1, true) as CountedBudget;
     const outage = { ...outageBudget(system, [], 1), recovers: true } as CountedBudget;
     const spent = (budget: CountedBudget, target: number): Disaster => ({ spending: [{ budget, targets: [target] }], split: null });
@@ -143,21 +160,38 @@ export class YearlyRecoveries {
       return domain >= 0 ? spent(outage, domain) : { spending: [], split: null, external: service };
     };
     const all = [
-      ...graph.nodes.map((each, node) => ({ ...each, failures: { nodes: [node] }, disaster: spent(crash, node) })),
-      ...graph.domains.map((each, domain) => ({ ...each, failures: { domains: [domain] }, disaster: spent(outage, domain) })),
+      ...graph.nodes.map((each, node) => ({
+        ...each,
+        mtbf: system.groups[system.nodes[node]?.group ?? -1]?.attributes.mtbf ?? null,
+        failures: { nodes: [node] },
+        disaster: spent(crash, node),
+      })),
+      ...graph.domains.map((each, domain) => ({
+        ...each,
+        mtbf: system.zones[domain]?.mtbf ?? null,
+        failures: { domains: [domain] },
+        disaster: spent(outage, domain),
+      })),
       ...system.services.map(({ index, external }) => ({
         chance: componentAt(graph, index).chance,
         repair: external?.mttr ?? null,
+        mtbf: external?.mtbf ?? null,
         failures: { components: [index] },
         disaster: ofExternal(index),
       })),
     ];
-    return all.flatMap(({ chance, repair, failures, disaster }) => {
+    return all.flatMap(({ chance, repair, mtbf, failures, disaster }) => {
       const outages = new Map<ServiceGraph, Outage>();
       const outageIn = (each: ServiceGraph): Outage => getOrInsert(outages, each, () => new Outage(each, failures));
-      return chance?.down ? { failures, down: chance.down, repair, disaster, outageIn } : [];
+      return chance?.down ? { failures, down: chance.down, repair, mtbf, disaster, outageIn } : [];
     });
   });
+}
+
+/** The share of outage time that is left behind a `grace`, if outages have exponentially distributed lengths. A takeover ends long ones too. */
+function shareBeyondGrace({ scope, state }: Timeline, meanLength: number): number {
+  if (state.moved.size > 0) return 0;
+  return Math.max(0, ...scope.graces.map(({ grace = 0 }) => Math.exp(-grace / meanLength)));
 }
 
 /** Only the crash of the active node of a group causes a switch. */

@@ -64,6 +64,10 @@ export class AvailabilityGoals {
     if (gap.kind === 'imprecise') {
       const text = (names: string): string => `the availability goal of ${names}, because the exact figure would take too long to compute`;
       report.leaveOpen(service, gapId('availability-goal'), text);
+    } else if (gap.kind === 'overruns') {
+      const text = (names: string): string =>
+        `the availability goal of ${names}, which outages that outlast a \`grace\` can miss; lengthen it to several times their \`mttr\``;
+      report.gap(service, gapId('availability-goal'), text);
     } else if (gap.kind === 'risked-stops') {
       const id = gapId('availability-risks', exceptions.riskyBehind(service.index, modelsOf(system)));
       for (const stops of exceptions.riskedStops(service.index)) report.gap(service, id, affectedBy(stops));

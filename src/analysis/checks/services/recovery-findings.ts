@@ -11,6 +11,7 @@ import { isOnlyAcceptedLoss } from '../../assess/goals/stops.ts';
 import { deploymentAt } from '../../assess/needs/service-graph.ts';
 import { exceeds } from '../../assess/recovery/goals.ts';
 import { asAnswer, gapsOf, type Verdict } from '../../assess/verdict.ts';
+import { pausesOf } from '../../facts/pauses.ts';
 import { componentAt, type ServiceGraph } from '../../services/graph.ts';
 import { copiesOf, primaryOf, standbysOf } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
@@ -41,6 +42,7 @@ export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Re
     const metIf = conditionOf(graph, gap);
     return { ...figure, text: `met if ${provisoText(gap.figure, metIf)}`, meetsGoal, metIf };
   };
+  const acceptedStores = acceptedAmong(graph, recovery.losses);
   const failovers = untimed.map((component) => stepText(graph, { kind: 'failover', component }));
   return {
     faultModel: model.name,
@@ -49,6 +51,7 @@ export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Re
     loss: {
       ...judged(loss, lossFigure(graph, recovery, gapsOf(loss).length > 0)),
       ...(isOnlyAcceptedLoss(recovery) && { isAccepted: true }),
+      ...(acceptedStores.length > 0 && { acceptedStores }),
     },
     how: slowest.time < openEnded ? pathText(graph, slowest) || joined(failovers) : '',
   };
@@ -62,6 +65,10 @@ function timeFigure(time: number, isOpen: boolean): Figure {
   return { value: time, text: timeText(time) };
 }
 
+function acceptedAmong(graph: ServiceGraph, losses: readonly LostData[]): string[] {
+  return losses.flatMap(({ store, isAccepted }) => (isAccepted ? componentAt(graph, store).name : []));
+}
+
 function lossFigure(graph: ServiceGraph, { lossiest: { losses }, losses: all }: Recovery, isOpen: boolean): Figure {
   const [worst] = losses;
   if (worst === undefined) return isOpen ? { value: 'unknown', text: 'not checked' } : { value: 0, text: 'nothing' };
@@ -72,7 +79,7 @@ function lossFigure(graph: ServiceGraph, { lossiest: { losses }, losses: all }: 
       .filter((each) => !each.isAccepted && !alike.some(({ store }) => store === each.store))
       .map(({ store }) => componentAt(graph, store).name),
   );
-  const accepted = all.flatMap((each) => (each.isAccepted ? componentAt(graph, each.store).name : []));
+  const accepted = acceptedAmong(graph, all);
   const rest = [
     ...(others.size > 0 ? [`, less of ${listed([...others], 2)}`] : []),
     ...(accepted.length > 0 ? [`, besides accepted losses of ${listed(accepted, 2)}`] : []),
@@ -90,7 +97,8 @@ export function goalGapText({ system, graph }: Engine, gap: Gap): string {
   const deployment = typeof origin === 'number' ? deploymentAt(system, origin) : undefined;
   if (deployment === undefined) return reason;
   const assume = (figure: string): string => `${reason}; measure it, and write \`assume ${deployment.called} (${figure}: …) because "…"\``;
-  if (gap.kind === 'condition') return assume(gap.figure);
+  const { unknown, unset = [] } = pausesOf(system, deployment);
+  if (gap.kind === 'condition') return gap.figure === 'failover' && unset.length > 0 ? `${reason}; ${unknown}` : assume(gap.figure);
   if (gap.kind === 'failover-time') return assume('failover');
   return gap.kind === 'loss-amount'
     ? `${reason}; if you can afford that, write \`${acceptHead('lost_writes', deployment.called)} because "…"\``
@@ -136,7 +144,7 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
     outcomes: harm.outcomes,
     faultModel: model.name,
     help:
-      standbyHelp(engine, course, parts) ??
+      (loss?.copies?.some((copy) => copy.kind === 'standby') ? null : standbyHelp(engine, course, parts)) ??
       (loss ? lossHelp(graph, loss, goal) : timeHelp(engine, course, goal, plainGroupOf(engine, root))),
     notes,
     keyNotes: notes,
@@ -217,8 +225,9 @@ function lossHelp(graph: ServiceGraph, { store, amount, copies = [] }: LostData,
     if (rpo === null)
       return `Without an \`rpo\`, no write may be lost. If this loss is acceptable, add \`rpo: ${durationLiteral(amount)}\`.`;
     if (copies[0]?.kind !== 'backup') return 'Lower the lag, or raise the `rpo`.';
+    if (copies.length > 1) return 'Back up more often, lower the lag, or raise the `rpo`.';
     const stateless =
-      kind === 'group'
+      kind === 'group' && standbysOf(graph, store).length === 0
         ? ` If \`${name}\` holds no data, replace its backup with \`rebuild ${name} (takes: ${durationLiteral(copies[0].time)})\`.`
         : '';
     return `Back up more often, or raise the \`rpo\`.${stateless}`;

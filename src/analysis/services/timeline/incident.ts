@@ -33,7 +33,7 @@ export interface PauseTimes {
 /** The routes that operators may take for each store. The first that ends replaces the store for all users. Other stores wait. */
 export type Plan = ReadonlyMap<number, readonly Route[]>;
 
-export const waiting: Plan = new Map();
+export const waiting: ReadonlyMap<number, readonly Route[]> = new Map();
 
 /** Failures that all end after `repair` ns and destroy nothing. */
 export function lastingIncident({ nodes, domains, components }: Failures, repair: number = Infinity): Incident {

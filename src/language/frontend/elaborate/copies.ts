@@ -17,7 +17,8 @@ import { checkZone } from './system-nodes.ts';
 export function elaborateStandbys(nodes: readonly ast.Standby[], system: SystemContext): StandbyCode[] {
   const { scope, context } = system;
   const standbys: StandbyCode[] = [];
-  const originalOf = (store: Store): Store | undefined => standbys.find(({ copy }) => isSameStore(copy, store))?.original;
+  const originals = new Map<string, Store>();
+  const originalOf = (store: Store): Store | undefined => originals.get(JSON.stringify(store));
   const follows = (store: Store | undefined, first: Store): boolean =>
     store !== undefined && (isSameStore(store, first) || follows(originalOf(store), first));
   for (const node of nodes) {
@@ -32,7 +33,10 @@ export function elaborateStandbys(nodes: readonly ast.Standby[], system: SystemC
       });
     } else if (originalOf(copy)) {
       context.error('DS1274', span, `\`${node.copy}\` is already a standby`, { help: 'Give each original a standby of its own.' });
-    } else standbys.push({ original, copy, attributes, span });
+    } else {
+      standbys.push({ original, copy, attributes, span });
+      originals.set(JSON.stringify(copy), original);
+    }
   }
   return standbys;
 }
