@@ -101,7 +101,7 @@ export class Layout {
     // A standby that nothing needs loses no write that was acknowledged.
     const needed = reachable([service], (name) => targetsOf(design, name, allEdges));
     const possible = [...reachable([service], indirect)].filter((store) => needed.has(store) || !named(standbys, store));
-    // Whoever reads from a standby may miss the writes that its original has lost.
+    // A reader of a standby may miss the writes that its original has lost.
     possible.push(...reachable([...needed], (name) => standbys.flatMap((standby) => (standby.name === name ? standby.original : []))));
     return { sure: [...reachable([service], direct)], possible };
   }

@@ -366,7 +366,7 @@ export class Play {
     return !this.down.has(keptIn) && !this.destroyed.has(keptIn) && this.areMet(needsOf(design, name, starting), serving);
   }
 
-  /** Whether the route proceeds in every reading: the store itself fails a running need, and the route would mend that. */
+  /** Whether the route proceeds in every reading: the store itself fails a running need, and the route would fix that. */
   private isSureToProceed(store: string, route: Route, serving: View): boolean {
     if (!this.hasSource(store, route, serving)) return false;
     const settled = this.withoutWaits();

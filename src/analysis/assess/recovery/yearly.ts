@@ -14,15 +14,14 @@ import {
 import { openEnded } from '../../services/timeline/incident.ts';
 import { criticalPath, type RecoveryStep, type Wait, waitOf } from '../../services/timeline/steps.ts';
 import type { Timeline } from '../../services/timeline/timeline.ts';
-import { Outage } from '../../services/what-if.ts';
-import { modelOf, nodeBudget, outageBudget } from '../faults.ts';
+import { modelOf } from '../faults.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
 import { Clusters } from './clusters.ts';
-import type { CountedBudget, Disaster } from './disasters.ts';
 import { StatedPauses } from './pause-times.ts';
 import { Planner, reaches } from './planner.ts';
 import { mostPlans } from './recoveries.ts';
 import { cautious } from './search.ts';
+import { type SingleFailure, singleFailuresOf } from './single-failures.ts';
 
 /** What standbys, backups and declared times change about the downtime that one failure causes. Times are in ns a year. */
 export interface YearlyChange {
@@ -31,16 +30,6 @@ export interface YearlyChange {
   readonly saved: number;
   /** The pauses beyond those of deployments. Null if nothing says how often it fails. */
   readonly added: number | null;
-}
-
-interface SingleFailure {
-  readonly failures: Failures;
-  readonly down: number;
-  /** Null without an `mttr`. */
-  readonly repair: number | null;
-  readonly mtbf: number | null;
-  readonly disaster: Disaster;
-  readonly outageIn: (graph: ServiceGraph) => Outage;
 }
 
 /** In larger systems, the bound for alternatives that fail over together isn't worth a timeline for each node. */
@@ -71,7 +60,7 @@ export class YearlyRecoveries {
   ) {}
 
   of(service: number): YearlyChange[] {
-    return !this.hasTimes() ? [] : this.effectsOn(service).flatMap(({ change }) => change ?? []);
+    return this.hasTimes() ? this.effectsOn(service).flatMap(({ change }) => change ?? []) : [];
   }
 
   /** An upper bound on all failovers and switches, in ns a year. A timeline doesn't show pauses that repeat until the repair. */
@@ -86,7 +75,7 @@ export class YearlyRecoveries {
 
   /** In ns a year. */
   overruns(service: number): number {
-    return !this.hasTimes() ? 0 : this.effectsOn(service).reduce((sum, { overruns = 0 }) => sum + overruns, 0);
+    return this.hasTimes() ? this.effectsOn(service).reduce((sum, { overruns = 0 }) => sum + overruns, 0) : 0;
   }
 
   private effectsOn(service: number): Effect[] {
@@ -97,7 +86,11 @@ export class YearlyRecoveries {
     });
   }
 
-  private effectOf({ failures, down, repair, mtbf, disaster, outageIn }: SingleFailure, service: number, allUp: number): Effect | null {
+  private effectOf(
+    { failures, down, mttr: repair, mtbf, disaster, outageIn }: SingleFailure,
+    service: number,
+    allUp: number,
+  ): Effect | null {
     const planner = this.planner();
     const parts = planner.clusters
       .of(service)
@@ -108,7 +101,8 @@ export class YearlyRecoveries {
       });
     if (parts.length === 0) return null;
     const time = parts.reduce((most, part) => Math.max(most, part.time), 0);
-    const inYear = (length: number): number | null => (repair && length < openEnded ? (down * yearNs * length) / repair : null);
+    const perYear = yearNs * Math.max(repair ? down / repair : 0, mtbf ? 1 / mtbf : 0);
+    const inYear = (length: number): number | null => (repair !== null && perYear > 0 && length < openEnded ? perYear * length : null);
     if (!outageIn(this.counted).isUp(service)) {
       const alone = down === 1 ? 0 : (yearNs * allUp * down) / (1 - down);
       const mayBeOverloaded = (): boolean => deploymentsNeededBy(this.graph, service).some((each) => this.overloaded.has(each));
@@ -148,47 +142,10 @@ export class YearlyRecoveries {
     return new Planner(system, modelOf(system, []), null, new Clusters(graph, false), new StatedPauses(system), mostPlans);
   });
 
-  private readonly singles = once((): SingleFailure[] => {
-    const { graph, system } = this;
-    const crash = nodeBudget(system, 'crash', [], 1, true) as CountedBudget;
-    const outage = { ...outageBudget(system, [], 1), recovers: true } as CountedBudget;
-    const spent = (budget: CountedBudget, target: number): Disaster => ({ spending: [{ budget, targets: [target] }], split: null });
-    const ofExternal = (service: number): Disaster => {
-      const domain = system.zones.findIndex(
-        ({ fault }) => fault?.kind === 'outage' && fault.store.kind === 'service' && fault.store.service === service,
-      );
-      return domain >= 0 ? spent(outage, domain) : { spending: [], split: null, external: service };
-    };
-    const all = [
-      ...graph.nodes.map((each, node) => ({
-        ...each,
-        mtbf: system.groups[system.nodes[node]?.group ?? -1]?.attributes.mtbf ?? null,
-        failures: { nodes: [node] },
-        disaster: spent(crash, node),
-      })),
-      ...graph.domains.map((each, domain) => ({
-        ...each,
-        mtbf: system.zones[domain]?.mtbf ?? null,
-        failures: { domains: [domain] },
-        disaster: spent(outage, domain),
-      })),
-      ...system.services.map(({ index, external }) => ({
-        chance: componentAt(graph, index).chance,
-        repair: external?.mttr ?? null,
-        mtbf: external?.mtbf ?? null,
-        failures: { components: [index] },
-        disaster: ofExternal(index),
-      })),
-    ];
-    return all.flatMap(({ chance, repair, mtbf, failures, disaster }) => {
-      const outages = new Map<ServiceGraph, Outage>();
-      const outageIn = (each: ServiceGraph): Outage => getOrInsert(outages, each, () => new Outage(each, failures));
-      return chance?.down ? { failures, down: chance.down, repair, mtbf, disaster, outageIn } : [];
-    });
-  });
+  private readonly singles = once((): SingleFailure[] => singleFailuresOf(this.system, this.graph));
 }
 
-/** The share of outage time that is left behind a `grace`, if outages have exponentially distributed lengths. A takeover ends long ones too. */
+/** The share of outage time that a `grace` leaves, if the lengths are exponentially distributed. A takeover ends long outages too. */
 function shareBeyondGrace({ scope, state }: Timeline, meanLength: number): number {
   if (state.moved.size > 0) return 0;
   return Math.max(0, ...scope.graces.map(({ grace = 0 }) => Math.exp(-grace / meanLength)));

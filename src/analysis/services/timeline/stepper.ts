@@ -15,7 +15,7 @@ import type { Scope, StoreNeed } from './scope.ts';
 import { type Level, type PendingPause, State, View } from './state.ts';
 import { Timers } from './timers.ts';
 
-/** When something was under way. */
+/** When something was in progress. */
 export interface Period {
   readonly start: number;
   readonly end: number;
@@ -69,7 +69,7 @@ export class Stepper {
       this.repairs.set(node, repair);
       this.state.stoppedNodes.add(node);
     }
-    for (const component of scope.components) this.strike(component);
+    for (const component of scope.components) this.inject(component);
   }
 
   view(level: Level): View {
@@ -92,7 +92,7 @@ export class Stepper {
   }
 
   /** What the disaster does to a component directly. */
-  private strike(component: number): void {
+  private inject(component: number): void {
     const { incident } = this;
     const { sites, failover } = componentAt(this.graph, component);
     const failed = sites ? [...incident.domains.keys()] : [];
@@ -276,7 +276,7 @@ export class Stepper {
     return false;
   }
 
-  /** Nobody replaces a store that only fails over, or that an alternative covers. A route that is under way goes on until the store serves. */
+  /** Nobody replaces a store that only fails over, or that an alternative covers. A route that is in progress goes on until the store serves. */
   private isLacked(store: number, { need, line }: StoreNeed, mode: 'serving' | 'reachable'): boolean {
     const { holds } = this.view(mode);
     return this.incident.destroyed.has(store) || (!holds(need) && !holds(line));

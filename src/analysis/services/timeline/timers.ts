@@ -2,9 +2,9 @@
 export class Timers {
   private readonly running = new Map<unknown, { readonly start: number; readonly end: number }>();
 
-  /** Whether something has been under way for its whole length without a break. */
-  isDue(key: unknown, isUnderWay: boolean, length: number, now: number): boolean {
-    if (!isUnderWay) {
+  /** Whether something has been in progress for its whole length without a break. */
+  isDue(key: unknown, isInProgress: boolean, length: number, now: number): boolean {
+    if (!isInProgress) {
       this.running.delete(key);
       return false;
     }
@@ -13,7 +13,7 @@ export class Timers {
     return timer.end <= now;
   }
 
-  /** Undefined unless it is under way. */
+  /** Undefined unless it is in progress. */
   startOf(key: unknown): number | undefined {
     return this.running.get(key)?.start;
   }
