@@ -1,7 +1,7 @@
 /* Systems in which two features meet. Each file says what must happen. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { check } from '../assess/commands.ts';
+import { analyze, check } from '../assess/commands.ts';
 import { answer, hour, minute, withLines } from './answer.ts';
 import { tenants } from './tenants.ts';
 
@@ -112,4 +112,14 @@ test('the `accept` line that a goal asks for is needed', () => {
       service Mail { needs failover(first, second, after: 5min) \n survives Region with (rto: 4h) } }`;
   expect(answer(text).errors).toEqual(['DS3906 Region']);
   expect(answer(withLines(text, 'accept data_loss of first because "They are sent again."')).errors).toEqual([]);
+});
+
+test('the map shows a condition only for the fault model that has it', () => {
+  const lines = 'zone eu, us \n node web in eu \n rebuild web in us (takes: 20min) \n faults Region { outage 1 of [eu] }';
+  const text = withLines(reported('unknown-time'), lines)
+    .replace('any zone', '1 of [a, b, c]')
+    .replace('needs Queue', 'needs Queue, web')
+    .replace('survives ZoneLoss', 'survives ZoneLoss, Region');
+  const { click } = analyze(text);
+  expect([click('a').Mail, click('eu').Mail]).toEqual(['unknown', 'pause']);
 });

@@ -144,9 +144,11 @@ function assessedOutage(cells: Cells, component: number, cases: readonly FaultCa
   };
 }
 
-function hasOpenGoal({ downtime, recovery, faultModels }: ServiceVerdict): boolean {
+/** @param under the only fault model whose `survives` line counts. */
+function hasOpenGoal({ downtime, recovery, faultModels }: ServiceVerdict, under?: string): boolean {
   const isGoal = (model: string | null): boolean => recovery?.some(({ faultModel, goal }) => goal && faultModel === model) ?? false;
-  return downtime?.holds === 'undecided' || faultModels.some(({ name, survives }) => survives === 'undecided' && isGoal(name));
+  const models = faultModels.filter(({ name }) => under === undefined || name === under);
+  return downtime?.holds === 'undecided' || models.some(({ name, survives }) => survives === 'undecided' && isGoal(name));
 }
 
 /** A downtime goal that holds is left out, because it doesn't excuse a stop as a `survives` line does. */
@@ -165,7 +167,7 @@ function goalAfter(engine: Engine, checked: ServiceVerdict, { model }: FaultCase
     nodes,
     domains: model.budgets.flatMap((budget) => (budget.kind === 'outage' ? budget.zones : [])),
   });
-  if (gaps.length > 0 || (hasOpenGoal(checked) && !outage.holds(uncheckedGoal(engine, service).holdsIf)))
+  if (gaps.length > 0 || (hasOpenGoal(checked, model.name) && !outage.holds(uncheckedGoal(engine, service).holdsIf)))
     return [{ verdict: 'open', rto, copies }];
   if (isOnlyAcceptedLoss(recovery)) return [{ verdict: 'accepted', rto, copies }];
   return survives ? [{ verdict: 'holds', rto, copies }] : [];
