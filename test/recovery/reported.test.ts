@@ -123,3 +123,33 @@ test('the map shows a condition only for the fault model that has it', () => {
   const { click } = analyze(text);
   expect([click('a').Mail, click('eu').Mail]).toEqual(['unknown', 'pause']);
 });
+
+test.each(['atleast(2, db)', 'atleast(2, [atleast(2, db), web])', 'majority([atleast(2, db), web])', 'Both'])(
+  '`%s` asks for two nodes of a standby',
+  (need) => {
+    const errorsWith = (size: number) =>
+      answer(`system S { zone eu, us \n node db[2] in eu \n node web in us \n node replica[${size}] in us \n quorum Both = atleast(2, db) * web
+      standby replica of db (lag: 1s, failover: 1min) \n faults F { outage 1 of [eu] }
+      service A { needs ${need} \n survives F with (rto: 1h, rpo: 1min) } }`).errors.filter((each) => each.startsWith('DS39'));
+    expect([errorsWith(1), errorsWith(2)]).toEqual([['DS3906 F'], []]);
+  },
+);
+
+test('a restored standby is no larger than it was', () => {
+  const downtimeWith = (size: number) =>
+    answer(`system S { zone eu, us \n node db[2] in eu \n node replica[${size}] in eu \n faults F { outage 1 of [eu] }
+      standby replica of db (lag: 1s, failover: 1min) \n backup dump of replica in us (every: 9s, restore: 1h)
+      service A { needs atleast(2, db) \n survives F with (rto: 2h, rpo: 1min) } }`).F;
+  expect([downtimeWith(1), downtimeWith(2)]).toEqual([
+    [forever, expect.anything()],
+    [hour + minute, 10],
+  ]);
+});
+
+test('a leader that needs a deployment also needs what the leader of that one needs', () => {
+  const text = `import Etcd from "dsys/products"
+    system S { node front[3] \n node back[3] \n external Keys \n run Etcd as outer on front \n run Etcd as inner on back
+      dependencies of front { leader needs inner } \n dependencies of back { leader needs Keys }
+      faults F { outage 1 of [Keys] } \n service A { needs outer } }`;
+  expect(check(text).checked.services.at(-1)!.faultModels).toMatchObject([{ name: 'F', survives: false }]);
+});

@@ -1,7 +1,7 @@
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Budget } from '../../language/model/budget.ts';
 import type { System } from '../../language/model/system.ts';
-import { componentAt, componentsIn, leavesOf } from '../services/graph.ts';
+import { componentAt, componentsIn, leavesOf, withLeaderNeeds } from '../services/graph.ts';
 import type { Gap, Verdicts } from './assessment.ts';
 import type { CutOffFaults } from './faults.ts';
 import { unplacedNodes } from './gaps/unplaced-nodes.ts';
@@ -28,7 +28,8 @@ export function unreadyLeaders(survivals: Survivals, origin: number, model: CutO
     }
     const hasOtherFaults = model?.cuts !== undefined || model?.budgets.some(({ kind }) => kind === 'partition' || kind === 'timing');
     const isUnplaced = model !== null && nodes.some((node) => unplacedNodes(system, model).has(node));
-    isOpen ||= hasOtherFaults || isUnplaced || needsRelays(system, [...new Set([...candidates, ...nodes])]);
+    const hasOtherLeaders = componentsIn(graph, needs).some((need) => withLeaderNeeds(graph, need).length > 0);
+    isOpen ||= hasOtherFaults || hasOtherLeaders || isUnplaced || needsRelays(system, [...new Set([...candidates, ...nodes])]);
   }
   return { harms: [], gaps: isOpen ? [{ kind: 'leader', origin }] : [] };
 }

@@ -78,7 +78,11 @@ export class Searches {
     const canFailLate = this.hasLateOutages() && this.recoveries().canFailLate(component);
     const timed = canFailLate ? this.withLateOutages(component, faults, found, recoveryOf) : found;
     const gaps = timed.gaps.filter((gap) => !isAboutLeaders(gap));
-    return gaps.length < timed.gaps.length && recoveryOf().isAutomatic ? { ...timed, gaps } : timed;
+    if (gaps.length === timed.gaps.length) return timed;
+    if (recoveryOf().isAutomatic) return { ...timed, gaps };
+    const course = timed.stop ? null : recoveryOf().stopping();
+    // A partition or a freeze ends by itself, which makes it less than a stop.
+    return course && !course.sides && course.faults.omitting.length === 0 ? stopped(component, { kind: 'timeline', course }) : timed;
   }
 
   /** For a service whose outages can begin late, or be ridden out. */

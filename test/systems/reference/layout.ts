@@ -102,7 +102,8 @@ export class Layout {
     const needed = reachable([service], (name) => targetsOf(design, name, allEdges));
     const possible = [...reachable([service], indirect)].filter((store) => needed.has(store) || !named(standbys, store));
     // A reader of a standby may miss the writes that its original has lost.
-    possible.push(...reachable([...needed], (name) => standbys.flatMap((standby) => (standby.name === name ? standby.original : []))));
+    const read = [...needed, ...[...reachable([service], indirect)].flatMap((name) => targetsOf(design, name, allEdges))];
+    possible.push(...reachable(read, (name) => standbys.flatMap((standby) => (standby.name === name ? standby.original : []))));
     return { sure: [...reachable([service], direct)], possible };
   }
 
@@ -112,11 +113,7 @@ export class Layout {
     return [
       ...own(standbys).flatMap(({ name, lag, takes }): Route[] => [
         { kind: 'promote', standby: name, takes, loses: lag },
-        ...this.routesOf(name).map((next) => ({
-          ...next,
-          takes: next.takes + (next.kind === 'promote' ? takes : 0),
-          loses: next.loses + lag,
-        })),
+        ...this.routesOf(name).map((next) => ({ ...next, takes: next.takes + takes, loses: next.loses + lag })),
       ]),
       ...own(backups).map((backup): Route => ({ kind: 'restore', backup, takes: backup.takes, loses: backup.every })),
       ...own(rebuilds).map(({ place, takes }): Route => ({ kind: 'rebuild', place, takes, loses: 0 })),

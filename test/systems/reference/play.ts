@@ -76,10 +76,17 @@ export class Play {
     const deployment = named(design.deployments, store);
     const isStandby = named(design.standbys, store) !== undefined;
     const holdsData = !isStandby && (deployment ? !protocols[deployment.protocol].isStateless : this.layout.isDeclaredStore(store));
-    if (this.isDestroyed(store) && (holdsData || isStandby || deployment)) return holdsData ? Infinity : this.either(0, Infinity);
+    if (this.isDestroyed(store) && (holdsData || isStandby || deployment))
+      return this.either(holdsData ? this.leastLag(store) : 0, Infinity);
     if (deployment === undefined || !protocols[deployment.protocol].lags) return 0;
     const hasFailedOver = this.nodesOf(store).some((node) => this.destroyed.has(node));
     return hasFailedOver ? (named(design.assumptions, store)?.maxLag ?? this.either(0, long)) : 0;
+  }
+
+  /** What the best standby that survives lacks. */
+  private leastLag(store: string): number {
+    const kept = (this.layout.routes.get(store) ?? []).filter((route) => route.kind === 'promote' && !this.isDestroyed(route.standby));
+    return Math.min(...kept.map(({ loses }) => loses));
   }
 
   private either<Value>(hopeful: Value, wary: Value): Value {

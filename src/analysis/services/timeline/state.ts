@@ -1,4 +1,14 @@
-import { activeParts, type Component, type Condition, componentAt, isUseOf, type Restore, type Threshold } from '../graph.ts';
+import {
+  activeParts,
+  type Component,
+  type Condition,
+  componentAt,
+  isUseOf,
+  leavesOf,
+  type Restore,
+  type ServiceGraph,
+  type Threshold,
+} from '../graph.ts';
 import { needOn, type Route } from '../stores.ts';
 import type { Incident } from './incident.ts';
 import type { Scope } from './scope.ts';
@@ -39,7 +49,7 @@ export class State {
   /** The rate that promotions have added to a node group. */
   addedLoadOn(group: number): number {
     let sum = 0;
-    for (const [store, { host, restore }] of this.moved) if (host === group && !restore) sum += this.scope.loads.get(store) ?? 0;
+    for (const [store, { host }] of this.moved) if (host === group && store !== group) sum += this.scope.loads.get(store) ?? 0;
     return sum;
   }
 }
@@ -115,12 +125,14 @@ export class View {
   }
 
   /** @param arriving the load of the store, if the state doesn't include it yet. */
-  private holdsAfter({ host, restore }: Route, need: Condition, arriving: number = 0): boolean {
+  private holdsAfter({ host, restore, standbys }: Route, need: Condition, arriving: number = 0): boolean {
     const { graph, loads } = this.state.scope;
-    if (restore) return this.works(restore);
+    const added = this.state.addedLoadOn(host) + arriving;
+    if (restore && standbys.length === 0 && added === 0) return this.works(restore);
     const onHost = needOn(graph, host, need);
-    if (onHost.kind !== 'atleast' || onHost.rate === undefined) return this.holdsInPlace(onHost);
-    return this.carries(onHost, (loads.get(host) ?? 0) + this.state.addedLoadOn(host) + arriving);
+    const rate = onHost.kind === 'atleast' && onHost.rate !== undefined ? (loads.get(host) ?? 0) + added : null;
+    if (restore) return this.works(restore) && fitsNewNodes(graph, onHost, rate);
+    return rate === null ? this.holdsInPlace(onHost) : this.carries(onHost as Threshold, rate);
   }
 
   /** New nodes work while their own needs do, which can lead back to them. */
@@ -167,6 +179,13 @@ export class View {
   private carries(need: Threshold, rate: number): boolean {
     return this.capacityOf(need) >= rate * (1 - roundingError);
   }
+}
+
+/** A restored standby has as many nodes as it had. */
+function fitsNewNodes({ nodes }: ServiceGraph, need: Condition, rate: number | null): boolean {
+  if (need.kind !== 'atleast') return true;
+  if (rate === null) return need.count <= need.of.length;
+  return leavesOf([need]).nodes.reduce((sum, node) => sum + (nodes[node]?.capacity ?? 0), 0) >= rate * (1 - roundingError);
 }
 
 /** Sums of rates such as 1/min aren't exact. */

@@ -204,7 +204,8 @@ export class Stepper {
   }
 
   private startsOf(node: number): readonly Condition[] {
-    return this.graph.components[this.graph.nodes[node]?.component ?? -1]?.startsAfter ?? [];
+    const { needs = [], startsAfter = [] } = this.graph.components[this.graph.nodes[node]?.component ?? -1] ?? {};
+    return [...needs, ...startsAfter];
   }
 
   /** The `starts_after` items of a group concern only those of its nodes that have failed. */

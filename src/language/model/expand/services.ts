@@ -78,15 +78,30 @@ function expandGrace(context: ExpandContext, { of, length }: Extract<NeedCode, {
   return { kind: 'atleast', count: 1, of: [expandNeed(context, of)], grace };
 }
 
-/** Only a standby applies a rule to other nodes, so other systems don't record it. */
-function ruleOf({ code }: ExpandContext, written: Expression): { readonly rule?: CountingRule } {
-  if (!code.standbys) return {};
-  let value: Expression | undefined = written;
-  while (value?.kind === 'quorum') {
-    const { name }: { readonly name: string } = value;
-    value = code.quorums.find((each) => each.name === name)?.value;
-  }
-  return value?.kind === 'intrinsic' && (value.name === 'majority' || value.name === 'atleast') ? { rule: value.name } : {};
+/** Records the rule of a quorum, and those of its parts. Only a standby applies a rule to other nodes, so other systems have none. */
+function withRules(context: ExpandContext, quorum: QuorumSystem, written: Expression | undefined): Need {
+  const { standbys, quorums } = context.code;
+  if (!standbys || !written || quorum.kind !== 'atleast') return { kind: 'nodes', quorum };
+  if (written.kind === 'quorum') return withRules(context, quorum, quorums.find(({ name }) => name === written.name)?.value);
+  const of = itemsOf(written).flatMap((item) => {
+    const value = context.evaluate(item);
+    return value === undefined ? [] : withRules(context, toPart(value), item);
+  });
+  // Operators merge the parts of their operands, so the quorum's own count doesn't apply.
+  const count = written.kind !== 'binary' ? quorum.count : written.operator === '*' ? 2 : 1;
+  if (of.some((part) => part.kind !== 'nodes' || part.rule)) return { kind: 'atleast', count, of };
+  return { kind: 'nodes', quorum, ...(isCounting(written) && { rule: written.name }) };
+}
+
+function isCounting(written: Expression): written is Extract<Expression, { kind: 'intrinsic' }> & { readonly name: CountingRule } {
+  return written.kind === 'intrinsic' && (written.name === 'majority' || written.name === 'atleast');
+}
+
+/** The parts from which an operator or a function builds a quorum. */
+function itemsOf(written: Expression): readonly Expression[] {
+  if (written.kind === 'binary') return written.operator === '*' || written.operator === '+' ? [written.left, written.right] : [];
+  const last = isCounting(written) ? written.arguments.at(-1) : undefined;
+  return last?.kind === 'list' ? last.items : [];
 }
 
 function someNodes(context: ExpandContext, code: Expression): readonly number[] | undefined {
@@ -184,7 +199,7 @@ export function expandNeed(context: ExpandContext, code: NeedCode): Need {
       const isThreshold = part.count > 1 && (part.count < part.of.length || (part === quorum && code.value.kind === 'intrinsic'));
       return (isThreshold && reportRepeated(context, part.of, code.value.span)) || part.of.some(isRepeated);
     };
-    if (problem === null) return isRepeated(quorum) ? broken() : { kind: 'nodes', quorum, ...ruleOf(context, code.value) };
+    if (problem === null) return isRepeated(quorum) ? broken() : withRules(context, quorum, code.value);
     context.report('DS2001', 'error', code.value.span, ...problem);
     return broken();
   } catch (error) {
