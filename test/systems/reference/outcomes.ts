@@ -66,7 +66,9 @@ class Plays {
   loss(service: string): Range {
     const worst = (play: Play, stores: string[]) => Math.max(0, ...stores.map((store) => play.lossOf(store)));
     const { sure, possible } = this.layout.storesOf.get(service)!;
-    return rangeOf(...[this.hopeful, this.other].flatMap((play) => [worst(play, sure), worst(play, possible)]));
+    // Asking for a loss can make the hopeful play ambiguous, so it comes first.
+    const hopeful = [worst(this.hopeful, sure), worst(this.hopeful, possible)];
+    return rangeOf(...hopeful, worst(this.other, sure), worst(this.other, possible));
   }
 }
 
