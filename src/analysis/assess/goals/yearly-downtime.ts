@@ -305,16 +305,7 @@ export class YearlyDowntime {
   /** Failovers and switches can overlap or cut each other short, so the timelines limit their sum. */
   private failovers(service: number): YearlyPart[] {
     const parts = [...this.deploymentFailovers(service), ...this.switches(service)];
-    const essential = this.unavailability.essentialDeployments(service, this.work());
-    const alternatives = parts
-      .flatMap((part) => (part.kind === 'failover' ? part.deployments : []))
-      .filter((each) => !essential.includes(each));
-    const bound = this.recoveries.mostPauses(service, alternatives.length > 0);
-    if (bound === Infinity) return parts;
-    // The outages already include the failovers of an alternative without which the others don't suffice.
-    const included = [...new Set(alternatives)].filter((each) => !new Outage(this.graph, { components: [each] }).isUp(service));
-    const most = Math.max(0, bound - included.reduce((sum, each) => sum + this.pausesAlone(each), 0));
-    const total = parts.reduce((sum, { time }) => sum + time, 0);
+    const [total, most] = [parts.reduce((sum, { time }) => sum + time, 0), this.recoveries.mostPauses(service)];
     return total <= most ? parts : parts.map((part) => ({ ...part, time: (part.time * most) / total }));
   }
 

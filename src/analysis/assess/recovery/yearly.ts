@@ -32,9 +32,6 @@ export interface YearlyChange {
   readonly added: number | null;
 }
 
-/** In larger systems, the bound for alternatives that fail over together isn't worth a timeline for each node. */
-const maxNodes = 100;
-
 /** What one failure does to a service. */
 interface Effect {
   readonly change: YearlyChange | null;
@@ -64,12 +61,11 @@ export class YearlyRecoveries {
   }
 
   /** An upper bound on all failovers and switches, in ns a year. A timeline doesn't show pauses that repeat until the repair. */
-  mostPauses(service: number, hasAlternatives: boolean): number {
+  mostPauses(service: number): number {
     const { system } = this;
-    if (!this.hasTimes() && !(hasAlternatives && system.nodes.length <= maxNodes)) return Infinity;
     const repeats = (component: number): boolean =>
       pausesOf(system, deploymentAt(system, component) as Deployment).pauses.some(({ every }) => every !== null);
-    if (deploymentsNeededBy(this.graph, service).some(repeats)) return Infinity;
+    if (!this.hasTimes() || deploymentsNeededBy(this.graph, service).some(repeats)) return Infinity;
     return this.effectsOn(service).reduce((sum, { pauses }) => sum + pauses, 0);
   }
 
