@@ -78,11 +78,12 @@ export class Searches {
     const canFailLate = this.hasLateOutages() && this.recoveries().canFailLate(component);
     const timed = canFailLate ? this.withLateOutages(component, faults, found, recoveryOf) : found;
     const gaps = timed.gaps.filter((gap) => !isAboutLeaders(gap));
-    if (gaps.length === timed.gaps.length) return timed;
+    // The end of a partition or a freeze is a pause that an assessment doesn't show.
+    const hasBriefStops = faults.budgets.some(({ kind }) => kind === 'partition' || kind === 'timing');
+    if (gaps.length === timed.gaps.length || hasBriefStops) return timed;
     if (recoveryOf().isAutomatic) return { ...timed, gaps };
     const course = timed.stop ? null : recoveryOf().stopping();
-    // A partition or a freeze ends by itself, which makes it less than a stop.
-    return course && !course.sides && course.faults.omitting.length === 0 ? stopped(component, { kind: 'timeline', course }) : timed;
+    return course ? stopped(component, { kind: 'timeline', course }) : timed;
   }
 
   /** For a service whose outages can begin late, or be ridden out. */
