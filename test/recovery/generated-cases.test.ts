@@ -85,3 +85,16 @@ test('a deployment without durable state is back after its repair, even with emp
       service Shop { needs front  survives Wipe with (rto: 1min) } }`);
   expect(Wipe).toEqual([3, 0]);
 });
+
+test('the yearly figure counts the part of a switch that outlasts the repair', () => {
+  const { down } = check(`${protocols.Steady.source}
+    system S {
+      node web (mtbf: 10d, mttr: 1s)
+      node db (mtbf: 10d, mttr: 1s)
+      node spare (mtbf: 10d, mttr: 1s)
+      run Steady as front on web
+      dependencies of web { leader needs db }
+      dependencies of db { needs failover(front, failover(spare, after: 1s), after: 2s) }
+      service Shop { needs db  requires availability >= 99% } }`).checked.services[0]!.availability!;
+  expect(down.high * 864_000).toBeCloseTo(3, 1);
+});

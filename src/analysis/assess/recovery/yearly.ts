@@ -99,7 +99,14 @@ export class YearlyRecoveries {
     const time = parts.reduce((most, part) => Math.max(most, part.time), 0);
     const perYear = yearNs * Math.max(repair ? down / repair : 0, mtbf ? 1 / mtbf : 0);
     const inYear = (length: number): number | null => (repair !== null && perYear > 0 && length < openEnded ? perYear * length : null);
+    const declared = (): number =>
+      Math.max(...parts.map(({ timeline, part, stops }) => this.declaredPause(waitOf(timeline, part), failures, stops)));
+    const pausing = (length: number, most: number): Effect => ({
+      change: length > 0 ? { failures, saved: 0, added: inYear(length) } : null,
+      pauses: inYear(most) ?? Infinity,
+    });
     if (!outageIn(this.counted).isUp(service)) {
+      if (repair && time > repair && time < openEnded) return pausing(Math.min(time - repair, declared()), time - repair);
       const alone = down === 1 ? 0 : (yearNs * allUp * down) / (1 - down);
       const mayBeOverloaded = (): boolean => deploymentsNeededBy(this.graph, service).some((each) => this.overloaded.has(each));
       // Without an `mttr`, nothing says how much of an outage a recovery saves.
@@ -111,10 +118,8 @@ export class YearlyRecoveries {
       return { change, pauses: 0, overruns: alone * Math.max(0, beyond - time / repair) };
     }
     if (time === 0) return null;
-    const declared = parts.map(({ timeline, part, stops }) => this.declaredPause(waitOf(timeline, part), failures, stops));
     const isLate = parts.some(({ stops }) => stops) && planner.clusters.canFailLate(service);
-    const length = isLate ? time : Math.min(time, Math.max(...declared));
-    return { change: length > 0 ? { failures, saved: 0, added: inYear(length) } : null, pauses: inYear(time) ?? Infinity };
+    return pausing(isLate ? time : Math.min(time, declared()), time);
   }
 
   /** The failovers of deployments have a figure of their own. */
