@@ -52,6 +52,8 @@ export const gapNames = [
   'service-sequence',
   'service-fault',
   'service-partition',
+  'service-load',
+  'load-goal',
   'bypassed-failovers',
   'unused-dependencies',
   'downtime-goal',

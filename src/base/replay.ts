@@ -36,6 +36,7 @@ export interface Subject {
 
 export type Measure =
   | DurationMeasure
+  | LoadMeasure
   /** The acknowledged writes that the protocol of a deployment loses, or the violation of one of its invariants. */
   | { readonly kind: 'lost_writes' | 'invariants'; readonly subject: Subject; readonly isHarm?: boolean }
   /** No run can show it: the harm only shows in a history of calls, or it is a figure for a whole year. */
@@ -58,7 +59,17 @@ export interface DurationMeasure {
   readonly takes?: number;
 }
 
+/** What the requests to a service show. For `downtime`, it stays down although the faults end. */
+export interface LoadMeasure {
+  readonly kind: 'load';
+  readonly subject: Subject;
+  readonly metric: 'mean' | 'p50' | 'p90' | 'p99' | 'p999' | 'max' | 'utilization' | 'success' | 'downtime';
+  /** A latency, or a share. */
+  readonly predicted: number | null;
+  readonly goal: number | null;
+}
+
 /** Whether the checks expect a run to show a harm. A run that doesn't has then only failed to reproduce it. */
 export function predictsHarm(measure: Measure): boolean {
-  return measure.kind === 'none' || measure.isHarm !== false;
+  return measure.kind === 'none' || measure.kind === 'load' || measure.isHarm !== false;
 }

@@ -5,6 +5,7 @@ import type { Budget } from '../../language/model/budget.ts';
 import type { Requirement, Risk } from '../../language/model/code.ts';
 import type { RecoveryGoal } from '../../language/model/service.ts';
 import type { FaultModel } from '../../language/model/system.ts';
+import type { LoadDoubt } from '../../language/model/traffic.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import type { Facts } from '../facts/facts.ts';
@@ -13,6 +14,8 @@ import type { Condition, Copy } from '../services/graph.ts';
 import type { Sequence } from '../services/sequences.ts';
 import type { RecoveryStep } from '../services/timeline/steps.ts';
 import type { Timeline } from '../services/timeline/timeline.ts';
+import type { Hop } from '../services/traffic/hops.ts';
+import type { ServiceLoad } from './load/service-load.ts';
 import type { Breach } from './needs/gate-faults.ts';
 import type { RequirementFailure } from './requirements/breaking-faults.ts';
 import { breakingFaults } from './requirements/breaking-faults.ts';
@@ -53,6 +56,8 @@ export interface Assessment {
   readonly isDegraded: boolean;
   /** How a service gets through the worst of the faults, with standbys and backups. Null for other components, and without faults. */
   readonly recovery: Recovery | null;
+  /** What its nodes carry in each disaster, and what comes of that. Null unless it is a service that requests pass. */
+  readonly load: ServiceLoad | null;
   /** Whether each timeline of a service ends within `limit` ns if its faults are repaired, and no store is replaced. */
   outagesWithin(limit: number): Verdict<Course, Gap>;
 }
@@ -79,8 +84,19 @@ export interface Recovery {
   readonly untimed: readonly number[];
   /** The smallest disaster that automatic failovers aren't enough for. */
   stopping(): Course | null;
+  /** Where its requests go at each moment of each disaster, the smallest disasters first. */
+  samples(): readonly LoadSample[];
+  /** Why the timelines don't cover everything that the fault model allows. */
+  readonly limit: Extract<Gap, { readonly kind: 'recovery' }> | null;
   /** Whether they are enough for every disaster, even in the worst case. */
   readonly isAutomatic: boolean;
+}
+
+/** One moment at which requests get through to a service. */
+export interface LoadSample extends FaultWitness {
+  readonly hops: readonly Hop[];
+  /** Whether its nodes keep up. */
+  readonly serves: boolean;
 }
 
 /** What one disaster does to a service. */
@@ -207,6 +223,10 @@ export type Gap =
   | { readonly kind: 'leader'; readonly origin: number }
   /** A deployment may be overloaded. */
   | { readonly kind: 'load'; readonly origin: number; readonly overload: Overload }
+  /** These nodes may get more requests than the needs say. */
+  | { readonly kind: 'traffic'; readonly doubt: LoadDoubt; readonly nodes: readonly number[] }
+  /** A backlog takes about `time` ns to drain, which is too close to the goal. */
+  | { readonly kind: 'estimate'; readonly time: number }
   /** An alternative stops, and the faults that stop it may take the others too. */
   | { readonly kind: 'stopped-alternative'; readonly origin: number; readonly isLeader?: boolean }
   | { readonly kind: 'requirement'; readonly origin: number; readonly requirement: Requirement };

@@ -5,10 +5,12 @@ import { goalUnder } from '../../language/model/service.ts';
 import type { Deployment, FaultModel, System, Zone } from '../../language/model/system.ts';
 import { componentAt, deploymentsNeededBy, directNeedsOf, neededBy } from '../services/graph.ts';
 import { copiesOf, reliedOnBy, routesOf } from '../services/stores.ts';
+import { poolsBehind } from '../services/traffic/pools.ts';
 import type { Assessment, Course, EvaluatedRequirement, Gap, Harm, Pause, Stranding, TemporaryStop } from './assessment.ts';
 import { isRisk, outcomesOf, type Recovery, worstHarmsFirst } from './assessment.ts';
 import { isBrief } from './disruptions.ts';
 import { nodeBudget } from './faults.ts';
+import { ServiceLoad } from './load/service-load.ts';
 import { needsUnplaced, reachedByServices } from './needs/needed-nodes.ts';
 import { deploymentAt } from './needs/service-graph.ts';
 import { componentOfStore } from './needs/store-graph.ts';
@@ -28,6 +30,7 @@ export class ComponentAssessment implements Assessment {
   private knownNeeds: NeedsResult | undefined;
   private knownHarms: readonly Harm[] | undefined;
   private knownRecovery: Recovery | undefined;
+  private knownLoad: ServiceLoad | undefined;
   private knownGaps: readonly Gap[] | undefined;
 
   constructor(
@@ -65,6 +68,14 @@ export class ComponentAssessment implements Assessment {
     if (faults === null || componentAt(searches.graph, component).kind !== 'service') return null;
     this.knownRecovery ??= searches.recoveries().of(component, faults, this.forTimelines());
     return this.knownRecovery;
+  }
+
+  get load(): ServiceLoad | null {
+    const { searches, component } = this;
+    const { graph } = searches;
+    if (!graph.traffic || componentAt(graph, component).kind !== 'service' || poolsBehind(graph, component).length === 0) return null;
+    this.knownLoad ??= new ServiceLoad(searches.calm(), component, () => this.recovery);
+    return this.knownLoad;
   }
 
   outagesWithin(limit: number): Verdict<Course, Gap> {

@@ -14,6 +14,7 @@ export {
   type Harm,
   isRisk,
   isWorkLimit,
+  type LoadSample,
   type LostData,
   outcomesOf,
   type Recovery,
@@ -64,6 +65,8 @@ export { type ColdStart, isAboutSequences, Restarts, type Stranded } from './goa
 export { isOnlyAcceptedLoss, recoveryVerdict, stopVerdict } from './goals/stops.ts';
 export { UncountedOutages } from './goals/uncounted-outages.ts';
 export { type Omission, YearlyDowntime, type YearlyPart } from './goals/yearly-downtime.ts';
+export { figureOf, headroomOf, type LoadFigure } from './load/figures.ts';
+export { type LoadGap, type LoadMiss, type LoadRisk, loadVerdict, type ServiceLoad } from './load/service-load.ts';
 export { companionCandidates, declaresCompanion, impliedCompanions } from './needs/companions.ts';
 export { acceptsOutagesOf, externalFailures } from './needs/external-failures.ts';
 export type { Breach } from './needs/gate-faults.ts';

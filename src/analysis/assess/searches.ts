@@ -1,4 +1,5 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { ifDecided, OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
@@ -6,6 +7,7 @@ import type { FactsOptions } from '../facts/facts.ts';
 import { overloadsUnder } from '../facts/overload.ts';
 import type { ServiceGraph } from '../services/graph.ts';
 import { awaitedBy, componentAt, deploymentsNeededBy, hasGrace, mayDeadlock, neededBy, withConditions } from '../services/graph.ts';
+import { poolsBehind } from '../services/traffic/pools.ts';
 import { Outage, stuckAtColdStart } from '../services/what-if.ts';
 import { always } from '../services/what-if-map.ts';
 import type { Assessment, Cause, Disruption, FoundSequence, Gap, Harm, Recovery, Stranding, Survival, Verdicts } from './assessment.ts';
@@ -13,6 +15,7 @@ import { isWorkLimit } from './assessment.ts';
 import { Deceptions, harmless } from './deceptions.ts';
 import { disruptionsOf, isBrief } from './disruptions.ts';
 import { isAboutLeaders, unreadyLeaders } from './leaders.ts';
+import { type Calm, calmOf } from './load/service-load.ts';
 import { outlasting } from './needs/fault-lengths.ts';
 import { FaultSequences } from './needs/fault-sequences.ts';
 import type { Breach } from './needs/gate-faults.ts';
@@ -30,7 +33,15 @@ export type NeedsResult = Pick<Assessment, 'stop' | 'briefStop' | 'gaps'>;
 export const needsMet: NeedsResult = { stop: null, briefStop: null, gaps: [] };
 
 /** The gaps of a recovery that don't bear on whether a service stops. */
-const aboutGoals: readonly Gap['kind'][] = ['failover-time', 'loss-amount', 'condition', 'election', 'unpromoted', 'risked-stop'];
+const aboutGoals: readonly Gap['kind'][] = [
+  'failover-time',
+  'loss-amount',
+  'condition',
+  'election',
+  'unpromoted',
+  'risked-stop',
+  'estimate',
+];
 
 const inSequence: Gap = { kind: 'recovery', limit: 'kinds' };
 
@@ -60,6 +71,8 @@ export class Searches {
 
   readonly recoveries: () => Recoveries = once(() => new Recoveries(this));
 
+  readonly calm: () => Calm = once(() => calmOf(this.graph));
+
   deceivedAt(deployment: number, faults: FaultModel): Verdicts {
     if (this.system.dependencies.length === 0) return harmless;
     const { harms, gaps } = this.throughMembers(deployment, faults);
@@ -70,6 +83,7 @@ export class Searches {
   private readonly hasLateOutages = once((): boolean => {
     const { graph, system } = this;
     if (graph.components.some((each, at) => hasGrace(each) || mayDeadlock(graph, at))) return true;
+    if (graph.traffic?.sources.some(({ retries }) => retries > 0)) return true;
     return system.standbys !== undefined && system.services.some(({ survives }) => survives);
   });
 
@@ -121,7 +135,7 @@ export class Searches {
     const members = this.stopThroughMembers(component, faults);
     if (members.stop !== null) return members;
     const rest = this.overTime(component, faults, survival);
-    const gaps = [...load.gaps, ...members.gaps];
+    const gaps = [...load.gaps, ...this.unknownTraffic(component), ...members.gaps];
     return gaps.length === 0 ? rest : { ...rest, gaps: [...gaps, ...rest.gaps] };
   }
 
@@ -174,6 +188,13 @@ export class Searches {
       gaps.push({ kind: 'load', origin, overload });
     }
     return gaps.length === 0 ? needsMet : { ...needsMet, gaps };
+  }
+
+  /** One reason is enough for each pool. */
+  private unknownTraffic(component: number): Gap[] {
+    const pools = componentAt(this.graph, component).kind === 'service' ? poolsBehind(this.graph, component) : [];
+    const gaps = pools.flatMap(({ pool: { doubt, nodes } }) => (doubt ? ({ kind: 'traffic', doubt, nodes } as const) : []));
+    return uniqueBy(gaps, ({ nodes }) => `${nodes}`);
   }
 
   /** The components that can't start when everything is down. No smaller failure can strand any other. */

@@ -7,6 +7,8 @@ import { openEnded } from '../services/timeline/incident.ts';
 import { usedInCycle } from '../services/timeline/scope.ts';
 import { chainOf, outageAtStart, waitOf } from '../services/timeline/steps.ts';
 import type { Timeline } from '../services/timeline/timeline.ts';
+import { jamsOf } from '../services/traffic/congestion.ts';
+import { jamText } from '../wording/load-words.ts';
 import { conditionText, downText, hoursText, pathText, stepText } from '../wording/recovery-words.ts';
 import { chainText, nameOf } from '../wording/service-words.ts';
 
@@ -40,8 +42,12 @@ export class CourseWords {
     const { graph, course } = this;
     const predicate = `is down ${downText(course.time)}`;
     const details = course.details?.();
+    const { moments = [], jams = [] } = details?.timeline ?? {};
+    const jam = jamsOf(graph, moments, jams, this.service).findLast(({ to }) => to >= course.time);
+    const jammed = jam && (jam.cause.kind !== 'overload' || details?.timeline.end.isUp(this.service)) ? [jamText(graph, jam)] : [];
     const chain = details ? chainOf(details.timeline, this.service) : [];
     const last = chain.at(-1);
+    if (last === undefined && jammed[0] && course.time === Infinity) return { predicate, detail: jammed[0] };
     if (last === undefined)
       return { predicate, detail: course.steps.length > 0 && course.time < Infinity ? pathText(graph, course) : this.stuckText() };
     const stop = details?.stops.get(last.component);
@@ -52,7 +58,7 @@ export class CourseWords {
     const copies = course.time < openEnded ? [] : stores.flatMap((store) => this.uselessCopies(store));
     const isCutOff = course.faults.crashed.length + course.faults.outages.length === 0;
     const cause = chainText(graph, chain, stop && `stops because ${this.harmDetail(stop)}`, isCutOff ? "doesn't answer" : undefined);
-    return { predicate, detail: [cause, ...copies].join('; ') };
+    return { predicate, detail: [cause, ...(jam ? jammed.map((text) => `then ${text}`) : copies)].join('; ') };
   }
 
   data(goal: RecoveryGoal): Words {

@@ -5,8 +5,9 @@ import type { Engine, Gap } from '../assess/index.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';
 import { componentAt } from '../services/graph.ts';
 import { primaryOf } from '../services/stores.ts';
+import { loadDoubtText } from '../wording/load-words.ts';
 import { provisoText, timeText } from '../wording/recovery-words.ts';
-import { nameOf } from '../wording/service-words.ts';
+import { nameOf, nodesText } from '../wording/service-words.ts';
 import { openSequenceText } from './services/sequence-findings.ts';
 
 /** Why the conditions of a deployment may be incomplete, as a clause. */
@@ -66,6 +67,10 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
       return `the leader of ${name} may stay in office while it can't use its \`leader needs\``;
     case 'load':
       return `${name} ${loadDoubts[gap.overload.kind === 'unknown' ? gap.overload.reason : 'overloaded']}`;
+    case 'traffic':
+      return loadDoubtText(gap.doubt, nodesText(graph, gap.nodes));
+    case 'estimate':
+      return `it catches up after about ${timeText(gap.time)}, which is too close to the goal; a run can decide`;
     case 'failover-time':
       return `nothing says how long ${name} takes to fail over`;
     case 'unpromoted':
@@ -94,6 +99,7 @@ export function serviceDoubt({ system, graph }: Engine, model: FaultModel | null
   if (gap.kind === 'uncovered' || gap.kind === 'deafness' || gap.kind === 'unplaced') return null;
   if (gap.kind === 'load' && gap.overload.kind === 'unknown' && gap.overload.reason === 'cost') return null;
   const reason = gapReason(graph, gap);
+  if (gap.kind === 'traffic') return `carry its load: ${reason}`;
   if (model === null) return `${question}: ${reason}`;
   if (gap.kind === 'sequence') {
     const [verb, outcome] = question === 'stop' ? ['survive', 'it stops'] : ['come back after', 'it stays down'];

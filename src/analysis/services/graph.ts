@@ -1,6 +1,8 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 
+import type { Calls, Pool, TrafficSource } from '../../language/model/traffic.ts';
+import type { Distribution } from '../../language/model/values.ts';
 import type { Chance } from '../../theory/probability/uptimes.ts';
 
 /*
@@ -30,6 +32,8 @@ export interface Threshold {
   readonly isGuard?: true;
   /** Set if the need names the function that gave `count`. */
   readonly rule?: 'majority' | 'atleast';
+  readonly calls?: Calls;
+  readonly pool?: Pool;
 }
 
 /** Where something without nodes of its own is. It works while one of these lists has no domain that is down. */
@@ -93,6 +97,8 @@ export interface Component {
   readonly repair?: number;
   /** How long an external service pauses if it loses one of its sites, in ns. */
   readonly failover?: number;
+  /** How long an external service takes to answer, in ns. */
+  readonly latency?: Distribution;
 }
 
 /** No requirement says which members must be up, or a requirement or a quorum can't be written as a condition. */
@@ -111,6 +117,9 @@ export interface GraphNode extends Reliability {
   readonly group: string;
   /** In requests per second. */
   readonly capacity?: number;
+  /** In a graph with traffic: the time of one request in ns, and how many it serves at a time. */
+  readonly cpu?: Distribution;
+  readonly workers?: number;
   /** The component with the dependencies of its group, or -1. */
   readonly component: number;
 }
@@ -135,6 +144,27 @@ export interface ServiceGraph {
   /** The zones come first, with the indices that they have in the system. */
   readonly domains: readonly FailureDomain[];
   readonly copies?: readonly Copy[];
+  /** Set if workloads send requests along the needs, or a service has a goal for its load. */
+  readonly traffic?: Traffic;
+}
+
+export interface Source extends TrafficSource {
+  /** Its callee. */
+  readonly component: number;
+}
+
+export interface Traffic {
+  readonly sources: readonly Source[];
+  /** The nodes of all caches. */
+  readonly caches: readonly number[];
+  /** For each node, a number that it shares with the nodes that have the same links. */
+  readonly kinds: readonly number[];
+  /** By two kinds, the declared latency of their link: null if there is none, and `relayed` if no link joins them. */
+  readonly links: readonly (readonly (Distribution | 'relayed' | null)[])[];
+}
+
+export function linkBetween({ traffic }: ServiceGraph, from: number, to: number): Distribution | 'relayed' | null {
+  return traffic?.links[traffic.kinds[from] ?? -1]?.[traffic.kinds[to] ?? -1] ?? null;
 }
 
 /** What is down at one time, by index into the lists of the graph. */

@@ -18,6 +18,7 @@ import {
   switchesOf,
   type Threshold,
 } from './graph.ts';
+import { isPool, type PoolCondition, ratesOf, utilizationOf } from './traffic/pools.ts';
 
 /** Why one component is down. */
 export type Reason =
@@ -32,6 +33,9 @@ export type Reason =
 export interface Load {
   readonly rate: number;
   readonly capacity: number;
+  /** If requests cause the load: the utilization without faults, and whether the rates are those of the busiest node. */
+  readonly usual?: number;
+  readonly isOfBusiest?: boolean;
 }
 
 export interface Shortfall {
@@ -266,6 +270,7 @@ export class Outage {
       of.reduce((sum, part, at) => (test(part) ? sum + (weights?.[at] ?? 1) : sum), 0);
     const lacking = of.filter((part) => !holds(part));
     const shortfall = { needed: count, left: weightOf(holds), total: weightOf(() => true) };
+    if (isPool(condition) && !lacking.includes(of[0] as Condition)) return this.overloadOf(condition, holds);
     // Of several lost alternatives, the one that lacks the fewest needs is the easiest to save.
     const unmet = (part: Condition): number =>
       part.kind === 'component' ? componentAt(this.graph, part.component).needs.filter((need) => !holds(need)).length : 1;
@@ -286,6 +291,24 @@ export class Outage {
     const load = rate !== undefined && { load: { rate, capacity } };
     if (left < count) return { kind: 'nodes', nodes, isWeighted: weights !== undefined, ...shortfall, left, ...load };
     return { kind: 'needs', component: nodes.map((node) => this.groupOf(node)).find((group) => !isUp(group)) as number, among: null };
+  }
+
+  /** With a share for each node, only the busiest counts. */
+  private overloadOf(need: PoolCondition, holds: (condition: Condition) => boolean): Reason {
+    const { graph } = this;
+    const { nodes } = need.pool;
+    const working = nodes.filter((node) => holds({ kind: 'node', node }));
+    const rates = ratesOf(need, holds);
+    const capacities = working.map((node) => graph.nodes[node]?.capacity ?? 0);
+    const isOfBusiest = rates.pinned > 0 && nodes.length > 1;
+    const capacity = isOfBusiest ? Math.min(...capacities) : capacities.reduce((sum, each) => sum + each, 0);
+    const usual = utilizationOf(
+      graph,
+      nodes,
+      ratesOf(need, () => true),
+    );
+    const load = { rate: capacity * utilizationOf(graph, working, rates), capacity, usual, isOfBusiest };
+    return { kind: 'nodes', nodes: [...nodes], isWeighted: false, needed: nodes.length, left: working.length, total: nodes.length, load };
   }
 
   /** The components that are up but degraded, with the chain to the cause. */

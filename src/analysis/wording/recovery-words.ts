@@ -50,6 +50,8 @@ export function stepText(graph: ServiceGraph, step: RecoveryAction): string {
       return step.among.failover?.active === 'any'
         ? `${conditionText(graph, step.among)} fails over`
         : `it switches to ${conditionText(graph, step.to)}`;
+    case 'backlog':
+      return `${nodesText(graph, step.nodes)} works off its backlog`;
     case 'repair':
       return `${failuresText(graph, step.failures)} is repaired`;
     case 'reconnect':

@@ -1,6 +1,7 @@
 import { counted, enumerated, formatNumber, formatRate, listed } from '../../base/units.ts';
 import { componentAt, directNeedsOf, type Failures, type ServiceGraph } from '../services/graph.ts';
-import type { Link, Reason } from '../services/what-if.ts';
+import type { Untimed } from '../services/traffic/latency.ts';
+import type { Link, Load, Reason } from '../services/what-if.ts';
 
 export function nameOf(graph: ServiceGraph, component: number): string {
   return `\`${componentAt(graph, component).name}\``;
@@ -30,6 +31,7 @@ export function chainText(graph: ServiceGraph, chain: readonly Link[], ending = 
   const whole = path.length > 1 ? path : [prefix === '' ? 'it' : 'It', ...path];
   const needs = `${prefix}${textOf(whole[0] ?? '')} needs ${shortened(whole.slice(1)).map(textOf).join(', which needs ')}`;
   if (root === null) return steps.length === 0 ? `it ${ending}` : `${needs}, which ${ending}`;
+  if (root.load?.usual !== undefined) return `${needs}, ${overloadText(root.load, root.load.usual)}`;
   if (root.load) return `${needs}, which can serve ${formatRate(root.load.capacity)} of ${formatRate(root.load.rate)}`;
   if (root.nodes.length === 1 && root.needed <= root.total) return `${needs}, ${isOwn ? 'whose only member' : 'which'} ${nodeEnding}`;
   const { uses } = componentAt(graph, last.component);
@@ -37,6 +39,27 @@ export function chainText(graph: ServiceGraph, chain: readonly Link[], ending = 
   return root.total === 0
     ? `${prefix}${textOf(steps.at(-1) ?? 'it')} can't be satisfied even with every node up`
     : `${needs}, and ${shortfallText(graph, root, isVote)}`;
+}
+
+/** "62.5%" */
+export function shareText(share: number): string {
+  return `${Number((100 * share).toPrecision(share >= 10 ? 4 : share >= 0.1 ? 3 : 2))}%`;
+}
+
+/** @param usual the utilization without faults. */
+function overloadText({ rate, capacity, isOfBusiest }: Load, usual: number): string {
+  const [gets, can] = [rate, capacity].map((each) => formatRate(Number(each.toPrecision(4))));
+  const [now, normally] = [shareText(rate / capacity), shareText(usual)];
+  return `${isOfBusiest ? 'whose busiest node' : 'which'} gets ${gets} and can serve ${can} (${now}${now === normally ? '' : `, normally ${normally}`})`;
+}
+
+/** Why a part of a request's time is unknown, as a clause. */
+export function untimedText(graph: ServiceGraph, part: Untimed): string {
+  if (part.kind === 'cpu') return `${nodesText(graph, part.nodes)} has no \`cpu\``;
+  if (part.kind === 'link') return `calls to ${nodesText(graph, part.nodes)} pass through relays`;
+  const name = 'component' in part ? nameOf(graph, part.component) : '';
+  if (part.kind === 'external') return `${name} has no \`latency\``;
+  return `the messages among the members of ${name} aren't counted; need its nodes with \`serving(…)\`, and include them in their \`cpu\``;
 }
 
 /** Leaves out the middle of a long chain of names. */

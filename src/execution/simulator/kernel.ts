@@ -101,7 +101,7 @@ export class Kernel {
     readonly system: System,
     readonly scenario: Scenario,
     programs: readonly Program[],
-    seed: number,
+    readonly seed: number,
     private readonly limits: SimulatorLimits,
     trace: boolean | TraceSink,
     private readonly shouldStop: () => boolean,

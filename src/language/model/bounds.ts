@@ -12,6 +12,7 @@ export const bounds = {
   nonNegative: { allowed: '0 or more', holds: (x) => x >= 0 && Number.isFinite(x) },
   count: { allowed: 'a whole number of 0 or more', holds: (x) => Number.isSafeInteger(x) && x >= 0 },
   positiveCount: { allowed: 'a whole number of 1 or more', holds: (x) => Number.isSafeInteger(x) && x >= 1 },
+  calls: { allowed: 'between 0 and 10,000', holds: (x) => x >= 0 && x <= 10_000 },
   fewSteps: { allowed: 'a whole number between 0 and 1,000', holds: (x) => Number.isInteger(x) && x >= 0 && x <= 1_000 },
   groupSize: { allowed: 'a whole number between 1 and 100,000', holds: (x) => Number.isInteger(x) && x >= 1 && x <= 100_000 },
   seeds: { allowed: 'a whole number between 1 and 100,000', holds: (x) => Number.isInteger(x) && x >= 1 && x <= 100_000 },

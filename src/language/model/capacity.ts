@@ -1,5 +1,7 @@
+import { mean } from './distributions.ts';
 import type { Need } from './service.ts';
-import type { System } from './system.ts';
+import type { NodeAttributes, System } from './system.ts';
+import { noLoad, type Pool } from './traffic.ts';
 import type { QuorumSystem } from './values.ts';
 
 type Topology = Pick<System, 'groups' | 'nodes'>;
@@ -7,9 +9,32 @@ type Topology = Pick<System, 'groups' | 'nodes'>;
 /** Rates are compared in whole thousandths of a request per hour, so that sums have no rounding errors. */
 const stepsPerRate = 3_600_000;
 
-/** In requests per second; 0 if its group doesn't say. */
+/** A rate that any working node can serve. */
+export const anyRate: number = 1e-6;
+
+/** In requests per second; 0 if its group doesn't say. Without a `capacity`, it serves one request at a time. */
+export function capacityOf({ capacity, cpu }: NodeAttributes): number {
+  return capacity ?? (cpu && mean(cpu) > 0 ? 1e9 / mean(cpu) : 0);
+}
+
 export function capacityOfNode({ groups, nodes }: Topology, node: number): number {
-  return groups[nodes[node]?.group ?? -1]?.attributes.capacity ?? 0;
+  const attributes = groups[nodes[node]?.group ?? -1]?.attributes;
+  return attributes ? capacityOf(attributes) : 0;
+}
+
+/** How many requests a node serves at a time. */
+export function workersOf({ capacity, cpu }: NodeAttributes): number {
+  return capacity && cpu ? Math.max(1, Math.round((capacity * mean(cpu)) / 1e9)) : 1;
+}
+
+/** Marks a need as one on nodes that serve requests. Their load is added later. */
+export function poolNeed(
+  written: Need,
+  nodes: readonly number[],
+  routing: Pool['routing'],
+  more: Pick<Pool, 'keys' | 'rate'> = {},
+): Extract<Need, { readonly kind: 'atleast' }> & { readonly pool: Pool } {
+  return { kind: 'atleast', count: 1, of: [written], pool: { nodes, routing, ...more, shared: noLoad, pinned: noLoad } };
 }
 
 /** The need that is met while the capacities of the working nodes add up to a rate. */

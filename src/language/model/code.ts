@@ -460,7 +460,16 @@ interface MeasuredRun {
 }
 
 /** `downtime(Checkout)` or `lost_data(Checkout)`. `service` is an index into the services of the system. */
-export type ServiceMetric = { readonly kind: 'downtime' | 'lost_data'; readonly service: number; readonly name: string };
+export type ServiceMetric = (OfService & { readonly kind: 'downtime' | 'lost_data' }) | RequestMetric;
+
+/** What the requests to a service show. */
+export type RequestMetric = OfService &
+  ({ readonly kind: 'success' | 'throughput' | 'utilization' } | { readonly kind: 'latency'; readonly statistic: Statistic });
+
+interface OfService {
+  readonly service: number;
+  readonly name: string;
+}
 
 /** What an `expect` measures over a run. */
 export type Metric =

@@ -1,7 +1,9 @@
 import type { Span } from '../../base/source.ts';
 import type { Expression } from './code.ts';
 import type { Declared } from './declared.ts';
-import type { QuorumSystem } from './values.ts';
+import type { AttributeCode, GeneratorCode } from './system-code.ts';
+import type { Calls, LoadGoal, Pool } from './traffic.ts';
+import type { Distribution, QuorumSystem } from './values.ts';
 
 /** One item of a `needs`, `prefers` or `starts_after` line. The numbers are indices into the lists of `System`. */
 export type Need =
@@ -18,6 +20,10 @@ export type Need =
       readonly grace?: number;
       /** Set if its parts belong to other lines, and only tell whether those have their usual load. */
       readonly isGuard?: true;
+      /** Without them, each part weighs 1. */
+      readonly weights?: readonly number[];
+      readonly calls?: Calls;
+      readonly pool?: Pool;
     };
 
 /** The function with which a need counts nodes. On a standby of another size, `majority` gives another number than `atleast`. */
@@ -34,6 +40,7 @@ export interface Failover {
 export type NeedCode =
   | { readonly kind: 'nodes'; readonly value: Expression }
   | { readonly kind: 'serving'; readonly rate: Expression; readonly nodes: Expression }
+  | { readonly kind: 'served'; readonly of: NeedCode; readonly attributes: readonly AttributeCode[]; readonly key?: GeneratorCode }
   | { readonly kind: 'failover'; readonly of: readonly NeedCode[] | Expression; readonly after: Expression; readonly span: Span }
   | { readonly kind: 'grace'; readonly of: NeedCode; readonly length: Expression }
   | Extract<Need, { readonly kind: 'deployment' | 'service' }>
@@ -74,6 +81,7 @@ export interface Service extends Declared, Needs<Need> {
   readonly index: number;
   readonly goals: Goals<number>;
   readonly partitionGoals?: readonly PartitionGoal<readonly number[]>[];
+  readonly loadGoals?: readonly LoadGoal<number>[];
   /** Absent if it must stay up under every fault model. */
   readonly survives?: readonly RecoveryGoal[];
   /** Null for a service of the system. */
@@ -89,6 +97,8 @@ export interface External {
   readonly place?: number;
   /** How long it pauses if a zone inside its place fails, in ns. */
   readonly failover?: number;
+  /** How long it takes to answer a call, in ns. */
+  readonly latency?: Distribution;
 }
 
 /** What a `survives` line asks for under one fault model. Times are in ns. */
@@ -176,6 +186,8 @@ export function goalUnder({ survives, goals }: Service, model: string | undefine
   return { ...goal, rto: Math.min(goal.rto ?? Infinity, goals.downtime.limit) };
 }
 
-export function hasGoal({ goals, partitionGoals = [], survives }: Service): boolean {
-  return survives !== undefined || goals.availability !== null || goals.downtime !== null || partitionGoals.length > 0;
+export function hasGoal({ goals, partitionGoals = [], survives, loadGoals }: Service): boolean {
+  return (
+    survives !== undefined || loadGoals !== undefined || goals.availability !== null || goals.downtime !== null || partitionGoals.length > 0
+  );
 }

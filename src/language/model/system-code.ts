@@ -10,6 +10,7 @@ import type { AdversaryCode, Expression, ProtocolCode, SpecificationCode } from 
 import type { Declared } from './declared.ts';
 import type { ExplorationRules } from './exploration-rules.ts';
 import type { Backup, Dependencies, Goals, NeedCode, Needs, PartitionGoal, Standby, StoreFault } from './service.ts';
+import type { LoadGoal } from './traffic.ts';
 import type { Type } from './types.ts';
 
 /**
@@ -63,6 +64,7 @@ export interface SystemCode extends Declared {
   readonly rebuilds?: readonly RebuildCode[];
   readonly assumptions?: readonly AssumeCode[];
   readonly workloads: readonly (Declared & { readonly clients: Expression; readonly calls: readonly CallCode[] })[];
+  readonly serviceCalls?: readonly ServiceCallCode[] | undefined;
   readonly scenarios: readonly ScenarioCode[];
   readonly explorations: readonly ExplorationCode[];
   /** Absent if there are none. They don't affect the expanded system. */
@@ -97,10 +99,20 @@ export interface DomainCode extends Declared {
 export interface ServiceCode extends Declared, Needs<NeedCode> {
   readonly goals: Goals<Expression>;
   readonly partitionGoals?: readonly PartitionGoal<Expression>[];
+  readonly loadGoals?: readonly LoadGoal<Expression>[];
   readonly survives?: readonly SurvivesCode[];
   readonly external: readonly AttributeCode[] | null;
   /** The zone or domain of an external service. */
   readonly place?: string;
+}
+
+/** A `call` of a service in a workload. Without clients, its rate is the total. */
+export interface ServiceCallCode {
+  readonly workload: string;
+  readonly clients: Expression | null;
+  readonly service: number;
+  readonly attributes: readonly AttributeCode[];
+  readonly span: Span;
 }
 
 export interface SurvivesCode {

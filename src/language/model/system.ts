@@ -7,6 +7,7 @@ import type { Scenario } from './scenario.ts';
 import type { AssumedFigures, Backup, Dependencies, Rebuild, Service, Standby, StoreFault } from './service.ts';
 import type { Sharding } from './shards/sharding.ts';
 import type { Acceptance } from './system-code.ts';
+import type { TrafficSource } from './traffic.ts';
 import type { Distribution, QuorumSystem, Value } from './values.ts';
 import type { Workload } from './workload.ts';
 
@@ -41,7 +42,10 @@ export interface System extends Declared {
   readonly rebuilds?: readonly Rebuild[];
   /** Present if a service has a `survives` line, because accepted losses decide how it recovers. */
   readonly acceptances?: readonly Acceptance[];
+  /** Their calls of operations. */
   readonly workloads: readonly Workload[];
+  /** The calls whose requests flow along needs. Absent if there are none. */
+  readonly traffic?: readonly TrafficSource[];
   readonly scenarios: readonly Scenario[];
   readonly explorations: readonly Exploration[];
   readonly expectedFindings: readonly { readonly code: string; readonly because?: string; readonly span: Span }[];

@@ -1,5 +1,6 @@
+import { goalName, limitText, shareText } from '../../analysis/wording/load-words.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
-import { type Measure, predictsHarm } from '../../base/replay.ts';
+import { type LoadMeasure, type Measure, predictsHarm } from '../../base/replay.ts';
 import type { Replayed } from '../../pipeline/replay/replays.ts';
 
 /* The sentences about a replay, without their full stops. */
@@ -8,6 +9,7 @@ import type { Replayed } from '../../pipeline/replay/replays.ts';
 export function predictionText(measure: Measure): string {
   if (measure.kind === 'none') return 'nothing that a run measures';
   const name = measure.subject.kind === 'service' ? measure.subject.name : `\`${measure.subject.name}\``;
+  if (measure.kind === 'load') return loadText(name, measure);
   if (measure.kind === 'invariants' && !predictsHarm(measure)) return `${name} keeps its invariants`;
   if (measure.kind !== 'downtime' && measure.kind !== 'lost_data')
     return `${name} ${measure.kind === 'lost_writes' ? 'loses acknowledged writes' : 'violates an invariant'}`;
@@ -19,6 +21,12 @@ export function predictionText(measure: Measure): string {
   if (typeof predicted === 'number') return `${name} is down for ${hoursText(predicted)}${ending}`;
   if (predicted === 'unbounded') return `${name} stays down${ending}`;
   return `${name} ${isHarm ? 'stops' : 'stays up, apart from pauses of unknown length'}${ending}`;
+}
+
+function loadText(name: string, { metric, predicted, goal }: LoadMeasure): string {
+  if (metric === 'downtime' || predicted === null) return `${name} stays down after the faults have ended`;
+  if (metric === 'success') return `about ${shareText(predicted)} of the requests to ${name} succeed`;
+  return `the ${goalName(metric)} of ${name} is about ${limitText(metric, predicted)}, and its goal is ${limitText(metric, goal ?? 0)}`;
 }
 
 /** What the runs have measured, or why they couldn't. */

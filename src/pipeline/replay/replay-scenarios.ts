@@ -2,8 +2,9 @@ import { componentOf, serviceGraphOf } from '../../analysis/assess/index.ts';
 import { settlingTime } from '../../analysis/checks/services/settling-time.ts';
 import { componentAt } from '../../analysis/services/graph.ts';
 import { scopeOf } from '../../analysis/services/timeline/scope.ts';
-import type { DurationMeasure, Replay, ReplayFault, Subject } from '../../base/replay.ts';
+import type { DurationMeasure, LoadMeasure, Replay, ReplayFault, Subject } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
+import { requestRateOf } from '../../execution/simulator/traffic/requests.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { type Draft, linesOf, type WrittenScenario, wordsOf } from './scenario-text.ts';
 import { lastWrites, writesOfAll } from './write-calls.ts';
@@ -17,6 +18,10 @@ export const longRun: number = 300 * second;
 
 /** `lost_data` plays on after the end of a run, so a run only waits this long for the recovery that loses the data. */
 const longestShownRecovery = 1200 * second;
+
+/** So many requests measure a percentile within a few percent, and a replay that doesn't need them sends at most `fewRequests`. */
+const enoughRequests = 200_000;
+const fewRequests = 300_000;
 
 const sliced: readonly string[] = ['workloads: none', 'deployments: affected'];
 
@@ -37,7 +42,9 @@ export function nameOfReplay({ measure, faultModel }: Replay, isWorstCase: boole
   const isOfOutage = measure.kind === 'downtime' && isWorstCase;
   if (isOfOutage || measure.kind === 'none') return `WorstOf${wordsOf(faultModel ?? '')}`;
   if (isWorstCase) return `WorstOf${wordsOf(faultModel ?? '')}For${wordsOf(measure.subject.name)}`;
-  const verb = { downtime: 'IsDown', lost_data: 'LosesData', lost_writes: 'LosesWrites', invariants: 'IsUnsafe' }[measure.kind];
+  const verb = { downtime: 'IsDown', lost_data: 'LosesData', lost_writes: 'LosesWrites', invariants: 'IsUnsafe', load: 'IsOverloaded' }[
+    measure.kind
+  ];
   return `${wordsOf(measure.subject.name)}${verb}${faultModel === null ? '' : `Under${wordsOf(faultModel)}`}`;
 }
 
@@ -62,6 +69,7 @@ class ReplayWriter {
     const component = measure.kind === 'none' ? -1 : this.componentOf(measure.subject);
     if (measure.kind === 'none' || component < 0) return [];
     if (measure.kind === 'downtime') return [this.downtime(measure, component)];
+    if (measure.kind === 'load') return [this.load(measure)];
     if (measure.kind === 'lost_data') return [this.lostData(measure)];
     const deployment = this.system.deployments[componentAt(serviceGraphOf(this.system), component).index] as Deployment;
     const writes = measure.kind === 'lost_writes' ? this.lostWrites(deployment, component) : null;
@@ -78,14 +86,35 @@ class ReplayWriter {
     const waiting = !measure.hasTakeovers && this.scopeOf(component).stores.size > 0 ? ['takeovers: none'] : [];
     // How long a failover takes depends on who leads, whereas a stop shows in every seed.
     const isChancy = typeof predicted === 'number' && wait <= longRun && this.system.deployments.length > 0;
+    const graph = serviceGraphOf(this.system);
+    const hasRequests = graph.traffic && requestRateOf(graph) * (this.lasting(wait).duration / second) <= fewRequests;
     return {
       ...this.lasting(wait),
       seeds: isChancy ? 5 : 1,
-      options: [...(needsLoad ? ['deployments: affected'] : sliced), ...waiting],
+      options: [...(needsLoad || hasRequests ? ['deployments: affected'] : sliced), ...waiting],
       declarations,
       expectations: [`downtime(${watched}) <= ${durationLiteral(limit)}`],
       limitNote: goal === null ? `The downtime limit of ${durationLiteral(limit)} is ${source}.` : undefined,
     };
+  }
+
+  /** A figure is measured over the whole run, so its faults begin with the run. An outage has to outlast the faults by far. */
+  private load({ subject, metric, predicted, goal }: LoadMeasure): Written {
+    const { name, replay, system } = this;
+    const common = { name, faults: replay.faults, seeds: 1, options: ['deployments: affected'] };
+    const timeout = Math.max(second, ...(system.traffic ?? []).map((source) => source.timeout ?? 0));
+    if (metric === 'downtime') {
+      const expectations = [`downtime(${subject.name}) <= ${durationLiteral(40 * timeout)}`];
+      return { ...common, start: 5 * timeout, duration: 60 * timeout, expectations };
+    }
+    const duration = Math.max(5, Math.ceil(enoughRequests / requestRateOf(serviceGraphOf(system)))) * second;
+    const percent = (share: number): string => `${Number((100 * share).toFixed(4))}%`;
+    const comparisons = { success: `>= ${percent((1 + (predicted ?? 0)) / 2)}`, utilization: `<= ${percent(goal ?? 1)}` };
+    const expectation =
+      metric === 'success' || metric === 'utilization'
+        ? `${metric}(${subject.name}) ${comparisons[metric]}`
+        : `${metric}(latency(${subject.name})) <= ${durationLiteral(goal ?? 0)}`;
+    return { ...common, start: 0, duration: Math.min(duration, 86_400 * second), expectations: [expectation] };
   }
 
   /** A harm has to exceed the limit even if a repair or a copy ends it, and a failover must not. */

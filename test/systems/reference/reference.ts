@@ -1,5 +1,6 @@
 /* The reference's answers about a whole design. It follows the manual, and imports nothing from src/. */
 import { type Design, type Goal, type Model, named, namesOf, type Service } from '../design.ts';
+import { isProduct } from '../protocols.ts';
 import { allNodes, type Disaster, disastersOf, type Fault, keyOf, nodesIn, repairTimeOf, targetsKeyOf } from './disasters.ts';
 import { doubtsOf } from './doubts.ts';
 import { Layout } from './layout.ts';
@@ -130,16 +131,19 @@ export class Reference {
     const nodes = design.groups.flatMap(({ name, rates }) => nodesIn(design, name).map((node) => ({ name: node, rates, kind: 'crash' })));
     const places = [...design.zones, ...design.domains, ...design.externals].map(({ name, rates }) => ({ name, rates, kind: 'outage' }));
     const shares = new Map(namesOf(design.services).map((name) => [name, { low: 0, high: 0 }]));
+    // A product may stop with its settings, and then the goals of its users no longer decide the plan.
+    const isKnown = !design.deployments.some(isProduct);
     const hasLeaders = design.deployments.length > 0 || this.layout.timed.some(({ kind }) => kind === 'active');
     for (const { name, rates, kind } of [...nodes, ...places]) {
       if (rates === null) continue;
       const fault: Fault = { target: name, effect: 'stopped', end: repairTimeOf(design, name), origin: `${kind} true null null` };
       const disaster = { faults: [fault], partition: null };
       const planned = this.caseOf(disaster, coursesOf(this.layout, disaster));
-      const plans = eligibleCourses(planned).map(({ plan }) => plan);
+      const chosen = isKnown ? eligibleCourses(planned) : planned.courses;
+      const plans = chosen.map(({ plan }) => plan);
       const courses = hasLeaders ? coursesOf(this.layout, disaster, 'lucky').filter(({ plan }) => plans.includes(plan)) : [];
       for (const [service, share] of shares) {
-        const times = [...courses, ...eligibleCourses(planned)].map(({ outcomes }) => outcomes.get(service)!.time);
+        const times = [...courses, ...chosen].map(({ outcomes }) => outcomes.get(service)!.time);
         share.low += Math.min(...times.map(({ low }) => low)) / rates.mtbf;
         share.high += Math.max(...times.map(({ high }) => high)) / rates.mtbf;
       }

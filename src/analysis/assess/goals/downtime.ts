@@ -121,7 +121,7 @@ export class DowntimeGoals {
 }
 
 /** The gaps of a timeline that no search has. */
-const ofTimelines: readonly Gap['kind'][] = ['condition', 'failover-time', 'election', 'recovery'];
+const ofTimelines: readonly Gap['kind'][] = ['condition', 'failover-time', 'election', 'recovery', 'estimate'];
 
 /** The doubts of the searches that a complete set of timelines settles. */
 const settled: readonly OutageDoubt['kind'][] = ['slow-failover', 'member-failover', 'short-freeze', 'unknown-pause'];
@@ -130,7 +130,7 @@ const settled: readonly OutageDoubt['kind'][] = ['slow-failover', 'member-failov
 function withTimelines({ system, graph }: Engine, assessment: Assessment, limit: number, found: OutageVerdict): OutageVerdict {
   const ridesOut = neededBy(graph, assessment.component).some((each) => hasGrace(componentAt(graph, each)));
   const isSettled = found.kind === 'open' && settled.includes(found.gaps[0].kind);
-  const mayBeLonger = hasDeclaredFailovers(graph) || system.dependencies.length > 0;
+  const mayBeLonger = hasDeclaredFailovers(graph) || system.dependencies.length > 0 || graph.traffic !== undefined;
   const isWanted = found.kind === 'breaks' ? ridesOut && found.harms[0].kind !== 'sequence' : isSettled || mayBeLonger;
   if (!isWanted) return found;
   const verdict = assessment.outagesWithin(limit);

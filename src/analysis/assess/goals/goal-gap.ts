@@ -1,8 +1,10 @@
 import type { OutOfWork } from '../../../base/work.ts';
 import type { PartitionGoal, Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
+import type { LoadGoal } from '../../../language/model/traffic.ts';
 import type { UnknownPauses } from '../../facts/pause-times.ts';
 import type { FoundSequence, Gap } from '../assessment.ts';
+import type { LoadGap } from '../load/service-load.ts';
 
 /** Why it is unknown whether a service meets a goal. */
 export type GoalGap =
@@ -13,6 +15,7 @@ export type GoalGap =
   | { readonly kind: 'cut-off'; readonly goal: PartitionGoal<readonly number[]>; readonly gap: Gap }
   | { readonly kind: 'recovery'; readonly model: FaultModel; readonly gap: Gap }
   | { readonly kind: 'outage'; readonly model: FaultModel | null; readonly doubt: OutageDoubt }
+  | { readonly kind: 'load'; readonly model: FaultModel | null; readonly goal: LoadGoal<number>; readonly gap: LoadGap }
   /** It would meet any downtime goal, because nothing says how long a switch among these alternatives takes. */
   | { readonly kind: 'instant-switch'; readonly choices: readonly string[] }
   /** An outage of this external service can outlast the downtime goal. */

@@ -31,6 +31,8 @@ export class UncountedOutages {
       .filter(({ kind }) => kind !== 'deployment');
     const namesIn = (condition: Condition): string[] => {
       if (condition.kind !== 'atleast' || condition.rate !== undefined) return [];
+      if (condition.isGuard) return [];
+      if (condition.pool) return condition.of.slice(0, 1).flatMap(namesIn);
       const isInstant = !condition.failover && condition.count !== condition.of.length;
       return condition.of.flatMap((part) => {
         if (part.kind === 'atleast' || !isInstant) return namesIn(part);

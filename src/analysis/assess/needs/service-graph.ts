@@ -17,6 +17,7 @@ import type { Component, Condition, ServiceGraph, Unmodelled } from '../../servi
 import { livenessClauses } from '../requirements/liveness.ts';
 import { impliedCompanions } from './companions.ts';
 import { storesOf, withStores } from './store-graph.ts';
+import { servingFigures, trafficOf } from './traffic-graph.ts';
 
 const graphs = new WeakMemo<System, ServiceGraph>();
 
@@ -69,6 +70,7 @@ function buildGraph(system: System): ServiceGraph {
       chance: external === null ? null : worseChance(external),
       ...(typeof external?.mttr === 'number' && { repair: external.mttr }),
       ...(external?.failover !== undefined && { failover: external.failover }),
+      ...(external?.latency && { latency: external.latency }),
     };
   });
   const known = new Map<Deployment, Liveness>();
@@ -114,7 +116,10 @@ function buildGraph(system: System): ServiceGraph {
   });
   const ofGroup = new Map(groups.map(({ index }, at) => [index, services.length + deployments.length + at]));
   const chances = system.groups.map(({ attributes }) => declaredChance(attributes));
+  const traffic = trafficOf(system);
+  const serving = system.groups.map(({ attributes }) => servingFigures(attributes, traffic !== null));
   const graph: ServiceGraph = {
+    ...(traffic && { traffic }),
     components: [...services, ...deployments, ...groups],
     nodes: system.nodes.map(({ name, group }) => ({
       name,
@@ -122,7 +127,7 @@ function buildGraph(system: System): ServiceGraph {
       component: ofGroup.get(group) ?? -1,
       chance: chances[group] ?? null,
       repair: system.groups[group]?.attributes.mttr ?? null,
-      ...(system.groups[group]?.attributes.capacity && { capacity: system.groups[group].attributes.capacity }),
+      ...serving[group],
     })),
     domains: system.zones.map((zone) => ({
       kind: zoneNoun(zone),

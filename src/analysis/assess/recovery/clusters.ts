@@ -5,6 +5,7 @@ import { strongComponents } from '../../../base/strong-components.ts';
 import { type Condition, componentAt, componentsIn, hasGrace, mayDeadlock, type ServiceGraph } from '../../services/graph.ts';
 import { copiesOf, linesOf, primaryOf, reliedOnBy, standbysOf, storeNeeds, storeOf, withoutGuards } from '../../services/stores.ts';
 import { type GraphIndex, graphIndexOf, type Scope, scopeOf } from '../../services/timeline/scope.ts';
+import { poolsBehind } from '../../services/traffic/pools.ts';
 
 /*
  * Divides the needs of all services into clusters that recover independently. If all outages begin with the disaster, a service is
@@ -63,7 +64,7 @@ export class Clusters {
     });
   }
 
-  /** Whether an outage of a component can begin after the disaster has: when a grace ends, a store moves for another user, or a failover can't end. */
+  /** Whether an outage of a component can begin after the disaster has: when a grace ends, a store moves, a failover can't end, or requests pile up. */
   canFailLate(component: number): boolean {
     return this.late().has(component);
   }
@@ -103,7 +104,10 @@ export class Clusters {
     const { graph, index } = this;
     const contested = this.contested();
     const isLate = (at: number): boolean =>
-      hasGrace(componentAt(graph, at)) || contested.has(primaryOf(graph, at)) || mayDeadlock(graph, at);
+      (graph.traffic !== undefined && poolsBehind(graph, at).length > 0) ||
+      hasGrace(componentAt(graph, at)) ||
+      contested.has(primaryOf(graph, at)) ||
+      mayDeadlock(graph, at);
     const late = new Set([...graph.components.keys()].filter(isLate));
     if (late.size === 0) return late;
     const users = groupBy(

@@ -9,6 +9,7 @@ import { defaultLimit } from '../../facts/facts.ts';
 import { withLeaderNeeds } from '../../services/graph.ts';
 import type { Course, Gap, LostData, Recovery } from '../assessment.ts';
 import { isAboutLeaders } from '../leaders.ts';
+import { isClose } from '../load/figures.ts';
 import { needsRelays, nodesBehind } from '../needs/needed-nodes.ts';
 import { verdictOf } from '../verdict.ts';
 import { boundOf, type Searched } from './bounds.ts';
@@ -97,8 +98,14 @@ export class Recoveries {
       ...(isUnproved ? [{ kind: 'recovery', limit: 'plans' } as const] : []),
     ];
     const election: Gap[] = doubted?.disaster.split?.sides === null || !doubted ? [] : [{ kind: 'election', time: doubted.time }];
-    const ofTime = [...trials.unpromoted(), ...election, ...unknownTimes(trials, goal, isLate(slowest) || doubted !== undefined)];
-    const isTimeMissed = !isUnproved && isLate(slowest);
+    const estimate: Gap[] = isTooClose(slowest, goal) ? [{ kind: 'estimate', time: slowest.time }] : [];
+    const ofTime = [
+      ...trials.unpromoted(),
+      ...election,
+      ...estimate,
+      ...unknownTimes(trials, goal, isLate(slowest) || doubted !== undefined),
+    ];
+    const isTimeMissed = !isUnproved && estimate.length === 0 && isLate(slowest);
     const missed = goal === null || isUnproved ? [] : worstLossesFirst(losses).filter((loss) => missesData(loss, goal));
     const open = losses.filter(({ isAccepted }) => !isAccepted);
     return {
@@ -114,6 +121,8 @@ export class Recoveries {
         (a, b) => Number(a.kind === 'condition') - Number(b.kind === 'condition'),
       ),
       untimed: trials.untimed(),
+      samples: () => trials.samples(),
+      limit: limit && { kind: 'recovery', limit },
       isAutomatic: limit === null && !trials.most.some(({ stops }) => stops),
       stopping: () => {
         const share = trials.least.find(({ stops }) => stops);
@@ -165,6 +174,12 @@ export class Recoveries {
       getOrInsert(known, cluster, () => tryDisasters(planner, cluster, (node) => classes().get(node) ?? -1, work));
     return { planner, trialsOf };
   }
+}
+
+/** The time to drain a backlog is an estimate. */
+function isTooClose({ time, steps }: Course, goal: RecoveryGoal | null): boolean {
+  const backlog = steps.find(({ kind }) => kind === 'backlog');
+  return backlog !== undefined && typeof goal?.rto === 'number' && backlog.start <= goal.rto && isClose(time, goal.rto);
 }
 
 /** A goal that is met without the unknown pauses becomes a condition on them. */

@@ -13,7 +13,7 @@ import {
 import { storeNeeds, storeOf, withoutGuards } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
-import type { Course, CourseDetails, Gap, LostData } from '../assessment.ts';
+import type { Course, CourseDetails, Gap, LoadSample, LostData } from '../assessment.ts';
 import type { Cluster } from './clusters.ts';
 import { type Disaster, faultsOfDisaster } from './disasters.ts';
 import { highest, isLossAccepted, type Limits, missesTime, worstLossesFirst } from './goals.ts';
@@ -85,6 +85,20 @@ export class ServiceTrials {
       losses: worstLossesFirst(losses),
       details,
     };
+  }
+
+  samples(): LoadSample[] {
+    const { planner, service } = this;
+    return this.most.flatMap(({ disaster, choice }) => {
+      const { moments, intervals } = choice.outcome.timelineFor(service);
+      const faults = withDomains(planner.system, planner.model, faultsOfDisaster(disaster));
+      return moments.flatMap(({ from, hops: all }, at): LoadSample | [] => {
+        const hops = all.get(service);
+        const until = moments[at + 1]?.from ?? Infinity;
+        const serves = !intervals.get(service)?.some((outage) => outage.from <= from && outage.to >= until);
+        return hops ? { faults, ...(disaster.split && { sides: disaster.split.sides ?? [] }), hops, serves } : [];
+      });
+    });
   }
 
   /** The deployments whose unknown pauses can add to the downtime. */

@@ -125,7 +125,9 @@ export class YearlyRecoveries {
   /** The failovers of deployments have a figure of their own. */
   private declaredPause(wait: Wait, failures: Failures, stops: boolean): number {
     const isDeclared = (step: RecoveryStep): boolean =>
-      step.kind === 'switch' || (step.kind === 'failover' && componentAt(this.graph, step.component).kind === 'external');
+      step.kind === 'switch' ||
+      step.kind === 'backlog' ||
+      (step.kind === 'failover' && componentAt(this.graph, step.component).kind === 'external');
     const lengthOf = ({ start, end }: RecoveryStep): number => end - start;
     const declared = wait.steps.filter(isDeclared).map((step) => lengthOf(step) / activeAmong(step, failures));
     if (declared.length === 0 && stops) return 0;
@@ -136,7 +138,9 @@ export class YearlyRecoveries {
     return Math.max(...declared, wait.time - uncounted.reduce((sum, length) => sum + length, 0));
   }
 
-  private readonly hasTimes = once((): boolean => this.graph.copies !== undefined || hasDeclaredFailovers(this.graph));
+  private readonly hasTimes = once(
+    (): boolean => this.graph.copies !== undefined || this.graph.traffic !== undefined || hasDeclaredFailovers(this.graph),
+  );
 
   private readonly planner = once((): Planner => {
     const { system, graph } = this;

@@ -138,7 +138,12 @@ export function stopReplay(
 }
 
 function courseReplay(system: System, service: number, model: FaultModel | null, course: Course, goal: number | null): Replay {
-  const measure = { ...downtime(subjectAt(system, service), course.time, goal), hasTakeovers: true };
+  const hasJams = system.traffic && course.details?.().timeline.jams.some(({ cause }) => cause.kind !== 'overload');
+  const measure = {
+    ...downtime(subjectAt(system, service), course.time, goal),
+    hasTakeovers: true,
+    ...(hasJams && { needsLoad: true as const }),
+  };
   return { faults: new WitnessFaults(system, model).ofCourse(course), measure, faultModel: model?.name ?? null };
 }
 
@@ -215,7 +220,7 @@ export function lossMeasure(
   loss: LostData | undefined,
   goal: number | null,
   takes: number,
-): Exclude<Measure, { readonly kind: 'none' }> {
+): Exclude<Measure, { readonly kind: 'none' | 'load' }> {
   if (loss && typeof loss.amount !== 'number') return { kind: 'lost_writes', subject: subjectAt(system, loss.store) };
   const amount = (loss?.amount ?? null) as number | null;
   const predicted = amount === Infinity ? 'unbounded' : amount;

@@ -1,9 +1,11 @@
 import { type GapId, type GapName, gapId } from '../../../base/gap-names.ts';
 import { listed } from '../../../base/units.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
-import { type Engine, type GoalGap, isAboutSequences, isWorkLimit, type OutageDoubt } from '../../assess/index.ts';
+import type { LoadGoal } from '../../../language/model/traffic.ts';
+import { type Engine, type GoalGap, isAboutSequences, isWorkLimit, type LoadGap, type OutageDoubt } from '../../assess/index.ts';
+import { figureText, goalName } from '../../wording/load-words.ts';
 import { timeText } from '../../wording/recovery-words.ts';
-import { nameOf } from '../../wording/service-words.ts';
+import { nameOf, untimedText } from '../../wording/service-words.ts';
 import { acceptHead } from '../accept-lines.ts';
 import { gapReason, serviceDoubt } from '../gap-words.ts';
 import { riskedStopsOf } from './downtime-exceptions.ts';
@@ -26,6 +28,7 @@ export function goalGapItem(engine: Engine, found: Exclude<GoalGap, { readonly k
     case 'restart': {
       const { kind, model, gap } = found;
       const doubt = serviceDoubt(engine, model, gap, kind) ?? `${kind}: ${gapReason(engine.graph, gap)}`;
+      if (gap.kind === 'traffic') return { id: gapId('service-load'), text: (names) => `whether ${names} can ${doubt}` };
       const id = gapUnder(isAboutSequences(gap) ? 'service-sequence' : `service-${kind}`, model);
       return { id, text: (names) => `whether ${names} can ${doubt}`, isLimit: isWorkLimit(gap) || gap.kind === 'requirement' };
     }
@@ -41,6 +44,11 @@ export function goalGapItem(engine: Engine, found: Exclude<GoalGap, { readonly k
       const { model, gap } = found;
       const text = (names: string): string => `the goals of ${names} for \`${model.name}\`: ${goalGapText(engine, gap)}`;
       return { id: gapUnder('recovery-goal', model), text, isLimit: isWorkLimit(gap) };
+    }
+    case 'load': {
+      const { goal, gap, model } = found;
+      const text = (names: string): string => `the ${goalName(goal.measure)} goal of ${names}: ${loadGapText(engine, goal, model, gap)}`;
+      return { id: gapId('load-goal', [goal.measure]), text, isLimit: gap.kind === 'other' && isWorkLimit(gap.gap) };
     }
     case 'outage':
       return outageItem(engine, found.model, found.doubt);
@@ -63,6 +71,13 @@ export function goalGapItem(engine: Engine, found: Exclude<GoalGap, { readonly k
 
 export function gapUnder(name: GapName, model: FaultModel | null): GapId {
   return gapId(name, model ? [model.name] : []);
+}
+
+function loadGapText({ graph }: Engine, { measure }: LoadGoal<number>, model: FaultModel | null, gap: LoadGap): string {
+  if (gap.kind === 'untimed') return untimedText(graph, gap.part);
+  if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
+  if (gap.kind === 'other') return gapReason(graph, gap.gap);
+  return `it is ${figureText(measure, gap)}${model ? ` under \`${model.name}\`` : ''}, which is too close to the goal; a run can decide`;
 }
 
 function downtimeItem(id: GapId, rest: string): GapItem {

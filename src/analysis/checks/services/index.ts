@@ -40,6 +40,7 @@ import { AvailabilityGoals } from './availability-goal.ts';
 import { checkDependencies } from './dependency-findings.ts';
 import { DowntimeExceptions } from './downtime-exceptions.ts';
 import { downtimeFinding } from './goal-findings.ts';
+import { LoadGoals } from './load-goals.ts';
 import { PartitionGoals } from './partition-goals.ts';
 import { goalReport, isGoalHarm, recoveryRow } from './recovery-findings.ts';
 import { coldStartFinding, strandedFinding } from './restart-findings.ts';
@@ -85,6 +86,7 @@ class ServiceCheck {
   private readonly exceptions: DowntimeExceptions;
   private readonly partitionGoals: PartitionGoals;
   private readonly availability: AvailabilityGoals;
+  private readonly loadGoals: LoadGoals;
   private readonly report: ServiceReport;
   private readonly restarts: Restarts;
   /** By service and cause. */
@@ -103,6 +105,7 @@ class ServiceCheck {
     this.report = new ServiceReport(checked);
     this.partitionGoals = new PartitionGoals(checked, (finding) => this.report.findings.push(finding));
     this.availability = new AvailabilityGoals(checked, this.report, this.exceptions);
+    this.loadGoals = new LoadGoals(checked, this.report);
     this.restarts = new Restarts(engine);
   }
 
@@ -143,8 +146,12 @@ class ServiceCheck {
     const downtime = rto && recovering && { goal: rto.limit, holds: asAnswer(recovering.verdict) };
     const cutOff = (service.partitionGoals ?? []).map((goal) => this.report.listing(service, this.partitionGoals.of(service, goal)));
     const servesCutOff = cutOff.length > 0 ? asAnswer(allOf(cutOff)) : null;
+    const ofLoad = this.loadGoals.check(
+      service,
+      cases.map(({ assessment }) => assessment),
+    );
     const stops = cases.map(({ survives }) => survives);
-    const goals = allOf<unknown, unknown>([...cutOff, yearly, recovering?.verdict ?? holds, ...(isJudged ? stops : [])]);
+    const goals = allOf<unknown, unknown>([...cutOff, ofLoad ?? holds, yearly, recovering?.verdict ?? holds, ...(isJudged ? stops : [])]);
     const meetsGoals = goals.kind === 'holds';
     const answer = asAnswer(allOf([goals, comesBack, ...stops]));
     const briefStop = this.briefStops.get(service);
@@ -154,7 +161,12 @@ class ServiceCheck {
     const needed = externalFailures(this.engine.graph).flatMap(({ external, stopped }) => (stopped.has(index) ? [external.name] : []));
     const survived = cases.flatMap(({ assessment }) => (staysUp(assessment) === true ? [assessment.faults] : []));
     const risky = this.exceptions.riskyBehind(index, survived);
-    const caveats = { ...(needed.length > 0 && { externals: needed }), ...(risky.length > 0 && { risky }), ...(recovery && { recovery }) };
+    const caveats = {
+      ...(needed.length > 0 && { externals: needed }),
+      ...(risky.length > 0 && { risky }),
+      ...(recovery && { recovery }),
+      ...(ofLoad && { meetsLoadGoals: asAnswer(ofLoad) }),
+    };
     const hasFigure = availability?.holds === true || recovers;
     const bypassed = hasFigure ? bypassedBy(this.engine.graph, index) : [];
     const isTimed = recovers || recovery?.some(({ goal }) => goal && goal.rto !== null);

@@ -30,6 +30,8 @@ export interface ServiceVerdict {
   readonly downtime: { readonly goal: number; readonly holds: Answer } | null;
   /** Whether it meets all of its `requires serves` lines. Null without any. */
   readonly servesCutOff: Answer | null;
+  /** Whether it meets its goals for latency and utilization, if it has any. */
+  readonly meetsLoadGoals?: Answer;
   /** One row for each fault model, if it has a `survives` line. */
   readonly recovery?: readonly RecoveryRow[];
   /** The longest stop during a partition or pause that is short enough to count as survived, in ns. */
@@ -56,6 +58,7 @@ export function claimOf(
     externals,
     risky,
     recovery,
+    meetsLoadGoals,
   }: Omit<ServiceVerdict, 'headline' | 'claim' | 'service' | 'holds'>,
   briefStop: number | undefined,
   exceptions: readonly string[] | null,
@@ -80,6 +83,7 @@ export function claimOf(
       ? [`is ${yearlyText(availability.down, true)}, which meets its goal of ${formatRatio(availability.goal)}`]
       : []),
     ...(downtime && exceptions ? [`recovers within its goal of ${formatDuration(downtime.goal)}${external}`] : []),
+    ...(meetsLoadGoals === true ? ['meets its goals for load'] : []),
     ...(servesCutOff === true ? ['meets its `serves … when cut off` goals'] : []),
   ];
   const but = externals ? `, but goes down with ${anyOf(externals)}` : '';

@@ -81,7 +81,9 @@ const ofOperation: Readonly<
 
 export function rangeOf(metric: Metric, system: System, scenario: Scenario): MetricRange {
   if ('service' in metric) {
-    if (!system.services[metric.service]?.external) return inWords(anyAmount, metric.kind);
+    if (metric.kind === 'success' || metric.kind === 'utilization') return inWords(ifAnswered(anyShare), metric.kind);
+    if (!system.services[metric.service]?.external || metric.kind === 'latency' || metric.kind === 'throughput')
+      return inWords(anyAmount, metric.kind);
     return { range: between(0, 0), words: "always 0s, because faults don't affect an external service" };
   }
   if (!('deployment' in metric)) return inWords(ofRun[metric.kind], metric.kind);

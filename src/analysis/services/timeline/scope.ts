@@ -12,6 +12,7 @@ import {
   type Threshold,
 } from '../graph.ts';
 import { copiesOf, linesOf, needOn, nodesOfGroup, primaryOf, type Route, routesOf, standbysOf, storeNeeds, storeOf } from '../stores.ts';
+import { isPool, poolsBehind } from '../traffic/pools.ts';
 import { always } from '../what-if-map.ts';
 
 /** A need that a copy can meet, and the item of a `needs` or similar line that it is a part of. */
@@ -62,9 +63,25 @@ export function graphIndexOf(graph: ServiceGraph): GraphIndex {
     });
     const domainsOfNode = graph.nodes.map((): number[] => []);
     for (const [domain, { nodes }] of graph.domains.entries()) for (const node of nodes) domainsOfNode[node]?.push(domain);
-    const reliedOn = needed.map((own, at) => [...new Set([...own, ...componentsIn(graph, linesOf(graph, at))])]);
+    const sharing = sourcesBeside(graph);
+    const reliedOn = needed.map((own, at) => [...new Set([...own, ...componentsIn(graph, linesOf(graph, at)), ...sharing(at)])]);
     return { needed, reliedOn, domainsOfNode, loads: loadsOf(graph) };
   });
+}
+
+/** For each component, the callees whose backlogs and retries can reach its own pools. */
+function sourcesBeside(graph: ServiceGraph): (component: number) => readonly number[] {
+  const callees = new Map<number, Set<number>>();
+  for (const { component } of graph.traffic?.sources ?? [])
+    for (const node of poolsBehind(graph, component).flatMap(({ pool }) => pool.nodes))
+      getOrInsert(callees, node, () => new Set()).add(component);
+  if (callees.size === 0) return () => [];
+  return (component) => {
+    const pools = allConditions(linesOf(graph, component)).filter(isPool);
+    return [...new Set(pools.flatMap(({ pool: { nodes } }) => [...(callees.get(nodes[0] ?? -1) ?? [])]))].filter(
+      (each) => each !== component,
+    );
+  };
 }
 
 function neededInPlace(graph: ServiceGraph, component: number): number[] {

@@ -138,11 +138,13 @@ export class View {
 
   /** @param arriving the load of the store, if the state doesn't include it yet. */
   private holdsAfter({ host, restore, standbys }: Route, need: Condition, arriving: number = 0): boolean {
-    const { graph, loads } = this.state.scope;
+    const { graph, loads, storeOfNeed } = this.state.scope;
     const added = this.state.addedLoadOn(host) + arriving;
     if (restore && standbys.length === 0 && added === 0) return this.works(restore);
     const onHost = needOn(graph, host, need);
-    const rate = onHost.kind === 'atleast' && onHost.rate !== undefined ? (loads.get(host) ?? 0) + added : null;
+    // The store moves with the load at which this need asks for it, which may be below its heaviest.
+    const relief = (own: number): number => Math.max(0, (loads.get(storeOfNeed.get(need) ?? host) ?? 0) - own);
+    const rate = onHost.kind === 'atleast' && onHost.rate !== undefined ? (loads.get(host) ?? 0) + added - relief(onHost.rate) : null;
     if (restore) return this.works(restore) && fitsNewNodes(graph, onHost, rate);
     return rate === null ? this.holdsInPlace(onHost) : this.carries(onHost as Threshold, rate);
   }

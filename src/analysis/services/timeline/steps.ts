@@ -11,6 +11,7 @@ import {
   withConditions,
 } from '../graph.ts';
 import { copiesAlong, needOn, type Route } from '../stores.ts';
+import { jamsOf } from '../traffic/congestion.ts';
 import { type Link, Outage, soonestParts } from '../what-if.ts';
 import { always } from '../what-if-map.ts';
 import { returnOf, type Subject, type Timeline } from './timeline.ts';
@@ -22,6 +23,8 @@ export type RecoveryAction =
   /** `to` is null if the active part returns before the switch ends. */
   | { readonly kind: 'switch'; readonly among: Threshold; readonly to: Condition | null }
   | { readonly kind: 'copy'; readonly copy: Copy }
+  /** These nodes work off the requests that have waited. */
+  | { readonly kind: 'backlog'; readonly nodes: readonly number[] }
   /** `reconnect` is the end of a freeze or a partition. */
   | { readonly kind: 'repair' | 'reconnect'; readonly failures: Failures };
 
@@ -105,7 +108,10 @@ class Waits {
     if (known) return known;
     // A cycle leads back here, and adds no steps.
     this.known.set(component, { time, steps: [] });
-    const wait = { time, steps: this.stepsOf(component).steps.filter(({ end }) => end <= time) };
+    const { scope, moments, jams } = this.timeline;
+    const ready = { time, steps: this.stepsOf(component).steps.filter(({ end }) => end <= time) };
+    const backlog = jamsOf(scope.graph, moments, jams, component).find(({ to, cause }) => to === time && cause.kind === 'backlog');
+    const wait = backlog ? followedBy(ready, backlog.from, time, { kind: 'backlog', nodes: backlog.station.pool.nodes }) : ready;
     this.known.set(component, wait);
     return wait;
   }

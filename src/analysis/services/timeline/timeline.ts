@@ -1,5 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { type Condition, componentAt } from '../graph.ts';
+import { type Jam, jamsOf, type Moment, Moments } from '../traffic/congestion.ts';
 import type { Incident, PauseTimes, Plan } from './incident.ts';
 import type { Scope } from './scope.ts';
 import type { State, View } from './state.ts';
@@ -28,6 +29,9 @@ export interface Timeline {
   /** Only for the subjects that are ever down, in the order of time. */
   readonly intervals: ReadonlyMap<Subject, readonly Interval[]>;
   readonly log: Log;
+  /** Where requests go, and where they pile up. Both are empty without traffic. */
+  readonly moments: readonly Moment[];
+  readonly jams: readonly Jam[];
   /** The state after the last event, and what serves in it. */
   readonly state: State;
   readonly end: View;
@@ -59,6 +63,7 @@ function play(stepper: Stepper): Timeline {
   const { state, log } = stepper;
   const { scope, incident } = state;
   const intervals = new Map<Subject, Interval[]>();
+  const moments = new Moments(state);
   const record = (subject: Subject, outage: Outage | null): void => {
     const all = outage === null ? intervals.get(subject) : getOrInsert(intervals, subject, () => []);
     const last = all?.at(-1);
@@ -74,6 +79,7 @@ function play(stepper: Stepper): Timeline {
   };
   do {
     stepper.settle();
+    moments.record(stepper.view('serving'));
     for (const component of scope.components)
       record(
         component,
@@ -85,7 +91,19 @@ function play(stepper: Stepper): Timeline {
         outageOf((view) => view.holds(condition)),
       );
   } while (stepper.advance());
-  return { scope, incident, intervals, log, state, end: stepper.view('serving') };
+  const jams = moments.jams();
+  for (const subject of jams.length > 0 ? [...scope.components, ...scope.watched] : []) {
+    const component = typeof subject === 'number' ? subject : subject.kind === 'component' ? subject.component : -1;
+    for (const jam of jamsOf(scope.graph, moments.all, jams, component)) intervals.set(subject, withJam(intervals.get(subject) ?? [], jam));
+  }
+  return { scope, incident, intervals, log, moments: moments.all, jams, state, end: stepper.view('serving') };
+}
+
+/** A jam counts as a pause, where there is no outage already. */
+function withJam(intervals: readonly Interval[], { from, to }: Jam): Interval[] {
+  const starts = [from, ...intervals.map((each) => Math.max(from, each.to))];
+  const free = starts.map((start, at): Interval => ({ from: start, to: Math.min(to, intervals[at]?.from ?? to), outage: 'paused' }));
+  return [...intervals, ...free.filter((each) => each.from < each.to)].sort((a, b) => a.from - b.from);
 }
 
 /** The total time for which a subject is down, or is down in one of these ways. */

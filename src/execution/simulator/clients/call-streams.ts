@@ -78,7 +78,7 @@ export function zipfTable(keys: number, s: number): Float64Array {
 }
 
 /** The first rank whose cumulative probability exceeds the draw. */
-function rankOf(below: Float64Array, draw: number): number {
+export function rankOf(below: Float64Array, draw: number): number {
   let low = 0;
   let high = below.length - 1;
   while (low < high) {

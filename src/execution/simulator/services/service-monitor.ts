@@ -1,12 +1,17 @@
 import { componentOf, Operators } from '../../../analysis/assess/index.ts';
 import { componentAt, neededBy } from '../../../analysis/services/graph.ts';
 import { copiesOf } from '../../../analysis/services/stores.ts';
+import { poolsBehind } from '../../../analysis/services/traffic/pools.ts';
 import { once } from '../../../base/once.ts';
+import { formatCount } from '../../../base/units.ts';
+import type { RequestMetric } from '../../../language/model/code.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { CallRecord, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Period } from '../summary/summary.ts';
+import { RequestMetrics } from '../traffic/request-metrics.ts';
+import { mostRequests, Requests, requestRateOf } from '../traffic/requests.ts';
 import type { Declared, Estimate } from '../verdicts/metrics.ts';
 import { CallRoutes, hasSurroundings } from './call-routes.ts';
 import { declaredPart } from './declared-times.ts';
@@ -34,7 +39,7 @@ export class ServiceMonitor {
   constructor(
     private readonly calls: Calls,
     private readonly services: readonly number[],
-    applied: readonly FaultAction[],
+    private readonly applied: readonly FaultAction[],
   ) {
     const { kernel } = calls;
     const { system, scenario, hosts, end } = kernel;
@@ -79,8 +84,32 @@ export class ServiceMonitor {
 
   /** The longest outage of a service, after the run. `firstFault` is in ns, and infinite if there was none. */
   downtimeOf(service: number, firstFault: number): Estimate {
-    return this.timeline().downtimeOf(service, firstFault);
+    const { graph } = this.operators.scope;
+    const ofNeeds = this.timeline().downtimeOf(service, firstFault);
+    if (!graph.traffic?.sources.length || this.calls.kernel.scenario.workloads !== 'all' || poolsBehind(graph, service).length === 0)
+      return ofNeeds;
+    const requests = this.requests();
+    return typeof requests === 'string' ? { ...ofNeeds, doubt: ofNeeds.doubt ?? requests } : requests.withQueues(service, ofNeeds);
   }
+
+  ofRequests(metric: RequestMetric): Estimate {
+    const requests = this.requests();
+    return typeof requests === 'string' ? { value: null, doubt: requests } : requests.of(metric);
+  }
+
+  /** Requests change no fault and no protocol, so they are sent after the run. A string says why there are none. */
+  private readonly requests = once((): RequestMetrics | string => {
+    const { operators, situations } = this;
+    const { scenario, seed, now: end } = this.calls.kernel;
+    const { graph } = operators.scope;
+    if (!graph.traffic || scenario.workloads !== 'all') return 'no workload calls a service in this run';
+    const unknown = this.applied.find(({ action }) => ['slow', 'lose', 'delay', 'hold'].includes(action.kind));
+    if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults`;
+    const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
+    const requests = isFew ? new Requests(operators, situations.all, seed, end) : null;
+    if (requests?.isComplete) return new RequestMetrics(graph, requests, end);
+    return `a run sends at most ${formatCount(mostRequests)} requests, with ten calls each, so shorten it`;
+  });
 
   lostDataOf(service: number): Estimate {
     return lostDataOf(this.operators.scope.graph, service, this.situations.all, this.timeline().playback);

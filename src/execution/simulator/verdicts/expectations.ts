@@ -66,7 +66,7 @@ export function judgeRun(condition: Expression, run: RunSample, system: System):
 
 /** Why calls are missing from a metric, and the value that it would have if none of them were ever answered. */
 function gapIn(metric: Metric, run: RunSample): { readonly text: string; readonly worst: number } | undefined {
-  if (metric.kind !== 'success' && metric.kind !== 'latency') return undefined;
+  if ('service' in metric || (metric.kind !== 'success' && metric.kind !== 'latency')) return undefined;
   const { calls = 0, succeeded = 0, pending, isStuck } = run.operations.get(sampleKey(metric.deployment, metric.operation)) ?? {};
   if (isStuck) return { text: `${stuckText(metric.operation)}; ${stuckAdvice}`, worst: metric.kind === 'success' ? 0 : aeon };
   if (!pending || metric.kind === 'latency') return undefined;

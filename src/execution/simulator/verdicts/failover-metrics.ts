@@ -1,6 +1,6 @@
 import { missingPause } from '../../../analysis/checks/services/missing-pause.ts';
 import { ifDecided } from '../../../base/work.ts';
-import type { ServiceMetric } from '../../../language/model/code.ts';
+import type { RequestMetric, ServiceMetric } from '../../../language/model/code.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { Call, Calls } from '../clients/calls.ts';
@@ -55,7 +55,8 @@ export function measureFailover(kernel: Kernel, calls: Calls, firstFault: number
     const { services } = kernel;
     if (kernel.error) return { value: null, doubt: 'the run ended with an error' };
     if (services === null) return { value: null, doubt: 'the needs of the services are too large to follow' };
-    return metric.kind === 'downtime' ? services.downtimeOf(metric.service, firstFault) : services.lostDataOf(metric.service);
+    if (metric.kind === 'downtime') return services.downtimeOf(metric.service, firstFault);
+    return metric.kind === 'lost_data' ? services.lostDataOf(metric.service) : services.ofRequests(metric as RequestMetric);
   };
   const qualified = (metric: EstimatedMetric): Estimate => {
     const found = measured(metric);

@@ -87,7 +87,7 @@ export function isFailoverMetric(metric: Metric): metric is EstimatedMetric {
 }
 
 export function estimateKey(metric: EstimatedMetric): string {
-  return `${metric.kind} ${'service' in metric ? metric.name : sampleKey(metric.deployment, metric.operation)}`;
+  return `${metric.kind} ${'service' in metric ? `${metric.name}${'statistic' in metric ? ` ${metric.statistic}` : ''}` : sampleKey(metric.deployment, metric.operation)}`;
 }
 
 export function estimateIn(metric: Metric, run: RunSample): Estimate | undefined {

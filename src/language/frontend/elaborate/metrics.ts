@@ -12,6 +12,7 @@ import {
   runDurations,
   runMetrics,
   type Statistic,
+  serviceMetrics,
   statistics,
   violated,
 } from '../../model/builtins/metrics.ts';
@@ -139,11 +140,15 @@ function metricOf(name: Exclude<MetricName, keyof typeof durations>, node: NameU
     const event = subject(node, 'events', system);
     return event && { kind: name, event: event.name, ...event.run };
   }
-  const service = name === 'downtime' || name === 'lost_data' ? serviceMetric(name, node, system) : null;
-  if (service !== null) return service;
-  if (name === 'lost_data') {
-    const help = 'To count the writes that an operation loses, use `lost_writes`.';
-    system.context.invalid('DS1260', spanOf(node), '`lost_data` needs the name of a service', { help });
+  const isOfBoth = name === 'downtime' || ((name === 'success' || name === 'throughput') && !namesOperation(node, system));
+  const service = isOfBoth || has(serviceMetrics, name) ? serviceOf(node, system) : null;
+  if (service !== null) return { kind: name, ...service } as Metric;
+  if (has(serviceMetrics, name)) {
+    const help =
+      name === 'lost_data'
+        ? 'To count the writes that an operation loses, use `lost_writes`.'
+        : `For example: \`${serviceMetrics[name].example}\`.`;
+    system.context.invalid('DS1260', spanOf(node), `\`${name}\` needs the name of a service`, { help });
     return null;
   }
   const operation = subject(node, 'operations', system);
@@ -151,17 +156,23 @@ function metricOf(name: Exclude<MetricName, keyof typeof durations>, node: NameU
 }
 
 /** Null unless the argument names a service. An operation with the same name needs its qualifier, as in `db.Write`. */
-function serviceMetric(kind: ServiceMetric['kind'], node: NameUse, { services, context }: SystemContext): Metric | null {
+function serviceOf(node: NameUse, { services, context }: SystemContext): Pick<ServiceMetric, 'service' | 'name'> | null {
   const [first, ...others] = node.arguments?.items ?? [];
   const named = runMember(first?.value);
   const declaration = named && !named.of && others.length === 0 ? services.get(named.name) : undefined;
   if (!named || !declaration) return null;
   context.use(named.span, declaration);
-  return { kind, service: [...services.keys()].indexOf(named.name), name: named.name };
+  return { service: [...services.keys()].indexOf(named.name), name: named.name };
+}
+
+function namesOperation(node: NameUse, system: SystemContext): boolean {
+  return system.offered('operations', runMember(node.arguments?.items[0]?.value)?.name ?? '').length > 0;
 }
 
 function durationOf(name: keyof typeof durations, statistic: Statistic, node: NameUse, system: SystemContext): Metric | null {
   if (has(callDurations, name)) {
+    const service = namesOperation(node, system) ? null : serviceOf(node, system);
+    if (service) return { kind: name, ...service, statistic };
     const operation = subject(node, 'operations', system);
     return operation && { kind: name, operation: operation.name, ...operation.run, statistic };
   }

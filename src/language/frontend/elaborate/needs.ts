@@ -1,6 +1,6 @@
 import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
-import { failoverArguments, graceArguments, needWords } from '../../model/builtins/services.ts';
+import { failoverArguments, graceArguments, needWords, servingArguments, servingKey } from '../../model/builtins/services.ts';
 import type { NeedCode, Needs } from '../../model/service.ts';
 import type * as ast from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
@@ -11,6 +11,7 @@ import { wordDeclaration } from './context.ts';
 import { elaborateExpression } from './expressions.ts';
 import { calledAs, type SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
+import { elaborateGenerator } from './workload.ts';
 
 /** The service or deployment whose lines are read. `need` is what its own name would mean in them. */
 interface Owner {
@@ -29,11 +30,16 @@ function isNeedCall(node: ast.Expression): node is NeedCall {
   return node.$type === 'NameUse' && node.arguments !== undefined && Object.hasOwn(needWords, node.name);
 }
 
-/** Whether an expression is a part of a `needs` line of a service. */
-function isNeededByService(node: ast.Expression): boolean {
+/** The line that an item is a part of. */
+function lineOf(node: ast.Expression): ast.Needs {
   let line: { readonly $type: string; readonly $container?: typeof line } | undefined = node;
   while (line !== undefined && line.$type !== 'Needs') line = line.$container;
-  return line?.$container?.$type === 'Service' && (line as ast.Needs).kind === 'needs';
+  return line as ast.Needs;
+}
+
+function isNeededByService(node: ast.Expression): boolean {
+  const { kind, $container } = lineOf(node);
+  return $container.$type === 'Service' && kind === 'needs';
 }
 
 function isAnyCall(node: ast.Expression): node is ast.NameUse & { readonly name: 'any' } {
@@ -136,7 +142,8 @@ export class NeedReader {
       return unresolved;
     };
     if (node.name === 'serving') {
-      if (!first || !second || node.arguments.items.length > 2) return rejected('`serving` takes a rate and some nodes');
+      if (first && !second) return this.served(node, first, named, owner);
+      if (!first || !second || node.arguments.items.length > 2) return rejected('`serving` takes one item, or a rate and some nodes');
       if (second.$type === 'NameUse' && !scope.find(second.name) && this.isDeployment(second.name)) {
         return rejected(`\`serving\` counts nodes, so name those on which \`${second.name}\` runs`);
       }
@@ -153,6 +160,40 @@ export class NeedReader {
     const of = second ? items.map((item) => this.need(item, owner)) : elaborateNodes(first, system);
     const [after] = elaborateNamedValues(named, failoverArguments, '`failover`', nameSpanOf(node), scope, context);
     return after ? { kind: 'failover', of, after: after.value, span: spanOf(node) } : unresolved;
+  }
+
+  /** `serving(ITEM, calls: …)` */
+  private served(node: NeedCall, item: ast.Expression, named: readonly ast.Argument[], owner: Owner): NeedCode {
+    const { system } = this;
+    const { scope, context } = system;
+    const rejected = (at: ast.Expression | ast.Argument, message: string, help: string): NeedCode => {
+      context.error('DS1270', spanOf(at), message, { help });
+      return unresolved;
+    };
+    const { kind, $container: block } = lineOf(node);
+    if (kind === 'starts_after' || kind === 'leader' || (block.$type === 'Dependencies' && system.backups.has(block.target)))
+      return rejected(node, 'no requests flow along this line', 'Name the item without `serving`.');
+    const isNamed = item.$type === 'NameUse' && !item.arguments && this.isBeyondNodes(item);
+    if (!isNamed && this.isBeyondNodes(item))
+      return rejected(
+        item,
+        '`serving` takes nodes, a deployment or a service',
+        'Give each alternative its own, as in `serving(a) or serving(b)`.',
+      );
+    const of: NeedCode = isNamed ? this.named(item, owner) : { kind: 'nodes', value: elaborateNodes(item, system) };
+    const keyed = named.find(({ name }) => name === 'key');
+    const others = named.filter((each) => each !== keyed);
+    const attributes = elaborateNamedValues(others, servingArguments, '`serving`', nameSpanOf(node), scope, context);
+    const [behind, hits] = ['behind', 'hits'].map((word) => named.find(({ name }) => name === word));
+    if (behind && !hits) return rejected(behind, 'a cache needs its share of `hits`', 'Add it, as in `hits: 90%`.');
+    if (hits && !behind) return rejected(hits, '`hits` needs the nodes of a cache', 'Add them, as in `behind: cache`.');
+    if (keyed === undefined) return { kind: 'served', of, attributes };
+    context.use(nameSpanOf(keyed), wordDeclaration('key', servingKey));
+    if (isNamed) return rejected(keyed, '`key` spreads calls over nodes', 'Name the node group whose nodes are the shards.');
+    const isKeys = keyed.value.$type === 'NameUse' && ['zipf', 'uniform_key'].includes(keyed.value.name);
+    if (!isKeys) return rejected(keyed, '`key` takes a distribution of keys', `Write \`${servingKey.example}\`.`);
+    const key = elaborateGenerator(keyed.value, INT, system);
+    return key ? { kind: 'served', of, attributes, key } : unresolved;
   }
 
   /** Whether an item is more than a quorum system over nodes. */

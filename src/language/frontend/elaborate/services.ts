@@ -1,5 +1,5 @@
 import { spanNear } from '../../../base/source.ts';
-import { externalAttributes, partitionGoal, serviceGoals, survivesAttributes } from '../../model/builtins/services.ts';
+import { externalAttributes, loadGoals, partitionGoal, serviceGoals, survivesAttributes } from '../../model/builtins/services.ts';
 import type { Expression } from '../../model/code.ts';
 import type { Dependencies, Goal, Goals, NeedCode } from '../../model/service.ts';
 import type { BackupCode, ServiceCode, SurvivesCode, SystemCode } from '../../model/system-code.ts';
@@ -12,6 +12,7 @@ import { attributeMeant, elaborateAttributes } from './attributes.ts';
 import { type Declaration, withArticle, wordDeclaration } from './context.ts';
 import { elaborateBackup, elaborateRebuild, elaborateStandbys } from './copies.ts';
 import { elaborateExpression } from './expressions.ts';
+import { elaborateLoadGoals, isLoadGoal } from './load-goals.ts';
 import { NeedReader } from './needs.ts';
 import { faultsOf } from './scenario.ts';
 import { isRecoveryGoal, renamedService, reportRecoveryGoals } from './service-advice.ts';
@@ -100,11 +101,13 @@ function elaborateService(node: ast.Service | ast.External, reader: NeedReader, 
   });
   reportRecoveryGoals(node, system);
   const goals = elaborateGoals(node.lines, system);
+  const ofLoad = elaborateLoadGoals(node.lines, system);
   const survives = elaborateSurvives(node.lines, system);
   return {
     ...declared,
     ...needs,
     goals,
+    ...(ofLoad.length > 0 && { loadGoals: ofLoad }),
     ...(survives.length > 0 && { survives }),
     ...(partitionGoals.length > 0 && { partitionGoals }),
     external: null,
@@ -148,12 +151,12 @@ const goalDeclarations = {
 function elaborateGoals(lines: readonly ast.ServiceLine[], { scope, context }: SystemContext): Goals<Expression> {
   const goals: Record<keyof Goals<Expression>, Goal<Expression> | null> = { availability: null, downtime: null };
   for (const line of lines) {
-    if (line.$type !== 'Goal' || line.value === undefined || isRecoveryGoal(line)) continue;
+    if (line.$type !== 'Goal' || line.value === undefined || isRecoveryGoal(line) || isLoadGoal(line)) continue;
     const { measure } = line;
     const span = spanOfProperty(line, 'measure');
     if (measure !== 'availability' && measure !== 'downtime') {
-      const examples = `Write ${[...Object.values(serviceGoals), partitionGoal].map(({ example }) => `\`${example}\``).join(' or ')}.`;
-      const help = didYouMean(attributeMeant(measure, Object.keys(serviceGoals)), span, examples);
+      const examples = `Write ${[...Object.values({ ...serviceGoals, ...loadGoals }), partitionGoal].map(({ example }) => `\`${example}\``).join(' or ')}.`;
+      const help = didYouMean(attributeMeant(measure, [...Object.keys(serviceGoals), 'utilization']), span, examples);
       context.error('DS1270', span, `\`${measure}\` isn't a goal of a service`, help);
       continue;
     }

@@ -22,7 +22,7 @@ import { elaborateChannel, elaborateFaultModel, elaborateLink, elaborateTiming }
 import { declareGroups, declareValue, elaborateGroup, elaborateZones, placedZones, placementConstant, zoneNames } from './system-nodes.ts';
 import { reportUnusableName } from './unusable-names.ts';
 import { withUsed } from './used.ts';
-import { elaborateWorkload } from './workload.ts';
+import { elaborateWorkloads } from './workload.ts';
 
 /** A constant of the file, for the systems in it. */
 export interface FileConstant {
@@ -76,7 +76,7 @@ export function elaborateSystem(
     quorums,
     runs: elaborateRuns(node, system),
     ...elaborateServices(node, system),
-    workloads: membersOf(node, 'Workload').flatMap((workload) => elaborateWorkload(workload, system) ?? []),
+    ...elaborateWorkloads(membersOf(node, 'Workload'), system),
     scenarios: elaborateScenarios(node, system),
     explorations: membersOf(node, 'Exploration').flatMap((exploration) => elaborateExploration(exploration, system) ?? []),
     ...elaborateChanges(node, system),

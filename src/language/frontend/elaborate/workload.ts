@@ -2,9 +2,9 @@ import { listed } from '../../../base/units.ts';
 import { callAttributes, scenarioCallAttributes } from '../../model/builtins/attributes.ts';
 import { type GeneratorName, generators } from '../../model/builtins/generators.ts';
 import type { Expression } from '../../model/code.ts';
-import type { CallCode, GeneratorCode, ScenarioCallCode, SystemCode } from '../../model/system-code.ts';
+import type { CallCode, GeneratorCode, ScenarioCallCode, ServiceCallCode, SystemCode } from '../../model/system-code.ts';
 import type { Type } from '../../model/types.ts';
-import type { Argument, Expression as ExpressionNode, NameUse, ScenarioCall, Workload, WorkloadCall } from '../generated/ast.ts';
+import type { Argument, Arguments, Expression as ExpressionNode, NameUse, ScenarioCall, Workload, WorkloadCall } from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';
 import { convert } from '../types/convert.ts';
@@ -14,17 +14,34 @@ import { elaborateAttributes } from './attributes.ts';
 import { builtinDeclaration, type Declaration, withExample } from './context.ts';
 import { elaborateExpression, inferExpression } from './expressions.ts';
 import { preferEarlier } from './precedence.ts';
+import { callsService, elaborateServiceCall } from './service-calls.ts';
 import { anyOf, calledAs, type ElaboratedRun, type RunMember, type SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
 
-export function elaborateWorkload(node: Workload, system: SystemContext): SystemCode['workloads'][number] | null {
-  const declaration = system.declare('workload', 'workload', node, system.workloads, `workload ${node.name}`);
-  const clients = elaborateNodes(node.clients, system);
-  const calls = node.calls.map((call) => elaborateCall(call, system)).filter((call) => call !== null);
-  return declaration && { name: node.name, clients, calls, span: spanOf(node), nameSpan: nameSpanOf(node) };
+type OperationCall = (WorkloadCall | ScenarioCall) & { readonly arguments: Arguments };
+
+export function elaborateWorkloads(nodes: readonly Workload[], system: SystemContext): Pick<SystemCode, 'workloads' | 'serviceCalls'> {
+  const serviceCalls: ServiceCallCode[] = [];
+  const workloads = nodes.flatMap((node) => {
+    const { name } = node;
+    const declaration = system.declare('workload', 'workload', node, system.workloads, `workload ${name}`);
+    const clients = node.clients ? elaborateNodes(node.clients, system) : null;
+    const ofServices = node.calls.filter((call) => callsService(call, system));
+    serviceCalls.push(...ofServices.flatMap((call) => elaborateServiceCall(call, { workload: name, clients }, system) ?? []));
+    const ofOperations = node.calls.filter((call): call is WorkloadCall & OperationCall => !ofServices.includes(call));
+    const calls = ofOperations.map((call) => elaborateCall(call, system)).filter((call) => call !== null);
+    if (clients === null && (ofOperations.length > 0 || ofServices.length === 0) && !system.file.incomplete) {
+      system.context.error('DS1244', nameSpanOf(node), `workload \`${name}\` needs clients, unless it only calls services`, {
+        help: `Name their nodes, as in \`workload ${name} on users\`.`,
+      });
+    }
+    const hasOwnCalls = ofOperations.length > 0 || ofServices.length === 0;
+    return declaration && clients && hasOwnCalls ? { name, clients, calls, span: spanOf(node), nameSpan: nameSpanOf(node) } : [];
+  });
+  return { workloads, ...(serviceCalls.length > 0 && { serviceCalls }) };
 }
 
-function elaborateCall(node: WorkloadCall, system: SystemContext): CallCode | null {
+function elaborateCall(node: WorkloadCall & OperationCall, system: SystemContext): CallCode | null {
   const { context, scope } = system;
   const span = spanOf(node);
   const attributes = elaborateAttributes(node.attributes, callAttributes, 'a call', spanOfProperty(node, 'operation'), scope, context);
@@ -61,10 +78,7 @@ export function elaborateScenarioCall(
 }
 
 /** Resolves the called operation and its arguments. Returns null after reporting an error. */
-function elaborateOperation(
-  node: WorkloadCall | ScenarioCall,
-  system: SystemContext,
-): Pick<CallCode, 'operation' | 'run' | 'arguments'> | null {
+function elaborateOperation(node: OperationCall, system: SystemContext): Pick<CallCode, 'operation' | 'run' | 'arguments'> | null {
   const { context, scope } = system;
   const span = spanOfProperty(node, 'operation');
   const of = node.run === undefined ? null : { name: node.run, span: spanOfProperty(node, 'run') };
@@ -145,11 +159,7 @@ function elaborateTarget(node: ExpressionNode, system: SystemContext): Expressio
   return target.type.kind === 'Node' || target.type.kind === 'Error' ? target : elaborateNodes(node, system);
 }
 
-function elaborateGenerators(
-  node: WorkloadCall | ScenarioCall,
-  operation: SignatureSymbol,
-  system: SystemContext,
-): CallCode['arguments'] | null {
+function elaborateGenerators(node: OperationCall, operation: SignatureSymbol, system: SystemContext): CallCode['arguments'] | null {
   const { context } = system;
   const { fields } = operation;
   const found = new Map<string, CallCode['arguments'][number]>();
@@ -222,7 +232,7 @@ const declarations = Object.fromEntries(
 ) as Readonly<Record<GeneratorName, Declaration>>;
 
 /** Elaborates a call's argument, which is a fixed value or a generator that draws a value for each call. */
-function elaborateGenerator(node: ExpressionNode, type: Type, system: SystemContext): GeneratorCode | null {
+export function elaborateGenerator(node: ExpressionNode, type: Type, system: SystemContext): GeneratorCode | null {
   const { context, scope } = system;
   if (!isGenerator(node) || (node.name === 'unique' && scope.find('unique'))) {
     const value = elaborateExpression(node, type, scope, context);

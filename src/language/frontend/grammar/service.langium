@@ -13,5 +13,5 @@ Needs: (kind=('needs'|'prefers'|'starts_after'|'verifies') | kind='leader' 'need
 Survives: 'survives' models+=FaultModelUse (',' models+=FaultModelUse)* ('with' attributes=Attributes)?;
 FaultModelUse: faults=ID;
 // `under` is only parsed so that it gets a quick fix to `survives`.
-Goal: 'requires' measure=ID operator=('>='|'<='|'>'|'<') value=Expression (isLimited?='under' faults=ID)?;
+Goal: 'requires' measure=ID ('(' sample=ID ')')? operator=('>='|'<='|'>'|'<') value=Expression (isLimited?='under' faults=ID)?;
 PartitionGoal: 'requires' 'serves' side=Expression 'when' 'cut' 'off' ('from' from=Expression)?;

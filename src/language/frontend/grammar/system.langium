@@ -43,8 +43,9 @@ Slice: node=Expression ':' value=Expression;
 Run: 'run' protocol=ID (arguments=Arguments)? ('as' name=ID)? 'on' (roles+=RoleBinding (',' roles+=RoleBinding)* | nodes=Expression);
 RoleBinding: role=ID ':' nodes=Expression;
 
-Workload: 'workload' name=ID 'on' clients=Expression '{' calls+=WorkloadCall* '}';
-WorkloadCall: 'call' (run=ID '.')? operation=ID arguments=Arguments ('to' target=Expression)? ('with' attributes=Attributes)?;
+Workload: 'workload' name=ID ('on' clients=Expression)? '{' calls+=WorkloadCall* '}';
+// Without arguments, it calls a service.
+WorkloadCall: 'call' (run=ID '.')? operation=ID (arguments=Arguments)? ('to' target=Expression)? ('with' attributes=Attributes)?;
 
 Scenario: 'scenario' name=ID ('under' faults=ID)? (attributes=Attributes)? '{' members+=ScenarioMember* '}';
 Exploration: 'explore' name=ID ('from' start=ID ('under' faults=ID)? | 'under' faults=ID ('from' start=ID)?)? (attributes=Attributes)? '{' members+=ScenarioMember* '}';

@@ -26,7 +26,7 @@ export const eventMetrics = {
 export const operationMetrics = {
   throughput: {
     signature: 'throughput(operation: Operation): Rate',
-    summary: 'Answered calls per second.',
+    summary: 'Answered calls per second, of an operation or a service.',
     example: 'expect throughput(Submit) >= 100/s',
     unit: 'rate',
   },
@@ -80,6 +80,12 @@ export const serviceMetrics = {
     example: 'expect lost_data(Checkout) <= 1min',
     unit: 'duration',
   },
+  utilization: {
+    signature: 'utilization(service: Service): Real',
+    summary: 'The share of the run for which the busiest node behind the service is busy with requests.',
+    example: 'expect utilization(Checkout) <= 80%',
+    unit: 'ratio',
+  },
 } as const satisfies Metrics;
 
 export const runMetrics = {
@@ -101,7 +107,7 @@ export const runMetrics = {
 export const callDurations = {
   latency: {
     signature: 'latency(operation: Operation): Durations',
-    summary: 'The time from each call to its answer.',
+    summary: 'The time from each call of an operation or a service to its answer.',
     example: 'expect p99(latency(Submit)) <= 500ms',
     unit: 'duration',
   },

@@ -1,4 +1,5 @@
 import { bounds } from '../bounds.ts';
+import { callAttributes } from './attributes.ts';
 import type { AttributeWords } from './value-word.ts';
 import type { WordEntry } from './word.ts';
 
@@ -23,6 +24,13 @@ export const externalAttributes = {
     summary: 'How long the external service pauses if a zone inside its place fails.',
     otherwise: 'no pause',
     example: '60s',
+  },
+  latency: {
+    takes: 'Distribution<Duration>',
+    allowed: bounds.nonNegative,
+    summary: 'How long the external service takes to answer a call.',
+    otherwise: 'unknown',
+    example: 'lognormal(200ms, 0.5)',
   },
 } as const satisfies AttributeWords;
 
@@ -78,6 +86,39 @@ export const failoverArguments = {
   after: { ...time, required: true, summary: 'How long a switch takes, with health checks and DNS caches.', example: '30s' },
 } as const satisfies AttributeWords;
 
+export const servingArguments = {
+  calls: { takes: 'Real', allowed: bounds.calls, default: 1, summary: 'How many calls one request makes, on average.', example: '2' },
+  behind: { takes: 'Set<Node>', summary: 'The nodes of a cache in front of the item. Only its misses reach the item.', example: 'cache' },
+  hits: {
+    takes: 'Real',
+    allowed: bounds.probability,
+    summary: 'The share of calls that the cache answers while all of its nodes are up.',
+    example: '90%',
+  },
+} as const satisfies AttributeWords;
+
+/** The argument of `serving` that takes a generator instead of a value. */
+export const servingKey: WordEntry = {
+  signature: 'key: zipf(KEYS, S) | uniform_key(KEYS)',
+  summary: 'Each node is a shard, and each call goes to the shard of its key. All shards are needed.',
+  example: 'needs serving(shard, key: zipf(100000, 0.9))',
+};
+
+/** The attributes of a call of a service in a workload. */
+export const serviceCallAttributes = {
+  rate: {
+    takes: 'Rate',
+    allowed: bounds.positive,
+    required: true,
+    summary: 'Requests per second: for each client, or in total if the workload has no `on`.',
+    example: '1000/s',
+  },
+  arrival: callAttributes.arrival,
+  timeout: { ...callAttributes.timeout, otherwise: 'requests wait, as in a stream' },
+  retries: { ...callAttributes.retries, allowed: bounds.fewSteps },
+  start: callAttributes.start,
+} as const satisfies AttributeWords;
+
 /** The functions that only a need can call. */
 export const needWords = {
   failover: {
@@ -86,9 +127,10 @@ export const needWords = {
     example: 'needs failover(Europe, America, after: 2min)',
   },
   serving: {
-    signature: 'serving(RATE, NODES)',
-    summary: 'Up while the `capacity` of the working nodes adds up to the rate. The rates of all needs on the same nodes add up.',
-    example: 'needs serving(700/s, web)',
+    signature: 'serving(ITEM, calls: NUMBER, …) | serving(RATE, NODES)',
+    summary:
+      'Up while the working nodes have the `capacity` for the requests that reach them, or for a stated rate. All loads on the same nodes add up.',
+    example: 'needs serving(db, calls: 2, behind: cache, hits: 90%)',
   },
   grace: {
     signature: 'grace(ITEM, for: DURATION)',
@@ -116,6 +158,22 @@ export const serviceGoals = {
     signature: 'requires downtime <= DURATION',
     summary: 'How long one outage may last under the fault models (its RTO). A failover counts with its 99th percentile.',
     example: 'requires downtime <= 1min',
+  },
+} as const satisfies Readonly<Record<string, WordEntry & { readonly operator: string }>>;
+
+/** The goals for load. They apply under every fault model that the service must survive, whenever it is up. */
+export const loadGoals = {
+  latency: {
+    operator: '<=',
+    signature: 'requires STATISTIC(latency) <= DURATION',
+    summary: 'How long a request may take, with queues, after any allowed fault. The statistic is `mean`, `p50`, `p90`, `p99` or `p999`.',
+    example: 'requires p99(latency) <= 100ms',
+  },
+  utilization: {
+    operator: '<=',
+    signature: 'requires utilization <= SHARE',
+    summary: 'How busy the busiest node behind the service may be after any allowed fault.',
+    example: 'requires utilization <= 70%',
   },
 } as const satisfies Readonly<Record<string, WordEntry & { readonly operator: string }>>;
 

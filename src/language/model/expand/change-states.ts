@@ -75,6 +75,7 @@ export class ChangeStates {
         ...workload,
         calls: workload.calls.map((call) => (call.run === change.run ? { ...call, target: null } : call)),
       })),
+      serviceCalls: undefined,
       services: [],
       dependencies: [],
       standbys: undefined,
@@ -83,8 +84,8 @@ export class ChangeStates {
       scenarios: [],
       explorations: [],
     };
-    const { quorums, services, dependencies } = code;
-    const { system, findings } = this.expandAt(this.start, { ...this.code, ...widen({ quorums, services, dependencies }) });
+    const { quorums, services, dependencies, serviceCalls } = code;
+    const { system, findings } = this.expandAt(this.start, { ...this.code, serviceCalls, ...widen({ quorums, services, dependencies }) });
     this.services = original.services.map((each) => ({ ...each, partitionGoals: system?.services[each.index]?.partitionGoals ?? [] }));
     this.needsNewNodes =
       change.groups.length > 0 &&
@@ -103,13 +104,14 @@ export class ChangeStates {
         block.of.kind === 'group' && block.of.group === template ? [{ ...block, of: { ...block.of, group } }] : [],
       ),
     );
-    const { standbys, backups, rebuilds, acceptances } = original;
+    const { standbys, backups, rebuilds, acceptances, traffic } = original;
     return {
       ...system,
       standbys,
       backups,
       rebuilds,
       acceptances,
+      traffic,
       services: this.services,
       dependencies: [...original.dependencies, ...inherited],
     };

@@ -275,7 +275,7 @@ function servers(context: ExpandContext, deployment: Deployment, operation: stri
   return deployment.roles.find((role) => role.name === offered?.role)?.nodes ?? deployment.members;
 }
 
-function expandGenerator(context: ExpandContext, code: GeneratorCode): Generator | null {
+export function expandGenerator(context: ExpandContext, code: GeneratorCode): Generator | null {
   switch (code.kind) {
     case 'unique':
       return code;

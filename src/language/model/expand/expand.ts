@@ -16,6 +16,7 @@ import { replaceLiterals } from './replace-literals.ts';
 import { expandExplorations, expandScenarios } from './scenarios.ts';
 import { expandServices } from './services.ts';
 import { withSharedLoads } from './shared-loads.ts';
+import { expandSources } from './traffic.ts';
 
 /*
  * Expansion turns a type-checked system (`SystemCode`) into the concrete `System` that the checks, the simulator and
@@ -59,8 +60,11 @@ export function expand(written: SystemCode, overrides: Overrides = {}): Expansio
   const copies = expandCopies(context, deployments);
   if (!context.broken) rejectAlternativeCycles(context, { ...declared, deployments, groups: context.groups, nodes: context.nodes });
   if (context.broken) return { system: null, findings: context.findings };
-  const { services, dependencies } = withSharedLoads(context, declared.services, declared.dependencies);
   const workloads = expandWorkloads(context, deployments);
+  const traffic = expandSources(context, { ...declared, workloads });
+  if (context.broken) return { system: null, findings: context.findings };
+  const flowing = { ...declared, deployments, groups: context.groups, nodes: context.nodes, protocols: code.protocols };
+  const { services, dependencies } = withSharedLoads(flowing, traffic, code.standbys !== undefined);
   const scenarios = expandScenarios(context, faultModels, deployments, network);
 
   const system: System = {
@@ -86,6 +90,7 @@ export function expand(written: SystemCode, overrides: Overrides = {}): Expansio
     ...copies,
     ...(services.some(({ survives }) => survives) && { acceptances: code.acceptances }),
     workloads,
+    ...(traffic.length > 0 && { traffic }),
     scenarios,
     explorations: expandExplorations(context, faultModels, deployments, scenarios),
     expectedFindings: code.expectedFindings,

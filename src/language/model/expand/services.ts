@@ -2,14 +2,14 @@ import type { Span } from '../../../base/source.ts';
 import { Attributes, allRead, checked } from '../attributes.ts';
 import { type Bounds, bounds } from '../bounds.ts';
 import { externalAttributes, survivesAttributes } from '../builtins/services.ts';
-import { servingNeed } from '../capacity.ts';
 import type { Expression } from '../code.ts';
 import { QuorumError, toPart } from '../quorum-values.ts';
 import type { CountingRule, Dependencies, External, Goal, Need, NeedCode, PartitionGoal, RecoveryGoal, Service } from '../service.ts';
 import type { AttributeCode, SurvivesCode } from '../system-code.ts';
+import type { LoadGoal } from '../traffic.ts';
 import type { QuorumSystem } from '../values.ts';
 import type { ExpandContext } from './context.ts';
-import { hasCapacities } from './shared-loads.ts';
+import { expandServed, expandStatedRate } from './traffic.ts';
 
 /** Expands services and `dependencies of` blocks. A need without a value breaks the system, since dropping it would hide outages. */
 export function expandServices(context: ExpandContext): { services: Service[]; dependencies: Dependencies[] } {
@@ -28,6 +28,7 @@ export function expandServices(context: ExpandContext): { services: Service[]; d
         downtime: expandGoal(context, 'downtime', code.goals.downtime, bounds.nonNegative),
       },
       partitionGoals: (code.partitionGoals ?? []).flatMap((goal) => expandPartitionGoal(context, goal) ?? []),
+      ...(code.loadGoals && { loadGoals: code.loadGoals.flatMap((goal) => expandLoadGoal(context, goal) ?? []) }),
       ...(code.survives && { survives: code.survives.flatMap((line) => expandSurvives(context, line)) }),
       external: code.external && expandExternal(context, code.external, code.place),
     }),
@@ -44,9 +45,16 @@ export function expandServices(context: ExpandContext): { services: Service[]; d
 }
 
 function expandExternal(context: ExpandContext, attributes: readonly AttributeCode[], place: string | undefined): External {
-  const { availability, mtbf, mttr, failover, ...unread } = new Attributes(context, externalAttributes, attributes).values();
+  const { availability, mtbf, mttr, failover, latency, ...unread } = new Attributes(context, externalAttributes, attributes).values();
   allRead(unread);
-  return { availability, mtbf, mttr, ...(place && { place: context.zone(place)?.index }), ...(failover !== null && { failover }) };
+  return {
+    availability,
+    mtbf,
+    mttr,
+    ...(place && { place: context.zone(place)?.index }),
+    ...(failover !== null && { failover }),
+    ...(latency && { latency }),
+  };
 }
 
 function expandSurvives(context: ExpandContext, { faultModels, attributes, span }: SurvivesCode): RecoveryGoal[] {
@@ -67,9 +75,15 @@ function expandFailover(context: ExpandContext, code: Extract<NeedCode, { kind: 
 }
 
 function expandServing(context: ExpandContext, code: Extract<NeedCode, { kind: 'serving' }>): Need | null {
-  const [rate, nodes] = [context.number(code.rate), someNodes(context, code.nodes)];
-  if (rate === undefined || !nodes || !checked(context, 'serving', rate, bounds.positive, code.rate.span, code.rate.type)) return null;
-  return hasCapacities(context, nodes, code.nodes.span) ? servingNeed(context, rate, nodes) : null;
+  const nodes = someNodes(context, code.nodes);
+  return nodes ? expandStatedRate(context, code, nodes) : null;
+}
+
+function expandCalls(context: ExpandContext, code: Extract<NeedCode, { kind: 'served' }>): Need | null {
+  const item = code.of.kind === 'nodes' ? someNodes(context, code.of.value) : expandNeed(context, code.of);
+  const behind = code.attributes.find(({ name }) => name === 'behind');
+  const cache = behind ? someNodes(context, behind.value) : null;
+  return item === undefined || cache === undefined ? null : expandServed(context, code, item, cache);
 }
 
 function expandGrace(context: ExpandContext, { of, length }: Extract<NeedCode, { kind: 'grace' }>): Need | null {
@@ -115,6 +129,12 @@ function expandGoal(context: ExpandContext, name: string, goal: Goal<Expression>
   const limit = goal === null ? undefined : context.number(goal.limit);
   if (goal === null || limit === undefined) return null;
   return checked(context, name, limit, allowed, goal.limit.span, goal.limit.type) ? { limit, span: goal.span } : null;
+}
+
+function expandLoadGoal(context: ExpandContext, code: LoadGoal<Expression>): LoadGoal<number> | null {
+  const isShare = code.measure === 'utilization';
+  const goal = expandGoal(context, isShare ? 'utilization' : 'latency', code, isShare ? bounds.probability : bounds.positive);
+  return goal && { ...goal, measure: code.measure };
 }
 
 function expandPartitionGoal(context: ExpandContext, code: PartitionGoal<Expression>): PartitionGoal<readonly number[]> | null {
@@ -175,6 +195,7 @@ export function expandNeed(context: ExpandContext, code: NeedCode): Need {
   if (code.kind === 'failover') return expandFailover(context, code) ?? broken();
   if (code.kind === 'grace') return expandGrace(context, code) ?? broken();
   if (code.kind === 'serving') return expandServing(context, code) ?? broken();
+  if (code.kind === 'served') return expandCalls(context, code) ?? broken();
   if (code.kind === 'atleast') {
     const of = code.of.map((part) => expandNeed(context, part));
     const count = typeof code.count === 'number' ? code.count : context.number(code.count);

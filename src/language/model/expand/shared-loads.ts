@@ -1,118 +1,225 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import type { Span } from '../../../base/source.ts';
-import { capacityOfNode, servingNeed } from '../capacity.ts';
-import { nodesOfQuorum } from '../quorum-values.ts';
-import type { Dependencies, Need, Service } from '../service.ts';
-import { allNeeds } from '../service.ts';
-import type { ExpandContext } from './context.ts';
+import { capacityOfNode } from '../capacity.ts';
+import { allNeeds, type Need, type Service } from '../service.ts';
+import type { System } from '../system.ts';
+import { hottestShare, type Load, type LoadDoubt, type Pool, type TrafficSource } from '../traffic.ts';
+import { type Fallback, Flow, type Flowing, isPoolNeed, type PoolNeed, type Threshold, type Use } from './flow.ts';
+import { carries, type Demand, guard } from './load-levels.ts';
+import { constantRate, productOf, type Rate, substituted, sumOf, variablesOf, withoutRelief } from './rates.ts';
 
-/* Adds up the rates of `serving` needs that load the same nodes. */
+/* Adds up the loads on the same nodes, and lets each need on them hold only while they can carry the sum. */
 
-type Serving = Extract<Need, { readonly kind: 'nodes' }> & { readonly rate: number };
+type Loaded = Pick<System, 'services' | 'dependencies'>;
 
-/** Reports a node group without a `capacity`. */
-export function hasCapacities(context: ExpandContext, nodes: readonly number[], span: Span): boolean {
-  const node = nodes.find((each) => capacityOfNode(context, each) === 0);
-  const group = context.groups[context.nodes[node ?? -1]?.group ?? -1];
-  if (group === undefined) return true;
-  context.report('DS2022', 'error', span, `dsys can't tell what \`${group.name}\` can serve, because it has no \`capacity\`.`, {
-    help: `Add the rate that one node can serve, as in \`node ${group.name}… (capacity: 200/s)\`.`,
-    labels: [{ span: group.nameSpan, message: 'declared here' }],
-  });
-  return false;
-}
-
-export function withSharedLoads(
-  context: ExpandContext,
-  services: Service[],
-  dependencies: Dependencies[],
-): { services: Service[]; dependencies: Dependencies[] } {
+export function withSharedLoads(system: Flowing, sources: readonly TrafficSource[], hasStandbys: boolean): Loaded {
+  const { services, dependencies } = system;
   const lines = [...services.flatMap(({ needs, prefers }) => [...needs, ...prefers]), ...dependencies.flatMap(({ needs }) => needs)];
-  const linesOn = new Map<number, Need[]>();
-  for (const line of lines) for (const node of loadedNodes(line)) getOrInsert(linesOn, node, () => []).push(line);
-  if (linesOn.size === 0) return { services, dependencies };
-  const loads = new SharedLoads(context, linesOn);
+  if (sources.length === 0 && !allNeeds(lines).some(isPoolNeed)) return { services, dependencies };
+  const flow = new Flow(system, sources);
+  const hasFigures = sources.length > 0 || services.some(({ loadGoals }) => loadGoals);
+  const loads = new SharedLoads(system, flow, hasStandbys, hasFigures);
   const shared = (needs: readonly Need[]): Need[] => needs.map((line) => loads.rewritten(line));
   return {
-    services: services.map((each) => ({ ...each, needs: shared(each.needs), prefers: shared(each.prefers) })),
-    dependencies: dependencies.map((each) => ({ ...each, needs: shared(each.needs) })),
+    services: flow.services.map((each) => ({ ...each, needs: shared(each.needs), prefers: shared(each.prefers) })),
+    dependencies: flow.dependencies.map((each) => ({ ...each, needs: shared(each.needs) })),
   };
 }
 
+/** The load on some nodes: what they share, and what the busiest gets on top. */
+interface Total {
+  readonly shared: Rate;
+  readonly pinned: Rate;
+  readonly doubt: LoadDoubt | undefined;
+}
+
+/** The first choices of a need: what it asks for besides capacity, and its pools. */
+interface FirstChoices {
+  readonly plain: readonly Need[];
+  readonly pools: readonly PoolNeed[];
+}
+
+/** Queues of random arrivals grow without end at exactly 100%, whereas a stated rate fits an equal capacity. */
+const saturation = 1 + 1e-6;
+
+/** An unknown hash can overload a shard that is expected to have this utilization. */
+const riskyUtilization = 0.9;
+
+/** Among more needs whose alternatives load each other's nodes, one that falls back counts as all of them doing so. */
+const mostConnected = 8;
+
 /**
- * The load of another line depends on which of its alternatives is in use. It has its usual load as long as all lines that share nodes
- * can use their first choices. Otherwise it counts with its heaviest alternative.
+ * The load of other lines depends on which of their alternatives are in use. A line keeps to its first items if all connected lines
+ * can do so, or if those items would carry even their heaviest load. Asking the items themselves would make cycles of needs.
  */
 class SharedLoads {
-  constructor(
-    private readonly context: ExpandContext,
-    private readonly linesOn: ReadonlyMap<number, readonly Need[]>,
-  ) {}
+  private readonly poolsOn = new Map<number, PoolNeed[]>();
+  private readonly totals = new Map<string, Total>();
+  private readonly sized = new Map<string, Pick<Pool, 'shared' | 'pinned'> & { readonly of: readonly Need[] }>();
+  private readonly guards = new Map<number, Need>();
+  private readonly entangled = new Map<number, boolean>();
+  private readonly firsts = new Map<Threshold, FirstChoices>();
 
-  rewritten(line: Need): Need {
-    return mapServing(line, (need) => {
-      const heaviest = this.withOthers(need, heaviestParts);
-      const usual = this.withOthers(need, firstParts);
-      if (usual.rate === heaviest.rate || !allNeeds([firstChoice(line)]).includes(need)) return heaviest;
-      const choices = this.connectedTo(line).filter((other) => allNeeds([other]).some(isChoice));
-      const guards = choices.map((other) => mapServing(firstChoice(other), (each) => this.withOthers(each, firstParts)));
-      const guard: Need = { kind: 'atleast', count: guards.length, of: guards, isGuard: true };
-      return { kind: 'atleast', count: 1, of: [heaviest, { kind: 'atleast', count: 2, of: [usual, guard] }] };
+  /** @param hasFigures whether pools stay marked, so that timelines can say what they carry. */
+  constructor(
+    private readonly system: Flowing,
+    private readonly flow: Flow,
+    private readonly hasStandbys: boolean,
+    private readonly hasFigures: boolean,
+  ) {
+    for (const need of flow.uses.keys()) for (const node of need.pool.nodes) getOrInsert(this.poolsOn, node, () => []).push(need);
+  }
+
+  rewritten(need: Need): Need {
+    if (need.kind !== 'atleast') return need;
+    if (!isPoolNeed(need)) return { ...need, of: need.of.map((part) => this.rewritten(part)) };
+    if (!this.isSized(need)) return need;
+    const { nodes, routing, rate } = need.pool;
+    const { of, shared, pinned } = getOrInsert(this.sized, `${nodes} ${routing} ${[...this.useOf(need).given]}`, () => {
+      const demand = this.demandOf(need, () => undefined);
+      return { ...demand, of: [this.carries(need, demand), guard(0, demand.reliefs)] };
+    });
+    const [written] = need.of as [Need];
+    if (rate !== undefined && !this.hasFigures) return of[0] as Need;
+    const busiest = pinned.least / capacityOfNode(this.system, nodes[0] ?? -1);
+    const isRisky = routing === 'key' && nodes.length > 1 && busiest > riskyUtilization && busiest < 1;
+    const doubt = this.totalOf(need).doubt ?? (isRisky ? 'hash' : undefined);
+    return { kind: 'atleast', count: 3, of: [written, ...of], pool: { ...need.pool, shared, pinned, ...(doubt && { doubt }) } };
+  }
+
+  private isSized({ pool }: PoolNeed): boolean {
+    return pool.nodes.every((node) => capacityOfNode(this.system, node) > 0);
+  }
+
+  private useOf(need: PoolNeed): Use {
+    return this.flow.uses.get(need) as Use;
+  }
+
+  /** Everything that loads one of the nodes of a need counts in full. */
+  private totalOf({ pool: { nodes } }: PoolNeed): Total {
+    return getOrInsert(this.totals, `${nodes}`, () => {
+      const beside = [...new Set(nodes.flatMap((node) => this.poolsOn.get(node) ?? []))];
+      const rateOf = (need: PoolNeed): Rate => productOf(this.useOf(need).rate, constantRate(shareOf(need.pool)));
+      return {
+        shared: sumOf(beside.filter(({ pool }) => pool.routing === 'any').map(rateOf)),
+        pinned: sumOf(beside.filter(({ pool }) => pool.routing !== 'any').map(rateOf)),
+        doubt: beside.map((need) => this.useOf(need).doubt).find(Boolean),
+      };
     });
   }
 
-  /** The need with everything else that loads one of its nodes while it is in use. */
-  private withOthers(need: Serving, choose: (loads: number[], count: number) => number[]): Serving {
-    const nodes = loadedNodes(need);
-    const loadOf = (part: Need): number => {
-      if (isServing(part)) return [...loadedNodes(part)].some((node) => nodes.has(node)) ? part.rate : 0;
-      if (part.kind !== 'atleast') return 0;
-      const used = part.of.filter((each) => allNeeds([each]).includes(need));
-      const others = part.of.filter((each) => !used.includes(each));
-      return [...used.map(loadOf), ...choose(others.map(loadOf), part.count - used.length)].reduce((sum, load) => sum + load, 0);
+  /** The terms of the load while a need is in use. */
+  private termsOf(need: PoolNeed, ofFallbacks: (variable: number) => 0 | 1 | undefined): [shared: Rate, pinned: Rate] {
+    const { given } = this.useOf(need);
+    const { shared, pinned } = this.totalOf(need);
+    const settled = (rate: Rate): Rate => {
+      const growing = withoutRelief(substituted(rate, (variable) => given.get(variable)));
+      return substituted(growing, (variable) => (this.flow.fallbacks.has(variable) ? ofFallbacks(variable) : undefined));
     };
-    const rate = this.linesBeside(need).reduce((sum, line) => sum + loadOf(line), 0);
-    return servingNeed(this.context, rate, [...nodes]) as Serving;
+    return [settled(shared), settled(pinned)];
   }
 
-  private linesBeside(need: Need): Need[] {
-    return [...new Set([...loadedNodes(need)].flatMap((node) => this.linesOn.get(node) ?? []))];
+  private demandOf(need: PoolNeed, ofFallbacks: (variable: number) => 0 | 1 | undefined): Demand {
+    const [shared, pinned] = this.termsOf(need, ofFallbacks);
+    const terms = [...new Set([...shared.keys(), ...pinned.keys()])].filter((term) => term !== '');
+    const loadOf = (rate: Rate): Load => ({ least: rate.get('') ?? 0, extra: terms.map((term) => rate.get(term) ?? 0) });
+    const reliefs = terms.map((term): Need => {
+      const of = variablesOf(term).map((variable) => this.guardOf(variable));
+      return of.length === 1 ? (of[0] as Need) : { kind: 'atleast', count: 1, of };
+    });
+    return { nodes: need.pool.nodes, shared: loadOf(shared), pinned: loadOf(pinned), reliefs };
   }
 
-  private connectedTo(line: Need): Need[] {
-    const lines = new Set([line]);
-    for (const each of lines) for (const other of this.linesBeside(each)) lines.add(other);
-    return [...lines];
+  private carries({ pool }: PoolNeed, demand: Demand): Need {
+    const factor = this.hasFigures && this.poolsOn.get(pool.nodes[0] ?? -1)?.some((each) => each.pool.rate === undefined) ? saturation : 1;
+    const scaled = ({ least, extra }: Load): Load => ({ least: least * factor, extra: extra.map((each) => each * factor) });
+    const need = carries(this.system, { ...demand, shared: scaled(demand.shared), pinned: scaled(demand.pinned) }, this.hasStandbys);
+    if (pool.routing !== 'cache') return need;
+    // A cache without a working node carries nothing.
+    const fits = demand.pinned.least * factor < capacityOfNode(this.system, pool.nodes[0] ?? -1);
+    return fits ? guard(0, []) : need;
+  }
+
+  /** Holds while a variable is 0. */
+  private guardOf(variable: number): Need {
+    const fallback = this.flow.fallbacks.get(variable);
+    if (fallback === undefined) return { kind: 'nodes', quorum: { kind: 'node', node: variable } };
+    return getOrInsert(this.guards, variable, () => {
+      const { choice, item } = fallback;
+      const connected = this.connectedTo(choice);
+      const usual = this.allHold(
+        connected.map((each) => this.firstOf(each)),
+        0,
+      );
+      if (connected.length > mostConnected || (connected.length === 1 && item === choice.count)) return usual;
+      const earlier = choice.of.slice(0, item).map((part) => this.allHold([this.firstChoicesOf([part])], 1));
+      return guard(1, [usual, guard(choice.count, earlier)]);
+    });
+  }
+
+  private allHold(choices: readonly FirstChoices[], fallbacks: 0 | 1): Need {
+    const pools = [...new Set(choices.flatMap((each) => each.pools))];
+    const parts = [
+      ...new Set(choices.flatMap(({ plain }) => plain)),
+      ...pools.map((need) =>
+        this.carries(
+          need,
+          this.demandOf(need, () => fallbacks),
+        ),
+      ),
+    ];
+    return guard(parts.length, parts);
+  }
+
+  private connectedTo(choice: Threshold): Threshold[] {
+    const found = new Set([choice]);
+    for (const each of found)
+      for (const need of this.firstOf(each).pools) for (const other of this.fallbacksOn(need)) found.add(other.choice);
+    return [...found];
+  }
+
+  private fallbacksOn(need: PoolNeed): Fallback[] {
+    const terms = this.termsOf(need, () => undefined).flatMap((rate) => [...rate.keys()]);
+    return terms.flatMap(variablesOf).flatMap((variable) => this.flow.fallbacks.get(variable) ?? []);
+  }
+
+  private firstOf(choice: Threshold): FirstChoices {
+    return getOrInsert(this.firsts, choice, () => this.firstChoicesOf(choice.of.slice(0, choice.count)));
+  }
+
+  private firstChoicesOf(items: readonly Need[]): FirstChoices {
+    const [plain, pools] = [[] as Need[], [] as PoolNeed[]];
+    const open = new Set(items);
+    const services = new Set<number>();
+    for (const need of open) {
+      if (isPoolNeed(need)) {
+        if (need.pool.rate === undefined) plain.push(need.of[0] as Need);
+        if (this.isSized(need)) pools.push(need);
+      } else if (!allNeeds([need]).some((part) => isPoolNeed(part) || (part.kind === 'service' && this.isEntangled(part.service)))) {
+        plain.push(need);
+      } else if (need.kind === 'atleast') {
+        for (const part of need.of.slice(0, need.count)) open.add(part);
+      } else if (need.kind === 'service' && services.size < services.add(need.service).size) {
+        for (const line of (this.flow.services[need.service] as Service).needs) open.add(line);
+      }
+    }
+    return { plain, pools };
+  }
+
+  /** Whether a service needs a pool whose load depends on a fallback. */
+  private isEntangled(service: number): boolean {
+    const known = this.entangled.get(service);
+    if (known !== undefined) return known;
+    this.entangled.set(service, false);
+    const isEntangled = allNeeds((this.flow.services[service] as Service).needs).some((need) =>
+      isPoolNeed(need) ? this.fallbacksOn(need).length > 0 : need.kind === 'service' && this.isEntangled(need.service),
+    );
+    this.entangled.set(service, isEntangled);
+    return isEntangled;
   }
 }
 
-function firstParts<Part>(parts: readonly Part[], count: number): Part[] {
-  return parts.slice(0, count);
-}
-
-function heaviestParts(loads: number[], count: number): number[] {
-  return loads.toSorted((a, b) => b - a).slice(0, count);
-}
-
-function isServing(need: Need): need is Serving {
-  return need.kind === 'nodes' && need.rate !== undefined;
-}
-
-/** Whether it has alternatives that affect the load. */
-function isChoice(need: Need): boolean {
-  return need.kind === 'atleast' && need.count < need.of.length && allNeeds([need]).some(isServing);
-}
-
-function firstChoice(need: Need): Need {
-  if (need.kind !== 'atleast' || !allNeeds([need]).some(isServing)) return need;
-  return { kind: 'atleast', count: need.count, of: firstParts(need.of, need.count).map(firstChoice) };
-}
-
-function mapServing(need: Need, replace: (need: Serving) => Need): Need {
-  if (isServing(need)) return replace(need);
-  return need.kind === 'atleast' ? { ...need, of: need.of.map((part) => mapServing(part, replace)) } : need;
-}
-
-function loadedNodes(need: Need): Set<number> {
-  return new Set(allNeeds([need]).flatMap((part) => (isServing(part) ? [...nodesOfQuorum(part.quorum)] : [])));
+/** The share of a need's calls that its busiest node gets, or 1 if the working nodes share them. */
+function shareOf({ nodes, routing, keys }: Pool): number {
+  if (routing === 'cache') return 1 / nodes.length;
+  return keys ? hottestShare(keys, nodes.length) : 1;
 }

@@ -1,0 +1,46 @@
+import { statistics } from '../../../language/model/builtins/metrics.ts';
+import type { LoadGoal } from '../../../language/model/traffic.ts';
+import { meanOf, percentileOf } from '../../../theory/probability/delays.ts';
+import type { ServiceGraph } from '../../services/graph.ts';
+import type { Hop } from '../../services/traffic/hops.ts';
+import { Latency, type Untimed } from '../../services/traffic/latency.ts';
+import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
+
+/** A utilization, or a latency in ns. */
+export interface LoadFigure {
+  readonly value: number;
+  readonly isEstimate: boolean;
+  /** With any, it is only a lower bound. */
+  readonly untimed: readonly Untimed[];
+}
+
+/** An estimate decides nothing within this share of a limit. */
+const margin = 0.1;
+
+export function isClose(estimate: number, limit: number): boolean {
+  return Math.abs(estimate - limit) <= margin * limit;
+}
+
+/** @param factor on all traffic. */
+export function figureOf(
+  graph: ServiceGraph,
+  service: number,
+  hops: readonly Hop[],
+  measure: LoadGoal<number>['measure'],
+  factor: number = 1,
+): LoadFigure {
+  const hasKeys = (): boolean => [...visitsOf(graph, hops).values()].some(({ station }) => station.pool.keys);
+  if (measure === 'utilization')
+    return { value: factor * (bottleneckOf(graph, hops)?.utilization ?? 0), isEstimate: hasKeys(), untimed: [] };
+  const { sources = [] } = graph.traffic ?? {};
+  const clients = [...new Set(sources.flatMap((source) => (source.component === service ? source.clients : [])))];
+  const { delay, untimed, isExact } = new Latency(graph, hops, clients, { factor });
+  const { share } = statistics[measure];
+  if (share !== null) return { value: percentileOf(delay, share), isEstimate: true, untimed };
+  return { value: meanOf(delay), isEstimate: !isExact || hasKeys() || sources.some(({ arrival }) => arrival !== 'poisson'), untimed };
+}
+
+/** The factor on all traffic that saturates the first node. */
+export function headroomOf(graph: ServiceGraph, hops: readonly Hop[]): number {
+  return 1 / (bottleneckOf(graph, hops)?.utilization ?? 0);
+}

@@ -1,0 +1,163 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { componentAt, type ServiceGraph, type Source } from '../graph.ts';
+import type { State, View } from '../timeline/state.ts';
+import { type Hop, Hops, type Station } from './hops.ts';
+import { poolsBehind } from './pools.ts';
+import { busiestWith, isStorm, recoveryRateOf, settledAttempts } from './retries.ts';
+import { addedBy, bottleneckOf, keyOfStation, type Visit, visitsOf } from './visits.ts';
+
+/* What load adds to a timeline: backlogs that have to drain, and overloads that keep themselves alive. Times are in ns. */
+
+/** The time between two events of a timeline. */
+export interface Moment {
+  readonly from: number;
+  /** For each service with pools, and each callee of a source. */
+  readonly hops: ReadonlyMap<number, readonly Hop[] | null>;
+  /** Whether a cache is empty, and can't refill because its misses overload something. */
+  readonly isCold: boolean;
+}
+
+/** Some nodes answer too late for everyone who uses them. */
+export interface Jam {
+  readonly from: number;
+  readonly to: number;
+  readonly station: Station;
+  readonly utilization: number;
+  readonly cause:
+    | { readonly kind: 'backlog' | 'overload' | 'cold' }
+    /** It ends once the rate of the source falls below `recoversBelow`. */
+    | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number };
+}
+
+/** A queue drops the requests that would wait for this many of their timeouts. */
+export const timeoutsInQueue: number = 2;
+
+const roundingError = 1e-9;
+
+/** Records where requests go while a timeline is played. */
+export class Moments {
+  readonly all: Moment[] = [];
+  private readonly graph: ServiceGraph;
+  private readonly sources: readonly Source[];
+  private readonly watched: readonly number[];
+  private readonly cold = new Set<number>();
+
+  constructor(private readonly state: State) {
+    const { graph, components } = state.scope;
+    this.graph = graph;
+    this.sources = graph.traffic?.sources.filter(({ component }) => components.includes(component)) ?? [];
+    const services = graph.traffic ? components.filter((each) => componentAt(graph, each).kind === 'service') : [];
+    this.watched = [
+      ...new Set([...services.filter((each) => poolsBehind(graph, each).length > 0), ...this.sources.map(({ component }) => component)]),
+    ];
+  }
+
+  /** A cache only refills from answers that arrive in time. */
+  record(view: View): void {
+    const { state, cold, graph } = this;
+    if (this.watched.length === 0) return;
+    const timed = this.sources.filter(({ timeout }) => timeout !== null);
+    const isRestarted = (node: number): boolean => !state.stoppedNodes.has(node);
+    const emptied = [...cold].some(isRestarted) ? new Hops(state, view, cold) : null;
+    const isCold = timed.some(({ component }) => isOverloaded(bottleneckOf(graph, emptied?.of(component) ?? [])?.utilization ?? 0));
+    if (!isCold) cold.clear();
+    const hops = new Hops(state, view, cold);
+    this.all.push({ from: state.now, isCold, hops: new Map(this.watched.map((each) => [each, hops.of(each)])) });
+    for (const node of graph.traffic?.caches ?? []) if (!isRestarted(node)) cold.add(node);
+  }
+
+  jams(): Jam[] {
+    const queues = new Queues(this.graph, this.sources);
+    return this.all.flatMap((moment, at) => queues.during(moment, this.all[at + 1]?.from ?? Infinity));
+  }
+}
+
+/** A stated rate may equal the capacity. */
+function isOverloaded(utilization: number): boolean {
+  return utilization > 1 + roundingError;
+}
+
+/** Follows the work that waits at each pool, as the time that its busiest node needs for it. */
+class Queues {
+  private readonly backlogs = new Map<string, number>();
+  /** How long the requests of each source haven't got through. */
+  private readonly held = new Map<Source, number>();
+
+  constructor(
+    private readonly graph: ServiceGraph,
+    private readonly sources: readonly Source[],
+  ) {}
+
+  during(moment: Moment, until: number): Jam[] {
+    const users = new Map<string, { readonly visit: Visit; readonly sources: Source[] }>();
+    const flowing = this.sources.flatMap((source) => {
+      const hops = moment.hops.get(source.component);
+      if (hops) return { source, hops };
+      this.held.set(source, (this.held.get(source) ?? 0) + until - moment.from);
+      return [];
+    });
+    for (const { source, hops } of flowing) {
+      const arrived = waitingAttempts(source, this.held.get(source) ?? 0);
+      this.held.delete(source);
+      for (const visit of visitsOf(this.graph, hops).values()) {
+        const key = `${visit.station.pool.nodes}`;
+        getOrInsert(users, keyOfStation(visit.station), () => ({ visit, sources: [] })).sources.push(source);
+        this.backlogs.set(key, this.backlogAt(visit) + arrived * addedBy(this.graph, visit, source.rate));
+      }
+    }
+    const storms = flowing.flatMap(({ source, hops }) => this.stormOf(source, hops, moment.from, until) ?? []);
+    const queued = [...users.values()].flatMap(({ visit, sources }) => this.workOff(visit, sources, moment, until) ?? []);
+    for (const { station, cause } of storms)
+      if (cause.kind === 'retries') this.backlogs.set(`${station.pool.nodes}`, longestQueue([cause.source]));
+    return [...storms, ...queued];
+  }
+
+  private backlogAt({ station }: Visit): number {
+    return this.backlogs.get(`${station.pool.nodes}`) ?? 0;
+  }
+
+  private stormOf(source: Source, hops: readonly Hop[], from: number, to: number): Jam | null {
+    const { graph } = this;
+    const { retries, timeout } = source;
+    if (retries === 0 || timeout === null) return null;
+    const isStalled = [...visitsOf(graph, hops).values()].some((visit) => this.backlogAt(visit) >= timeout);
+    const attempts = settledAttempts(graph, hops, source, isStalled ? 'stall' : 'calm');
+    const { visit, utilization } = busiestWith(graph, hops, attempts.rate - source.rate);
+    if (!isStorm(attempts) || visit === null) return null;
+    const cause = { kind: 'retries', source, recoversBelow: recoveryRateOf(graph, hops, source) } as const;
+    return { from, to, station: visit.station, utilization, cause };
+  }
+
+  /** Callers with a timeout are served again as soon as the queue is shorter than that. */
+  private workOff(visit: Visit, sources: readonly Source[], { from, isCold }: Moment, until: number): Jam | null {
+    const { station, utilization } = visit;
+    const longest = longestQueue(sources);
+    const backlog = Math.min(longest, this.backlogAt(visit));
+    const spare = 1 - utilization;
+    this.backlogs.set(`${station.pool.nodes}`, spare === 0 ? backlog : Math.min(longest, Math.max(0, backlog - spare * (until - from))));
+    if (isOverloaded(utilization)) return { from, to: until, station, utilization, cause: { kind: isCold ? 'cold' : 'overload' } };
+    const excess = backlog - Math.min(...sources.map(({ timeout }) => timeout ?? 0));
+    if (excess <= 0) return null;
+    return { from, to: Math.min(until, from + excess / Math.max(0, spare)), station, utilization, cause: { kind: 'backlog' } };
+  }
+}
+
+function longestQueue(sources: readonly Source[]): number {
+  return timeoutsInQueue * Math.max(...sources.map(({ timeout }) => timeout ?? Infinity));
+}
+
+/** The attempts that wait at the end of an outage, as the time in which as many requests arrive. */
+function waitingAttempts({ timeout, retries }: Source, outage: number): number {
+  if (timeout === null) return outage;
+  const waiting = Array.from({ length: retries + 1 }, (_, attempt) => Math.min(timeoutsInQueue * timeout, outage - attempt * timeout));
+  return waiting.reduce((sum, each) => sum + Math.max(0, each), 0);
+}
+
+/** The jams that the requests to a component run into. */
+export function jamsOf(graph: ServiceGraph, moments: readonly Moment[], jams: readonly Jam[], component: number): Jam[] {
+  return jams.filter(({ from, station }) => {
+    const hops = moments.findLast((moment) => moment.from <= from)?.hops.get(component);
+    const isJammed = (visit: Visit): boolean => visit.station.nodes.some((node) => station.nodes.includes(node));
+    return hops && [...visitsOf(graph, hops).values()].some(isJammed);
+  });
+}

@@ -1,0 +1,165 @@
+import type { Pool } from '../../../language/model/traffic.ts';
+import { activeParts, type Condition, componentAt, type ServiceGraph, type Threshold } from '../graph.ts';
+import { nodesOfGroup, storeOf } from '../stores.ts';
+import type { State, View } from '../timeline/state.ts';
+import { isPool, type PoolCondition, type Rates, ratesOf } from './pools.ts';
+
+/* Where requests go at one moment of a timeline. The checks compute figures from it, and runs send real requests along it. */
+
+export type Hop =
+  | Station
+  | { readonly kind: 'external'; readonly component: number }
+  /** The hops of a service, in their order. All of its callers share the list. */
+  | { readonly kind: 'service'; readonly hops: readonly Hop[] }
+  | { readonly kind: 'calls'; readonly times: number; readonly cache: Cache | null; readonly hops: readonly Hop[] };
+
+export interface Cache {
+  readonly station: Station;
+  readonly hits: number;
+  /** The nodes that work and hold their keys. */
+  readonly warm: readonly number[];
+}
+
+/** The working nodes of a pool, or those that have replaced them. */
+export interface Station extends Rates {
+  readonly kind: 'station';
+  readonly pool: Pool;
+  readonly nodes: readonly number[];
+  /** For each of them, the calls that it makes for its dependencies. */
+  readonly behind: readonly (readonly Hop[])[];
+  /** Set if the nodes run it. */
+  readonly deployment?: number;
+}
+
+const none: readonly Hop[] = [];
+
+/** Overloaded nodes still get requests, so a need only fails here if something else is missing. */
+export class Hops {
+  private readonly graph: ServiceGraph;
+  private readonly known = new Map<number, readonly Hop[] | null>();
+
+  /** @param cold the nodes whose caches are empty. */
+  constructor(
+    private readonly state: State,
+    private readonly view: View,
+    private readonly cold: Pick<ReadonlySet<number>, 'has'>,
+  ) {
+    this.graph = state.scope.graph;
+  }
+
+  /** Null if requests can't get through. */
+  of(component: number): readonly Hop[] | null {
+    const known = this.known.get(component);
+    if (known !== undefined) return known;
+    const { view } = this;
+    const { needs, prefers } = componentAt(this.graph, component);
+    const isUp = view.isUp(component);
+    // A cycle leads back here, and makes no further calls.
+    this.known.set(component, isUp ? none : null);
+    const hops = !isUp && needs.every(view.holds) ? null : this.all([...needs, ...prefers.filter(view.holds)]);
+    this.known.set(component, hops ?? (isUp ? none : null));
+    return this.of(component);
+  }
+
+  private all(conditions: readonly Condition[]): Hop[] | null {
+    const parts = conditions.map((condition) => this.along(condition));
+    return parts.includes(null) ? null : (parts as Hop[][]).flat();
+  }
+
+  private along(condition: Condition): readonly Hop[] | null {
+    const { state, view } = this;
+    if (state.moved.has(state.scope.storeOfNeed.get(condition) ?? -1)) return view.holds(condition) ? this.external(condition) : null;
+    if (condition.kind === 'node') return this.isWorking(condition.node) ? none : null;
+    if (condition.kind === 'component') {
+      const hops = this.of(condition.component);
+      if (hops === null) return null;
+      return componentAt(this.graph, condition.component).kind === 'service' ? [{ kind: 'service', hops }] : this.external(condition);
+    }
+    if (condition.isGuard) return none;
+    if (isPool(condition)) return this.along(condition.of[0] as Condition) && [this.stationOf(condition)];
+    if (condition.calls) return this.calls(condition);
+    const hops = condition.failover ? this.active(condition) : this.firstWorking(condition);
+    return hops ?? (condition.grace !== undefined && !state.expiredGraces.has(condition) ? none : null);
+  }
+
+  private external(condition: Condition): readonly Hop[] {
+    if (condition.kind !== 'component' || componentAt(this.graph, condition.component).kind !== 'external') return none;
+    return [{ kind: 'external', component: this.state.moved.get(condition.component)?.host ?? condition.component }];
+  }
+
+  private calls({ calls, of: [callee, front] }: Threshold): readonly Hop[] | null {
+    const { times = 1, hits = null } = calls ?? {};
+    const hops = this.along(callee as Condition);
+    if (hops === null || times === 0) return hops && none;
+    const station = front && isPool(front) ? this.stationOf(front) : null;
+    const cache = station && { station, hits: hits ?? 0, warm: station.nodes.filter((node) => !this.cold.has(node)) };
+    return [{ kind: 'calls', times, cache, hops }];
+  }
+
+  /** Nothing gets through while a switch is in progress. */
+  private active(among: Threshold): readonly Hop[] | null {
+    const { view, state } = this;
+    const [current] = [activeParts(among), state.active.get(among) ?? []].filter((parts) => parts.length > 0 && parts.every(view.holds));
+    if (current) return this.all(current);
+    return among.of.some(view.holds) ? null : this.firstWorking(among);
+  }
+
+  /** Overloaded parts are the last resort. */
+  private firstWorking({ count, of, weights }: Threshold): readonly Hop[] | null {
+    const hops: Hop[] = [];
+    const isSecond = (at: number): number => Number(!this.view.holds(of[at] as Condition));
+    const order = count < of.length ? [...of.keys()].sort((a, b) => isSecond(a) - isSecond(b)) : of.keys();
+    let missing = count;
+    for (const at of order) {
+      const part = missing > 0 ? this.along(of[at] as Condition) : null;
+      if (part === null) continue;
+      hops.push(...part);
+      missing -= weights?.[at] ?? 1;
+    }
+    return missing > 0 ? null : hops;
+  }
+
+  private isWorking(node: number): boolean {
+    const { state } = this;
+    return !state.stoppedNodes.has(node) && state.isReachable(node) && this.behind(node) !== null;
+  }
+
+  private behind(node: number): readonly Hop[] | null {
+    const group = this.graph.nodes[node]?.component ?? -1;
+    return group < 0 ? none : this.of(group);
+  }
+
+  private stationOf(need: PoolCondition): Station {
+    const { graph, state } = this;
+    const {
+      pool,
+      of: [written],
+    } = need;
+    const store = storeOf(graph, written as Condition);
+    const route = state.moved.get(store);
+    const host = route?.host ?? store;
+    const all = host === store ? pool.nodes : [...componentAt(graph, host).members, ...nodesOfGroup(graph, host)];
+    const nodes = route?.restore ? all : all.filter((node) => this.isWorking(node));
+    const isDeployment = written?.kind === 'component';
+    const own = (isDeployment && this.of(host)) || none;
+    const behind = nodes.map((node) => this.behind(node) ?? none);
+    const { shared, pinned } = ratesOf(need, this.relieves);
+    const { loads } = state.scope;
+    const moved = state.addedLoadOn(host) + (host === store ? 0 : (loads.get(host) ?? 0) - (loads.get(store) ?? 0));
+    return {
+      kind: 'station',
+      pool,
+      nodes,
+      shared: shared + moved,
+      pinned,
+      behind: own.length === 0 ? behind : behind.map((hops) => (hops.length === 0 ? own : [...hops, ...own])),
+      ...(isDeployment && { deployment: host }),
+    };
+  }
+
+  /** Outside the guards of alternatives, the nodes of a relief are those of caches. */
+  private readonly relieves = (relief: Condition): boolean => {
+    if (relief.kind === 'node') return this.view.isNodeUp(relief.node) && !this.cold.has(relief.node);
+    return relief.kind === 'atleast' && !relief.isGuard ? relief.of.some(this.relieves) : this.view.holds(relief);
+  };
+}

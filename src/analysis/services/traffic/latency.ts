@@ -1,0 +1,143 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import type { Distribution } from '../../../language/model/values.ts';
+import { type Delay, drawn, inTurn, mixed, noDelay, repeated, sometimes } from '../../../theory/probability/delays.ts';
+import { waitOfQueue } from '../../../theory/probability/erlang.ts';
+import { serviceOf } from '../../../theory/probability/queueing.ts';
+import { componentAt, type GraphNode, linkBetween, type ServiceGraph } from '../graph.ts';
+import type { Hop, Station } from './hops.ts';
+import type { Rates } from './pools.ts';
+import { hitShareOf, keyOfStation, sharesOf, visitsOf } from './visits.ts';
+
+/** A part of a request's time that is unknown, and counts as 0. */
+export type Untimed =
+  /** These nodes have no `cpu`, or no link leads to them directly. */
+  | { readonly kind: 'cpu' | 'link'; readonly nodes: readonly number[] }
+  /** An external service without a `latency`, or a deployment whose members exchange messages over links with a declared latency. */
+  | { readonly kind: 'external' | 'protocol'; readonly component: number };
+
+/** How the traffic differs from the declared one. */
+export interface Surge {
+  /** On all traffic. */
+  readonly factor?: number;
+  /** Further requests per second along the same hops. */
+  readonly added?: number;
+}
+
+/** Nodes that are alike for the latency, with their share of the calls. */
+type Callers = readonly (readonly [share: number, node: number])[];
+
+/** The time of one request. Needs are called in order, by the nodes of the first one. */
+export class Latency {
+  readonly delay: Delay;
+  readonly untimed: Untimed[] = [];
+  /** Whether every queue has exponential service times, so that the mean is exact. */
+  isExact = true;
+  private readonly known = new Map<readonly Hop[], Map<string, Delay>>();
+  private readonly draws = new Map<Distribution, Delay>();
+
+  constructor(
+    private readonly graph: ServiceGraph,
+    private readonly hops: readonly Hop[],
+    clients: readonly number[],
+    private readonly surge: Surge = {},
+  ) {
+    this.delay = this.of(
+      hops,
+      this.alike(
+        clients,
+        clients.map(() => 1 / clients.length),
+      ),
+    );
+  }
+
+  private of(hops: readonly Hop[], callers: Callers): Delay {
+    return getOrInsert(
+      getOrInsert(this.known, hops, () => new Map()),
+      `${callers}`,
+      () => {
+        const entrance = entranceOf(hops);
+        const inside = entrance ? this.alike(entrance.nodes, sharesOf(this.graph, entrance)) : callers;
+        return inTurn(hops.map((hop, index) => this.ofHop(hop, index === 0 ? callers : inside)));
+      },
+    );
+  }
+
+  private ofHop(hop: Hop, callers: Callers): Delay {
+    if (hop.kind === 'station') return this.ofStation(hop, callers);
+    if (hop.kind === 'service') return this.of(hop.hops, callers);
+    if (hop.kind === 'external') {
+      const { latency } = componentAt(this.graph, hop.component);
+      if (latency === undefined) this.untimed.push(hop);
+      return latency ? this.drawOf(latency) : noDelay;
+    }
+    const { times, cache, hops } = hop;
+    const call = this.of(hops, callers);
+    return repeated(times, cache ? inTurn([this.ofStation(cache.station, callers), sometimes(1 - hitShareOf(cache), call)]) : call);
+  }
+
+  private ofStation(station: Station, callers: Callers): Delay {
+    const { graph } = this;
+    const { pool, nodes, behind, deployment } = station;
+    const shares = sharesOf(graph, station);
+    const { shared, pinned } = this.ratesOn(station);
+    const even = sharesOf(graph, { ...station, pool: { ...pool, routing: 'any' } });
+    const pinnedOn = (at: number): number => (pool.routing === 'any' ? Number(at === 0) : (shares[at] as number) / (shares[0] as number));
+    const rates = nodes.map((_, at) => shared * (even[at] as number) + pinned * pinnedOn(at));
+    if (pool.routing !== 'cache' && nodes.some((node) => !graph.nodes[node]?.cpu)) this.untimed.push({ kind: 'cpu', nodes: pool.nodes });
+    if (deployment !== undefined && this.hasSlowLinks(nodes)) this.untimed.push({ kind: 'protocol', component: deployment });
+    const classes = [...groupBy(nodes.keys(), (at) => `${this.classOf(nodes[at] as number)} ${rates[at]}`).values()];
+    const visits = classes.map((same): [number, Delay] => {
+      const at = same[0] as number;
+      const node = nodes[at] as number;
+      const trip = mixed(callers.map(([share, caller]) => [share, this.roundTrip(caller, node, pool.nodes)]));
+      const visit = inTurn([trip, this.atNode(node, rates[at] as number), this.of(behind[at] ?? [], [[1, node]])]);
+      return [same.length * (shares[at] as number), visit];
+    });
+    return mixed([...visits, [Math.max(0, 1 - visits.reduce((sum, [share]) => sum + share, 1e-12)), noDelay]]);
+  }
+
+  private ratesOn(station: Station): Rates {
+    const { factor = 1, added = 0 } = this.surge;
+    const own = added === 0 ? undefined : visitsOf(this.graph, this.hops).get(keyOfStation(station))?.perRequest;
+    return { shared: factor * station.shared + added * (own?.shared ?? 0), pinned: factor * station.pinned + added * (own?.pinned ?? 0) };
+  }
+
+  private atNode(node: number, rate: number): Delay {
+    const { cpu, capacity, workers = 1 } = this.graph.nodes[node] as GraphNode;
+    if (capacity === undefined) return noDelay;
+    const work: Distribution = cpu ?? { kind: 'exponential', mean: 1e9 / capacity };
+    const { mean, secondMoment } = serviceOf(work);
+    this.isExact &&= work.kind === 'exponential';
+    return inTurn([waitOfQueue(rate, capacity, workers, mean === 0 ? 0 : secondMoment / mean ** 2 - 1), this.drawOf(work)]);
+  }
+
+  private roundTrip(from: number, to: number, pool: readonly number[]): Delay {
+    const ways = [linkBetween(this.graph, from, to), linkBetween(this.graph, to, from)];
+    if (ways.includes('relayed')) this.untimed.push({ kind: 'link', nodes: pool });
+    return inTurn(ways.map((way) => (way && way !== 'relayed' ? this.drawOf(way) : noDelay)));
+  }
+
+  private hasSlowLinks([first = -1, ...others]: readonly number[]): boolean {
+    return others.some((node) => linkBetween(this.graph, first, node));
+  }
+
+  private drawOf(distribution: Distribution): Delay {
+    return getOrInsert(this.draws, distribution, () => drawn(distribution));
+  }
+
+  private classOf(node: number): string {
+    return `${this.graph.nodes[node]?.group} ${this.graph.traffic?.kinds[node]}`;
+  }
+
+  private alike(nodes: readonly number[], shares: readonly number[]): Callers {
+    const classes = [...groupBy(nodes.keys(), (at) => this.graph.traffic?.kinds[nodes[at] as number]).values()];
+    return classes.map((same) => [same.reduce((sum, at) => sum + (shares[at] as number), 0), nodes[same[0] as number] as number]);
+  }
+}
+
+/** The first nodes that a request reaches, unless they are behind a cache or belong to another service. */
+export function entranceOf([first]: readonly Hop[]): Station | null {
+  if (first?.kind === 'calls') return first.cache ? null : entranceOf(first.hops);
+  return first?.kind === 'station' ? first : null;
+}

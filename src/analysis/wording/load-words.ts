@@ -1,0 +1,73 @@
+import { formatRate } from '../../base/units.ts';
+import type { LoadDoubt, LoadGoal } from '../../language/model/traffic.ts';
+import type { ServiceGraph } from '../services/graph.ts';
+import type { Jam } from '../services/traffic/congestion.ts';
+import type { Station } from '../services/traffic/hops.ts';
+import { nodesText, shareText } from './service-words.ts';
+
+export { shareText };
+
+type Measure = LoadGoal<number>['measure'];
+
+function rounded(value: number, digits: number): number {
+  return Number(value.toPrecision(digits));
+}
+
+/** "11.4 ms", for a time in ns. */
+export function latencyText(time: number): string {
+  if (time === Infinity) return 'unbounded';
+  const [size, unit] = time >= 1e9 ? [1e9, 's'] : time >= 1e6 || time === 0 ? [1e6, 'ms'] : [1e3, 'us'];
+  return `${rounded(time / size, 3)} ${unit}`;
+}
+
+export function rateText(rate: number): string {
+  return formatRate(rounded(rate, 4));
+}
+
+/** "2.4×" */
+export function headroomText(factor: number): string {
+  return `${rounded(factor, factor < 100 ? 2 + Number(factor < 1.2 && factor >= 1) : 3)}×`;
+}
+
+/** "p99 latency" */
+export function goalName(measure: Measure): string {
+  return measure === 'utilization' ? measure : `${measure} latency`;
+}
+
+export function limitText(measure: Measure, value: number): string {
+  return measure === 'utilization' ? shareText(value) : latencyText(value);
+}
+
+/** "about 58 ms" */
+export function figureText(measure: Measure, { value, isEstimate }: { readonly value: number; readonly isEstimate: boolean }): string {
+  return `${isEstimate && value < Infinity ? 'about ' : ''}${limitText(measure, value)}`;
+}
+
+/** "`db`", "the busiest node of `shard`" */
+export function stationText(graph: ServiceGraph, { pool, nodes, pinned }: Station): string {
+  const isReplaced = nodes.some((node) => !pool.nodes.includes(node));
+  const names = nodesText(graph, isReplaced ? nodes : pool.nodes);
+  return pinned > 0 && nodes.length > 1 && pool.routing !== 'cache' ? `the busiest node of ${names}` : names;
+}
+
+/** Why a jam doesn't end, as a clause. */
+export function jamText(graph: ServiceGraph, { station, utilization, cause }: Jam): string {
+  const [nodes, share] = [stationText(graph, station), shareText(utilization)];
+  if (cause.kind === 'retries') return `retries keep ${nodes} at about ${share} until traffic falls below ${rateText(cause.recoversBelow)}`;
+  if (cause.kind === 'cold') return `the empty cache keeps ${nodes} at ${share}, so it never refills`;
+  return `${nodes} is ${share} busy${cause.kind === 'backlog' ? ' and has to work off a backlog' : ''}`;
+}
+
+/** Why some nodes may get more requests than dsys counts, as a clause. */
+export function loadDoubtText(doubt: LoadDoubt, nodes: string): string {
+  const texts: Readonly<Record<LoadDoubt, string>> = {
+    cycle: `requests reach ${nodes} through a cycle of needs; end it with \`serving(…, calls: 0)\``,
+    split: `requests reach ${nodes} from one of several node groups that share calls; give each group a service of its own`,
+    quorum: `nothing says how many nodes of ${nodes} one request loads; add \`serving(…, calls: …)\``,
+    guess: `${nodes} can't serve one call for each request; state its load with \`serving(…)\``,
+    paths: `requests reach ${nodes} along too many combinations of caches and alternatives`,
+    unreached: `no workload reaches ${nodes}; add one that calls a service, or state a rate in \`serving(…)\``,
+    hash: `the busiest node of ${nodes} is nearly saturated, and the hash function decides`,
+  };
+  return texts[doubt];
+}

@@ -1,0 +1,57 @@
+import type { ServiceGraph } from '../../../analysis/services/graph.ts';
+import type { Station } from '../../../analysis/services/traffic/hops.ts';
+import { pow } from '../../../base/exact-math.ts';
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { Random } from '../../../base/random.ts';
+import type { Keys } from '../../../language/model/traffic.ts';
+import { rankOf } from '../clients/call-streams.ts';
+
+/** Rarer keys are spread evenly. */
+const hashedKeys = 20_000;
+
+/** Picks the node of each call. */
+export class NodeChoice {
+  private readonly tables = new Map<Station, Float64Array>();
+
+  constructor(
+    private readonly graph: ServiceGraph,
+    private readonly random: Random,
+    private readonly seed: number,
+  ) {}
+
+  /** An index into the working nodes. In a cache, it is beyond them if the node of the key is down. */
+  at(station: Station): number {
+    const { pool, nodes } = station;
+    if (pool.routing === 'cache') return this.random.nextInt(pool.nodes.length);
+    if (pool.routing === 'one' || nodes.length === 1) return 0;
+    const below = getOrInsert(this.tables, station, () =>
+      cumulative(pool.keys ? this.hashed(pool.keys, nodes.length) : nodes.map((node) => this.graph.nodes[node]?.capacity ?? 1)),
+    );
+    return rankOf(below, this.random.nextFloat());
+  }
+
+  /** The weight of each shard. Each seed has a hash function of its own. */
+  private hashed({ count, skew }: Keys, shards: number): number[] {
+    const hash = new Random(this.seed, 'shards');
+    let rest = 0;
+    for (let from = hashedKeys; from < count; from = Math.ceil(from * 1.01)) {
+      const to = Math.min(count, Math.ceil(from * 1.01));
+      rest += (to - from) * pow((from + to + 1) / 2, -skew);
+    }
+    const weights = Array.from({ length: shards }, () => rest / shards);
+    for (let rank = 1; rank <= Math.min(count, hashedKeys); rank++) {
+      const shard = hash.nextInt(shards);
+      weights[shard] = (weights[shard] as number) + pow(rank, -skew);
+    }
+    return weights;
+  }
+}
+
+function cumulative(weights: readonly number[]): Float64Array {
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  let sum = 0;
+  return Float64Array.from(weights, (weight) => {
+    sum += weight;
+    return sum / total;
+  });
+}

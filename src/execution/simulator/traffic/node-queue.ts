@@ -1,0 +1,67 @@
+import type { GraphNode } from '../../../analysis/services/graph.ts';
+import { Heap } from '../../../base/heap.ts';
+import type { Random } from '../../../base/random.ts';
+import { routingCost } from '../../../language/model/distributions.ts';
+import { Sampler } from '../../../language/model/random/sampler.ts';
+import type { Period } from '../summary/summary.ts';
+
+/** Callers without a timeout count a node as behind once they wait for a second, and for this many of its service times. */
+const patientWaits = 10;
+
+/** The workers of one node, which take requests in the order of their arrival. Times are in ns. */
+export class NodeQueue {
+  /** When every request that arrived had to wait for too long. */
+  readonly behind: Period[] = [];
+  private readonly work: Sampler;
+  private readonly meanWork: number;
+  /** A node has a whole number of workers, so each is taken for a little more or less than the work, to match the capacity. */
+  private readonly stretch: number;
+  private readonly workers: number;
+  /** When each worker that has been used is free again. */
+  private readonly free = new Heap<number>((a, b) => a < b);
+  private unused: number;
+  private busy = 0;
+  private wasBehind = false;
+
+  constructor(
+    { cpu, capacity = Infinity, workers = 1 }: GraphNode,
+    private readonly random: Random,
+    private readonly end: number,
+  ) {
+    this.work = new Sampler(cpu ?? { kind: 'exponential', mean: 1e9 / capacity });
+    this.meanWork = routingCost(this.work.distribution);
+    this.stretch = (workers * 1e9) / capacity / this.meanWork;
+    this.workers = workers;
+    this.unused = workers;
+  }
+
+  /** The share of the run for which its workers were busy. */
+  get utilization(): number {
+    return this.busy / this.workers / this.end;
+  }
+
+  /** How long a request that arrives now would wait. */
+  waitAt(now: number, timeout: number | null): number {
+    const wait = this.unused > 0 ? 0 : Math.max(0, (this.free.peek() as number) - now);
+    const isBehind = wait > (timeout ?? Math.max(1e9, patientWaits * this.meanWork));
+    if (isBehind) this.behind.push({ from: this.wasBehind ? (this.behind.pop() as Period).from : now, to: now });
+    this.wasBehind = isBehind;
+    return wait;
+  }
+
+  /** Returns how long the work takes. Without `occupies`, the load is there already, as a rate that a need states. */
+  serve(start: number, occupies: boolean): number {
+    const work = this.work.draw(this.random);
+    if (!occupies) return work;
+    const until = start + work * this.stretch;
+    this.busy += Math.max(0, Math.min(until, this.end) - start);
+    if (this.unused-- > 0) this.free.push(until);
+    else this.free.replaceTop(until);
+    return work;
+  }
+
+  /** Whether it is still behind at the end of the run. */
+  get isBehind(): boolean {
+    return this.wasBehind;
+  }
+}

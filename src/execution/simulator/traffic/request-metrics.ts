@@ -1,0 +1,94 @@
+import { componentAt, type ServiceGraph } from '../../../analysis/services/graph.ts';
+import { Latency } from '../../../analysis/services/traffic/latency.ts';
+import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
+import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
+import { formatDuration } from '../../../base/units.ts';
+import type { RequestMetric } from '../../../language/model/code.ts';
+import type { Period } from '../summary/summary.ts';
+import { type Estimate, statistic } from '../verdicts/metrics.ts';
+import type { NodeQueue } from './node-queue.ts';
+import type { Requests } from './requests.ts';
+
+/** What the requests of a finished run show about its services. */
+export class RequestMetrics {
+  constructor(
+    private readonly graph: ServiceGraph,
+    private readonly requests: Requests,
+    private readonly end: number,
+  ) {}
+
+  of(metric: RequestMetric): Estimate {
+    const { graph, requests } = this;
+    const { kind, service } = metric;
+    const { name } = componentAt(graph, service);
+    if (kind === 'utilization') {
+      const shares = this.queuesOf(service).map(({ queue }) => queue.utilization);
+      return shares.length > 0
+        ? known(Math.max(...shares))
+        : { value: null, doubt: `no request reached a node of \`${name}\` that has a \`capacity\`` };
+    }
+    const { latencies = [], inRun = 0, failed = 0 } = requests.answers.get(service) ?? {};
+    const count = latencies.length + failed + requests.waitingFor(service);
+    if (count === 0) return { value: null, doubt: `no request of a workload to \`${name}\` has ended` };
+    if (kind === 'success') return known(latencies.length / count);
+    if (kind !== 'latency') return known(inRun / (this.end / 1e9));
+    if (latencies.length === 0) return { value: null, doubt: `no request to \`${name}\` was answered in time` };
+    const [part] = requests.epochs.flatMap(({ hops }) => new Latency(graph, hops.get(service) ?? [], []).untimed);
+    return { value: statistic(Float64Array.from(latencies).sort(), metric.statistic), doubt: part ? untimedText(graph, part) : null };
+  }
+
+  /** Adds the times during which a node of the service was behind to the outages that its needs cause. */
+  withQueues(service: number, ofNeeds: Estimate): Estimate {
+    const queues = this.queuesOf(service);
+    const jams = queues.flatMap(({ node, queue, from, to }) =>
+      queue.behind.flatMap((jam) => {
+        const end = queue.isBehind && jam === queue.behind.at(-1) ? this.end : jam.to;
+        return jam.from < to && end > from ? { node, from: Math.max(from, jam.from), to: Math.min(to, end) } : [];
+      }),
+    );
+    const outages = joined([...(ofNeeds.outages ?? []), ...jams]).sort((a, b) => b.to - b.from - (a.to - a.from));
+    const [longest] = outages;
+    if (ofNeeds.value === null || longest === undefined || longest.to - longest.from <= ofNeeds.value) return ofNeeds;
+    const last = jams.filter(({ to }) => to === longest.to);
+    const { from, node } = last[0] ?? { from: longest.from, node: jams[0]?.node ?? -1 };
+    const isAfterOutage = ofNeeds.outages?.some((outage) => outage.from === longest.from);
+    const jam = `requests pile up at ${nodesText(this.graph, [node])}`;
+    return {
+      ...ofNeeds,
+      value: longest.to - longest.from,
+      outages,
+      doubt: ofNeeds.doubt ?? (outages.some(({ to }) => to === this.end) ? 'an outage is unfinished at the end of the run' : null),
+      cause: isAfterOutage && ofNeeds.cause ? `${ofNeeds.cause}; then ${jam}` : `from ${formatDuration(from)}, ${jam}`,
+    };
+  }
+
+  /** The queues on the way of a service's requests, each with a time during which they went there. */
+  private queuesOf(service: number): (Period & { readonly node: number; readonly queue: NodeQueue })[] {
+    const { epochs, journeys } = this.requests;
+    return epochs.flatMap(({ from, hops }, at) => {
+      const nodes = [...visitsOf(this.graph, hops.get(service) ?? []).values()].flatMap(({ station }) => station.nodes);
+      return nodes.flatMap((node) => {
+        const queue = journeys.queues.get(node);
+        return queue ? { node, queue, from, to: epochs[at + 1]?.from ?? this.end } : [];
+      });
+    });
+  }
+}
+
+function known(value: number): Estimate {
+  return { value, doubt: null };
+}
+
+/** Probes see an outage end a little before or after the requests do. */
+const sameMoment = 0.5e9;
+
+function joined(periods: readonly Period[]): Period[] {
+  const all: Period[] = [];
+  for (const { from, to } of periods.filter((each) => each.to - each.from > 0).sort((a, b) => a.from - b.from)) {
+    const last = all.at(-1);
+    if (last && from <= last.to + (last.to - last.from > sameMoment ? sameMoment : 0))
+      all[all.length - 1] = { from: last.from, to: Math.max(last.to, to) };
+    else all.push({ from, to });
+  }
+  return all;
+}

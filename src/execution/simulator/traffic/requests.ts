@@ -1,0 +1,202 @@
+import type { Operators } from '../../../analysis/assess/index.ts';
+import type { ServiceGraph, Source } from '../../../analysis/services/graph.ts';
+import { timeoutsInQueue } from '../../../analysis/services/traffic/congestion.ts';
+import { type Hop, Hops, type Station } from '../../../analysis/services/traffic/hops.ts';
+import { poolsBehind } from '../../../analysis/services/traffic/pools.ts';
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { Heap } from '../../../base/heap.ts';
+import { Random } from '../../../base/random.ts';
+import type { Pool } from '../../../language/model/traffic.ts';
+import { interval } from '../clients/call-streams.ts';
+import { Playback, unobserved } from '../services/playback.ts';
+import type { Situation } from '../services/situations.ts';
+import { type Attempt, Journeys } from './journeys.ts';
+
+/*
+ * Sends the requests of workloads through the queues of the nodes, along the needs. The timeline says which nodes work and which
+ * alternatives are in use; all waits, rates and shares come from the requests themselves. Times are in ns.
+ */
+
+/** What has become of the requests to one component. */
+export interface Answers {
+  readonly latencies: number[];
+  /** How many of the answers came before the end of the run. */
+  inRun: number;
+  failed: number;
+}
+
+/** The hops of the components from one change until the next. */
+export interface Epoch {
+  readonly from: number;
+  readonly hops: ReadonlyMap<number, readonly Hop[] | null>;
+}
+
+interface Request {
+  readonly source: Source;
+  readonly arrival: number;
+  readonly client: number;
+  isAnswered: boolean;
+}
+
+/** It yields each time at which it has to go on. */
+type Process = Generator<number, void, undefined>;
+
+interface Step {
+  at: number;
+  order: number;
+  readonly process: Process;
+}
+
+/** A run with more requests, or with ten times as many visits to queues, sends none. */
+export const mostRequests: number = 3_000_000;
+
+/** The requests per second that a run has to send. */
+export function requestRateOf(graph: ServiceGraph): number {
+  const stated = statedPools(graph).map(({ rate = 0 }) => rate);
+  return [...(graph.traffic?.sources ?? []).map(({ rate }) => rate), ...stated].reduce((sum, rate) => sum + rate, 0);
+}
+
+function statedPools(graph: ServiceGraph): Pool[] {
+  const pools = [...graph.components.keys()].flatMap((component) => poolsBehind(graph, component).map(({ pool }) => pool));
+  return [...new Set(pools)].filter(({ rate }) => rate !== undefined);
+}
+
+export class Requests {
+  readonly journeys: Journeys;
+  readonly answers = new Map<number, Answers>();
+  readonly epochs: Epoch[] = [];
+  /** False if it had to stop, because there were too many steps. */
+  readonly isComplete: boolean;
+  private readonly graph: ServiceGraph;
+  private readonly random: Random;
+  private readonly steps = new Heap<Step>((a, b) => a.at < b.at || (a.at === b.at && a.order < b.order));
+  private scheduled = 0;
+  private now = 0;
+  /** The attempts that wait until requests get through again. */
+  private held: { readonly request: Request; readonly start: number }[] = [];
+  private stated = new Map<Pool, Station>();
+
+  constructor(
+    private readonly operators: Operators,
+    situations: readonly Situation[],
+    seed: number,
+    private readonly end: number,
+  ) {
+    const { graph } = operators.scope;
+    const sources = graph.traffic?.sources ?? [];
+    this.graph = graph;
+    this.random = new Random(seed, 'arrivals');
+    this.journeys = new Journeys(graph, seed, end);
+    this.start(this.follow(situations));
+    for (const source of sources) this.start(this.arrive(source));
+    const timeouts = sources.map(({ timeout }) => timeout ?? Infinity);
+    const longest = Math.max(0, ...timeouts);
+    for (const pool of statedPools(graph)) this.start(this.load(pool, longest > 0 && longest < Infinity ? longest : null));
+    this.isComplete = this.run();
+  }
+
+  /** The requests that are under way at the end of the run are finished. */
+  private run(): boolean {
+    const { steps } = this;
+    for (let step = steps.pop(); step; step = steps.pop()) {
+      if (this.scheduled > 10 * mostRequests) return false;
+      this.now = step.at;
+      this.resume(step);
+    }
+    return true;
+  }
+
+  private start(process: Process): void {
+    this.resume({ at: this.now, order: 0, process });
+  }
+
+  private resume(step: Step): void {
+    const next = step.process.next();
+    if (next.done) return;
+    step.at = next.value;
+    step.order = this.scheduled++;
+    this.steps.push(step);
+  }
+
+  /** Failovers take the times that the protocols state. */
+  private *follow(situations: readonly Situation[]): Process {
+    const playback = new Playback(this.operators, false);
+    for (const [at, situation] of situations.entries()) {
+      const next = situations[at + 1]?.time ?? this.end;
+      for (let time = situation.time; time < next; time = playback.nextEvent()) {
+        if (time > this.now) yield time;
+        const stopped = [...playback.home.state.stoppedNodes];
+        playback.moveTo(time, situation, () => unobserved);
+        for (const node of stopped) this.journeys.emptied.set(node, time);
+        this.enter(playback);
+      }
+    }
+  }
+
+  /** Under a partition, requests take the first side on which they get through. */
+  private enter({ tracks }: Playback): void {
+    const sides = tracks.map(({ stepper }) => new Hops(stepper.state, stepper.view('serving'), new Set()));
+    const hopsOf = (component: number): readonly Hop[] | null => sides.map((side) => side.of(component)).find(Boolean) ?? null;
+    const hops = new Map([...this.graph.components.keys()].map((component) => [component, hopsOf(component)]));
+    this.epochs.push({ from: this.now, hops });
+    const stations = [...hops.values()].flatMap((each) => each ?? []).filter((hop) => hop.kind === 'station');
+    this.stated = new Map(stations.map((station) => [station.pool, station]));
+    const waiting = this.held;
+    this.held = [];
+    for (const { request, start } of waiting)
+      if (this.now - start <= timeoutsInQueue * (request.source.timeout ?? Infinity)) this.start(this.attempt(request, start));
+  }
+
+  private *arrive(source: Source): Process {
+    const { rate, arrival, clients, timeout } = source;
+    for (let time = source.start; time < this.end; time += interval(rate, arrival, this.random)) {
+      yield time;
+      const client = clients.length === 0 ? -1 : (clients[this.random.nextInt(clients.length)] as number);
+      const request: Request = { source, arrival: time, client, isAnswered: false };
+      this.start(timeout === null ? this.attempt(request, time) : this.attempts(request, timeout));
+    }
+  }
+
+  private *load(pool: Pool, timeout: number | null): Process {
+    for (let time = 0; time < this.end; time += interval(pool.rate ?? 0, 'poisson', this.random)) {
+      yield time;
+      const station = this.stated.get(pool);
+      if (station) this.journeys.load(station, time, timeout);
+    }
+  }
+
+  /** A caller tries again as soon as an attempt has timed out. */
+  private *attempts(request: Request, timeout: number): Process {
+    for (let left = request.source.retries; left >= 0; left--) {
+      this.start(this.attempt(request, this.now));
+      if (!request.isAnswered) yield this.now + timeout;
+      if (request.isAnswered) return;
+    }
+    this.answersOf(request).failed++;
+  }
+
+  private *attempt(request: Request, start: number): Process {
+    const { component, timeout } = request.source;
+    const hops = this.epochs.at(-1)?.hops.get(component);
+    if (!hops) {
+      this.held.push({ request, start });
+      return;
+    }
+    const attempt: Attempt = { now: this.now, isLost: false, timeout };
+    yield* this.journeys.along(hops, attempt, request.client);
+    if (attempt.isLost || attempt.now - start > (timeout ?? Infinity)) return;
+    request.isAnswered = true;
+    const answers = this.answersOf(request);
+    answers.latencies.push(attempt.now - request.arrival);
+    if (attempt.now <= this.end) answers.inRun++;
+  }
+
+  private answersOf({ source }: Request): Answers {
+    return getOrInsert(this.answers, source.component, () => ({ latencies: [], inRun: 0, failed: 0 }));
+  }
+
+  /** The requests without a timeout that still wait at the end, because they don't get through. */
+  waitingFor(component: number): number {
+    return this.held.filter(({ request: { source } }) => source.component === component && source.timeout === null).length;
+  }
+}

@@ -1,0 +1,251 @@
+import { groupBy } from '../../../base/group-by.ts';
+import { strongComponents } from '../../../base/strong-components.ts';
+import { capacityOfNode, poolNeed } from '../capacity.ts';
+import { nodesOfQuorum } from '../quorum-values.ts';
+import { allNeeds, type Dependencies, type Need, type Service } from '../service.ts';
+import type { Deployment, System } from '../system.ts';
+import type { LoadDoubt, Pool, TrafficSource } from '../traffic.ts';
+import { constantRate, noRate, productOf, type Rate, sumOf, variableRate } from './rates.ts';
+
+/* Follows requests from the workloads along the needs. Rates multiply along a path, and add up where paths meet. */
+
+export type Threshold = Extract<Need, { readonly kind: 'atleast' }>;
+export type PoolNeed = Threshold & { readonly pool: Pool };
+
+export type Flowing = Pick<System, 'groups' | 'nodes' | 'services' | 'dependencies' | 'deployments' | 'protocols'>;
+
+/** The load that one need puts on its nodes. */
+export interface Use {
+  readonly rate: Rate;
+  /** The values that the variables of its own line have while it is in use. */
+  readonly given: ReadonlyMap<number, 0 | 1>;
+  readonly doubt: LoadDoubt | undefined;
+}
+
+/** A variable that is 1 while the items of a need before this one don't meet it. */
+export interface Fallback {
+  readonly choice: Threshold;
+  readonly item: number;
+}
+
+/** The requests that reach something. */
+interface Inflow {
+  readonly rate: Rate;
+  readonly doubt?: LoadDoubt | undefined;
+  /** The rate that a `serving` need on the way states, although no workload has it. */
+  readonly guess: number;
+}
+
+/** Where in a line a need is. */
+interface Position {
+  readonly inflow: Inflow;
+  /** 1 while the line uses this need. */
+  readonly inUse: Rate;
+  readonly given: Use['given'];
+  /** The nodes that the `serving` needs of the same owner name. Its other needs on them only say how many must be up. */
+  readonly served: ReadonlySet<number>;
+}
+
+const one = constantRate(1);
+const noInflow: Inflow = { rate: noRate, guess: 0 };
+
+/** With more terms, a rate only counts as it is without failures. */
+const mostTerms = 256;
+
+export function isPoolNeed(need: Need): need is PoolNeed {
+  return need.kind === 'atleast' && need.pool !== undefined;
+}
+
+export class Flow {
+  /** With a pool around each need on nodes that requests reach. */
+  readonly services: Service[];
+  readonly dependencies: Dependencies[];
+  readonly uses = new Map<PoolNeed, Use>();
+  /** By variable. The variables of caches are the indices of their nodes. */
+  readonly fallbacks = new Map<number, Fallback>();
+  /** The vertices are the services, then the deployments, then the node groups. */
+  private readonly inflows = new Map<number, Inflow[]>();
+  private readonly blocks: ReadonlyMap<number, readonly number[]>;
+  private readonly served: ReadonlySet<number>;
+  private variables: number;
+
+  constructor(
+    private readonly system: Flowing,
+    sources: readonly TrafficSource[],
+  ) {
+    const { services, dependencies, deployments, groups, nodes } = system;
+    this.services = [...services];
+    this.dependencies = [...dependencies];
+    this.variables = nodes.length;
+    this.blocks = groupBy(dependencies.keys(), (at) => this.ownerOf((dependencies[at] as Dependencies).of));
+    const vertices = Array.from({ length: services.length + deployments.length + groups.length }, (_, at) => at);
+    this.served = servedBy(vertices.flatMap((vertex) => this.linesOf(vertex)));
+    for (const { callee, rate } of sources) this.send(this.ownerOf(callee), { rate: constantRate(rate), guess: 0 });
+    const targets = vertices.map((vertex) => this.targetsOf(vertex));
+    for (const part of [...strongComponents(vertices, (vertex) => targets[vertex] ?? [])].reverse()) {
+      const isCycle = part.length > 1 || part.some((vertex) => targets[vertex]?.includes(vertex));
+      const doubt = isCycle && part.some((vertex) => isReached(this.inflowOf(vertex))) ? 'cycle' : undefined;
+      for (const vertex of part.reverse()) this.pass(vertex, { ...this.inflowOf(vertex), ...(doubt && { doubt }) });
+    }
+  }
+
+  private ownerOf(owner: Dependencies['of'] | TrafficSource['callee']): number {
+    const { services, deployments, groups } = this.system;
+    if (owner.kind === 'service') return owner.service;
+    if (owner.kind === 'deployment') return services.length + owner.deployment;
+    return services.length + deployments.length + groups.findIndex(({ name }) => name === owner.group);
+  }
+
+  private groupOf(node: number): number {
+    const { services, deployments, nodes } = this.system;
+    return services.length + deployments.length + (nodes[node]?.group ?? 0);
+  }
+
+  private linesOf(vertex: number): readonly Need[] {
+    const service = this.system.services[vertex];
+    if (service) return [...service.needs, ...service.prefers];
+    return (this.blocks.get(vertex) ?? []).flatMap((block) => this.system.dependencies[block]?.needs ?? []);
+  }
+
+  private targetsOf(vertex: number): number[] {
+    const targets = allNeeds(this.linesOf(vertex)).flatMap((need) => {
+      if (need.kind === 'service') return need.service;
+      const groups = this.nodesOf(need).map((node) => this.groupOf(node));
+      return need.kind === 'deployment' ? [this.ownerOf(need), ...groups] : groups;
+    });
+    return [...new Set(targets)];
+  }
+
+  /** The nodes that a need names itself. Of a deployment, those that say what they can serve, if any do. */
+  private nodesOf(need: Need): readonly number[] {
+    if (need.kind === 'nodes') return [...nodesOfQuorum(need.quorum)];
+    if (need.kind !== 'deployment') return [];
+    const { members } = this.system.deployments[need.deployment] as Deployment;
+    const sized = members.filter((node) => capacityOfNode(this.system, node) > 0);
+    return sized.length > 0 ? sized : members;
+  }
+
+  private send(vertex: number, inflow: Inflow): void {
+    if (!this.inflows.get(vertex)?.push(inflow)) this.inflows.set(vertex, [inflow]);
+  }
+
+  private inflowOf(vertex: number): Inflow {
+    const all = this.inflows.get(vertex);
+    if (all === undefined) return noInflow;
+    const rate = sumOf(all.map((each) => each.rate));
+    const guess = Math.max(...all.map((each) => each.guess));
+    if (rate.size > mostTerms) return { rate: constantRate(rate.get('') ?? 0), doubt: 'paths', guess };
+    return { rate, doubt: all.find(({ doubt }) => doubt)?.doubt, guess };
+  }
+
+  /** Sends the requests that reach a vertex on to its needs. */
+  private pass(vertex: number, arriving: Inflow): void {
+    const lines = this.linesOf(vertex);
+    const stated = lines.map((line) => (isPoolNeed(line) ? (line.pool.rate ?? 0) : 0));
+    const inflow = { ...arriving, guess: Math.max(arriving.guess, ...stated) };
+    const start: Position = { inflow, inUse: one, given: new Map(), served: servedBy(lines) };
+    const walked = (needs: readonly Need[]): Need[] => needs.map((line) => this.walk(line, start));
+    const service = this.services[vertex];
+    if (service) this.services[vertex] = { ...service, needs: walked(service.needs), prefers: walked(service.prefers) };
+    for (const at of this.blocks.get(vertex) ?? []) {
+      const block = this.dependencies[at] as Dependencies;
+      this.dependencies[at] = { ...block, needs: walked(block.needs) };
+    }
+  }
+
+  private walk(need: Need, at: Position): Need {
+    if (isPoolNeed(need)) return this.load(need, at);
+    if (need.kind === 'service') {
+      this.send(need.service, { ...at.inflow, rate: productOf(at.inflow.rate, at.inUse) });
+      return need;
+    }
+    if (need.kind !== 'atleast' || need.failover?.active === 'any') return this.plain(need, at);
+    if (need.calls) return this.call(need, at);
+    return need.count < need.of.length ? this.choose(need, at) : { ...need, of: need.of.map((part) => this.walk(part, at)) };
+  }
+
+  /** Only misses pass a cache, and each node of it that is down loses its share of the hits. */
+  private call(need: Threshold, at: Position): Need {
+    const [callee, cache] = need.of as [Need, PoolNeed | undefined];
+    const { times = 1, hits = null } = need.calls ?? {};
+    const scaled = (factor: Rate): Position => ({ ...at, inflow: { ...at.inflow, rate: productOf(at.inflow.rate, factor) } });
+    const served = new Set<number>();
+    if (times === 0) return need.calls && isPoolNeed(callee) ? (callee.of[0] as Need) : need;
+    if (hits === null || cache === undefined) return { ...need, of: [this.walk(callee, { ...scaled(constantRate(times)), served })] };
+    const lost = cache.pool.nodes.map((node) => variableRate(node, (times * hits) / cache.pool.nodes.length));
+    const misses = sumOf([constantRate(times * (1 - hits)), ...lost]);
+    return { ...need, of: [this.walk(callee, { ...scaled(misses), served }), this.load(cache, scaled(constantRate(times)))] };
+  }
+
+  /** Requests go to the first items that work. */
+  private choose(need: Threshold, at: Position): Need {
+    const { count, of } = need;
+    const first = this.variables - count;
+    this.variables += of.length - count;
+    const isLacking = (item: number, sign = 1): Rate => (item < count ? constantRate(sign) : variableRate(first + item, sign));
+    const parts = of.map((part, item) => {
+      const isLeft = count === 1 && item + 1 < of.length;
+      const inUse = productOf(at.inUse, isLeft ? sumOf([isLacking(item), isLacking(item + 1, -1)]) : isLacking(item));
+      const given = new Map(at.given);
+      for (let other = count; other < of.length; other++) if (other <= item || count === 1) given.set(first + other, other <= item ? 1 : 0);
+      return this.walk(part, { ...at, inUse, given });
+    });
+    const choice = { ...need, of: parts };
+    for (let item = count; item < of.length; item++) this.fallbacks.set(first + item, { choice, item });
+    return choice;
+  }
+
+  /** A need without `serving` gets one call for each request. */
+  private plain(need: Need, at: Position): Need {
+    const { inflow, served } = at;
+    const nodes = allNeeds([need]).flatMap((part) => this.nodesOf(part));
+    if (nodes.length === 0 || nodes.some((node) => served.has(node))) return need;
+    if (!isReached(inflow)) return this.guessed(need, nodes, at);
+    if (need.kind === 'deployment') return this.load(poolNeed(need, nodes, this.hasLeader(need.deployment) ? 'one' : 'any'), at);
+    if (need.kind !== 'nodes') return this.load(poolNeed(need, nodes, 'one'), at);
+    const { quorum } = need;
+    const isAny = nodes.length === 1 || (quorum.kind === 'atleast' && quorum.count === 1 && quorum.of.every(({ kind }) => kind === 'node'));
+    return this.load(poolNeed(need, nodes, 'any'), at, isAny ? undefined : 'quorum');
+  }
+
+  /** Marks nodes that couldn't serve one call for each request that a `serving` need on the way states. */
+  private guessed(need: Need, nodes: readonly number[], at: Position): Need {
+    const { groups, nodes: all } = this.system;
+    const capacity = nodes.reduce((sum, node) => sum + (groups[all[node]?.group ?? -1]?.attributes.capacity ?? Infinity), 0);
+    if (need.kind !== 'nodes' || capacity >= at.inflow.guess || nodes.some((node) => this.served.has(node))) return need;
+    return this.load(poolNeed(need, nodes, 'any'), at, 'guess');
+  }
+
+  private hasLeader(deployment: number): boolean {
+    const { protocol, sharding } = this.system.deployments[deployment] as Deployment;
+    return !sharding && this.system.protocols[protocol]?.pauses?.own.some(({ scope }) => scope === 'one') === true;
+  }
+
+  private load(need: PoolNeed, { inflow, inUse, given }: Position, ownDoubt?: LoadDoubt): Need {
+    const { nodes, rate: stated } = need.pool;
+    const [written] = need.of;
+    const rate = productOf(inflow.rate, inUse);
+    const doubt = ownDoubt ?? inflow.doubt ?? (isReached(inflow) ? undefined : 'unreached');
+    this.uses.set(
+      need,
+      stated === undefined ? { rate, given, doubt } : { rate: productOf(constantRate(stated), inUse), given, doubt: undefined },
+    );
+    if (written?.kind === 'deployment') this.send(this.ownerOf(written), { ...inflow, rate });
+    const groups = groupBy(nodes, (node) => this.groupOf(node));
+    const weightOf = (some: readonly number[]): number => some.reduce((sum, node) => sum + (capacityOfNode(this.system, node) || 1), 0);
+    for (const [group, own] of groups) {
+      const isSplit = groups.size > 1 && isReached(inflow);
+      const share = constantRate(weightOf(own) / weightOf(nodes));
+      this.send(group, { guess: 0, rate: productOf(rate, share), doubt: inflow.doubt ?? (isSplit ? 'split' : undefined) });
+    }
+    return need;
+  }
+}
+
+function isReached({ rate, doubt }: Inflow): boolean {
+  return rate.size > 0 || doubt !== undefined;
+}
+
+function servedBy(lines: readonly Need[]): Set<number> {
+  return new Set(allNeeds(lines).flatMap((need) => (isPoolNeed(need) && need.pool.routing !== 'cache' ? need.pool.nodes : [])));
+}

@@ -1,0 +1,84 @@
+import { groupBy, uniqueBy } from '../../../base/group-by.ts';
+import { anyRate, capacityOfNode, servingNeed } from '../capacity.ts';
+import type { Need } from '../service.ts';
+import type { System } from '../system.ts';
+import type { Load } from '../traffic.ts';
+
+/* Writes "these nodes can carry their load" as a monotone condition, so that every search and every timeline judges it. */
+
+export interface Demand {
+  readonly nodes: readonly number[];
+  readonly shared: Load;
+  readonly pinned: Load;
+  /** For each extra load, what keeps it away. */
+  readonly reliefs: readonly Need[];
+}
+
+const mostLevels = 24;
+
+/** A standby has other nodes, so it needs the levels between those of its original too. 12 has the usual sizes of caches as divisors. */
+const levelsForStandbys = 12;
+
+/** Shares of a node's time are compared in whole steps. */
+const stepsPerNode = 1e9;
+
+export function guard(count: number, of: readonly Need[]): Need {
+  return { kind: 'atleast', count, of, isGuard: true };
+}
+
+/** One alternative for each capacity that may be enough, with the reliefs that it takes. The largest comes first. */
+export function carries(system: Pick<System, 'groups' | 'nodes'>, { nodes, shared, pinned, reliefs }: Demand, hasStandbys: boolean): Need {
+  const capacities = nodes.map((node) => capacityOfNode(system, node));
+  const smallest = capacities.reduce((least, each) => Math.min(least, each));
+  const total = sum(capacities);
+  const enoughFor = (ofAll: number, ofOne: number): number =>
+    ofOne >= smallest ? Infinity : Math.max(anyRate, ofAll / (1 - ofOne / smallest));
+  const lightest = enoughFor(shared.least, pinned.least);
+  const heaviest = enoughFor(shared.least + sum(shared.extra), pinned.least + sum(pinned.extra));
+  if (lightest === Infinity) return servingNeed(system, 2 * total, nodes);
+  const top = Math.min(heaviest, Math.max(total, lightest));
+  const unit = capacities.every((each) => each === smallest) ? smallest * Math.ceil((top - lightest) / smallest / mostLevels) : 0;
+  const between = [
+    ...multiplesOf(unit, lightest, top),
+    ...(hasStandbys || unit === 0
+      ? multiplesOf((top - lightest) / levelsForStandbys, 0, top - lightest).map((each) => lightest + each)
+      : []),
+  ];
+  const rates = [...(heaviest < Infinity ? [heaviest] : []), ...(sum(shared.extra) > 0 ? between : []), lightest].sort((a, b) => b - a);
+  const levels = rates.map((rate) => ({ rate, need: servingNeed(system, rate, nodes) }));
+  const keyOf = ({ rate, need }: (typeof levels)[number]): number =>
+    !hasStandbys && need.kind === 'nodes' && need.quorum.kind === 'atleast' ? need.quorum.count : rate;
+  const alternatives = uniqueBy(levels, keyOf).map(({ rate, need }): Need => {
+    if (rate === heaviest) return need;
+    const stepsOf = (ofAll: number, ofOne: number): number => Math.round(stepsPerNode * (ofAll / rate + ofOne / smallest));
+    const slack = Math.max(0, stepsPerNode - stepsOf(shared.least, pinned.least)) + reliefs.length;
+    const weights = reliefs.map((_, at) => Math.min(slack + 1, stepsOf(shared.extra[at] ?? 0, pinned.extra[at] ?? 0)));
+    return { kind: 'atleast', count: 2, of: [need, guard(1, [weighing(sum(weights) - slack, reliefs, weights)])] };
+  });
+  return alternatives.length === 1 ? (alternatives[0] as Need) : { kind: 'atleast', count: 1, of: alternatives };
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, each) => total + each, 0);
+}
+
+function multiplesOf(unit: number, from: number, to: number): number[] {
+  const first = Math.ceil(from / unit);
+  return unit > 0 ? Array.from({ length: Math.max(0, Math.floor(to / unit) - first + 1) }, (_, at) => (first + at) * unit) : [];
+}
+
+/** The parts that hold weigh at least `needed`. The searches under partitions take weights only on nodes, so a few are spelled out. */
+function weighing(needed: number, of: readonly Need[], weights: readonly number[]): Need {
+  if (needed <= 0) return { kind: 'atleast', count: 0, of: [] };
+  const classes = [...groupBy(of.keys(), (at) => weights[at] as number)].filter(([weight]) => weight > 0);
+  const [[weight, own] = [1, []], ...others] = classes;
+  const atLeast = (count: number): Need => ({ kind: 'atleast', count, of: own.map((at) => of[at] as Need) });
+  if (others.length === 0) return atLeast(Math.ceil(needed / weight));
+  if (classes.length > 3 || of.length > 8) return { kind: 'atleast', count: needed, of, weights };
+  const rest = weights.map((each) => (each === weight ? 0 : each));
+  const counts = Array.from({ length: own.length + 1 }, (_, count) => count).filter((count) => needed - count * weight <= sum(rest));
+  const ways = counts.map(
+    (count): Need => ({ kind: 'atleast', count: 2, of: [atLeast(count), weighing(needed - count * weight, of, rest)] }),
+  );
+  return { kind: 'atleast', count: 1, of: ways };
+}

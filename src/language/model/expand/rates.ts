@@ -1,0 +1,60 @@
+/*
+ * A rate that depends on what has failed, as a polynomial in variables that are 0 or 1. A variable is 1 while a node of a cache is down,
+ * or while the earlier alternatives of a need don't do. Each term is listed under its variables, ascending and joined by commas.
+ */
+
+export type Rate = ReadonlyMap<string, number>;
+
+export const noRate: Rate = new Map();
+
+export function constantRate(value: number): Rate {
+  return value === 0 ? noRate : new Map([['', value]]);
+}
+
+export function variableRate(variable: number, factor: number = 1): Rate {
+  return new Map([[`${variable}`, factor]]);
+}
+
+export function variablesOf(term: string): number[] {
+  return term === '' ? [] : term.split(',').map(Number);
+}
+
+export function sumOf(rates: readonly Rate[]): Rate {
+  const present = rates.filter(({ size }) => size > 0);
+  return present.length > 1 ? collected(present.flatMap((rate) => [...rate])) : (present[0] ?? noRate);
+}
+
+export function productOf(first: Rate, second: Rate): Rate {
+  if (second.size === 1 && second.get('') === 1) return first;
+  const joined = (a: string, b: string): string =>
+    a === '' || b === '' ? a + b : `${[...new Set([...variablesOf(a), ...variablesOf(b)])].sort((x, y) => x - y)}`;
+  return collected([...first].flatMap(([a, x]) => [...second].map(([b, y]): [string, number] => [joined(a, b), x * y])));
+}
+
+/** @param known the value of a variable, or undefined to keep it. */
+export function substituted(rate: Rate, known: (variable: number) => 0 | 1 | undefined): Rate {
+  return collected(
+    [...rate].flatMap(([term, factor]): [string, number][] => {
+      const variables = variablesOf(term);
+      return variables.some((each) => known(each) === 0) ? [] : [[`${variables.filter((each) => known(each) === undefined)}`, factor]];
+    }),
+  );
+}
+
+/** An upper bound that grows with every failure. It keeps the load on an alternative that is no longer in use. */
+export function withoutRelief(rate: Rate): Rate {
+  return new Map([...rate].filter(([, factor]) => factor > 0));
+}
+
+/** Terms that cancel out leave a rounding error of at most this share. */
+const cancelled = 1e-12;
+
+function collected(terms: readonly (readonly [string, number])[]): Rate {
+  const sums = new Map<string, number>();
+  for (const [term, factor] of terms) {
+    const sum = (sums.get(term) ?? 0) + factor;
+    if (Math.abs(sum) > cancelled * Math.abs(factor)) sums.set(term, sum);
+    else sums.delete(term);
+  }
+  return sums;
+}

@@ -1,0 +1,110 @@
+import { Attributes, allRead, checked } from '../attributes.ts';
+import { bounds } from '../bounds.ts';
+import { serviceCallAttributes, servingArguments } from '../builtins/services.ts';
+import { anyRate, capacityOfNode, poolNeed, servingNeed } from '../capacity.ts';
+import type { Expression } from '../code.ts';
+import { allNeeds, type Need, type NeedCode } from '../service.ts';
+import type { System } from '../system.ts';
+import type { ServiceCallCode } from '../system-code.ts';
+import { type Keys, type TrafficSource, uniformKeys } from '../traffic.ts';
+import type { Generator } from '../workload.ts';
+import type { ExpandContext } from './context.ts';
+import { expandGenerator } from './deployments.ts';
+
+/* Expands `serving(…)`, and the calls that send requests along needs. Each function returns null after an error. */
+
+type Served = Extract<NeedCode, { readonly kind: 'served' }>;
+
+/** Reports a node group that doesn't say what it can serve. */
+function hasCapacities(context: ExpandContext, nodes: readonly number[], { span }: Expression, isCpuEnough: boolean): boolean {
+  const groupOf = (node: number | undefined): ExpandContext['groups'][number] | undefined =>
+    context.groups[context.nodes[node ?? -1]?.group ?? -1];
+  const group = groupOf(nodes.find((node) => capacityOfNode(context, node) === 0 && !(isCpuEnough && groupOf(node)?.attributes.cpu)));
+  if (group === undefined) return true;
+  context.report('DS2022', 'error', span, `dsys can't tell what \`${group.name}\` can serve, because it has no \`capacity\`.`, {
+    help: `Add the rate that one node can serve, as in \`node ${group.name}… (capacity: 200/s)\`.`,
+    labels: [{ span: group.nameSpan, message: 'declared here' }],
+  });
+  return false;
+}
+
+/** `serving(RATE, NODES)` */
+export function expandStatedRate(
+  context: ExpandContext,
+  code: Extract<NeedCode, { kind: 'serving' }>,
+  nodes: readonly number[],
+): Need | null {
+  const rate = context.number(code.rate);
+  if (rate === undefined || !checked(context, 'serving', rate, bounds.positive, code.rate.span, code.rate.type)) return null;
+  return hasCapacities(context, nodes, code.nodes, false) ? poolNeed(servingNeed(context, anyRate, nodes), nodes, 'any', { rate }) : null;
+}
+
+/** `serving(ITEM, calls: …)`. `item` is a service, a deployment, or some nodes. */
+export function expandServed(
+  context: ExpandContext,
+  code: Served,
+  item: Need | readonly number[],
+  cache: readonly number[] | null,
+): Need | null {
+  const written = new Attributes(context, servingArguments, code.attributes);
+  const { calls: times, hits } = written.values();
+  if (context.findings.some(({ span }) => span === written.valueSpan('calls') || span === written.valueSpan('hits'))) return null;
+  const callee = 'kind' in item ? item : nodesServing(context, code, item, times > 0);
+  if (callee === null) return null;
+  if (cache === null) return { kind: 'atleast', count: 1, of: [callee], calls: { times, hits: null } };
+  const anyNodes: Need = { kind: 'atleast', count: 0, of: cache.map(nodeNeed), isGuard: true };
+  return { kind: 'atleast', count: 2, of: [callee, poolNeed(anyNodes, cache, 'cache')], calls: { times, hits } };
+}
+
+function nodeNeed(node: number): Need {
+  return { kind: 'nodes', quorum: { kind: 'node', node } };
+}
+
+function nodesServing(context: ExpandContext, { of, key }: Served, nodes: readonly number[], isCalled: boolean): Need | null {
+  if (isCalled && of.kind === 'nodes' && !hasCapacities(context, nodes, of.value, true)) return null;
+  const quorumOf = (count: number): Need => ({
+    kind: 'nodes',
+    quorum: { kind: 'atleast', count, of: nodes.map((node) => ({ kind: 'node', node })) },
+  });
+  if (key === undefined) {
+    const isSized = nodes.every((node) => capacityOfNode(context, node) > 0);
+    return poolNeed(isSized ? servingNeed(context, anyRate, nodes) : quorumOf(1), nodes, 'any');
+  }
+  const keys = keysOf(expandGenerator(context, key));
+  return keys && poolNeed(quorumOf(nodes.length), nodes, 'key', { keys });
+}
+
+function keysOf(generator: Generator | null): Keys | null {
+  if (generator?.kind === 'zipf') return { count: generator.keys, skew: generator.s };
+  return generator?.kind === 'uniform_key' ? uniformKeys(generator.keys) : null;
+}
+
+/** Calls of operations load the dependencies of their deployments only in a system that says how requests flow. */
+export function expandSources(
+  context: ExpandContext,
+  { services, dependencies, workloads }: Pick<System, 'services' | 'dependencies' | 'workloads'>,
+): TrafficSource[] {
+  const ofServices = (context.code.serviceCalls ?? []).flatMap((code) => expandServiceCall(context, code) ?? []);
+  const lines = [...services.flatMap(({ needs, prefers }) => [...needs, ...prefers]), ...dependencies.flatMap(({ needs }) => needs)];
+  if (ofServices.length === 0 && (workloads.length === 0 || !allNeeds(lines).some((need) => 'calls' in need))) return [];
+  const ofOperations = workloads.flatMap(({ name, clients, calls }) =>
+    calls.flatMap(({ deployment, rate, limit, arrival, timeout, start, span }): TrafficSource | [] => {
+      if (rate === null || limit !== null || clients.length === 0) return [];
+      const callee = { kind: 'deployment', deployment } as const;
+      return { workload: name, callee, rate: rate * clients.length, arrival, timeout, retries: 0, start, clients, span };
+    }),
+  );
+  return [...ofServices, ...ofOperations];
+}
+
+function expandServiceCall(context: ExpandContext, code: ServiceCallCode): TrafficSource | null {
+  const { workload, service, span } = code;
+  const clients = code.clients === null ? [] : context.nodeSet(code.clients);
+  const { rate, arrival, timeout, retries, start, ...unread } = new Attributes(context, serviceCallAttributes, code.attributes).values();
+  allRead(unread);
+  // Without its load, the system would seem to carry it.
+  context.broken ||= clients === undefined || rate === null;
+  if (clients === undefined || rate === null || (code.clients !== null && clients.length === 0)) return null;
+  const total = rate * Math.max(1, clients.length);
+  return { workload, callee: { kind: 'service', service }, rate: total, arrival, timeout, retries, start, clients, span };
+}

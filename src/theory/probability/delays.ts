@@ -1,0 +1,126 @@
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import { exceeds } from '../../language/model/distributions.ts';
+import type { Distribution } from '../../language/model/values.ts';
+import { serviceOf } from './queueing.ts';
+
+/* Sums and mixtures of independent random times, in ns. Means are exact, and percentiles come from a convolution on a grid. */
+
+export type Delay =
+  | { readonly kind: 'draw'; readonly distribution: Distribution }
+  | { readonly kind: 'sum'; readonly of: readonly Delay[] }
+  /** The shares add up to 1. */
+  | { readonly kind: 'mix'; readonly of: readonly (readonly [share: number, delay: Delay])[] };
+
+export const noDelay: Delay = { kind: 'sum', of: [] };
+
+export function drawn(distribution: Distribution): Delay {
+  return { kind: 'draw', distribution };
+}
+
+export function inTurn(delays: readonly Delay[]): Delay {
+  const of = delays.filter((each) => each !== noDelay);
+  return of.length > 1 ? { kind: 'sum', of } : (of[0] ?? noDelay);
+}
+
+export function mixed(parts: readonly (readonly [share: number, delay: Delay])[]): Delay {
+  const shares = new Map<Delay, number>();
+  for (const [share, delay] of parts) if (share > 0) shares.set(delay, (shares.get(delay) ?? 0) + share);
+  const of = [...shares].map(([delay, share]) => [share, delay] as const);
+  return of.length > 1 ? { kind: 'mix', of } : (of[0]?.[1] ?? noDelay);
+}
+
+export function sometimes(share: number, delay: Delay): Delay {
+  return mixed([
+    [share, delay],
+    [1 - share, noDelay],
+  ]);
+}
+
+/** The fraction of `times` is the chance of one more. */
+export function repeated(times: number, delay: Delay): Delay {
+  const whole = Math.floor(times);
+  if (times > whole) return inTurn([repeated(whole, delay), sometimes(times - whole, delay)]);
+  if (whole <= 1) return whole === 0 ? noDelay : delay;
+  const half = repeated(whole >> 1, delay);
+  return inTurn([half, half, repeated(whole & 1, delay)]);
+}
+
+export function meanOf(delay: Delay, known: Map<Delay, number> = new Map()): number {
+  return getOrInsert(known, delay, () => {
+    if (delay.kind === 'draw') return serviceOf(delay.distribution).mean;
+    if (delay.kind === 'sum') return delay.of.reduce((sum, part) => sum + meanOf(part, known), 0);
+    return delay.of.reduce((sum, [share, part]) => sum + share * meanOf(part, known), 0);
+  });
+}
+
+const cells = 256;
+
+/** The chance that it takes longer than `limit`. */
+export function chanceBeyond(delay: Delay, limit: number): number {
+  const masses = new Grid(limit / (cells - 0.5)).of(delay);
+  return Math.max(0, 1 - masses.reduce((sum, mass) => sum + mass, 0));
+}
+
+/** The time that this share of the draws stays within. */
+export function percentileOf(delay: Delay, share: number): number {
+  const mean = meanOf(delay);
+  if (mean === 0 || mean === Infinity) return mean;
+  let horizon = 6 * mean;
+  let found = percentileWithin(delay, share, horizon);
+  for (; found === Infinity; found = percentileWithin(delay, share, horizon)) horizon *= 2;
+  // A finer grid blurs a long sum less.
+  return found > horizon / 2 ? found : Math.min(percentileWithin(delay, share, 1.2 * found + horizon / cells), horizon / 2);
+}
+
+function percentileWithin(delay: Delay, share: number, horizon: number): number {
+  const step = horizon / cells;
+  let below = 0;
+  for (const [cell, mass] of new Grid(step).of(delay).entries()) {
+    if (below + mass >= share) return step * Math.max(0, cell - 0.5 + (share - below) / mass);
+    below += mass;
+  }
+  return Infinity;
+}
+
+/** The chance of each multiple of a step. A time between two is split among them so that its mean stays. Longer times are dropped. */
+class Grid {
+  private readonly known = new Map<Delay, Float64Array>();
+
+  constructor(private readonly step: number) {}
+
+  of(delay: Delay): Float64Array {
+    return getOrInsert(this.known, delay, () => {
+      if (delay.kind === 'draw') return this.ofDraw(delay.distribution);
+      if (delay.kind === 'sum' && delay.of.length > 0) return delay.of.map((part) => this.of(part)).reduce(convolved);
+      const masses = new Float64Array(cells);
+      if (delay.kind === 'sum') return masses.fill(1, 0, 1);
+      for (const [share, part] of delay.of)
+        for (const [cell, mass] of this.of(part).entries()) masses[cell] = (masses[cell] as number) + share * mass;
+      return masses;
+    });
+  }
+
+  private ofDraw(distribution: Distribution): Float64Array {
+    const { step } = this;
+    // The mean chance of exceeding a time inside each cell.
+    const beyond = Float64Array.from({ length: cells }, (_, cell) => {
+      if (distribution.kind === 'constant') return Math.min(1, Math.max(0, distribution.value / step - cell));
+      return (exceeds(distribution, (cell + 0.21) * step) + exceeds(distribution, (cell + 0.79) * step)) / 2;
+    });
+    // Two samples miss most of a time that is far shorter than the first cell.
+    const rest = beyond.subarray(1).reduce((sum, each) => sum + each, 0);
+    if ((beyond[4] as number) < 1e-9) beyond[0] = Math.min(1, Math.max(beyond[1] as number, serviceOf(distribution).mean / step - rest));
+    return beyond.map((each, cell) => (beyond[cell - 1] ?? 1) - each);
+  }
+}
+
+function convolved(first: Float64Array, second: Float64Array): Float64Array {
+  const masses = new Float64Array(cells);
+  const last = second.findLastIndex((mass) => mass > 1e-14);
+  for (let a = 0; a < cells; a++) {
+    const mass = first[a] as number;
+    if (mass <= 1e-14) continue;
+    for (let b = Math.min(last, cells - 1 - a); b >= 0; b--) masses[a + b] = (masses[a + b] as number) + mass * (second[b] as number);
+  }
+  return masses;
+}
