@@ -22,10 +22,15 @@ export function afterTime({ block, statement, parentheses, previousWord }: Compl
   return [...beginnings.scenario.filter(({ label }) => also.includes(label)), ...faultActions];
 }
 
-/** After `call`, the operations that can be called, each with its arguments. Null elsewhere. */
+/** After `call`, the operations that can be called, each with its arguments, and in a workload the services. Null elsewhere. */
 export function calledItems({ block, previousWord }: CompletionContext, names: NamesAt): CompletionItem[] | null {
   if (previousWord !== 'call' || !calling.has(block)) return null;
-  return calls(names.ofProtocols('operation'), names);
+  const services = (block === 'workload' ? names.ofSystem('service') : []).map((service) => ({
+    ...declarationItem(service, CompletionItemKind.Interface),
+    insertText: `${service.name} with (rate: \${1:100/s}, timeout: \${0:1s})`,
+    insertTextFormat: InsertTextFormat.Snippet,
+  }));
+  return [...calls(names.ofProtocols('operation'), names), ...services];
 }
 
 /** The members of the deployment named before the dot that are valid here. Null if the name is not a deployment. */

@@ -1,6 +1,15 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscode-languageserver';
 import { type Declaration, wordDeclaration } from '../../src/language/frontend/elaborate/context.ts';
-import { failoverArguments, graceArguments, needWords, serviceGoals } from '../../src/language/model/builtins/services.ts';
+import { generators } from '../../src/language/model/builtins/generators.ts';
+import {
+  failoverArguments,
+  graceArguments,
+  loadGoals,
+  needWords,
+  serviceGoals,
+  servingArguments,
+  servingKey,
+} from '../../src/language/model/builtins/services.ts';
 import { touches } from '../host/convert.ts';
 import { declarationItem, namedItem } from './arguments.ts';
 import type { CompletionContext } from './context.ts';
@@ -12,8 +21,13 @@ const thresholds: readonly CompletionItem[] = [
   { label: 'majority', detail: 'More than half of the nodes of a group, or of the alternatives of a list.', insertText: 'majority($0)' },
   { label: 'failover', detail: needWords.failover.summary, insertText: 'failover($1, after: ${0:30s})' },
   { label: 'grace', detail: needWords.grace.summary, insertText: 'grace($1, for: ${0:1h})' },
-  { label: 'serving', detail: needWords.serving.summary, insertText: 'serving(${1:100/s}, $0)' },
+  { label: 'serving', detail: needWords.serving.summary, insertText: 'serving($0)' },
 ].map((item) => ({ ...item, kind: CompletionItemKind.Function, insertTextFormat: InsertTextFormat.Snippet, sortText: `1${item.label}` }));
+
+const keyItems: readonly CompletionItem[] = [
+  { label: 'zipf', detail: generators.zipf.summary, insertText: 'zipf(${1:100000}, ${2:0.9})' },
+  { label: 'uniform_key', detail: generators.uniform_key.summary, insertText: 'uniform_key(${1:100000})' },
+].map((item) => ({ ...item, kind: CompletionItemKind.Function, insertTextFormat: InsertTextFormat.Snippet }));
 
 /** The goals after `requires`, and the names that services, standbys, backups and their faults can refer to. Null elsewhere. */
 export function serviceItems(
@@ -24,7 +38,8 @@ export function serviceItems(
   offset: number,
 ): CompletionItem[] | null {
   if (parts.has('Goal.measure')) {
-    return Object.entries(serviceGoals).map(([name, goal]) => ({
+    const { latency, utilization } = loadGoals;
+    return Object.entries({ ...serviceGoals, 'p99(latency)': latency, 'mean(latency)': latency, utilization }).map(([name, goal]) => ({
       ...declarationItem(wordDeclaration(name, goal), CompletionItemKind.Property),
       insertText: `${name} ${goal.operator} `,
     }));
@@ -47,8 +62,15 @@ export function serviceItems(
     return [...variables(at.ofSystem('zone', 'domain')), ...declaredBy('external')];
   if ((block !== 'service' && block !== 'dependencies') || statement === 'requires' || statement === 'survives' || atBeginning) return null;
   const { callee, index = 0, argument = null, names } = parentheses ?? {};
-  if (argument !== null || (index === 0 && (callee === 'atleast' || callee === 'serving'))) return null;
-  if (callee === 'serving') return groups();
+  if (callee === 'serving' && argument === 'behind') return groups();
+  if (callee === 'serving' && argument === 'key') return [...keyItems];
+  if (argument !== null || (index === 0 && callee === 'atleast')) return null;
+  if (callee === 'serving' && index === 0) return [...groups(), ...deployments, ...declaredBy('service'), ...declaredBy('external')];
+  if (callee === 'serving') {
+    const named = Object.entries(servingArguments).map(([name, word]) => namedItem(name, word, at));
+    const key = { ...declarationItem(wordDeclaration('key', servingKey), CompletionItemKind.Property), insertText: 'key: ' };
+    return [...(index === 1 ? groups() : []), ...[...named, key].filter(({ label }) => !names?.has(label))];
+  }
   if (callee === 'grace' && index > 0) return names?.has('for') ? [] : [namedItem('for', graceArguments.for, at)];
   return [
     ...deployments.map((item) => ({ ...item, sortText: `00${item.label}` })),

@@ -1,6 +1,7 @@
 import type { InlayHint, Range } from 'vscode-languageserver';
 import type { ServiceVerdict } from '../../src/analysis/checks/services/service-verdict.ts';
 import { markdownText } from '../../src/output/report/markdown.ts';
+import { loadMarkdown } from '../../src/output/report/overview-markdown.ts';
 import { rowOverview } from '../../src/pipeline/overview.ts';
 import { toRange } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
@@ -13,7 +14,11 @@ export function serviceHover(session: Session, uri: string, nameStart: number): 
     const verdict = checked.services.find(({ service }) => checked.code.services[service]?.nameSpan.start === nameStart);
     if (verdict === undefined) return [];
     const overview = rowOverview(report, checked, verdict.service);
-    return [`**${markdownText(verdict.headline)}.**`, ...warningsMarkdown(overview), ...(overview === null ? [] : rowMarkdown(overview))];
+    return [
+      `**${markdownText(verdict.headline)}.**`,
+      ...warningsMarkdown(overview),
+      ...(overview === null ? [] : [...rowMarkdown(overview), ...loadMarkdown(overview)]),
+    ];
   });
 }
 

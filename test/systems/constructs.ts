@@ -51,6 +51,7 @@ const tables: Readonly<Record<string, object>> = {
   NodeGroup: attributes.nodeAttributes,
   Link: attributes.linkAttributes,
   WorkloadCall: attributes.callAttributes,
+  serving: services.servingArguments,
   External: services.externalAttributes,
   Survives: services.survivesAttributes,
   Standby: services.standbyAttributes,
@@ -65,7 +66,7 @@ const tables: Readonly<Record<string, object>> = {
 
 /** The exported tables of attributes that aren't listed above. */
 export function unlistedTables(): string[] {
-  const listed: unknown[] = [...Object.values(tables), attributes.budgetAttributes];
+  const listed: unknown[] = [...Object.values(tables), attributes.budgetAttributes, services.serviceCallAttributes];
   const all = Object.entries({ ...attributes, ...services }).filter(([name]) => /Attributes$|Arguments$/.test(name));
   return all.flatMap(([name, table]) => (listed.includes(table) ? [] : name));
 }
@@ -77,6 +78,7 @@ export function constructsOfBuiltIns(): string[] {
     ...Object.entries(tables).flatMap(([owner, table]) => Object.keys(table).map((name) => `${owner}(${name})`)),
     ...Object.keys(functions).map((name) => `${name}()`),
     ...Object.keys(services.serviceGoals).map((name) => `Goal.measure=${name}`),
+    ...['Goal.sample=latency', 'Goal.measure=utilization', 'serving(key)'],
     ...Object.keys(attributes.timingModels).map((name) => `Timing.model=${name}`),
   ];
 }

@@ -14,6 +14,7 @@ export interface Design {
   readonly assumptions: readonly Assumption[];
   readonly models: readonly Model[];
   readonly accepts: readonly Accept[];
+  readonly traffic: readonly Traffic[];
   readonly scenery: readonly Scenery[];
   /** Chooses among equivalent spellings and orders. 0 is the plainest. */
   readonly spelling: number;
@@ -67,9 +68,28 @@ export type Leaf = { readonly name: string } & (
   | { readonly kind: 'part' | 'all' | 'majority' }
   | { readonly kind: 'atleast' | 'weighted'; readonly count: number }
   | { readonly kind: 'serving'; readonly rate: number }
+  /** `serving(ITEM, calls: …)`, of nodes or of anything else. */
+  | ({ readonly kind: 'called' } & Calls)
   /** `failover(GROUP, after: …)` */
   | { readonly kind: 'active'; readonly after: number }
 );
+
+export interface Calls {
+  readonly calls: number;
+  /** A node group, and its hits in percent. */
+  readonly cache: { readonly name: string; readonly hits: number } | null;
+  /** The number of keys, which have the same share unless they are `skewed` by Zipf's law. */
+  readonly keys: { readonly count: number; readonly isSkewed: boolean } | null;
+}
+
+/** A workload that calls a service. */
+export interface Traffic {
+  readonly name: string;
+  readonly rate: number;
+  readonly timeout: number | null;
+  readonly retries: number | null;
+  readonly extras: readonly string[];
+}
 
 export type Need =
   | Leaf
@@ -97,6 +117,8 @@ export interface Service {
   /** In percent. */
   readonly availability: string | null;
   readonly downtime: number | null;
+  /** Goals for latency and utilization, as text. */
+  readonly loadGoals: readonly string[];
   /** Both sides are node groups. */
   readonly serves: { readonly side: string; readonly from: string | null } | null;
 }

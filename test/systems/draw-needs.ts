@@ -1,6 +1,7 @@
 /* Draws the services and dependencies of a system whose nodes, stores and fault models are drawn already. */
 import {
   allLines,
+  type Calls,
   type Dependencies,
   type Design,
   type Edge,
@@ -11,6 +12,7 @@ import {
   type Need,
   named,
   namesOf,
+  needsOf,
   reachable,
   requiredLeavesOf,
   type Service,
@@ -35,6 +37,7 @@ export class NeedDrawing {
     const { dice, design } = this;
     const name = names.includes(this.focus) && dice.chance(45) ? this.focus : dice.pick(names);
     const group = named(design.groups, name);
+    if (mayServe && this.features.has('traffic') && dice.chance(group ? 70 : 30)) return { kind: 'called', name, ...this.calls(name) };
     if (group === undefined) return { kind: 'part', name };
     if (mayServe && this.features.has('capacity') && dice.chance(65)) return { kind: 'serving', name, rate: dice.pick([40, 60, 100, 100]) };
     const hasStandby = design.standbys.some(({ original }) => original === name);
@@ -46,6 +49,16 @@ export class NeedDrawing {
       { kind: 'atleast', name, count: dice.pick([1, Math.min(2, group.size)]) },
       { kind: 'active', name, after: dice.seconds() },
     ]);
+  }
+
+  private calls(name: string): Calls {
+    const { dice, design } = this;
+    const cache = dice.pick(namesOf(design.groups).filter((other) => other !== name));
+    return {
+      calls: dice.pick([1, 1, 2, 0.5]),
+      cache: dice.maybe(30, { name: cache, hits: dice.pick([50, 80]) }),
+      keys: dice.maybe(named(design.groups, name) ? 15 : 0, { count: 10, isSkewed: dice.chance(70) }),
+    };
   }
 
   /** @param percentOfLeaves how likely it is to have no alternatives. */
@@ -117,6 +130,7 @@ export class NeedDrawing {
       survives: dice.chance(at === 0 ? 92 : 70) ? dice.each(90, namesOf(design.models)).map(goalUnder) : [],
       availability: dice.maybe(features.has('yearly') ? 80 : 2, dice.pick(['99.99', '99.999', '99.9999'])),
       downtime: dice.maybe(10, dice.between(1, 25)),
+      loadGoals: dice.each(features.has('traffic') ? 20 : 0, ['utilization <= 70%', 'p99(latency) <= 300ms', 'mean(latency) <= 40ms']),
       serves: dice.maybe(8, { side: side!, from: dice.maybe(70, from!) }),
     };
   };
@@ -161,6 +175,33 @@ export function withoutAlternativeCycles(design: Design): Design {
 export function withEnoughCapacity(design: Design): Design {
   const leaves = allLines(design).flatMap(({ need }) => leavesOf(need));
   const loadOn = (group: string) => leaves.reduce((sum, leaf) => sum + (leaf.kind === 'serving' && leaf.name === group ? leaf.rate : 0), 0);
-  const raised = (group: Group) => ({ ...group, capacity: Math.max(group.capacity, Math.ceil(loadOn(group.name) / group.size)) });
+  const called = mostCallsOf(design);
+  const neededBy = ({ name, size }: Group) => Math.ceil(loadOn(name) / size + 1.1 * (called.get(name) ?? 0));
+  const raised = (group: Group) => ({ ...group, capacity: Math.max(group.capacity, neededBy(group)) });
   return { ...design, groups: design.groups.map(raised) };
+}
+
+/** For each node group, the most that one node gets from the workloads while the caches are warm, if every alternative is in use. */
+function mostCallsOf(design: Design): Map<string, number> {
+  const most = new Map<string, number>();
+  const add = (name: string, rate: number) => most.set(name, (most.get(name) ?? 0) + rate);
+  const send = (owner: string, rate: number, path: readonly string[]): void => {
+    const group = named(design.deployments, owner)?.group;
+    if (group) add(group, rate);
+    if (group) send(group, rate, [...path, owner]);
+    for (const leaf of path.includes(owner) ? [] : needsOf(design, owner, ['needs', 'prefers', 'verifies']).flatMap(leavesOf)) {
+      const { calls = 1, cache = null, keys = null } = leaf.kind === 'called' ? leaf : {};
+      const passed = rate * calls * (1 - (cache?.hits ?? 0) / 100);
+      const shares = leaf.kind === 'called' && !keys ? (named(design.groups, leaf.name)?.size ?? 1) : 1;
+      if (cache) add(cache.name, rate * calls);
+      if (cache) send(cache.name, rate * calls, [...path, owner]);
+      add(leaf.name, passed / shares);
+      send(leaf.name, passed, [...path, owner]);
+    }
+  };
+  for (const { name, rate } of design.traffic) send(name, rate, []);
+  // The workloads that call operations have two clients.
+  for (const { name } of design.scenery.some(({ text }) => text.includes('rate:')) && design.traffic.length > 0 ? design.deployments : [])
+    send(name, design.scenery.some(({ text }) => text.includes('600/s')) ? 1200 : 10, []);
+  return most;
 }

@@ -14,6 +14,7 @@ import {
   plainGroupsOf,
   type Standby,
   storesOf,
+  type Traffic,
 } from './design.ts';
 import type { Dice } from './dice.ts';
 import { NeedDrawing, withEnoughCapacity, withoutAlternativeCycles } from './draw-needs.ts';
@@ -35,6 +36,7 @@ const empty: Design = {
   assumptions: [],
   models: [],
   accepts: [],
+  traffic: [],
   scenery: [],
   spelling: 0,
 };
@@ -71,6 +73,8 @@ class Drawing {
     const needs = new NeedDrawing(dice, features, this.design, this.focus, this.serviceNames);
     this.add('services', this.serviceNames.map(needs.service));
     if (features.has('dependencies')) this.add('dependencies', needs.dependencies());
+    if (features.has('traffic'))
+      this.add('traffic', [this.serviceNames[0]!, ...dice.each(40, this.serviceNames.slice(1))].map(this.traffic));
     if (features.has('accepts')) this.add('accepts', dice.times(1, 3, this.accept));
     this.design = { ...this.design, scenery: sceneryOf(dice, this.design), spelling: dice.between(0, 999) };
   }
@@ -120,7 +124,11 @@ class Drawing {
 
   private addExternal(name: string): void {
     const place = this.dice.maybe(75, this.dice.pick(this.places()));
-    this.add('externals', [{ ...this.fallible(name), place, failover: place ? this.dice.maybe(40, this.dice.seconds()) : null }]);
+    const { extras, ...fallible } = this.fallible(name);
+    const latency = this.features.has('traffic') ? this.dice.each(50, ['latency: 20ms']) : [];
+    this.add('externals', [
+      { ...fallible, extras: [...extras, ...latency], place, failover: place ? this.dice.maybe(40, this.dice.seconds()) : null },
+    ]);
   }
 
   private addDeployment(group: string): void {
@@ -225,6 +233,13 @@ class Drawing {
       loses: isFailure && recovers ? dice.maybe(25, dice.pick(['all', 'all', 'unsynced'])) : null,
       length: kind === 'timing' ? length : null,
     };
+  };
+
+  private readonly traffic = (name: string): Traffic => {
+    const { dice } = this;
+    const timeout = dice.maybe(65, 1);
+    const extras = dice.each(10, ['arrival: constant', 'start: 1s']);
+    return { name, rate: dice.pick([20, 40, 60, 80]), timeout, retries: timeout && dice.maybe(40, dice.between(1, 3)), extras };
   };
 
   private readonly accept = (): Accept => {

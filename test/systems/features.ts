@@ -14,6 +14,7 @@ export const shares = {
   grace: 20,
   assumptions: 25,
   capacity: 40,
+  traffic: 20,
   repairs: 40,
   yearly: 25,
   unreachable: 30,

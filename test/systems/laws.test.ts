@@ -101,7 +101,7 @@ test('`prefers` hides no error', () => {
       const need: Need = { kind: 'part', name: design.services[0]?.name ?? '' };
       const survives = design.models.map(({ name }) => ({ model: name, rto: 1000, rpo: 1000 }));
       const lines = [{ edge: 'needs', need: { kind: 'part', name: 'Steadfast' } } as const, { edge: 'prefers', need } as const];
-      const fan = { name: 'Fan', lines, survives, availability: null, downtime: null, serves: null };
+      const fan = { name: 'Fan', lines, survives, availability: null, downtime: null, serves: null, loadGoals: [] };
       const steadfast = { name: 'Steadfast', place: null, failover: null, rates: null, extras: [] };
       const preferred = { ...design, services: [...design.services, fan], externals: [...design.externals, steadfast] };
       fc.pre(isValid(preferred));

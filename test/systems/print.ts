@@ -82,8 +82,12 @@ class Printer {
   }
 
   private demands(): string[] {
-    const { models, services, dependencies, accepts } = this.design;
+    const { models, services, dependencies, accepts, traffic } = this.design;
     return [
+      ...traffic.map(({ name, rate, timeout, retries, extras }) => {
+        const more = withAttributes(`rate: ${rate}/s`, time('timeout', timeout), retries !== null && `retries: ${retries}`, ...extras);
+        return `workload ${name}Users { call ${name} ${more} }`;
+      }),
       ...models.map(({ name, budgets }) => `faults ${name} { ${budgets.map((budget) => this.budget(budget)).join('  ')} }`),
       ...services.map((service) => this.service(service)),
       ...dependencies.map(({ name, lines }) => `dependencies of ${name} { ${this.lines(lines).join('  ')} }`),
@@ -156,7 +160,7 @@ class Printer {
     return this.either(...spellings);
   }
 
-  private service({ name, lines, survives, availability, downtime, serves }: Service): string {
+  private service({ name, lines, survives, availability, downtime, serves, loadGoals }: Service): string {
     const goals = survives.map(({ model, rto, rpo }) => ({ model, limits: withAttributes(time('rto', rto), time('rpo', rpo)) }));
     const modelsWith = (limits: string) => list(goals.filter((goal) => goal.limits === limits).map(({ model }) => model));
     const body = [
@@ -164,6 +168,7 @@ class Printer {
       ...new Set(goals.map(({ limits }) => words('survives', modelsWith(limits), limits))),
       availability && `requires availability >= ${availability}%`,
       downtime !== null && `requires downtime <= ${downtime}s`,
+      ...loadGoals.map((goal) => `requires ${goal}`),
       serves && words(`requires serves ${serves.side} when cut off`, serves.from && `from ${serves.from}`),
     ];
     return `service ${name} { ${list(body, '  ')} }`;
@@ -189,6 +194,11 @@ class Printer {
         return `weighted(${need.name}, threshold: ${need.count})`;
       case 'serving':
         return `serving(${need.rate}/s, ${need.name})`;
+      case 'called': {
+        const { name, calls, cache, keys } = need;
+        const key = keys && `key: ${keys.isSkewed ? `zipf(${keys.count}, 1)` : `uniform_key(${keys.count})`}`;
+        return `serving${attributes(name, calls !== 1 && `calls: ${calls}`, cache && `behind: ${cache.name}, hits: ${cache.hits}%`, key)}`;
+      }
       case 'active':
         return `failover(${need.name}, after: ${this.duration(need.after)})`;
       case 'failover':

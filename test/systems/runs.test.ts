@@ -69,6 +69,9 @@ function actionsOf(design: Design, { faults, partition }: Disaster): string[] {
   return [...faults.map((fault) => actionOf(design, fault)), ...split];
 }
 
+/** The calls of operations would take too long. */
+const hasRequests = ({ traffic, scenery }: Design) => traffic.length > 0 && !scenery.some(({ text }) => text.includes('workload'));
+
 /** No generated failover, or chain of them, lasts this many seconds. */
 const longestFailover = 150;
 
@@ -99,7 +102,7 @@ test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_60
       const all = expected.length === 0 ? [] : new Set(picks.map((pick) => disasters[pick % disasters.length]!));
       return [...all].map((disaster, at) => {
         const actions = actionsOf(design, disaster).map((action) => `at 30s ${action}`);
-        const head = `scenario ${model.name}${at} under ${model.name} (duration: 270s, seeds: 1, workloads: none, deployments: affected)`;
+        const head = `scenario ${model.name}${at} under ${model.name} (duration: 270s, seeds: 1, ${hasRequests(design) ? '' : 'workloads: none, '}deployments: affected)`;
         return `${head} { ${[...actions, ...expected].join('  ')} }`;
       });
     });

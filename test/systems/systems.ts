@@ -22,7 +22,9 @@ export const isValid = (design: Design) => languageErrorsOf(design).length === 0
 
 /** The properties that may be null. */
 const optional = new Set(
-  'rates region weight place failover availability downtime serves from rto rpo maxLag recovers loses length under'.split(' '),
+  'rates region weight place failover availability downtime serves from rto rpo maxLag recovers loses length under cache keys timeout retries'.split(
+    ' ',
+  ),
 );
 
 function* simpler(value: unknown, key = ''): Generator<unknown> {

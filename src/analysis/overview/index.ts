@@ -15,6 +15,7 @@ import { coalitionsOf } from './coalitions.ts';
 import { columnsOf } from './columns.ts';
 import { yearlyOverview } from './downtime.ts';
 import { headlinesOf, overviewHeadlines, uncheckedHeadline, withProblems, withWarnings } from './headlines.ts';
+import { type LoadOverview, loadedServices, loadOverviewOf } from './load.ts';
 import {
   cellStatuses,
   type Headline,
@@ -64,6 +65,14 @@ export function buildOverview(input: OverviewInput): SystemOverview {
   const accepted = externals.filter((each) => !open.includes(each));
   const [headline = first, ...following] = withWarnings([first, ...rest], warnings);
   const others = withWarnings(following, [...open, ...accepted]);
+  const load =
+    system && graph
+      ? loadOf(
+          system,
+          rows.map(({ component }) => component),
+          input.effort,
+        )
+      : [];
   const coalitions = system ? coalitionsOf(system, input.effort) : [];
   return {
     system: code.name,
@@ -73,6 +82,7 @@ export function buildOverview(input: OverviewInput): SystemOverview {
     columns,
     rows: withProblems(rows, [headline, ...others]),
     downtime,
+    ...(load.length > 0 && { load }),
     ...(coalitions.length > 0 && { coalitions }),
     accepted: premises('accepted'),
     assumed: premises('assumed'),
@@ -80,8 +90,19 @@ export function buildOverview(input: OverviewInput): SystemOverview {
   };
 }
 
+/** This many services get a table of their load. */
+const mostLoads = 5;
+
+/** @param components in the order of their rows. */
+function loadOf(system: System, components: readonly number[], effort: number): LoadOverview[] {
+  const loaded = new Set(loadedServices(system));
+  const engine = new Engine(system, { effort });
+  const shown = components.filter((component) => loaded.has(component)).slice(0, mostLoads);
+  return shown.flatMap((service) => ifDecided(() => loadOverviewOf(engine, service)) ?? []);
+}
+
 /** One row of the overview, with the worst problem of its service or deployment, accepted or not. */
-export interface RowOverview extends Pick<SystemOverview, 'columns'> {
+export interface RowOverview extends Pick<SystemOverview, 'columns' | 'load'> {
   readonly row: OverviewRow;
   readonly problem: Headline | null;
   /** The external services with which it goes down. */
@@ -98,7 +119,8 @@ export function buildRowOverview(checked: CheckResults, component: number, risks
     row.kind === 'deployment' ? deployment !== undefined && span.start === row.span.start : service === row.name,
   );
   const [problem = null] = headlinesOf({ findings, statements: risks, rows, columns });
-  return { columns, row, problem, warnings: externalOutages(checked.code, checked.system, graph, rows) };
+  const load = graph.traffic && ifDecided(() => loadOverviewOf(new Engine(checked.system), component));
+  return { columns, row, problem, ...(load && { load: [load] }), warnings: externalOutages(checked.code, checked.system, graph, rows) };
 }
 
 const goalSeverity = (severityOf({ status: 'unsafe', isAccepted: true }) + severityOf({ status: 'not-checked', isAccepted: false })) / 2;

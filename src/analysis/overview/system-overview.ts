@@ -3,6 +3,7 @@ import type { OutcomeName } from '../../base/outcomes.ts';
 import type { RecoveryRow } from '../../base/recovery-row.ts';
 import type { Span } from '../../base/source.ts';
 import type { Loss } from '../../language/model/budget.ts';
+import type { LoadOverview } from './load.ts';
 
 /*
  * The overview of a whole system, which `dsys analyze`, the hover, the panel and the HTML report all show. It is plain data. Text has
@@ -20,6 +21,8 @@ export interface SystemOverview {
   readonly rows: readonly OverviewRow[];
   /** For the most important rows whose nodes have failure rates. */
   readonly downtime: readonly YearlyOverview[];
+  /** For the first services that workloads call. Absent if there is none. */
+  readonly load?: readonly LoadOverview[];
   /** For each ledger with stakes or domains. Absent if there is none. */
   readonly coalitions?: readonly Coalitions[];
   readonly accepted: readonly Premise[];

@@ -1,5 +1,6 @@
 import { WeakMemo } from '../../base/memo.ts';
 import { strongComponents } from '../../base/strong-components.ts';
+import { anyRate } from '../../language/model/capacity.ts';
 import { type Graph, liveComponents } from '../../theory/graphs/graph.ts';
 import { complement, mark } from '../../theory/node-marks.ts';
 import {
@@ -288,7 +289,7 @@ export class Outage {
     const { nodes } = leavesOf(of);
     const left = weightOf((part) => isMet(part, isAlive, isUp));
     const capacity = nodes.reduce((sum, node) => sum + (isAlive(node) ? (this.graph.nodes[node]?.capacity ?? 0) : 0), 0);
-    const load = rate !== undefined && { load: { rate, capacity } };
+    const load = rate !== undefined && rate > anyRate && { load: { rate, capacity } };
     if (left < count) return { kind: 'nodes', nodes, isWeighted: weights !== undefined, ...shortfall, left, ...load };
     return { kind: 'needs', component: nodes.map((node) => this.groupOf(node)).find((group) => !isUp(group)) as number, among: null };
   }

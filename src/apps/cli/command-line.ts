@@ -211,6 +211,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
             .option('--system <name>', 'show only this system')
             .option('--deployment <protocol>', 'show only the details of deployments of this protocol')
             .option('--cut-sets <n>', 'list the cut sets of services up to this size (with --verbose: 2)', integer(1, 6))
+            .option('--plot <file>', 'plot the latency of services against their traffic, as SVG')
             .option('--compare', 'show a column for each system, and for each value if --set names a const several times')
             .option('--effort <n>', 'how hard to search; the editor uses 1 as you type', integer(1), thorough)
             .addOption(

@@ -194,6 +194,8 @@ export interface AnalyzeOptions extends Pick<CommonOptions, 'strict'> {
   readonly deployment?: string;
   /** Whether to show one table with a column for each system, and for each value of a constant that `set` gives several. */
   readonly compare?: boolean;
+  /** The file for the plot of latency against traffic. */
+  readonly plot?: string;
   /** The most failures in a cut set. */
   readonly cutSets?: number;
   readonly effort: number;

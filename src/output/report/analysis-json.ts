@@ -57,6 +57,7 @@ function overviewJson(overview: SystemOverview, places: SourceLocator): object {
     columns,
     rows: rows.map(({ id, kind, name, protocol, depth, isOptional, cells }) => ({ id, kind, name, protocol, depth, isOptional, cells })),
     downtime,
+    load: overview.load,
     coalitions: overview.coalitions,
     accepted: accepted.map(premiseJson),
     assumed: assumed.map(premiseJson),

@@ -1,4 +1,5 @@
 import { coalitionLists } from '../../analysis/overview/coalition-words.ts';
+import { loadTable } from '../../analysis/overview/load.ts';
 import { cellText, type Headline, type OverviewCell, type SystemOverview } from '../../analysis/overview/system-overview.ts';
 import { markdownCode, markdownText } from './markdown.ts';
 import {
@@ -37,7 +38,11 @@ export function signedCell(cell: OverviewCell): string {
   return `${cell.isAccepted ? '' : cellSigns[cell.status]}${cellText(cell)}`;
 }
 
-/** The five parts of an overview as blocks of Markdown. */
+export function loadMarkdown({ load = [] }: Pick<SystemOverview, 'load'>): string[] {
+  return load.map(loadTable).map(([header, ...rows]) => markdownTable(header, rows));
+}
+
+/** The parts of an overview as blocks of Markdown. */
 export function systemMarkdown(overview: SystemOverview, places: SourceLocator, limits: Limits): string[] {
   const { system, headline, downtime } = overview;
   const list = (items: readonly string[]): string[] => (items.length === 0 ? [] : [items.map((item) => `- ${item}`).join('\n')]);
@@ -60,6 +65,7 @@ export function systemMarkdown(overview: SystemOverview, places: SourceLocator, 
       ...problems.notes.map(markdownText),
     ]),
     ...(header.length === 0 ? [] : [markdownTable(['If this fails', ...header], cells), ...notes.map(markdownText)]),
+    ...loadMarkdown(overview),
     ...coalitionLists(overview).flatMap(({ title, items }) => [`**${markdownText(title)}**`, ...list(items.map(markdownText))]),
     ...downtime.flatMap((yearly, at) => [
       markdownText([downtimeSentence(yearly), ...yearly.omissions.map((omission) => `This leaves out ${omission}.`)].join(' ')),

@@ -1,5 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { coalitionLists } from '../../analysis/overview/coalition-words.ts';
+import { loadTable } from '../../analysis/overview/load.ts';
 import type { Headline, OverviewCell, SystemOverview } from '../../analysis/overview/system-overview.ts';
 import { printable } from '../../base/printable.ts';
 import type { AnalysisTextOptions } from './analysis-text.ts';
@@ -22,6 +23,7 @@ import {
   tightLimits,
   verdictMarks,
 } from './overview-parts.ts';
+import { tableLines } from './service-overview-text.ts';
 import type { SourceLocator } from './sources.ts';
 import { wrapped } from './wrap.ts';
 
@@ -66,7 +68,7 @@ class OverviewPrinter {
       ]),
       ...notes.flatMap(this.note),
     ];
-    return [head, this.table(), this.coalitions(), this.downtime(), this.premises()].filter((block) => block.length > 0);
+    return [head, this.table(), ...this.loads(), this.coalitions(), this.downtime(), this.premises()].filter((block) => block.length > 0);
   }
 
   summary(): string[] {
@@ -159,6 +161,13 @@ class OverviewPrinter {
   private paintOf({ status, isAccepted }: OverviewCell): Paint {
     const { red, yellow, green } = this.options.style;
     return status === 'fine' ? green : (status === 'stops' || status === 'unsafe') && !isAccepted ? red : yellow;
+  }
+
+  private loads(): string[][] {
+    return (this.overview.load ?? []).map((load) => {
+      const rows = loadTable(load).map(([label, ...cells], at) => [at === 0 ? `${label}:` : `  ${label}`, ...cells]);
+      return tableLines(rows, 0, Infinity);
+    });
   }
 
   private coalitions(): string[] {

@@ -104,7 +104,7 @@ export function overviewText(shown: readonly ServiceOverview[], { style, verbose
 }
 
 /** Aligns the columns, and wraps the last one. */
-function tableLines(rows: readonly (readonly string[])[], indent: number, width: number): string[] {
+export function tableLines(rows: readonly (readonly string[])[], indent: number, width: number): string[] {
   const cells = rows.map((row) => row.map(printable));
   const widths = (cells[0] ?? []).map((_, column) => Math.max(...cells.map((row) => stringWidth(row[column] ?? ''))));
   return cells.flatMap((row) => {

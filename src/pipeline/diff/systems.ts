@@ -10,6 +10,7 @@ import { faultModelChanges } from './fault-models.ts';
 import { FigureComparison } from './figures.ts';
 import { specificationGrowth } from './finding-growth.ts';
 import { findingChanges, type Growth, type KnownFinding, type LeveledFinding } from './findings.ts';
+import { loadChanges } from './load.ts';
 import { migrationChanges, pairedMigrations } from './migrations.ts';
 import { recoveryChanges } from './recovery.ts';
 import { scenarioChanges } from './scenarios.ts';
@@ -133,6 +134,7 @@ function behaviorChanges(match: SystemMatch, subjects: Versions<Subjects>): { ch
     return [
       ...recoveryChanges(match, subjects, subject),
       ...survival,
+      ...loadChanges(match, subjects, subject),
       ...figures.of(subject).filter(({ kind, effect }) => !(stopsMore && kind === 'pause' && effect === 'better')),
     ];
   });

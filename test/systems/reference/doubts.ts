@@ -1,5 +1,5 @@
 /* What the reference doesn't know. It can only make things worse, so the reference's lower bounds still hold. */
-import { allEdges, type Design, type Model, needsOf, reachable, targetsOf } from '../design.ts';
+import { allEdges, allLines, type Design, leavesOf, type Model, needsOf, reachable, targetsOf } from '../design.ts';
 import { isProduct } from '../protocols.ts';
 
 export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): string[] {
@@ -23,6 +23,7 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
     'members that lose their disks': runsProtocols && budgets.some(({ loses }) => loses !== null),
     'sequences of failures': dependencies.some(({ lines }) => lines.some(({ edge }) => edge === 'starts_after')),
     'writes to a standby': fallsBack,
+    queues: design.traffic.length > 0 || allLines(design).some(({ need }) => leavesOf(need).some(({ kind }) => kind === 'called')),
   };
   return [...Object.entries(doubts).flatMap(([doubt, applies]) => (applies ? doubt : [])), ...scenery.flatMap(({ doubt }) => doubt ?? [])];
 }

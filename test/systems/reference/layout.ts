@@ -3,6 +3,7 @@ import {
   allEdges,
   allLines,
   type Backup,
+  type Calls,
   type Deployment,
   type Design,
   type Edge,
@@ -50,6 +51,8 @@ export class Layout {
   readonly timed: readonly Need[];
   /** The `serving` needs. One that has an alternative may put no load on its nodes. */
   readonly loads: readonly { readonly leaf: Leaf & { rate: number }; readonly isCertain: boolean }[];
+  /** The ways of requests that have no alternatives, each with its `serving` needs. The last of them is on nodes. */
+  readonly paths: readonly { readonly rate: number; readonly through: readonly (Leaf & Calls)[] }[];
   /** Lines, and a line for each deployment that another one uses. */
   readonly lines: readonly { readonly edge: Edge | 'uses' | 'restore'; readonly need: Need; readonly names: readonly string[] }[];
   /** For each service, the stores whose losses certainly count against it, and all that may. */
@@ -80,12 +83,26 @@ export class Layout {
       const certain = requiredLeavesOf(need.kind === 'grace' ? need.of[0]! : need);
       return leavesOf(need).flatMap((leaf) => (leaf.kind === 'serving' ? { leaf, isCertain: certain.includes(leaf) } : []));
     });
+    this.paths = design.traffic.flatMap(({ name, rate }) => this.pathsFrom(name, [], []).map((through) => ({ rate, through })));
     this.lines = [
       ...[...services, ...design.dependencies].flatMap(({ name, lines }) =>
         lines.map(({ edge, need }) => ({ edge: named(backups, name) ? ('restore' as const) : edge, need })),
       ),
       ...deployments.flatMap(({ uses }) => (uses ? { edge: 'uses' as const, need: { kind: 'part' as const, name: uses } } : [])),
     ].map((line) => ({ ...line, names: namesOf(leavesOf(line.need)) }));
+  }
+
+  private pathsFrom(service: string, through: readonly (Leaf & Calls)[], above: readonly string[]): (Leaf & Calls)[][] {
+    const { design } = this;
+    const needed = (name: string) => targetsOf(design, name, [...running, 'prefers']);
+    // The load in a cycle is not checked.
+    if (above.includes(service) || reachable(needed(service), needed).has(service)) return [];
+    const lines = needsOf(design, service, ['needs']).map((need) => (need.kind === 'grace' ? need.of[0]! : need));
+    return lines.flatMap(requiredLeavesOf).flatMap((leaf) => {
+      const next = leaf.kind === 'called' ? [...through, leaf] : [...through];
+      if (named(design.services, leaf.name)) return this.pathsFrom(leaf.name, next, [...above, service]);
+      return leaf.kind === 'called' && named(design.groups, leaf.name) ? [next] : [];
+    });
   }
 
   private storesBehind(service: string) {

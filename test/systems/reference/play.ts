@@ -2,7 +2,7 @@
  * Plays faults under one plan, second by second. Where the manual leaves a choice, `either` states the hopeful and the wary reading,
  * and the truth is taken to lie between the two plays.
  */
-import { type Deployment, type Edge, innermostZones, type Leaf, leavesOf, type Need, named, needsOf } from '../design.ts';
+import { type Calls, type Deployment, type Edge, innermostZones, type Leaf, leavesOf, type Need, named, needsOf } from '../design.ts';
 import { protocols } from '../protocols.ts';
 import { type Fault, long, reachOf, zonesIn } from './disasters.ts';
 import type { Layout, Part, Route } from './layout.ts';
@@ -253,11 +253,13 @@ export class Play {
   }
 
   private isMetBy(leaf: Leaf, holder: string, view: View): boolean {
-    if (leaf.kind === 'part') return view.isUp(holder);
+    if (leaf.kind === 'part' || !named(this.layout.design.groups, holder)) return view.isUp(holder);
     const { capacity, weight } = named(this.layout.design.groups, holder)!;
     const nodes = this.nodesOf(holder);
     const up = nodes.filter(view.isUp).length;
-    if (leaf.kind === 'serving') return this.either(this.loadOn(holder, leaf) <= up * capacity, this.loadOn(holder) <= up * capacity);
+    const room = up * capacity - this.callsOn(holder, up, view);
+    if (leaf.kind === 'called') return up >= (leaf.keys ? nodes.length : 1) && this.loadOn(holder, leaf) <= room;
+    if (leaf.kind === 'serving') return this.either(this.loadOn(holder, leaf) <= room, this.loadOn(holder) <= room);
     const hasTakenOver =
       this.takeovers.size > 0 && [...this.takeovers.keys()].some((store) => store !== holder && this.holderOf(store) === holder);
     if (hasTakenOver && this.loadOn(holder) > up * capacity && this.either(false, true)) return false;
@@ -283,6 +285,22 @@ export class Play {
       ({ leaf, isCertain }) => leaf === own || (this.holderOf(leaf.name) === holder && (isCertain || own === undefined)),
     );
     return loads.reduce((sum, { leaf }) => sum + leaf.rate, 0);
+  }
+
+  /** The calls that workloads certainly cause, as if every node that is up got as many as the busiest. */
+  private callsOn(holder: string, up: number, view: View): number {
+    const passes = ({ calls, cache }: Calls) => {
+      const nodes = cache ? this.nodesOf(cache.name) : [];
+      const isMoved = cache && (this.holderOf(cache.name) !== cache.name || this.isRenewed(cache.name));
+      return calls * (1 - (cache ? ((cache.hits / 100) * (isMoved ? nodes : nodes.filter(view.isUp)).length) / nodes.length : 0));
+    };
+    return this.layout.paths.reduce((sum, { rate, through }) => {
+      const { name, keys } = through.at(-1)!;
+      if (this.holderOf(name) !== holder) return sum;
+      const hottest = keys && 1 / Array.from({ length: keys.count }, (_, at) => (keys.isSkewed ? 1 / (at + 1) : 1)).reduce((a, b) => a + b);
+      const skew = hottest && name === holder ? hottest * up + 1 - hottest : 1;
+      return sum + through.reduce((product, leaf) => product * passes(leaf), rate * skew);
+    }, 0);
   }
 
   private timer(key: unknown): number {

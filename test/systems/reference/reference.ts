@@ -131,8 +131,8 @@ export class Reference {
     const nodes = design.groups.flatMap(({ name, rates }) => nodesIn(design, name).map((node) => ({ name: node, rates, kind: 'crash' })));
     const places = [...design.zones, ...design.domains, ...design.externals].map(({ name, rates }) => ({ name, rates, kind: 'outage' }));
     const shares = new Map(namesOf(design.services).map((name) => [name, { low: 0, high: 0 }]));
-    // A product may stop with its settings, and then the goals of its users no longer decide the plan.
-    const isKnown = !design.deployments.some(isProduct);
+    // A product may stop with its settings, and a service with its load. Their goals then no longer decide the plan.
+    const isKnown = !design.deployments.some(isProduct) && design.traffic.length === 0;
     const hasLeaders = design.deployments.length > 0 || this.layout.timed.some(({ kind }) => kind === 'active');
     for (const { name, rates, kind } of [...nodes, ...places]) {
       if (rates === null) continue;

@@ -47,8 +47,7 @@ export type LoadRisk = {
   readonly sample: LoadSample;
   readonly station: Station;
   readonly utilization: number;
-} & /** After a stall, retries keep it overloaded until the rate of the source falls below `recoversBelow`. */
-(
+} /** After a stall, retries keep it overloaded until the rate of the source falls below `recoversBelow`. */ & (
   | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number }
   /** Empty caches overload it, so they may never refill. */
   | { readonly kind: 'cold'; readonly caches: readonly number[] }
@@ -75,7 +74,7 @@ export class ServiceLoad {
   }
 
   /** Without moments that have the same loads as an earlier one. */
-  private readonly samples = once((): readonly LoadSample[] => {
+  readonly samples = once((): readonly LoadSample[] => {
     const all = this.recovery()?.samples() ?? [this.sampleOf(this.calm.warm)].filter((each) => each !== null);
     const keyOf = ({ hops, serves }: LoadSample): string => {
       const visits = [...visitsOf(this.graph, hops).values()];

@@ -331,6 +331,7 @@ function allowsAsMuch(before: Budget, after: Budget, original: System): boolean 
 
 /** The load that a system must carry is a goal too. */
 function keepsLoad(original: System, tried: System): boolean {
+  if (original.traffic?.some(({ rate }, at) => (tried.traffic?.[at]?.rate ?? 0) < rate)) return false;
   return original.workloads.every(({ clients, calls }, index) => {
     const changed = tried.workloads[index];
     return (

@@ -7,6 +7,7 @@ import type { Service } from '../../../language/model/service.ts';
 import { hasGoal } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { hottestShare } from '../../../language/model/traffic.ts';
 import { goneNodes, hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import {
   type Breach,
@@ -22,8 +23,10 @@ import {
 import { mentioned, withDependencies } from '../../facts/mentions.ts';
 import { componentAt, deploymentsNeededBy, directNeedsOf, isMet, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { copiesOf, primaryOf } from '../../services/stores.ts';
+import { poolsBehind } from '../../services/traffic/pools.ts';
 import type { Link } from '../../services/what-if.ts';
 import { neededFirst } from '../../services/what-if.ts';
+import { rateText } from '../../wording/load-words.ts';
 import { chainText, nameOf, nodesText } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { faultNote, faultPhrase, joined, nodesOfGroup } from '../../wording/words.ts';
@@ -191,7 +194,7 @@ export function breachReport(
     ...serviceStops(service, under),
     why: cause?.why ?? 'A service is down as soon as one of its needs is, and it must survive every fault model.',
     ...orAccept(
-      `${mistake ?? settingsHelp(rule) ?? independenceHelp(chain, graph) ?? remedy}${narrowerGoals(engine, service, under)}`,
+      `${mistake ?? overloadHelp(chain, graph) ?? settingsHelp(rule) ?? independenceHelp(chain, graph) ?? remedy}${narrowerGoals(engine, service, under)}`,
       accept,
     ),
     keyNotes,
@@ -207,6 +210,17 @@ export function breachReport(
     sharedRank: heightOf(graph, service.index) + 1 + (hasGoal(service) ? goalRank : 0),
   };
   return { finding, related, nodes, keepsHelp: mistake !== null };
+}
+
+/** More nodes don't help one that gets all calls, or all calls of one key. */
+function overloadHelp(chain: readonly Link[], graph: ServiceGraph): string | null {
+  const last = chain.at(-1);
+  if (last?.reason.kind !== 'nodes' || last.reason.load?.usual === undefined) return null;
+  const { nodes, load } = last.reason;
+  const { keys } = poolsBehind(graph, last.component).find(({ pool }) => `${pool.nodes}` === `${nodes}`)?.pool ?? {};
+  const ofOneKey = keys ? (load.rate * hottestShare(keys, Infinity)) / hottestShare(keys, nodes.length) : 0;
+  if (ofOneKey >= load.capacity) return `The hottest key alone gets ${rateText(ofOneKey)}, so split it, or put a cache in front`;
+  return load.isOfBusiest && !keys ? 'One node serves all calls, so raise its `capacity`, or put a cache in front' : 'Add capacity';
 }
 
 /** Offers to require only the fault models that the service survives. */

@@ -50,6 +50,11 @@ export async function analyze(terminal: Terminal, paths: readonly string[], opti
   try {
     const wanted = chosen(checker, analysis.constants, options);
     for (const uri of checker.uris) await analysis.file(uri, wanted);
+    if (options.plot !== undefined) {
+      const sound = checker.uris.flatMap((uri) => checker.soundSystemsOf(uri)).filter((code) => wanted.has(code));
+      const systems = sound.flatMap((code) => expand(code, { constants: analysis.constants }).system ?? []);
+      (await import('../latency-plot.ts')).plotLatency(terminal, options.plot, systems, options.effort);
+    }
   } finally {
     analysis.end();
   }
