@@ -47,7 +47,7 @@ function indexOf(graph: ServiceGraph): StoreIndex {
 export function storeOf(graph: ServiceGraph, condition: Condition): number {
   if (condition.kind === 'component') return componentAt(graph, condition.component).kind === 'service' ? -1 : condition.component;
   if (condition.kind === 'node') return graph.nodes[condition.node]?.component ?? -1;
-  if (condition.grace !== undefined) return -1;
+  if (condition.grace !== undefined || condition.count === 0) return -1;
   const [first = -1, ...others] = condition.of.map((part) => (part.kind === 'node' ? storeOf(graph, part) : -1));
   return others.every((store) => store === first) ? first : -1;
 }
@@ -56,7 +56,7 @@ export function storeOf(graph: ServiceGraph, condition: Condition): number {
 export function storeNeeds(graph: ServiceGraph, conditions: readonly Condition[]): Condition[] {
   return conditions.flatMap((condition) => {
     if (storeOf(graph, condition) >= 0) return condition;
-    if (condition.kind !== 'atleast') return [];
+    if (condition.kind !== 'atleast' || condition.count === 0) return [];
     // One copy must not stand in for several votes of a quorum.
     const isVote = condition.rate !== undefined || (condition.count > 1 && condition.count !== condition.of.length);
     return storeNeeds(

@@ -177,8 +177,12 @@ function conditionOf(system: System, need: Need): Condition {
     return { ...formulaCondition(compile(need.quorum)), ...(need.rate && { rate: need.rate }), ...(need.rule && { rule: need.rule }) };
   if (need.kind === 'service') return { kind: 'component', component: need.service };
   if (need.kind === 'deployment') return { kind: 'component', component: componentOf(system, { index: need.deployment }) };
-  return { ...need, of: need.of.map((part) => conditionOf(system, part)) };
+  const converted = (): Condition => ({ ...need, of: need.of.map((part) => conditionOf(system, part)) });
+  return need.isGuard ? guards.get(need, converted) : converted();
 }
+
+/** The needs that share a guard share its condition too. */
+const guards = new WeakMemo<Need, Condition>();
 
 export function formulaCondition(formula: Formula): Condition {
   if (formula.kind === 'node') return formula;

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import {
   activeParts,
   type Component,
@@ -77,6 +78,8 @@ export class View {
   /** The components that lack a need, or have stopped. */
   readonly lacking: Set<number>;
   private readonly asked: Restore[] = [];
+  /** Many needs share a guard. */
+  private guards: Map<Condition, boolean> | undefined;
 
   /** @param unpaused components whose own pauses don't count. */
   constructor(
@@ -88,7 +91,11 @@ export class View {
     this.lacking = lacking;
     for (let before = -1; before < lacking.size; ) {
       before = lacking.size;
-      for (const component of state.scope.components) if (!lacking.has(component) && !this.hasNeeds(component)) lacking.add(component);
+      for (const component of state.scope.components) {
+        if (lacking.has(component) || this.hasNeeds(component)) continue;
+        lacking.add(component);
+        this.guards?.clear();
+      }
     }
   }
 
@@ -108,6 +115,10 @@ export class View {
   readonly holds = (condition: Condition): boolean => {
     const { moved, scope, observed } = this.state;
     if (observed?.met.has(condition)) return true;
+    if (condition.kind === 'atleast' && condition.isGuard && this.asked.length === 0 && !scope.storeOfNeed.has(condition)) {
+      this.guards ??= new Map();
+      return getOrInsert(this.guards, condition, () => this.holdsInPlace(condition));
+    }
     const route = moved.size === 0 ? undefined : moved.get(scope.storeOfNeed.get(condition) ?? -1);
     return route ? this.holdsAfter(route, condition) : this.holdsInPlace(condition);
   };

@@ -14,10 +14,8 @@ export interface Demand {
   readonly reliefs: readonly Need[];
 }
 
+/** With more possible loads, the levels are whole nodes, or even steps. */
 const mostLevels = 24;
-
-/** A standby has other nodes, so it needs the levels between those of its original too. 12 has the usual sizes of caches as divisors. */
-const levelsForStandbys = 12;
 
 /** Shares of a node's time are compared in whole steps. */
 const stepsPerNode = 1e9;
@@ -26,7 +24,10 @@ export function guard(count: number, of: readonly Need[]): Need {
   return { kind: 'atleast', count, of, isGuard: true };
 }
 
-/** One alternative for each capacity that may be enough, with the reliefs that it takes. The largest comes first. */
+/**
+ * One alternative for each capacity that may be enough, with the reliefs that it takes. The largest comes first.
+ * @param hasStandbys whether to keep capacities that take the same nodes, because a standby has other ones.
+ */
 export function carries(system: Pick<System, 'groups' | 'nodes'>, { nodes, shared, pinned, reliefs }: Demand, hasStandbys: boolean): Need {
   const capacities = nodes.map((node) => capacityOfNode(system, node));
   const smallest = capacities.reduce((least, each) => Math.min(least, each));
@@ -37,14 +38,11 @@ export function carries(system: Pick<System, 'groups' | 'nodes'>, { nodes, share
   const heaviest = enoughFor(shared.least + sum(shared.extra), pinned.least + sum(pinned.extra));
   if (lightest === Infinity) return servingNeed(system, 2 * total, nodes);
   const top = Math.min(heaviest, Math.max(total, lightest));
-  const unit = capacities.every((each) => each === smallest) ? smallest * Math.ceil((top - lightest) / smallest / mostLevels) : 0;
-  const between = [
-    ...multiplesOf(unit, lightest, top),
-    ...(hasStandbys || unit === 0
-      ? multiplesOf((top - lightest) / levelsForStandbys, 0, top - lightest).map((each) => lightest + each)
-      : []),
-  ];
-  const rates = [...(heaviest < Infinity ? [heaviest] : []), ...(sum(shared.extra) > 0 ? between : []), lightest].sort((a, b) => b - a);
+  const nodesPerLevel = Math.ceil((top - lightest) / smallest / mostLevels);
+  const unit = capacities.every((each) => each === smallest) ? smallest * nodesPerLevel : (top - lightest) / mostLevels;
+  const between = possibleLoads(shared, pinned)?.map(([ofAll, ofOne]) => enoughFor(ofAll, ofOne)) ?? multiplesOf(unit, lightest, top);
+  const inner = between.filter((rate) => rate > lightest && rate < heaviest * (1 - 1 / stepsPerNode));
+  const rates = [...(heaviest < Infinity ? [heaviest] : []), ...inner.sort((a, b) => b - a), lightest];
   const levels = rates.map((rate) => ({ rate, need: servingNeed(system, rate, nodes) }));
   const keyOf = ({ rate, need }: (typeof levels)[number]): number =>
     !hasStandbys && need.kind === 'nodes' && need.quorum.kind === 'atleast' ? need.quorum.count : rate;
@@ -60,6 +58,17 @@ export function carries(system: Pick<System, 'groups' | 'nodes'>, { nodes, share
 
 function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, each) => total + each, 0);
+}
+
+/** Null if there are too many. */
+function possibleLoads(shared: Load, pinned: Load): (readonly [shared: number, pinned: number])[] | null {
+  let loads: (readonly [number, number])[] = [[shared.least, pinned.least]];
+  for (const [at, extra] of shared.extra.entries()) {
+    const more = loads.map(([ofAll, ofOne]) => [ofAll + extra, ofOne + (pinned.extra[at] ?? 0)] as const);
+    loads = uniqueBy([...loads, ...more], (load) => `${load.map((rate) => rate.toPrecision(12))}`);
+    if (loads.length > mostLevels) return null;
+  }
+  return loads;
 }
 
 function multiplesOf(unit: number, from: number, to: number): number[] {
