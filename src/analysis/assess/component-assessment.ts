@@ -97,7 +97,9 @@ export class ComponentAssessment implements Assessment {
     const { slowest, lossiest, missesTime, missesData } = this.recovery as Recovery;
     if (missesTime) {
       const hasCopies = slowest.details && [...reliedOnBy(graph, [component])].some((each) => copiesOf(graph, each).length > 0);
-      const isTimed = hasCopies || stop?.cause.kind === 'disruption' || stop?.cause.kind === 'timeline';
+      const isJammed =
+        graph.traffic && slowest.details?.().timeline.jams.some(({ cause }) => cause.kind === 'cold' || cause.kind === 'retries');
+      const isTimed = hasCopies || isJammed || stop?.cause.kind === 'disruption' || stop?.cause.kind === 'timeline';
       // If nothing could bring it back, the stop says it all.
       const isPlainStop = stop && !isTimed && (goal.rto === null || slowest.time === Infinity);
       yield isPlainStop ? stop : { outcomes: ['stops'], origin: component, cause: { kind: 'rto', goal, course: slowest } };

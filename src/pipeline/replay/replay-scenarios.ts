@@ -81,7 +81,9 @@ class ReplayWriter {
     const { predicted, goal, needsLoad } = measure;
     const limit = goal ?? this.limitWithoutGoal(measure, component);
     const graces = this.scopeOf(component).graces.reduce((sum, { grace = 0 }) => sum + grace, 0);
-    const wait = graces + Math.max(limit, typeof predicted === 'number' ? predicted : 0);
+    // An overload can begin with the repair, when the requests that have waited arrive.
+    const repairs = needsLoad ? this.replay.faults.map(({ lasts }) => (typeof lasts === 'number' ? lasts : 0)) : [];
+    const wait = graces + Math.max(limit + Math.max(0, ...repairs), typeof predicted === 'number' ? predicted : 0);
     const source = `dsys's choice. To set your own, add \`requires downtime <= …\` to ${declarations.length > 0 ? 'a service' : `\`${watched}\``}`;
     const waiting = !measure.hasTakeovers && this.scopeOf(component).stores.size > 0 ? ['takeovers: none'] : [];
     // How long a failover takes depends on who leads, whereas a stop shows in every seed.

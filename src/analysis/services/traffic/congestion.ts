@@ -120,7 +120,11 @@ class Queues {
     const { graph } = this;
     const { retries, timeout } = source;
     if (retries === 0 || timeout === null) return null;
-    const isStalled = [...visitsOf(graph, hops).values()].some((visit) => this.backlogAt(visit) >= timeout);
+    const visits = [...visitsOf(graph, hops).values()];
+    const growthOf = ({ utilization }: Visit): number => (isOverloaded(utilization) ? (utilization - 1) * (to - from) : 0);
+    const isStalled = visits.some((visit) => this.backlogAt(visit) + growthOf(visit) >= timeout);
+    // An overload that ends before the queue is as long as the timeout causes no retries.
+    if (!isStalled && visits.some(({ utilization }) => utilization >= 1)) return null;
     const attempts = settledAttempts(graph, hops, source, isStalled ? 'stall' : 'calm');
     const { visit, utilization } = busiestWith(graph, hops, attempts.rate - source.rate);
     if (!isStorm(attempts) || visit === null) return null;
