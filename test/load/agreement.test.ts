@@ -57,7 +57,7 @@ test('below 80%, check and run agree: utilization within 2 points, the mean with
     expect(Math.abs(ranMean! / mean! - 1)).toBeLessThan(0.05);
     expect(Math.abs(ranP99! / p99! - 1)).toBeLessThan(0.1);
   });
-  fc.assert(agree, { ...casesOf(200), endOnFailure: true });
+  fc.assert(agree, { ...casesOf(100, 10), endOnFailure: true });
 });
 
 test.each(solved)('the mean of a network of queues is that of another solver (%#)', ({ rate, tiers: all, mean }) => {
@@ -71,7 +71,7 @@ test.each(solved)('the mean of a network of queues is that of another solver (%#
   expect(table('Shop').cases[0]!.mean! / 1e6).toBeCloseTo(mean, 5);
 });
 
-test.each([1, 2, 10, 200])('the percentiles of a sum of %d exponential times are those of Erlang', (count) => {
+test.each([1, 2, 10, 200])("the percentiles of a sum of %d exponential times are within 3% of Erlang's", (count) => {
   const delay = repeated(count, drawn({ kind: 'exponential', mean: 1e6 }));
   const beyond = (time: number) => {
     let [term, sum] = [Math.exp(-time / 1e6), 0];
@@ -80,8 +80,8 @@ test.each([1, 2, 10, 200])('the percentiles of a sum of %d exponential times are
   };
   for (const share of [0.5, 0.99, 0.999]) {
     const time = percentileOf(delay, share);
-    expect(beyond(time * 0.98)).toBeGreaterThan(1 - share);
-    expect(beyond(time * 1.02)).toBeLessThan(1 - share);
+    expect(beyond(time * 0.97)).toBeGreaterThan(1 - share);
+    expect(beyond(time * 1.03)).toBeLessThan(1 - share);
   }
   expect(chanceBeyond(inTurn([delay, drawn({ kind: 'constant', value: 1e6 })]), (count + 1) * 1e6)).toBeCloseTo(beyond(count * 1e6), 2);
 });

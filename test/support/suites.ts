@@ -14,6 +14,8 @@ const long = [
   'test/systems/runs.test.ts',
   'test/systems/reference.test.ts',
   'test/replay/findings.test.ts',
+  'test/load/agreement.test.ts',
+  'test/load/design.test.ts',
   'test/language-server/replays.test.ts',
   'test/systems/views.test.ts',
   'test/changes/simulation.test.ts',

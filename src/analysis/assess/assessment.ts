@@ -97,6 +97,8 @@ export interface LoadSample extends FaultWitness {
   readonly hops: readonly Hop[];
   /** Whether its nodes keep up. */
   readonly serves: boolean;
+  /** Whether it lasts until a repair that has no stated time, or for good. */
+  readonly isLasting: boolean;
 }
 
 /** What one disaster does to a service. */

@@ -28,7 +28,7 @@ export interface Calls {
 
 /**
  * Marks a need on nodes that serve requests. Its parts are the need as it is written, the condition that the nodes can carry their
- * load, and a guard that always holds and lists the conditions that lower that load.
+ * load, and, if conditions can lower that load, a guard that always holds and lists them.
  */
 export interface Pool {
   readonly nodes: readonly number[];

@@ -1,32 +1,42 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { Memo } from '../../base/memo.ts';
 import { exceeds } from '../../language/model/distributions.ts';
+import { fingerprintOf } from '../../language/model/fingerprint.ts';
 import type { Distribution } from '../../language/model/values.ts';
-import { serviceOf } from './queueing.ts';
+import { noService, type ServiceTime, serviceOf } from './queueing.ts';
 
 /* Sums and mixtures of independent random times, in ns. Means are exact, and percentiles come from a convolution on a grid. */
 
-export type Delay =
-  | { readonly kind: 'draw'; readonly distribution: Distribution }
-  | { readonly kind: 'sum'; readonly of: readonly Delay[] }
-  /** The shares add up to 1. */
-  | { readonly kind: 'mix'; readonly of: readonly (readonly [share: number, delay: Delay])[] };
+/** Delays with the same `key` have the same parts. */
+export type Delay = ServiceTime & { readonly key: string } & (
+    | { readonly kind: 'draw'; readonly distribution: Distribution }
+    | { readonly kind: 'sum'; readonly of: readonly Delay[] }
+    /** The shares add up to 1. */
+    | { readonly kind: 'mix'; readonly of: readonly (readonly [share: number, delay: Delay])[] }
+  );
 
-export const noDelay: Delay = { kind: 'sum', of: [] };
+export const noDelay: Delay = { kind: 'sum', of: [], key: '', ...noService };
 
 export function drawn(distribution: Distribution): Delay {
-  return { kind: 'draw', distribution };
+  return { kind: 'draw', distribution, key: fingerprintOf(distribution), ...serviceOf(distribution) };
 }
 
 export function inTurn(delays: readonly Delay[]): Delay {
   const of = delays.filter((each) => each !== noDelay);
-  return of.length > 1 ? { kind: 'sum', of } : (of[0] ?? noDelay);
+  if (of.length <= 1) return of[0] ?? noDelay;
+  const mean = of.reduce((sum, part) => sum + part.mean, 0);
+  const secondMoment = of.reduce((sum, part) => sum + varianceOf(part), mean ** 2);
+  return { kind: 'sum', of, key: fingerprintOf(of.map(({ key }) => key)), mean, secondMoment };
 }
 
 export function mixed(parts: readonly (readonly [share: number, delay: Delay])[]): Delay {
-  const shares = new Map<Delay, number>();
-  for (const [share, delay] of parts) if (share > 0) shares.set(delay, (shares.get(delay) ?? 0) + share);
-  const of = [...shares].map(([delay, share]) => [share, delay] as const);
-  return of.length > 1 ? { kind: 'mix', of } : (of[0]?.[1] ?? noDelay);
+  const byKey = new Map<string, readonly [share: number, delay: Delay]>();
+  for (const [share, delay] of parts) if (share > 0) byKey.set(delay.key, [(byKey.get(delay.key)?.[0] ?? 0) + share, delay]);
+  const of = [...byKey.values()];
+  if (of.length <= 1) return of[0]?.[1] ?? noDelay;
+  const averageOf = (moment: keyof ServiceTime): number => of.reduce((sum, [share, part]) => sum + share * part[moment], 0);
+  const key = fingerprintOf(of.flatMap(([share, part]) => [share, part.key]));
+  return { kind: 'mix', of, key, mean: averageOf('mean'), secondMoment: averageOf('secondMoment') };
 }
 
 export function sometimes(share: number, delay: Delay): Delay {
@@ -45,27 +55,36 @@ export function repeated(times: number, delay: Delay): Delay {
   return inTurn([half, half, repeated(whole & 1, delay)]);
 }
 
-export function meanOf(delay: Delay, known: Map<Delay, number> = new Map()): number {
-  return getOrInsert(known, delay, () => {
-    if (delay.kind === 'draw') return serviceOf(delay.distribution).mean;
-    if (delay.kind === 'sum') return delay.of.reduce((sum, part) => sum + meanOf(part, known), 0);
-    return delay.of.reduce((sum, [share, part]) => sum + share * meanOf(part, known), 0);
-  });
+function varianceOf({ mean, secondMoment }: ServiceTime): number {
+  return mean === Infinity ? Infinity : Math.max(0, secondMoment - mean ** 2);
 }
 
 const cells = 256;
 
-/** The chance that it takes longer than `limit`. */
+/** An edit leaves most delays as they were. */
+const answers = new Memo<number>(200_000);
+
+/** A chance that is certainly below this counts as 0. */
+const negligible = 0.002;
+
+/** The chance that it takes longer than `limit`. Cantelli's inequality (1928) usually shows that it is negligible. */
 export function chanceBeyond(delay: Delay, limit: number): number {
-  const masses = new Grid(limit / (cells - 0.5)).of(delay);
-  return Math.max(0, 1 - masses.reduce((sum, mass) => sum + mass, 0));
+  const variance = varianceOf(delay);
+  if (limit > delay.mean && variance / (variance + (limit - delay.mean) ** 2) < negligible) return 0;
+  return answers.get(`${delay.key} > ${limit}`, () => {
+    const masses = new Grid(limit / (cells - 0.5)).of(delay);
+    return Math.max(0, 1 - masses.reduce((sum, mass) => sum + mass, 0));
+  });
 }
 
 /** The time that this share of the draws stays within. */
 export function percentileOf(delay: Delay, share: number): number {
-  const mean = meanOf(delay);
-  if (mean === 0 || mean === Infinity) return mean;
-  let horizon = 6 * mean;
+  const { mean, key } = delay;
+  return mean === 0 || mean === Infinity ? mean : answers.get(`${key} at ${share}`, () => searchPercentile(delay, share));
+}
+
+function searchPercentile(delay: Delay, share: number): number {
+  let horizon = delay.mean + 5 * Math.min(delay.mean, Math.sqrt(varianceOf(delay)) + 0.01 * delay.mean);
   let found = percentileWithin(delay, share, horizon);
   for (; found === Infinity; found = percentileWithin(delay, share, horizon)) horizon *= 2;
   // A finer grid blurs a long sum less.
@@ -84,12 +103,12 @@ function percentileWithin(delay: Delay, share: number, horizon: number): number 
 
 /** The chance of each multiple of a step. A time between two is split among them so that its mean stays. Longer times are dropped. */
 class Grid {
-  private readonly known = new Map<Delay, Float64Array>();
+  private readonly known = new Map<string, Float64Array>();
 
   constructor(private readonly step: number) {}
 
   of(delay: Delay): Float64Array {
-    return getOrInsert(this.known, delay, () => {
+    return getOrInsert(this.known, delay.key, () => {
       if (delay.kind === 'draw') return this.ofDraw(delay.distribution);
       if (delay.kind === 'sum' && delay.of.length > 0) return delay.of.map((part) => this.of(part)).reduce(convolved);
       const masses = new Float64Array(cells);

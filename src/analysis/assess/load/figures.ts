@@ -1,6 +1,6 @@
 import { statistics } from '../../../language/model/builtins/metrics.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
-import { meanOf, percentileOf } from '../../../theory/probability/delays.ts';
+import { percentileOf } from '../../../theory/probability/delays.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import type { Hop } from '../../services/traffic/hops.ts';
 import { Latency, type Untimed } from '../../services/traffic/latency.ts';
@@ -37,7 +37,7 @@ export function figureOf(
   const { delay, untimed, isExact } = new Latency(graph, hops, clients, { factor });
   const { share } = statistics[measure];
   if (share !== null) return { value: percentileOf(delay, share), isEstimate: true, untimed };
-  return { value: meanOf(delay), isEstimate: !isExact || hasKeys() || sources.some(({ arrival }) => arrival !== 'poisson'), untimed };
+  return { value: delay.mean, isEstimate: !isExact || hasKeys() || sources.some(({ arrival }) => arrival !== 'poisson'), untimed };
 }
 
 /** The factor on all traffic that saturates the first node. */

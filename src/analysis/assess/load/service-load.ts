@@ -76,10 +76,10 @@ export class ServiceLoad {
   /** Without moments that have the same loads as an earlier one. */
   readonly samples = once((): readonly LoadSample[] => {
     const all = this.recovery()?.samples() ?? [this.sampleOf(this.calm.warm)].filter((each) => each !== null);
-    const keyOf = ({ hops, serves }: LoadSample): string => {
+    const keyOf = ({ hops, serves, isLasting }: LoadSample): string => {
       const visits = [...visitsOf(this.graph, hops).values()];
       const kinds = (nodes: readonly number[]): string => `${nodes.map((node) => this.graph.traffic?.kinds[node]).sort()}`;
-      return `${serves} ${visits.map(({ station: { pool, nodes }, utilization }) => `${pool.nodes[0]} ${kinds(nodes)} ${utilization}`)}`;
+      return `${serves} ${isLasting} ${visits.map(({ station: { pool, nodes }, utilization }) => `${pool.nodes[0]} ${kinds(nodes)} ${utilization}`)}`;
     };
     return uniqueBy(all, keyOf);
   });
@@ -128,11 +128,11 @@ export class ServiceLoad {
     );
   }
 
-  /** For each of its sources, what the worst moment at which it serves risks. */
+  /** For each of its sources, what the worst lasting state in which it serves risks. */
   risks(): LoadRisk[] {
     const { graph, service } = this;
     const sources = graph.traffic?.sources.filter(({ component, timeout }) => component === service && timeout !== null) ?? [];
-    const serving = sources.length > 0 ? this.samples().filter(({ serves }) => serves) : [];
+    const serving = sources.length > 0 ? this.samples().filter(({ serves, isLasting }) => serves && isLasting) : [];
     const sample = highest(serving, ({ hops }) => [bottleneckOf(graph, hops)?.utilization ?? 0]);
     return sample ? sources.flatMap((source) => this.riskOf(source, sample) ?? []) : [];
   }
@@ -166,7 +166,7 @@ export class ServiceLoad {
 
   private sampleOf(routes: Hops): LoadSample | null {
     const hops = routes.of(this.service);
-    return hops && { faults: noFaults, hops, serves: (bottleneckOf(this.graph, hops)?.utilization ?? 0) <= 1 };
+    return hops && { faults: noFaults, hops, isLasting: true, serves: (bottleneckOf(this.graph, hops)?.utilization ?? 0) <= 1 };
   }
 }
 

@@ -96,7 +96,9 @@ export class ServiceTrials {
         const hops = all.get(service);
         const until = moments[at + 1]?.from ?? Infinity;
         const serves = !intervals.get(service)?.some((outage) => outage.from <= from && outage.to >= until);
-        return hops ? { faults, ...(disaster.split && { sides: disaster.split.sides ?? [] }), hops, serves } : [];
+        return hops
+          ? { faults, ...(disaster.split && { sides: disaster.split.sides ?? [] }), hops, serves, isLasting: until >= openEnded }
+          : [];
       });
     });
   }

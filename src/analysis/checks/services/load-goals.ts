@@ -19,7 +19,7 @@ export class LoadGoals {
   /** @param assessments under the fault models that it must survive. Returns null if it has no such goal. */
   check(service: Service, assessments: readonly Assessment[]): Verdict<unknown, unknown> | null {
     const { engine } = this.checked;
-    if (engine.graph.traffic === undefined) return null;
+    if (!service.loadGoals && !engine.graph.traffic?.sources.some(({ component }) => component === service.index)) return null;
     const all = [...new Set([engine.assess(service.index, null), ...assessments])];
     this.reportRisks(service, all);
     return service.loadGoals ? allOf(service.loadGoals.map((goal) => this.checkGoal(service, goal, all))) : null;

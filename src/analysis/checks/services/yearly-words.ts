@@ -29,7 +29,7 @@ function partText(graph: ServiceGraph, part: YearlyPart): string {
   const { failures } = part;
   if (part.kind === 'outage') return outageText(graph, failures, part.isSingle);
   const failed = failures.nodes ? `a node of \`${graph.nodes[failures.nodes[0] ?? -1]?.group}\`` : failuresText(graph, failures);
-  if (part.kind === 'switch') return `switches when ${failed} fails`;
+  if (part.kind === 'switch') return `${graph.traffic ? 'switches and backlogs' : 'switches'} when ${failed} fails`;
   if (!failures.nodes) return `failovers when ${failed} fails`;
   return `failovers of ${listed(part.deployments.map((component) => componentAt(graph, component).name))} when ${failed} fails`;
 }

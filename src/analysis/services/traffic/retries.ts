@@ -1,4 +1,4 @@
-import { chanceBeyond, meanOf } from '../../../theory/probability/delays.ts';
+import { chanceBeyond } from '../../../theory/probability/delays.ts';
 import type { ServiceGraph, Source } from '../graph.ts';
 import type { Hop } from './hops.ts';
 import { Latency } from './latency.ts';
@@ -15,9 +15,6 @@ export interface Attempts {
   /** The share of them that times out. */
   readonly late: number;
 }
-
-/** No queue's tail is long enough for a timeout of this many mean latencies to matter. */
-const ampleTimeout = 40;
 
 const mostRounds = 40;
 
@@ -38,8 +35,7 @@ function lateShareAt(graph: ServiceGraph, hops: readonly Hop[], source: Source, 
   if (timeout === null) return 0;
   const added = rate - source.rate;
   if (busiestWith(graph, hops, added).utilization >= 1) return 1;
-  const { delay } = new Latency(graph, hops, clients, { added });
-  return meanOf(delay) * ampleTimeout < timeout ? 0 : chanceBeyond(delay, timeout);
+  return chanceBeyond(new Latency(graph, hops, clients, { added }).delay, timeout);
 }
 
 export function isStorm({ late }: Attempts): boolean {

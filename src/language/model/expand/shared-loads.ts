@@ -76,14 +76,14 @@ class SharedLoads {
     const { nodes, routing, rate } = need.pool;
     const { of, shared, pinned } = getOrInsert(this.sized, `${nodes} ${routing} ${[...this.useOf(need).given]}`, () => {
       const demand = this.demandOf(need, () => undefined);
-      return { ...demand, of: [this.carries(need, demand), guard(0, demand.reliefs)] };
+      return { ...demand, of: [this.carries(need, demand), ...(demand.reliefs.length > 0 ? [guard(0, demand.reliefs)] : [])] };
     });
     const [written] = need.of as [Need];
     if (rate !== undefined && !this.hasFigures) return of[0] as Need;
     const busiest = pinned.least / capacityOfNode(this.system, nodes[0] ?? -1);
     const isRisky = routing === 'key' && nodes.length > 1 && busiest > riskyUtilization && busiest < 1;
     const doubt = this.totalOf(need).doubt ?? (isRisky ? 'hash' : undefined);
-    return { kind: 'atleast', count: 3, of: [written, ...of], pool: { ...need.pool, shared, pinned, ...(doubt && { doubt }) } };
+    return { kind: 'atleast', count: 1 + of.length, of: [written, ...of], pool: { ...need.pool, shared, pinned, ...(doubt && { doubt }) } };
   }
 
   private isSized({ pool }: PoolNeed): boolean {

@@ -51,6 +51,7 @@ export function expandServed(
   if (context.findings.some(({ span }) => span === written.valueSpan('calls') || span === written.valueSpan('hits'))) return null;
   const callee = 'kind' in item ? item : nodesServing(context, code, item, times > 0);
   if (callee === null) return null;
+  if (cache === null && times === 1 && !('kind' in item)) return callee;
   if (cache === null) return { kind: 'atleast', count: 1, of: [callee], calls: { times, hits: null } };
   const anyNodes: Need = { kind: 'atleast', count: 0, of: cache.map(nodeNeed), isGuard: true };
   return { kind: 'atleast', count: 2, of: [callee, poolNeed(anyNodes, cache, 'cache')], calls: { times, hits } };
@@ -86,7 +87,7 @@ export function expandSources(
 ): TrafficSource[] {
   const ofServices = (context.code.serviceCalls ?? []).flatMap((code) => expandServiceCall(context, code) ?? []);
   const lines = [...services.flatMap(({ needs, prefers }) => [...needs, ...prefers]), ...dependencies.flatMap(({ needs }) => needs)];
-  if (ofServices.length === 0 && (workloads.length === 0 || !allNeeds(lines).some((need) => 'calls' in need))) return [];
+  if (ofServices.length === 0 && (workloads.length === 0 || !allNeeds(lines).some(saysHowRequestsFlow))) return [];
   const ofOperations = workloads.flatMap(({ name, clients, calls }) =>
     calls.flatMap(({ deployment, rate, limit, arrival, timeout, start, span }): TrafficSource | [] => {
       if (rate === null || limit !== null || clients.length === 0) return [];
@@ -95,6 +96,10 @@ export function expandSources(
     }),
   );
   return [...ofServices, ...ofOperations];
+}
+
+function saysHowRequestsFlow(need: Need): boolean {
+  return need.kind === 'atleast' && (need.calls !== undefined || (need.pool !== undefined && need.pool.rate === undefined));
 }
 
 function expandServiceCall(context: ExpandContext, code: ServiceCallCode): TrafficSource | null {
