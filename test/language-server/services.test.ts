@@ -211,3 +211,25 @@ test('`service` is among the first words of a system, and a product brings its r
   expect(await inserted(system('run |').replace('Etcd', 'Etcd, Postgres'))).toBe('Postgres on postgres: $1, etcd: $2');
   expect(await inserted(system('run Post| on web'))).toBeUndefined();
 });
+
+describe('load', () => {
+  const loaded = (lines: string) => `system S {
+  node web[2] (capacity: 100/s, cpu: exponential(10ms))
+  node cache
+  service Site { needs serving(web) }
+  ${lines}
+}`;
+
+  test('completion offers services to call, the arguments of `serving`, and goals', async () => {
+    expect(await labels(loaded('workload users { call | }'))).toEqual(['Site']);
+    expect(await labels(loaded('service Shop { needs serving(|) }'))).toEqual(['web', 'cache', 'Site']);
+    expect(await labels(loaded('service Shop { needs serving(web, calls: 2, |) }'))).toEqual(['behind', 'hits', 'key']);
+    expect(await labels(loaded('service Shop { needs serving(web, key: |) }'))).toEqual(['zipf', 'uniform_key']);
+    expect(await labels(loaded('service Shop { needs Site  requires | }'))).toContain('p99(latency)');
+  });
+
+  test('a hover has the table of a service, and explains the new words', async () => {
+    expect(await hover(loaded('workload users { call Si|te with (rate: 50/s) }'))).toContain('| no faults | 25% | 4× | 13.3 ms |');
+    expect(await hover(loaded('service Shop { needs serving(web, behind: cache, hi|ts: 90%) }'))).toContain('The share of calls');
+  });
+});

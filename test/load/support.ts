@@ -10,7 +10,9 @@ export function loadOf(text: string) {
   return {
     checked,
     messages: shown.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),
-    gaps: checked.caveats.filter(({ gap }) => gap?.name === 'service-load' || gap?.name === 'load-goal').map(({ text }) => text),
+    gaps: checked.caveats
+      .filter((each) => 'gap' in each && ['service-load', 'load-goal'].includes(each.gap?.name ?? ''))
+      .map(({ text }) => text),
     table: (service: string) => loadOverviewOf(engine, indexOf(service))!,
     /** The utilization of each pool, in percent, in the case with this index. */
     shares(service: string, at = 0) {

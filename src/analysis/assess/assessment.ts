@@ -1,21 +1,23 @@
 import type { OutcomeName, Outcomes } from '../../base/outcomes.ts';
 import { outcomeNames } from '../../base/outcomes.ts';
+import type { LoadDoubt } from '../../base/traffic.ts';
 import { ifDecided, OutOfWork } from '../../base/work.ts';
 import type { Budget } from '../../language/model/budget.ts';
 import type { Requirement, Risk } from '../../language/model/code.ts';
 import type { RecoveryGoal } from '../../language/model/service.ts';
 import type { FaultModel } from '../../language/model/system.ts';
-import type { LoadDoubt } from '../../language/model/traffic.ts';
+import type { LoadGoal } from '../../language/model/traffic.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Overload } from '../facts/overload.ts';
-import type { Condition, Copy } from '../services/graph.ts';
+import type { Condition, Copy, Source } from '../services/graph.ts';
 import type { Sequence } from '../services/sequences.ts';
 import type { RecoveryStep } from '../services/timeline/steps.ts';
 import type { Timeline } from '../services/timeline/timeline.ts';
-import type { Hop } from '../services/traffic/hops.ts';
-import type { ServiceLoad } from './load/service-load.ts';
+import type { Hop, Station } from '../services/traffic/hops.ts';
+import type { Untimed } from '../services/traffic/latency.ts';
+import type { LoadFigure } from './load/figures.ts';
 import type { Breach } from './needs/gate-faults.ts';
 import type { RequirementFailure } from './requirements/breaking-faults.ts';
 import { breakingFaults } from './requirements/breaking-faults.ts';
@@ -334,4 +336,46 @@ export function isWorkLimit(gap: Gap): boolean {
 export interface EvaluatedRequirement {
   readonly requirement: Requirement;
   readonly outcome: RequirementOutcome;
+}
+
+export interface LoadMiss extends LoadFigure {
+  readonly sample: LoadSample;
+}
+
+export type LoadGap =
+  | { readonly kind: 'untimed'; readonly part: Untimed }
+  /** An estimate is too close to the limit. */
+  | ({ readonly kind: 'close' } & LoadMiss)
+  /** None of its nodes says what it can serve. */
+  | { readonly kind: 'no-capacity' }
+  | { readonly kind: 'other'; readonly gap: Gap };
+
+/** Something that no fault model needs to allow in order to hurt. */
+export type LoadRisk = {
+  readonly sample: LoadSample;
+  readonly station: Station;
+  readonly utilization: number;
+} /** After a stall, retries keep it overloaded until the rate of the source falls below `recoversBelow`. */ & (
+  | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number }
+  /** Empty caches overload it, so they may never refill. */
+  | { readonly kind: 'cold'; readonly caches: readonly number[] }
+  /** This share of the attempts takes longer than their timeout. */
+  | { readonly kind: 'timeouts'; readonly source: Source; readonly late: number }
+);
+
+/** The queries about load on the timelines of one service under one fault model. */
+export interface ServiceLoad {
+  /** Without moments that have the same loads as an earlier one. */
+  samples(): readonly LoadSample[];
+  /** The moment with the least headroom. Null if requests never get through. */
+  busiest(): LoadSample | null;
+  /** With empty caches. Null if no cache is on its way. */
+  cold(): LoadSample | null;
+  /** The worst moment at which it serves. Null if there is none. */
+  worst(measure: LoadGoal<number>['measure']): LoadMiss | null;
+  /** An outage is a matter for the other goals. */
+  verdictOn(goal: LoadGoal<number>): Verdict<LoadMiss, LoadGap>;
+  /** For each of its sources, what the worst lasting state in which it serves risks. */
+  risks(): LoadRisk[];
+  coldRisk(): LoadRisk | null;
 }

@@ -6,11 +6,11 @@ import type { Deployment, FaultModel, System, Zone } from '../../language/model/
 import { componentAt, deploymentsNeededBy, directNeedsOf, neededBy } from '../services/graph.ts';
 import { copiesOf, reliedOnBy, routesOf } from '../services/stores.ts';
 import { poolsBehind } from '../services/traffic/pools.ts';
-import type { Assessment, Course, EvaluatedRequirement, Gap, Harm, Pause, Stranding, TemporaryStop } from './assessment.ts';
+import type { Assessment, Course, EvaluatedRequirement, Gap, Harm, Pause, ServiceLoad, Stranding, TemporaryStop } from './assessment.ts';
 import { isRisk, outcomesOf, type Recovery, worstHarmsFirst } from './assessment.ts';
 import { isBrief } from './disruptions.ts';
 import { nodeBudget } from './faults.ts';
-import { ServiceLoad } from './load/service-load.ts';
+import { LoadQueries } from './load/service-load.ts';
 import { needsUnplaced, reachedByServices } from './needs/needed-nodes.ts';
 import { deploymentAt } from './needs/service-graph.ts';
 import { componentOfStore } from './needs/store-graph.ts';
@@ -74,7 +74,7 @@ export class ComponentAssessment implements Assessment {
     const { searches, component } = this;
     const { graph } = searches;
     if (!graph.traffic || componentAt(graph, component).kind !== 'service' || poolsBehind(graph, component).length === 0) return null;
-    this.knownLoad ??= new ServiceLoad(searches.calm(), component, () => this.recovery);
+    this.knownLoad ??= new LoadQueries(searches.calm(), component, () => this.recovery);
     return this.knownLoad;
   }
 

@@ -2,6 +2,7 @@
 
 export { type Accepted, acceptanceOf, acceptanceOfFinding } from './accept.ts';
 export { alikeNodes } from './alike-nodes.ts';
+export type { LoadGap, LoadMiss, LoadRisk, ServiceLoad } from './assessment.ts';
 export {
   type Assessment,
   type Conflict,
@@ -66,7 +67,7 @@ export { isOnlyAcceptedLoss, recoveryVerdict, stopVerdict } from './goals/stops.
 export { UncountedOutages } from './goals/uncounted-outages.ts';
 export { type Omission, YearlyDowntime, type YearlyPart } from './goals/yearly-downtime.ts';
 export { figureOf, headroomOf, type LoadFigure } from './load/figures.ts';
-export { type LoadGap, type LoadMiss, type LoadRisk, loadVerdict, type ServiceLoad } from './load/service-load.ts';
+export { loadVerdict } from './load/service-load.ts';
 export { companionCandidates, declaresCompanion, impliedCompanions } from './needs/companions.ts';
 export { acceptsOutagesOf, externalFailures } from './needs/external-failures.ts';
 export type { Breach } from './needs/gate-faults.ts';

@@ -1,8 +1,8 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 
-import type { Calls, Pool, TrafficSource } from '../../language/model/traffic.ts';
-import type { Distribution } from '../../language/model/values.ts';
+import type { Caller, Calls, Pool } from '../../base/traffic.ts';
+import type { Distribution } from '../../theory/probability/delays.ts';
 import type { Chance } from '../../theory/probability/uptimes.ts';
 
 /*
@@ -148,7 +148,7 @@ export interface ServiceGraph {
   readonly traffic?: Traffic;
 }
 
-export interface Source extends TrafficSource {
+export interface Source extends Caller {
   /** Its callee. */
   readonly component: number;
 }

@@ -1,6 +1,6 @@
 import { WeakMemo } from '../../base/memo.ts';
 import { strongComponents } from '../../base/strong-components.ts';
-import { anyRate } from '../../language/model/capacity.ts';
+import { anyRate } from '../../base/traffic.ts';
 import { type Graph, liveComponents } from '../../theory/graphs/graph.ts';
 import { complement, mark } from '../../theory/node-marks.ts';
 import {

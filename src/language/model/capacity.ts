@@ -1,16 +1,13 @@
+import { noLoad, type Pool } from '../../base/traffic.ts';
 import { mean } from './distributions.ts';
 import type { Need } from './service.ts';
 import type { NodeAttributes, System } from './system.ts';
-import { noLoad, type Pool } from './traffic.ts';
 import type { QuorumSystem } from './values.ts';
 
 type Topology = Pick<System, 'groups' | 'nodes'>;
 
 /** Rates are compared in whole thousandths of a request per hour, so that sums have no rounding errors. */
 const stepsPerRate = 3_600_000;
-
-/** A rate that any working node can serve. */
-export const anyRate: number = 1e-6;
 
 /** In requests per second; 0 if its group doesn't say. Without a `capacity`, it serves one request at a time. */
 export function capacityOf({ capacity, cpu }: NodeAttributes): number {

@@ -1,8 +1,7 @@
 import type { Span } from '../../base/source.ts';
-import type { Expression } from './code.ts';
+import type { Calls, Pool } from '../../base/traffic.ts';
 import type { Declared } from './declared.ts';
-import type { AttributeCode, GeneratorCode } from './system-code.ts';
-import type { Calls, LoadGoal, Pool } from './traffic.ts';
+import type { LoadGoal } from './traffic.ts';
 import type { Distribution, QuorumSystem } from './values.ts';
 
 /** One item of a `needs`, `prefers` or `starts_after` line. The numbers are indices into the lists of `System`. */
@@ -35,16 +34,6 @@ export interface Failover {
   /** Any node of a group may be the active one when a fault happens. */
   readonly active: 'first' | 'any';
 }
-
-/** A need before its expressions are evaluated. `atleast` and `majority` have a `span`, whereas `and` and `or` don't. */
-export type NeedCode =
-  | { readonly kind: 'nodes'; readonly value: Expression }
-  | { readonly kind: 'serving'; readonly rate: Expression; readonly nodes: Expression }
-  | { readonly kind: 'served'; readonly of: NeedCode; readonly attributes: readonly AttributeCode[]; readonly key?: GeneratorCode }
-  | { readonly kind: 'failover'; readonly of: readonly NeedCode[] | Expression; readonly after: Expression; readonly span: Span }
-  | { readonly kind: 'grace'; readonly of: NeedCode; readonly length: Expression }
-  | Extract<Need, { readonly kind: 'deployment' | 'service' }>
-  | { readonly kind: 'atleast'; readonly count: Expression | number; readonly of: readonly NeedCode[]; readonly span?: Span };
 
 export interface Needs<Item> {
   /** It is down without any one of these. */

@@ -9,7 +9,7 @@ import type { StepKind } from './builtins/steps.ts';
 import type { AdversaryCode, Expression, ProtocolCode, SpecificationCode } from './code.ts';
 import type { Declared } from './declared.ts';
 import type { ExplorationRules } from './exploration-rules.ts';
-import type { Backup, Dependencies, Goals, NeedCode, Needs, PartitionGoal, Standby, StoreFault } from './service.ts';
+import type { Backup, Dependencies, Goals, Need, Needs, PartitionGoal, Standby, StoreFault } from './service.ts';
 import type { LoadGoal } from './traffic.ts';
 import type { Type } from './types.ts';
 
@@ -95,6 +95,16 @@ export interface DomainCode extends Declared {
   readonly nodes: Expression;
   readonly attributes: readonly AttributeCode[];
 }
+
+/** A need before its expressions are evaluated. `atleast` and `majority` have a `span`, whereas `and` and `or` don't. */
+export type NeedCode =
+  | { readonly kind: 'nodes'; readonly value: Expression }
+  | { readonly kind: 'serving'; readonly rate: Expression; readonly nodes: Expression }
+  | { readonly kind: 'served'; readonly of: NeedCode; readonly attributes: readonly AttributeCode[]; readonly key?: GeneratorCode }
+  | { readonly kind: 'failover'; readonly of: readonly NeedCode[] | Expression; readonly after: Expression; readonly span: Span }
+  | { readonly kind: 'grace'; readonly of: NeedCode; readonly length: Expression }
+  | Extract<Need, { readonly kind: 'deployment' | 'service' }>
+  | { readonly kind: 'atleast'; readonly count: Expression | number; readonly of: readonly NeedCode[]; readonly span?: Span };
 
 export interface ServiceCode extends Declared, Needs<NeedCode> {
   readonly goals: Goals<Expression>;

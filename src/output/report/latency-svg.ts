@@ -1,16 +1,6 @@
-import type { LatencyCurve } from '../../analysis/overview/load.ts';
 import { latencyText, rateText } from '../../analysis/wording/load-words.ts';
+import type { LatencyChart } from '../../pipeline/latency-charts.ts';
 import { escapeXml } from './xml.ts';
-
-/** The curves of one service. */
-export interface LatencyChart {
-  readonly service: string;
-  /** Its traffic per second, or 0 if only stated rates load its nodes. */
-  readonly rate: number;
-  /** In ns. */
-  readonly goal: number | null;
-  readonly curves: readonly LatencyCurve[];
-}
 
 const [width, height] = [640, 320];
 const margin = { left: 76, right: 30, top: 56, bottom: 36 };

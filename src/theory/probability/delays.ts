@@ -7,6 +7,8 @@ import { noService, type ServiceTime, serviceOf } from './queueing.ts';
 
 /* Sums and mixtures of independent random times, in ns. Means are exact, and percentiles come from a convolution on a grid. */
 
+export type { Distribution };
+
 /** Delays with the same `key` have the same parts. */
 export type Delay = ServiceTime & { readonly key: string } & (
     | { readonly kind: 'draw'; readonly distribution: Distribution }

@@ -3,8 +3,7 @@ import type { PartitionGoal, Service } from '../../../language/model/service.ts'
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import type { UnknownPauses } from '../../facts/pause-times.ts';
-import type { FoundSequence, Gap } from '../assessment.ts';
-import type { LoadGap } from '../load/service-load.ts';
+import type { FoundSequence, Gap, LoadGap } from '../assessment.ts';
 
 /** Why it is unknown whether a service meets a goal. */
 export type GoalGap =

@@ -6,16 +6,13 @@ import type { ServiceGraph, Source } from '../../services/graph.ts';
 import { lastingIncident } from '../../services/timeline/incident.ts';
 import { wholeScopeOf } from '../../services/timeline/scope.ts';
 import { State, View } from '../../services/timeline/state.ts';
-import { type Hop, Hops, type Station } from '../../services/traffic/hops.ts';
-import type { Untimed } from '../../services/traffic/latency.ts';
+import { type Hop, Hops } from '../../services/traffic/hops.ts';
 import { busiestWith, isStorm, recoveryRateOf, settledAttempts } from '../../services/traffic/retries.ts';
 import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
-import type { Assessment, Gap, LoadSample, Recovery } from '../assessment.ts';
+import type { Assessment, LoadGap, LoadMiss, LoadRisk, LoadSample, Recovery, ServiceLoad } from '../assessment.ts';
 import { highest } from '../recovery/goals.ts';
 import { holds, type Verdict, verdictOf } from '../verdict.ts';
-import { figureOf, isClose, type LoadFigure } from './figures.ts';
-
-/* The queries about load on the timelines of one service under one fault model. */
+import { figureOf, isClose } from './figures.ts';
 
 /** Where requests go while nothing fails, with warm and with empty caches. */
 export interface Calm {
@@ -30,38 +27,13 @@ export function calmOf(graph: ServiceGraph): Calm {
   return { graph, warm: new Hops(state, view, new Set()), cold: new Hops(state, view, { has: () => true }) };
 }
 
-export interface LoadMiss extends LoadFigure {
-  readonly sample: LoadSample;
-}
-
-export type LoadGap =
-  | { readonly kind: 'untimed'; readonly part: Untimed }
-  /** An estimate is too close to the limit. */
-  | ({ readonly kind: 'close' } & LoadMiss)
-  /** None of its nodes says what it can serve. */
-  | { readonly kind: 'no-capacity' }
-  | { readonly kind: 'other'; readonly gap: Gap };
-
-/** Something that no fault model needs to allow in order to hurt. */
-export type LoadRisk = {
-  readonly sample: LoadSample;
-  readonly station: Station;
-  readonly utilization: number;
-} /** After a stall, retries keep it overloaded until the rate of the source falls below `recoversBelow`. */ & (
-  | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number }
-  /** Empty caches overload it, so they may never refill. */
-  | { readonly kind: 'cold'; readonly caches: readonly number[] }
-  /** This share of the attempts takes longer than their timeout. */
-  | { readonly kind: 'timeouts'; readonly source: Source; readonly late: number }
-);
-
 /** Percentiles are computed for this many moments, those with the longest means. */
 const mostPercentiles = 6;
 
 /** Fewer timeouts are left to goals for latency. */
 const notableTimeouts = 0.05;
 
-export class ServiceLoad {
+export class LoadQueries implements ServiceLoad {
   private readonly graph: ServiceGraph;
 
   /** @param recovery null if nothing fails. */
@@ -73,7 +45,6 @@ export class ServiceLoad {
     this.graph = calm.graph;
   }
 
-  /** Without moments that have the same loads as an earlier one. */
   readonly samples = once((): readonly LoadSample[] => {
     const all = this.recovery()?.samples() ?? [this.sampleOf(this.calm.warm)].filter((each) => each !== null);
     const keyOf = ({ hops, serves, isLasting }: LoadSample): string => {
@@ -84,18 +55,15 @@ export class ServiceLoad {
     return uniqueBy(all, keyOf);
   });
 
-  /** The moment with the least headroom. Null if requests never get through. */
   busiest(): LoadSample | null {
     return highest(this.samples(), ({ hops }) => [bottleneckOf(this.graph, hops)?.utilization ?? 0]) ?? null;
   }
 
-  /** Null if no cache is on its way. */
   cold(): LoadSample | null {
     const sample = this.sampleOf(this.calm.cold);
     return sample && this.cachesOf(sample.hops).length > 0 ? sample : null;
   }
 
-  /** The worst moment at which it serves. Null if there is none. */
   worst(measure: LoadGoal<number>['measure']): LoadMiss | null {
     const figuresOf = (samples: readonly LoadSample[], of: typeof measure): LoadMiss[] =>
       samples
@@ -108,7 +76,6 @@ export class ServiceLoad {
     return worst ? { ...worst, untimed: rough.flatMap(({ untimed }) => untimed) } : null;
   }
 
-  /** An outage is a matter for the other goals. */
   verdictOn({ measure, limit }: LoadGoal<number>): Verdict<LoadMiss, LoadGap> {
     const worst = this.worst(measure);
     if (worst === null) return holds;
@@ -128,7 +95,6 @@ export class ServiceLoad {
     );
   }
 
-  /** For each of its sources, what the worst lasting state in which it serves risks. */
   risks(): LoadRisk[] {
     const { graph, service } = this;
     const sources = graph.traffic?.sources.filter(({ component, timeout }) => component === service && timeout !== null) ?? [];

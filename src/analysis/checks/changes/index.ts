@@ -301,6 +301,7 @@ class ChangeCheck {
       ['availability goal', verdict?.availability?.holds, 'DS3903'],
       ['downtime goal', verdict?.downtime?.holds, 'DS3904'],
       ['`requires serves` goal', verdict?.servesCutOff ?? undefined, 'DS3911'],
+      ['goals for load', verdict?.meetsLoadGoals, 'DS3907'],
     ];
     const before = verdictsAt(checked.system).services;
     const { services: after, findings } = verdictsAt(final);

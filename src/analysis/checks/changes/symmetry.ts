@@ -1,6 +1,6 @@
 import { canStrike } from '../../../language/model/expand/change-states.ts';
 import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
-import { allNeeds } from '../../../language/model/service.ts';
+import type { Need } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { Migration } from './migration.ts';
 import type { Phase } from './steps.ts';
@@ -66,6 +66,12 @@ export class Symmetry {
 /** The nodes that a service or a `dependencies of` block names itself, rather than through a deployment. */
 export function directlyNeeded({ services, dependencies }: Pick<System, 'services' | 'dependencies'>): Set<number> {
   const lines = [...services, ...dependencies].flatMap(({ needs, startsAfter }) => [...needs, ...startsAfter]);
-  const needs = allNeeds([...lines, ...dependencies.flatMap(({ leaderNeeds = [] }) => leaderNeeds)]);
-  return new Set(needs.flatMap((need) => (need.kind === 'nodes' ? nodesOfQuorum(need.quorum) : [])));
+  return new Set([...lines, ...dependencies.flatMap(({ leaderNeeds = [] }) => leaderNeeds)].flatMap(namedNodes));
+}
+
+/** Leaves out the conditions on load, which only repeat nodes. */
+function namedNodes(need: Need): readonly number[] {
+  if (need.kind === 'nodes') return nodesOfQuorum(need.quorum);
+  if (need.kind !== 'atleast') return [];
+  return (need.pool ? need.of.slice(0, 1) : need.of).flatMap(namedNodes);
 }

@@ -1,13 +1,13 @@
 import type { Finding, Label, Witness } from '../../../base/finding.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { sameSpan } from '../../../base/source.ts';
+import { hottestShare } from '../../../base/traffic.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Service } from '../../../language/model/service.ts';
 import { hasGoal } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import { hottestShare } from '../../../language/model/traffic.ts';
 import { goneNodes, hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import {
   type Breach,

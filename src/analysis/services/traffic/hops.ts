@@ -1,4 +1,4 @@
-import type { Pool } from '../../../language/model/traffic.ts';
+import type { Pool } from '../../../base/traffic.ts';
 import { activeParts, type Condition, componentAt, type ServiceGraph, type Threshold } from '../graph.ts';
 import { nodesOfGroup, storeOf } from '../stores.ts';
 import type { State, View } from '../timeline/state.ts';

@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
-import type { Distribution } from '../../../language/model/values.ts';
+import type { Distribution } from '../../../theory/probability/delays.ts';
 import { type Delay, drawn, inTurn, mixed, noDelay, repeated, sometimes } from '../../../theory/probability/delays.ts';
 import { waitOfQueue } from '../../../theory/probability/erlang.ts';
 import { serviceOf } from '../../../theory/probability/queueing.ts';

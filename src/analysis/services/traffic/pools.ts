@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
-import type { Load, Pool } from '../../../language/model/traffic.ts';
+import type { Load, Pool } from '../../../base/traffic.ts';
 import { allConditions, type Condition, componentAt, componentsIn, type ServiceGraph, type Threshold } from '../graph.ts';
 
 export type PoolCondition = Threshold & { readonly pool: Pool };

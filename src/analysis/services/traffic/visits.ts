@@ -1,5 +1,5 @@
 import { WeakMemo } from '../../../base/memo.ts';
-import { hottestShare } from '../../../language/model/traffic.ts';
+import { hottestShare } from '../../../base/traffic.ts';
 import type { ServiceGraph } from '../graph.ts';
 import type { Cache, Hop, Station } from './hops.ts';
 import { type Rates, utilizationOf } from './pools.ts';

@@ -3,7 +3,7 @@ import type { Station } from '../../../analysis/services/traffic/hops.ts';
 import { pow } from '../../../base/exact-math.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { Random } from '../../../base/random.ts';
-import type { Keys } from '../../../language/model/traffic.ts';
+import type { Keys } from '../../../base/traffic.ts';
 import { rankOf } from '../clients/call-streams.ts';
 
 /** Rarer keys are spread evenly. */

@@ -6,7 +6,7 @@ import { poolsBehind } from '../../../analysis/services/traffic/pools.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { Heap } from '../../../base/heap.ts';
 import { Random } from '../../../base/random.ts';
-import type { Pool } from '../../../language/model/traffic.ts';
+import type { Pool } from '../../../base/traffic.ts';
 import { interval } from '../clients/call-streams.ts';
 import { Playback, unobserved } from '../services/playback.ts';
 import type { Situation } from '../services/situations.ts';

@@ -1,7 +1,8 @@
 import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
 import { failoverArguments, graceArguments, needWords, servingArguments, servingKey } from '../../model/builtins/services.ts';
-import type { NeedCode, Needs } from '../../model/service.ts';
+import type { Needs } from '../../model/service.ts';
+import type { NeedCode } from '../../model/system-code.ts';
 import type * as ast from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { nameSpanOf, spanOf, textOf } from '../syntax.ts';

@@ -1,8 +1,8 @@
 import { spanNear } from '../../../base/source.ts';
 import { externalAttributes, loadGoals, partitionGoal, serviceGoals, survivesAttributes } from '../../model/builtins/services.ts';
 import type { Expression } from '../../model/code.ts';
-import type { Dependencies, Goal, Goals, NeedCode } from '../../model/service.ts';
-import type { BackupCode, ServiceCode, SurvivesCode, SystemCode } from '../../model/system-code.ts';
+import type { Dependencies, Goal, Goals } from '../../model/service.ts';
+import type { BackupCode, NeedCode, ServiceCode, SurvivesCode, SystemCode } from '../../model/system-code.ts';
 import type * as ast from '../generated/ast.ts';
 import { didYouMean } from '../suggestions.ts';
 import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';

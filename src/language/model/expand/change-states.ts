@@ -5,6 +5,7 @@ import { isDomain } from '../domains.ts';
 import { deploymentEnvironment, systemEnvironment } from '../environment.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import { fingerprintOf } from '../fingerprint.ts';
+import type { Service } from '../service.ts';
 import type { Budget, Deployment, FaultModel, System } from '../system.ts';
 import type { ChangeCode, GroupCode, RunCode, SystemCode } from '../system-code.ts';
 import type { Type } from '../types.ts';
@@ -43,9 +44,11 @@ export class ChangeStates {
   readonly templates: ReadonlyMap<string, string>;
   /** Whether the new nodes would alter a need or invalidate a goal. Every state keeps the original needs, since they may not run yet. */
   readonly needsNewNodes: boolean;
-  /** The original services, except that the sides of their partitions include the new nodes. */
-  private readonly services: System['services'];
+  /** For each service, with the new nodes on the sides. */
+  private readonly partitionGoals: readonly Service['partitionGoals'][];
   private readonly code: SystemCode;
+  /** With the needs, if requests flow along them. They follow the members of the deployment. */
+  private readonly flowing: SystemCode | null;
   private readonly constants: Overrides['constants'];
 
   constructor(
@@ -86,21 +89,24 @@ export class ChangeStates {
     };
     const { quorums, services, dependencies, serviceCalls } = code;
     const { system, findings } = this.expandAt(this.start, { ...this.code, serviceCalls, ...widen({ quorums, services, dependencies }) });
-    this.services = original.services.map((each) => ({ ...each, partitionGoals: system?.services[each.index]?.partitionGoals ?? [] }));
+    this.flowing = original.traffic ? { ...this.code, services, dependencies, serviceCalls, standbys: code.standbys } : null;
+    this.partitionGoals = original.services.map(({ index }) => system?.services[index]?.partitionGoals ?? []);
     this.needsNewNodes =
       change.groups.length > 0 &&
       (findings.some(({ severity }) => severity === 'error') ||
-        fingerprintOf([system?.services, system?.dependencies]) !== fingerprintOf([this.services, original.dependencies]));
+        fingerprintOf([system?.services, system?.dependencies]) !==
+          fingerprintOf([this.withSides(original.services), original.dependencies]));
   }
 
   /** The system in a configuration, or the error that prevents it. */
   systemAt(configuration: Configuration, { isForRuns = false } = {}): System | Finding {
     const { original } = this;
-    const { system, findings } = this.expandAt(configuration, this.code, isForRuns);
+    const { system, findings } = this.expandAt(configuration, this.flowing ?? this.code, isForRuns);
     const error = findings.find(({ severity }) => severity === 'error');
     if (error !== undefined || system === null) return error as Finding;
+    const { services, dependencies } = this.flowing ? system : original;
     const inherited = [...this.templates].flatMap(([group, template]) =>
-      original.dependencies.flatMap((block) =>
+      dependencies.flatMap((block) =>
         block.of.kind === 'group' && block.of.group === template ? [{ ...block, of: { ...block.of, group } }] : [],
       ),
     );
@@ -112,9 +118,13 @@ export class ChangeStates {
       rebuilds,
       acceptances,
       traffic,
-      services: this.services,
-      dependencies: [...original.dependencies, ...inherited],
+      services: this.withSides(services),
+      dependencies: [...dependencies, ...inherited],
     };
+  }
+
+  private withSides(services: readonly Service[]): Service[] {
+    return services.map((each) => ({ ...each, partitionGoals: this.partitionGoals[each.index] ?? [] }));
   }
 
   nodesOfRole(role: string): readonly number[] {

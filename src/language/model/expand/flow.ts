@@ -1,10 +1,11 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
+import type { LoadDoubt, Pool } from '../../../base/traffic.ts';
 import { capacityOfNode, poolNeed } from '../capacity.ts';
 import { nodesOfQuorum } from '../quorum-values.ts';
 import { allNeeds, type Dependencies, type Need, type Service } from '../service.ts';
 import type { Deployment, System } from '../system.ts';
-import type { LoadDoubt, Pool, TrafficSource } from '../traffic.ts';
+import type { TrafficSource } from '../traffic.ts';
 import { constantRate, noRate, productOf, type Rate, sumOf, variableRate } from './rates.ts';
 
 /* Follows requests from the workloads along the needs. Rates multiply along a path, and add up where paths meet. */

@@ -1,8 +1,9 @@
 import { groupBy, uniqueBy } from '../../../base/group-by.ts';
-import { anyRate, capacityOfNode, servingNeed } from '../capacity.ts';
+import type { Load } from '../../../base/traffic.ts';
+import { anyRate } from '../../../base/traffic.ts';
+import { capacityOfNode, servingNeed } from '../capacity.ts';
 import type { Need } from '../service.ts';
 import type { System } from '../system.ts';
-import type { Load } from '../traffic.ts';
 
 /* Writes "these nodes can carry their load" as a monotone condition, so that every search and every timeline judges it. */
 

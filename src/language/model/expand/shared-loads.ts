@@ -1,8 +1,9 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { hottestShare, type Load, type LoadDoubt, type Pool } from '../../../base/traffic.ts';
 import { capacityOfNode } from '../capacity.ts';
 import { allNeeds, type Need, type Service } from '../service.ts';
 import type { System } from '../system.ts';
-import { hottestShare, type Load, type LoadDoubt, type Pool, type TrafficSource } from '../traffic.ts';
+import type { TrafficSource } from '../traffic.ts';
 import { type Fallback, Flow, type Flowing, isPoolNeed, type PoolNeed, type Threshold, type Use } from './flow.ts';
 import { carries, type Demand, guard } from './load-levels.ts';
 import { constantRate, productOf, type Rate, substituted, sumOf, variablesOf, withoutRelief } from './rates.ts';

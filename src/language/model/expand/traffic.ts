@@ -1,12 +1,13 @@
+import { anyRate, type Keys } from '../../../base/traffic.ts';
 import { Attributes, allRead, checked } from '../attributes.ts';
 import { bounds } from '../bounds.ts';
 import { serviceCallAttributes, servingArguments } from '../builtins/services.ts';
-import { anyRate, capacityOfNode, poolNeed, servingNeed } from '../capacity.ts';
+import { capacityOfNode, poolNeed, servingNeed } from '../capacity.ts';
 import type { Expression } from '../code.ts';
-import { allNeeds, type Need, type NeedCode } from '../service.ts';
+import { allNeeds, type Need } from '../service.ts';
 import type { System } from '../system.ts';
-import type { ServiceCallCode } from '../system-code.ts';
-import { type Keys, type TrafficSource, uniformKeys } from '../traffic.ts';
+import type { NeedCode, ServiceCallCode } from '../system-code.ts';
+import type { TrafficSource } from '../traffic.ts';
 import type { Generator } from '../workload.ts';
 import type { ExpandContext } from './context.ts';
 import { expandGenerator } from './deployments.ts';
@@ -77,7 +78,7 @@ function nodesServing(context: ExpandContext, { of, key }: Served, nodes: readon
 
 function keysOf(generator: Generator | null): Keys | null {
   if (generator?.kind === 'zipf') return { count: generator.keys, skew: generator.s };
-  return generator?.kind === 'uniform_key' ? uniformKeys(generator.keys) : null;
+  return generator?.kind === 'uniform_key' ? { count: generator.keys, skew: 0 } : null;
 }
 
 /** Calls of operations load the dependencies of their deployments only in a system that says how requests flow. */

@@ -1,0 +1,75 @@
+import type { Span } from './source.ts';
+
+/* How requests flow along needs. Rates are per second, and times in ns. */
+
+/** A rate that any working node can serve. */
+export const anyRate: number = 1e-6;
+
+/** The requests of one `call` line of a workload. */
+export interface Caller {
+  readonly workload: string;
+  /** Of all clients together. */
+  readonly rate: number;
+  readonly arrival: 'constant' | 'poisson';
+  /** Without one, calls wait for as long as it takes. */
+  readonly timeout: number | null;
+  readonly retries: number;
+  readonly start: number;
+  readonly clients: readonly number[];
+  readonly span: Span;
+}
+
+/** Marks a need whose first part gets `times` calls for each request. With `hits`, its second part is the pool of a cache in front. */
+export interface Calls {
+  readonly times: number;
+  readonly hits: number | null;
+}
+
+/**
+ * Marks a need on nodes that serve requests. Its parts are the need as it is written, the condition that the nodes can carry their
+ * load, and, if conditions can lower that load, a guard that always holds and lists them.
+ */
+export interface Pool {
+  readonly nodes: readonly number[];
+  /** A call goes to `any` working node, always to the same `one`, or to the node of its `key`. In a `cache`, that node may be down. */
+  readonly routing: 'any' | 'one' | 'key' | 'cache';
+  readonly keys?: Keys;
+  /** The rate that the need states. It doesn't depend on the requests that reach it. */
+  readonly rate?: number;
+  /** Of all needs on these nodes: what the working nodes share, and what the busiest gets on top of its share. */
+  readonly shared: Load;
+  readonly pinned: Load;
+  readonly doubt?: LoadDoubt;
+}
+
+/** The key of rank k has a share in proportion to 1/k^skew. */
+export interface Keys {
+  readonly count: number;
+  readonly skew: number;
+}
+
+/** The rate is `least`, plus each of `extra` whose part of the guard doesn't hold. */
+export interface Load {
+  readonly least: number;
+  readonly extra: readonly number[];
+}
+
+export const noLoad: Load = { least: 0, extra: [] };
+
+/**
+ * Why the load of a pool may be higher. Requests reach it through a `cycle`, from a `split` over node groups, through a `quorum`, at a
+ * rate that is only a `guess`, or along too many `paths`. No workload may reach it, or the unknown `hash` may overload a shard.
+ */
+export type LoadDoubt = 'cycle' | 'split' | 'quorum' | 'guess' | 'paths' | 'unreached' | 'hash';
+
+/** The first terms of a harmonic sum are added up. The midpoint rule gives the rest to seven digits. */
+const exactRanks = 200;
+
+/** The share of calls that the shard of the hottest key expects, whatever the hash function is. */
+export function hottestShare({ count, skew }: Keys, shards: number): number {
+  let sum = 0;
+  for (let rank = Math.min(count, exactRanks); rank >= 1; rank--) sum += rank ** -skew;
+  const integral = (rank: number): number => (Math.abs(skew - 1) < 1e-9 ? Math.log(rank) : rank ** (1 - skew) / (1 - skew));
+  if (count > exactRanks) sum += integral(count + 0.5) - integral(exactRanks + 0.5);
+  return 1 / sum + (1 - 1 / sum) / shards;
+}

@@ -1,0 +1,25 @@
+import { Engine } from '../analysis/assess/index.ts';
+import { type LatencyCurve, latencyCurvesOf, loadedServices } from '../analysis/overview/load.ts';
+import { ifDecided } from '../base/work.ts';
+import type { System } from '../language/model/system.ts';
+
+/** The curves of one service. */
+export interface LatencyChart {
+  readonly service: string;
+  /** Its traffic per second, or 0 if only stated rates load its nodes. */
+  readonly rate: number;
+  /** In ns. */
+  readonly goal: number | null;
+  readonly curves: readonly LatencyCurve[];
+}
+
+export function latencyChartsOf(system: System, effort: number): LatencyChart[] {
+  const engine = new Engine(system, { effort });
+  return loadedServices(system).flatMap((index): LatencyChart | [] => {
+    const curves = ifDecided(() => latencyCurvesOf(engine, index)) ?? [];
+    const { name = '', loadGoals } = system.services[index] ?? {};
+    const calls = (system.traffic ?? []).filter(({ callee }) => callee.kind === 'service' && callee.service === index);
+    const goal = loadGoals?.find(({ measure }) => measure === 'p99')?.limit ?? null;
+    return curves.length === 0 ? [] : { service: name, rate: calls.reduce((sum, { rate }) => sum + rate, 0), goal, curves };
+  });
+}
