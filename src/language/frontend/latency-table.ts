@@ -1,4 +1,4 @@
-import { dsvFormat } from 'd3-dsv';
+import { failAtRow, isBlank, numberWith, type Row, readCsv, TableError, withoutGaps } from '../../base/csv.ts';
 import { listed } from '../../base/units.ts';
 import { looseName } from '../model/regions/regions.ts';
 
@@ -23,15 +23,6 @@ export interface LatencyTable {
   readonly ignored: readonly string[];
 }
 
-/** The message continues a sentence that begins with the file's name. */
-export class TableError extends Error {}
-
-interface Row {
-  /** From 1, as a spreadsheet numbers it. */
-  readonly number: number;
-  readonly cells: readonly string[];
-}
-
 interface Cell {
   readonly row: number;
   readonly from: string;
@@ -50,7 +41,8 @@ type IsKnown = (name: string) => boolean;
 /** @param known the loose names of the zones and their regions. Throws TableError. */
 export function readLatencyTable(text: string, known: ReadonlySet<string>): LatencyTable {
   const isKnown: IsKnown = (name) => known.has(looseName(name));
-  const { rows, delimiter } = rowsOf(text);
+  const { rows: all, delimiter } = readCsv(text);
+  const rows = all.filter(({ cells }) => !cells[0]?.startsWith('#'));
   const isPair = ({ cells }: Row): boolean => cells.filter(isKnown).length >= 2 && cells.some(isTime);
   const first = rows.findIndex(isPair);
   const { cells, headings } = first >= 0 ? listLayout(rows, first, isKnown) : matrixLayout(rows, isKnown);
@@ -62,10 +54,11 @@ export function readLatencyTable(text: string, known: ReadonlySet<string>): Late
     const [from, to, time] = [looseName(cell.from), looseName(cell.to), timeOf(cell, marks, unit)];
     // The diagonal of a matrix is often filled with zeros.
     if (time === 0 && from === to) continue;
-    if (time === 0) fail(cell, `has a time of 0 between \`${cell.from}\` and \`${cell.to}\`. Leave the cell empty if it wasn't measured`);
+    if (time === 0)
+      failAtRow(cell.row, `has a time of 0 between \`${cell.from}\` and \`${cell.to}\`. Leave the cell empty if it wasn't measured`);
     const earlier = pairs.get(`${from} ${to}`);
     if (earlier && earlier.time !== time)
-      fail(cell, `has a different time from \`${cell.from}\` to \`${cell.to}\` than row ${earlier.row}. Keep one`);
+      failAtRow(cell.row, `has a different time from \`${cell.from}\` to \`${cell.to}\` than row ${earlier.row}. Keep one`);
     pairs.set(`${from} ${to}`, { ...cell, from, to, time });
   }
   const others = filled.flatMap(({ from, to }) => (isKnown(from) === isKnown(to) ? [] : isKnown(from) ? [to] : [from]));
@@ -76,38 +69,6 @@ export function readLatencyTable(text: string, known: ReadonlySet<string>): Late
   };
 }
 
-function fail({ row }: Pick<Cell, 'row'>, problem: string): never {
-  throw new TableError(`row ${row} ${problem}`);
-}
-
-/** Uses the delimiter of a `sep=` line, or else the one that splits the most rows. A comma comes last, since it may be a decimal mark. */
-function rowsOf(written: string): { readonly rows: readonly Row[]; readonly delimiter: string } {
-  const whole = written.replace(/^\uFEFF+/, '');
-  const [line = '', declared] = /^"?sep=(.)"?[,;\t]*\r?\n/i.exec(whole) ?? [];
-  const text = whole.slice(line.length);
-  const lines = text.replace(/"[^"\n]*"/g, '').split('\n');
-  const score = (mark: string): number => lines.filter((each) => each.includes(mark)).length;
-  const delimiter = declared ?? ['\t', ';', '|', ','].reduce((best, mark) => (score(mark) > score(best) ? mark : best));
-  const rows = dsvFormat(delimiter)
-    .parseRows(text.replace(/([\t;|,]) +"|" +(?=[\t;|,]|$)/gm, (_, mark) => `${mark ?? ''}"`))
-    .map((cells, at): Row => ({ number: at + 1, cells: cells.map(cleaned) }))
-    .filter(({ cells }) => cells.some((cell) => cell !== '') && !cells[0]?.startsWith('#'));
-  const swallowed = rows.find(({ cells }) => cells.some((cell) => cell.includes(delimiter) && /\d\n/.test(cell)));
-  if (swallowed) fail({ row: swallowed.number }, "has a quote that isn't closed");
-  return { rows, delimiter };
-}
-
-/** Removes padding, and the quotes that force a spreadsheet to keep text. */
-function cleaned(cell: string): string {
-  return cell
-    .normalize('NFKC')
-    .replace(/[\u200b\ufeff]/g, '')
-    .trim()
-    .replace(/^=?"(.*)"$|^'(.*?)'?$/s, '$1$2')
-    .trim();
-}
-
-const isBlank = (text: string): boolean => /^([-\u2013\u2014?]*|#?n\/?a|nan|null|none)$/i.test(text);
 const isTime = (text: string): boolean => /^[-+]?[\d.,]*\d[\d.,\s'’]*(e[-+]?\d+)?\s*\p{L}{0,4}$/iu.test(text);
 
 /** @param first the first row that has two zones and a time. */
@@ -147,7 +108,7 @@ function matrixLayout(rows: readonly Row[], isKnown: IsKnown): Layout {
   const names = body.map(({ cells }) => cells.findIndex(isKnown)).find((column) => column >= 0) ?? 0;
   const cells = body.flatMap(({ number: row, cells: own }) => {
     if (own.slice(header.length).some((cell) => cell !== '') && isKnown(own[names] ?? '')) {
-      fail({ row }, 'has more cells than the row of names. Quote numbers with a decimal comma, and begin the names with an empty cell');
+      failAtRow(row, 'has more cells than the row of names. Quote numbers with a decimal comma, and begin the names with an empty cell');
     }
     return header.flatMap((to, column) => (column > names ? [{ row, from: own[names] ?? '', to, text: own[column] ?? '' }] : []));
   });
@@ -171,7 +132,7 @@ function unitIn(heading: string): number | undefined {
 
 /** A number such as 1,234, in which the mark may also separate thousands. */
 const ambiguous = /^\+?[1-9]\d{0,2}[.,]\d{3}$/;
-const digitsOf = (text: string): string => text.replace(/\s*\p{L}+$/u, '').replace(/(?<=\d)[\s'\u2019](?=\d{3})/g, '');
+const digitsOf = (text: string): string => withoutGaps(text.replace(/\s*\p{L}+$/u, ''));
 
 /** The decimal marks that the other numbers show, or else the usual one for the delimiter. Small units have none, since 1,234 µs is common. */
 function decimalMarks(cells: readonly Cell[], delimiter: string, unit: number): ReadonlySet<string> {
@@ -188,15 +149,15 @@ function timeOf(cell: Cell, marks: ReadonlySet<string>, defaultUnit: number): nu
   const digits = digitsOf(text);
   if (ambiguous.test(digits) && (marks.size !== 1 || !marks.has(digits.at(-4) ?? ''))) {
     const [whole, part] = digits.split(/[.,]/);
-    fail(
-      cell,
+    failAtRow(
+      cell.row,
       `has \`${text}\`, which can mean ${whole}${part} or about ${whole}. Write it without a separator, or with another number of decimals`,
     );
   }
-  const plain = digits.replace(/^\d{1,3}([.,])\d{3}(?:\1\d{3})*(?=(?!\1)[.,])/, (grouped) => grouped.replace(/\D/g, '')).replace(',', '.');
-  const time = /^\+?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(plain) && unit !== undefined ? Number(plain) * unit : Number.NaN;
+  const number = numberWith(digits.lastIndexOf(',') > digits.lastIndexOf('.') ? ',' : '.', digits);
+  const time = (number ?? Number.NaN) * (unit ?? Number.NaN);
   if (!(time <= maxTime))
-    fail(cell, `has \`${text.slice(0, 40)}\` between \`${cell.from}\` and \`${cell.to}\`, which isn't a time from 0 to 1 hour`);
+    failAtRow(cell.row, `has \`${text.slice(0, 40)}\` between \`${cell.from}\` and \`${cell.to}\`, which isn't a time from 0 to 1 hour`);
   return Math.round(time);
 }
 

@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import { Identifiers } from './identifiers.ts';
-import type { Validator } from './validators.ts';
+import type { Validator } from './validator.ts';
 
 /** Sums of whole numbers up to this one are exact, with room for the products in a protocol's thresholds. */
 const maxTotal = 1e14;
@@ -43,16 +43,27 @@ function exponentFor(stakes: readonly number[]): number {
 /** Validators with an empty field share one domain, because nothing says that they are independent. */
 function domainLines(validators: readonly Validator[], column: string, identifiers: Identifiers): string[] {
   const kind = identifiers.unique(column === 'zone' ? 'site' : column, 'kind');
-  const domains = Array.from(
-    groupBy(validators.keys(), (at) => validators[at]?.domains.get(column)?.toLowerCase() || `unknown ${kind}`),
-    ([value, members]) => ({ name: identifiers.unique(value, kind), members: members.map((at) => `validator[${at}]`) }),
-  );
+  const spellingOf = (at: number): string => validators[at]?.domains.get(column)?.toLowerCase() || `unknown ${kind}`;
+  const domains = Array.from(groupBy(validators.keys(), (at) => appearanceOf(spellingOf(at))).values(), (members) => {
+    const spellings = [...new Set(members.map(spellingOf))];
+    const note = spellings.length > 1 ? ` // written as ${comment(spellings.join(', '))}` : '';
+    return { name: identifiers.unique(spellings[0] as string, kind), members: members.map((at) => `validator[${at}]`), note };
+  });
   const names = domains.map(({ name }) => name);
   return [
     '',
-    ...domains.map(({ name, members }) => `  domain ${kind} ${name} = {${wrapped(members)}}`),
+    ...domains.map(({ name, members, note }) => `  domain ${kind} ${name} = {${wrapped(members)}}${note}`),
     `  faults One${kind.charAt(0).toUpperCase()}${kind.slice(1)} { byzantine 1 domain of [${wrapped(names)}] }`,
   ];
+}
+
+/** Cyrillic and Greek letters that look like Latin ones in upper or lower case. */
+const [foreign, latin] = ['аеорсухіјѕкмнтвαβεικορτχ', 'aeopcyxijskmhtbabeikoptx'];
+
+/** Names that look alike are one domain, because splitting a domain would hide that it can fork the chain. */
+function appearanceOf(name: string): string {
+  const letters = name.normalize('NFKD').replace(/[\u0300-\u036f]|(?<!\d)[\p{P}\p{Cf}\s]|[\p{P}\p{Cf}\s](?!\d)/gu, '');
+  return Array.from(letters, (letter) => latin[foreign.indexOf(letter)] ?? letter).join('');
 }
 
 const itemsPerLine = 6;

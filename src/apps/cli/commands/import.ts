@@ -1,4 +1,5 @@
 import { existsSync, writeFileSync } from 'node:fs';
+import { TableError } from '../../../base/csv.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { formatText } from '../../../language/frontend/format/format.ts';
 import { maxFileLength } from '../../../language/frontend/limits.ts';
@@ -54,12 +55,13 @@ export function importNetwork(terminal: Terminal, format: ImportFormat, files: r
 
 function textOf(terminal: Terminal, format: ImportFormat, files: readonly string[], options: ImportOptions): string {
   if (format === 'kubernetes' || format === 'compose') return manifestsText(terminal, format, files, options);
-  return format === 'validators' ? validatorsText(files) : networkText(format, files, options.trusted);
+  return format === 'validators' ? validatorsText(terminal, files) : networkText(format, files, options.trusted);
 }
 
-function validatorsText(files: readonly string[]): string {
+function validatorsText(terminal: Terminal, files: readonly string[]): string {
   const inputs = files.map((file) => readData(file));
   const pages = inputs.map(({ text, shown }) => importing(shown, () => readValidators(text)));
+  for (const part of pages.flatMap(({ omitted = [] }) => omitted)) terminal.complain(`dsys: left out ${printableLine(part)}\n`);
   const from = inputs.map(({ shown }) => shown).join(', ');
   return importing(from, () => {
     const text = formatted(writeValidators(wholeSet(pages), from));
@@ -130,7 +132,7 @@ function importing<Result>(shown: string, convert: () => Result): Result {
   try {
     return convert();
   } catch (error) {
-    if (error instanceof ImportError) throw new UsageError(`can't import \`${shown}\`: ${error.message}`);
+    if (error instanceof ImportError || error instanceof TableError) throw new UsageError(`can't import \`${shown}\`: ${error.message}`);
     throw error;
   }
 }

@@ -1,0 +1,62 @@
+import { dsvFormat } from 'd3-dsv';
+
+/* Reads CSV as spreadsheets and people save it, with any separator and either decimal mark. */
+
+/** The message continues a sentence that begins with the file's name. */
+export class TableError extends Error {}
+
+export interface Row {
+  /** From 1, as a spreadsheet numbers it. */
+  readonly number: number;
+  readonly cells: readonly string[];
+}
+
+export function failAtRow(row: number, problem: string): never {
+  throw new TableError(`row ${row} ${problem}`);
+}
+
+/**
+ * The rows that aren't empty. Uses the delimiter of a `sep=` line, or else the one that splits the most rows. A comma comes last, since
+ * it may be a decimal mark. Throws TableError.
+ */
+export function readCsv(written: string): { readonly rows: readonly Row[]; readonly delimiter: string } {
+  const whole = written.replace(/^\uFEFF+/, '');
+  const [line = '', declared] = /^"?sep=(.)"?[,;\t]*\r?\n/i.exec(whole) ?? [];
+  const text = whole.slice(line.length);
+  const lines = text.replace(/"[^"\n]*"/g, '').split(/[\r\n]/);
+  const score = (mark: string): number => lines.filter((each) => each.includes(mark)).length;
+  const delimiter = declared ?? ['\t', ';', '|', ','].reduce((best, mark) => (score(mark) > score(best) ? mark : best));
+  // A quote that is never closed swallows this extra row.
+  const parsed = dsvFormat(delimiter).parseRows(`${text.replace(/([\t;|,]) +"|" +(?=[\t;|,]|$)/gm, (_, mark) => `${mark ?? ''}"`)}\nend`);
+  const all = parsed.map((cells, at): Row => ({ number: at + 1, cells: cells.map(cleaned) }));
+  const last = all.pop() as Row;
+  const rows = all.filter(({ cells }) => cells.some((cell) => cell !== ''));
+  const swallows = ({ cells }: Row): boolean => cells.some((cell) => cell.includes(delimiter) && /\d\r?\n/.test(cell));
+  const unclosed = rows.find(swallows) ?? (last.cells.join() === 'end' ? undefined : last);
+  if (unclosed) failAtRow(unclosed.number, "has a quote that isn't closed");
+  return { rows, delimiter };
+}
+
+/** Removes padding, and the quotes that force a spreadsheet to keep text. */
+function cleaned(cell: string): string {
+  return cell
+    .normalize('NFKC')
+    .replace(/[\u200b\ufeff]/g, '')
+    .trim()
+    .replace(/^=?"(.*)"$|^'(.*?)'?$/s, '$1$2')
+    .trim();
+}
+
+export const isBlank = (text: string): boolean => /^([-\u2013\u2014?]*|#?n\/?a|nan|null|none)$/i.test(text);
+
+export type DecimalMark = '.' | ',';
+
+/** Removes the spaces and apostrophes that separate thousands. */
+export const withoutGaps = (text: string): string => text.replace(/(?<=\d)[\s'\u2019](?=\d{3})/g, '');
+
+/** A number without a minus sign, in which the other mark may separate thousands. Undefined if the text isn't one. */
+export function numberWith(mark: DecimalMark, text: string): number | undefined {
+  const swapped = mark === '.' ? text : text.replace(/[.,]/g, (each) => (each === '.' ? ',' : '.'));
+  const plain = withoutGaps(swapped).replace(/^\+?[1-9]\d{0,2}(,\d{2,3})*,\d{3}(?=\.|$)/, (grouped) => grouped.replaceAll(',', ''));
+  return /^\+?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(plain) ? Number(plain) : undefined;
+}

@@ -1,0 +1,114 @@
+import { type DecimalMark, failAtRow, isBlank, numberWith, type Row, readCsv } from '../../base/csv.ts';
+import { ImportError } from './network.ts';
+import { quoted, type Validator, type ValidatorPage } from './validator.ts';
+
+/* Reads validators from CSV. Whatever is left out gets a note, and whatever could be read in two ways is an error. */
+
+/** The preferred heading comes first. */
+const stakeColumns: readonly string[] = ['stake', 'voting_power', 'power', 'weight'];
+const nameColumns: readonly string[] = ['name', 'validator', 'moniker', 'address'];
+/** How far a sum may be off, because spreadsheets round each figure. */
+const roundingShare = 0.005;
+
+interface Entry extends Row {
+  readonly stake: number;
+}
+
+/** Throws ImportError or TableError. */
+export function readValidatorTable(text: string): ValidatorPage {
+  const { rows } = readCsv(text);
+  const head = rows.find((row) => headingsOf(row).some((column) => stakeColumns.includes(column)));
+  if (!head) throw new ImportError('a row must name the columns, including `stake`, as in `name,stake,operator,provider`');
+  const columns = headingsOf(head);
+  const named = columns.filter((column) => column !== '');
+  if (new Set(named).size < named.length) throw new ImportError('two columns have the same heading');
+  const [stakeColumn = '', ...rivals] = stakeColumns.filter((column) => columns.includes(column));
+  const [stakeAt, nameAt] = [columns.indexOf(stakeColumn), columns.findIndex((column) => nameColumns.includes(column))];
+  const isComment = ({ cells }: Row): boolean => cells[0]?.startsWith('#') === true && cells.slice(1).every((cell) => cell === '');
+  const body = rows.filter((row) => row.number > head.number && !isComment(row) && row.cells.join() !== head.cells.join());
+  for (const { number, cells } of body) {
+    if (cells.length !== columns.length) failAtRow(number, `has ${cells.length} fields instead of ${columns.length}`);
+  }
+  const all = withStakes(body, stakeAt);
+  const entries = withoutTotals(all, nameAt);
+  const others = [...columns.entries()].filter(([, column]) => !['', ...stakeColumns, ...nameColumns].includes(column));
+  const figures = others.filter(([at]) => areFigures(entries.map(({ cells }) => cells[at] as string)));
+  const kinds = others.filter((column) => !figures.includes(column));
+  const validators = entries.map(
+    ({ cells, stake }): Validator => ({
+      name: cells[nameAt] ?? '',
+      stake,
+      domains: new Map(kinds.map(([at, kind]) => [kind, isBlank(cells[at] as string) ? '' : (cells[at] as string)])),
+    }),
+  );
+  const omitted = [
+    ...rivals.map((column) => `the column \`${column}\`, because the stakes are read from \`${stakeColumn}\``),
+    ...figures.map(
+      ([, column]) => `the column ${quoted(column)}, because it holds figures; to make them domains, begin each with a letter`,
+    ),
+    ...(entries.length < all.length ? all.filter((row) => isTotal(row, nameAt)) : []).map(
+      ({ number }) => `row ${number}, which is the total`,
+    ),
+  ];
+  return { validators, omitted };
+}
+
+/** The stake may have its unit in brackets. */
+function headingsOf({ cells }: Row): string[] {
+  return cells.map((cell) => {
+    const heading = cell.toLowerCase().replaceAll(' ', '_');
+    const bare = heading.replace(/_?[([].*/s, '');
+    return stakeColumns.includes(bare) && !cells.some((other) => other.toLowerCase().replaceAll(' ', '_') === bare) ? bare : heading;
+  });
+}
+
+/** One decimal mark must fit the whole column. If both fit, they must give the same shares. */
+function withStakes(rows: readonly Row[], stakeAt: number): Entry[] {
+  const textOf = (row: Row | undefined): string => row?.cells[stakeAt] ?? '';
+  const inPercent = textOf(rows[0]).endsWith('%');
+  const stakeOf = (row: Row, mark: DecimalMark): number => numberWith(mark, textOf(row).replace(/ ?%$/, '')) ?? Number.NaN;
+  let marks: DecimalMark[] = ['.', ','];
+  for (const row of rows) {
+    marks = marks.filter((mark) => stakeOf(row, mark) < (inPercent ? 101 : 1e140));
+    if (marks.length === 0)
+      failAtRow(row.number, `has the stake ${quoted(textOf(row))}, which must be a number such as 1250.5, written like those above it`);
+    if (textOf(row).endsWith('%') !== inPercent) failAtRow(row.number, 'shows that only some stakes are percentages');
+  }
+  const [mark = '.', rival = mark] = marks;
+  const ratios = rows
+    .filter((row) => stakeOf(row, mark) > 0)
+    .map((row) => Math.round(Math.log10(stakeOf(row, mark) / stakeOf(row, rival))));
+  if (ratios.every((ratio) => ratio === ratios[0])) return rows.map((row) => ({ ...row, stake: stakeOf(row, mark) }));
+  const unclear = rows.find((row) => stakeOf(row, '.') !== stakeOf(row, ',')) as Row;
+  const readings = marks.map((each) => stakeOf(unclear, each)).join(' or ');
+  return failAtRow(
+    unclear.number,
+    `has the stake ${quoted(textOf(unclear))}, which can mean ${readings}. Write it without a separator, or with another number of decimals`,
+  );
+}
+
+/** The label is the row's name or, without one, its first text. */
+function isTotal({ cells }: Row, nameAt: number): boolean {
+  const label = cells[nameAt] || (cells.find((cell) => /\p{L}/u.test(cell)) ?? '');
+  return /^((grand )?totals?|sum|summe|gesamt|合计|总计|合計|итого):?$/i.test(label);
+}
+
+function withoutTotals(all: readonly Entry[], nameAt: number): Entry[] {
+  const entries = all.filter((row) => !isTotal(row, nameAt));
+  const sum = entries.reduce((total, { stake }) => total + stake, 0);
+  const isNear = (stake: number, total: number): boolean => Math.abs(stake - total) <= total * roundingShare;
+  const wrong = all.find((row) => isTotal(row, nameAt) && !isNear(row.stake, sum));
+  if (wrong)
+    failAtRow(wrong.number, `has a total of ${wrong.stake}, but the validators add up to ${sum}. Add the missing ones, or remove it`);
+  const last = all.at(-1);
+  if (last && entries.length === all.length && all.length > 2 && isNear(last.stake, sum - last.stake))
+    failAtRow(last.number, 'has the sum of the stakes above it. Call it `Total`, or move it up if it is a validator');
+  return entries;
+}
+
+/** Whole numbers can name domains, such as racks or autonomous systems. */
+function areFigures(cells: readonly string[]): boolean {
+  const filled = cells.filter((cell) => !isBlank(cell));
+  const isNumber = (text: string): boolean => (numberWith('.', text) ?? numberWith(',', text)) !== undefined;
+  return filled.every((cell) => isNumber(cell.replace(/^-| ?%$/g, ''))) && filled.some((cell) => /[.,%]/.test(cell));
+}

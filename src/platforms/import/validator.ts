@@ -1,0 +1,18 @@
+export interface Validator {
+  readonly name: string;
+  readonly stake: number;
+  /** Its operator, provider and so on, by the heading of their column. An empty text means that it is unknown. */
+  readonly domains: ReadonlyMap<string, string>;
+}
+
+/** The content of one file. */
+export interface ValidatorPage {
+  readonly validators: readonly Validator[];
+  /** The size of the whole set and its block height, if the file states them. */
+  readonly total?: number;
+  readonly height?: number;
+  /** The rows and columns that weren't imported, each with its reason. */
+  readonly omitted?: readonly string[];
+}
+
+export const quoted = (text: string): string => JSON.stringify(text.slice(0, 60));
