@@ -4,6 +4,7 @@ import type { Expression, File, Reply, Return } from './generated/ast.ts';
 import { maxFileLength, maxFindings, maxNesting, maxSyntaxErrors } from './limits.ts';
 import { lexicalFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
 import { matchBrackets } from './syntax/brackets.ts';
+import { withoutFullWidth } from './syntax/full-width.ts';
 import { withoutHyphens } from './syntax/hyphens.ts';
 import { type Tokens, tokenize, withoutToken } from './syntax/lexer.ts';
 import { parseTokens } from './syntax/parse.ts';
@@ -39,11 +40,20 @@ export interface ParsedFile {
 export function parseText(uri: string, text: string, before?: ParsedFile): ParsedFile {
   const refused = refusal(uri, text);
   if (refused) return empty(uri, text, [refused]);
+  const narrowed = withoutFullWidth(uri, text);
+  if (narrowed) return asRepaired(parseWithHyphens(uri, narrowed.text), text, narrowed.finding);
+  return parseWithHyphens(uri, text, before);
+}
+
+function parseWithHyphens(uri: string, text: string, before?: ParsedFile): ParsedFile {
   const parsed = parseAsWritten(uri, text, before);
   const repaired = parsed.findings.length > 0 && withoutHyphens(uri, parsed.tokens ?? tokenize(uri, text, maxSyntaxErrors));
-  if (!repaired) return parsed;
-  const meant = parseAsWritten(uri, repaired.text);
-  return { ...meant, text, findings: [repaired.finding, ...meant.findings].sort((a, b) => a.span.start - b.span.start) };
+  return repaired ? asRepaired(parseAsWritten(uri, repaired.text), text, repaired.finding) : parsed;
+}
+
+/** The tree of the text as it was meant, with the written text and the finding about their difference. */
+function asRepaired(meant: ParsedFile, text: string, finding: Finding): ParsedFile {
+  return { ...meant, text, findings: [finding, ...meant.findings].sort((a, b) => a.span.start - b.span.start) };
 }
 
 function parseAsWritten(uri: string, text: string, before?: ParsedFile): ParsedFile {
