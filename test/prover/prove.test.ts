@@ -81,6 +81,11 @@ describe('with Z3', { timeout: 600_000 }, () => {
       'not 0 in a.s',
     ],
     ['a missing key', 'durable s: Map<Int, Int> = {}', '', 'a.s[0] == a.s[0]'],
+    ['a division by zero', 'durable x = 4  fun f(k: Int): Int = 120 / k', 'if op.k > 250 { x = 0 }', 'f(a.x) == f(a.x)'],
+    ['a division of constants', 'requires safety n >= 6', '', 'members.count(p => p == a) >= 6 / (n - 7) or true'],
+    ['an assert', 'durable x = 0  fun f(k: Int): Bool { assert k >= 0  return true }', 'if op.k > 250 { x = -1 }', 'f(a.x)'],
+    ['an assignment', 'durable x = 0  fun f(k: Int): Bool { let l = [1]  l[k] = 2  return true }', 'if op.k > 250 { x = 1 }', 'f(a.x)'],
+    ['a size that a premise demands', 'requires safety n >= 7  durable x = 0', 'x = 1', 'a.x == 0'],
     ['a client', 'durable s: Set<Node> = {}  operation Join()  on op: Join from c { s += c }', '', 'a.s.all(p => p in members)'],
     ['a neighbor', 'durable s: Set<Node> = {}', 's = neighbors', 'a.s.all(p => p in members)'],
     ['two random choices', 'durable x = true', 'x = random(0..1) == random(0..1)', 'a.x'],
@@ -94,6 +99,8 @@ describe('with Z3', { timeout: 600_000 }, () => {
 
   it.each([
     ['a loop over keys', 'durable s: Map<Int, Int> = {}', 's[op.k] = 0  for i in s.keys { s[i] += 2 }', 'a.s.all((i, v) => v mod 2 == 0)'],
+    ['an assert that holds', 'durable x = 0  fun f(k: Int): Bool { assert k >= 0  return k <= 1 }', 'x = 1', 'f(a.x)'],
+    ['a divisor that is never 0', 'durable x = 4  fun f(k: Int): Int = 120 / k', 'x = 2', 'f(a.x) == f(a.x)'],
     ['a choice from a range', 'durable x = 0', 'x = random(0..3)', 'a.x <= 3'],
     ['a start on a new node', 'durable x = 0  on start { x += 1 }', '', 'a.x <= 1'],
     [
@@ -113,15 +120,27 @@ describe('with Z3', { timeout: 600_000 }, () => {
     [tiny('durable x = 0  durable y = 0  fun f(): Int { x = 1  return 2 }', 'y = f() * f()', 'a.x == 0'), 'call it on a line of its own'],
     [tiny('requires safety intersect(atleast(0, members))', '', 'n > 0'), 'vacuous'],
     [tiny('requires safety intersect(atleast(n / 2, members))', '', 'n > 0'), 'vacuous'],
+    [tiny('quorum Q = atleast(n / 2, members)  requires safety intersect(Q, Q, Q)', '', 'n > 0'), 'vacuous'],
+    [tiny('durable x = 1  fun f(k: Int): Int = [1, 2].drop(k).first', 'x = op.k', 'f(a.x) == f(a.x)'), 'if this fails at run time'],
     [election(''), 'nothing to prove'],
   ])('refuses a proof (%#)', async (text, message) => {
     expect(await proved(text)).toMatchObject({ verdict: 'refused', refusal: { message: expect.stringContaining(message) } });
   });
 
   it('warns of requirements that only counting shows to be impossible', async () => {
-    const result = await proved(tiny('quorum Q = atleast(0, members)  requires safety intersect(Q, Q, Q)  durable x = 0', '', 'a.x == 0'));
-    expect(proofHeadline(result)).toContain('but no deployment with up to 4 nodes');
+    const result = await proved(tiny('role r { }  requires safety r.size > n  durable x = 0', '', 'a.x == 0'));
+    expect(proofHeadline(result)).toContain('but dsys found no deployment with up to 8 nodes');
     expect(result.notCovered.at(-1)).toContain('whether the proof is vacuous');
+  });
+
+  it("doesn't warn of a proof that needs five nodes", async () => {
+    const result = await proved(tiny('requires safety n >= 5  durable x = 0', '', 'a.x == 0'));
+    expect([result.verdict, result.sizeWarning]).toEqual(['proved', undefined]);
+  });
+
+  it('finds the size at which quorums stop intersecting', async () => {
+    const text = election(electionLemmas).replace('atleast(needed', 'atleast(3').replace('intersect(Enough)', 'true');
+    expect((await proved(text)).failures[0]?.counterexample?.nodes).toHaveLength(6);
   });
 
   it('never passes when the solver runs out of steps', async () => {

@@ -37,3 +37,22 @@ test.each(['atleast(needed, members)', 'majority(members)'])('rules out that two
 test('completes no proof if the flag is not set', async () => {
   expect((await suggested(commit(false))).isComplete).toBe(false);
 });
+
+test('suggests that all members have set a flag once a message is sent', async () => {
+  const barrier = `
+protocol Barrier {
+  requires safety byzantine == 0 and wiped == 0
+  durable arrived = false
+  var heard: Set<Node> = {}
+  var left = false
+  message Here()
+  message Leave()
+  operation Arrive()
+  on op: Arrive { arrived = true  send Here() to members.first  reply }
+  on m: Here from p { heard += p  if heard == members { send Leave() to members } }
+  on m: Leave { left = true }
+  invariant AllArrived { forall a, b in members: a.left implies b.arrived }
+}
+lemmas L for Barrier { proof AllArrived }`;
+  expect((await suggested(barrier)).isComplete).toBe(true);
+});

@@ -62,7 +62,8 @@ function emitStatement(statement: Statement, rest: readonly Statement[], c: Cont
       if (body.replyTo !== null) return `${body.replyTo}=${store(statement.value, c)};return;`;
       return `return ${store(statement.value, c, body.result ?? statement.value.type)};`;
     case 'assert':
-      if (c.mode !== 'node') throw new Error('assert in a property');
+      if (c.mode !== 'node')
+        return `if(!${emit(statement.condition, c)})fail(${stringText(`\`assert ${statement.text}\` failed`)},${c.module.span(statement.span)});`;
       return `if(!${emit(statement.condition, c)})this.h.assertionFailed(this.node,${stringText(statement.text)},${c.module.span(statement.span)});`;
     case 'send':
       return emitSend(statement, c);

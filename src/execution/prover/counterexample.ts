@@ -12,9 +12,6 @@ import { messageType } from './statements.ts';
 import { type Step, TransitionSystem } from './transition-system.ts';
 import { NODE, type Symbolic, scalar, smallSize, termOf } from './values.ts';
 
-/** The largest number of nodes in a counterexample. Four are needed to tolerate one Byzantine member. */
-export const maxNodes = 4;
-
 /**
  * Looks for a counterexample to one step of a proof among a few nodes with small collections. Sizes are exact there and most
  * quantifiers are expanded, so the solver usually decides this even if it gave up on the proof. `step` is an index into the steps.
@@ -23,11 +20,12 @@ export function findCounterexample(
   lemmas: LemmasCode,
   claim: Claim,
   step: number | null,
+  sizes: Iterable<number>,
   solver: Solver,
   limit: number,
 ): Counterexample | null {
   try {
-    for (let nodes = 1; nodes <= maxNodes; nodes++) {
+    for (const nodes of sizes) {
       const system = new TransitionSystem(lemmas, nodes);
       const found = new Search(system, new Queries(system, solver, limit), step === null ? null : (system.steps[step] as Step)).run(
         lemmas,

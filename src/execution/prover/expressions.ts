@@ -5,6 +5,7 @@ import { sentMessageOf } from '../../language/model/lemmas.ts';
 import type { Type } from '../../language/model/types.ts';
 import { undeliveredMessageOf } from '../../language/model/undelivered.ts';
 import { childrenOf, draws, walkWithCalls } from '../../language/model/walk.ts';
+import { canFail, canStatementFail } from './fallible.ts';
 import { and, escaped, FALSE, implies, integer, not, or, quantified, type Term, TRUE, tokensOf } from './formula.ts';
 import { type Frame, frameOf, Untranslatable } from './frame.ts';
 import { isElementIfAny, translateMethod } from './methods.ts';
@@ -84,8 +85,25 @@ export abstract class Expressions {
     } catch (error) {
       if (!(error instanceof Inexact)) throw error;
       this.refuseEffects(expression);
+      if (frame.checks) this.refuseErrors(expression);
       return this.approximate(expression, frame);
     }
+  }
+
+  /** An arbitrary value can't stand for code in an invariant that may fail instead of having a value. */
+  private refuseErrors(expression: Expression): void {
+    if (this.values.nodes) return;
+    const refuse = ({ span }: Expression | Statement): never => {
+      throw new Untranslatable(
+        "an invariant is broken if this fails at run time, and the code around it can't be translated to logic. Use an operation that can't fail, such as `get` with a default",
+        span,
+      );
+    };
+    this.walk(
+      expression,
+      (each) => canStatementFail(each) && refuse(each),
+      (part) => canFail(part) && refuse(part),
+    );
   }
 
   protected refuseEffects(expression: Expression): void {
@@ -157,6 +175,7 @@ export abstract class Expressions {
   /** Evaluates code that has one value everywhere, outside of all quantifiers and only once. */
   private constant(expression: Expression, frame: Frame): Symbolic {
     const { values } = this;
+    if (frame.checks) this.evaluate(expression, frame);
     const key = JSON.stringify(expression, (name, part) => (name === 'span' ? undefined : part));
     const compute = (): Symbolic => {
       const value = this.evaluate(expression, frameOf(frame.world, frame.self));
@@ -172,7 +191,7 @@ export abstract class Expressions {
     return term.length < 32 || frame.isProperty ? term : termOf(this.values.define(BOOL, bool(term)));
   }
 
-  private check(condition: Term, frame: Frame): void {
+  protected check(condition: Term, frame: Frame): void {
     frame.checks?.push(quantified('forall', this.values.signature.bound, implies(frame.path, condition)));
   }
 
@@ -218,7 +237,11 @@ export abstract class Expressions {
       case 'constant':
         // The replica set of a partition differs from the value that stands for it in the code.
         if (expression.name === this.code.sharding?.name) inexact();
-        return this.constant(this.code.constants.find(({ name }) => name === expression.name)?.value ?? inexact(), frame);
+        // A deployment doesn't start if one of its constants fails.
+        return this.constant(this.code.constants.find(({ name }) => name === expression.name)?.value ?? inexact(), {
+          ...frame,
+          checks: null,
+        });
       case 'enum': {
         const sort = values.sortOf({ kind: 'Enum', name: expression.enum });
         return sort.startsWith('enum.') ? scalar(sort, `${sort}.${escaped(expression.member)}`) : inexact();
@@ -327,6 +350,11 @@ export abstract class Expressions {
     const { values } = this;
     const { signature } = values;
     if (!('of' in collection) || !values.isFlat(collection.of)) inexact();
+    if (frame.checks)
+      this.check(
+        values.over('exists', collection, () => TRUE),
+        frame,
+      );
     const isConstant = this.isConstant(expression, frame);
     const element = draws(expression)
       ? values.arbitrary(collection.of)
@@ -369,8 +397,13 @@ export abstract class Expressions {
     }
     if (type.kind !== 'Int' || left.type.kind !== 'Int' || right.type.kind !== 'Int') inexact();
     const isLinear = operator === '+' || operator === '-' || (operator === '*' && (left.kind === 'literal' || right.kind === 'literal'));
-    if (!isLinear && !((operator === '/' || operator === 'mod') && positiveLiteral(right))) inexact();
-    return scalar('Int', `(${operator === '/' ? 'div' : operator} ${termOf(a)} ${termOf(b)})`);
+    const divides = operator === '/' || operator === 'mod';
+    if (isLinear || (divides && positiveLiteral(right)))
+      return scalar('Int', `(${operator === '/' ? 'div' : operator} ${termOf(a)} ${termOf(b)})`);
+    if (!divides && operator !== '*') inexact();
+    if (divides) this.check(`(distinct ${termOf(b)} 0)`, frame);
+    this.refuseEffects(expression);
+    return this.approximate(expression, frame);
   }
 
   /** Compares the size of a set, or a multiple of it, with a constant. Null if the comparison has another form. */

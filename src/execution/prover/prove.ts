@@ -1,10 +1,11 @@
 import { counted, listed } from '../../base/units.ts';
 import { atomicWriteAssumption, usesSync } from '../../language/model/disk-writes.ts';
 import type { Claim, LemmasCode } from '../../language/model/lemmas.ts';
-import { findCounterexample, maxNodes } from './counterexample.ts';
+import { findCounterexample } from './counterexample.ts';
 import { not, type Term, TRUE } from './formula.ts';
 import { Untranslatable } from './frame.ts';
 import { type CoveredFaults, defaultSteps, type Failure, type ProofResult } from './result.ts';
+import { maxNodes, Sizes } from './sizes.ts';
 import { Queries, type Solver, type Strategy } from './solver.ts';
 import { testByRuns } from './test-runs.ts';
 import { canChange, type Stated, type Step, TransitionSystem } from './transition-system.ts';
@@ -93,8 +94,8 @@ export function prove(lemmas: LemmasCode, solver: Solver, options: ProveOptions 
     const system = new TransitionSystem(lemmas);
     const induction = new Induction(system, claims, solver, steps);
     const { queries, obligations } = induction;
-    const sizes = system.premises.map(({ axiom }) => axiom?.sizes ?? TRUE);
-    if (queries.check(sizes) === 'unsat')
+    const sizes = new Sizes(system, solver, steps);
+    if (!sizes.allow())
       throw new Untranslatable('the requirements and assumptions contradict each other at every size, so any proof would be vacuous', span);
     const failures: Failure[] = [];
     for (const [at, obligation] of obligations.entries()) {
@@ -102,7 +103,9 @@ export function prove(lemmas: LemmasCode, solver: Solver, options: ProveOptions 
       if (failures.length >= maxFailures || failures.some((each) => each.claim === claim.name)) continue;
       options.onProgress?.(`${name}: ${claim.name} (${at + 1} of ${obligations.length})`);
       if (induction.discharge(obligation)) continue;
-      const counterexample = explains ? findCounterexample(lemmas, claim, step && system.steps.indexOf(step), solver, steps) : null;
+      const counterexample = explains
+        ? findCounterexample(lemmas, claim, step && system.steps.indexOf(step), sizes.worthSearching(), solver, steps)
+        : null;
       failures.push({
         claim: claim.name,
         claimSpan: claim.nameSpan,
@@ -135,9 +138,9 @@ export function prove(lemmas: LemmasCode, solver: Solver, options: ProveOptions 
     if (tested === 'untested') notCovered.push("a cross-check with real runs, because dsys couldn't set up a small deployment on its own");
     let sizeWarning: string | undefined;
     if (failures.length === 0) {
-      const isAtMost = (size: number): boolean => new Queries(system, solver, steps).check([...sizes, `(> n ${size})`]) === 'unsat';
-      if (!hasSmallDeployment(lemmas, solver, steps)) {
-        sizeWarning = `no deployment with up to ${maxNodes} nodes meets the requirements`;
+      const isAtMost = (size: number): boolean => !sizes.allow(`(> n ${size})`);
+      if (!hasSmallDeployment(lemmas, sizes, solver, steps)) {
+        sizeWarning = `dsys found no deployment with up to ${maxNodes} nodes that meets the requirements`;
         notCovered.push(`whether the proof is vacuous: ${sizeWarning}`);
       } else if (isAtMost(100)) {
         let most = 1;
@@ -169,9 +172,14 @@ export function prove(lemmas: LemmasCode, solver: Solver, options: ProveOptions 
 }
 
 /** The proof's logic can't count, so it may overlook that no deployment meets the premises. */
-function hasSmallDeployment(lemmas: LemmasCode, solver: Solver, steps: number): boolean {
-  for (let nodes = 1; nodes <= maxNodes; nodes++) {
-    if (new Queries(new TransitionSystem(lemmas, nodes), solver, steps).check(['(>= n 1)']) === 'sat') return true;
+function hasSmallDeployment(lemmas: LemmasCode, sizes: Sizes, solver: Solver, steps: number): boolean {
+  try {
+    for (let nodes = 1; nodes <= maxNodes; nodes++) {
+      if (!sizes.allow(`(<= n ${nodes})`)) continue;
+      if (new Queries(new TransitionSystem(lemmas, nodes), solver, steps).check(['(>= n 1)']) === 'sat') return true;
+    }
+  } catch (error) {
+    if (!(error instanceof Untranslatable)) throw error;
   }
   return false;
 }
@@ -186,6 +194,6 @@ function gapsOf({ protocol, claims }: LemmasCode, faults: CoveredFaults): string
     ...(faults.lostDisks ? [] : ['lost disks']),
     ...(faults.unsyncedWrites ? [] : ['crashes that lose the writes since the last `sync`']),
     ...atomicWriteAssumption(protocol).map((text) => `a crash in a handler: dsys assumes that ${text}`),
-    'liveness, answers to clients, `assert` statements and run-time errors',
+    'liveness, answers to clients, integer overflow, and errors and `assert`s in handlers',
   ];
 }

@@ -41,7 +41,7 @@ export interface Axiom {
   readonly condition: Term;
   readonly formula: Term;
   readonly sorts: readonly string[];
-  /** What the formula implies about the number of nodes. It serves only to detect vacuous proofs. */
+  /** What the formula implies about the number of nodes. It serves only to detect vacuous proofs, and to choose sizes. */
   readonly sizes?: Term;
 }
 
@@ -198,22 +198,31 @@ export class Quorums {
     const mayBeSlices = this.cast.hasByzantine && families.length === 2 && families.every(({ least }) => least === undefined);
     const [first, second] = families as [Family, Family];
     const overlap = (a: SetValue, b: SetValue): Term => values.over('exists', a, (node) => and(isLoyal(node), b.has(node)));
-    const formula = mayBeSlices
-      ? this.quantify('forall', first, (a) =>
-          this.quantify('forall', second, (b) => implies(and(overlap(a, a), overlap(b, b)), overlap(a, b))),
-        )
-      : this.share(families, isLoyal);
-    // Two thresholds have disjoint quorums if both fit into their nodes side by side.
-    const size = first.within === second.within && first.least && second.least && first.within?.size;
-    const sizes = size
-      ? or(...[first.least, second.least, `(+ ${first.least} ${second.least})`].map((least) => `(> ${least} ${size})`))
-      : TRUE;
-    return {
-      condition: TRUE,
-      formula,
-      sizes: families.length === 2 ? sizes : TRUE,
-      sorts: values.nodes ? [] : families.map(({ sort }) => sort),
-    };
+    const { within } = first;
+    if (!within || families.some((family) => family.within !== within)) {
+      const formula = mayBeSlices
+        ? this.quantify('forall', first, (a) =>
+            this.quantify('forall', second, (b) => implies(and(overlap(a, a), overlap(b, b)), overlap(a, b))),
+          )
+        : this.share(families, isLoyal);
+      return { condition: TRUE, formula, sorts: values.nodes ? [] : families.map(({ sort }) => sort) };
+    }
+    // Thresholds intersect unless each loyal node can be left out of one quorum.
+    const leastSizes = families.map(({ least }) => least);
+    const intersectWith = (byzantine: Term): Term =>
+      or(
+        ...leastSizes.map((least) => `(> ${least} ${within.size})`),
+        `(> (+ ${leastSizes.join(' ')}) (+ (* ${families.length - 1} ${within.size}) ${byzantine}))`,
+      );
+    if (!values.nodes)
+      return {
+        condition: TRUE,
+        formula: this.share(families, isLoyal),
+        sizes: intersectWith('0'),
+        sorts: families.map(({ sort }) => sort),
+      };
+    const byzantine = countOf(values.nodes.map((node) => and(within.nodes.has(node), this.isByzantine(node))));
+    return { condition: TRUE, formula: intersectWith(byzantine), sorts: [] };
   }
 
   /** What follows from counting. Call it after all code has been translated. A search among a few nodes counts exactly instead. */

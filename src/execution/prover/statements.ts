@@ -92,8 +92,9 @@ export class Translator extends Expressions {
         this.loop(statement, frame);
         break;
       default:
+        if (statement.kind === 'assert' && frame.checks) this.check(this.condition(statement.condition, frame), frame);
         // Timers can fire at any moment anyway. Events and answers to clients change no state.
-        for (const each of expressionsOf(statement)) if (this.hasEffects(each)) this.evaluate(each, frame);
+        for (const each of expressionsOf(statement)) if (frame.checks || this.hasEffects(each)) this.evaluate(each, frame);
         if (statement.kind === 'call-used' && statement.variable !== null) {
           frame.locals.set(statement.variable, { type: { kind: 'Call' }, value: values.arbitrary({ kind: 'Call' }) });
         }
@@ -169,8 +170,11 @@ export class Translator extends Expressions {
         const fields = new Map(values.fields(record, whole));
         return values.record(record, [...fields.set(step.name, into(fields.get(step.name) ?? inexact(), at + 1)).values()]);
       }
+      const isNewEntry = at === keys.length - 1 && statement.operator === 'set';
+      if (key && whole.kind === 'map' && !isNewEntry) this.check(whole.has(key), frame);
       if (key && whole.kind === 'map') return values.put(whole, key, into(whole.get(key), at + 1));
       if (!key || whole.kind !== 'list') inexact();
+      this.check(isIndex(termOf(key), whole.size), frame);
       const item = into(whole.at(termOf(key)), at + 1);
       return { ...whole, at: (index) => values.pick(`(= ${index} ${termOf(key)})`, item, whole.at(index)) };
     };

@@ -47,6 +47,9 @@ export interface Premise {
   readonly axiom: Axiom | null;
 }
 
+/** Among a few nodes, all combinations of quorums that aren't thresholds are listed. This is the logarithm of their number. */
+const maxQuorumBits = 16;
+
 interface Receipt {
   readonly message: string;
   readonly record: Symbolic;
@@ -135,6 +138,11 @@ export class TransitionSystem {
     if (condition.kind === 'intrinsic' && condition.name === 'intersect') {
       try {
         const families = condition.arguments.map((each) => translator.family(each, frame));
+        if (
+          families.some(({ least }) => least === undefined) &&
+          Math.max(2, families.length) * (this.values.nodes?.length ?? 0) > maxQuorumBits
+        )
+          throw new Untranslatable('there are too many quorums to list', condition.span);
         return this.quorums.intersection(families.length === 1 ? [...families, ...families] : families);
       } catch (error) {
         if (error instanceof Inexact) return null;

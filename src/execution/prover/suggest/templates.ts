@@ -51,7 +51,9 @@ export class Templates {
       ...messages.map((message) => this.template([message])),
       ...this.stateOf(member.variable).flatMap((collection) => this.inside([member], collection)),
       ...this.vocabulary.messages.map((name) => this.sameSender(name)),
-      ...(relatesNodes ? [member, ...messages] : []).map((first) => this.template([first, other])),
+      ...(relatesNodes
+        ? [member, ...messages].map((first) => this.template([first, other]))
+        : messages.map((each) => this.announced(each, other))),
     ];
   }
 
@@ -112,6 +114,12 @@ export class Templates {
     const tests = operands.flatMap((x) => atoms.about(x));
     const comparisons = operands.flatMap((x, at) => operands.slice(0, at).flatMap((y) => atoms.between(x, y)));
     return { binders, atoms: [...atoms.predicates(bound.filter(isNode)), ...tests, ...comparisons, ...more] };
+  }
+
+  /** The flags of all members once a message has been sent, as in "after any `Leave`, everybody has arrived". */
+  private announced(message: Binder, member: Binder): Template {
+    const flags = [...message.operands, ...this.stateOf(member.variable)].filter(({ type }) => type.kind === 'Bool');
+    return { binders: [message, member], atoms: flags.flatMap((flag) => this.atoms.about(flag)) };
   }
 
   /** Two messages of one sender, as in "a member votes only once in a term". */

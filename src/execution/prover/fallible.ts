@@ -1,0 +1,37 @@
+import type { Expression, Statement } from '../../language/model/code.ts';
+import { positiveLiteral } from './syntax.ts';
+
+/* Which code can end in a run-time error other than an overflow or a limit. A built-in that isn't listed here is assumed to. */
+
+const totalMethods: ReadonlySet<string> = new Set([
+  ...['size', 'is_empty', 'contains', 'map', 'flat_map', 'filter', 'find', 'count', 'any', 'all', 'sum', 'fold', 'sorted', 'sorted_by'],
+  ...['associate', 'to_list', 'to_set', 'get', 'index_of', 'reversed', 'keys', 'values', 'map_values', 'merge', 'or', 'is_none'],
+  ...['value', 'signer', 'met', 'satisfied', 'blocked'],
+]);
+const totalFunctions: ReadonlySet<string> = new Set(['abs', 'ceil', 'floor', 'round', 'hash', 'text']);
+
+/** Whether the outermost operation of an expression can fail. */
+export function canFail(part: Expression): boolean {
+  switch (part.kind) {
+    case 'binary':
+      return (part.operator === '/' || part.operator === 'mod') && !positiveLiteral(part.right) && !isGiven(part.right, 'n');
+    case 'method':
+      return (
+        !totalMethods.has(part.method) && !(isGiven(part.receiver, 'members') && ['first', 'last', 'min', 'max'].includes(part.method))
+      );
+    case 'intrinsic':
+      return part.name === 'min' || part.name === 'max' ? part.arguments.length < 2 : !totalFunctions.has(part.name);
+    case 'convert':
+      return part.conversion === 'from-data';
+    case 'field':
+      return part.object.type.kind === 'Call';
+    default:
+      return part.kind === 'index';
+  }
+}
+
+export function canStatementFail(statement: Statement): boolean {
+  return statement.kind === 'assert' || (statement.kind === 'assign' && statement.place.steps.some(({ kind }) => kind === 'index'));
+}
+
+const isGiven = (part: Expression, name: string): boolean => part.kind === 'given' && part.name === name;
