@@ -38,7 +38,8 @@ describe.each([
   ['Memorystore(tier: "STANDARD_HA")', 2, 30, ['lost_writes']],
   ['ElastiCache(automatic_failover_enabled: true, failover: 20s)', 2, 20, ['lost_writes']],
   ['MSK(failover: 20s)', 3, 20, ['lost_writes']],
-  ['MSK(unclean_leader_election_enable: false, failover: 20s)', 2, 20, []],
+  ['MSK(unclean_leader_election_enable: false, failover: 20s)', 2, 20, ['lost_writes']],
+  ['MSK(unclean_leader_election_enable: false, failover: 20s)', 3, 20, []],
   ['S3(failover: 5s)', 3, 5, []],
   ['SQS(failover: 5s)', 3, 5, []],
 ])('%s on %i nodes', (run, size, seconds, outcomes) => {
@@ -103,4 +104,36 @@ test.each([true, false])('a run of MSK loses writes only with unclean elections 
     }`;
   const [[result] = []] = prepared(textOf(`MSK(unclean_leader_election_enable: ${unclean})`, 3, zoneLoss, laggardReturnsFirst)).runs();
   expect(result?.expectations[0]?.held).toBe(!unclean);
+});
+
+test.each([
+  'crash 2 of db',
+  'crash 1 of db with (recovers: true)',
+  'crash 2 of db with (recovers: true)',
+  'crash 1 of db with (recovers: true, loses: all)',
+  'crash 2 of db with (recovers: true, loses: all)',
+  'crash 3 of db with (recovers: true, loses: unsynced)',
+])('under `%s`, MSK suffers whatever Kafka does', (faults) => {
+  for (const [size, least] of [
+    [2, 1],
+    [3, 1],
+    [3, 2],
+  ]) {
+    const settings = `replication_factor: ${size}, min_insync_replicas: ${least}, unclean_leader_election_enable: false`;
+    const suffered = (text: string) => {
+      const { system } = check(text);
+      return outcomesOf(new Engine(system).assess(0, system.faultModels[0]!).harms);
+    };
+    const kafka = textOf(`Kafka(${settings})`, size!, faults, 'node voter[3]').replace('on db', 'on broker: db, controller: voter');
+    expect(suffered(textOf(`MSK(${settings})`, size!, faults)), settings).toEqual(expect.arrayContaining([...suffered(kafka)]));
+  }
+});
+
+test.each([
+  ['outage 1 of [a, b, c]', true],
+  ['outage 2 of [b, c]', false],
+  ['outage 1 of [power]', false],
+])('the volume of Aurora needs two zones, even those without instances (%s)', (faults, isUp) => {
+  const { system } = check(textOf('Aurora', 2, faults, 'domain power = b + c'));
+  expect(staysUp(new Engine(system).assess(0, system.faultModels[0]!))).toBe(isUp);
 });

@@ -8,7 +8,8 @@ import { runScenario } from '../support/run-scenarios.ts';
 
 function checked(body: string) {
   const products = new Set([...body.matchAll(/\brun (\w+)/g)].map(([, name]) => name));
-  const report = checkedFile('limits.dsys', `import ${[...products]} from "dsys/products"\nsystem S { ${body} }`);
+  const imports = [...products].map((name) => `import ${name} from "dsys/${name === 'Patroni' ? 'replication/patroni' : 'products'}"`);
+  const report = checkedFile('limits.dsys', `${imports.join('\n')}\nsystem S { ${body} }`);
   const said = (kind: string) =>
     report.systems
       .flatMap((each) => systemSummary(report, each, { scenarios: 'apart' }))
@@ -33,7 +34,7 @@ describe('fixes', () => {
 
   test('raise the `ttl` of Patroni instead of adding a watchdog that fires too early', () => {
     const patroni = (more: string) =>
-      checked(`${crash(3)}  run Etcd on d  run Postgres(synchronous_mode: true, ttl: 20s, loop_wait: 20s${more}) on d`);
+      checked(`${crash(3)}  run Etcd on d  run Patroni(synchronous_mode: true, ttl: 20s, loop_wait: 20s${more}) on postgres: d, etcd: d`);
     const { fixes, messages } = patroni('');
     expect(fixes[0]).toContain('`ttl` to 40s');
     expect(fixes.join()).not.toContain('watchdog');
@@ -198,4 +199,41 @@ test('a node in no zone is not reported as a zone that never fails', () => {
   expect(
     checked(`${zones('d[3] in [a, b, c]')}  node w  faults C { crash 1 of nodes }  run Etcd on d + w`).said('not-checked'),
   ).not.toContain('-1');
+});
+
+describe("runs can't pass on what only the product knows", () => {
+  const open = (run: string, action: string, expectation: string, call = 'Submit(command: unique)') => {
+    const { system } = checked(`node d[3]  node client  run ${run} as store on d  service Api { needs store }
+      workload W on client { call ${call} to any(d) with (rate: 1/s, timeout: 1s) }
+      scenario X (duration: 50s, seeds: 1) { at 20s ${action}  expect ${expectation} }`);
+    const programs = [compileDeployment(system!, 0)];
+    const request = { system: system!, programs, scenario: system!.scenarios[0]!, variant: null, firstSeed: 1, seeds: 1, trace: false };
+    return runScenario(request).verdicts[0]?.notChecked ?? '';
+  };
+  const powerCut = 'crash(d, loses: unsynced, for: 100ms)';
+
+  test.each([
+    ['NatsJetStream(num_replicas: 3', 'sync_always: false', 'sync_always: true', powerCut, 'lost_writes(Submit) == 0'],
+    ['ZooKeeper(tick_time: 1s', 'force_sync: false', 'force_sync: true', powerCut, 'lost_writes(Submit) == 0'],
+    [
+      'Kafka(replication_factor: 3',
+      'offsets_topic_replication_factor: 1',
+      'partitions: 1',
+      'crash(d[0], for: 1s)',
+      'downtime(Api) <= 45s',
+      'Produce(value: unique)',
+    ],
+  ])('%s, %s)', (run, wrong, right, action, expectation, call?) => {
+    expect(open(`${run}, ${wrong})`, action, expectation, call)).toContain("runs don't show");
+    expect(open(`${run}, ${right})`, action, expectation, call)).toBe('');
+  });
+
+  test('an `unchecked` line applies if the faults bring it about', () => {
+    expect(open('Aurora', 'isolate(d[0], for: 500ms)', 'success(Read) >= 1%', 'Read()')).toContain('cut off but still running');
+    expect(open('Aurora', 'crash(d[0])', 'success(Read) >= 1%', 'Read()')).not.toContain("runs don't show");
+  });
+
+  test('a risk of losing writes leaves downtime checked', () => {
+    expect(open('NatsJetStream(num_replicas: 3)', powerCut, 'downtime(Api) <= 1min')).toBe('');
+  });
 });

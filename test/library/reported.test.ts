@@ -19,6 +19,9 @@ test.each([
   ['managed-redis', 'Login stops', 'Redis as', 'ElastiCache(automatic_failover_enabled: true) as'],
   ['nats-power-cut', '`sync_always` is off', 'sync = false', 'sync = true'],
   ['constant-hides-fix', 'in-sync replicas', 'racks = false', 'racks = true'],
+  ['msk-two-zones', 'have fallen behind', 'crash 1 of broker with (recovers: true)', 'rolling 1 of broker'],
+  ['aurora-two-zones-lost', 'without two of its three zones', 'outage 2 zones', 'crash 2 of db'],
+  ['ceph-no-tiebreaker', 'the tiebreaker', '[a, a, a, b, b]', '[a, a, c, b, b]'],
   ['misleading-count', '2 of 5 members are left', '1 of [east, west]', '1 of [e1, w1]'],
 ])('%s fails until it is repaired', (name, reason, from, to) => {
   const text = input(name).replace('import Redis', 'import ElastiCache, Redis');
@@ -37,6 +40,9 @@ test.each([
   ['catch-up-contradiction', catchUp, 'awareness: true', 'awareness: false'],
   ['hdfs-standby-namenode', 'place the role `journalnode`', 'crash 1', 'crash 2'],
   ['unclean-still-stops', 'Ingest', 'enable: true', 'enable: false'],
+  ['ceph-site-without-monitor', 'run two in each site', 'crash 1', 'crash 2'],
+  ['patroni-ttl', 'up to 23s', 'synchronous_mode: true, ', ''],
+  ['short-trusting-period', 'survives', '3d)', '3d, client_refresh_rate: 1.0)'],
   ['quorum-across-sites', 'one `run` line with `multi_dc`', 'East or West', 'East, West'],
   ['mongodb-bursts', 'writes can take up to 2s each until 35s', 'outage 1', 'outage 2'],
 ])('%s passes, and says "%s"', (name, statement, from, to) => {
@@ -47,6 +53,7 @@ test.each([
 
 test.each([
   ['mongo-arbiter-grow', /^[^\n]*setDefaultRWConcern.*rs\.add.*'majority'/s],
+  ['mongo-two-arbiters', /^[^\n]*setDefaultRWConcern.*rs\.remove/s],
   ['mongo-set-priority', /members\[i\]\.priority/],
   ['vault-upgrade', /snapshot save.*the active server/],
   ['etcd-snapshot', /snapshot save.*only one healthy member/],

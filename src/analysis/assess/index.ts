@@ -51,6 +51,7 @@ export {
   runCoverage,
 } from './gaps/injected-faults.ts';
 export { limitApplies, uncheckedFaults } from './gaps/product-limits.ts';
+export { injectedBy, limitsOfRuns, type RunLimit } from './gaps/run-limits.ts';
 export { coversByzantine, hasUnknownByzantine, hasUnknownLostDisks } from './gaps/unknown-safety.ts';
 export { isUnplaced, unplacedMembers, unplacedNodes } from './gaps/unplaced-nodes.ts';
 export { isBudgetCovered, isDeafnessOpen, survivesDiskLoss } from './gaps/wider-faults.ts';

@@ -1,12 +1,32 @@
 import { zonesAround } from '../../language/model/placement.ts';
 import type { Need } from '../../language/model/service.ts';
-import type { Deployment, System } from '../../language/model/system.ts';
+import type { Deployment, FaultModel, System, Zone } from '../../language/model/system.ts';
 
 /** `spans_regions`: the members are in several outermost zones, and one of those has inner zones. */
 export function spansRegions({ nodes, zones }: System, { members }: Deployment): boolean {
   const around = zonesAround(nodes, zones);
   const outermost = new Set(members.flatMap((node) => around(node).filter((zone) => zones[zone]?.parent === -1)));
   return outermost.size > 1 && zones.some(({ parent }) => outermost.has(parent));
+}
+
+/** `zones_down`: how many of the members' innermost zones, and of the zones beside those, can be down at once. */
+export function zonesDown({ nodes, zones }: System, { members }: Deployment, model: FaultModel | null): number {
+  const parents = new Set(members.flatMap((node) => zones[nodes[node]?.zone ?? -1]?.parent ?? []));
+  const isInnermost = (zone: Zone): boolean => !zone.domainKind && !zone.fault && !zones.some(({ parent }) => parent === zone.index);
+  const near = zones.filter((zone) => parents.has(zone.parent) && isInnermost(zone)).map(({ index }) => index);
+  const lostWith = (zone: number): number[] => near.filter((each) => each === zone || zones[zone]?.covers?.includes(each));
+  const outages = (model?.budgets ?? []).filter((budget) => budget.kind === 'outage');
+  const largest = outages.flatMap(({ zones: targets, count }) =>
+    targets
+      .map((zone) => lostWith(zone).length)
+      .sort((a, b) => b - a)
+      .slice(0, count),
+  );
+  const reachable = new Set(outages.flatMap((budget) => budget.zones.flatMap(lostWith)));
+  return Math.min(
+    reachable.size,
+    largest.reduce((sum, size) => sum + size, 0),
+  );
 }
 
 /** `has_alternative`: a service can use another deployment of the same protocol instead of this one. */

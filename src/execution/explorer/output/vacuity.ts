@@ -7,6 +7,7 @@ import { enumerated, formatDuration } from '../../../base/units.ts';
 import { isRefusable } from '../../../language/model/answers.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
+import { limitsUnder } from '../../simulator/verdicts/product-limits.ts';
 import { protocolsOf, statementsOf } from '../environment/explored-code.ts';
 import type { ExplorationResult } from '../explore.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
@@ -55,7 +56,7 @@ export function vacuityOf(system: System, exploration: Exploration, explored: Ex
   const sentences = [
     ...(hasNothingToCheck ? ['any property, because there is no `invariant`, `assert` or `expect`'] : unchecked),
     // An exploration that only asks for runs proves nothing, so it needs no faults.
-    ...(ending === 'settled' ? [] : untriedFaults(system, exploration)),
+    ...(ending === 'settled' ? [] : [...untriedFaults(system, exploration), ...limitsUnder(system, exploration.faults)]),
     ...(coverage
       ? [
           ...unreachedTime(explored),

@@ -23,6 +23,7 @@ import { frequency } from './frequency.ts';
 import { noUpdate } from './histories.ts';
 import { idleFaultVerdicts } from './idle-fault-verdicts.ts';
 import { neverTriggered } from './not-checked.ts';
+import { withProductLimits } from './product-limits.ts';
 import { seedsOf, type Tallied, type TalliedOutcome } from './tally.ts';
 
 export interface ScenarioVerdicts {
@@ -73,7 +74,10 @@ export function verdictsOf(system: System, scenario: Scenario, tallied: Tallied)
   const indices = [...scenario.expectations.keys()];
   return {
     verdicts: [
-      ...expectations.map(({ verdict }, at) => ({ ...verdict, limit: limitOf(system, scenario.expectations[at] as Expectation)?.limit })),
+      ...expectations.map(({ verdict }, at) => {
+        const expectation = scenario.expectations[at] as Expectation;
+        return { ...withProductLimits(system, scenario, expectation, verdict), limit: limitOf(system, expectation)?.limit };
+      }),
       ...properties,
       ...lateVerdicts(system, scenario),
       ...unmetVerdicts(scenario, outcomes),

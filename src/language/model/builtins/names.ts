@@ -237,6 +237,12 @@ export const deploymentNames = {
     example: 'requires liveness not spans_regions',
     where: 'requires',
   },
+  zones_down: {
+    signature: 'zones_down: Int',
+    summary: "How many zones can be down at once among the members' innermost zones and the zones beside them, with or without members.",
+    example: 'requires liveness zones_down <= 1',
+    where: 'requires',
+  },
   catches_up: {
     signature: 'catches_up: Bool',
     summary:
