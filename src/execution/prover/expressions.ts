@@ -5,9 +5,10 @@ import { sentMessageOf } from '../../language/model/lemmas.ts';
 import type { Type } from '../../language/model/types.ts';
 import { undeliveredMessageOf } from '../../language/model/undelivered.ts';
 import { childrenOf, draws, walkWithCalls } from '../../language/model/walk.ts';
-import { canFail, canStatementFail } from './fallible.ts';
-import { and, escaped, FALSE, implies, integer, not, or, quantified, type Term, TRUE, tokensOf } from './formula.ts';
-import { type Frame, frameOf, Untranslatable } from './frame.ts';
+import { refuseFallible, refuseFallibleStatement } from './fallible.ts';
+import { and, escaped, FALSE, implies, not, or, quantified, type Term, TRUE, tokensOf } from './formula.ts';
+import { type Approximation, type Frame, frameOf, Untranslatable } from './frame.ts';
+import { translateLiteral } from './literals.ts';
 import { isElementIfAny, translateMethod } from './methods.ts';
 import type { Family, Quorums, Universe } from './quorums.ts';
 import { freeLocalsOf, positiveLiteral } from './syntax.ts';
@@ -29,13 +30,6 @@ import {
 } from './values.ts';
 
 type Of<Kind extends Expression['kind']> = Extract<Expression, { kind: Kind }>;
-
-/** Code that is translated to an arbitrary value. If `isFixed`, that value depends only on the code's local variables. */
-export interface Approximation {
-  readonly symbol: string;
-  readonly span: Span;
-  readonly isFixed: boolean;
-}
 
 /** Every call is inlined, so the work has to be limited. These count evaluated expressions and declared symbols. */
 const [maxWork, maxSymbols] = [2_000_000, 30_000];
@@ -85,25 +79,9 @@ export abstract class Expressions {
     } catch (error) {
       if (!(error instanceof Inexact)) throw error;
       this.refuseEffects(expression);
-      if (frame.checks) this.refuseErrors(expression);
+      if (frame.checks && !this.values.nodes) this.walk(expression, refuseFallibleStatement, refuseFallible);
       return this.approximate(expression, frame);
     }
-  }
-
-  /** An arbitrary value can't stand for code in an invariant that may fail instead of having a value. */
-  private refuseErrors(expression: Expression): void {
-    if (this.values.nodes) return;
-    const refuse = ({ span }: Expression | Statement): never => {
-      throw new Untranslatable(
-        "an invariant is broken if this fails at run time, and the code around it can't be translated to logic. Use an operation that can't fail, such as `get` with a default",
-        span,
-      );
-    };
-    this.walk(
-      expression,
-      (each) => canStatementFail(each) && refuse(each),
-      (part) => canFail(part) && refuse(part),
-    );
   }
 
   protected refuseEffects(expression: Expression): void {
@@ -218,7 +196,7 @@ export abstract class Expressions {
     if ('name' in expression && expression.name.includes('.')) inexact();
     switch (expression.kind) {
       case 'literal':
-        return this.literal(expression);
+        return translateLiteral(expression, values);
       case 'local':
         return frame.locals.get(expression.name)?.value ?? inexact();
       case 'state':
@@ -322,16 +300,6 @@ export abstract class Expressions {
       default:
         return inexact();
     }
-  }
-
-  private literal({ value, type: written }: Of<'literal'>): Symbolic {
-    const type = written.kind === 'Optional' ? written.of : written;
-    if (value === null) return { kind: 'optional', isSome: FALSE, value: null };
-    if (typeof value === 'object') inexact();
-    if (typeof value === 'boolean') return bool(String(value));
-    return type.kind === 'Int' && typeof value === 'number'
-      ? scalar('Int', integer(value))
-      : this.values.literal(type, JSON.stringify(value));
   }
 
   private intrinsic(expression: Of<'intrinsic'>, frame: Frame): Symbolic {

@@ -1,4 +1,5 @@
 import type { Expression, Statement } from '../../language/model/code.ts';
+import { Untranslatable } from './frame.ts';
 import { positiveLiteral } from './syntax.ts';
 
 /* Which code can end in a run-time error other than an overflow or a limit. A built-in that isn't listed here is assumed to. */
@@ -10,8 +11,21 @@ const totalMethods: ReadonlySet<string> = new Set([
 ]);
 const totalFunctions: ReadonlySet<string> = new Set(['abs', 'ceil', 'floor', 'round', 'hash', 'text']);
 
+const refusal =
+  "an invariant is broken if this fails at run time, and the code around it can't be translated to logic. Use an operation that can't fail, such as `get` with a default";
+
+/** An arbitrary value can't stand for code in an invariant that may fail instead of having a value. */
+export function refuseFallible(part: Expression): void {
+  if (canFail(part)) throw new Untranslatable(refusal, part.span);
+}
+
+export function refuseFallibleStatement(statement: Statement): void {
+  const hasIndex = statement.kind === 'assign' && statement.place.steps.some(({ kind }) => kind === 'index');
+  if (statement.kind === 'assert' || hasIndex) throw new Untranslatable(refusal, statement.span);
+}
+
 /** Whether the outermost operation of an expression can fail. */
-export function canFail(part: Expression): boolean {
+function canFail(part: Expression): boolean {
   switch (part.kind) {
     case 'binary':
       return (part.operator === '/' || part.operator === 'mod') && !positiveLiteral(part.right) && !isGiven(part.right, 'n');
@@ -28,10 +42,6 @@ export function canFail(part: Expression): boolean {
     default:
       return part.kind === 'index';
   }
-}
-
-export function canStatementFail(statement: Statement): boolean {
-  return statement.kind === 'assert' || (statement.kind === 'assign' && statement.place.steps.some(({ kind }) => kind === 'index'));
 }
 
 const isGiven = (part: Expression, name: string): boolean => part.kind === 'given' && part.name === name;

@@ -65,3 +65,10 @@ export class Untranslatable extends Error {
     super(message);
   }
 }
+
+/** Code that is translated to an arbitrary value. If `isFixed`, that value depends only on the code's local variables. */
+export interface Approximation {
+  readonly symbol: string;
+  readonly span: Span;
+  readonly isFixed: boolean;
+}
