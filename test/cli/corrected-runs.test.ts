@@ -62,3 +62,8 @@ it.each([
   const text = `system S { node a  node b  ${lines}  scenario X (duration: 5s) { at 1s crash(a)  expect downtime(A) <= 2s } }`;
   expect(whyOutdated(text)).toEqual(isClosed ? expect.stringContaining("didn't follow all dependencies") : null);
 });
+
+it("running a user's program", () => {
+  const text = 'external protocol P { operation Ask() }  system S { node a  run P on a  scenario X (duration: 1s) {} }';
+  expect(whyOutdated(text)).toContain("didn't behave as Maelstrom's do");
+});

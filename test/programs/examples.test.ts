@@ -1,14 +1,14 @@
 // Real programs through the command line. Needs Go, which .ci/run installs.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { folderWith, Package } from '../cli/dsys.ts';
 import { generatorSeed, tries } from '../support/tries.ts';
-import { nodeWith, systemWith } from './support.ts';
+import { nodeWith, simulate, systemWith } from './support.ts';
 
 const folder = folderWith({ 'mine.dsys': systemWith(), 'echo.js': nodeWith('const handle = (body, m) => reply(m, { echo: body.echo });') });
 let dsys: Package;
@@ -139,6 +139,20 @@ test.each([
   expect(findings).toMatchObject([{ code: 'DS5010', message: expect.stringMatching(message) }]);
 });
 
+test('a run during which dsys was suspended starts again', () => {
+  const source = nodeWith(`function handle(_, m) {
+    if (!URL.slept) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, (URL.slept = 11_000));
+    reply(m, { value: 1 });
+  }`);
+  expect(simulate(source)).toMatchObject({ error: null, answers: ['1'] });
+  delete (URL as { slept?: number }).slept;
+});
+
+test("Node's deprecation warnings don't reach a run", async () => {
+  const env = { NODE_OPTIONS: '--pending-deprecation --throw-deprecation' };
+  expect((await dsys.run('run dsys/maelstrom/echo --program echo.js --runs 1'.split(' '), { cwd: folder, env })).code).toBe(0);
+});
+
 describe('naming a program', () => {
   test.each([
     ['run mine.dsys', /name its program with --program FILE/],
@@ -166,9 +180,16 @@ describe('naming a program', () => {
   });
 
   test('the API takes a path', async () => {
-    const { simulate } = createRequire(import.meta.url)(join(dsys.folder, 'dist/api/index.cjs'));
-    const report = await simulate('dsys/maelstrom/echo', { program: { Echo: join(folder, 'echo.js') }, runs: 1, search: 0 });
+    const api = createRequire(import.meta.url)(join(dsys.folder, 'dist/api/index.cjs'));
+    const report = await api.simulate('dsys/maelstrom/echo', { program: { Echo: join(folder, 'echo.js') }, runs: 1, search: 0 });
     expect(report.scenarios).toMatchObject([{ passed: true }]);
+  });
+
+  test('the campaign of a ready-made system can be moved', async () => {
+    expect((await command('run dsys/maelstrom/echo --program echo.js --campaign moved.campaign')).code).toBe(0);
+    mkdirSync(join(folder, 'a/b'), { recursive: true });
+    renameSync(join(folder, 'moved.campaign'), join(folder, 'a/b/moved.campaign'));
+    expect(await command('merge a/b/moved.campaign')).toMatchObject({ code: 0, stderr: '' });
   });
 
   test("a campaign opens without its program, and doesn't resume with another", async () => {

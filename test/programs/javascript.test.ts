@@ -1,5 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
+import { basename } from 'node:path';
+import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import { UnusableProgram } from '../../src/execution/programs/read-program.ts';
 import { folderWith } from '../cli/dsys.ts';
@@ -82,7 +84,12 @@ test.each([
   "process.stdin.setEncoding('utf8'); setTimeout(() => process.stdin.on('data', take), 1500)",
   "(async () => { for await (const line of require('readline').createInterface({ input: process.stdin })) take(line); })()",
 ])('input arrives through %s', (reading) => {
-  expect(simulate(`const take = (line) => console.error(JSON.parse(line).body.type); ${reading}`).log).toEqual(['init', 'ask']);
+  const take = `function take(line) {
+    const { src, dest, body } = JSON.parse(line);
+    console.error(body.type);
+    if (body.type === 'init') console.log(JSON.stringify({ src: dest, dest: src, body: { type: 'init_ok', in_reply_to: 1 } }));
+  }`;
+  expect(simulate(`${take} ${reading}`).log).toEqual(['init', 'ask']);
 });
 
 test('time and randomness depend on the seed and the node, and on nothing else', () => {
@@ -187,6 +194,7 @@ describe('a program that fails gets a finding', () => {
     ['throws', 'const deep = () => 1 + deep(); deep()', /RangeError/],
     ['protocol', "try { console.log('hello'); } catch {}", /isn't JSON: hello/],
     ['protocol', "console.log('[]')", /without `dest` or `body`/],
+    ['protocol', "console.log(JSON.stringify({ dest: 'n1', body: {} }))", /without `src`/],
     ['protocol', "send('n7', { type: 'ping' })", /`ping` to `n7`, which doesn't exist/],
     ['protocol', "reply(m, { value: 'text' })", /without a result of type Int/],
     ['protocol', "reply(m, { type: 'done' })", /neither `ask_ok` nor `error`/],
@@ -203,6 +211,18 @@ describe('a program that fails gets a finding', () => {
     expect(result).toMatchObject({ passed: false, findings: [{ code: 'DS5010' }] });
   });
 
+  test.each(['inline', 'linked'] as const)('at the line that its %s source map names', (sourcemap) => {
+    const contents = nodeWith('\n\ninterface Unused {}\nfunction handle(): void {\n  throw new Error("no");\n}');
+    const { outputFiles } = buildSync({
+      stdin: { contents, loader: 'ts', sourcefile: 'node.ts' },
+      sourcemap,
+      outfile: 'node.js',
+      write: false,
+    });
+    const files = Object.fromEntries(outputFiles.map(({ path, text }) => [basename(path), text]));
+    expect(simulate(files).error?.message).toContain(`at node.ts:${contents.split('\n').length - 1}: Error: no`);
+  });
+
   test("if it isn't deterministic", () => {
     const source = nodeWith('const handle = (_, m) => reply(m, { value: (URL.calls = (URL.calls ?? 0) + 1) });');
     expect(simulate(source).result).toMatchObject({ passed: false, findings: [{ code: 'DS5010', witness: { seed: 1 } }] });
@@ -213,4 +233,14 @@ describe('a program that fails gets a finding', () => {
     const scenario = 'at 0.5s byzantine(server[0], behavior: equivocate)  at 1s call Ask() from client to server[0]';
     expect(simulate(nodeWith('const handle = (_, m) => reply(m);'), systemWith({ scenario })).error?.fault).toBe('unsupported');
   });
+});
+
+test("`structuredClone` makes objects of the program's own classes", () => {
+  const source = nodeWith(`function handle(_, m) {
+    const value = { list: [new Map([[{}, new Set([new Date(0)])]])], bytes: new Uint8Array(1), error: new TypeError('x') };
+    const copy = structuredClone(value);
+    require('assert').deepStrictEqual(copy, value);
+    reply(m, { value: Number(copy.list[0] instanceof Map) });
+  }`);
+  expect(simulate(source)).toMatchObject({ error: null, answers: ['1'] });
 });

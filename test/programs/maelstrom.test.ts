@@ -45,6 +45,33 @@ describe('calls', () => {
     expect(JSON.parse(body!)).toEqual({ type: 'move_all', from: 1, to: 'b', msg_id: 1 });
   });
 
+  const asking = (...seconds: number[]) =>
+    seconds.map((at) => `at ${at}s call Ask() from client to server[0] with (timeout: 5s)`).join('  ');
+
+  test('a client lasts, counts from 1, and ignores a second answer', () => {
+    const source = nodeWith(`function handle(body, m) {
+      console.error(m.src, body.msg_id, typeof m.id);
+      if (body.msg_id > 1) reply(m, { value: 0, in_reply_to: 1 });
+      setTimeout(() => reply(m, { value: 1 }), 500);
+    }`);
+    const { log, answers } = simulate(source, systemWith({ scenario: asking(0.1, 0.2, 1) }));
+    expect([log, answers]).toEqual([
+      ['c1 1 number', 'c2 1 number', 'c1 2 number'],
+      ['1', '1', '1'],
+    ]);
+  });
+
+  test('calls wait for `init_ok`, for up to 10 s', () => {
+    const startingIn = (ms: number) =>
+      nodeWith('let ready = 0; const handle = (_, m) => reply(m, { value: ready });').replace(
+        'reply(message);',
+        `setTimeout(() => { ready = 1; reply(message); }, ${ms});`,
+      );
+    const text = systemWith({ scenario: asking(1, 11), duration: '12s' });
+    expect(simulate(startingIn(3_000), text).answers).toEqual(['1', '1']);
+    expect(simulate(startingIn(20_000), text).error?.message).toContain("didn't answer `init`");
+  });
+
   test('a trace names messages by their type, even if they are lost', () => {
     const source = nodeWith("const handle = (_, m) => m.src.startsWith('c') && send('n1', { type: 'hello', n: [1] });");
     const { rows } = simulate(source, systemWith({ scenario: 'at 0.5s crash(server[1])  at 1s call Ask() from client to server[0]' }));
@@ -132,7 +159,7 @@ describe('the ready-made systems tell a correct program from a wrong one', () =>
       reply(open.get(body.in_reply_to), { ...body, in_reply_to: open.get(body.in_reply_to).body.msg_id });
     }`;
   const exactIds = (step: string) => `let next = 2n ** 62n;
-    const handle = (body, m) => console.log(JSON.stringify({ dest: m.src, body: { type: 'generate_ok', in_reply_to: body.msg_id, id: 0 } })
+    const handle = (body, m) => console.log(JSON.stringify({ src: self, dest: m.src, body: { type: 'generate_ok', in_reply_to: body.msg_id, id: 0 } })
       .replace('"id":0', '"id":' + ((next += 3n) + ${step})));`;
   const refusing = "const handle = (_, m) => reply(m, { type: 'error', code: 11 });";
 
@@ -140,6 +167,7 @@ describe('the ready-made systems tell a correct program from a wrong one', () =>
     ['echo', 'const handle = (body, m) => reply(m, { echo: body.echo });', "const handle = (_, m) => reply(m, { echo: 'v1' });"],
     ['unique-ids', exactIds('BigInt(self[1])'), exactIds('0n')],
     ['broadcast', gossip('body.message', '{ messages: ALL }'), gossip('body.message', '{ messages: ALL }', 'setTimeout')],
+    ['g-set', gossip('body.element', '{ value: ALL }'), gossip('body.element', '{ value: ALL.filter(Boolean) }')],
     ['g-counter', gossip('body.delta', sum), gossip('1', sum)],
     ['pn-counter', gossip('body.delta', sum), gossip('Math.abs(body.delta)', sum)],
     ['lin-kv', proxy('lin-kv'), proxy('seq-kv')],
@@ -150,6 +178,43 @@ describe('the ready-made systems tell a correct program from a wrong one', () =>
     const codesOf = (code: string) => simulate(nodeWith(code), text, { runs: 2, trace: false }).result.findings.map((each) => each.code);
     expect(codesOf(correct)).toEqual([]);
     expect(new Set(codesOf(wrong))).toEqual(new Set(['DS5005']));
+  });
+
+  const resending = (read: string, giveUpMs: number) => `
+    const seen = new Set();
+    function handle({ type, message }, m) {
+      if (type === 'read') return reply(m, ${read});
+      if (type !== 'topology') seen.add(message);
+      if (type === 'copy') return;
+      reply(m);
+      if (type !== 'broadcast') return;
+      const timer = setInterval(() => nodes.forEach((n) => send(n, { type: 'copy', message })), 500);
+      setTimeout(() => clearInterval(timer), ${giveUpMs});
+    }`;
+  const counting = 'let count = 0; const handle = (_, m) => reply(m, { id: self + count++ });';
+  const store = (write: string, cas: string) => `${proxy('lin-kv').replace('function handle', 'function pass')}
+    const handle = (body, m) => (body.type === 'write' ? ${write} : body.type === 'cas' ? ${cas} : pass(body, m));`;
+
+  test.each([
+    [
+      'a read that empties the set',
+      'broadcast',
+      resending('{ messages: [...seen].filter((each) => seen.delete(each)) }', 600),
+      'convergent',
+    ],
+    ['giving up after 6 s', 'broadcast', resending('{ messages: [...seen] }', 6100), 'convergent'],
+    ['dropping 0', 'broadcast', gossip('body.message', '{ messages: ALL.filter(Boolean) }'), 'convergent'],
+    ['a misnamed result', 'broadcast', gossip('body.message', '{ values: ALL }'), 'without the field `messages`'],
+    ['a wrong sum', 'g-counter', gossip('1', sum), /the 48 acknowledged updates should give 1\d\d/],
+    ['no `cas`', 'lin-kv', store('pass(body, m)', "reply(m, { type: 'error', code: 10 })"), 'success(Cas)'],
+    ['not storing 0', 'lin-kv', store('(body.value ? pass(body, m) : reply(m))', 'pass(body, m)'), 'linearizable'],
+    ['taking `msg_id` for unique', 'unique-ids', 'const handle = (body, m) => reply(m, { id: body.msg_id });', 'repeated_results'],
+    ['a misnamed id', 'unique-ids', counting.replace('id:', 'uid:'), 'without the field `id`'],
+  ])('%s fails %s', (_, name, wrong, reason) => {
+    const text = readFileSync(`library/maelstrom/${name}.dsys`, 'utf8');
+    const scenarios = wrong.includes('6100') ? ['Partition'] : [];
+    const { findings } = simulate(nodeWith(wrong), text, { runs: 2, trace: false, scenarios }).result;
+    expect(findings.map(({ message }) => message).join()).toMatch(reason);
   });
 
   test('a correct program passes the shrunk scenario of a lost message', () => {

@@ -16,6 +16,7 @@ export function correctionOfRuns(code: SystemCode, scenarioName: string): string
   const { system } = expand(code, { isForRuns: true });
   const scenario = system?.scenarios.find(({ name }) => name === scenarioName);
   if (!system || !scenario) return null;
+  if (system.protocols.some(({ isExternal }) => isExternal)) return "its clients didn't behave as Maelstrom's do";
   if (attacksHarder(system, scenario)) return 'its Byzantine nodes neither signed their lies nor ran as twins';
   return followsMore(system, scenario) ? "its runs didn't follow all dependencies, switches and copies" : null;
 }

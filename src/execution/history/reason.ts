@@ -1,5 +1,6 @@
 /** Explains a violation in a history of registers: which write a read missed, and how its client knew of that write. */
 
+import { counted } from '../../base/units.ts';
 import type { Criterion } from '../../language/model/builtins/criteria.ts';
 import type { HistoryOperation, SequentialModel } from './model.ts';
 import { accessesOf, writersOf } from './registers.ts';
@@ -62,4 +63,16 @@ export function reasonOf(
     }
   }
   return null;
+}
+
+/** What the last read of a history should have returned, if it is a number and the order of the updates doesn't matter. Otherwise null. */
+export function expectedTotal(history: readonly HistoryOperation[], model: SequentialModel): string | null {
+  const isRead = ({ operation }: HistoryOperation): boolean => model.kind?.(operation) === 'read';
+  const read = history.findLast((each) => isRead(each) && each.response !== null);
+  const updates = history.filter((each) => !isRead(each));
+  if (!read || typeof read.result !== 'number' || !updates.every(({ operation }) => model.commutes?.(operation))) return null;
+  const answered = updates.filter(({ response }) => response !== null);
+  const state = answered.reduce((before, { operation, args }) => model.apply(before, operation, args).state, model.initial());
+  const open = answered.length < updates.length ? `, without the ${updates.length - answered.length} that got no answer` : '';
+  return `the ${counted(answered.length, 'acknowledged update')} should give ${model.apply(state, read.operation, read.args).result}${open}`;
 }

@@ -7,6 +7,7 @@ import { Category } from '../simulator/events/event-store.ts';
 import { ProgramFailure } from '../simulator/foreign-program.ts';
 import { Flag } from '../simulator/node-status.ts';
 import { EventKind } from '../simulator/trace/trace.ts';
+import { Clients } from './clients.ts';
 import { services } from './services.ts';
 import { answerOf, excerpt, type Line, requestBody, typeOf } from './wire.ts';
 
@@ -16,23 +17,15 @@ const servicesRole = 'services';
 /** The limit on messages and wake-ups in one simulated second. Naive gossip needs a few hundred for each node. */
 const maxActivity = (nodes: number): number => 10_000 + 2_000 * nodes;
 
-interface OpenRequest {
-  readonly call: Call;
-  readonly id: number;
-  /** The attempt that a refusal would be about. */
-  readonly attempt: number;
-}
-
 /** What the nodes of an external protocol share in one run: their addresses, and the requests of clients. */
 export class Cluster {
   readonly serviceNodes: readonly number[];
   /** `n0`, `n1` and so on, by node. */
   readonly ids: ReadonlyMap<number, string>;
   private readonly nodes: ReadonlyMap<string, number>;
-  /** By client. Maelstrom's clients have one open request at a time, so each request gets a client of its own. */
-  private readonly requests = new Map<string, OpenRequest>();
+  private readonly clients = new Clients();
   private readonly deliveries = new WeakMap<Call, number>();
-  private lastRequest = 0;
+  private lastMessage = 0;
   private activity = { second: 0, total: 0, byType: new Map<string | null, number>() };
 
   constructor(readonly host: DeploymentHost) {
@@ -49,10 +42,14 @@ export class Cluster {
     if (delivered > call.attempts) return null;
     this.deliveries.set(call, delivered);
     const { program } = this.host;
-    const id = ++this.lastRequest;
-    this.requests.set(`c${id}`, { call, id, attempt: call.message });
+    const client = this.clients.open(node, { call, attempt: call.message });
     const body = requestBody(this.operationOf(call), program.fieldsOfOperation(call.operation, call.fields));
-    return JSON.stringify({ src: `c${id}`, dest: this.ids.get(node), body: { ...body, msg_id: id } });
+    return JSON.stringify({ src: client.name, dest: this.ids.get(node), body: { ...body, msg_id: client.lastId } });
+  }
+
+  /** Maelstrom's network numbers the messages that it delivers. */
+  withId(line: string): string {
+    return line.replace('{', `{"id":${this.lastMessage++},`);
   }
 
   send(node: number, line: Line): void {
@@ -84,15 +81,17 @@ export class Cluster {
   }
 
   private answer(node: number, line: Line): void {
-    const request = this.requests.get(line.dest);
-    if (request === undefined) return;
-    if (line.body.in_reply_to !== request.id)
+    const client = this.clients.named(line.dest);
+    const answered = line.body.in_reply_to;
+    // A client ignores further answers to its earlier requests.
+    if (!client?.open || (typeof answered === 'number' && answered >= 1 && answered < client.lastId)) return;
+    if (answered !== client.lastId)
       throw new ProgramFailure('protocol', `the program answered a client with a wrong \`in_reply_to\`: ${excerpt(line.text)}`);
-    this.requests.delete(line.dest);
     const { host } = this;
-    const { call, attempt } = request;
+    const { call, attempt } = client.open;
+    this.clients.close(client);
     const operation = this.operationOf(call);
-    const answer = answerOf(operation, line);
+    const answer = answerOf(operation, line, this.resultFieldOf(call));
     if (answer.kind === 'result') {
       host.replyCall(node, call, operation.result.kind === 'Unit' ? null : host.program.fromValue(answer.value, operation.result));
       return;
@@ -106,6 +105,14 @@ export class Cluster {
     return services.has(dest)
       ? `\`${dest}\`, but its protocol has no \`role ${servicesRole}\``
       : `\`${excerpt(dest)}\`, which doesn't exist`;
+  }
+
+  /** The comment of an operation can say "Its result is the field `name`." */
+  private resultFieldOf(call: Call): string | undefined {
+    const { kernel, deployment } = this.host;
+    const { name } = this.operationOf(call);
+    const declared = kernel.system.protocols[deployment.protocol]?.operations.find((each) => each.name === name);
+    return /Its result is the field `([^`]+)`\./.exec(declared?.documentation ?? '')?.[1];
   }
 
   private operationOf({ operation }: Call): DeploymentHost['program']['operations'][number] {

@@ -12,6 +12,7 @@ import { type Body, gridOf, type Line, lineOf } from './wire.ts';
 
 /** The client that sends `init` and `topology`. */
 const setupClient = 'c0';
+const initSeconds = 10;
 const maxLineMib = 4;
 /** A node that is about to crash does so before one in this many changes of its disk, so that each of a few in a row can be hit. */
 const changesPerCrash = 6;
@@ -28,7 +29,10 @@ export class ProgramNode extends OpaqueNode {
   private readonly disk = new Disk(() => this.cluster.host.canSync(this.node));
   private guest: Guest | null = null;
   private deadline = Number.POSITIVE_INFINITY;
-  private needsTopology = false;
+  /** When the program got `init`, in ns, until it answers. */
+  private startedAt: number | null = null;
+  /** The lines of clients that wait for `init_ok`. */
+  private waiting: string[] = [];
 
   constructor(
     node: number,
@@ -39,10 +43,13 @@ export class ProgramNode extends OpaqueNode {
   }
 
   override start(): void {
-    const { ids } = this.cluster;
+    const { ids, host } = this.cluster;
     this.stop();
     this.guest = this.boot()(this.world());
-    this.setUp({ type: 'init', msg_id: 1, node_id: ids.get(this.node), node_ids: [...ids.values()] });
+    this.startedAt = host.kernel.now;
+    const hasTopology = host.program.operations.some(({ name }) => name === 'Topology');
+    this.waiting = hasTopology ? [this.setupLine({ type: 'topology', msg_id: 2, topology: gridOf([...ids.values()]) })] : [];
+    this.step(this.setupLine({ type: 'init', msg_id: 1, node_id: ids.get(this.node), node_ids: [...ids.values()] }));
   }
 
   override crash(loses?: Loss): void {
@@ -70,26 +77,27 @@ export class ProgramNode extends OpaqueNode {
 
   override operation(_: number, call: CallHandle): void {
     const line = this.cluster.request(this.node, call as Call);
-    if (line !== null) this.step(line);
+    if (line === null) return;
+    if (this.startedAt === null) this.step(line);
+    else if (this.cluster.host.kernel.now - this.startedAt <= initSeconds * 1e9) this.waiting.push(line);
+    else throw new ProgramFailure('protocol', `the program didn't answer \`init\` with \`init_ok\` within ${initSeconds} s`);
   }
 
-  private setUp(body: Body): void {
-    this.step(JSON.stringify({ src: setupClient, dest: this.cluster.ids.get(this.node), body }));
+  private setupLine(body: Body): string {
+    return JSON.stringify({ src: setupClient, dest: this.cluster.ids.get(this.node), body });
   }
 
   private step(line: string | null): void {
     if (this.guest === null) return;
     try {
-      this.wakeAt(this.guest.step(line));
+      this.wakeAt(this.guest.step(line && this.cluster.withId(line)));
     } catch (failure) {
       this.failure ??= failure;
     }
     if (this.failure === crashed) this.stop();
     if (this.failure !== null) throw this.failure;
     this.onStep?.();
-    if (!this.needsTopology) return;
-    this.needsTopology = false;
-    this.setUp({ type: 'topology', msg_id: 2, topology: gridOf([...this.cluster.ids.values()]) });
+    if (this.startedAt === null && this.waiting.length > 0) for (const next of this.waiting.splice(0)) this.step(next);
   }
 
   private wakeAt(deadline: number): void {
@@ -129,10 +137,8 @@ export class ProgramNode extends OpaqueNode {
   }
 
   private sent(line: Line): void {
-    const { cluster } = this;
-    if (line.dest === setupClient && line.body.type === 'init_ok')
-      this.needsTopology = cluster.host.program.operations.some(({ name }) => name === 'Topology');
-    cluster.send(this.node, line);
+    if (line.dest === setupClient && line.body.type === 'init_ok') this.startedAt = null;
+    this.cluster.send(this.node, line);
   }
 
   /** A stream that passes on each complete line that isn't blank. */

@@ -55,9 +55,10 @@ function javaScriptCode(path: string, bytes: Buffer): JavaScriptCode {
 
 function whyNotJavaScript(path: string, source: string, { message, stack }: Error): string {
   const extension = extname(path).toLowerCase();
-  if (!/^(\.[cm]?[jt]s)?$/.test(extension)) return `is neither JavaScript nor a WASI module; ${buildGo}`;
+  if (!/^(\.[cm]?[jt]s)?$/.test(extension))
+    return 'is neither JavaScript nor a WASI module; dsys runs JavaScript, and languages that compile to it or to WASI, such as TypeScript and Go';
   const needsBundler = extension.endsWith('ts') || /^\s*(import|export)\b/m.test(source);
-  const bundle = `npx esbuild ${basename(path)} --bundle --platform=node --outfile=node.cjs`;
+  const bundle = `npx esbuild ${basename(path)} --bundle --platform=node --sourcemap --outfile=node.cjs`;
   if (needsBundler) return `is TypeScript or an ES module; bundle it first: \`${bundle}\``;
   return `has a syntax error in line ${/:(\d+)\n/.exec(stack ?? '')?.[1] ?? 1}: ${message}`;
 }
@@ -76,9 +77,18 @@ function modulesOf(main: string): JavaScriptModule[] {
       if (!indices.has(required)) indices.set(required, indices.size);
       requires[name] = indices.get(required) as number;
     }
-    modules.push({ path: relative(dirname(main), file).split(sep).join('/'), source, requires });
+    modules.push({ path: relative(dirname(main), file).split(sep).join('/'), source, requires, sourceMap: sourceMapOf(file, source) });
   }
   return modules;
+}
+
+/** The map that a bundler has put into a module, or beside it. */
+function sourceMapOf(file: string, source: string): string | undefined {
+  const [, url] = /\n\/\/# sourceMappingURL=(\S+)\s*$/.exec(source) ?? [];
+  if (url === undefined) return undefined;
+  if (url.startsWith('data:')) return Buffer.from(url.slice(url.indexOf(',') + 1), 'base64').toString();
+  const stats = statSync(`${file}.map`, { throwIfNoEntry: false });
+  return stats?.isFile() && stats.size <= maxMib * 2 ** 20 ? readFileSync(`${file}.map`, 'utf8') : undefined;
 }
 
 /** Null for a module that can't be loaded. That is an error only if the `require` runs, since it may be optional or in a comment. */

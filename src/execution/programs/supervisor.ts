@@ -12,6 +12,8 @@ import { ProgramNode } from './program-node.ts';
 const sliceMs = 100;
 const maxSliceEvents = 4_096;
 const timeoutSeconds = 10;
+/** With less CPU time than this in a slice that timed out, dsys itself wasn't running. */
+const leastCpuSeconds = 1;
 
 const timed = once((): ((action: () => void) => void) => {
   const context = createContext({ action: null });
@@ -26,21 +28,28 @@ const timed = once((): ((action: () => void) => void) => {
   };
 });
 
-/** Runs a kernel whose nodes include programs. */
-export function supervise(kernel: Kernel): void {
+/** Runs a kernel whose nodes include programs. Returns false if the timeout was due to a suspension of dsys, and `mayRepeat` is set. */
+export function supervise(kernel: Kernel, mayRepeat: boolean): boolean {
+  let cpuBefore = process.cpuUsage();
+  const onSlice = (): void => {
+    cpuBefore = process.cpuUsage();
+  };
   const nodes = kernel.hosts.flatMap(({ instances }) => instances.filter((instance) => instance instanceof ProgramNode));
   try {
-    watchingRejections(() => runInSlices(kernel, nodes));
+    watchingRejections(() => runInSlices(kernel, nodes, onSlice));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    const { user, system } = process.cpuUsage(cpuBefore);
+    if (mayRepeat && user + system < leastCpuSeconds * 1e6) return false;
     const caught = nodes.find(({ failure }) => failure !== null)?.failure;
     kernel.fail(caught ?? new ProgramFailure('loops', `the program computed for ${timeoutSeconds} s without waiting for input or a timer`));
   } finally {
     for (const node of nodes) node.stop();
   }
+  return true;
 }
 
-function runInSlices(kernel: Kernel, nodes: readonly ProgramNode[]): void {
+function runInSlices(kernel: Kernel, nodes: readonly ProgramNode[], onSlice: () => void): void {
   let sliceEnd = 0;
   for (const node of nodes) {
     node.onStep = () => {
@@ -48,6 +57,7 @@ function runInSlices(kernel: Kernel, nodes: readonly ProgramNode[]): void {
     };
   }
   do {
+    onSlice();
     sliceEnd = performance.now() + sliceMs;
     kernel.pauseAt = kernel.steps + maxSliceEvents;
     timed()(() => kernel.run());

@@ -17,6 +17,8 @@ export interface JavaScriptModule {
   /** Relative to the folder of the main module. */
   readonly path: string;
   readonly source: string;
+  /** The JSON text of its source map. */
+  readonly sourceMap?: string | undefined;
   /** The index of the module behind each argument of `require`. */
   readonly requires: Readonly<Record<string, number>>;
 }

@@ -37,8 +37,10 @@ export function lineOf(text: string): Line {
   } catch {
     throw new ProgramFailure('protocol', `the program printed a line that isn't JSON: ${excerpt(text)}`);
   }
-  if (isBody(message) && typeof message.dest === 'string' && isBody(message.body)) return { text, dest: message.dest, body: message.body };
-  throw new ProgramFailure('protocol', `the program sent a message without \`dest\` or \`body\`: ${excerpt(text)}`);
+  if (!isBody(message) || typeof message.dest !== 'string' || !isBody(message.body))
+    throw new ProgramFailure('protocol', `the program sent a message without \`dest\` or \`body\`: ${excerpt(text)}`);
+  if (typeof message.src !== 'string') throw new ProgramFailure('protocol', `the program sent a message without \`src\`: ${excerpt(text)}`);
+  return { text, dest: message.dest, body: message.body };
 }
 
 /** The message with all digits of its numbers, since programs use 64-bit integers as ids. */
@@ -71,7 +73,8 @@ export function requestBody(operation: Operation, values: readonly unknown[]): B
 /** What a reply says about its call. After an `unknown` error, the call may still take effect. */
 export type Answer = { readonly kind: 'result'; readonly value: Value } | { readonly kind: 'refused' | 'unknown' };
 
-export function answerOf(operation: Operation, line: Line): Answer {
+/** @param field the field that must hold the result, if the operation names one. */
+export function answerOf(operation: Operation, line: Line, field?: string): Answer {
   const { body } = line;
   if (body.type === 'error') return errorAnswer(operation.result, body.code);
   const type = requestType(operation);
@@ -80,7 +83,8 @@ export function answerOf(operation: Operation, line: Line): Answer {
   if (body.type !== `${type}_ok`) throw wrong(`with neither \`${type}_ok\` nor \`error\``);
   const { result } = operation;
   if (result.kind === 'Unit') return { kind: 'result', value: null };
-  const key = resultKey(operation, body);
+  if (field !== undefined && !Object.hasOwn(body, field)) throw wrong(`without the field \`${field}\``);
+  const key = field ?? resultKey(operation, body);
   if (result.kind === 'Bool') return { kind: 'result', value: key === undefined || body[key] !== false };
   // JavaScript leaves out a field whose value is undefined.
   const given = key === undefined ? null : body[key];

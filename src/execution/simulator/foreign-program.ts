@@ -7,8 +7,8 @@ export interface ForeignProgram extends Program {
   readonly isMissing: boolean;
   /** All messages have one index, so a trace names them by their content. */
   typeOf(payload: Payload): string;
-  /** Replaces `kernel.run`, to stop a program that never waits, and to stop all programs at the end. */
-  supervise(kernel: Kernel): void;
+  /** Replaces `kernel.run`, to stop a program that never waits, and to stop all programs at the end. False asks to repeat the run. */
+  supervise(kernel: Kernel, mayRepeat: boolean): boolean;
 }
 
 export function isForeign(program: Program): program is ForeignProgram {

@@ -97,12 +97,16 @@ export function runOnce(
   return runWithSample(system, programs, scenario, seed, options).result;
 }
 
+/** How often a run of a user's program is started again because dsys was suspended during it. */
+const maxRepeats = 3;
+
 export function runWithSample(
   system: System,
   programs: readonly Program[],
   scenario: Scenario,
   seed: number,
   options: RunOptions,
+  repeats: number = maxRepeats,
 ): RunOutcome {
   const limits = { ...defaultSimulatorLimits, ...options.limits };
   const shouldStop = options.shouldStop ?? (() => false);
@@ -121,8 +125,8 @@ export function runWithSample(
   const reached = new Map<Expectation['expect'], Reached>();
   scheduleStart(kernel, faults, () => watchExpected(kernel, reached));
   const foreign = programs.find(isForeign);
-  if (foreign) foreign.supervise(kernel);
-  else kernel.run();
+  if (!foreign) kernel.run();
+  else if (!foreign.supervise(kernel, repeats > 0)) return runWithSample(system, programs, scenario, seed, options, repeats - 1);
   // After the last event, time simply advances to the end of the run.
   if (!kernel.error) kernel.now = kernel.end;
   const { open, unexercised } = kernel.error ? { open: [], unexercised: [] } : judgeTemporal(kernel);

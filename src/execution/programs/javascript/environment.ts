@@ -11,12 +11,13 @@ import { nodeCrypto, webCrypto } from './crypto.ts';
 import type { Callback, EventLoop } from './event-loop.ts';
 import { fileSystem } from './file-system.ts';
 import { outputStream, type StandardInput, virtualConsole } from './streams.ts';
+import { structuredCloneFor } from './structured-clone.ts';
 import { highResolutionTime, timerPromises, timers, virtualDate } from './timers.ts';
 
 /** These neither read the outside world nor use the event loop, so programs get the real ones. */
 const pureModules: readonly string[] = ['assert', 'assert/strict', 'buffer', 'querystring', 'string_decoder', 'url', 'util/types'];
 /** `Buffer` belongs to this realm, so its base classes must too. Otherwise `instanceof Uint8Array` would be false for it. */
-const sharedGlobals = { Buffer, Uint8Array, ArrayBuffer, TextEncoder, TextDecoder, URL, URLSearchParams, structuredClone, atob, btoa };
+const sharedGlobals = { Buffer, Uint8Array, ArrayBuffer, TextEncoder, TextDecoder, URL, URLSearchParams, atob, btoa };
 
 /** Installs the globals, and returns `process`. */
 export function installGlobals(loop: EventLoop, stdin: StandardInput): EventEmitter {
@@ -31,6 +32,7 @@ export function installGlobals(loop: EventLoop, stdin: StandardInput): EventEmit
     crypto: webCrypto(loop),
     Date: virtualDate(loop),
     performance: { timeOrigin: epochMs, now: () => world.now() / 1e6 },
+    structuredClone: structuredCloneFor(global),
     queueMicrotask: (run: Callback) => void global.Promise.resolve().then(run),
   });
   return process;

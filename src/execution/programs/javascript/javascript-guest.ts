@@ -11,6 +11,7 @@ import { builtinModules, installGlobals } from './environment.ts';
 import { type Callback, EventLoop } from './event-loop.ts';
 import { scriptOf } from './module-script.ts';
 import { takeRejections } from './rejections.ts';
+import { placeOf } from './source-places.ts';
 import { StandardInput } from './streams.ts';
 
 interface CompiledModule extends JavaScriptModule {
@@ -85,9 +86,7 @@ class JavaScriptGuest implements Guest {
 
   private failureOf(error: unknown, isRejection: boolean): ProgramFailure {
     const isError = types.isNativeError(error);
-    const frames = isError ? String(error.stack).split('\n') : [];
-    const places = frames.flatMap((frame) => /^\s+at (?:.*\()?(.+):(\d+):\d+\)?$/.exec(frame)?.slice(1, 3).join(':') ?? []);
-    const place = places.find((each) => this.modules.some(({ path }) => each.startsWith(`${path}:`)));
+    const place = isError ? placeOf(String(error.stack), this.modules) : undefined;
     const what = isError ? `${error.name}: ${error.message}` : inspect(error, { breakLength: Number.POSITIVE_INFINITY });
     const how = isRejection ? "didn't handle a rejected promise" : 'threw an error';
     return new ProgramFailure('throws', `the program ${how}${place ? ` at ${place}` : ''}: ${excerpt(what.split('\n')[0] ?? '', 200)}`);

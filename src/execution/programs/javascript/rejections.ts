@@ -7,11 +7,15 @@ export function watchingRejections(action: () => void): void {
   const others = process.listeners('unhandledRejection');
   const keep = (reason: unknown): void => void reasons.push(reason);
   process.removeAllListeners('unhandledRejection').on('unhandledRejection', keep);
+  // With `--pending-deprecation`, `takeRejections` would cause a warning.
+  const { noDeprecation = false } = process as { noDeprecation?: boolean };
+  Reflect.set(process, 'noDeprecation', true);
   try {
     action();
   } finally {
     // A failed step may have left some.
     takeRejections();
+    Reflect.set(process, 'noDeprecation', noDeprecation);
     process.off('unhandledRejection', keep);
     for (const listener of others) process.on('unhandledRejection', listener);
   }

@@ -6,7 +6,7 @@ import type { SpecificationCode } from '../../../language/model/code.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import { type CriterionResult, checkCriterion } from '../../history/criteria.ts';
 import type { HistoryOperation, SequentialModel } from '../../history/model.ts';
-import { reasonOf } from '../../history/reason.ts';
+import { expectedTotal, reasonOf } from '../../history/reason.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 import type { ExpectationGap } from '../result.ts';
@@ -47,9 +47,10 @@ export function checkHistory(
     const { host, history, result } = refuted;
     const rows = timeline(kernel, host, result.offending);
     const ends = result.offending.map(({ id }) => kernel.calls?.records[id]?.answeredAt ?? 0);
-    const reason = reasonOf(criterion, result.offending, model, ({ operation, ...rest }) =>
-      callTexts(host, { operation, ...rest }).join(' '),
-    );
+    const reason =
+      criterion === 'convergent'
+        ? expectedTotal(history, model)
+        : reasonOf(criterion, result.offending, model, ({ operation, ...rest }) => callTexts(host, { operation, ...rest }).join(' '));
     const detail = [
       result.offending.length === 1
         ? `1 of ${counted(history.length, 'call')} has an impossible result:`
