@@ -58,6 +58,7 @@ const long = [
   'test/library/architectures.test.ts',
   'test/library/reported.test.ts',
   'test/cli/campaign-kills.test.ts',
+  'test/upgrade/campaigns.test.ts',
   'test/library/deployments.test.ts',
   'test/systems/laws.test.ts',
   'test/simulator/random-scenarios.test.ts',

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { listed } from '../../base/units.ts';
 import type { CampaignHeader, StoredSource } from '../../execution/campaign/campaign-file.ts';
@@ -14,6 +14,7 @@ import { canonicalUri } from '../../language/project/read-file.ts';
 import { Checker, type FileSource } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { displayPath, singleFile } from '../api/files.ts';
+import { installed } from '../api/installation.ts';
 import { correctionOfRuns } from './corrected-runs.ts';
 import { misreadConstants } from './misread-constants.ts';
 import type { QueuedSpecification } from './queue/batches.ts';
@@ -35,18 +36,20 @@ export interface CampaignSpecification {
 }
 
 const libraryPrefix = 'dsys/';
+/** These systems are run as files, and can also be imported, so the two need different names. */
+const readyMadePrefix = 'dsys:maelstrom/';
 
 /** The source files to store in the campaign file at `campaign`. */
 export function sourcesOf(campaign: string, checker: Checker, uri: string): readonly StoredSource[] {
-  return checker.filesOf(uri).map(({ uri: each, text }) => ({
-    path: isLibraryUri(each) ? libraryPrefix + libraryPath(each) : pathFrom(campaign, each),
-    text,
-  }));
+  return checker.filesOf(uri).map(({ uri: each, text }) => ({ path: pathFrom(campaign, each), text }));
 }
 
-/** A file's path relative to the folder of a campaign file. */
+/** A file's path relative to the folder of a campaign file. What dsys ships has a name instead, which is valid anywhere. */
 export function pathFrom(campaign: string, uri: string): string {
-  return relative(dirname(resolve(campaign)), fileURLToPath(uri))
+  if (isLibraryUri(uri)) return libraryPrefix + libraryPath(uri);
+  const path = fileURLToPath(uri);
+  if (dirname(path) === installed('library/maelstrom')) return readyMadePrefix + basename(path, '.dsys');
+  return relative(dirname(resolve(campaign)), path)
     .split(sep)
     .join('/');
 }
@@ -154,9 +157,11 @@ function systemOf(checker: Checker, header: CampaignHeader, path: string): Omit<
 }
 
 function uriFrom(campaign: string, path: string): string {
-  return path.startsWith(libraryPrefix)
-    ? libraryUri(path.slice(libraryPrefix.length))
-    : pathToFileURL(resolve(dirname(campaign), path)).href;
+  if (path.startsWith(readyMadePrefix))
+    return pathToFileURL(join(installed('library/maelstrom'), `${path.slice(readyMadePrefix.length)}.dsys`)).href;
+  // A file in the user's own folder `dsys` has an extension.
+  if (path.startsWith(libraryPrefix) && extname(path) === '') return libraryUri(path.slice(libraryPrefix.length));
+  return pathToFileURL(resolve(dirname(campaign), path)).href;
 }
 
 function storedFiles(campaign: string, sources: readonly StoredSource[]): FileSource {

@@ -5,7 +5,7 @@ import type { CampaignRecord, Shard } from './campaign-record.ts';
 
 /** A source file as it was when the seeds ran. */
 export interface StoredSource {
-  /** Relative to the folder of the campaign file, or an import path such as `dsys/consensus/raft`. */
+  /** Relative to the folder of the campaign file, an import path such as `dsys/consensus/raft`, or `dsys:maelstrom/echo`. */
   readonly path: string;
   readonly text: string;
 }
@@ -14,7 +14,7 @@ export interface StoredSource {
 export interface CampaignHeader {
   /** Version of dsys that ran the first seed. */
   readonly tool: string;
-  /** The specification's path, relative to the folder of the campaign file. */
+  /** The specification's path, as in `StoredSource`. */
   readonly file: string;
   /** The specification and all its imports. Absent in version 1, which has `content` instead. */
   readonly sources?: readonly StoredSource[];
