@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { compileDeployment } from '../../src/compiler/compile.ts';
+import { limitsUnder } from '../../src/execution/simulator/verdicts/product-limits.ts';
 import { systemSummary } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';
 import { runScenario } from '../support/run-scenarios.ts';
@@ -231,6 +232,13 @@ describe("runs can't pass on what only the product knows", () => {
   test('an `unchecked` line applies if the faults bring it about', () => {
     expect(open('Aurora', 'isolate(d[0], for: 500ms)', 'success(Read) >= 1%', 'Read()')).toContain('cut off but still running');
     expect(open('Aurora', 'crash(d[0])', 'success(Read) >= 1%', 'Read()')).not.toContain("runs don't show");
+  });
+
+  test('explorations list the same cases', () => {
+    const { system } = checked(
+      'node d[3]  run ZooKeeper(force_sync: false) on d  faults F { crash 3 of d with (recovers: true, loses: unsynced) }',
+    );
+    expect([limitsUnder(system!, 0), limitsUnder(system!, null)]).toEqual([['the writes that ZooKeeper loses in a power cut'], []]);
   });
 
   test('a risk of losing writes leaves downtime checked', () => {
