@@ -208,7 +208,7 @@ describe('the ready-made systems tell a correct program from a wrong one', () =>
     ['a wrong sum', 'g-counter', gossip('1', sum), /the 48 acknowledged updates should give 1\d\d/],
     ['no `cas`', 'lin-kv', store('pass(body, m)', "reply(m, { type: 'error', code: 10 })"), 'success(Cas)'],
     ['not storing 0', 'lin-kv', store('(body.value ? pass(body, m) : reply(m))', 'pass(body, m)'), 'linearizable'],
-    ['taking `msg_id` for unique', 'unique-ids', 'const handle = (body, m) => reply(m, { id: body.msg_id });', 'repeated_results'],
+    ['taking `msg_id` for unique', 'unique-ids', 'const handle = (body, m) => reply(m, { id: body.msg_id });', '(the first is "1")'],
     ['a misnamed id', 'unique-ids', counting.replace('id:', 'uid:'), 'without the field `id`'],
   ])('%s fails %s', (_, name, wrong, reason) => {
     const text = readFileSync(`library/maelstrom/${name}.dsys`, 'utf8');

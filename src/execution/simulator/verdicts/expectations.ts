@@ -49,7 +49,7 @@ export function judgeRun(condition: Expression, run: RunSample, system: System):
   const judgement = judge(condition, [run], system);
   const measured = judgement.measured.map((each) => {
     const { doubt = null, cause, declared } = estimateIn(each.metric, run) ?? {};
-    return { ...each, doubt, cause, declared };
+    return { ...each, doubt, cause: cause ?? firstRepeated(each, run), declared };
   });
   const gaps = measured.map(({ metric }) => gapIn(metric, run));
   const gap = judgement.held && !spansRuns(condition) && gaps.find(Boolean)?.text;
@@ -62,6 +62,14 @@ export function judgeRun(condition: Expression, run: RunSample, system: System):
   const isUnknown = judgement.isMissing && measured.some(({ value, doubt }) => value === null && doubt !== null);
   const decided = !spansRuns(condition) && !isUnknown && judgeValues(condition, longest, system).held === judgement.held;
   return { ...judgement, measured, decided };
+}
+
+/** An example for `repeated_results`. */
+function firstRepeated({ metric, value }: Measured, run: RunSample): string | undefined {
+  if (metric.kind !== 'repeated_results' || !value) return undefined;
+  const seen = new Set<string>();
+  const results = run.operations.get(sampleKey(metric.deployment, metric.operation))?.results?.() ?? [];
+  return `(the first is ${results.find((each) => seen.size === seen.add(each).size)?.slice(0, 80)})`;
 }
 
 /** Why calls are missing from a metric, and the value that it would have if none of them were ever answered. */
