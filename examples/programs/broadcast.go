@@ -28,7 +28,7 @@ type body struct {
 	NodeID    string              `json:"node_id,omitempty"`
 	Topology  map[string][]string `json:"topology,omitempty"`
 	Message   int                 `json:"message,omitempty"`
-	Messages  []int               `json:"messages,omitempty"`
+	Messages  []int               `json:"messages,omitzero"`
 }
 
 type node struct {
@@ -84,7 +84,7 @@ func (n *node) handle(m message) {
 	case "broadcast":
 		n.learn(m.Body.Message, m.Src)
 	case "read":
-		reply.Messages = slices.Sorted(maps.Keys(n.seen))
+		reply.Messages = append([]int{}, slices.Sorted(maps.Keys(n.seen))...)
 	case "gossip":
 		for _, value := range m.Body.Messages {
 			n.learn(value, m.Src)
