@@ -5,8 +5,10 @@ import { sentMessageOf } from '../../language/model/lemmas.ts';
 import type { Type } from '../../language/model/types.ts';
 import { undeliveredMessageOf } from '../../language/model/undelivered.ts';
 import { childrenOf, draws, walkWithCalls } from '../../language/model/walk.ts';
-import { and, escaped, FALSE, implies, integer, not, or, quantified, type Term, TRUE, tokensOf } from './formula.ts';
-import { type Frame, frameOf, Untranslatable } from './frame.ts';
+import { refuseFallible, refuseFallibleStatement } from './fallible.ts';
+import { and, escaped, FALSE, implies, not, or, quantified, type Term, TRUE, tokensOf } from './formula.ts';
+import { type Approximation, type Frame, frameOf, Untranslatable } from './frame.ts';
+import { translateLiteral } from './literals.ts';
 import { isElementIfAny, translateMethod } from './methods.ts';
 import type { Family, Quorums, Universe } from './quorums.ts';
 import { freeLocalsOf, positiveLiteral } from './syntax.ts';
@@ -28,13 +30,6 @@ import {
 } from './values.ts';
 
 type Of<Kind extends Expression['kind']> = Extract<Expression, { kind: Kind }>;
-
-/** Code that is translated to an arbitrary value. If `isFixed`, that value depends only on the code's local variables. */
-export interface Approximation {
-  readonly symbol: string;
-  readonly span: Span;
-  readonly isFixed: boolean;
-}
 
 /** Every call is inlined, so the work has to be limited. These count evaluated expressions and declared symbols. */
 const [maxWork, maxSymbols] = [2_000_000, 30_000];
@@ -84,6 +79,7 @@ export abstract class Expressions {
     } catch (error) {
       if (!(error instanceof Inexact)) throw error;
       this.refuseEffects(expression);
+      if (frame.checks && !this.values.nodes) this.walk(expression, refuseFallibleStatement, refuseFallible);
       return this.approximate(expression, frame);
     }
   }
@@ -157,6 +153,7 @@ export abstract class Expressions {
   /** Evaluates code that has one value everywhere, outside of all quantifiers and only once. */
   private constant(expression: Expression, frame: Frame): Symbolic {
     const { values } = this;
+    if (frame.checks) this.evaluate(expression, frame);
     const key = JSON.stringify(expression, (name, part) => (name === 'span' ? undefined : part));
     const compute = (): Symbolic => {
       const value = this.evaluate(expression, frameOf(frame.world, frame.self));
@@ -172,7 +169,7 @@ export abstract class Expressions {
     return term.length < 32 || frame.isProperty ? term : termOf(this.values.define(BOOL, bool(term)));
   }
 
-  private check(condition: Term, frame: Frame): void {
+  protected check(condition: Term, frame: Frame): void {
     frame.checks?.push(quantified('forall', this.values.signature.bound, implies(frame.path, condition)));
   }
 
@@ -199,7 +196,7 @@ export abstract class Expressions {
     if ('name' in expression && expression.name.includes('.')) inexact();
     switch (expression.kind) {
       case 'literal':
-        return this.literal(expression);
+        return translateLiteral(expression, values);
       case 'local':
         return frame.locals.get(expression.name)?.value ?? inexact();
       case 'state':
@@ -218,7 +215,11 @@ export abstract class Expressions {
       case 'constant':
         // The replica set of a partition differs from the value that stands for it in the code.
         if (expression.name === this.code.sharding?.name) inexact();
-        return this.constant(this.code.constants.find(({ name }) => name === expression.name)?.value ?? inexact(), frame);
+        // A deployment doesn't start if one of its constants fails.
+        return this.constant(this.code.constants.find(({ name }) => name === expression.name)?.value ?? inexact(), {
+          ...frame,
+          checks: null,
+        });
       case 'enum': {
         const sort = values.sortOf({ kind: 'Enum', name: expression.enum });
         return sort.startsWith('enum.') ? scalar(sort, `${sort}.${escaped(expression.member)}`) : inexact();
@@ -301,16 +302,6 @@ export abstract class Expressions {
     }
   }
 
-  private literal({ value, type: written }: Of<'literal'>): Symbolic {
-    const type = written.kind === 'Optional' ? written.of : written;
-    if (value === null) return { kind: 'optional', isSome: FALSE, value: null };
-    if (typeof value === 'object') inexact();
-    if (typeof value === 'boolean') return bool(String(value));
-    return type.kind === 'Int' && typeof value === 'number'
-      ? scalar('Int', integer(value))
-      : this.values.literal(type, JSON.stringify(value));
-  }
-
   private intrinsic(expression: Of<'intrinsic'>, frame: Frame): Symbolic {
     const { values } = this;
     const { name, arguments: given } = expression;
@@ -327,6 +318,11 @@ export abstract class Expressions {
     const { values } = this;
     const { signature } = values;
     if (!('of' in collection) || !values.isFlat(collection.of)) inexact();
+    if (frame.checks)
+      this.check(
+        values.over('exists', collection, () => TRUE),
+        frame,
+      );
     const isConstant = this.isConstant(expression, frame);
     const element = draws(expression)
       ? values.arbitrary(collection.of)
@@ -369,8 +365,13 @@ export abstract class Expressions {
     }
     if (type.kind !== 'Int' || left.type.kind !== 'Int' || right.type.kind !== 'Int') inexact();
     const isLinear = operator === '+' || operator === '-' || (operator === '*' && (left.kind === 'literal' || right.kind === 'literal'));
-    if (!isLinear && !((operator === '/' || operator === 'mod') && positiveLiteral(right))) inexact();
-    return scalar('Int', `(${operator === '/' ? 'div' : operator} ${termOf(a)} ${termOf(b)})`);
+    const divides = operator === '/' || operator === 'mod';
+    if (isLinear || (divides && positiveLiteral(right)))
+      return scalar('Int', `(${operator === '/' ? 'div' : operator} ${termOf(a)} ${termOf(b)})`);
+    if (!divides && operator !== '*') inexact();
+    if (divides) this.check(`(distinct ${termOf(b)} 0)`, frame);
+    this.refuseEffects(expression);
+    return this.approximate(expression, frame);
   }
 
   /** Compares the size of a set, or a multiple of it, with a constant. Null if the comparison has another form. */
