@@ -9,7 +9,9 @@ import {
   callAttributes,
   explorationAttributes,
   linkAttributes,
+  messageAttributes,
   nodeAttributes,
+  operationAttributes,
   scalingAttributes,
   scenarioAttributes,
   scenarioCallAttributes,
@@ -132,6 +134,12 @@ function attributesAt({ block, statement }: CompletionContext, { callee, isOuter
     case 'protocol shards':
     case 'product shards':
       return isWith ? shardAttributes : undefined;
+    case 'protocol message':
+    case 'role message':
+      return isWith ? messageAttributes : undefined;
+    case 'protocol operation':
+    case 'role operation':
+      return isWith ? operationAttributes : undefined;
     case 'protocol scales':
       return isWith ? scalingAttributes : undefined;
     default:

@@ -45,7 +45,7 @@ export function compileDeployment(system: System, deployment: number, { coverage
 class CompiledProgram implements Program {
   readonly protocol: string;
   readonly coverage: Program['coverage'];
-  readonly messages: readonly PayloadInfo[];
+  readonly messages: Program['messages'];
   readonly events: readonly PayloadInfo[];
   readonly operations: Program['operations'];
   readonly timers: readonly string[];
@@ -89,11 +89,16 @@ class CompiledProgram implements Program {
     };
     this.protocol = code.name;
     this.coverage = generated.coverage;
-    this.messages = code.messages.map(({ name, fields }) => ({ name, fields, ...roleOf('message', name) }));
+    this.messages = code.messages.map(({ name, fields, isFree }) => ({
+      name,
+      fields,
+      ...roleOf('message', name),
+      ...(isFree && { isFree }),
+    }));
     this.events = code.events.map(({ name, fields }) => ({ name, fields, role: null, handled: false }));
-    this.operations = code.operations.map(({ name, fields, result, role }) => {
+    this.operations = code.operations.map(({ name, fields, result, role, failure }) => {
       const handlers = roleOf('operation', name);
-      return { name, fields, result, role: role ?? handlers.role, handled: handlers.handled };
+      return { name, fields, result, role: role ?? handlers.role, handled: handlers.handled, ...(failure !== undefined && { failure }) };
     });
     this.timers = code.timers.map(({ name }) => name);
     this.localTriggers = generated.localTriggers;

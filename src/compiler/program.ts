@@ -23,9 +23,11 @@ import type { Writer } from './runtime/writer.ts';
 export interface Program {
   readonly protocol: string;
   readonly deployment: number;
-  readonly messages: readonly PayloadInfo[];
+  /** A free message takes no CPU time. */
+  readonly messages: readonly (PayloadInfo & { readonly isFree?: true })[];
   readonly events: readonly PayloadInfo[];
-  readonly operations: readonly (PayloadInfo & { readonly result: Type })[];
+  /** `failure` is the reply that reports an error. */
+  readonly operations: readonly (PayloadInfo & { readonly result: Type; readonly failure?: false | null })[];
   readonly timers: readonly string[];
   /** The events and replies of used protocols on the same node that this protocol handles. */
   readonly localTriggers: readonly LocalTrigger[];

@@ -20,6 +20,7 @@ const loadDoubts = {
   cost: 'has an unknown load',
   'hit-rate': 'is overloaded if too many calls miss the cache; state the load with and without it in `serving(…)` needs',
   spare: 'has members that are overloaded',
+  close: 'has an estimated load that is too near its limit',
   overloaded: 'is overloaded, and it is unknown where its load goes then',
 } as const;
 

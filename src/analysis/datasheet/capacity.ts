@@ -3,12 +3,12 @@ import { OutOfWork, Work } from '../../base/work.ts';
 import { mean } from '../../language/model/distributions.ts';
 import { isMet } from '../../language/model/quorum-values.ts';
 import { meanNumber } from '../../theory/probability/queueing.ts';
-import { arithmetic, nodeName, percent } from '../checks/capacity/words.ts';
+import { arithmetic, callName, nodeName, percent, roundedRate } from '../checks/capacity/words.ts';
 import { type Estimate, flowProfile, type OperationFlow, operationFlow } from '../facts/cost/index.ts';
-import { hasLoad, type LineLoad, type NodeLoad, type SystemLoad, systemLoad, waits } from '../facts/load.ts';
+import { hasLoad, type LineLoad, meanLatency, type NodeLoad, type SystemLoad, systemLoad, waits } from '../facts/load.ts';
 import { type Outage, worstOutages } from '../facts/outage.ts';
-import { amdahl, amdahlLimit, gustafson, peak, peakMembers, relativeCapacity, scalingOf } from '../facts/scaling.ts';
-import { faultPhrase } from '../wording/words.ts';
+import { amdahl, amdahlLimit, declaredScaling, gustafson, peak, peakMembers, relativeCapacity, scalingOf } from '../facts/scaling.ts';
+import { deploymentName, faultPhrase } from '../wording/words.ts';
 import type { CardData, CardRow, CardSection, CardSubject } from './section.ts';
 import { finite } from './section.ts';
 
@@ -143,16 +143,24 @@ function loadRows(subject: CardSubject, load: SystemLoad, nodes: readonly NodeLo
   const rows: CardRow[] = [];
   const [worst] = nodes;
   if (worst !== undefined && worst.utilisation > 0) {
+    const balanced = worst.isBalanced ? ['Calls prefer less busy members, so these are the shares near saturation.'] : [];
+    const { readers } = declaredScaling(system, deployment);
+    const reading = readers === null ? [] : ['This assumes full batches. Readers that keep up fetch smaller ones, and are busier.'];
     rows.push({
       label: 'busiest members',
       value: named(subject, nodes),
-      notes: [`${nodeName(system, worst.node)}: ${arithmetic(worst, load)}.`],
+      notes: [`${nodeName(system, worst.node)}: ${arithmetic(worst, load)}.`, ...balanced, ...reading],
       data: nodes.slice(0, maxNamed).map((node) => nodeData(subject, node)),
     });
   }
   const lines = load.lines().filter(({ from, to }) => deployment.members.includes(from) || deployment.members.includes(to));
   if (lines[0] !== undefined && lines[0].utilisation >= minUtilisation) rows.push(lineRow(subject, lines[0]));
-  rows.push(...latencyRows(subject, load), ...headroomRows(subject, load, nodes, lines));
+  rows.push(
+    ...cacheRows(subject, load),
+    ...ceilingRows(subject, load),
+    ...latencyRows(subject, load),
+    ...headroomRows(subject, load, nodes, lines),
+  );
   const outages = model === null ? [] : worstOutages(system, model, effort, shouldStop);
   const outage = outages.find(({ of }) => of.some((nodes) => nodes.includes(worst?.node ?? -1))) ?? outages[0];
   if (outage !== undefined && worst !== undefined) rows.push(...outageRows(subject, outage));
@@ -164,8 +172,38 @@ function named({ system }: CardSubject, nodes: readonly NodeLoad[]): string {
   const alike = nodes.filter(({ utilisation }) => Math.abs(utilisation - (first?.utilisation ?? 0)) < 0.005);
   if (alike.length === nodes.length && nodes.length > 1)
     return `${nodes.length === 2 ? 'both' : `all ${nodes.length}`} about ${percent(first?.utilisation ?? 0)} busy`;
-  const parts = nodes.slice(0, maxNamed).map(({ node, utilisation }) => `${nodeName(system, node)} ${percent(utilisation)}`);
+  const parts = nodes.slice(0, maxNamed).map((load) => `${nodeName(system, load.node)} ${busyText(load)}`);
   return nodes.length > maxNamed ? `${parts.join(', ')}, ${nodes.length - maxNamed} others less busy` : parts.join(', ');
+}
+
+function busyText({ utilisation, margin, isBalanced }: NodeLoad): string {
+  return `${margin > 0 || isBalanced ? 'about ' : ''}${percent(utilisation)}`;
+}
+
+/** The hit rate of each cached call, and the load while the caches are empty. */
+function cacheRows(subject: CardSubject, load: SystemLoad): CardRow[] {
+  const cached = load.calls.filter(({ call, profile }) => call.deployment === subject.deployment.index && profile?.isCached);
+  const rows = cached.map(
+    (each): CardRow => ({
+      label: `cache hits of ${callName(each)}`,
+      value: each.hits === null ? 'unknown, so every call counts as a miss' : `about ${percent(each.hits)}`,
+      data: { operation: each.call.operation, hits: each.hits },
+    }),
+  );
+  const cold = subject.facts.membersByLoad(load.cold());
+  if (cold.length === 0 || cached.every(({ hits }) => hits === null)) return rows;
+  const data = cold.slice(0, maxNamed).map((node) => nodeData(subject, node));
+  return [...rows, { label: 'with cold caches', value: named(subject, cold), data }];
+}
+
+function ceilingRows({ deployment }: CardSubject, { ceilings }: SystemLoad): CardRow[] {
+  return ceilings
+    .filter((ceiling) => ceiling.deployment === deployment.index)
+    .map(({ limit, utilisation }) => ({
+      label: 'blocks or batches',
+      value: `hold about ${roundedRate(limit)}, of which the load needs ${percent(utilisation)}`,
+      data: { limit, utilisation: finite(utilisation) },
+    }));
 }
 
 function nodeData({ system }: CardSubject, load: NodeLoad): CardData {
@@ -189,13 +227,17 @@ function lineRow({ system }: CardSubject, { from, to, utilisation }: LineLoad): 
 function latencyRows(subject: CardSubject, load: SystemLoad): CardRow[] {
   const { system, deployment } = subject;
   if (isClosedLoopSaturated(load)) return closedLoopRows(subject, load);
-  if ([...load.nodes, ...load.lines()].some(({ utilisation }) => utilisation >= 1)) return [];
+  const ceilings = load.ceilings.filter((ceiling) => ceiling.deployment === deployment.index && ceiling.reader === null);
+  if ([...load.nodes, ...load.lines(), ...ceilings].some(({ utilisation }) => utilisation >= 1)) return [];
+  if (subject.facts.membersByLoad(load).some(({ isBalanced }) => isBalanced)) return [];
   try {
     const profile = flowProfile(system, deployment, { work: flowWork(subject), waits: waits(system, load) });
     const seen = new Set<string>();
-    return (profile?.calls ?? []).flatMap(({ operation, latency }, i) => {
+    return (profile?.calls ?? []).flatMap((each, i) => {
+      const { operation } = each;
       const own = load.calls.filter(({ call }) => call.deployment === deployment.index)[i];
-      if (latency === null || own === undefined || seen.has(operation)) return [];
+      const latency = own === undefined ? null : meanLatency(own, each);
+      if (latency === null || seen.has(operation)) return [];
       seen.add(operation);
       const rate = load.calls
         .filter(({ call }) => call.deployment === deployment.index && call.operation === operation)
@@ -235,12 +277,24 @@ function closedLoopRows({ deployment }: CardSubject, { calls }: SystemLoad): Car
   ];
 }
 
-/** The multiple of the declared load at which the first node or link saturates. */
-function headroomRows({ system }: CardSubject, load: SystemLoad, nodes: readonly NodeLoad[], lines: readonly LineLoad[]): CardRow[] {
+/** The multiple of the declared load at which the first node, link or ceiling saturates. */
+function headroomRows(
+  { system, deployment }: CardSubject,
+  load: SystemLoad,
+  nodes: readonly NodeLoad[],
+  lines: readonly LineLoad[],
+): CardRow[] {
   if (isClosedLoopSaturated(load)) return [];
   const named = [
     ...nodes.map((node) => ({ ...node, name: nodeName(system, node.node) })),
     ...lines.map((line) => ({ ...line, name: `the link ${nodeName(system, line.from)} → ${nodeName(system, line.to)}` })),
+    ...load.ceilings
+      .filter((ceiling) => ceiling.deployment === deployment.index)
+      .map(({ utilisation, reader }) => ({
+        utilisation,
+        background: 0,
+        name: reader === null ? deploymentName(system, deployment) : nodeName(system, reader),
+      })),
   ];
   let least = Number.POSITIVE_INFINITY;
   let name = '';

@@ -11,6 +11,7 @@ import { splitFaults } from '../../theory/quorums/domain-faults.ts';
 import { FaultFamily, type FaultKinds, type FaultSet, scaleBudgets, unresponsive } from '../../theory/quorums/fault-sets.ts';
 import { answeringPart } from './answering.ts';
 import { largestDrift } from './drift.ts';
+import { handlingTime } from './handling-time.ts';
 import { networkContent } from './links.ts';
 import { hasLoad, type NodeLoad, type SystemLoad, systemLoad } from './load.ts';
 import { longestPartition } from './longest-partition.ts';
@@ -90,6 +91,7 @@ const values: Readonly<Record<DeploymentName, (facts: Facts) => Value | undefine
   has_alternative: ({ system, deployment }) => hasAlternative(system, deployment),
   utilisation: (facts) => facts.utilisation(),
   slow_utilisation: (facts) => slowUtilisation(facts),
+  handling_time: (facts) => handlingTime(facts.system, facts.deployment.members, facts.load()),
   drift: ({ system, deployment }) => largestDrift(system, deployment.members),
   longest_partition: (facts) => longestPartition(facts),
   message_loss: (facts) => messageLoss(facts),

@@ -6,11 +6,15 @@ import { answerBytes, callBytes } from '../../language/model/network/message-siz
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { Workload, WorkloadCall } from '../../language/model/workload.ts';
 import { meanWait, noService, type ServiceTime, serviceOf, utilisation } from '../../theory/probability/queueing.ts';
+import { hitsOf } from './cache-hits.ts';
+import { type CeilingLoad, ceilingLoad, ceilingsOf } from './ceilings.ts';
 import type { CallProfile } from './cost/call-profile.ts';
 import { type FlowBounds, flowProfile, knownBounds } from './cost/index.ts';
 import { type PathTable, pathTableOf } from './cost/path-table.ts';
 import type { FlowProfile } from './cost/profiler.ts';
 import type { QueueingDelays } from './cost/reference-run.ts';
+import { estimateMargin } from './cost/routing.ts';
+import { declaredScaling } from './scaling.ts';
 
 /*
  * Computes the utilization of nodes and links under the workloads, without simulating them. The messages per call (from
@@ -29,6 +33,8 @@ export interface CallLoad {
   readonly clients: readonly number[];
   readonly targets: readonly number[];
   readonly profile: CallProfile | null;
+  /** The share of the calls that hit a cache. Null if there is none or if it is unknown, and all calls then count as misses. */
+  readonly hits: number | null;
   /** Computed on demand, because it analyzes all handlers. */
   readonly bounds: () => FlowBounds | null;
 }
@@ -42,6 +48,10 @@ export interface NodeLoad {
   readonly utilisation: number;
   /** The utilization excluding closed-loop calls, which slow down when answers take longer. */
   readonly open: number;
+  /** The error to allow for in `utilisation`, or 0 if it is exact. */
+  readonly margin: number;
+  /** Whether it is one of several unequal nodes that calls choose by their load. Its figures then hold only near saturation. */
+  readonly isBalanced: boolean;
   /** A lower bound from static analysis: open-loop calls and the messages that they are certain to cause. */
   readonly certain: () => number;
   /** Utilisation by each of `SystemLoad.calls`, in their order, and by the background. */
@@ -72,6 +82,9 @@ export interface SystemLoad {
    * unanswered that it could answer.
    */
   readonly unknown: readonly number[];
+  readonly ceilings: readonly CeilingLoad[];
+  /** The same load while all caches are empty. */
+  readonly cold: () => SystemLoad;
 }
 
 export interface LoadOptions {
@@ -122,12 +135,34 @@ interface KnownLoad extends Pick<LoadOptions, 'effort' | 'shouldStop'> {
 
 const knownLoads = new WeakMemo<System, KnownLoad[]>();
 
-/** Whether there is any load to compute: a workload makes calls, and a node has a service time or a link has a bandwidth. */
+/**
+ * Whether there is any load to compute: a workload makes calls, and a node has a service time, a link has a bandwidth, or
+ * the calls come near a ceiling.
+ */
 export function hasLoad(system: System): boolean {
   return (
     system.workloads.some(({ calls, clients }) => calls.length > 0 && clients.length > 0) &&
-    (system.groups.some(({ attributes }) => attributes.cpu !== null) || system.network.classes.some(({ bandwidth }) => bandwidth !== null))
+    (system.groups.some(({ attributes }) => attributes.cpu !== null) ||
+      system.network.classes.some(({ bandwidth }) => bandwidth !== null) ||
+      nearsCeiling(system))
   );
+}
+
+/** Whether a deployment gets at least half the calls that it can handle, which may be too many after an outage. */
+export function nearsCeiling(system: System): boolean {
+  return ceilingsOf(system).some(({ deployment, limit }) => {
+    const rates = system.workloads.flatMap(({ calls, clients }) =>
+      calls.map((call) => (call.deployment === deployment && call.limit === null ? (call.rate ?? 0) * clients.length : 0)),
+    );
+    return rates.reduce((sum, rate) => sum + rate, 0) >= limit / 2;
+  });
+}
+
+/** The mean time until a call is answered in ns, given a profile of its misses and hits. Null if that is unknown, or if calls fail. */
+export function meanLatency({ hits }: CallLoad, { latency, hitLatency, fails }: CallProfile): number | null {
+  if (fails) return null;
+  if (latency === null || hitLatency === undefined) return latency;
+  return hits === null ? null : hits * hitLatency + (1 - hits) * latency;
 }
 
 /** Mean queueing delays, modeling nodes as M/G/1 queues and links as M/D/1 queues. Infinite delays are reported as zero. */
@@ -153,6 +188,17 @@ function throttle(nodes: readonly NodeLoad[]): number {
   }, 1);
 }
 
+/** The calls per second that hit no cache. */
+function missesOf({ rate, hits }: CallLoad): number {
+  return rate * (1 - (hits ?? 0));
+}
+
+/** The error to allow for in the messages per second that a call brings to a node. */
+function marginOf(load: CallLoad, node: number): number {
+  const { arrivals = [], margins = [] } = load.profile ?? {};
+  return missesOf(load) * Math.max(margins[node] ?? 0, load.hits === null ? 0 : estimateMargin * (arrivals[node] ?? 0));
+}
+
 class Loads {
   private readonly down: Uint8Array;
   private readonly profiles = new Map<number, FlowProfile | null>();
@@ -172,7 +218,16 @@ class Loads {
 
   compute(): SystemLoad {
     const { system } = this;
-    let calls = system.workloads.flatMap((workload) => this.callsOf(workload));
+    const missing = system.workloads.flatMap((workload) => this.callsOf(workload));
+    const calls = missing.map((call) => ({ ...call, hits: hitsOf(system, call, missing) }));
+    const cold: () => SystemLoad = once(() => (calls.some(({ hits }) => hits !== null) ? this.loadOf(missing, cold) : warm));
+    const warm: SystemLoad = this.loadOf(calls, cold);
+    return warm;
+  }
+
+  private loadOf(asked: readonly CallLoad[], cold: () => SystemLoad): SystemLoad {
+    const { system } = this;
+    let calls = asked;
     const services = this.services();
     let nodes = services.some((service) => service.mean > 0) ? this.nodes(calls, services) : [];
     const slowed = throttle(nodes);
@@ -182,7 +237,11 @@ class Loads {
     }
     // Which flows are unknown must not depend on whether the lines are asked for.
     if (this.hasBandwidths()) for (const deployment of system.deployments) this.flow(deployment);
-    return { calls, nodes, lines: once(() => this.lines(calls)), unknown: [...this.unknown] };
+    const ceilings = ceilingsOf(system).map((ceiling) => {
+      const rate = calls.reduce((sum, { call, openRate }) => sum + (call.deployment === ceiling.deployment ? openRate : 0), 0);
+      return ceilingLoad(system, ceiling, rate, this.options.down ?? []);
+    });
+    return { calls, nodes, lines: once(() => this.lines(calls)), unknown: [...this.unknown], ceilings, cold };
   }
 
   // ---- calls --------------------------------------------------------------------------------------------------------
@@ -199,7 +258,7 @@ class Loads {
       const targets = this.reachable(clients, call.targets);
       const bounds = once(() => knownBounds(system, deployment, call.operation, this.work()));
       if (isLeftOpen({ targets, profile, bounds })) this.unknown.add(deployment.index);
-      loads.push({ workload, call, clients, targets, profile, bounds, ...this.rates(call, clients.length, targets, profile) });
+      loads.push({ workload, call, clients, targets, profile, hits: null, bounds, ...this.rates(call, clients.length, targets, profile) });
     }
     return loads;
   }
@@ -276,6 +335,7 @@ class Loads {
       if (service.mean === 0 || down[node] === 1) continue;
       const rates = arrivals.map((each) => each[node] as number);
       const rate = rates.reduce((sum, each) => sum + each, background[node] as number);
+      const error = calls.reduce((sum, call) => sum + marginOf(call, node), 0);
       loads.push({
         node,
         service,
@@ -285,6 +345,8 @@ class Loads {
           rates.reduce((sum, each, i) => sum + (calls[i]?.call.rate === null ? 0 : each), background[node] as number),
           service,
         ),
+        margin: utilisation(error, service),
+        isBalanced: calls.some(({ profile }) => profile?.balanced.includes(node)),
         certain: () => {
           const sure = certainArrivals().reduce((sum, each) => sum + (each[node] as number), 0);
           // Cap the bound at the measured load, which is lower if no node is reachable or the code fails first.
@@ -298,14 +360,29 @@ class Loads {
   }
 
   /** Messages per second at each node because of a call: protocol messages, requests and answers. */
-  private arrivals({ rate, clients, targets, profile }: CallLoad): number[] {
-    const found = this.system.nodes.map(() => 0);
+  private arrivals(load: CallLoad): number[] {
+    const { rate, clients, targets, profile } = load;
+    const found = this.fetches(load);
     profile?.arrivals.forEach((count, node) => {
-      found[node] = rate * count;
+      found[node] = (found[node] as number) + missesOf(load) * count;
     });
     for (const target of targets) found[target] = (found[target] as number) + rate / targets.length;
     const answers = (rate * (profile?.answered ?? 0)) / Math.max(1, clients.length);
     for (const client of clients) found[client] = (found[client] as number) + answers;
+    return found;
+  }
+
+  /** The messages per second that `readers` need at least, beyond those of their idle polls. */
+  private fetches({ call, openRate, targets }: CallLoad): number[] {
+    const found = this.system.nodes.map(() => 0);
+    const deployment = this.system.deployments[call.deployment] as Deployment;
+    const { batch, readers } = declaredScaling(this.system, deployment);
+    for (const reader of batch === null ? [] : (readers ?? [])) {
+      if (this.down[reader] === 1) continue;
+      const more = Math.max(0, openRate / (batch as number) - (this.flow(deployment)?.background.arrivals[reader] ?? 0));
+      found[reader] = (found[reader] as number) + more;
+      for (const target of targets) found[target] = (found[target] as number) + more / targets.length;
+    }
     return found;
   }
 
@@ -363,9 +440,10 @@ class Loads {
   }
 
   /** Reports the bytes per second that a call puts on each link: protocol messages, requests and answers. */
-  private countBytes({ rate, call, clients, targets, profile }: CallLoad, add: (line: number, bytes: number) => void): void {
+  private countBytes(load: CallLoad, add: (line: number, bytes: number) => void): void {
+    const { rate, call, clients, targets, profile } = load;
     profile?.lines.forEach((bytes, line) => {
-      add(line, rate * bytes);
+      add(line, missesOf(load) * bytes);
     });
     const pairs = clients.length * targets.length;
     // With this many pairs, the traffic is spread so thinly that none of their own links is the busiest.

@@ -1,13 +1,14 @@
 import type { System } from '../../language/model/system.ts';
 import { nodesKnownTo } from './cost/known-nodes.ts';
-import type { SystemLoad } from './load.ts';
+import { nearsCeiling, type SystemLoad } from './load.ts';
 
 /**
  * A cheap test of whether an outage could saturate a node or link, assuming that it only redistributes work. It can't
  * if every node could do all the work of the deployments that use it, and the slowest link could carry all traffic.
  */
-export function mayOverload(system: System, load: SystemLoad): boolean {
-  if (maySaturate(load) || load.unknown.length > 0) return true;
+export function mayOverload(system: System, warm: SystemLoad): boolean {
+  const load = warm.cold();
+  if (maySaturate(load) || nearsCeiling(system) || load.unknown.length > 0) return true;
   const { calls, nodes } = load;
   const known = system.deployments.map((deployment) => nodesKnownTo(system, deployment));
   const all = nodes.reduce((sum, { rate }) => sum + rate, 0);

@@ -58,7 +58,11 @@ export function asksForFlow(clauses: unknown, protocol: ProtocolCode, system: Sy
 /** Whether the clauses depend on the utilization of members. */
 function asksForLoad(clauses: unknown, protocol: ProtocolCode, { faultModels }: System): boolean {
   const given = mentioned([clauses, definitionsOf(protocol)], 'given');
-  return given.has('utilisation') || (given.has('slow_utilisation') && faultModels.some(({ budgets }) => budgets.some(isSlow)));
+  return (
+    given.has('utilisation') ||
+    given.has('handling_time') ||
+    (given.has('slow_utilisation') && faultModels.some(({ budgets }) => budgets.some(isSlow)))
+  );
 }
 
 /** Whether the clauses depend on the messages or delays of a call. */

@@ -2,7 +2,7 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
-import { hasLoad, type NodeLoad, type SystemLoad, systemLoad } from './load.ts';
+import { type CallLoad, hasLoad, type NodeLoad, type SystemLoad, systemLoad } from './load.ts';
 import { mayOverload } from './may-overload.ts';
 import { type Outage, worstOutages } from './outage.ts';
 
@@ -18,7 +18,7 @@ export type Overload =
   | {
       readonly kind: 'overloaded';
       readonly deployment: number;
-      /** The overloaded members, the busiest first, or the ends of a saturated link. */
+      /** The overloaded members, the busiest first, or the ends of a saturated link, or all members at a ceiling. */
       readonly nodes: readonly number[];
       readonly utilisation: number;
       /** Null if it takes no fault. */
@@ -29,9 +29,9 @@ export type Overload =
       readonly deployment: number;
       /**
        * `cost`: the load couldn't be computed. `hit-rate`: members are overloaded only if enough calls miss a cache. `spare`: members
-       * are overloaded, but the others could serve all calls without them.
+       * are overloaded, but the others could serve all calls without them. `close`: an estimate is too near the limit.
        */
-      readonly reason: 'cost' | 'hit-rate' | 'spare';
+      readonly reason: 'cost' | 'hit-rate' | 'spare' | 'close';
     };
 
 /** At most one for each deployment of the system. It costs nothing without workloads. Throws Cancelled. */
@@ -78,15 +78,32 @@ export function skipsOutages(subject: LoadSubject): boolean {
 /** The nodes whose queues grow without limit, the busiest first. */
 export function overloadedIn({ nodes }: SystemLoad): NodeLoad[] {
   return nodes
-    .filter((load) => load.open >= 1 || (load.utilisation >= 1 && load.certain() >= 1))
+    .filter((load) => load.open - load.margin >= 1 || (load.utilisation >= 1 && load.certain() >= 1))
     .sort((a, b) => b.utilisation - a.utilisation || a.node - b.node);
 }
 
-/** Whether an overloaded node would keep up if all calls that can hit a cache did. */
+/** The nodes whose estimated load is too near 100% to tell whether they keep up. */
+export function closeIn(load: SystemLoad): NodeLoad[] {
+  const overloaded = overloadedIn(load);
+  return load.nodes.filter((node) => node.open + node.margin >= 1 && !overloaded.includes(node));
+}
+
+/** A load that is too much even with warm caches, or else the load with cold ones, which may never fill if they cause an overload. */
+export function decisiveLoad(load: SystemLoad): SystemLoad {
+  return overloadedIn(load).length > 0 || load.lines().some(({ utilisation }) => utilisation >= 1) ? load : load.cold();
+}
+
+/** Whether a call counts as a miss although it can hit a cache. */
+function mayHit({ profile, hits }: CallLoad): boolean {
+  return profile?.isCached === true && hits === null;
+}
+
+/** Whether an overloaded node would keep up if all calls that may hit a cache did. */
 export function dependsOnHits({ node, shares, utilisation, service }: NodeLoad, { calls }: SystemLoad): boolean {
-  const saved = calls.map(({ profile, targets, rate }, i) => {
+  const saved = calls.map((call, i) => {
+    const { targets, rate } = call;
     const requests = targets.includes(node) ? ((rate / targets.length) * service.mean) / 1e9 : 0;
-    return profile?.isCached ? (shares[i] as number) - requests : 0;
+    return mayHit(call) ? (shares[i] as number) - requests : 0;
   });
   return saved.reduce((left, share) => left - share, utilisation) < 1;
 }
@@ -106,10 +123,14 @@ function overloadOf(subject: LoadSubject, deployment: Deployment, model: FaultMo
 function judge(
   subject: LoadSubject,
   { index: deployment, members }: Deployment,
-  load: SystemLoad,
+  warm: SystemLoad,
   outage: Outage | null,
 ): Overload | undefined {
   const faults = outage?.faults ?? null;
+  const load = decisiveLoad(warm);
+  const ceiling = load.ceilings.find((each) => each.deployment === deployment);
+  if (ceiling?.verdict === 'above' && ceiling.reader === null)
+    return { kind: 'overloaded', deployment, nodes: members, utilisation: ceiling.utilisation, faults };
   const calls = load.calls.filter(({ call }) => call.deployment === deployment);
   const overloaded = overloadedIn(load).filter(({ node }) => members.includes(node));
   const lines = load.lines().filter(({ utilisation, shares }) => {
@@ -118,13 +139,16 @@ function judge(
   });
   const [worst] = [...overloaded, ...lines];
   if (worst === undefined) {
+    if (ceiling?.verdict === 'above') return { kind: 'unknown', deployment, reason: 'spare' };
+    if (ceiling?.verdict === 'close' || closeIn(load).some(({ node }) => members.includes(node)))
+      return { kind: 'unknown', deployment, reason: 'close' };
     // A call that an outage leaves unanswered is a stop, which the protocol's requirements report.
     const isUnknown = calls.some(({ profile }) => profile === null || (outage === null && load.unknown.includes(deployment)));
     return isUnknown ? { kind: 'unknown', deployment, reason: 'cost' } : undefined;
   }
   const isNode = 'node' in worst;
-  const mayHit = isNode ? overloaded.every((node) => dependsOnHits(node, load)) : calls.some(({ profile }) => profile?.isCached);
-  if (mayHit) return { kind: 'unknown', deployment, reason: 'hit-rate' };
+  if (isNode ? overloaded.every((node) => dependsOnHits(node, load)) : calls.some(mayHit))
+    return { kind: 'unknown', deployment, reason: 'hit-rate' };
   const nodes = isNode ? overloaded.map(({ node }) => node) : [worst.from, worst.to];
   if (areSpare(subject, isNode ? nodes : [worst.to], outage?.down ?? [])) return { kind: 'unknown', deployment, reason: 'spare' };
   return { kind: 'overloaded', deployment, nodes, utilisation: worst.utilisation, faults };

@@ -1,7 +1,11 @@
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import { WeakMemo } from '../../base/memo.ts';
 import type { Span } from '../../base/source.ts';
+import type { scalingAttributes } from '../../language/model/builtins/attributes.ts';
 import { deploymentEnvironment } from '../../language/model/environment.ts';
 import { EvaluationError, evaluate } from '../../language/model/evaluate/evaluate.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import type { Value } from '../../language/model/values.ts';
 
 /** The scalability coefficients that a protocol declares, both in 0..1. */
 export interface Scaling {
@@ -13,20 +17,60 @@ export interface Scaling {
   readonly span: Span;
 }
 
-/** Evaluates a protocol's `scaling` for one deployment. Returns null if there is none, or if a value is not in 0..1. */
-export function scalingOf(system: System, deployment: Deployment): Scaling | null {
-  const declared = system.protocols[deployment.protocol]?.scaling;
-  if (!declared) return null;
-  const environment = deploymentEnvironment(system, deployment);
+/** The evaluated attributes of `scales with`. Those that are omitted or can't be evaluated have their defaults. */
+export interface DeclaredScaling extends Pick<Scaling, 'serial' | 'crosstalk'> {
+  /** Calls per second, or Infinity. */
+  readonly capacity: number;
+  readonly batch: number | null;
+  readonly readers: readonly number[] | null;
+  readonly pool: readonly number[];
+  readonly weights: readonly number[];
+  readonly choices: number;
+  readonly cacheSize: number;
+  /** In ns, or Infinity. */
+  readonly cacheTtl: number;
+}
+
+const declarations = new WeakMemo<System, Map<Deployment, DeclaredScaling>>();
+
+export function declaredScaling(system: System, deployment: Deployment): DeclaredScaling {
+  const known = declarations.get(system, () => new Map());
+  return getOrInsert(known, deployment, () => {
+    const value = (name: keyof typeof scalingAttributes): Value => attributeValue(system, deployment, name);
+    const number = (name: keyof typeof scalingAttributes): number | null => value(name) as number | null;
+    const items = (of: Value): number[] | null => (typeof of === 'object' && of !== null && 'items' in of ? (of.items as number[]) : null);
+    return {
+      serial: number('serial') ?? 0,
+      crosstalk: number('crosstalk') ?? 0,
+      capacity: number('capacity') ?? Number.POSITIVE_INFINITY,
+      batch: number('batch'),
+      readers: items(value('readers')),
+      pool: items(value('pool')) ?? [],
+      weights: items(value('weights')) ?? [],
+      choices: number('choices') ?? 1,
+      cacheSize: number('cache_size') ?? 0,
+      cacheTtl: number('cache_ttl') ?? Number.POSITIVE_INFINITY,
+    };
+  });
+}
+
+function attributeValue(system: System, deployment: Deployment, name: keyof typeof scalingAttributes): Value {
+  const expression = system.protocols[deployment.protocol]?.scaling?.[name];
   try {
-    const serial = declared.serial === null ? 0 : evaluate(declared.serial, environment);
-    const crosstalk = declared.crosstalk === null ? 0 : evaluate(declared.crosstalk, environment);
-    return isShare(serial) && isShare(crosstalk) ? { serial, crosstalk, span: declared.span } : null;
+    return expression ? evaluate(expression, deploymentEnvironment(system, deployment)) : null;
   } catch (error) {
     // Reported where the deployment is expanded.
     if (error instanceof EvaluationError) return null;
     throw error;
   }
+}
+
+/** The coefficients for one deployment. Returns null if the protocol declares none, or if a value is not in 0..1. */
+export function scalingOf(system: System, deployment: Deployment): Scaling | null {
+  const declared = system.protocols[deployment.protocol]?.scaling;
+  if (!declared?.serial && !declared?.crosstalk) return null;
+  const { serial, crosstalk } = declaredScaling(system, deployment);
+  return isShare(serial) && isShare(crosstalk) ? { serial, crosstalk, span: declared.span } : null;
 }
 
 function isShare(value: unknown): value is number {

@@ -50,9 +50,10 @@ export interface ProtocolCode extends Declared {
   readonly sharding?: ShardingCode;
   readonly enums: readonly { readonly name: string; readonly members: readonly string[]; readonly span: Span }[];
   readonly records: readonly { readonly name: string; readonly fields: readonly FieldType[]; readonly span: Span }[];
-  readonly messages: readonly Signature[];
+  /** A free message takes no CPU time. */
+  readonly messages: readonly (Signature & { readonly isFree?: true })[];
   readonly events: readonly Signature[];
-  readonly operations: readonly (Signature & { readonly result: Type /** null outside roles */; readonly role: string | null })[];
+  readonly operations: readonly OperationCode[];
   /** In declared order; empty for a protocol without roles. State, timers, handlers and functions each name their role. */
   readonly roles: readonly { readonly name: string; readonly span: Span; readonly documentation: string }[];
   readonly state: readonly StateVariable[];
@@ -212,8 +213,16 @@ export interface Placeholder {
   readonly isPercentage: boolean;
 }
 
-/** The scalability coefficients of a protocol. Each is a ratio from 0 to 1, or null if it is omitted, which counts as 0. */
+/** The attributes of a protocol's `scales with`, each null if it is omitted. */
 export type ScalingDeclaration = { readonly [Name in keyof typeof scalingAttributes]: Expression | null } & { readonly span: Span };
+
+export interface OperationCode extends Signature {
+  readonly result: Type;
+  /** Null outside roles. */
+  readonly role: string | null;
+  /** The reply that reports an error: `false`, or null for `none`. */
+  readonly failure?: false | null;
+}
 
 export interface Signature extends Declared {
   readonly fields: readonly FieldType[];

@@ -1,5 +1,5 @@
 import { isSpan, type Span } from '../../base/source.ts';
-import type { ShardingCode } from './code.ts';
+import type { ScalingDeclaration, ShardingCode } from './code.ts';
 import { spanKey } from './span-key.ts';
 import type { SystemCode } from './system-code.ts';
 
@@ -28,6 +28,11 @@ function affectsRuns({ name, attributes }: ShardingCode): boolean {
   return name === null || attributes.some((attribute) => !['copies', 'count', 'unit'].includes(attribute.name));
 }
 
+/** The part of a `scales` line that stored digests include. None of it affects runs. */
+function coefficientsOf({ serial, crosstalk, span }: ScalingDeclaration): Partial<ScalingDeclaration> | null {
+  return serial === null && crosstalk === null ? null : { serial, crosstalk, span };
+}
+
 /** Lists that stored campaigns may predate. They count only if they aren't empty. */
 const laterLists: ReadonlySet<string> = new Set(['domains', 'zoneLatencies', 'services', 'dependencies']);
 
@@ -53,6 +58,7 @@ export class RunningCode {
       countsLostWrites ||= key === 'kind' && value === 'lost_writes';
       measuresService ||= key === 'metric' && typeof value === 'object' && value !== null && 'service' in value;
       if (key === 'sharding' && value && !affectsRuns(value as ShardingCode)) return undefined;
+      if (key === 'scaling' && value) return coefficientsOf(value as ScalingDeclaration);
       if (laterLists.has(key) && Array.isArray(value) && value.length === 0) return undefined;
       if (!isSpan(value)) return value;
       this.places.push(value);

@@ -1,4 +1,4 @@
-import { exp, ln } from '../../base/exact-math.ts';
+import { exp, ln, pow } from '../../base/exact-math.ts';
 import type { Work } from '../../base/work.ts';
 
 /** A probability, and the method by which it was computed. */
@@ -72,6 +72,12 @@ export function gossipReach({ members, failed, fanout }: Gossip, work: Work): Li
     return { value: limitFor((fanout * (live - 1)) / (members - 1) - ln(live)), method: 'limit' };
   }
   return { value: exactReach(members, live, fanout, work), method: 'exact' };
+}
+
+/** The mean number of different peers that a member tells if it draws `fanout` of them anew in each round. */
+export function distinctPeers(members: number, fanout: number, rounds: number): number {
+  const others = members - 1;
+  return rounds === 1 || fanout >= others ? fanout : others * (1 - pow(1 - fanout / others, rounds));
 }
 
 /** Probabilities below this are dropped at each step. */

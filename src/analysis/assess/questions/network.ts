@@ -5,6 +5,7 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { eccentricity } from '../../../theory/graphs/eccentricity.ts';
 import { flooding } from '../../../theory/graphs/flooding.ts';
 import {
+  distinctPeers,
   type Gossip,
   gossipReach,
   gossipRounds,
@@ -75,17 +76,19 @@ function randomConnectivityAsked(asked: AskedQuestion): Answer {
 
 function gossipReachAsked(asked: AskedQuestion): Answer {
   const { facts } = asked;
-  const fanout = amountAt(asked, 0, 'fanout', false, formatNumber);
   const members = facts.deployment.members.length;
+  const rounds = Math.max(1, Number(asked.values[1] ?? 1));
+  const fanout = distinctPeers(members, amountAt(asked, 0, 'fanout', false, formatNumber), rounds);
   const failed = failedOf(facts);
+  const exact = rounds === 1 ? ' (exact)' : '';
   const gossip: Gossip = { members, failed, fanout };
   const { value, method } = likelihoods.get(`gossip ${members} ${failed} ${fanout}`, facts.work(), (work) => gossipReach(gossip, work));
   return {
     value,
     remarks: [
       `With ${failed === 0 ? 'no members' : `${failed} of ${counted(members, 'member')}`} failed, a rumor reaches all the others with a probability of ${formatRatio(value)}${
-        method === 'exact' ? ' (exact)' : ' (the limit e^(−e^(−c)) of Kermarrec, Massoulié & Ganesh 2003)'
-      }. Each member tells ${formatNumber(fanout)} random others once, and no message is lost.`,
+        method === 'exact' ? exact : ' (the limit e^(−e^(−c)) of Kermarrec, Massoulié & Ganesh 2003)'
+      }. Each member tells ${formatNumber(fanout)} random others ${rounds === 1 ? 'once' : `in ${rounds} rounds`}, and no message is lost.`,
     ],
   };
 }

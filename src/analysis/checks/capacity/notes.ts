@@ -4,7 +4,7 @@ import type { Facts } from '../../facts/facts.ts';
 import { peak, scalingOf } from '../../facts/scaling.ts';
 import { arithmetic, nodeName } from './words.ts';
 
-/** Notes that explain `utilisation`, `slow_…` and `peak_members` when a requirement that uses them is violated. */
+/** Notes that explain `utilisation`, `handling_time`, `slow_…` and `peak_members` when a requirement that uses them is violated. */
 export function loadNotes(used: ReadonlySet<GivenName>, facts: Facts): string[] {
   const notes: string[] = [];
   if (used.has('utilisation')) {
@@ -13,6 +13,8 @@ export function loadNotes(used: ReadonlySet<GivenName>, facts: Facts): string[] 
     if (load !== null && busiest !== undefined)
       notes.push(`${nodeName(facts.system, busiest.node)} is the busiest: ${arithmetic(busiest, load)}.`);
   }
+  if (used.has('handling_time') && Number(facts.given('handling_time')) > 0)
+    notes.push('`handling_time` is the `cpu` of the slowest member, plus the mean time in its queue.');
   const slow = (facts.family.model?.budgets ?? []).find((budget) => budget.kind === 'timing' && budget.slowdown > 1);
   if (slow?.kind === 'timing' && [...used].some((name) => name.startsWith('slow_'))) {
     const isMeant = slow.pause === undefined && slow.skew === undefined;

@@ -7,12 +7,13 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { timeBetweenBursts } from '../../../theory/probability/queueing.ts';
 import type { CallLoad, LineLoad, NodeLoad, SystemLoad } from '../../facts/load.ts';
 import type { Outage } from '../../facts/outage.ts';
-import { dependsOnHits, lastingLoad, loadsAfter, overloadedIn, skipsOutages } from '../../facts/overload.ts';
+import { closeIn, decisiveLoad, dependsOnHits, lastingLoad, loadsAfter, overloadedIn, skipsOutages } from '../../facts/overload.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { faultNote, faultPhrase, finiteOnes } from '../../wording/words.ts';
 import { sizeFixes } from '../fixes/candidates.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
-import { unknownLoads } from './unknown-load.ts';
+import { exceededCeilings } from './ceilings.ts';
+import { reportCloseLoads, unknownLoads } from './unknown-load.ts';
 import { arithmetic, callName, heaviest, nodeName, percent } from './words.ts';
 
 /** The assumptions behind the numbers, added as a note to the findings. */
@@ -22,28 +23,32 @@ const assumptions =
 const queueSource = 'Kleinrock 1975, Queueing systems, vol. 1, ch. 2: a single server is stable exactly when ρ = λE[S] < 1';
 
 /**
- * DS3601: a node is overloaded. DS3602: a node is overloaded after the worst faults that a fault model allows. DS3603:
+ * DS3601: a node or protocol is overloaded. DS3602: a node is overloaded after the worst faults that a fault model allows. DS3603:
  * a link is saturated. DS3604: retries would sustain an overload (a metastable failure).
  */
 export function overloads(checked: SystemUnderCheck): Finding[] {
   const { system } = checked;
   const subject = { system, options: checked };
-  const load = lastingLoad(subject);
+  const load = decisiveLoad(lastingLoad(subject));
+  reportCloseLoads(checked, load, null);
   if (load.calls.length === 0) return [];
   const findings = [
     ...unknownLoads(checked, load),
     ...overloadedNodes(checked, load),
+    ...exceededCeilings(system, load),
     ...saturatedLines(system, load),
-    ...amplified(system, load),
+    ...amplified(system, lastingLoad(subject)),
   ];
-  if (load.nodes.some(({ open }) => open >= 1)) return findings;
+  if (overloadedIn(load).length > 0) return findings;
   if (system.faultModels.length === 0) return findings;
   if (skipsOutages(subject)) {
     checked.leaveOpen();
     return findings;
   }
   for (const model of system.faultModels) {
-    for (const { outage, load: left } of loadsAfter(subject, model).loads) {
+    for (const { outage, load: warm } of loadsAfter(subject, model).loads) {
+      const left = decisiveLoad(warm);
+      reportCloseLoads(checked, left, { before: load, model });
       findings.push(...overloadedAfter(checked, left, load, model, outage, findings));
       if (findings.every(({ code }) => code !== 'DS3603')) findings.push(...saturatedLines(system, left, { before: load, model, outage }));
     }
@@ -53,7 +58,8 @@ export function overloads(checked: SystemUnderCheck): Finding[] {
 
 /** Groups the overloaded nodes by the call that loads them most. Each group becomes one finding at that call. */
 function byCause(load: SystemLoad): Map<number, NodeLoad[]> {
-  return groupBy(overloadedIn(load), heaviest);
+  const isReported = ({ node }: NodeLoad): boolean => load.ceilings.some(({ reader, verdict }) => reader === node && verdict === 'above');
+  return groupBy(overloadedIn(load).filter((node) => !isReported(node)), heaviest);
 }
 
 function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[] {
@@ -292,7 +298,7 @@ function isStable(system: System, options: SystemUnderCheck, modelName?: string)
   const model = system.faultModels.find(({ name }) => name === modelName);
   const loads = model === undefined ? [] : loadsAfter(subject, model).loads.map(({ load }) => load);
   return (loads.length === 0 ? [lastingLoad(subject)] : loads).every(
-    (load) => load.unknown.length === 0 && overloadedIn(load).length === 0,
+    (load) => load.unknown.length === 0 && overloadedIn(load.cold()).length + closeIn(load.cold()).length === 0,
   );
 }
 

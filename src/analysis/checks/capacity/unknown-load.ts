@@ -1,9 +1,11 @@
 import type { Finding } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
+import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import { isLeftOpen, type SystemLoad } from '../../facts/load.ts';
+import { closeIn } from '../../facts/overload.ts';
 import { deploymentName } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
-import { callName } from './words.ts';
+import { callName, percent } from './words.ts';
 
 /** DS3606: the load of a call is unknown, because the call isn't answered in a run without faults. If that run doesn't finish, only a gap is left. */
 export function unknownLoads({ system, notChecked, leaveOpen }: SystemUnderCheck, { calls }: SystemLoad): Finding[] {
@@ -34,4 +36,28 @@ export function unknownLoads({ system, notChecked, leaveOpen }: SystemUnderCheck
       labels: [{ span: run.nameSpan, message: 'called here' }],
     };
   });
+}
+
+/**
+ * Lists the deployments whose estimated load is too near a limit to decide.
+ * @param after the fault model that leaves this load, and the load without faults.
+ */
+export function reportCloseLoads(
+  { system, notChecked }: SystemUnderCheck,
+  load: SystemLoad,
+  after: { readonly before: SystemLoad; readonly model: FaultModel } | null,
+): void {
+  for (const run of system.deployments) {
+    const utilisation = closeUtilisation(load, run);
+    const operation = load.calls.find(({ call }) => call.deployment === run.index)?.call.operation;
+    if (utilisation === undefined || operation === undefined || (after && closeUtilisation(after.before, run) !== undefined)) continue;
+    const when = after ? ` under \`${after.model.name}\`` : '';
+    const text = `the load of \`${operation}\`${when}, whose estimate of about ${percent(utilisation)} is too near the limit`;
+    notChecked(gapId('unknown-load', [operation]), text, run);
+  }
+}
+
+function closeUtilisation(load: SystemLoad, { index, members }: Deployment): number | undefined {
+  const ceiling = load.ceilings.find(({ deployment, verdict }) => deployment === index && verdict === 'close');
+  return (ceiling ?? closeIn(load).find(({ node }) => members.includes(node)))?.utilisation;
 }

@@ -14,6 +14,11 @@ export function rateOf({ call, rate }: CallLoad): string {
   return call.rate === null ? `up to ${formatRate(rate)}` : formatRate(rate);
 }
 
+/** Formats a rate with three significant digits. */
+export function roundedRate(rate: number): string {
+  return formatRate(Number(rate.toPrecision(3)));
+}
+
 /** Formats a fraction as a percentage, without decimals from 10% up, to avoid false precision. */
 export function percent(share: number): string {
   if (!Number.isFinite(share)) return 'over 100%';

@@ -128,8 +128,7 @@ function gather(protocol: ProtocolCode): DeclarationUses {
   }
   for (const each of pauseExpressions(protocol.pauses)) expression(each);
   for (const { holders, parts } of protocol.stores) [holders, ...Object.values(parts)].forEach(expression);
-  expression(protocol.scaling?.serial ?? null);
-  expression(protocol.scaling?.crosstalk ?? null);
+  for (const value of Object.values(protocol.scaling ?? {})) if (value !== null && 'kind' in value) expression(value);
   for (const { value } of protocol.sharding?.attributes ?? []) expression(value);
   for (const quorum of protocol.quorums) expression(quorum.value);
   for (const constant of protocol.constants) expression(constant.value);

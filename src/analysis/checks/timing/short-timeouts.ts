@@ -62,10 +62,11 @@ function lateBy(checked: SystemUnderCheck, system: System, workload: Workload, c
   if (call.timeout === null || deployment === undefined) return null;
   // The shortest path to an answer uses each message type at most once. Most timeouts allow for all of them, which
   // saves analyzing the handlers.
-  const messages = system.protocols[deployment.protocol]?.messages.length ?? 0;
-  if (orOutOfWork(() => lateAfter(messages, checked, system, workload, call)) === null) return null;
+  const messages = system.protocols[deployment.protocol]?.messages ?? [];
+  if (orOutOfWork(() => lateAfter(messages.length, checked, system, workload, call)) === null) return null;
   const rounds = knownBounds(system, deployment, call.operation, freshWork(checked))?.rounds.least ?? 0;
-  return lateAfter(Math.max(0, rounds - 2), checked, system, workload, call);
+  // Each delay counts with a service time, which a free message doesn't take.
+  return lateAfter(Math.max(0, rounds - 2 - messages.filter(({ isFree }) => isFree).length), checked, system, workload, call);
 }
 
 function freshWork({ effort, shouldStop }: SystemUnderCheck): Work {
@@ -137,23 +138,27 @@ function describe(system: System, workload: Workload, call: WorkloadCall, late: 
   };
 }
 
-function describeExpected(system: System, workload: Workload, call: WorkloadCall, { answered, latency }: InTime): Finding {
+function describeExpected(system: System, workload: Workload, call: WorkloadCall, { answered, latency, queueing }: InTime): Finding {
   const timeout = call.timeout ?? 0;
   const deployment = system.deployments[call.deployment];
   const time = formatDuration(Number(latency.toPrecision(3)));
+  const isQueued = queueing > latency / 100;
+  const cause = isQueued
+    ? `of which it spends ${formatDuration(Number(queueing.toPrecision(3)))} in queues`
+    : 'even if nothing fails and nobody else calls';
   return {
-    ...describeAttempts(call),
+    ...describeAttempts(call, isQueued),
     message:
       `Most attempts of \`${call.operation}\` (\`${workload.name}\`) time out after ${formatDuration(timeout)}: ` +
-      `${deployment ? deploymentName(system, deployment) : 'the protocol'} takes about ${time} to answer, even if nothing fails and nobody else calls. ` +
+      `${deployment ? deploymentName(system, deployment) : 'the protocol'} takes about ${time} to answer, ${cause}. ` +
       `${answered < 0.005 ? 'Hardly any are' : `About ${formatRatio(Number(answered.toPrecision(2)))} are`} answered in time.`,
-    help: `Set the timeout to several times ${time}, or place members and clients closer together.`,
+    help: `Set the timeout to several times ${time}, or ${isQueued ? 'add capacity' : 'place members and clients closer together'}.`,
     numbers: { timeout, latency, answered, attempts: call.retries + 1 },
   };
 }
 
 /** The parts of the finding that don't depend on why the attempts time out. */
-function describeAttempts(call: WorkloadCall): Omit<Finding, 'message'> & { readonly notes: readonly string[] } {
+function describeAttempts(call: WorkloadCall, isQueued = false): Omit<Finding, 'message'> & { readonly notes: readonly string[] } {
   const attempts = call.retries + 1;
   return {
     code: 'DS3403',
@@ -170,7 +175,7 @@ function describeAttempts(call: WorkloadCall): Omit<Finding, 'message'> & { read
             `${counted(attempts, 'attempt')} of ${formatDuration(call.timeout ?? 0)} take ${formatDuration(attempts * (call.timeout ?? 0))}. Until then, an answer to any of them counts.`,
           ]
         : []),
-      "Queueing and loss aren't counted. They would only add delay.",
+      isQueued ? "Loss isn't counted. It would only add delay." : "Queueing and loss aren't counted. They would only add delay.",
     ],
   };
 }

@@ -18,7 +18,7 @@ export interface FlowBounds {
   /** Protocol messages that one call causes, by kind; `most` is Infinity where a timer or a cycle of messages may go on. */
   readonly messages: ReadonlyMap<string, Interval>;
   readonly total: Interval;
-  /** The number of protocol messages that are certain to arrive at the called node, and at each other member. */
+  /** The number of protocol messages that are certain to take CPU time at the called node, and at each other member. */
   readonly arrivals: { readonly called: number; readonly eachOther: number };
   /** Message delays until the answer. */
   readonly rounds: Interval;
@@ -117,8 +117,9 @@ class Bounds {
       const next: (Stream & { readonly count: number })[] = [];
       for (const { message, from, at, count } of level) {
         counts.set(message, (counts.get(message) ?? 0) + count);
-        if (at === 'called') called += count;
-        if (at === 'others') others += count;
+        const served = this.protocol.messages.some(({ name, isFree }) => name === message && isFree) ? 0 : count;
+        if (at === 'called') called += served;
+        if (at === 'others') others += served;
         next.push(...this.sentBy(this.onMessage(message), count, at, from));
       }
       level = next;

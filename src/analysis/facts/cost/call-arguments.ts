@@ -1,10 +1,13 @@
-import type { Program } from '../../../compiler/program.ts';
+import { Random } from '../../../base/random.ts';
+import type { Payload, Program } from '../../../compiler/program.ts';
 import type { Type } from '../../../language/model/types.ts';
 import type { Value } from '../../../language/model/values.ts';
 import type { Generator, WorkloadCall } from '../../../language/model/workload.ts';
+import { type KeyDistribution, keysOf } from './key-distribution.ts';
 
 /** Generates arguments for calls of an operation, from the workload's generators or, without a workload, from the argument types. */
 export class CallArguments {
+  readonly random = new Random(1, 'probe arguments');
   private made = 0;
 
   constructor(
@@ -14,33 +17,75 @@ export class CallArguments {
     private readonly node: number,
   ) {}
 
-  next(): object {
+  /** The names of the arguments that differ from call to call. */
+  get varying(): string[] {
+    return (this.call?.arguments ?? []).filter(({ generator }) => unwrapped(generator).kind !== 'constant').map(({ name }) => name);
+  }
+
+  /** The keys of an argument, or null if it doesn't repeat. */
+  keysOf(name: string): KeyDistribution | null {
+    const generator = this.generatorOf(name);
+    const type = this.program.operations[this.operation]?.fields.find((field) => field.name === name)?.type;
+    return generator === undefined || type?.kind === 'Real' ? null : keysOf(generator);
+  }
+
+  /** Typical arguments, with a new key for each call. */
+  next(): Payload {
     this.made += 1;
+    return this.make((_, generator) => typicalKey(generator, this.made));
+  }
+
+  /** The latest typical arguments, except for one, which is another in each trial. */
+  varied(varied: string, trial: number): Payload {
+    const keys = this.keysOf(varied);
+    return this.make((name, generator) => {
+      if (name !== varied) return typicalKey(generator, this.made);
+      if (keys === null) return this.drawnKey(name, generator, this.made + trial);
+      // Near and distant keys alternate, because both ranges and remainders can decide a route.
+      return keys.first + (trial % 2 === 0 ? (trial / 2) % keys.count : this.random.nextInt(Math.min(keys.count, 2 ** 30)));
+    });
+  }
+
+  /** Random arguments, of which one may have a given key. */
+  drawn(given?: string, key?: number): Payload {
+    this.made += 1;
+    return this.make((name, generator) => (name === given ? key : undefined) ?? this.drawnKey(name, generator, this.made));
+  }
+
+  private drawnKey(name: string, generator: Generator, unique: number): number {
+    const keys = this.keysOf(name);
+    if (keys !== null) return keys.quantile(this.random.nextFloat());
+    return generator.kind === 'uniform_range' ? generator.min + (generator.max - generator.min) * this.random.nextFloat() : unique;
+  }
+
+  private generatorOf(name: string): Generator | undefined {
+    return this.call?.arguments.find((argument) => argument.name === name)?.generator;
+  }
+
+  private make(keyOf: (name: string, generator: Generator) => number): Payload {
     const fields = this.program.operations[this.operation]?.fields ?? [];
     const values = fields.map(({ name, type }) => {
-      const generator = this.call?.arguments.find((argument) => argument.name === name)?.generator;
-      return generator === undefined ? this.plain(type) : this.drawn(generator, type);
+      const generator = this.generatorOf(name);
+      return generator === undefined ? this.plain(type) : this.value(generator, type, keyOf(name, unwrapped(generator)));
     });
     return this.program.makeOperation(this.operation, values);
   }
 
-  private drawn(generator: Generator, type: Type): unknown {
+  private value(generator: Generator, type: Type, key: number): unknown {
     switch (generator.kind) {
       case 'constant':
         return this.program.fromValue(generator.value, type);
       case 'unique':
-        return generator.of === 'Int' ? this.made : `v${this.made}`;
+        return generator.of === 'Int' ? key : `v${key}`;
       case 'zipf':
-      case 'uniform_key': {
-        const key = this.made % Math.max(1, generator.keys);
+      case 'uniform_key':
         return generator.of === 'Int' ? key : `k${key}`;
-      }
       case 'data': {
-        const value = this.drawn(generator.of, generator.type) as number | string;
+        const value = this.value(generator.of, generator.type, key) as number | string;
         return this.program.fromValue({ kind: 'data', type: generator.type, value }, type);
       }
       case 'uniform_range':
-        return Math.floor((generator.min + generator.max) / 2);
+        return key;
     }
   }
 
@@ -50,6 +95,15 @@ export class CallArguments {
     if (type.kind === 'Data') return this.program.fromValue({ kind: 'data', type: { kind: 'String' }, value: `v${this.made}` }, type);
     return this.program.fromValue(plainValue(type, this.node), type);
   }
+}
+
+function unwrapped(generator: Generator): Generator {
+  return generator.kind === 'data' ? generator.of : generator;
+}
+
+function typicalKey(generator: Generator, made: number): number {
+  if (generator.kind === 'uniform_range') return Math.floor((generator.min + generator.max) / 2);
+  return 'keys' in generator ? made % Math.max(1, generator.keys) : made;
 }
 
 /** An arbitrary value of a type that a client may send, or `null` if only a protocol can create such values. */

@@ -8,8 +8,16 @@ export interface CallProfile {
   readonly probes: number;
   /** The share of the probe calls that were answered. */
   readonly answered: number;
-  /** Set if the workload can hit a cache. The probes missed it, so their costs are upper bounds. */
+  /** Set if the workload can hit a cache. The other figures are those of a miss. */
   readonly isCached?: true;
+  /** With `isCached`, the time until a hit is answered, in ns. */
+  readonly hitLatency?: number;
+  /** Whether a probe was answered with an error. */
+  readonly fails: boolean;
+  /** The error to allow for in each of `arrivals`, or 0 where it is exact. */
+  readonly margins: readonly number[];
+  /** The nodes whose `arrivals` hold only near saturation, because calls go to the less busy ones. */
+  readonly balanced: readonly number[];
   /** Protocol messages per call by kind, the mean over the nodes called. */
   readonly messages: readonly {
     readonly kind: string;
@@ -27,8 +35,8 @@ export interface CallProfile {
   readonly rounds: number | null;
   /** The time until the answer without concurrent calls, in ns, including service times. Null if no call was answered. */
   readonly latency: number | null;
-  /** The server-side time of each answered call, in ns, excluding the trip to the called node and back. */
-  readonly inside: readonly { readonly called: number; readonly time: number }[];
+  /** The server-side times of answered calls in ns, excluding the trip to the called node and back. The weights add up to 1. */
+  readonly inside: readonly { readonly called: number; readonly time: number; readonly weight: number }[];
   /** The expected number of protocol messages that arrive at each node, if the called node is chosen at random from the targets. */
   readonly arrivals: readonly number[];
   /** Bytes of protocol messages per call on each directed link (from · nodes + to) that has a bandwidth. */
@@ -44,12 +52,10 @@ export interface CallKind {
 }
 
 /** The results of the probe calls: the steady-state calls, and the first (cold) call with its share of all calls. */
-export interface ProbeResults {
+export interface ProbeResults extends Pick<CallProfile, 'latency' | 'inside' | 'balanced'> {
   readonly steady: readonly Tally[];
   readonly cold: Tally | null;
   readonly shareOfCold: number;
-  readonly latency: number | null;
-  readonly inside: CallProfile['inside'];
   /** The share of calls that a node makes to itself, whose request and answer add no message delay. */
   readonly toSelf: number;
 }
@@ -64,14 +70,13 @@ export interface ProfileNames {
 export function callProfile(
   names: ProfileNames,
   { operation, targets }: CallKind,
-  { steady, cold, shareOfCold, latency, inside, toSelf }: ProbeResults,
-  /** The group of each node of the system. */
-  groups: readonly number[],
+  { steady, cold, shareOfCold, toSelf, ...known }: ProbeResults,
+  nodeCount: number,
 ): CallProfile {
   const all = cold === null ? steady : [...steady, cold];
   /** The weighted mean of the steady-state calls and the cold call. */
   const expected = (of: (tally: Tally) => number): number => {
-    const rest = steady.length === 0 ? 0 : average(steady.map(of));
+    const rest = steady.length === 0 ? 0 : meanOver(steady, of);
     return cold === null ? rest : (1 - shareOfCold) * rest + shareOfCold * of(cold);
   };
   const messages = names.messages.flatMap(({ name }, kind) => {
@@ -94,39 +99,43 @@ export function callProfile(
   const totals = all.map(total);
   const isAnswered = ({ answeredAt }: Tally): boolean => answeredAt >= 0;
   const hasRounds = (tally: Tally): boolean => isAnswered(tally) && tally.rounds >= 0;
-  const usual = steady.filter(hasRounds).map((tally) => tally.rounds);
+  const usual = steady.filter(hasRounds);
   const first = cold !== null && hasRounds(cold) ? cold.rounds : null;
-  const meanOfUsual = usual.length === 0 ? (first ?? 0) : average(usual);
+  const meanOfUsual = usual.length === 0 ? (first ?? 0) : meanOver(usual, (tally) => tally.rounds);
   const meanRounds = (1 - shareOfCold) * meanOfUsual + shareOfCold * (first ?? meanOfUsual);
   return {
     operation: names.operations[operation]?.name ?? '',
     probes: all.length,
-    answered: steady.length === 0 ? 0 : steady.filter(isAnswered).length / steady.length,
+    answered: steady.length === 0 ? 0 : meanOver(steady, (tally) => Number(isAnswered(tally))),
     messages,
     total: { mean: expected(total), most: Math.max(0, ...totals) },
     rounds: all.some(hasRounds) ? Math.max(0, meanRounds - 2 * toSelf) : null,
-    latency,
-    inside,
-    arrivals: arrivalsOf(steady, targets, groups),
-    lines: linesOf(steady, targets, groups.length),
+    ...known,
+    fails: steady.some(({ hasFailed }) => hasFailed),
+    margins: steady.some(({ margin }) => margin > 0)
+      ? Array.from({ length: nodeCount }, (_, node) => meanOver(steady, ({ margin, arrivals }) => margin * (arrivals[node] as number)))
+      : [],
+    arrivals: arrivalsOf(steady, targets, nodeCount),
+    lines: linesOf(steady, targets, nodeCount),
   };
 }
 
 /**
  * Estimates the arrivals at each node for a uniformly chosen target, although only some targets were probed. A node's
  * arrivals when it is called are kept separate from its arrivals when another node is called, and unprobed targets get
- * the mean. If handlers drew random numbers, arrivals are averaged within each group that has no target, because a few
- * draws don't show the distribution.
+ * the mean.
  */
-function arrivalsOf(tallies: readonly Tally[], targets: readonly number[], groups: readonly number[]): number[] {
-  const nodeCount = groups.length;
-  const arrivals = groups.map(() => 0);
+function arrivalsOf(tallies: readonly Tally[], targets: readonly number[], nodeCount: number): number[] {
+  const arrivals = new Array<number>(nodeCount).fill(0);
   if (tallies.length === 0) return arrivals;
   const called = new Set(tallies.map((tally) => tally.called));
   const own = new Map(
     [...called].map((node) => [
       node,
-      average(tallies.filter((tally) => tally.called === node).map((tally) => tally.arrivals[node] as number)),
+      meanOver(
+        tallies.filter((tally) => tally.called === node),
+        (tally) => tally.arrivals[node] as number,
+      ),
     ]),
   );
   const typical = average([...own.values()]);
@@ -140,37 +149,23 @@ function arrivalsOf(tallies: readonly Tally[], targets: readonly number[], group
     let count = 0;
     for (const tally of tallies) {
       if (tally.called === node) continue;
-      sum += tally.arrivals[node] as number;
-      count += 1;
+      sum += tally.weight * (tally.arrivals[node] as number);
+      count += tally.weight;
     }
     // If this node was the only one called, its arrivals during calls to other nodes are unknown, so use the mean.
     const elsewhere = count === 0 ? meanElsewhere : sum / count;
     const itself = isTarget.has(node) ? share : 0;
     arrivals[node] = itself * (own.get(node) ?? typical) + (1 - itself) * elsewhere;
   }
-  return tallies.some(({ drew }) => drew) ? evened(arrivals, groups, new Set(targets.map((target) => groups[target] as number))) : arrivals;
-}
-
-/** Replaces each node's count by the mean of its group, except in the groups in `apart`. */
-function evened(arrivals: readonly number[], groups: readonly number[], apart: ReadonlySet<number>): number[] {
-  const sums = new Map<number, { sum: number; count: number }>();
-  arrivals.forEach((count, node) => {
-    const group = groups[node] as number;
-    const total = sums.get(group) ?? { sum: 0, count: 0 };
-    sums.set(group, { sum: total.sum + count, count: total.count + 1 });
-  });
-  return arrivals.map((own, node) => {
-    const group = groups[node] as number;
-    const { sum, count } = sums.get(group) as { sum: number; count: number };
-    return apart.has(group) ? own : sum / count;
-  });
+  return arrivals;
 }
 
 /** Like `arrivalsOf`, for bytes on links. The called node's links are weighted by its share of the calls; other links are averaged. */
 function linesOf(tallies: readonly Tally[], targets: readonly number[], nodeCount: number): Map<number, number> {
   const isTarget = new Set(targets);
   const times = new Map<number, number>();
-  for (const { called } of tallies) times.set(called, (times.get(called) ?? 0) + 1);
+  for (const { called, weight } of tallies) times.set(called, (times.get(called) ?? 0) + weight);
+  const all = tallies.reduce((sum, { weight }) => sum + weight, 0);
   const share = 1 / Math.max(1, targets.length);
   const lines = new Map<number, number>();
   for (const tally of tallies) {
@@ -178,13 +173,17 @@ function linesOf(tallies: readonly Tally[], targets: readonly number[], nodeCoun
     tally.lines.forEach((bytes, line) => {
       const from = Math.floor(line / nodeCount);
       const to = line % nodeCount;
-      const elsewhere = tallies.length - (times.get(from) ?? 0) - (times.get(to) ?? 0);
+      const elsewhere = all - (times.get(from) ?? 0) - (times.get(to) ?? 0);
       const others = 1 - share * (Number(isTarget.has(from)) + Number(isTarget.has(to)));
-      const weight = from === tally.called || to === tally.called ? own : others / Math.max(1, elsewhere);
-      lines.set(line, (lines.get(line) ?? 0) + bytes * weight);
+      const weight = from === tally.called || to === tally.called ? own : others / Math.max(tally.weight, elsewhere);
+      lines.set(line, (lines.get(line) ?? 0) + bytes * weight * tally.weight);
     });
   }
   return lines;
+}
+
+function meanOver(tallies: readonly Tally[], of: (tally: Tally) => number): number {
+  return tallies.reduce((sum, tally) => sum + tally.weight * of(tally), 0) / tallies.reduce((sum, { weight }) => sum + weight, 0);
 }
 
 export function average(values: readonly number[]): number {

@@ -4,6 +4,7 @@ import type { ProtocolCode } from '../../../language/model/code.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { usedHeight } from '../../../language/model/uses.ts';
 import type { Workload } from '../../../language/model/workload.ts';
+import { declaredScaling } from '../scaling.ts';
 import { codeSummaryOf } from './code-summary.ts';
 import type { Conditions } from './reference-run.ts';
 
@@ -15,7 +16,8 @@ export function flowContent(system: System, deployment: Deployment, { down, serv
     own.map((call) => [call.operation, call.arguments, call.targets, call.limit]),
   ]);
   const queues = waits === null ? '' : `${waits.nodes}|${[...waits.lines]}`;
-  return `${seed}|${code}|${JSON.stringify(calls)}|${down}|${service}|${ways.content}|${queues}`;
+  const { pool, weights, choices } = declaredScaling(system, deployment);
+  return `${seed}|${pool}|${weights}|${choices}|${code}|${JSON.stringify(calls)}|${down}|${service}|${ways.content}|${queues}`;
 }
 
 /** The cache key of a deployment's compiled code: its protocols, the nodes of the system, and the values that the code reads. */

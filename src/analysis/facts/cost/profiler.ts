@@ -1,19 +1,23 @@
+import { groupBy } from '../../../base/group-by.ts';
 import { Memo } from '../../../base/memo.ts';
 import { ifDecided, OutOfWork, type Work } from '../../../base/work.ts';
 import { compileDeployment } from '../../../compiler/compile.ts';
-import type { Program } from '../../../compiler/program.ts';
+import type { Payload, Program } from '../../../compiler/program.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { CallArguments } from './call-arguments.ts';
 import { average, type CallKind, type CallProfile, callProfile } from './call-profile.ts';
 import { codeSummaryOf } from './code-summary.ts';
 import { codeContent, takingPart, workloadsOf } from './content.ts';
+import { type Pool, poolOf } from './pool.ts';
 import type { PartSetting } from './reference-part.ts';
 import { type Conditions, ReferenceRun } from './reference-run.ts';
-import type { Tally } from './tally.ts';
+import { route } from './routing.ts';
+import type { Probe, Tally } from './tally.ts';
 
 /*
  * Measures the cost of calls on a reference execution. The profiler lets the deployment start up, makes a first (cold)
  * call of each kind, measures the background traffic, and then probes a sample of the targets, one call at a time.
+ * Each node's share of the calls comes from the protocol's `pool` (pool.ts), or else from the keys (routing.ts).
  */
 
 /** The traffic of an idle deployment after start-up, per second. */
@@ -39,6 +43,9 @@ const maxProbes = 8;
 const maxTurns = 256;
 /** Probing stops after this many events. If the cold call alone is about this expensive, it is the only sample. */
 const manyEvents = 6_000;
+/** The limits on the further calls that find the nodes' shares: their number for one kind of call, and the work for all kinds. */
+const maxRouted = 512;
+const workOfRouting = 3_000_000;
 /** Event limits for start-up and for measuring background traffic. */
 const maxStartupEvents = 10_000;
 const maxBackgroundEvents = 10_000;
@@ -80,13 +87,6 @@ function partsOf(
   return { parts, kinds };
 }
 
-/** A probe call, with its client and start time in ns. */
-interface Probe {
-  readonly tally: Tally;
-  readonly client: number;
-  readonly began: number;
-}
-
 type Pair = readonly [client: number, called: number];
 
 /** Counts the messages that calls cause in a reference run. */
@@ -97,6 +97,7 @@ export class Profiler {
   private readonly run: ReferenceRun;
   private readonly down: Uint8Array;
   private readonly live: readonly number[];
+  private readonly pool: Pool | null;
 
   constructor(
     private readonly system: System,
@@ -110,6 +111,7 @@ export class Profiler {
     this.run = new ReferenceRun({ parts, kinds: kinds.length, nodeCount: system.nodes.length, conditions }, work);
     this.down = this.run.isDown;
     this.live = this.up(this.deployment.members);
+    this.pool = poolOf(system, deployment, conditions);
   }
 
   profile(): FlowProfile {
@@ -125,7 +127,7 @@ export class Profiler {
       const source = this.source(subject);
       return this.probe(subject, source, this.firstCall(subject, source));
     });
-    const marked = calls.map((call, i): CallProfile => (this.isCached(called[i] as CallKind, call) ? { ...call, isCached: true } : call));
+    const marked = calls.map((call, i): CallProfile => this.withHit(called[i] as CallKind, call));
     return { calls: marked, others, background };
   }
 
@@ -188,7 +190,7 @@ export class Profiler {
     if (subject.clients.length === 0 || target === undefined) return null;
     let first: Probe | null = null;
     for (let attempt = 0; attempt < 3; attempt++) {
-      const probe = this.call(subject, source, 0, target, attempt === 0 ? maxLateEvents : 0);
+      const probe = this.call(subject, source.next(), 0, target, attempt === 0 ? maxLateEvents : 0);
       first ??= probe;
       if (probe.tally.answeredAt >= 0) return probe;
       this.run.advance(this.run.time + 1.2 * this.run.longestTimer + 1e9, maxStartupEvents);
@@ -197,11 +199,11 @@ export class Profiler {
   }
 
   /** Makes a probe call, from a node other than the target if possible. Request and answer always count as one message delay each. */
-  private call({ operation, clients }: CallKind, source: CallArguments, turn: number, target: number, late: number): Probe {
+  private call({ operation, clients }: CallKind, fields: Payload, turn: number, target: number, late: number): Probe {
     const own = clients[turn % clients.length] as number;
     const client = own === target ? (clients[(turn + 1) % clients.length] as number) : own;
     const began = this.run.time;
-    const tally = this.run.call(operation, source.next(), client, target, this.patience(), late);
+    const tally = this.run.call(operation, fields, client, target, this.patience(), late);
     if (client === target && tally.rounds >= 0) tally.rounds += 2;
     return { tally, client, began };
   }
@@ -241,6 +243,7 @@ export class Profiler {
     const large = cold !== null && cold.tally.answeredAt >= 0 && cold.tally.sent.reduce((sum, sent) => sum + sent, 0) > manyEvents / 2;
     if (large) tallies.push(cold);
     const before = run.events;
+    const spent = run.work.spent;
     const backends = this.backends(targets);
     const cycle = count * (backends.length > 1 ? backends.length : this.largestGroup());
     const turns = Math.min(maxTurns, cycle);
@@ -248,30 +251,60 @@ export class Profiler {
     const enough = backends.length > 1 ? 2 * count : Math.max(2, count);
     const late = cold !== null && cold.tally.answeredAt >= 0 ? maxLateEvents : 0;
     for (let i = 0; i < turns && clients.length > 0 && !large; i++) {
-      if (run.events - before > manyEvents || (i === enough && !uneven(tallies))) break;
+      if (run.events - before > manyEvents || (i === enough && this.pool === null && !uneven(tallies))) break;
       const target = targets[Math.floor(((i % count) * targets.length) / count)] as number;
       try {
-        tallies.push(this.call(subject, source, i, target, late));
+        tallies.push(this.call(subject, source.next(), i, target, late));
       } catch (error) {
         // The probes made so far are a sufficient sample.
         if (!(error instanceof OutOfWork) || tallies.length === 0) throw error;
         break;
       }
     }
-    const steady = tallies.map(({ tally }) => tally);
-    for (const tally of steady) this.redirectMissed(tally, targets);
-    if (tallies.length < cycle && uneven(tallies)) for (const tally of steady) tally.spreadOver(backends);
+    for (const { tally } of tallies) this.redirectMissed(tally, targets);
+    const workOfCall = large ? Number.POSITIVE_INFINITY : (run.work.spent - spent) / Math.max(1, tallies.length);
+    const probes = this.routed(subject, source, tallies, workOfCall, late);
+    const inside = this.inside(probes);
+    const steady = probes.map(({ tally }) => tally);
+    const { pool } = this;
+    if (pool !== null) for (const tally of steady) tally.spreadOver(pool.nodes, pool.shares);
+    const balanced = pool?.adapts ? pool.nodes : [];
     const first = cold === null ? 0 : shareOfFirst(subject);
-    const inside = this.inside(tallies);
     const pairs = pairsOf(subject);
     const toSelf = subject.call === null ? 0 : pairs.filter(([client, called]) => client === called).length / Math.max(1, pairs.length);
     return callProfile(
       { operations: this.program.operations, messages: this.kinds },
       subject,
-      { steady, cold: first > 0 ? (cold?.tally ?? null) : null, shareOfCold: first, latency: this.latency(pairs, inside), inside, toSelf },
-      // Nodes that are down get a group of their own, so that they aren't averaged with live nodes.
-      this.system.nodes.map(({ index, group }) => (this.down[index] === 1 ? -1 : group)),
+      {
+        steady,
+        cold: first > 0 ? (cold?.tally ?? null) : null,
+        shareOfCold: first,
+        latency: this.latency(pairs, inside),
+        inside,
+        toSelf,
+        balanced,
+      },
+      this.system.nodes.length,
     );
+  }
+
+  /** Makes further calls to find the nodes' shares, unless they are declared or affect no load. */
+  private routed(subject: CallKind, source: CallArguments, first: readonly Probe[], workOfCall: number, late: number): readonly Probe[] {
+    const { system, deployment, conditions } = this;
+    const { call, targets } = subject;
+    if (call === null || this.pool !== null) return first;
+    const hasLinks = first.some(({ tally }) => tally.lines.size > 0);
+    const peers = takingPart(system, deployment)
+      .flatMap(({ roles, members }) => (roles.length === 0 ? [members] : roles.map(({ nodes }) => nodes)))
+      .map((nodes) => this.up(nodes))
+      .filter((nodes) => hasLinks || nodes.some((node) => (conditions.service[node] as number) > 0));
+    const ask = (fields: Payload, turn: number): Probe => {
+      const probe = this.call(subject, fields, turn, targets[turn % targets.length] as number, late);
+      this.redirectMissed(probe.tally, targets);
+      return probe;
+    };
+    const size = Math.min(maxRouted, Math.floor(workOfRouting / this.called().length / workOfCall));
+    return route({ source, ask, targets: targets.length, peers, size }, first);
   }
 
   /**
@@ -294,9 +327,33 @@ export class Profiler {
   }
 
   private inside(probes: readonly Probe[]): CallProfile['inside'] {
-    return probes.flatMap(({ tally: { called, answeredAt }, client, began }) =>
-      answeredAt < 0 ? [] : [{ called, time: answeredAt - began - this.way(client, called) }],
-    );
+    const answered = probes.filter(({ tally }) => tally.answeredAt >= 0);
+    const total = answered.reduce((sum, { tally }) => sum + tally.weight, 0);
+    const times = answered.flatMap(({ tally, client, began }) => {
+      const { called, answeredAt, weight } = tally;
+      const time = answeredAt - began - this.way(client, called);
+      return this.detours(tally).map(({ delay, share }) => ({ called, time: time + delay, weight: (share * weight) / total }));
+    });
+    return [...groupBy(times, ({ called, time }) => `${called} ${Math.round(time)}`).values()].map((same) => ({
+      ...(same[0] as CallProfile['inside'][number]),
+      weight: same.reduce((sum, { weight }) => sum + weight, 0),
+    }));
+  }
+
+  /** How much longer a call would have taken at the other nodes of the pool, in ns, with the share of the calls that go there. */
+  private detours({ arrivals, called }: Tally): { readonly delay: number; readonly share: number }[] {
+    const { pool, conditions } = this;
+    const timeAt = (node: number): number =>
+      this.way(called, node) + (conditions.service[node] as number) + (conditions.waits?.nodes[node] ?? 0);
+    const taken = pool?.nodes.find((node) => node !== called && arrivals[node] !== 0);
+    if (pool === null || taken === undefined) return [{ delay: 0, share: 1 }];
+    const shares = new Map<number, number>();
+    for (const [i, node] of pool.nodes.entries()) {
+      const delay = timeAt(node) - timeAt(taken);
+      const known = Number.isFinite(delay) ? delay : 0;
+      shares.set(known, (shares.get(known) ?? 0) + (pool.shares[i] as number));
+    }
+    return [...shares].map(([delay, share]) => ({ delay, share }));
   }
 
   /**
@@ -306,7 +363,7 @@ export class Profiler {
   private latency(pairs: readonly Pair[], inside: CallProfile['inside']): number | null {
     if (inside.length === 0) return null;
     const ways = pairs.map(([client, called]) => this.way(client, called)).filter(Number.isFinite);
-    return average(inside.map(({ time }) => time)) + average(ways);
+    return inside.reduce((sum, { time, weight }) => sum + time * weight, 0) + average(ways);
   }
 
   /** The live nodes of the largest role that isn't called, such as the servers behind a balancer. */
@@ -316,15 +373,22 @@ export class Profiler {
     return roles.map(({ nodes }) => this.up(nodes)).sort((a, b) => b.length - a.length)[0] ?? [];
   }
 
-  /** Whether the workload can repeat a call, and its target then answers without the messages that the probes needed. */
-  private isCached(subject: CallKind, { latency, total }: CallProfile): boolean {
+  /** Marks a call that the workload can repeat, if its target then answers without the messages that the probes needed. */
+  private withHit(subject: CallKind, profile: CallProfile): CallProfile {
     const { operation, call, clients, targets } = subject;
-    if (latency === null || total.mean === 0 || call?.arguments.some(({ generator }) => generator.kind === 'unique')) return false;
+    const { latency, total } = profile;
+    if (latency === null || total.mean === 0 || call?.arguments.some(({ generator }) => generator.kind === 'unique')) return profile;
     const fields = this.source(subject).next();
-    const ask = (): Tally => this.run.call(operation, fields, clients[0] as number, targets[0] as number, 2 * latency, 0);
+    const client = clients[0] as number;
+    const ask = (): Probe => {
+      const began = this.run.time;
+      return { tally: this.run.call(operation, fields, client, targets[0] as number, 2 * latency, 0), client, began };
+    };
     const [first, second] = ifDecided(() => [ask(), ask()]) ?? [];
-    const sends = ({ sent }: Tally): boolean => sent.some((count) => count > 0);
-    return first !== undefined && second !== undefined && sends(first) && second.answeredAt >= 0 && !sends(second);
+    const sends = ({ tally }: Probe): boolean => tally.sent.some((count) => count > 0);
+    if (first === undefined || second === undefined || !sends(first) || sends(second)) return profile;
+    const hitLatency = this.latency(pairsOf(subject), this.inside([second]));
+    return hitLatency === null ? profile : { ...profile, isCached: true, hitLatency };
   }
 
   private largestGroup(): number {

@@ -141,7 +141,7 @@ export class ReferenceRun {
 
   constructor(
     private readonly setting: RunSetting,
-    private readonly work: Work,
+    readonly work: Work,
   ) {
     const { parts, nodeCount, conditions } = setting;
     this.nodeCount = nodeCount;
@@ -247,11 +247,12 @@ export class ReferenceRun {
       return;
     }
     if (!event.served) {
-      if (kind === 'message') {
+      const isFree = kind === 'message' && part.program.messages[event.index]?.isFree === true;
+      if (kind === 'message' && !isFree) {
         tally.arrived(node);
         if (this.isBackgroundToo(part, tally)) this.background.arrived(node);
       }
-      const service = this.service[node] as number;
+      const service = isFree ? 0 : (this.service[node] as number);
       const wait = this.wait[node] as number;
       // Background messages don't queue. If they overloaded a node, no call would ever get through.
       if (service + wait > 0 && tally !== this.background && tally !== this.below) {
@@ -270,6 +271,8 @@ export class ReferenceRun {
     else if (tally.answeredAt < 0) {
       tally.answeredAt = this.time;
       tally.rounds = event.depth;
+      const { failure } = part.program.operations[event.index] ?? {};
+      tally.hasFailed = failure !== undefined && (event.content as Answer).value === failure;
     }
   }
 

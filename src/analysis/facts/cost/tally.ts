@@ -1,3 +1,10 @@
+/** A probe call, with its client and start time in ns. */
+export interface Probe {
+  readonly tally: Tally;
+  readonly client: number;
+  readonly began: number;
+}
+
 /** Counters for the effects of one call, or of all background activity. */
 export class Tally {
   /** Messages sent and their bytes, by kind. */
@@ -6,7 +13,7 @@ export class Tally {
   /** Messages sent by the node that was called, and to it, by kind. */
   readonly sentByCalled: number[];
   readonly sentToCalled: number[];
-  /** Protocol messages that arrived, by node. */
+  /** Protocol messages that arrived and took CPU time, by node. */
   readonly arrivals: number[];
   /** Bytes by line (from · nodes + to), of protocol messages. */
   readonly lines = new Map<number, number>();
@@ -16,6 +23,12 @@ export class Tally {
   answeredAt = -1;
   /** The message delays until the answer, or -1 if the answer wasn't caused by the call itself. */
   rounds = 0;
+  /** The probability of this call, relative to the other probes. */
+  weight = 1;
+  /** The relative error to allow for in `arrivals`, if the call stands for a sample. */
+  margin = 0;
+  /** Whether the answer was an error. */
+  hasFailed = false;
   /** Whether a handler drew a random number for it. */
   drew = false;
   /** Nodes that were down when one of its messages arrived. */
@@ -45,10 +58,10 @@ export class Tally {
     }
   }
 
-  /** Shares the arrivals at these nodes evenly, for probes that ended before every node had its turn. */
-  spreadOver(nodes: readonly number[]): void {
+  /** Divides the arrivals at these nodes among them, evenly or by the given shares. */
+  spreadOver(nodes: readonly number[], shares?: readonly number[]): void {
     const total = nodes.reduce((sum, node) => sum + (this.arrivals[node] as number), 0);
-    for (const node of nodes) this.arrivals[node] = total / nodes.length;
+    for (const [i, node] of nodes.entries()) this.arrivals[node] = total * (shares?.[i] ?? 1 / nodes.length);
   }
 
   arrived(node: number): void {

@@ -47,7 +47,15 @@ const aboutFaults: ReadonlySet<string> = new Set([
 ]);
 
 /** The names that measure the speed or the links of the members. */
-const aboutSpeed: readonly string[] = ['slow_delay', 'slow_cpu', 'slow_utilisation', 'utilisation', 'message_loss', 'message_duplication'];
+const aboutSpeed: readonly string[] = [
+  'slow_delay',
+  'slow_cpu',
+  'slow_utilisation',
+  'utilisation',
+  'handling_time',
+  'message_loss',
+  'message_duplication',
+];
 
 /** How a condition depends on the replica set: not at all, through faults alone, or through times and probabilities too. */
 type Dependence = 'none' | 'faults' | 'quantities';

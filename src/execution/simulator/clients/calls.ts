@@ -24,7 +24,7 @@ export interface CallRecord {
   readonly invokedAt: number;
   /** The position of the invocation among all invocations and answers. It orders a history even within one instant. */
   readonly invokedOrder: number;
-  /** In ns, or -1 if the call was never answered. */
+  /** In ns, or -1 if the call was never answered, or only with an error. */
   answeredAt: number;
   answeredOrder: number;
   result: unknown;
@@ -114,12 +114,18 @@ export class Calls {
   answered(handle: CallHandle, by: number, value: unknown, rounds: number): void {
     const call = handle as Call;
     if (call.state !== 'open' || call.epoch !== this.kernel.status.epoch[call.client]) return;
-    call.state = 'answered';
-    call.answeredAt = this.kernel.now;
-    call.answeredOrder = this.nextOrder();
-    call.result = value;
-    call.rounds = rounds;
     this.kernel.recorder?.answered(EventKind.reply, call.deployment, call, by, value);
+    const failure = call.caller.host.program.operations[call.operation]?.failure;
+    if (failure !== undefined && value === failure) {
+      call.state = 'given up';
+      call.gaveUpAt = this.kernel.now;
+    } else {
+      call.state = 'answered';
+      call.answeredAt = this.kernel.now;
+      call.answeredOrder = this.nextOrder();
+      call.result = value;
+      call.rounds = rounds;
+    }
     call.caller.ended(call);
   }
 

@@ -51,11 +51,18 @@ export class Arrivals {
     status.busy[node] = 1;
     store.cells[at + Cell.head] = (store.cells[at + Cell.head] as number) | EventCode.served;
     store.cells[at + Cell.hop] = status.epoch[node] as number;
-    const time = (status.service[node]?.draw(this.serviceDraws) ?? 0) * (status.slowness[node] as number);
+    const time = this.isFree(slot) ? 0 : (status.service[node]?.draw(this.serviceDraws) ?? 0) * (status.slowness[node] as number);
     const done = this.kernel.now + Math.floor(time + 0.5);
     // A service that outlasts the run keeps its node busy to the end.
     if (done > this.kernel.end) store.release(slot);
     else store.queue.push(slot, done);
+  }
+
+  private isFree(slot: number): boolean {
+    const { store, hosts } = this.kernel;
+    const head = store.cells[(slot << 3) + Cell.head] as number;
+    if (((head >> 4) & 3) !== Category.protocol) return false;
+    return hosts[head >> 8]?.program.messages[store.cells[(slot << 3) + Cell.index] as number]?.isFree === true;
   }
 
   served(slot: number): void {

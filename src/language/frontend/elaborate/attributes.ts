@@ -177,7 +177,7 @@ function elaborateChoice(node: ExpressionNode, name: string, words: Choice, scop
 
 function wordOf(node: ExpressionNode): string | undefined {
   if (node.$type === 'NoneLiteral') return 'none';
-  if (node.$type === 'StringLiteral') return node.value;
+  if (node.$type === 'StringLiteral' || node.$type === 'BooleanLiteral') return node.value;
   return node.$type === 'NameUse' && !node.arguments ? node.name : undefined;
 }
 

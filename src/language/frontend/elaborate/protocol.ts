@@ -50,6 +50,7 @@ import { elaborateRequirement, elaborateRisk } from './requirement.ts';
 import type { Scope, Setting } from './scope.ts';
 import { elaborateDelay } from './sending.ts';
 import { elaborateSharding, typicalReplicas } from './sharding.ts';
+import { elaborateFailure, elaborateMessageCost } from './signature-attributes.ts';
 import { elaborateSlices } from './slices.ts';
 import { StateInfo } from './state.ts';
 import { reportOpenType } from './statements.ts';
@@ -289,7 +290,7 @@ class ProtocolElaborator {
         const symbol = declareSignature('message', node, role, this.scope, context);
         if (!takeName(handled, symbol.declaration, context)) continue;
         environment.messages.set(node.name, symbol);
-        messages.push(signatureCode(symbol));
+        messages.push({ ...signatureCode(symbol), ...elaborateMessageCost(node, this.pure('constant'), context) });
       } else if (node.$type === 'Operation') {
         const symbol = declareSignature('operation', node, role, this.scope, context);
         if (node.body) {
@@ -299,7 +300,8 @@ class ProtocolElaborator {
         }
         if (!takeName(handled, symbol.declaration, context)) continue;
         environment.operations.set(node.name, symbol);
-        operations.push({ ...signatureCode(symbol), result: symbol.result, role });
+        const failure = elaborateFailure(node, symbol.result, this.pure('constant'), context);
+        operations.push({ ...signatureCode(symbol), result: symbol.result, role, ...failure });
       } else if (node.$type === 'Event') {
         const symbol = declareSignature('event', node, role, this.scope, context);
         if (!takeName(emitted, symbol.declaration, context)) continue;
@@ -400,7 +402,7 @@ class ProtocolElaborator {
     const what = 'a protocol that scales';
     const values = elaborateAttributes(first.node.attributes, scalingAttributes, what, span, this.pure('constant'), context);
     const value = (name: string): Expression | null => values.find((each) => each.name === name)?.value ?? null;
-    return { serial: value('serial'), crosstalk: value('crosstalk'), span };
+    return { ...Object.fromEntries(Object.keys(scalingAttributes).map((name) => [name, value(name)])), span } as ProtocolCode['scaling'];
   }
 }
 

@@ -3,6 +3,7 @@ import type { Operation, Specification } from '../generated/ast.ts';
 import { nameSpanOf, spanOf } from '../syntax.ts';
 import { Environment } from '../types/environment.ts';
 import { typeToString } from '../types/type.ts';
+import { elaborateAttributes } from './attributes.ts';
 import { Body } from './body.ts';
 import type { Declaration, Elaboration } from './context.ts';
 import { type FunctionInfo, functionSymbol } from './functions.ts';
@@ -61,6 +62,7 @@ export function elaborateSpecification(node: Specification, outer: Scope | null,
       const symbol = declareSignature('operation', member, null, scope, context);
       if (!takeName(operationNames, symbol.declaration, context)) continue;
       environment.operations.set(member.name, symbol);
+      elaborateAttributes(member.attributes, {}, 'an operation of a specification', spanOf(member), scope, context);
       operations.push(member);
     }
   }

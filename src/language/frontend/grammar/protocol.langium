@@ -18,7 +18,7 @@ Risks: 'risks' outcomes+=OutcomeUse (',' outcomes+=OutcomeUse)* sentence=Sentenc
 Sentence: text=STRING;
 // The problem that the protocol solves, which determines the impossibility results and bounds that apply to it.
 Solves: 'solves' problem=ID;
-// The serial share and the crosstalk of the work, for Amdahl's law and the universal scalability law.
+// What limits the protocol's throughput, and how it shares or saves work.
 Scaling: 'scales' 'with' attributes=Attributes;
 // The order that the parameters had in an earlier version, which `run` lines with positional arguments may still follow.
 FormerOrder: 'formerly' '(' parameters+=FormerParameter (',' parameters+=FormerParameter)* ','? ')';
@@ -31,11 +31,11 @@ Enum: 'enum' name=ID '{' (members+=EnumMember (',' members+=EnumMember)* ','?)? 
 EnumMember: name=ID;
 Record: 'record' name=ID '(' (fields+=Field (',' fields+=Field)* ','?)? ')';
 StateVariable: storage=('durable'|'var') name=ID (':' type=Type)? '=' value=Expression;
-Message: 'message' name=ID ('(' (fields+=Field (',' fields+=Field)* ','?)? ')')?;
+Message: 'message' name=ID ('(' (fields+=Field (',' fields+=Field)* ','?)? ')')? ('with' attributes=Attributes)?;
 Event: 'event' name=ID ('(' (fields+=Field (',' fields+=Field)* ','?)? ')')?;
 // A timer with `every` is set on start, on recovery, and again each time it fires.
 Timer: 'timer' name=ID ('every' period=Expression)?;
-Operation: 'operation' name=ID ('(' (fields+=Field (',' fields+=Field)* ','?)? ')')? (':' result=Type)? (body=Block)?;
+Operation: 'operation' name=ID ('(' (fields+=Field (',' fields+=Field)* ','?)? ')')? (':' result=Type)? ('with' attributes=Attributes)? (body=Block)?;
 
 Handler: 'on' (
     trigger='start'

@@ -225,6 +225,13 @@ export const deploymentNames = {
     example: 'requires liveness slow_utilisation < 1',
     where: 'requires',
   },
+  handling_time: {
+    signature: 'handling_time: Duration',
+    summary:
+      'How long a message takes on average at the slowest member, without faults: its `cpu`, plus its time in the queue under the workloads. It is 0s without `cpu`.',
+    example: 'requires liveness handling_time < 100ms',
+    where: 'requires',
+  },
   peak_members: {
     signature: 'peak_members: Real',
     summary: 'The number of members at which throughput peaks, according to `scales with`. It is infinite without `crosstalk`.',

@@ -128,15 +128,15 @@ function writtenCast(context: ExpandContext, code: RunCode): Cast | null {
   return { members: [...new Set(roles.flatMap((role) => role.nodes))].sort((a, b) => a - b), roles };
 }
 
-/** Reports coefficients outside 0..1 at their expression, or at the `run` if the protocol is in another file. */
+/** Reports impossible values at their expression, or at the `run` if the protocol is in another file. */
 function checkScaling(context: ExpandContext, code: RunCode, protocol: ProtocolCode, environment: Environment): void {
-  for (const [name, { allowed }] of Object.entries(scalingAttributes)) {
+  for (const [name, word] of Object.entries(scalingAttributes)) {
     const expression = protocol.scaling?.[name as keyof typeof scalingAttributes];
     if (!expression) continue;
     const use = { span: code.nameSpan, what: `\`${name}\`` };
     const value = context.evaluate(expression, environment, use);
     const span = expression.span.uri === context.code.uri ? expression.span : code.nameSpan;
-    if (typeof value === 'number') checked(context, name, value, allowed, span);
+    if (typeof value === 'number' && 'allowed' in word) checked(context, name, value, word.allowed, span);
   }
 }
 

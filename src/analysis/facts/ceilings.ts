@@ -1,0 +1,77 @@
+import { WeakMemo } from '../../base/memo.ts';
+import { ifDecided, Work } from '../../base/work.ts';
+import type { Deployment, System } from '../../language/model/system.ts';
+import { estimateMargin } from './cost/routing.ts';
+import { MeanTimes } from './mean-times.ts';
+import { declaredScaling } from './scaling.ts';
+
+/** The most calls that a deployment can handle because of the `capacity` and `batch` that its protocol declares. */
+export interface Ceiling {
+  readonly deployment: number;
+  /** Calls per second, including the round trip of each batch. */
+  readonly limit: number;
+  /** The declared `capacity`, which is an upper bound of `limit`. */
+  readonly most: number;
+  /** The slowest of the `readers`, or null if calls wait for their batch. */
+  readonly reader: number | null;
+}
+
+export interface CeilingLoad extends Ceiling {
+  /** Open-loop calls per second. */
+  readonly rate: number;
+  readonly utilisation: number;
+  /** `close`: the load is within the error of the estimate, or needs the turns of members that are down. */
+  readonly verdict: 'below' | 'close' | 'above';
+}
+
+/** The number of members among which round trips are compared. */
+const maxSampled = 16;
+
+const known = new WeakMemo<System, readonly Ceiling[]>();
+
+/** The ceilings of the deployments that workloads call. */
+export function ceilingsOf(system: System): readonly Ceiling[] {
+  return known.get(system, () => system.deployments.flatMap((deployment) => ceilingOf(system, deployment) ?? []));
+}
+
+export function ceilingLoad(system: System, ceiling: Ceiling, rate: number, down: readonly number[]): CeilingLoad {
+  const { limit, most, reader } = ceiling;
+  const members = system.deployments[ceiling.deployment]?.members ?? [];
+  const up = reader === null ? members.filter((node) => !down.includes(node)).length / members.length : 1;
+  const utilisation = rate === 0 ? 0 : rate / limit;
+  const loaded = { ...ceiling, rate, utilisation };
+  if ((rate > 0 && rate >= most) || utilisation >= 1 + estimateMargin) return { ...loaded, verdict: 'above' };
+  return { ...loaded, verdict: utilisation > up * (1 - estimateMargin) ? 'close' : 'below' };
+}
+
+function ceilingOf(system: System, deployment: Deployment): Ceiling | null {
+  const calls = system.workloads.flatMap((workload) => workload.calls).filter((call) => call.deployment === deployment.index);
+  if (calls.length === 0) return null;
+  const { capacity, batch, readers } = declaredScaling(system, deployment);
+  if (readers?.length === 0) return null;
+  const targets = calls.flatMap((call) => call.targets);
+  const trip = batch === null ? null : ifDecided(() => roundTrip(system, deployment, readers, targets));
+  const limit = batch === null || trip === null ? capacity : 1 / (1 / capacity + trip.time / 1e9 / batch);
+  if (!Number.isFinite(limit)) return null;
+  return { deployment: deployment.index, limit, most: capacity, reader: readers === null ? null : (trip?.from ?? null) };
+}
+
+/** The mean round trip of the slowest reader, or else the median of those between members. Null if no nodes are connected. */
+function roundTrip(
+  system: System,
+  { members }: Deployment,
+  readers: readonly number[] | null,
+  targets: readonly number[],
+): { readonly from: number; readonly time: number } | null {
+  const times = new MeanTimes(system, new Work());
+  const sampled = (nodes: readonly number[]): number[] => nodes.filter((_, i) => i % Math.ceil(nodes.length / maxSampled) === 0);
+  const trips = (readers ?? sampled(members))
+    .flatMap((from) =>
+      sampled(readers === null ? members : targets)
+        .filter((to) => to !== from)
+        .map((to) => ({ from, time: times.between(from, to) + times.between(to, from) })),
+    )
+    .filter(({ time }) => Number.isFinite(time))
+    .sort((a, b) => a.time - b.time);
+  return trips[readers === null ? (trips.length - 1) >> 1 : trips.length - 1] ?? null;
+}

@@ -1,0 +1,34 @@
+import { messageAttributes, operationAttributes } from '../../model/builtins/attributes.ts';
+import type { OperationCode } from '../../model/code.ts';
+import type { Type } from '../../model/types.ts';
+import type { Message, Operation } from '../generated/ast.ts';
+import { spanOf } from '../syntax.ts';
+import { ERROR, typeToString } from '../types/type.ts';
+import { elaborateAttributes } from './attributes.ts';
+import type { Elaboration } from './context.ts';
+import type { Scope } from './scope.ts';
+
+/** `message Check with (cpu: 0s)` */
+export function elaborateMessageCost(node: Message, scope: Scope, context: Elaboration): { readonly isFree?: true } {
+  const [cpu] = elaborateAttributes(node.attributes, messageAttributes, 'a message', spanOf(node), scope, context);
+  if (cpu === undefined || cpu.value.type === ERROR) return {};
+  if (cpu.value.kind === 'literal' && cpu.value.value === 0) return { isFree: true };
+  context.error('DS1215', cpu.value.span, 'the `cpu` of a message must be `0s`', {
+    help: 'Remove it, and set `cpu` on the nodes that receive the message.',
+  });
+  return {};
+}
+
+/** `operation Request(): Bool with (fails: false)` */
+export function elaborateFailure(node: Operation, result: Type, scope: Scope, context: Elaboration): Pick<OperationCode, 'failure'> {
+  const [fails] = elaborateAttributes(node.attributes, operationAttributes, 'an operation', spanOf(node), scope, context);
+  if (fails?.value.kind !== 'literal' || fails.value.type === ERROR || result === ERROR) return {};
+  const word = fails.value.value;
+  if (word === 'none' && result.kind === 'Optional') return { failure: null };
+  if (word === 'false' && (result.kind === 'Optional' ? result.of : result).kind === 'Bool') return { failure: false };
+  const returned = result.kind === 'Unit' ? 'nothing' : `\`${typeToString(result)}\``;
+  context.error('DS1215', fails.value.span, `\`${node.name}\` returns ${returned}, so it never replies \`${word}\``, {
+    help: 'Use `false` for a `Bool`, and `none` for an optional result.',
+  });
+  return {};
+}
