@@ -363,8 +363,12 @@ system S {
     const names = (nodes: readonly number[]) => nodes.map((node) => system.nodes[node]?.name);
     const outages = worstOutages(system, system.faultModels[0] as System['faultModels'][number], 1);
     const [ofApp] = outages.filter(({ of }) => of.some((nodes) => names(nodes).includes('app[0]')));
-    // The calls of a failed balancer go to the other one, so the worst zone is the one that leaves both to send health checks.
-    expect(names(ofApp?.down ?? [])).toEqual(['app[2]', 'other[2]']);
+    // The calls of a failed balancer go to the other one, and health checks are free, so every zone is as bad for `app`.
+    const appLoads = (down: readonly number[] = []) =>
+      systemLoad(system, { down }).nodes.flatMap(({ node, utilisation }) => (names([node])[0]?.startsWith('app') ? utilisation : []));
+    for (const down of [ofApp?.down, ...system.zones.map(({ nodes }) => nodes)]) {
+      expect(appLoads(down)).toEqual([expect.closeTo(1), expect.closeTo(1)]);
+    }
     const [ofOther] = outages.filter(({ of }) => of.some((nodes) => names(nodes).includes('other[0]')));
     expect(names(ofOther?.down ?? [])).toEqual(['app[2]', 'other[2]']);
     const { busy } = simulate(system, 1);

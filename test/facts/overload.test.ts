@@ -97,3 +97,29 @@ describe('an overload is unknown', () => {
     expect(overloadsOf(copying('if [1][n] > 0 { broadcast Note() }'))).toEqual([{ kind: 'unknown', deployment: 0, reason: 'cost' }]);
   });
 });
+
+describe('an estimate near its limit', () => {
+  const verdictOf = (run: string, call: string, rate: number) =>
+    overloadsOf(
+      librarySystem(`
+        import HashShards from "dsys/sharding/hash_shards"
+        import Tendermint from "dsys/consensus/tendermint"
+        system S {
+          node a
+          node b[4] (cpu: ${run.startsWith('Hash') ? '10ms' : '1us'})
+          node user
+          run ${run}
+          workload w on user { call ${call} with (rate: ${rate}/s) }
+        }`),
+    ).map((overload) => (overload.kind === 'unknown' ? overload.reason : overload.kind));
+
+  it('decides nothing for a long tail of keys', () => {
+    const verdicts = [350, 380, 420, 460].map((rate) => verdictOf('HashShards on router: a, server: b', 'Get(key: unique) to a', rate));
+    expect(verdicts).toEqual([[], ['close'], ['close'], ['overloaded']]);
+  });
+
+  it('decides nothing just below a ceiling', () => {
+    const verdicts = [8, 9.5, 10].map((rate) => verdictOf('Tendermint(capacity: 10) on b', 'Submit(command: unique) to any(b)', rate));
+    expect(verdicts).toEqual([[], ['close'], ['overloaded']]);
+  });
+});

@@ -3,7 +3,9 @@ import {
   callAttributes,
   explorationAttributes,
   linkAttributes,
+  messageAttributes,
   nodeAttributes,
+  operationAttributes,
   scalingAttributes,
   scenarioAttributes,
   timingModels,
@@ -208,6 +210,8 @@ const sections: readonly Section[] = [
   { title: 'Functions in `needs`', words: needWords },
   { title: 'Attributes of `shards`', about: 'As in `shards members with (copies: 3)`.', words: valueEntries(shardAttributes) },
   { title: 'Attributes of `scales with`', words: valueEntries(scalingAttributes) },
+  { title: 'Attributes of `message`', words: valueEntries(messageAttributes) },
+  { title: 'Attributes of `operation`', words: valueEntries(operationAttributes) },
   { title: 'Attributes of `stores`', words: storesAttributes },
 ];
 

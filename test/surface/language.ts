@@ -56,6 +56,8 @@ export function recordLanguage(recorder: Recorder): void {
     'workload call': attributes.callAttributes,
     'scenario call': attributes.scenarioCallAttributes,
     scaling: attributes.scalingAttributes,
+    message: attributes.messageAttributes,
+    operation: attributes.operationAttributes,
     scenario: attributes.scenarioAttributes,
     exploration: attributes.explorationAttributes,
     external: externalAttributes,

@@ -106,11 +106,18 @@ interface Place {
   readonly besides?: Readonly<Record<string, string>>;
 }
 
+const { serial, crosstalk, capacity } = scalingAttributes;
+
 const places: readonly Place[] = [
   { name: 'a zone', words: zoneAttributes, at: (zone) => ({ zone }) },
   { name: 'a node group', words: nodeAttributes, at: (node) => ({ node }) },
   { name: 'a link', words: linkAttributes, at: (link) => ({ link }), besides: { fifo: 'latency: exponential(100ms)' } },
-  { name: 'a protocol that scales', words: scalingAttributes, at: (scaling) => ({ scaling }) },
+  // test/facts/shares.test.ts compares the effects of the other attributes with runs.
+  {
+    name: 'a protocol that scales',
+    words: { serial, crosstalk, capacity },
+    at: (scaling) => ({ scaling }),
+  },
   {
     name: 'a call of a workload',
     words: callAttributes,

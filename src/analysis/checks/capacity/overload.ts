@@ -59,7 +59,10 @@ export function overloads(checked: SystemUnderCheck): Finding[] {
 /** Groups the overloaded nodes by the call that loads them most. Each group becomes one finding at that call. */
 function byCause(load: SystemLoad): Map<number, NodeLoad[]> {
   const isReported = ({ node }: NodeLoad): boolean => load.ceilings.some(({ reader, verdict }) => reader === node && verdict === 'above');
-  return groupBy(overloadedIn(load).filter((node) => !isReported(node)), heaviest);
+  return groupBy(
+    overloadedIn(load).filter((node) => !isReported(node)),
+    heaviest,
+  );
 }
 
 function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[] {

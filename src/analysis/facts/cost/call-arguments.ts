@@ -5,6 +5,9 @@ import type { Value } from '../../../language/model/values.ts';
 import type { Generator, WorkloadCall } from '../../../language/model/workload.ts';
 import { type KeyDistribution, keysOf } from './key-distribution.ts';
 
+/** The `unique` values of a steady state come after this many calls. */
+const manyCalls = 1_000_000;
+
 /** Generates arguments for calls of an operation, from the workload's generators or, without a workload, from the argument types. */
 export class CallArguments {
   readonly random = new Random(1, 'probe arguments');
@@ -55,7 +58,9 @@ export class CallArguments {
   private drawnKey(name: string, generator: Generator, unique: number): number {
     const keys = this.keysOf(name);
     if (keys !== null) return keys.quantile(this.random.nextFloat());
-    return generator.kind === 'uniform_range' ? generator.min + (generator.max - generator.min) * this.random.nextFloat() : unique;
+    return generator.kind === 'uniform_range'
+      ? generator.min + (generator.max - generator.min) * this.random.nextFloat()
+      : manyCalls + unique;
   }
 
   private generatorOf(name: string): Generator | undefined {

@@ -43,7 +43,7 @@ export function route(routing: Routing, first: readonly Probe[]): readonly Probe
     return spreadTail(probes, peers, takesTurns ? targets : null);
   }
   const name = source.varying.find((each) => varies(routing, (trial) => source.varied(each, trial)));
-  if (name === undefined) return first;
+  if (name === undefined) return sample(routing, first.length, 1, () => source.drawn());
   const keys = source.keysOf(name);
   const head = keys === null ? [] : popularKeys(routing, name, keys);
   if (keys !== null && keys.count <= size) return head;
@@ -97,7 +97,12 @@ function weighted(probe: Probe, weight: number): Probe {
  * @param turns if the targets take turns among the peers, the number of targets.
  * @param keys the number of keys. The fewer each peer gets, the more their shares differ.
  */
-function spreadTail(probes: readonly Probe[], peers: Routing['peers'], turns: number | null, keys = Number.POSITIVE_INFINITY): readonly Probe[] {
+function spreadTail(
+  probes: readonly Probe[],
+  peers: Routing['peers'],
+  turns: number | null,
+  keys = Number.POSITIVE_INFINITY,
+): readonly Probe[] {
   const tallies = probes.map(({ tally }) => tally);
   let margin = turns === null ? estimateMargin : 0;
   for (const nodes of peers) {

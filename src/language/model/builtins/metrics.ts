@@ -32,7 +32,7 @@ export const operationMetrics = {
   },
   success: {
     signature: 'success(operation: Operation): Real',
-    summary: 'The share of calls that are answered in time.',
+    summary: 'The share of calls that are answered in time, and not with an error (`fails`).',
     example: 'expect success(Submit) >= 99.9%',
     unit: 'ratio',
   },
