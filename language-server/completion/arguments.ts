@@ -9,10 +9,7 @@ import {
   callAttributes,
   explorationAttributes,
   linkAttributes,
-  messageAttributes,
   nodeAttributes,
-  operationAttributes,
-  scalingAttributes,
   scenarioAttributes,
   scenarioCallAttributes,
   timingModels,
@@ -27,6 +24,7 @@ import {
   type ReferenceWord,
 } from '../../src/language/model/builtins/fault-actions.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
+import { messageAttributes, operationAttributes, scalingAttributes } from '../../src/language/model/builtins/load-attributes.ts';
 import { pauseAttributes } from '../../src/language/model/builtins/pauses.ts';
 import { scheduleEntries, scheduleWords } from '../../src/language/model/builtins/schedules.ts';
 import {

@@ -88,7 +88,7 @@ export const deployments: Readonly<Record<string, string>> = {
     inventor,
     ...[10, 20, 50].flatMap((n) =>
       [...new Set([1, 2, 8, 9, 10, 11, 12, n - 1, n])].map((fanout) =>
-        system(`N${n}f${fanout}`, n, crash(1), `run Gossip(fanout: ${fanout}) on replica`),
+        system(`N${n}f${fanout}`, n, crash(1), `run Gossip(fanout: ${fanout}, rounds: 1) on replica`),
       ),
     ),
     system('NobodyLeft', 3, crash(3), 'run Gossip(fanout: 2) on replica', {

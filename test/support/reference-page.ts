@@ -3,10 +3,7 @@ import {
   callAttributes,
   explorationAttributes,
   linkAttributes,
-  messageAttributes,
   nodeAttributes,
-  operationAttributes,
-  scalingAttributes,
   scenarioAttributes,
   timingModels,
   zoneAttributes,
@@ -24,6 +21,7 @@ import {
 } from '../../src/language/model/builtins/functions.ts';
 import { generators } from '../../src/language/model/builtins/generators.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
+import { messageAttributes, operationAttributes, scalingAttributes } from '../../src/language/model/builtins/load-attributes.ts';
 import {
   collectionMethods,
   listMethods,

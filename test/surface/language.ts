@@ -9,6 +9,7 @@ import { type ArgumentWord, faultActionWords, isReferenceWord } from '../../src/
 import { functions } from '../../src/language/model/builtins/functions.ts';
 import { generators } from '../../src/language/model/builtins/generators.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
+import { messageAttributes, operationAttributes, scalingAttributes } from '../../src/language/model/builtins/load-attributes.ts';
 import { methods, recordMethods } from '../../src/language/model/builtins/methods.ts';
 import { metrics, reachable, runMetrics, statistics, violated } from '../../src/language/model/builtins/metrics.ts';
 import { byzantineMembers, givenNames } from '../../src/language/model/builtins/names.ts';
@@ -55,9 +56,9 @@ export function recordLanguage(recorder: Recorder): void {
     link: attributes.linkAttributes,
     'workload call': attributes.callAttributes,
     'scenario call': attributes.scenarioCallAttributes,
-    scaling: attributes.scalingAttributes,
-    message: attributes.messageAttributes,
-    operation: attributes.operationAttributes,
+    scaling: scalingAttributes,
+    message: messageAttributes,
+    operation: operationAttributes,
     scenario: attributes.scenarioAttributes,
     exploration: attributes.explorationAttributes,
     external: externalAttributes,

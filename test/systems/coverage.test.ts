@@ -43,12 +43,5 @@ test('every construct with a reason exists, and is never generated', () => {
 });
 
 test('every table of attributes is counted, except for those of protocols and runs', () => {
-  expect(unlistedTables().sort()).toEqual([
-    'explorationAttributes',
-    'messageAttributes',
-    'operationAttributes',
-    'scalingAttributes',
-    'scenarioAttributes',
-    'scenarioCallAttributes',
-  ]);
+  expect(unlistedTables().sort()).toEqual(['explorationAttributes', 'scenarioAttributes', 'scenarioCallAttributes']);
 });

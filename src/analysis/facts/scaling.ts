@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import type { Span } from '../../base/source.ts';
-import type { scalingAttributes } from '../../language/model/builtins/attributes.ts';
+import type { scalingAttributes } from '../../language/model/builtins/load-attributes.ts';
 import { deploymentEnvironment } from '../../language/model/environment.ts';
 import { EvaluationError, evaluate } from '../../language/model/evaluate/evaluate.ts';
 import type { Deployment, System } from '../../language/model/system.ts';

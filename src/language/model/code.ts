@@ -1,7 +1,7 @@
 import type { Outcomes } from '../../base/outcomes.ts';
 import type { Span } from '../../base/source.ts';
-import type { scalingAttributes } from './builtins/attributes.ts';
 import type { FunctionName } from './builtins/functions.ts';
+import type { scalingAttributes } from './builtins/load-attributes.ts';
 import type { MethodName } from './builtins/methods.ts';
 import type { CallDuration, EventMetric, FailoverMetric, OperationMetric, RunDuration, RunMetric, Statistic } from './builtins/metrics.ts';
 import type { GivenName } from './builtins/names.ts';

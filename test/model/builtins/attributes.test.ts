@@ -4,7 +4,6 @@ import {
   callAttributes,
   linkAttributes,
   nodeAttributes,
-  scalingAttributes,
   scenarioAttributes,
   scenarioCallAttributes,
   timingModels,
@@ -12,6 +11,7 @@ import {
 } from '../../../src/language/model/builtins/attributes.ts';
 import { budgetEntries } from '../../../src/language/model/builtins/budgets.ts';
 import { linkShapeWords } from '../../../src/language/model/builtins/link-shapes.ts';
+import { scalingAttributes } from '../../../src/language/model/builtins/load-attributes.ts';
 import { scheduleEntries } from '../../../src/language/model/builtins/schedules.ts';
 import type { ValueWord } from '../../../src/language/model/builtins/value-word.ts';
 import { costOf } from '../../../src/output/report/comparison.ts';

@@ -78,9 +78,10 @@ function gossipReachAsked(asked: AskedQuestion): Answer {
   const { facts } = asked;
   const members = facts.deployment.members.length;
   const rounds = Math.max(1, Number(asked.values[1] ?? 1));
-  const fanout = distinctPeers(members, amountAt(asked, 0, 'fanout', false, formatNumber), rounds);
+  const loss = asked.values[1] === undefined ? 0 : Number(facts.given('message_loss'));
+  const fanout = distinctPeers(members, (1 - loss) * amountAt(asked, 0, 'fanout', false, formatNumber), rounds);
   const failed = failedOf(facts);
-  const exact = rounds === 1 ? ' (exact)' : '';
+  const exact = rounds === 1 && loss === 0 ? ' (exact)' : '';
   const gossip: Gossip = { members, failed, fanout };
   const { value, method } = likelihoods.get(`gossip ${members} ${failed} ${fanout}`, facts.work(), (work) => gossipReach(gossip, work));
   return {
@@ -88,7 +89,7 @@ function gossipReachAsked(asked: AskedQuestion): Answer {
     remarks: [
       `With ${failed === 0 ? 'no members' : `${failed} of ${counted(members, 'member')}`} failed, a rumor reaches all the others with a probability of ${formatRatio(value)}${
         method === 'exact' ? exact : ' (the limit e^(−e^(−c)) of Kermarrec, Massoulié & Ganesh 2003)'
-      }. Each member tells ${formatNumber(fanout)} random others ${rounds === 1 ? 'once' : `in ${rounds} rounds`}, and no message is lost.`,
+      }. Each member tells ${formatNumber(fanout)} random others ${rounds === 1 ? 'once' : `in ${rounds} rounds`}, ${loss === 0 ? 'and no message is lost' : 'not counting lost messages'}.`,
     ],
   };
 }

@@ -1,5 +1,5 @@
 import type { Span } from '../../../base/source.ts';
-import { scalingAttributes } from '../../model/builtins/attributes.ts';
+import { scalingAttributes } from '../../model/builtins/load-attributes.ts';
 import type { Expression, Handler as HandlerCode, Parameter as ParameterCode, ProtocolCode, ShardingCode } from '../../model/code.ts';
 import type { Type } from '../../model/types.ts';
 import type {

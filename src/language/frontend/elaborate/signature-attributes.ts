@@ -1,4 +1,4 @@
-import { messageAttributes, operationAttributes } from '../../model/builtins/attributes.ts';
+import { messageAttributes, operationAttributes } from '../../model/builtins/load-attributes.ts';
 import type { OperationCode } from '../../model/code.ts';
 import type { Type } from '../../model/types.ts';
 import type { Message, Operation } from '../generated/ast.ts';

@@ -207,7 +207,7 @@ export const networkQuestions = {
   gossip_reach: {
     signature: 'gossip_reach(fanout: Real, rounds?: Int): Real',
     summary:
-      'The probability that a rumor reaches all members left after the worst allowed faults, if each tells this many random others in each round (by default, once). For one round, it is exact up to 1,000 members, and e^(−e^(−c)) beyond (Kermarrec, Massoulié & Ganesh 2003).',
+      'The probability that a rumor reaches all members left after the worst allowed faults, if each tells this many random others once, or in each of `rounds` rounds despite `message_loss`. Without `rounds`, it is exact up to 1,000 members, and e^(−e^(−c)) beyond (Kermarrec, Massoulié & Ganesh 2003).',
     example: 'requires liveness gossip_reach(n) >= 90%',
   },
   gossip_rounds: {

@@ -1,6 +1,7 @@
 import { Attributes, allRead, checked } from '../attributes.ts';
 import { bounds } from '../bounds.ts';
-import { callAttributes, scalingAttributes, scenarioCallAttributes } from '../builtins/attributes.ts';
+import { callAttributes, scenarioCallAttributes } from '../builtins/attributes.ts';
+import { scalingAttributes } from '../builtins/load-attributes.ts';
 import type { Parameter, ProtocolCode } from '../code.ts';
 import { protocolEnvironment } from '../environment.ts';
 import type { Environment } from '../evaluate/evaluate.ts';

@@ -1,0 +1,95 @@
+import { bounds } from '../bounds.ts';
+import type { AttributeWords } from './value-word.ts';
+
+/** The attributes of a protocol's `scales with`. */
+export const scalingAttributes = {
+  serial: {
+    takes: 'Real',
+    allowed: bounds.probability,
+    summary: 'The share of the work that only one member can do at a time.',
+    otherwise: '0%',
+    example: '5%',
+  },
+  crosstalk: {
+    takes: 'Real',
+    allowed: bounds.probability,
+    summary: 'The extra work that each pair of members needs to stay consistent, as a share of the work.',
+    otherwise: '0%',
+    example: '0.1%',
+  },
+  capacity: {
+    takes: 'Rate',
+    allowed: bounds.nonNegative,
+    summary: 'The most calls that a deployment can complete, however fast its nodes and links are: the block size over the block interval.',
+    otherwise: 'no limit',
+    example: '10/s',
+  },
+  batch: {
+    takes: 'Int',
+    allowed: bounds.positiveCount,
+    summary: 'Calls are handled in batches of at most this size, one after the other, and each batch takes a round trip between members.',
+    otherwise: 'no limit',
+    example: '100',
+  },
+  readers: {
+    takes: 'Set<Node>',
+    summary: 'With `batch`: each of these nodes fetches every batch from the called nodes, after the calls have been answered.',
+    otherwise: 'calls wait for their batch',
+    example: 'members',
+  },
+  pool: {
+    takes: 'Set<Node>',
+    summary: 'The nodes that share the work of the calls, because any of them can do it.',
+    otherwise: 'shares are measured by routing calls',
+    example: 'members',
+  },
+  weights: {
+    takes: 'Real | List<Real>',
+    summary: 'The relative share of each node of the `pool`, in order.',
+    otherwise: 'equal shares',
+    example: '[5.0, 1.0]',
+  },
+  choices: {
+    takes: 'Int',
+    allowed: bounds.count,
+    summary: 'A call goes to the least busy of this many random nodes of the `pool`. With 0, it goes to the least busy of all.',
+    otherwise: '1',
+    example: '2',
+  },
+  cache_size: {
+    takes: 'Int',
+    allowed: bounds.count,
+    summary:
+      'Each called node caches this many keys, and evicts the least recently used. The key is the first argument of a call, and calls that never hit invalidate it.',
+    otherwise: 'the hit rate is unknown, as with 0',
+    example: '1000',
+  },
+  cache_ttl: {
+    takes: 'Duration',
+    allowed: bounds.nonNegative,
+    summary: 'With `cache_size`: how long a key stays cached after it was fetched.',
+    otherwise: 'no limit',
+    example: '10s',
+  },
+} as const satisfies AttributeWords;
+
+/** The attributes of a `message`. */
+export const messageAttributes = {
+  cpu: {
+    takes: 'Duration',
+    allowed: bounds.nonNegative,
+    summary: 'With 0s, the only allowed value, the message waits for its turn but takes no CPU time, like a health check.',
+    otherwise: "the receiver's `cpu`",
+    example: '0s',
+  },
+} as const satisfies AttributeWords;
+
+/** The attributes of an `operation`. */
+export const operationAttributes = {
+  fails: {
+    takes: { false: 'The reply `false` is an error.', none: 'The reply `none` is an error.' },
+    summary: 'The reply that reports an error. A call that gets it counts as failed.',
+    otherwise: 'every reply is a success',
+    example: 'false',
+  },
+} as const satisfies AttributeWords;
