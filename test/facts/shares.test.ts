@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { systemLoad } from '../../src/analysis/facts/load.ts';
-import { overloadedIn } from '../../src/analysis/facts/overload.ts';
+import { closeIn, overloadedIn } from '../../src/analysis/facts/overload.ts';
 import { sampleKey } from '../../src/execution/simulator/verdicts/metrics.ts';
 import type { System } from '../../src/language/model/system.ts';
 import { balancedShares } from '../../src/theory/probability/balancing.ts';
@@ -171,7 +171,9 @@ describe.each([3, 4, 5, 6, 8, 10, 12, 16, 24, 32])('%d hash shards', (shards) =>
     );
 
   it('share uniform keys evenly', () => {
-    for (const { utilisation } of loadOf('uniform_key(100000)', 60 * shards).nodes) expect(utilisation).toBeCloseTo(0.6);
+    const load = loadOf('uniform_key(100000)', 60 * shards);
+    for (const { utilisation } of load.nodes) expect(utilisation).toBeCloseTo(0.6);
+    expect(closeIn(load)).toEqual([]);
   });
 
   it("can't spread a hot key", () => {

@@ -298,13 +298,17 @@ export class Profiler {
       .flatMap(({ roles, members }) => (roles.length === 0 ? [members] : roles.map(({ nodes }) => nodes)))
       .map((nodes) => this.up(nodes))
       .filter((nodes) => hasLinks || nodes.some((node) => (conditions.service[node] as number) > 0));
+    const budget = workOfRouting / this.called().length;
+    const before = this.run.work.spent;
     const ask = (fields: Payload, turn: number): Probe => {
+      // Calls can get more expensive as the state grows.
+      if (this.run.work.spent - before > 2 * budget) throw new OutOfWork('routing the calls takes too long');
       const probe = this.call(subject, fields, turn, targets[turn % targets.length] as number, late);
       this.redirectMissed(probe.tally, targets);
       return probe;
     };
-    const size = Math.min(maxRouted, Math.floor(workOfRouting / this.called().length / workOfCall));
-    return route({ source, ask, targets: targets.length, peers, size }, first);
+    const routed = (size: number): readonly Probe[] => route({ source, ask, targets: targets.length, peers, size }, first);
+    return ifDecided(() => routed(Math.min(maxRouted, Math.floor(budget / workOfCall)))) ?? routed(0);
   }
 
   /**

@@ -109,10 +109,13 @@ function spreadTail(
     const counts = countsAt(tallies, nodes);
     const most = counts.reduce((largest, { seen }) => Math.max(largest, seen), 0);
     if (most === 0) continue;
-    const isEven = turns === null ? fitsChance(counts) : counts.every(({ seen, expected }) => Math.abs(seen - expected) < turns);
+    const isEven = turns === null ? deviation(counts) <= 4 : counts.every(({ seen, expected }) => Math.abs(seen - expected) < turns);
     if (isEven) for (const tally of tallies) tally.spreadOver(nodes.filter((node) => node !== tally.called));
     const sampling = turns === null ? 2 / Math.sqrt(most) : turns / most;
     margin = Math.max(margin, isEven ? 2 * Math.sqrt(nodes.length / keys) : sampling);
+    // If the counts are suspicious, the busiest peer may really get as much as it did here.
+    if (isEven && turns === null && deviation(counts) > 2)
+      margin = Math.max(margin, ...counts.map(({ seen, expected }) => seen / expected - 1));
   }
   for (const tally of tallies) tally.margin = margin;
   return probes;
@@ -135,9 +138,9 @@ function countsAt(tallies: readonly Tally[], nodes: readonly number[]): Count[] 
   return counts.filter(({ expected }) => expected > 0);
 }
 
-/** Pearson's chi-squared test, at four standard deviations. */
-function fitsChance(counts: readonly Count[]): boolean {
+/** By how many standard deviations Pearson's chi-squared statistic exceeds its mean. */
+function deviation(counts: readonly Count[]): number {
   const freedom = counts.length - 1;
   const statistic = counts.reduce((sum, { seen, expected }) => sum + ((seen - expected) * (seen - expected)) / expected, 0);
-  return statistic <= freedom + 4 * Math.sqrt(2 * freedom);
+  return freedom === 0 ? 0 : (statistic - freedom) / Math.sqrt(2 * freedom);
 }
