@@ -74,7 +74,7 @@ export function gossipReach({ members, failed, fanout }: Gossip, work: Work): Li
   return { value: exactReach(members, live, fanout, work), method: 'exact' };
 }
 
-/** The mean number of different peers that a member tells if it draws `fanout` of them anew in each round. */
+/** The mean number of different peers that a member tells if it draws `fanout` of them again in each round. */
 export function distinctPeers(members: number, fanout: number, rounds: number): number {
   const others = members - 1;
   return rounds === 1 || fanout >= others ? fanout : others * (1 - pow(1 - fanout / others, rounds));
