@@ -237,4 +237,22 @@ export const differences: readonly Difference[] = [
     reason: 'With drifting clocks, two chains of DelegatedProofOfStake can become irreversible.',
     files: { 'test/library/ledger/delegated_proof_of_stake.dsys': ['Drifting DS3001'] },
   },
+  {
+    release: 'c14a328',
+    cause: 'corrected result',
+    reason: 'A call that QuorumSide refuses is no success.',
+    files: { 'test/library/membership/quorum_side.dsys': ['Cut.LeaderCannotReach'] },
+  },
+  {
+    release: '5fc7739b',
+    cause: 'corrected result',
+    reason: 'A call that QuorumSide refuses is no success.',
+    files: { 'test/library/membership/quorum_side.dsys': ['Cut.LeaderCannotReach'] },
+  },
+  {
+    release: 'b52c062c',
+    cause: 'corrected result',
+    reason: 'A call that QuorumSide refuses is no success.',
+    files: { 'docs/systems/membership/quorum_side.dsys': ['Cut.LeaderCannotReach'] },
+  },
 ];
