@@ -10,7 +10,6 @@ import {
   explorationAttributes,
   linkAttributes,
   nodeAttributes,
-  scalingAttributes,
   scenarioAttributes,
   scenarioCallAttributes,
   timingModels,
@@ -25,6 +24,7 @@ import {
   type ReferenceWord,
 } from '../../src/language/model/builtins/fault-actions.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
+import { messageAttributes, operationAttributes, scalingAttributes } from '../../src/language/model/builtins/load-attributes.ts';
 import { pauseAttributes } from '../../src/language/model/builtins/pauses.ts';
 import { scheduleEntries, scheduleWords } from '../../src/language/model/builtins/schedules.ts';
 import {
@@ -132,6 +132,12 @@ function attributesAt({ block, statement }: CompletionContext, { callee, isOuter
     case 'protocol shards':
     case 'product shards':
       return isWith ? shardAttributes : undefined;
+    case 'protocol message':
+    case 'role message':
+      return isWith ? messageAttributes : undefined;
+    case 'protocol operation':
+    case 'role operation':
+      return isWith ? operationAttributes : undefined;
     case 'protocol scales':
       return isWith ? scalingAttributes : undefined;
     default:

@@ -4,7 +4,6 @@ import {
   explorationAttributes,
   linkAttributes,
   nodeAttributes,
-  scalingAttributes,
   scenarioAttributes,
   timingModels,
   zoneAttributes,
@@ -22,6 +21,7 @@ import {
 } from '../../src/language/model/builtins/functions.ts';
 import { generators } from '../../src/language/model/builtins/generators.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
+import { messageAttributes, operationAttributes, scalingAttributes } from '../../src/language/model/builtins/load-attributes.ts';
 import {
   collectionMethods,
   listMethods,
@@ -208,6 +208,8 @@ const sections: readonly Section[] = [
   { title: 'Functions in `needs`', words: needWords },
   { title: 'Attributes of `shards`', about: 'As in `shards members with (copies: 3)`.', words: valueEntries(shardAttributes) },
   { title: 'Attributes of `scales with`', words: valueEntries(scalingAttributes) },
+  { title: 'Attributes of `message`', words: valueEntries(messageAttributes) },
+  { title: 'Attributes of `operation`', words: valueEntries(operationAttributes) },
   { title: 'Attributes of `stores`', words: storesAttributes },
 ];
 

@@ -293,24 +293,6 @@ export const callAttributes = {
   },
 } as const satisfies AttributeWords;
 
-/** The attributes of a protocol's `scales with`. */
-export const scalingAttributes = {
-  serial: {
-    takes: 'Real',
-    allowed: bounds.probability,
-    summary: 'The share of the work that only one member can do at a time.',
-    otherwise: '0%',
-    example: '5%',
-  },
-  crosstalk: {
-    takes: 'Real',
-    allowed: bounds.probability,
-    summary: 'The extra work that each pair of members needs to stay consistent, as a share of the work.',
-    otherwise: '0%',
-    example: '0.1%',
-  },
-} as const satisfies AttributeWords;
-
 /** The attributes of `explore`. */
 export const explorationAttributes = {
   timeouts: {
