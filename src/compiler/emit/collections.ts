@@ -5,6 +5,7 @@ import type { Context } from '../context.ts';
 import { hasDirectKeys, type SequenceType } from '../layout.ts';
 import { emit, emitOperand, store } from './expression.ts';
 import { roleNodes, topConstant } from './given.ts';
+import { keysArray } from './loops.ts';
 import { derivedKey, markedElements, singleton } from './operators.ts';
 import { mapText, setFromArray, setText } from './values.ts';
 
@@ -102,7 +103,7 @@ export function membersArray(c: Pick<Context, 'module'>): string {
 
 /** An expression for the elements (or a map's keys) as a read-only array, in the language's iteration order. */
 export function arrayOf(e: Expression, c: Context, later: readonly Expression[] = []): string {
-  const known = knownNodes(e, c);
+  const known = knownNodes(e, c) ?? keysArray(e, c);
   if (known !== null) return known;
   const text = emitOperand(e, later, c);
   switch (c.module.layout(e.type)) {

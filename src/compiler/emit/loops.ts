@@ -49,6 +49,11 @@ export function emitLoop(
     const element = c.module.fresh('l');
     const type = domain.type;
     if (type.kind === 'Range') return rangeLoop(domain, element, name, c, step, body);
+    const keys = keysArray(domain, c);
+    if (keys !== null) {
+      if (name !== null) c.declare(name, { js: element });
+      return arrayLoop(keys, element, `${step}${body(element)}`, c);
+    }
     const protectedDomain =
       options.writes !== undefined && isMarkable(type, c.module) && !isFresh(domain) && overlaps(rootsOf(domain, c), options.writes);
     const text = protectedDomain ? store(domain, c) : emit(domain, c);
@@ -75,6 +80,12 @@ export function emitLoop(
         throw new Error(`no loop over a ${type.kind}`);
     }
   });
+}
+
+/** The elements of `map.keys` as a sorted array, which saves building the set. Null for any other expression. */
+export function keysArray(e: Expression, c: Context): string | null {
+  if (e.kind !== 'method' || e.method !== 'keys') return null;
+  return `paidKeys(${emit(e.receiver, c)},${c.host},${c.module.span(e.span)})`;
 }
 
 function arrayLoop(items: string, element: string, inner: string, c: Context): string {
