@@ -62,3 +62,13 @@ it.each([
   const text = `system S { node a  node b  ${lines}  scenario X (duration: 5s) { at 1s crash(a)  expect downtime(A) <= 2s } }`;
   expect(whyOutdated(text)).toEqual(isClosed ? expect.stringContaining("didn't follow all dependencies") : null);
 });
+
+it.each([
+  ['10min', 'crash(a)', true],
+  ['10min', 'crash(r)', false],
+  ['5min', 'crash(a)', false],
+])('probing for %s during %s', (duration, action, isClosed) => {
+  const text = `protocol P { operation Ask()  on op: Ask { reply } }
+system S { node a  node r  run P on r  service A { needs P }  scenario X (duration: ${duration}) { ${action}  expect downtime(A) <= 2s } }`;
+  expect(whyOutdated(text)).toEqual(isClosed ? expect.stringContaining('sent more probes') : null);
+});

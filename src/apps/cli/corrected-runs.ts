@@ -1,5 +1,7 @@
 import { sendsSignatures } from '../../execution/simulator/faults/alteration.ts';
 import { hasSurroundings } from '../../execution/simulator/services/call-routes.ts';
+import { mayBecomeQuiet } from '../../execution/simulator/services/key-probes.ts';
+import { isUndisturbed } from '../../execution/simulator/services/simulated-deployments.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
 import type { BuiltInBehavior } from '../../language/model/builtins/behaviors.ts';
 import { expand } from '../../language/model/expand/expand.ts';
@@ -17,7 +19,17 @@ export function correctionOfRuns(code: SystemCode, scenarioName: string): string
   const scenario = system?.scenarios.find(({ name }) => name === scenarioName);
   if (!system || !scenario) return null;
   if (attacksHarder(system, scenario)) return 'its Byzantine nodes neither signed their lies nor ran as twins';
-  return followsMore(system, scenario) ? "its runs didn't follow all dependencies, switches and copies" : null;
+  if (followsMore(system, scenario)) return "its runs didn't follow all dependencies, switches and copies";
+  return skipsProbes(system, scenario) ? 'its runs sent more probes to deployments that no fault reaches' : null;
+}
+
+function measuresService({ expectations }: Scenario): boolean {
+  return expectations.some(({ expect }) => expect.kind === 'metric' && metricsOf(expect.condition).some((metric) => 'service' in metric));
+}
+
+function skipsProbes(system: System, scenario: Scenario): boolean {
+  if (!measuresService(scenario) || !mayBecomeQuiet(scenario.duration)) return false;
+  return system.deployments.some(({ index }) => isUndisturbed(system, scenario, index));
 }
 
 function attacksHarder(system: System, scenario: Scenario): boolean {
@@ -26,14 +38,13 @@ function attacksHarder(system: System, scenario: Scenario): boolean {
   return used.includes('collude') || (signs && used.some((name) => alteringBehaviors.includes(name)));
 }
 
-function followsMore(system: System, { actions, expectations, calls, workloads }: Scenario): boolean {
+function followsMore(system: System, scenario: Scenario): boolean {
+  const { actions, calls, workloads } = scenario;
   if (actions.length === 0) return false;
-  const metrics = expectations.flatMap(({ expect }) => (expect.kind === 'metric' ? metricsOf(expect.condition) : []));
-  const measuresService = metrics.some((metric) => 'service' in metric);
   const hasClients = calls.length > 0 || (workloads === 'all' && system.workloads.length > 0);
-  if (hasSurroundings(system)) return measuresService || hasClients;
+  if (hasSurroundings(system)) return measuresService(scenario) || hasClients;
   const waits = ({ needs, startsAfter }: Service): boolean => startsAfter.length > 0 || allNeeds(needs).some((need) => 'failover' in need);
-  return measuresService && system.services.some(waits);
+  return measuresService(scenario) && system.services.some(waits);
 }
 
 function behaviorsIn({ faultModels }: System, { actions, faults }: Scenario): BuiltInBehavior[] {

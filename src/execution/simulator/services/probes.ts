@@ -102,11 +102,24 @@ export function probeInterval(duration: number): number {
 /** With fewer gaps between answers than this, their median could be an outage rather than the protocol's rhythm. */
 const minGaps = 5;
 
+/** The median gap between batches of answers, but at least the interval. Only the longer gaps need sorting. */
+function rhythmOf(answers: readonly number[], interval: number): number {
+  const longer: number[] = [];
+  let count = 0;
+  for (let at = 1; at < answers.length; at += 1) {
+    const gap = (answers[at] as number) - (answers[at - 1] as number);
+    if (gap > interval / 2) count += 1;
+    if (gap > interval) longer.push(gap);
+  }
+  if (count < minGaps) return interval;
+  return longer.sort((a, b) => a - b)[(count >> 1) - (count - longer.length)] ?? interval;
+}
+
 /** One server that calls itself at a fixed interval. It needs no client node, and it shows on which side of a partition calls succeed. */
 export class Probe implements Caller {
   readonly call: Caller['call'];
   readonly operation: number;
-  /** What became of the latest call, or `resting` if it was answered and another server has made the calls since then. */
+  /** What became of the latest call, or `resting` if it was answered and the calls since then were skipped. */
   state: 'unanswered' | 'answered' | 'resting' = 'unanswered';
   private sentAt = -1;
   private readonly answers: number[] = [];
@@ -155,14 +168,14 @@ export class Probe implements Caller {
   /** When the server was answering. An answer counts until the next one is due, which is later if the protocol answers in batches. */
   periods(interval: number, end: number): Period[] {
     const { answers } = this;
-    const gaps = answers.map((time, at) => time - (answers[at - 1] ?? time)).filter((gap) => gap > interval / 2);
-    const rhythm = gaps.length < minGaps ? interval : Math.max(interval, gaps.sort((a, b) => a - b)[gaps.length >> 1] as number);
+    const rhythm = rhythmOf(answers, interval);
+    const untilOf = (time: number): number => (end - time <= 2 * rhythm ? Number.POSITIVE_INFINITY : time + rhythm);
     const periods: Period[] = [];
-    for (const time of answers) {
-      const until = end - time <= 2 * rhythm ? Number.POSITIVE_INFINITY : time + rhythm;
-      const last = periods.at(-1);
-      if (last !== undefined && time <= last.until + rhythm) periods[periods.length - 1] = { from: last.from, until, lastAnswer: time };
-      else periods.push({ from: time, until, lastAnswer: time });
+    for (let at = 0; at < answers.length; at += 1) {
+      const from = answers[at] as number;
+      while (at + 1 < answers.length && (answers[at + 1] as number) <= untilOf(answers[at] as number) + rhythm) at += 1;
+      const lastAnswer = answers[at] as number;
+      periods.push({ from, until: untilOf(lastAnswer), lastAnswer });
     }
     return periods;
   }

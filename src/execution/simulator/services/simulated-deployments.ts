@@ -6,6 +6,7 @@ import { ifDecided } from '../../../base/work.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
+import { linksOf } from '../network/links.ts';
 import { metricsOf } from '../verdicts/expectations.ts';
 
 /** The components whose state decides the downtime of a service in a run. */
@@ -24,6 +25,17 @@ export function leftOutDeployments(system: System, scenario: Scenario): Readonly
     for (const index of running) for (const used of usedBy(system, index)) running.add(used);
     return new Set([...system.deployments.keys()].filter((index) => !running.has(index)));
   });
+}
+
+/** Whether the scenario's faults all strike elsewhere, and it has no clients. The deployment then runs as it would without faults. */
+export function isUndisturbed(system: System, scenario: Scenario, index: number): boolean {
+  const hasClients = scenario.calls.length > 0 || (scenario.workloads === 'all' && system.workloads.length > 0);
+  return !hasClients && !losesMessages(system, scenario) && !isHit(system, scenario, index);
+}
+
+function losesMessages(system: System, { faults }: Scenario): boolean {
+  const budgets = system.faultModels[faults ?? -1]?.budgets ?? [];
+  return budgets.some(({ kind }) => kind === 'loss') || linksOf(system).loss.some((share) => share > 0);
 }
 
 function usedBy({ deployments }: System, index: number): number[] {
