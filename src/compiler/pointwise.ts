@@ -22,6 +22,8 @@ export interface NarrowedProperty {
   /** The property, restricted to the keys in `TOUCHED`. */
   readonly condition: Expression;
   readonly key: Type;
+  /** The number of quantified variables that precede the key. */
+  readonly position: number;
   /** The state variables in which the property looks up the key. */
   readonly collections: readonly number[];
   /** The state variables that the property reads in any other way, as dirty bits. */
@@ -49,6 +51,7 @@ class Narrowing {
   /** The variable that is bound to the key, or null outside its `forall`. */
   private variable: string | null = null;
   private key: Type | null = null;
+  private position = 0;
   private readonly c: Context;
 
   constructor(
@@ -61,7 +64,7 @@ class Narrowing {
   of(property: Expression): NarrowedProperty | null {
     const condition = this.narrow(property, []);
     if (condition === null || this.key === null) return null;
-    return { condition, key: this.key, collections: [...this.collections], others: this.others };
+    return { condition, key: this.key, position: this.position, collections: [...this.collections], others: this.others };
   }
 
   /** `nodes` lists the enclosing variables that range over members, whose state changes are tracked. */
@@ -83,6 +86,7 @@ class Narrowing {
   private narrowKeys({ variable, domain, body }: EachKey, { span }: Expression, nodes: readonly string[]): Expression | null {
     if (nodes.includes(variable) || !journaled.includes(this.module.layout(domain.type))) return null;
     this.variable = variable;
+    this.position = nodes.length;
     this.key = elementType(domain.type);
     const isIn = this.membership({ kind: 'local', name: variable, type: this.key, span }, domain, nodes);
     if (isIn === null || !this.noteReads(body, nodes)) return null;

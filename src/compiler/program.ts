@@ -246,6 +246,10 @@ export interface Pointwise<Ask> {
   readonly collections: readonly number[];
   /** The state variables that the property reads in any other way, in the bits of `Instance.dirty`. */
   readonly others: number;
+  /** The number of quantified variables that precede the key. */
+  readonly position: number;
+  /** A primitive that identifies a key. */
+  idOf(key: unknown): number | string;
   /** Returns the check for these keys. Call it immediately, because the keys are kept in a variable that all properties share. */
   about(keys: unknown[]): Ask;
 }

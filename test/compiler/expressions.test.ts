@@ -98,6 +98,7 @@ const table: readonly (readonly [type: string, expression: string, value: string
   ['Int', 'xor(9007199254740991, 1)', '9007199254740990'],
   ['Int', 'bit_or(4294967296, 5) + bit_and(4294967297, 4294967296)', '8589934597'],
   ['List<Int>', '[0, 1, 4, 7, 8, 4294967296, 9007199254740991].map(x => bit_length(x))', '[0, 1, 3, 3, 4, 33, 53]'],
+  ['Bool', '[Box("a", (1..200).to_list())].all(b => hash(b) == hash(b) and hash(b) != hash(b.with(label: "b")))', 'true'],
   ['Bool', 'hash("a") >= 0 and hash("a") mod 2 ^ 16 < 65536', 'true'],
   ['Real', 'log10(1000) + log10(0.001)', '0'],
   ['Bool', 'abs(normal_tail(3, 1.0, 2) - 0.158655253931457) < 0.000000000000001', 'true'],

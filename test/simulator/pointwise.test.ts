@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { compileDeployment } from '../../src/compiler/compile.ts';
 import type { Program } from '../../src/compiler/program.ts';
 import type { RunResult } from '../../src/execution/simulator/result.ts';
@@ -133,5 +133,22 @@ describe('properties that ask the same of each key', () => {
     const { steps } = runOnce(system, [counting], system.scenarios[0] as Scenario, 1);
     expect(steps).toBeGreaterThan(500);
     expect(asked).toBeLessThan(12);
+  });
+
+  it('leave the obligations of untouched keys alone', () => {
+    const backlog = systemOf(
+      `protocol P {
+        var open: Set<Int> = {}
+        timer tick every 1ms
+        on timeout tick { open += open.size }
+        eventually Closed within 1h { forall x in members, t in x.open: t in x.open leads_to not (t in x.open) }
+      }`,
+      { system: 'system S { node m  run P on m  scenario X (duration: 1s) { } }' },
+    );
+    const compiled = compileDeployment(backlog, 0);
+    const met = vi.fn(() => false);
+    const responses = compiled.responses.map((response) => ({ ...response, met }));
+    runOnce(backlog, [Object.assign(Object.create(compiled), { responses })], backlog.scenarios[0] as Scenario, 1);
+    expect(met).not.toHaveBeenCalled();
   });
 });

@@ -7,8 +7,10 @@ import { zonesAround } from '../../language/model/placement.ts';
 import type { System } from '../../language/model/system.ts';
 import type { Context } from '../context.ts';
 import { isPlain } from '../layout.ts';
+import { isMarkable } from '../ownership.ts';
 import { arrayOf, boundsText, membersArray } from './collections.ts';
 import { emit, store } from './expression.ts';
+import { topConstant } from './given.ts';
 import { elementType } from './loops.ts';
 import { comparison, markedElements } from './operators.ts';
 import { setFromArray } from './values.ts';
@@ -74,7 +76,12 @@ const emitters: Readonly<Record<Exclude<FunctionName, NumberFunction>, (call: Ca
     if (type.kind === 'String') return call.value(0);
     return `text(${call.c.module.operations(type)}.format(${call.value(0)}),${call.span})`;
   },
-  hash: (call) => `hashText(${call.c.module.operations(call.argument(0).type)}.canonical(${call.value(0)}))`,
+  hash: (call) => {
+    const { type } = call.argument(0);
+    const operations = call.c.module.operations(type);
+    if (type.kind !== 'Record' || isMarkable(type, call.c.module)) return `hashText(${operations}.canonical(${call.value(0)}))`;
+    return `${topConstant(`rememberingHash(${operations})`, call.c)}(${call.value(0)})`;
+  },
   min: (call) => emitExtreme(call, '<='),
   max: (call) => emitExtreme(call, '>='),
   weight: ({ e, c }) => `weightOf(${arrayOf(e.arguments[0] as Expression, c)},${c.module.derived(weights)})`,

@@ -13,5 +13,6 @@ export function emitPointwise({ condition, span }: Property, kind: PropertyKind,
   module.top.push(emitFunction({ condition: made.condition, span }, name, module));
   // The keys are sorted so that they are visited in the same order as by the full property.
   const about = `about(keys){TOUCHED=new List(keys.length>1?keys.sort(${module.operations(made.key)}.compare):keys);return ${name};}`;
-  return `{collections:[${made.collections.join(',')}],others:${made.others},${about}}`;
+  const idOf = `idOf:${module.operations(made.key)}.key`;
+  return `{collections:[${made.collections.join(',')}],others:${made.others},position:${made.position},${idOf},${about}}`;
 }

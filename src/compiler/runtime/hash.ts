@@ -1,3 +1,5 @@
+import type { TypeOperations } from './operations.ts';
+
 /** A 53-bit hash of a text, the same on every machine (two multiplicative lanes over its code units). */
 export function hashText(text: string): number {
   let high = 0x6a09e667;
@@ -10,4 +12,20 @@ export function hashText(text: string): number {
   high = Math.imul(high ^ (high >>> 16), 0x85ebca6b) ^ Math.imul(low ^ (low >>> 13), 0xc2b2ae35);
   low = Math.imul(low ^ (low >>> 16), 0x85ebca6b) ^ Math.imul(high ^ (high >>> 13), 0xc2b2ae35);
   return 0x100000000 * (0x1fffff & low) + (high >>> 0);
+}
+
+/** Shorter texts are cheaper to hash again than to remember. */
+const minRememberedLength = 256;
+
+/** The hash function of an immutable type. It remembers large values, such as blocks, which every receiver hashes several times. */
+export function rememberingHash(operations: TypeOperations): (value: object) => number {
+  const known = new WeakMap<object, number>();
+  return (value) => {
+    const remembered = known.get(value);
+    if (remembered !== undefined) return remembered;
+    const text = operations.canonical(value);
+    const hash = hashText(text);
+    if (text.length >= minRememberedLength) known.set(value, hash);
+    return hash;
+  };
 }

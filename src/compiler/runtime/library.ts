@@ -6,7 +6,7 @@ import * as arithmetic from './arithmetic.ts';
 import * as chance from './chance.ts';
 import * as data from './data.ts';
 import * as failure from './failure.ts';
-import { hashText } from './hash.ts';
+import * as hash from './hash.ts';
 import * as intMap from './int-map.ts';
 import * as list from './list.ts';
 import * as maps from './maps.ts';
@@ -27,7 +27,7 @@ export const library: Readonly<Record<string, unknown>> = {
   ...chance,
   ...data,
   ...failure,
-  hashText,
+  ...hash,
   ...intMap,
   ...list,
   makeEmpirical,

@@ -3,11 +3,13 @@ const maxSingleInserts = 8;
 /** The maximum number of additions that `begins` leaves pending. */
 const maxPending = 64;
 
-/** The elements of a set or the keys of a map in sorted order. Additions are buffered and merged lazily. */
+/** The elements of a set or the keys of a map in sorted order. Additions and removals are buffered and applied lazily. */
 export class Order<T> {
   /** Whether a caller may still be iterating over the list, in which case the next change must copy it first. */
   private lent = false;
   private added: T[] = [];
+  /** The positions in `list` of the pending removals, which precede all pending additions. */
+  private removed: number[] = [];
   /** The first `behind` pending additions are known to sort after `bound`. */
   private behind = 0;
   private bound: T | null = null;
@@ -26,6 +28,7 @@ export class Order<T> {
 
   /** The sorted items, valid only until the next change. */
   peek(): readonly T[] {
+    if (this.removed.length > 0) this.compact();
     const { added } = this;
     if (added.length > 0) {
       this.own();
@@ -39,7 +42,7 @@ export class Order<T> {
 
   /** Whether the first items are identical to every `stride`th entry of the non-empty `parts`. Additions that sort later stay pending. */
   begins(parts: readonly unknown[], stride: number): boolean {
-    if (this.added.length > maxPending) this.peek();
+    if (this.added.length > maxPending || this.removed.length > 0) this.peek();
     const { added } = this;
     // One of the items may have been removed and added again, so a mismatch is only final after merging.
     if (!this.listBegins(parts, stride)) {
@@ -69,15 +72,28 @@ export class Order<T> {
 
   /** `item` must be present. */
   remove(item: T): void {
-    this.peek();
-    this.own();
-    this.list.splice(this.lowerBound(item), 1);
+    if (this.added.length > 0) this.peek();
+    this.removed.push(this.lowerBound(item));
   }
 
   copy(): Order<T> {
     const copy = new Order<T>(this.items() as T[], this.compare);
     copy.lent = true;
     return copy;
+  }
+
+  /** Applies all pending removals, so that each element moves only once. */
+  private compact(): void {
+    this.own();
+    const { list } = this;
+    const removed = this.removed.sort((a, b) => a - b);
+    let to = removed[0] as number;
+    for (let from = to, next = 0; from < list.length; from++) {
+      if (next < removed.length && from === removed[next]) next++;
+      else list[to++] = list[from] as T;
+    }
+    list.length = to;
+    this.removed = [];
   }
 
   /** Merges all pending additions from back to front, so that each element moves only once. */

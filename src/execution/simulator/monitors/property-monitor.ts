@@ -259,8 +259,9 @@ export class PropertyMonitor {
   /** Whether checking only the keys that a step touched shows that an invariant still holds. */
   private stillHolds(touched: TouchedKeys<CompiledProperty['check']>, changed: number, dirty: number): boolean {
     const { instances } = this.host;
+    const keys = touched.after(instances[changed] as Instance, dirty);
     try {
-      return touched.after(instances[changed] as Instance, dirty)?.(instances, this.members, this.correct, changed) === null;
+      return keys !== null && touched.property.about(keys)(instances, this.members, this.correct, changed) === null;
     } catch (failure) {
       if (failure instanceof RuntimeFailure) return false;
       throw failure;

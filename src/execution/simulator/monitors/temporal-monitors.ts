@@ -7,6 +7,7 @@ import {
 } from '../../../compiler/program.ts';
 import type { Kernel } from '../kernel.ts';
 import type { CachedCounterexample } from './counterexample.ts';
+import { type Obligation, Obligations } from './obligations.ts';
 import { TouchedKeys } from './touched-keys.ts';
 
 /** The deployment's instances, its non-Byzantine members, and the non-Byzantine members that are up. */
@@ -39,14 +40,6 @@ interface Break {
   readonly event: number;
 }
 
-/** One binding for which P has held and Q not since. */
-interface Obligation {
-  /** In ns. */
-  readonly since: number;
-  readonly values: readonly unknown[];
-  readonly text: () => string;
-}
-
 /**
  * Monitors a response property, `forall x…: P leads_to Q within d` (Manna and Pnueli's hierarchy; Dwyer et al. 1999).
  * Each binding is judged separately: once P holds and Q doesn't, Q must hold within d. When a fault starts or ends, an
@@ -54,8 +47,7 @@ interface Obligation {
  */
 export class ResponseMonitor implements PendingBindings {
   private base = -1;
-  /** The open obligations, oldest first. */
-  private readonly waiting = new Map<number | string, Obligation>();
+  private readonly waiting: Obligations;
   /** The obligations that a fault dropped at the time `restart`, until they are fulfilled or arise again. */
   readonly dropped = new Map<number | string, Obligation & { readonly restart: number }>();
   private broken: Break | null = null;
@@ -67,6 +59,7 @@ export class ResponseMonitor implements PendingBindings {
     readonly property: CompiledResponse,
     private readonly kernel: Kernel,
   ) {
+    this.waiting = new Obligations(property.pointwise);
     this.touched = property.pointwise ? new TouchedKeys(property.pointwise) : null;
   }
 
@@ -97,13 +90,14 @@ export class ResponseMonitor implements PendingBindings {
     }
     const { instances, members, correct } = observed;
     try {
-      for (const [key, { values }] of waiting) {
+      const keys = changed < 0 ? null : this.touched?.after(instances[changed] as Instance, dirty);
+      for (const [key, { values }] of keys ? waiting.about(keys) : waiting) {
         if (changed >= 0 && property.local && !values.includes(changed)) continue;
         if (!property.met(instances, members, correct, values)) continue;
         waiting.delete(key);
         this.answered = true;
       }
-      const narrowed = changed < 0 ? null : this.touched?.after(instances[changed] as Instance, dirty);
+      const narrowed = keys && property.pointwise?.about(keys);
       (narrowed ?? property.scan)(instances, members, correct, changed, this);
     } catch (failure) {
       if (!(failure instanceof RuntimeFailure)) throw failure;

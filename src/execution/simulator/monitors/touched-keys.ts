@@ -15,15 +15,15 @@ export class TouchedKeys<Ask> {
   /** By node and collection. */
   private marks: (readonly Mark[] | undefined)[] = [];
 
-  constructor(private readonly property: Pointwise<Ask>) {}
+  constructor(readonly property: Pointwise<Ask>) {}
 
   /** Discards the journal positions, after something other than a step has changed the state. */
   forget(): void {
     this.marks = [];
   }
 
-  /** The property restricted to the keys that this step touched, or null if any key may have changed. */
-  after(instance: Instance, dirty: number): Ask | null {
+  /** The keys that this step touched, or null if any key may have changed. */
+  after(instance: Instance, dirty: number): unknown[] | null {
     const { collections, others } = this.property;
     const marks = this.marks[instance.node] ?? collections.map((): Mark => ({ journal: null, count: 0 }));
     this.marks[instance.node] = marks;
@@ -39,6 +39,6 @@ export class TouchedKeys<Ask> {
       mark.journal = journal;
       mark.count = journal.count;
     }
-    return areAll ? this.property.about(keys) : null;
+    return areAll ? keys : null;
   }
 }
