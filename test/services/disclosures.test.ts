@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';
-import { withOfferedScenario } from './runs.ts';
+import { replayOf } from './runs.ts';
 
 const fileOf = (body: string) => `import Etcd from "dsys/products"\nsystem H {\n${body}\n}`;
 
@@ -77,13 +77,16 @@ test("a failover that the needs of a member's group cause counts against the dow
 });
 
 test.each([
-  ['DS3911', 'service S { needs e  requires serves a when cut off }'],
-  ['DS3904', 'faults F { partition }  run Etcd(election_timeout: 10s) on e  service S { needs Etcd  requires downtime <= 2s }'],
-])('%s offers a scenario with a partition', (code, lines) => {
-  const text = withOfferedScenario(fileOf(`zone a, b, c  node e[3] in [a, b, c]  ${lines}`), code);
-  expect(text).toMatch(/at 30s partition\(/);
-  expect(text).not.toContain('crash(');
-  expect(checkedFile('offered.dsys', text).systems[0]?.system?.scenarios).toHaveLength(1);
+  ['DS3911', 'service S { needs e  requires serves a when cut off }', 'crash'],
+  [
+    'DS3904',
+    'faults F { partition }  run Etcd(election_timeout: 10s) on e  service S { needs Etcd  requires downtime <= 2s }',
+    'partition',
+  ],
+])('%s about a partition is replayed', (code, lines, fault) => {
+  const { outcome, scenario } = replayOf(fileOf(`zone a, b, c  node e[3] in [a, b, c]  ${lines}`), code);
+  expect(outcome).toBe('harm');
+  expect(scenario).toContain(`at 30s ${fault}(`);
 });
 
 test('two misplaced needs get one fix with two moves', () => {

@@ -5,7 +5,7 @@ import { runWithSample } from '../../src/execution/simulator/run-once.ts';
 import { checkedFile } from '../support/library.ts';
 import { casesOf, seedsOf } from '../support/tries.ts';
 import { architectures, bruteForce, textOf } from './architectures.ts';
-import { downtimesOf, prepared, verdictOf, withOfferedScenario } from './runs.ts';
+import { downtimesOf, prepared, replayOf } from './runs.ts';
 
 const log = 'protocol Log { quorum Majority = majority(members)  requires liveness available(Majority)  pauses never }';
 
@@ -34,7 +34,7 @@ system S {
     expect(checked(shop('c when cut off')).messages('DS3911')).toEqual([
       "Site doesn't serve zone `c` when cut off: on that side, it needs `log`, and 1 of its 3 members is left.",
     ]);
-    expect(verdictOf(withOfferedScenario(shop('c when cut off'), 'DS3911'))?.passed).toBe(false);
+    expect(replayOf(shop('c when cut off'), 'DS3911').outcome).toBe('harm');
   });
 
   test('a side that is connected only through the other one fails', () => {
@@ -104,7 +104,7 @@ system S {
       );
       const survives = checked(file('')).services[0]?.faultModels[0]?.survives;
       expect(survives === true).toBe(downtimesOf(file(scenarios.join('\n'))).downtimes.every(([seconds]) => seconds === 0));
-      if (survives === false) expect(verdictOf(withOfferedScenario(file(''), 'DS3901'))?.passed).toBe(false);
+      if (survives === false) expect(replayOf(file(''), 'DS3901').outcome).toBe('harm');
     });
     fc.assert(agrees, casesOf(60, 6));
   });

@@ -2,6 +2,7 @@ import { compileDeployment } from '../../src/compiler/compile.ts';
 import { runOnce } from '../../src/execution/simulator/run-once.ts';
 import { expand } from '../../src/language/model/expand/expand.ts';
 import { checkedFile } from '../support/library.ts';
+import { replaysOf } from '../support/replays.ts';
 import { runScenario } from '../support/run-scenarios.ts';
 
 /** Checks a file with one system, and prepares its scenarios for runs. */
@@ -29,10 +30,8 @@ export function verdictOf(text: string) {
   return result?.verdicts.find((verdict) => verdict.text.includes('downtime('));
 }
 
-/** The scenario that a finding of this file offers, added to the file. */
-export function withOfferedScenario(text: string, code: string, service?: string): string {
-  const notes = checkedFile('service.dsys', text).findings.flatMap((finding) =>
-    finding.code === code && finding.service === (service ?? finding.service) ? (finding.notes ?? []) : [],
-  );
-  return text.replace(/\}\s*$/, `${/`(scenario .*downtime.*)`/.exec(notes.join('\n'))?.[1]}\n}`);
+/** The replay of the first finding of this file with this code. */
+export function replayOf(text: string, code: string, service?: string) {
+  const { checked, run } = replaysOf(text);
+  return run(checked.findings.find((finding) => finding.code === code && finding.service === (service ?? finding.service))!.replay!);
 }

@@ -11,7 +11,7 @@ import { summaryOf } from '../../src/pipeline/summary.ts';
 import { checkedFile, uncheckedSystems } from '../support/library.ts';
 import { casesOf, isSoak } from '../support/tries.ts';
 import { type Architecture, architectures, bruteForce, selfSupport, textOf } from './architectures.ts';
-import { downtimesOf, verdictOf, withOfferedScenario } from './runs.ts';
+import { downtimesOf, replayOf } from './runs.ts';
 
 const fileOf = (body: string) => `import Etcd from "dsys/products"\nsystem H {\n${body}\n}`;
 
@@ -58,8 +58,8 @@ describe('one failure after another', () => {
   ])('%# breaks the service, and so does the scenario that the finding offers', (body, error) => {
     const found = check(body).errors.find((text) => error.test(text));
     expect(found, check(body).errors.join('\n')).toBeDefined();
-    const text = withOfferedScenario(fileOf(body), found?.slice(0, 6) ?? '', 'S');
-    expect(verdictOf(text)?.passed, text).toBe(false);
+    const { outcome, scenario } = replayOf(fileOf(body), found?.slice(0, 6) ?? '', 'S');
+    expect(outcome, scenario).toBe('harm');
   });
 
   test.each([

@@ -4,7 +4,7 @@ import { whatIf } from '../../src/analysis/assess/needs/what-if.ts';
 import { checkedFile } from '../support/library.ts';
 import { casesOf, isSoak } from '../support/tries.ts';
 import { architectures, textOf } from './architectures.ts';
-import { downtimesOf, prepared, verdictOf, withOfferedScenario } from './runs.ts';
+import { downtimesOf, prepared, replayOf, verdictOf } from './runs.ts';
 
 /** Answers once a majority has echoed the call. */
 const echo = `protocol Log {
@@ -130,9 +130,7 @@ describe('the downtime of a service in a run', () => {
     ['DS3901', 'faults F { partition }', 'the network is split'],
     ['DS3905', 'faults F { crash 2 of x }  dependencies of log { starts_after Site }', "it can't start again"],
   ])('the scenario that %s offers for `%s` fails', (code, lines, cause) => {
-    const verdict = verdictOf(withOfferedScenario(small(lines), code));
-    expect(verdict?.passed).toBe(false);
-    expect(verdict?.detail).toContain(cause);
+    expect(replayOf(small(lines), code)).toMatchObject({ outcome: 'harm', detail: expect.stringContaining(cause) });
   });
 });
 

@@ -18,7 +18,7 @@ const second = 1e9;
 export const briefFault: number = 5 * second;
 
 /** The time between two steps of a sequence. It is enough for a restart, and for most failovers. */
-export const stepTime: number = 20 * second;
+const stepTime = 20 * second;
 
 /** When crashes and outages end. `late`: after the run, so that a stop shows. `mttr`: as declared, unless the budget forbids a repair. */
 export type Repairs = 'late' | 'mttr' | 'soon' | Incident;

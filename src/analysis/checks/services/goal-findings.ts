@@ -15,8 +15,7 @@ import { nameOf } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { capitalised, faultPhrase, finiteOnes, joined } from '../../wording/words.ts';
 import { breachOf } from '../course-words.ts';
-import { yearlyReplay } from '../replay/replays.ts';
-import { freezeNote, scenarioNote, sequenceNote } from './reproduction.ts';
+import { replayNote, yearlyReplay } from '../replay/replays.ts';
 import { sequenceText, sequenceWitness } from './sequence-findings.ts';
 import { breachPhrase, breachText, breachWitness, disruptionCause, modelLabels } from './stop-findings.ts';
 import type { YearlyCause } from './yearly-words.ts';
@@ -79,14 +78,6 @@ export function availabilityFinding(
     replay: yearlyReplay,
     numbers: { availability: 1 - down.low, goal: limit, downtime: down.low * yearNs },
   };
-}
-
-/** The search for pauses uses silent nodes for those that a partition cuts off, which a scenario has to turn back into a partition. */
-function failoverNote(system: System, service: Service, { faults, silence }: LongPause): string {
-  if (silence.kind === 'freeze') return freezeNote(system, service, faults, silence.length);
-  if (silence.kind === 'omission') return scenarioNote(system, service, { faults, how: 'too-few', sides: [] }, 'failover');
-  const sides = [faults.omitting, [...system.nodes.keys()].filter((node) => !faults.omitting.includes(node))];
-  return scenarioNote(system, service, { faults: { ...faults, omitting: [] }, how: 'partition', sides }, 'failover');
 }
 
 /** "`etcd[0]` freezes for 4s" */
@@ -154,7 +145,7 @@ export function downtimeFinding(
       message: `${missed} if ${pausePhrase(system, verdict)}: it waits ${waitText(verdict, name)}.`,
       why: 'A service is down while a deployment that it needs fails over. The figure is the 99th percentile.',
       help: `Make ${name} fail over faster, or relax the goal.${failoverSettings(system, componentAt(graph, verdict.deployment).index)}`,
-      notes: [failoverNote(system, service, verdict)],
+      notes: [replayNote],
       witness: breachWitness(system, model, { faults: verdict.faults, how: 'too-few', sides: [] }),
       sharedCause: `${system.name} ${model?.name} failover ${verdict.deployment} ${limit}`,
     };
@@ -167,12 +158,8 @@ export function downtimeFinding(
       message: `${missed}. It stops ${lasts} if ${when}: the restart has to wait until a \`starts_after\` item is back.`,
       why: 'A stopped component restarts only while its `starts_after` items are up, so the outage lasts until they have been repaired too.',
       help: 'Give the `starts_after` item an alternative that survives these faults, or raise the goal.',
-      ...(verdict.kind === 'wait'
-        ? { witness: faultSetWitness(system, verdict.breach.faults) }
-        : {
-            witness: sequenceWitness(system, verdict.sequence),
-            notes: [sequenceNote(system, service, verdict.sequence, 'stop', (fault) => fault.length > limit)],
-          }),
+      witness: verdict.kind === 'wait' ? faultSetWitness(system, verdict.breach.faults) : sequenceWitness(system, verdict.sequence),
+      notes: [replayNote],
     };
   }
   const { breach } = verdict;

@@ -6,7 +6,6 @@ import type { PartitionGoal, Service } from '../../../language/model/service.ts'
 import type { FaultModel } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
-import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import {
   acceptanceOf,
   type DeploymentRules,
@@ -22,10 +21,9 @@ import {
 import { chainText, nameOf, nodesText } from '../../wording/service-words.ts';
 import { joined } from '../../wording/words.ts';
 import { describeHarm } from '../harm-words.ts';
-import { cutOffReplay } from '../replay/replays.ts';
+import { cutOffReplay, replayNote } from '../replay/replays.ts';
 import { shortName } from '../summary/names.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
-import { scenarioNote } from './reproduction.ts';
 
 type Goal = PartitionGoal<readonly number[]>;
 
@@ -72,16 +70,10 @@ export class PartitionGoals {
 }
 
 function unservedFinding(engine: Engine, service: Service, goal: Goal, unserved: UnservedSide): Finding {
-  const { system, graph, outageOf } = engine;
+  const { system, graph } = engine;
   const { side, lost, stop } = unserved;
   const beyond = nodesBeyond(system, goal);
   const others = lost.filter((node) => !beyond.has(node));
-  const servesElsewhere = outageOf({ nodes: side }).isUp(service.index);
-  const scenario = servesElsewhere
-    ? `${scenarioNote(system, service, { faults: { ...noFaults, crashed: lost }, how: 'too-few', sides: [] }, 'stop')} It crashes the other side, because a run counts a service as up while any side of a partition serves.`
-    : scenarioNote(system, service, { faults: noFaults, how: 'partition', sides: [side, lost] }, 'stop');
-  // The offered scenario has no workloads.
-  const showsInRun = stop?.cause.kind !== 'overloaded';
   return {
     code: 'DS3911',
     severity: 'error',
@@ -90,10 +82,7 @@ function unservedFinding(engine: Engine, service: Service, goal: Goal, unserved:
     service: service.name,
     why: 'During a partition, a side can use only its own nodes, so it needs a quorum of every deployment.',
     help: 'Move a quorum of each need to that side, give the side an alternative of its own, or move the need to `prefers`.',
-    notes: [
-      ...(others.length > 0 ? [`The partition also leaves no route to ${nodesText(graph, others)}.`] : []),
-      ...(showsInRun ? [scenario] : []),
-    ],
+    notes: [...(others.length > 0 ? [`The partition also leaves no route to ${nodesText(graph, others)}.`] : []), replayNote],
     witness: { kind: 'cut', nodes: [], sides: [nodeNames(system, side), nodeNames(system, lost)] },
     replay: cutOffReplay(system, service, lost, stop),
   };

@@ -7,8 +7,7 @@ import { type Component, componentAt, type Failures } from '../../services/graph
 import { cycleText, failuresText, nameOf, shortened } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { faultPhrase } from '../../wording/words.ts';
-import { strandedReplay } from '../replay/replays.ts';
-import { scenarioNote, sequenceNote } from './reproduction.ts';
+import { replayNote, strandedReplay } from '../replay/replays.ts';
 import { sequenceText, sequenceWitness } from './sequence-findings.ts';
 import { modelLabels } from './stop-findings.ts';
 
@@ -19,11 +18,9 @@ export function strandedFinding(engine: Engine, service: Service, stranded: Stra
   const when = cause.kind === 'needs' ? faultPhrase(system, cause.breach.faults) : sequenceText(system, cause.sequence);
   const finding = restartFinding(engine, service, failures, when);
   const labels = [...(finding.labels ?? []), ...modelLabels(model)];
-  const evidence =
-    cause.kind === 'needs'
-      ? { notes: [scenarioNote(system, service, cause.breach, 'no restart')], witness: faultSetWitness(system, cause.breach.faults) }
-      : { notes: [sequenceNote(system, service, cause.sequence, 'no restart')], witness: sequenceWitness(system, cause.sequence) };
-  return { ...finding, severity: 'error', faultModel: model.name, labels, ...evidence, replay: strandedReplay(system, service, stranded) };
+  const witness = cause.kind === 'needs' ? faultSetWitness(system, cause.breach.faults) : sequenceWitness(system, cause.sequence);
+  const replay = strandedReplay(system, service, stranded);
+  return { ...finding, severity: 'error', faultModel: model.name, labels, notes: [replayNote], witness, replay };
 }
 
 /** DS3905 as a warning: no fault model closes the cycle, but more failures do. */

@@ -15,7 +15,7 @@ import { chainText, nameOf, nodesText } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { joined } from '../../wording/words.ts';
 import { acceptHead, orAccept } from '../accept-lines.ts';
-import { sequenceNote } from './reproduction.ts';
+import { replayNote } from '../replay/replays.ts';
 import { modelLabels, narrowest, serviceStops } from './stop-findings.ts';
 
 /** The verbs for a fault that is still active, for one that is repaired at once, and for a later repair. */
@@ -105,7 +105,7 @@ export function sequenceFinding(engine: Engine, service: Service, model: FaultMo
       'Give the `starts_after` item an alternative that survives these faults',
       acceptHead('stops', service.name, narrowest(system, model)),
     ),
-    notes: [sequenceNote(system, service, sequence, 'stop')],
+    notes: [replayNote],
     labels: modelLabels(model),
     witness: sequenceWitness(system, sequence),
     sharedCause: `${system.name} ${model.name} sequence ${when}`,

@@ -29,8 +29,8 @@ import { faultSetWitness } from '../../wording/witnesses.ts';
 import { faultNote, faultPhrase, joined, nodesOfGroup } from '../../wording/words.ts';
 import { acceptHead, orAccept } from '../accept-lines.ts';
 import { moreZonesAdvice } from '../fixes/fatal-failures.ts';
+import { replayNote } from '../replay/replays.ts';
 import { headlineOf } from '../requirements/headline.ts';
-import { scenarioNote } from './reproduction.ts';
 import { otherSinglePoints } from './single-points.ts';
 
 /** A finding about a service, with the findings of deployments that have the same root cause. */
@@ -196,11 +196,7 @@ export function breachReport(
     ),
     keyNotes,
     singlePointsNote: singlePoints[0],
-    notes: [
-      ...(note === null || nodes.length === 0 ? [] : [note]),
-      ...keyNotes,
-      ...(under ? [scenarioNote(system, service, breach, 'stop')] : []),
-    ],
+    notes: [...(note === null || nodes.length === 0 ? [] : [note]), ...keyNotes, ...(under ? [replayNote] : [])],
     labels: modelLabels(under),
     witness: breachWitness(system, under, breach),
     sharedCause: `${system.name} ${under?.name} ${how} ${chain.length === 0 ? sides[0] : nodes.length === 0 ? service.name : nodes}`,
@@ -337,7 +333,7 @@ export function disruptionFinding(engine: Engine, service: Service, { model, len
       nodes: nodeNames(system, goneNodes(system, breach.faults)),
       sides: breach.sides.map((side) => nodeNames(system, side)),
     },
-    notes: [scenarioNote(system, service, breach, 'stop')],
+    notes: [replayNote],
     numbers: length === null ? {} : { longest_stop: length },
     sharedCause: disruptionCause(system, model, breach),
   };
