@@ -51,7 +51,7 @@ test('errors on one line get one action each', { timeout: 120_000 }, async () =>
     'Simulate this failure: `ledger` stops under `Breach`',
   ]);
   const { view } = await run(ofPortal?.[0]?.arguments?.[0]);
-  expect(view.comparison?.measured).toContain('invariant Backed broke');
+  expect(view.comparison?.measured).toMatch(/invariant Backed broke .* minted = \d+, locked = \d+/);
   expect(view.unreproduced).toBeUndefined();
 });
 
