@@ -146,6 +146,7 @@ describe('a service', () => {
     const text = shop(service, 'at 30s crash(db, for: 5s)  expect downtime(Checkout) <= 1min', ', workloads: none, deployments: affected');
     const { verdicts } = resultsIn(text)[0]!;
     expect(verdicts.map(({ text }) => text)).toEqual(['downtime(Checkout) <= 1min', 'eventually orders.Led', 'deployments are left out']);
+    expect(verdicts.at(-1)?.isNote).toBe(true);
     expect(verdicts.at(-1)?.detail).toContain('`orders_dr`');
   });
 });

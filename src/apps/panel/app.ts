@@ -23,7 +23,7 @@ import { Overview } from './space-time/overview.ts';
 import { SpaceTime } from './space-time/space-time.ts';
 import { revealing, type TimeView } from './space-time/time-scale.ts';
 import { TopologyChart } from './topology/topology-chart.ts';
-import { headView, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
+import { headView, heldText, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
 
 export interface Host {
   readonly reveal: (place: SourcePlace, keepsFocus?: boolean) => void;
@@ -105,7 +105,6 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
     store.set({ cursorMs: timeMs, view: revealing(store.get().view, timeMs, run.durationMs) });
     messages.open = true;
   };
-  const held = run.verdicts.filter(({ passed, isOpen }) => passed && !isOpen).length;
   // A user who drags the overview wants to see the messages in that range.
   overview.element.addEventListener('pointerup', () => {
     messages.open = true;
@@ -124,7 +123,7 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
     ...notesView(run),
     ...(cause && story ? [...explained, story.element, wholeRun(story.scale, run.durationMs, overview.element)] : []),
     ...notCheckedView(run),
-    section(store, sections.verdicts, `${held} of ${run.verdicts.length} hold`, verdictsView(run, { ...host, goTo })),
+    section(store, sections.verdicts, heldText(run), verdictsView(run, { ...host, goTo })),
     messages,
     section(store, sections.cursor, '', h('div', { class: 'at-cursor' }, topology.element, nodeState.element, log.element)),
     ...(run.plots.length > 0 ? [section(store, sections.metrics, '', metrics.element)] : []),

@@ -92,6 +92,18 @@ export function verdictsView(run: RunView, actions: VerdictActions): HTMLElement
   return h('ul', { class: 'verdict-list', 'aria-label': 'Expectations' }, ...run.verdicts.map((verdict) => line(run, verdict, actions)));
 }
 
+/** `2 of 3 hold` */
+export function heldText({ verdicts }: RunView): string {
+  const claims = verdicts.filter(({ isNote }) => !isNote);
+  return `${claims.filter(({ passed, isOpen }) => passed && !isOpen).length} of ${claims.length} hold`;
+}
+
+function markOf({ isNote, isOpen, passed }: VerdictView): readonly [state: string, mark: string] {
+  if (isNote) return ['note', 'i'];
+  if (isOpen) return ['open', '?'];
+  return passed ? ['passed', '✓'] : ['failed', '✗'];
+}
+
 function line(run: RunView, verdict: VerdictView, actions: VerdictActions): HTMLElement {
   const { place, timeMs, seed } = verdict;
   const text = h('code', {}, verdict.text);
@@ -104,7 +116,7 @@ function line(run: RunView, verdict: VerdictView, actions: VerdictActions): HTML
   if (seed !== null && seed !== run.seed) {
     extras.push(button({ class: 'link', onclick: () => actions.rerun(seed) }, `show seed ${seed}`));
   }
-  const [state, mark] = verdict.isOpen ? ['open', '?'] : verdict.passed ? ['passed', '✓'] : ['failed', '✗'];
+  const [state, mark] = markOf(verdict);
   return h(
     'li',
     { class: state },

@@ -196,8 +196,10 @@ export interface Verdict {
   readonly passed: boolean;
   /** Why the runs neither confirm nor refute it, whatever `passed` says; left out if they do. */
   readonly notChecked?: string | undefined;
-  /** Set if that reason is a `leads_to` whose condition never held. */
+  /** Set if that reason is that the property held vacuously. */
   readonly isUntriggered?: true;
+  /** Set if it only describes the runs, and makes no claim that could hold or break. */
+  readonly isNote?: true;
   /** When a property that passed was violated before a later fault, which doesn't count. */
   readonly early?: string | undefined;
   /** In words with units: `p99 = 312 ms (worst of 100 seeds, seed 17)`. */

@@ -85,6 +85,7 @@ function verdictView(system: System, result: ScenarioResult, verdict: Verdict, p
     ...(verdict.deployment !== undefined && { deployment: verdict.deployment }),
     passed: verdict.passed,
     isOpen: isOpen(verdict),
+    ...(verdict.isNote && { isNote: true }),
     detail: verdict.detail,
     seed: verdict.seed,
     place: placeOf(verdict.span),

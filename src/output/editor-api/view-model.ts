@@ -61,6 +61,8 @@ export interface VerdictView {
   readonly passed: boolean;
   /** True if no run exercised it. */
   readonly isOpen: boolean;
+  /** Set if it only describes the runs. */
+  readonly isNote?: true;
   /** The measured value with its unit, and the seed that it comes from. */
   readonly detail: string;
   /** The worst seed or the first failing seed. Null if all seeds give the same result. */

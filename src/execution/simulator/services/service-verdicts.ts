@@ -10,7 +10,15 @@ import { leftOutDeployments } from './simulated-deployments.ts';
 export function serviceVerdicts(system: System, scenario: Scenario, outcomes: readonly SeedOutcome[]): Verdict[] {
   const names = [...leftOutDeployments(system, scenario)].map((index) => system.deployments[index]?.called ?? '');
   const detail = `${listed(names)}, which no fault reaches or no expectation depends on`;
-  const leftOut: Verdict = { text: 'deployments are left out', span: scenario.span, kind: 'run', passed: true, detail, seed: null };
+  const leftOut: Verdict = {
+    text: 'deployments are left out',
+    span: scenario.span,
+    kind: 'run',
+    passed: true,
+    isNote: true,
+    detail,
+    seed: null,
+  };
   const histories = scenario.expectations.flatMap(({ expect, span, text }): Verdict[] => {
     const run = outcomes.find(({ unmet }) => expect.kind === 'history' && unmet.includes(spanKey(span)));
     const reason = "a store was replaced or destroyed, and reads in a run don't show the writes that this loses";
