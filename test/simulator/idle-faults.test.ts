@@ -49,3 +49,38 @@ it('a fault on links without matching messages is idle', () => {
   expect(notChecked('lose(r[0], r[1], message: Other)')).toEqual([expect.stringContaining('it met no message in any run')]);
   expect(notChecked('isolate(r[2])  isolate(r[1], for: 500ms)')).toEqual(['`isolate(r[2])`: it met no message in any run']);
 });
+
+/** `r` reads its clock once at 1 s, and `deaf` only answers. Nothing runs on `spare`. */
+function idleAmongNodes(action: string): string[] {
+  const [result] = runText(`
+protocol Reads {
+  var read = 0s
+  timer once
+  on start { set once after 1s }
+  on timeout once { read = now }
+  invariant Counts { forall m in members: m.read > -1h }
+}
+protocol Answers {
+  operation Ask()
+  on op: Ask { reply }
+}
+system S {
+  zone far
+  node r  node deaf  node client  node spare in far
+  run Reads on r  run Answers on deaf
+  scenario X (duration: 3s, seeds: 1) { at 1s call Ask() from client to deaf  ${action} }
+}`);
+  return notCheckedIn(result!);
+}
+
+it.each([
+  ['crash(r)', 'crash(spare)', 'it stopped no node'],
+  ['crash(client)', 'outage(far)', 'it stopped no node'],
+  ['at 500ms pause(r, for: 1s)', 'at 100ms pause(r, for: 500ms)', 'it delayed no message or timer'],
+  ['at 500ms pause(deaf, for: 1s)', 'at 2s pause(deaf, for: 500ms)', 'it delayed no message or timer'],
+  ['skew(r, 1s)', 'at 2s skew(r, 1s)', 'never read `now`'],
+  ['drift(r, 1%)', 'drift(deaf, 1%)', 'have no timers'],
+])('`%s` has an effect, and `%s` has none', (effective, idle, reason) => {
+  expect(idleAmongNodes(effective)).toEqual([]);
+  expect(idleAmongNodes(idle)).toEqual([expect.stringContaining(reason)]);
+});

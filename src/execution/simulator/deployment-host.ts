@@ -128,6 +128,7 @@ export class DeploymentHost implements Host {
     const isPaused = status.has(node, Flag.paused);
     // The timers of a paused node fire when it resumes, regardless of changes to its clock.
     const comes = Math.max(due, isPaused ? (status.pausedUntil[node] as number) : now);
+    if (isPaused && comes > due) this.kernel.exposures.waited[node] = now;
     // An earlier queued event will notice the new due time, so a timer that is reset often needs only one event.
     const queued = this.queuedAt[at] as number;
     if (queued >= 0 && (isPaused ? queued === comes : queued <= comes)) return;
@@ -166,7 +167,9 @@ export class DeploymentHost implements Host {
   }
 
   now(node: number, monotonic = false): number {
-    const { status, now } = this.kernel;
+    const { status, now, exposures } = this.kernel;
+    exposures.readAnyClock[node] = now;
+    if (!monotonic) exposures.readWallClock[node] = now;
     const time = status.localTime(node, now);
     return monotonic ? time - (status.skew[node] as number) : time;
   }

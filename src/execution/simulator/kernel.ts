@@ -14,6 +14,7 @@ import { Category, Cell, EventCode, EventStore, type Task } from './events/event
 import { ByzantineBehaviors } from './faults/byzantine-behaviors.ts';
 import { Cut } from './faults/cut.ts';
 import { HeldMessages } from './faults/held-messages.ts';
+import { Exposures } from './faults/idle-faults.ts';
 import { Twins } from './faults/twins.ts';
 import { Cancelled, LimitReached, type SimulatorLimits } from './limits.ts';
 import { ViolationLog } from './monitors/violation-log.ts';
@@ -78,6 +79,7 @@ export class Kernel {
   readonly twins: Twins;
   /** The injected faults that have changed a message or a node. Only some kinds of fault report this (see `idle-faults.ts`). */
   readonly effective = new Set<PlainAction>();
+  readonly exposures: Exposures;
   readonly held: HeldMessages;
   readonly violations: ViolationLog;
   readonly recorder: RunObserver | null;
@@ -112,6 +114,7 @@ export class Kernel {
     this.handlerSteps = limits.handlerSteps;
     this.gst = system.timing.gst ?? 0;
     this.status = new NodeStatus(system, seed);
+    this.exposures = new Exposures(system.nodes.length);
     this.links = linksOf(system);
     this.cut = new Cut(system.nodes.length);
     this.routing = new Routing(this.links, this.status, this.cut);

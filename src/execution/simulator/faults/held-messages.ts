@@ -11,6 +11,7 @@ export class HeldMessages {
   constructor(private readonly kernel: Kernel) {}
 
   hold(slot: number, node: number): void {
+    this.kernel.exposures.waited[node] = this.kernel.now;
     const held = this.slots.get(node);
     if (held) held.push(slot);
     else this.slots.set(node, [slot]);
@@ -18,6 +19,7 @@ export class HeldMessages {
 
   /** Postpones a handler until the node resumes. A crash before that cancels it. */
   postpone(node: number, handler: () => void): void {
+    this.kernel.exposures.waited[node] = this.kernel.now;
     this.handlers.set(node, [...(this.handlers.get(node) ?? []), handler]);
   }
 

@@ -70,6 +70,7 @@ export class Arrivals {
     // A paused node finishes its current work when it resumes.
     if (status.has(node, Flag.paused)) {
       const until = status.pausedUntil[node] as number;
+      this.kernel.exposures.waited[node] = this.kernel.now;
       // If the pause outlasts the run, the message is never handled.
       if (until > this.kernel.end) store.release(slot);
       else store.queue.push(slot, until);

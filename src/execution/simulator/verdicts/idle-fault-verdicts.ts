@@ -26,5 +26,9 @@ function whyIdle({ action }: FaultAction): string {
   if (action.kind === 'chaos') return 'none of its faults changed a message in any run';
   if (action.kind === 'byzantine')
     return 'its nodes behaved like honest ones in every run, because they had no message to alter or withhold';
+  if (action.kind === 'crash' || action.kind === 'outage') return 'it stopped no node that runs a protocol or makes calls';
+  if (action.kind === 'pause') return 'it delayed no message or timer in any run';
+  if (action.kind === 'skew') return 'its nodes never read `now` afterwards, and timers ignore the offset of a clock';
+  if (action.kind === 'drift') return 'its nodes have no timers, and never read a clock afterwards';
   return 'it met no message in any run';
 }
