@@ -115,6 +115,23 @@ describe('the downtime of a service in a run', () => {
     expect(runs()[0]?.[0]?.metrics.operations.map(({ calls }) => calls)).toEqual([4]);
   });
 
+  test('a count says that it includes the effects of probes', () => {
+    const counting = echo.replace('on c: Append {', 'event Asked  on c: Append { emit Asked ');
+    const detailOf = (lines: string) => prepared(small(lines, counting)).runs()[0]?.[0]?.expectations[0]?.detail;
+    expect(detailOf(during('expect count(Asked) == 0'))).toContain('includes the effects of the probes');
+    expect(detailOf('scenario T (duration: 1s, seeds: 1) { expect count(Asked) == 0 }')).toBe('count(Asked) = 0');
+  });
+
+  test.each([
+    ['now / 1s - floor(now / 1s) > 0.6', undefined],
+    ['now / 1s - floor(now / 1s) > 0.6 and now < 8s', 'unfinished'],
+    ['now < 1s or (now > 4s and now < 9s)', 'unfinished'],
+  ])('a run that ends in a pause, with answers while `%s`', (answers, doubt) => {
+    const verdict = verdictOf(`protocol P { operation Ask(): Bool  on op: Ask { reply ${answers} } }
+system S { node x  run P on x  service Site { needs P }  scenario T (duration: 9500ms, seeds: 1) { expect downtime(Site) <= 5s } }`);
+    expect(verdict?.notChecked).toEqual(doubt && expect.stringContaining(doubt));
+  });
+
   test('it is refused beside a history', () => {
     const text = small(
       during('at 1s call Append(1) from web[0]  expect linearizable(Appends)'),

@@ -4,12 +4,14 @@ import { defaultLimits } from '../../src/pipeline/api.ts';
 import { checkedFile } from '../support/library.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
 
-function summaryOf(name: string, edit = (text: string) => text) {
+function resultOf(name: string, edit = (text: string) => text) {
   const text = edit(readFileSync(new URL(`summaries/${name}.dsys`, import.meta.url), 'utf8'));
   const { code } = checkedFile(`${name}.dsys`, text).systems[0]!;
   const request = { code, scenarios: [], seed: null, runs: null, trace: false, summary: true, constants: {}, limits: defaultLimits };
-  return runScenarios(request).results[0]!.summary!;
+  return runScenarios(request).results[0]!;
 }
+
+const summaryOf = (...given: Parameters<typeof resultOf>) => resultOf(...given).summary!;
 
 test('a lost quorum below a deployment is the cause, rather than a timeout or a later crash', () => {
   const { sentence, detail, links } = summaryOf('late-cause');
@@ -32,8 +34,11 @@ test('a drill is about the service with a goal under its fault model', () => {
 });
 
 test('a chain that has halted is not said to make progress', () => {
-  expect(summaryOf('halted').detail).toMatch(
-    /^Tendermint had no quorum from 10s .* Tendermint halted at 10s, and `eventually Termination` held only because/,
-  );
-  expect(summaryOf('halted', (text) => text.replace('validator[0..1])', 'validator[0..1], for: 10s)')).detail).not.toContain('halted');
+  const { summary, verdicts } = resultOf('halted');
+  expect(summary?.detail).toMatch(/^Tendermint had no quorum from 10s /);
+  expect(verdicts.at(-1)).toMatchObject({ text: 'eventually Termination', notChecked: expect.stringContaining('halted the deployment') });
+  for (const fault of ['validator[0..1], for: 10s)', 'validator[0])']) {
+    const healthy = resultOf('halted', (text) => text.replace('validator[0..1])', fault));
+    expect(healthy.verdicts.map(({ notChecked }) => notChecked)).toEqual([undefined, undefined, undefined]);
+  }
 });

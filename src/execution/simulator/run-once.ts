@@ -222,7 +222,8 @@ function judgeTemporal(kernel: Kernel): Pick<RunOutcome, 'open' | 'unexercised'>
       if (mayStillCome && !isExpected(kernel.scenario, named.property, host.index)) open.push(named);
       else if (judged.outcome === 'missed') kernel.violations.missed(host, judged);
       else if (judged.outcome === 'open') open.push(named);
-      if (!judged.exercised) unexercised.push(named);
+      const isStale = judged.isCarriedOver && OutageLog.isHalted(kernel, host.deployment);
+      if (!judged.exercised || isStale) unexercised.push(named);
     }
   }
   return { open, unexercised };
@@ -258,6 +259,8 @@ function digestFinalState(kernel: Kernel): void {
     });
   }
 }
+
+const probesNote = '; this includes the effects of the probes that measure services, so use a separate scenario to leave them out';
 
 type Judged = RunResult['expectations'][number];
 
@@ -303,5 +306,7 @@ function judgeExpectation(
   }
   const judgement = judgeRun(expect.condition, sample, kernel.system);
   const { held, measured, decided } = judgement;
-  return { of: { held, measured: measured[0]?.value ?? null, detail: describe(judgement) }, decided };
+  const isInflated = measured.some(({ metric }) => kernel.services?.inflates(metric));
+  const detail = describe(judgement) + (isInflated ? probesNote : '');
+  return { of: { held, measured: measured[0]?.value ?? null, detail }, decided };
 }

@@ -163,7 +163,8 @@ export class PropertyMonitor {
     const eventualities = this.eventualities.map(({ property, within, heldAt }): TemporalOutcome => {
       const deadline = within === null ? end : this.base + within;
       const made = { property, kind: 'eventually' as const, detail: '', event: -1, exercised: true };
-      if (heldAt >= 0 && heldAt <= deadline) return { ...made, outcome: 'held', time: heldAt };
+      if (heldAt >= 0 && heldAt <= deadline)
+        return { ...made, outcome: 'held', time: heldAt, isCarriedOver: heldAt > 0 && heldAt === this.base };
       const open = this.base < 0 || deadline > end;
       return open
         ? { ...made, outcome: 'open', time: end }

@@ -30,6 +30,8 @@ export interface TemporalOutcome {
   readonly event: number;
   /** False if the property holds vacuously, like a `leads_to` whose left side never holds. */
   readonly exercised: boolean;
+  /** Set for an `eventually` that was already true when its deadline last started. */
+  readonly isCarriedOver?: boolean;
   /** Set if an expected violation is really an error in the property. */
   readonly failure?: RuntimeFailure | null;
 }

@@ -2,6 +2,7 @@ import { componentOf, Operators } from '../../../analysis/assess/index.ts';
 import { componentAt, neededBy } from '../../../analysis/services/graph.ts';
 import { copiesOf } from '../../../analysis/services/stores.ts';
 import { once } from '../../../base/once.ts';
+import type { Metric } from '../../../language/model/code.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { CallRecord, Calls } from '../clients/calls.ts';
@@ -67,6 +68,14 @@ export class ServiceMonitor {
 
   faultsChanged(): void {
     this.situations.record();
+  }
+
+  /** Whether the work that probes cause adds to a metric. */
+  inflates(metric: Metric): boolean {
+    const { graph } = this.operators.scope;
+    const probed = [...this.probed].flatMap(([component, keys]) => (typeof keys === 'string' ? [] : componentAt(graph, component).index));
+    if ('event' in metric) return probed.includes(metric.deployment);
+    return probed.length > 0 && ['messages', 'bytes', 'messages_per'].includes(metric.kind);
   }
 
   /** The indices of the simulated deployments that a service needs. */

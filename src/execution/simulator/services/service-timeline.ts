@@ -17,6 +17,9 @@ interface Phase extends DownPhase {
   readonly down: readonly number[];
 }
 
+/** One recovery may just be the failover, so it takes a second to show a rhythm. */
+const minRecoveries = 2;
+
 /** Combines the faults and the answers to the probes of one finished run into the outages of its services. */
 export class ServiceTimeline {
   readonly playback: Playback;
@@ -80,7 +83,7 @@ export class ServiceTimeline {
       else if (from < phase.until) outages.at(-1)?.push({ ...phase, from });
     }
     const longest = outages.reduce((worst, outage) => (lengthOf(outage) > lengthOf(worst) ? outage : worst));
-    const unfinished = outages.at(-1)?.at(-1)?.until === this.end ? 'an outage is unfinished at the end of the run' : null;
+    const unfinished = this.endsInOutage(outages) ? 'an outage is unfinished at the end of the run' : null;
     const unmeasured = measuredFor(graph, service).find((component) => this.probes.doubts.has(component)) ?? -1;
     const periods = outages.flatMap((outage) => (outage[0] ? [{ from: outage[0].from, to: outage[0].from + lengthOf(outage) }] : []));
     periods.sort((a, b) => b.to - b.from - (a.to - a.from));
@@ -93,6 +96,15 @@ export class ServiceTimeline {
     const causes = new OutageCauses(graph, this.probes, this.phases);
     const declared = declaredPart(graph, service, this.playback.steps, periods[0]);
     return { ...estimate, cause: causes.of(service, longest, this.end), ...(declared && { declared }) };
+  }
+
+  /** A pause at the end doesn't count if the service keeps recovering from longer ones, as a chain does that skips failed proposers. */
+  private endsInOutage(outages: readonly Phase[][]): boolean {
+    const last = outages.at(-1) ?? [];
+    if (last.at(-1)?.until !== this.end) return false;
+    const isAlike = (outage: readonly Phase[]): boolean =>
+      outage[0]?.situation === this.situations.at(-1) && lengthOf(outage) >= lengthOf(last);
+    return outages.slice(0, -1).filter(isAlike).length < minRecoveries;
   }
 
   private blindDoubt(service: number): string | null {

@@ -1,12 +1,13 @@
 // The outages that follow from which nodes were up and connected during a run, whether or not a client noticed them.
 
-import { callingNodes, serviceGraphOf } from '../../../analysis/assess/index.ts';
+import { callingNodes, componentOf, serviceGraphOf } from '../../../analysis/assess/index.ts';
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { type Link, Outage } from '../../../analysis/services/what-if.ts';
 import { chainText, nodesText } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { Deployment } from '../../../language/model/system.ts';
 import type { Kernel } from '../kernel.ts';
 import { type NodeStates, nodeStatesOf } from '../services/node-states.ts';
 import { faultsBehind } from './bystanders.ts';
@@ -54,6 +55,17 @@ export class OutageLog {
     else states.push(nodeStatesOf(kernel, callingNodes(graph)));
   }
 
+  /** Whether the faults that are active now leave a deployment without the nodes that it needs. */
+  static isHalted(kernel: Kernel, deployment: Deployment): boolean {
+    const log = new OutageLog(kernel);
+    log.faultsChanged();
+    const { graph, states } = log;
+    const sides = states[0]?.sides;
+    if (graph === null || !sides) return false;
+    const component = componentOf(kernel.system, deployment);
+    return viewsOf(graph, sides).every((view) => !view.isUp(component)) && new Outage(graph, {}).isUp(component);
+  }
+
   /** The outages of all services and deployments, the longest first. */
   outages(faults: readonly InjectedFault[]): InferredOutage[] {
     const { graph, states, kernel } = this;
@@ -67,11 +79,7 @@ export class OutageLog {
     for (const [at, { time: from, sides }] of states.entries()) {
       const to = states[at + 1]?.time ?? end;
       if (sides === null || to <= from) continue;
-      const largestFirst = sides.length === 0 ? [[]] : sides.toSorted((a, b) => b.length - a.length);
-      const views = largestFirst.map((side) => {
-        const inside = new Set(side);
-        return new Outage(graph, { nodes: [...graph.nodes.keys()].filter((node) => !inside.has(node)) });
-      });
+      const views = viewsOf(graph, sides);
       for (const [component, { kind, name }] of graph.components.entries()) {
         // Only a measurement shows when a standby or a backup ends an outage.
         if (kind === 'service' && graph.copies?.some(({ original }) => neededBy(graph, component).includes(original))) continue;
@@ -90,6 +98,15 @@ export class OutageLog {
     }
     return found.sort((a, b) => b.to - b.from - (a.to - a.from));
   }
+}
+
+/** What is up on each side, the largest first. */
+function viewsOf(graph: ServiceGraph, sides: NonNullable<NodeStates['sides']>): Outage[] {
+  const largestFirst = sides.length === 0 ? [[]] : sides.toSorted((a, b) => b.length - a.length);
+  return largestFirst.map((side) => {
+    const inside = new Set(side);
+    return new Outage(graph, { nodes: [...graph.nodes.keys()].filter((node) => !inside.has(node)) });
+  });
 }
 
 function causeOf(graph: ServiceGraph, chain: readonly Link[]): Pick<InferredOutage, 'deployments' | 'origin' | 'reason'> {

@@ -155,21 +155,7 @@ function tell(run: ObservedRun, result: ScenarioResult, shown: RunResult, judged
   const { conflict, expectation } = judged.find((each) => each.conflict) ?? {};
   if (conflict && expectation) return historyTold(run, conflict, asksForOneRun(expectation) ? ['The scenario expects this.'] : []);
   const brokeEarly = result.verdicts.some(({ early }) => early);
-  const told = withUnjudgedHarm(run, result, judged, watched, passTold(run, shown, judged, watched, brokeEarly));
-  return told.isWarning ? { ...told, details: [...told.details, ...staleProgress(run, result)] } : told;
-}
-
-/** An `eventually` stays true once something has happened, such as the first block of a chain that has halted since. */
-function staleProgress({ outages, system }: ObservedRun, { verdicts }: ScenarioResult): string[] {
-  return system.deployments.flatMap(({ index, called }) => {
-    const halt = outages.find(({ isService, isUnfinished, deployments }) => !isService && isUnfinished && deployments[0] === index);
-    const held = verdicts.filter((each) => each.kind === 'eventually' && each.deployment === index && each.passed && !isOpen(each));
-    if (!halt || held.length === 0) return [];
-    const names = held.map(({ text }) => `\`${text}\``);
-    return [
-      `${called} halted at ${roundedText(halt.from, 'duration')}, and ${enumerated(names)} held only because that needs no further progress.`,
-    ];
-  });
+  return withUnjudgedHarm(run, result, judged, watched, passTold(run, shown, judged, watched, brokeEarly));
 }
 
 /** Whether the `survives` lines of a service ask nothing of it under the scenario's fault model. */

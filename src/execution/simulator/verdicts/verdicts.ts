@@ -294,7 +294,8 @@ function propertyVerdicts(system: System, scenario: Scenario, outcomes: readonly
         const early = violation ? undefined : earlyText(outcomes, deployment.index, property.name);
         const errors = seedsOf(outcomes.filter(({ result }) => result.error));
         const cutShort = errors > 0 ? ` (${counted(errors, 'seed')} ended early with an error)` : '';
-        const held = isAborted ? `not judged: ${aborted}` : heldDetail(open, idle, seeds, scenario, early) + cutShort;
+        const whyIdle = kind === 'eventually' ? haltedSince : neverTriggered;
+        const held = isAborted ? `not judged: ${aborted}` : heldDetail(open, idle && whyIdle, seeds, scenario, early) + cutShort;
         verdicts.push({
           text: `${kind} ${nameIn(system, deployment, property.name)}`,
           span: property.nameSpan,
@@ -306,7 +307,7 @@ function propertyVerdicts(system: System, scenario: Scenario, outcomes: readonly
               ? undefined
               : isAborted
                 ? aborted
-                : unexercised(open, idle && neverTriggered + ownersOf(system, property), seeds, scenario),
+                : unexercised(open, idle && whyIdle + ownersOf(system, property), seeds, scenario),
           ...(idle && !isAborted && open < seeds && { isUntriggered: true }),
           early,
           detail: violation ? brokenDetail(violation, violated, outcomes) : held,
@@ -350,9 +351,9 @@ function earlyText(outcomes: readonly TalliedOutcome[], deployment: number, prop
   return `it ${how} at ${formatDuration(first.time)} in seed ${affected[0]?.result.seed} (${share}), but that doesn't count because a fault followed at ${formatDuration(first.restart)}`;
 }
 
-function heldDetail(open: number, idle: boolean, seeds: number, scenario: Scenario, early: string | undefined): string {
+function heldDetail(open: number, whyIdle: string | false, seeds: number, scenario: Scenario, early: string | undefined): string {
   // A property that holds only because its premise never came true is vacuous (Beer et al. 1997).
-  if (idle && open < seeds) return `never exercised: ${neverTriggered}`;
+  if (whyIdle && open < seeds) return `never exercised: ${whyIdle}`;
   if (open === 0) return `held in ${seeds === 1 ? 'the only seed' : `all ${seeds} seeds`}${early ? ', but only after the last fault' : ''}`;
   return `${open === seeds ? 'not judged' : `not judged in ${open} of ${seeds} seeds`}: ${whyOpen(scenario)}`;
 }
@@ -376,9 +377,14 @@ function unexercised(open: number, whyIdle: string | false, seeds: number, scena
  * a single sentence for properties with the same name, so this lists every deployment that has one.
  */
 function ownersOf({ deployments, protocols }: System, { name, nameSpan }: Pick<Property, 'name' | 'nameSpan'>): string {
-  const owners = deployments.filter(({ protocol }) => protocols[protocol]?.responses.some((each) => each.name === name));
+  const owners = deployments.filter(({ protocol }) =>
+    [...(protocols[protocol]?.responses ?? []), ...(protocols[protocol]?.eventualities ?? [])].some((each) => each.name === name),
+  );
   return isLibraryUri(nameSpan.uri) ? `; the library declares this property for ${listed(owners.map(({ called }) => called))}` : '';
 }
+
+/** An `eventually` stays true once something has happened, such as the first block of a chain. */
+const haltedSince = 'it was already true before the last fault, which halted the deployment for the rest of the run';
 
 const aborted = 'every run ended in an error';
 
