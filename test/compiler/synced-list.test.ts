@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { List, Sharing } from '../../src/compiler/runtime/list.ts';
 import { appendable, settledSnapshot, syncedList } from '../../src/compiler/runtime/synced-list.ts';
+import { prepared } from '../services/runs.ts';
 import { casesOf } from '../support/tries.ts';
 
 type Step = 'append' | 'overwrite' | 'sync' | 'send' | 'power cut';
@@ -34,4 +35,16 @@ test('a lazy snapshot gives the same lists as a copy, for the same fuel', () => 
     fc.property(steps, (each) => void expect(play(each, true)).toEqual(play(each, false))),
     casesOf(3000),
   );
+});
+
+test('a handler can sync a long log and its index many times', () => {
+  const { runs } = prepared(`protocol P {
+    durable log: List<Int> = []
+    durable places: Map<Int, Int> = {}
+    timer tick every 1ms
+    on timeout tick { for i in 1..200 { places[1000 * log.size] = log.size  log += i  sync } }
+    invariant Indexed { forall m in members: m.places.size == m.log.size }
+  }
+  system S { node m  run P on m  scenario X (duration: 50ms, seeds: 1) { } }`);
+  expect(runs()[0]?.[0]).toMatchObject({ error: null, violations: [] });
 });

@@ -1,4 +1,4 @@
-import type { Fuel } from './failure.ts';
+import { type Fuel, waive } from './failure.ts';
 import type { Journal } from './journal.ts';
 import { lend, Sharing } from './list.ts';
 import { PlainMap } from './maps.ts';
@@ -177,7 +177,9 @@ export class IntMap {
   }
 
   copy(fuel: Fuel): IntMap {
-    if (this.shared === Sharing.shared) fuel.fuel -= this.size >> 2;
+    const cost = this.shared === Sharing.shared ? this.size >> 2 : 0;
+    if (this.sparse === null) fuel.fuel -= cost;
+    else waive(fuel, cost);
     const result = new IntMap();
     result.size = this.size;
     result.base = this.base;

@@ -20,12 +20,12 @@ export class List {
   constructor(readonly items: unknown[]) {}
 
   copy(fuel: Fuel): List {
-    this.payForCopy(fuel);
+    if (this.shared === Sharing.shared || this.shared === Sharing.synced) fuel.fuel -= this.copyCost;
     return new List(this.items.slice());
   }
 
-  payForCopy(fuel: Fuel): void {
-    if (this.shared === Sharing.shared || this.shared === Sharing.synced) fuel.fuel -= this.items.length >> 3;
+  get copyCost(): number {
+    return this.items.length >> 3;
   }
 
   /** Copies a list whose elements have their own `shared` flag. */

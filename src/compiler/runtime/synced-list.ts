@@ -1,9 +1,9 @@
-import type { Fuel } from './failure.ts';
+import { type Fuel, waive } from './failure.ts';
 import { List, Sharing } from './list.ts';
 
 /*
  * A log that is copied after every `sync` takes quadratic time. Appending leaves the old elements alone, so the snapshot only remembers
- * the list and its length, and every other write copies as usual. The first write after a `sync` costs the fuel of a copy either way,
+ * the list and its length, and every other write copies as usual. The fuel of the saved copy is waived rather than dropped,
  * because fuel is part of a run's digest.
  */
 
@@ -36,7 +36,7 @@ export function syncedList(list: List | null): List | ListPrefix | null {
 /** The list to append to in place of one whose `shared` flag is set. */
 export function appendable(list: List, fuel: Fuel): List {
   if (list.shared > Sharing.alone) return list.copy(fuel);
-  list.payForCopy(fuel);
+  if (list.shared === Sharing.synced) waive(fuel, list.copyCost);
   list.shared = Sharing.pinned;
   return list;
 }

@@ -36,6 +36,7 @@ export function programOf(system: System, deployment: number, programs: readonly
 /** Runs one deployment: it owns the instances and timers of the members, and provides the services that handlers call. */
 export class DeploymentHost implements Host {
   fuel = 0;
+  waived = 0;
   readonly index: number;
   readonly members: readonly number[];
   /** Whether the scenario doesn't start it. */
@@ -241,7 +242,7 @@ export class DeploymentHost implements Host {
   stepped(node: number, instance: Instance): void {
     const { dirty } = instance;
     // The dirty mask and the fuel distinguish runs that differ only in the state of their nodes.
-    this.kernel.digest.addCount(this.fuel, dirty, node);
+    this.kernel.digest.addCount(this.fuel - this.waived, dirty, node);
     // Traces and metrics have one state for each node, which is that of its first copy.
     if (this.copy === 1) return;
     if (this.trackers !== null) for (const tracker of this.trackers) tracker.stepped(node);

@@ -206,6 +206,7 @@ export class Kernel {
     this.actor = node;
     this.actorHost = host;
     host.fuel = this.handlerSteps;
+    host.waived = 0;
   }
 
   /** Calls a handler that no message or timer triggers: `start` and `recover`. */
