@@ -104,9 +104,9 @@ function* combinations(items: readonly number[], size: number, from = 0): Genera
   }
 }
 
-/** The fault action that fails a zone or domain. `rest` has its further arguments, each after a comma. */
-export function outageAction({ name, fault }: Pick<Zone, 'name' | 'fault'>, rest: string = ''): string {
-  return fault?.kind === 'corruption' ? `corrupt(${fault.name})` : `outage(${name}${rest})`;
+/** The fault action that fails a zone or domain. */
+export function outageAction({ name, fault }: Pick<Zone, 'name' | 'fault'>): string {
+  return fault?.kind === 'corruption' ? `corrupt(${fault.name})` : `outage(${name})`;
 }
 
 /** Whether nothing is in a zone or domain, not even a backup or an external service. */

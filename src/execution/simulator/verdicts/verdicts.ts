@@ -78,7 +78,8 @@ export function verdictsOf(system: System, scenario: Scenario, tallied: Tallied)
       ...lateVerdicts(system, scenario),
       ...unmetVerdicts(scenario, outcomes),
       ...missedVerdicts(system, scenario, outcomes),
-      ...idleFaultVerdicts(system, scenario, outcomes),
+      // Runs without any claim are reported as not checked as a whole.
+      ...(expectations.length + properties.length > 0 ? idleFaultVerdicts(system, scenario, outcomes) : []),
       ...relayVerdict(scenario, outcomes),
       ...tornWriteVerdict(system, scenario),
       ...serviceVerdicts(system, scenario, outcomes),
