@@ -67,3 +67,13 @@ it("running a user's program", () => {
   const text = 'external protocol P { operation Ask() }  system S { node a  run P on a  scenario X (duration: 1s) {} }';
   expect(whyOutdated(text)).toContain("didn't behave as Maelstrom's do");
 });
+
+it.each([
+  ['10min', 'crash(a)', true],
+  ['10min', 'crash(r)', false],
+  ['5min', 'crash(a)', false],
+])('probing for %s during %s', (duration, action, isClosed) => {
+  const text = `protocol P { operation Ask()  on op: Ask { reply } }
+system S { node a  node r  run P on r  service A { needs P }  scenario X (duration: ${duration}) { ${action}  expect downtime(A) <= 2s } }`;
+  expect(whyOutdated(text)).toEqual(isClosed ? expect.stringContaining('sent more probes') : null);
+});

@@ -4,7 +4,7 @@ import { whatIf } from '../../src/analysis/assess/needs/what-if.ts';
 import { checkedFile } from '../support/library.ts';
 import { casesOf, isSoak } from '../support/tries.ts';
 import { architectures, textOf } from './architectures.ts';
-import { downtimesOf, prepared, verdictOf, withOfferedScenario } from './runs.ts';
+import { downtimesOf, prepared, replayOf, verdictOf } from './runs.ts';
 
 /** Answers once a majority has echoed the call. */
 const echo = `protocol Log {
@@ -115,6 +115,23 @@ describe('the downtime of a service in a run', () => {
     expect(runs()[0]?.[0]?.metrics.operations.map(({ calls }) => calls)).toEqual([4]);
   });
 
+  test('a count says that it includes the effects of probes', () => {
+    const counting = echo.replace('on c: Append {', 'event Asked  on c: Append { emit Asked ');
+    const detailOf = (lines: string) => prepared(small(lines, counting)).runs()[0]?.[0]?.expectations[0]?.detail;
+    expect(detailOf(during('expect count(Asked) == 0'))).toContain('includes the effects of the probes');
+    expect(detailOf('scenario T (duration: 1s, seeds: 1) { expect count(Asked) == 0 }')).toBe('count(Asked) = 0');
+  });
+
+  test.each([
+    ['now / 1s - floor(now / 1s) > 0.6', undefined],
+    ['now / 1s - floor(now / 1s) > 0.6 and now < 8s', 'unfinished'],
+    ['now < 1s or (now > 4s and now < 9s)', 'unfinished'],
+  ])('a run that ends in a pause, with answers while `%s`', (answers, doubt) => {
+    const verdict = verdictOf(`protocol P { operation Ask(): Bool  on op: Ask { reply ${answers} } }
+system S { node x  run P on x  service Site { needs P }  scenario T (duration: 9500ms, seeds: 1) { expect downtime(Site) <= 5s } }`);
+    expect(verdict?.notChecked).toEqual(doubt && expect.stringContaining(doubt));
+  });
+
   test('it is refused beside a history', () => {
     const text = small(
       during('at 1s call Append(1) from web[0]  expect linearizable(Appends)'),
@@ -130,9 +147,7 @@ describe('the downtime of a service in a run', () => {
     ['DS3901', 'faults F { partition }', 'the network is split'],
     ['DS3905', 'faults F { crash 2 of x }  dependencies of log { starts_after Site }', "it can't start again"],
   ])('the scenario that %s offers for `%s` fails', (code, lines, cause) => {
-    const verdict = verdictOf(withOfferedScenario(small(lines), code));
-    expect(verdict?.passed).toBe(false);
-    expect(verdict?.detail).toContain(cause);
+    expect(replayOf(small(lines), code)).toMatchObject({ outcome: 'harm', detail: expect.stringContaining(cause) });
   });
 });
 

@@ -36,6 +36,7 @@ export function programOf(system: System, deployment: number, programs: readonly
 /** Runs one deployment: it owns the instances and timers of the members, and provides the services that handlers call. */
 export class DeploymentHost implements Host {
   fuel = 0;
+  waived = 0;
   readonly index: number;
   readonly members: readonly number[];
   /** Whether the scenario doesn't start it. */
@@ -128,6 +129,7 @@ export class DeploymentHost implements Host {
     const isPaused = status.has(node, Flag.paused);
     // The timers of a paused node fire when it resumes, regardless of changes to its clock.
     const comes = Math.max(due, isPaused ? (status.pausedUntil[node] as number) : now);
+    if (isPaused && comes > due) this.kernel.exposures.waited[node] = now;
     // An earlier queued event will notice the new due time, so a timer that is reset often needs only one event.
     const queued = this.queuedAt[at] as number;
     if (queued >= 0 && (isPaused ? queued === comes : queued <= comes)) return;
@@ -166,7 +168,9 @@ export class DeploymentHost implements Host {
   }
 
   now(node: number, monotonic = false): number {
-    const { status, now } = this.kernel;
+    const { status, now, exposures } = this.kernel;
+    exposures.readAnyClock[node] = now;
+    if (!monotonic) exposures.readWallClock[node] = now;
     const time = status.localTime(node, now);
     return monotonic ? time - (status.skew[node] as number) : time;
   }
@@ -238,7 +242,7 @@ export class DeploymentHost implements Host {
   stepped(node: number, instance: Instance): void {
     const { dirty } = instance;
     // The dirty mask and the fuel distinguish runs that differ only in the state of their nodes.
-    this.kernel.digest.addCount(this.fuel, dirty, node);
+    this.kernel.digest.addCount(this.fuel - this.waived, dirty, node);
     // Traces and metrics have one state for each node, which is that of its first copy.
     if (this.copy === 1) return;
     if (this.trackers !== null) for (const tracker of this.trackers) tracker.stepped(node);

@@ -163,7 +163,8 @@ export class PropertyMonitor {
     const eventualities = this.eventualities.map(({ property, within, heldAt }): TemporalOutcome => {
       const deadline = within === null ? end : this.base + within;
       const made = { property, kind: 'eventually' as const, detail: '', event: -1, exercised: true };
-      if (heldAt >= 0 && heldAt <= deadline) return { ...made, outcome: 'held', time: heldAt };
+      if (heldAt >= 0 && heldAt <= deadline)
+        return { ...made, outcome: 'held', time: heldAt, isCarriedOver: heldAt > 0 && heldAt === this.base };
       const open = this.base < 0 || deadline > end;
       return open
         ? { ...made, outcome: 'open', time: end }
@@ -259,8 +260,9 @@ export class PropertyMonitor {
   /** Whether checking only the keys that a step touched shows that an invariant still holds. */
   private stillHolds(touched: TouchedKeys<CompiledProperty['check']>, changed: number, dirty: number): boolean {
     const { instances } = this.host;
+    const keys = touched.after(instances[changed] as Instance, dirty);
     try {
-      return touched.after(instances[changed] as Instance, dirty)?.(instances, this.members, this.correct, changed) === null;
+      return keys !== null && touched.property.about(keys)(instances, this.members, this.correct, changed) === null;
     } catch (failure) {
       if (failure instanceof RuntimeFailure) return false;
       throw failure;
