@@ -37,6 +37,7 @@ export interface Subject {
 export type Measure =
   | DurationMeasure
   | LoadMeasure
+  | BacklogMeasure
   /** The acknowledged writes that the protocol of a deployment loses, or the violation of one of its invariants. */
   | { readonly kind: 'lost_writes' | 'invariants'; readonly subject: Subject; readonly isHarm?: boolean }
   /** No run can show it: the harm only shows in a history of calls, or it is a figure for a whole year. */
@@ -69,7 +70,17 @@ export interface LoadMeasure {
   readonly goal: number | null;
 }
 
+/** A deployment gets `utilization` times the work that it can do, so calls of the operation fail or stay unanswered. */
+export interface BacklogMeasure {
+  readonly kind: 'backlog';
+  readonly subject: Subject;
+  readonly operation: string;
+  readonly utilization: number;
+  /** How long a client waits for an answer, over all attempts. */
+  readonly patience: number;
+}
+
 /** Whether the checks expect a run to show a harm. A run that doesn't has then only failed to reproduce it. */
 export function predictsHarm(measure: Measure): boolean {
-  return measure.kind === 'none' || measure.kind === 'load' || measure.isHarm !== false;
+  return !('isHarm' in measure) || measure.isHarm !== false;
 }

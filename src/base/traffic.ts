@@ -58,9 +58,10 @@ export const noLoad: Load = { least: 0, extra: [] };
 
 /**
  * Why the load of a pool may be higher. Requests reach it through a `cycle`, from a `split` over node groups, through a `quorum`, at a
- * rate that is only a `guess`, or along too many `paths`. No workload may reach it, or the unknown `hash` may overload a shard.
+ * rate that is only a `guess`, or along too many `paths`. No workload may reach it, or the unknown `hash` may overload a shard. Its
+ * nodes may also serve calls of `operations`.
  */
-export type LoadDoubt = 'cycle' | 'split' | 'quorum' | 'guess' | 'paths' | 'unreached' | 'hash';
+export type LoadDoubt = 'cycle' | 'split' | 'quorum' | 'guess' | 'paths' | 'unreached' | 'hash' | 'operations';
 
 /** The first terms of a harmonic sum are added up. The midpoint rule gives the rest to seven digits. */
 const exactRanks = 200;

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { checked } from '../changes/support.ts';
 import { checkedFile } from '../support/library.ts';
+import { replaysOf, resultsOf } from '../support/replays.ts';
 import { protocols } from '../systems/protocols.ts';
 import { loadOf, systemOf } from './support.ts';
 
@@ -171,4 +173,51 @@ test('the new words stay usable as names', () => {
     workload utilization { call latency with (rate: 10/s) }
     service latency { needs serving(key, calls: calls, behind: behind, hits: hits) }`).shares('latency');
   expect(shares).toEqual({ key: 10 });
+});
+
+describe('calls of operations', () => {
+  const calling = (rate: number, more = '') => `protocol Serve { operation Ask  on op: Ask { reply } }
+system S {
+  node api[2] (capacity: 100/s)  node user  run Serve on api  ${more}
+  workload buying on user { call Ask() to any(api) with (rate: ${rate}/s, timeout: 1s) }
+  scenario Steady (duration: 20s, seeds: 1) { expect success(Ask) >= 99%  expect p99(latency(Ask)) <= 5ms }
+}`;
+
+  test.each([
+    [180, '', []],
+    [200, '', []],
+    [1000, '', [expect.stringMatching(/is overloaded: it gets at least 500%/)]],
+    [180, 'faults One { crash 1 of api }', [expect.stringMatching(/is overloaded if .*about 180%/)]],
+  ])('count toward `capacity`, at %d/s %s', (rate, more, messages) => {
+    const shop = loadOf(calling(rate, more));
+    expect(shop.messages).toEqual(messages);
+    expect(shop.replays().map(([, outcome]) => outcome)).toEqual(messages.map(() => 'harm'));
+  });
+
+  test.each([
+    [180, true],
+    [300, false],
+  ])('wait in runs only beyond `capacity`, at %d/s', (rate, passes) => {
+    const [result] = resultsOf(replaysOf(calling(rate)).checked.code);
+    expect(result!.verdicts.every(({ passed }) => passed)).toBe(passes);
+  });
+
+  test('leave the load of a service on the same nodes open', () => {
+    const more = 'workload browsing { call Shop with (rate: 50/s) }  service Shop { needs Serve }';
+    expect(loadOf(calling(150, more)).gaps).toEqual([expect.stringContaining("the two loads aren't added up")]);
+  });
+});
+
+test.each([
+  [400, ['DS3951']],
+  [200, ['DS3952']],
+])('a plan onto nodes that serve %d/s of 300/s has the findings %j', (capacity, codes) => {
+  const { findings, summary } = checked(`import Etcd from "dsys/products"
+system S {
+  zone a, b, c  node etcd[3] in [a, b, c] (capacity: 500/s)  faults One { crash 1 of etcd }  run Etcd on etcd
+  workload users { call Checkout with (rate: 300/s, timeout: 1s) }  service Checkout { needs Etcd }
+  change Replace { node fresh[3] in [a, b, c] (capacity: ${capacity}/s)  goal fresh }
+}`);
+  expect(findings.map(({ code }) => code)).toEqual(codes);
+  expect(summary('not-checked').join()).not.toContain('how to keep');
 });

@@ -14,8 +14,8 @@ export function handlingTime(system: System, nodes: readonly number[], load: Sys
  * The mean time in ns that messages wait at a node because calls arrive at random (M/G/1). Closed loops and evenly spaced
  * calls are left out, since they needn't queue at all. It is 0 if the node is overloaded, or if its share is unknown.
  */
-export function randomWait({ service, shares, open, isBalanced }: NodeLoad, { calls }: SystemLoad): number {
-  if (open >= 1 || isBalanced) return 0;
+export function randomWait({ service, shares, open, isBalanced, isRated }: NodeLoad, { calls }: SystemLoad): number {
+  if (open >= 1 || isBalanced || isRated) return 0;
   const busy = calls.reduce((sum, { call }, i) => sum + (call.rate !== null && call.arrival === 'poisson' ? (shares[i] as number) : 0), 0);
   const wait = meanWait((busy * 1e9) / service.mean, service);
   return Number.isFinite(wait) ? wait : 0;

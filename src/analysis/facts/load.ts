@@ -1,6 +1,7 @@
 import { WeakMemo } from '../../base/memo.ts';
 import { once } from '../../base/once.ts';
 import { OutOfWork, Work } from '../../base/work.ts';
+import { mayExceedRating, ratingOf } from '../../language/model/capacity.ts';
 import { mean } from '../../language/model/distributions.ts';
 import { answerBytes, callBytes } from '../../language/model/network/message-size.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
@@ -43,6 +44,8 @@ export interface CallLoad {
 export interface NodeLoad {
   readonly node: number;
   readonly service: ServiceTime;
+  /** Set if the figures compare its calls with its `capacity`, which causes no waits below 100%. */
+  readonly isRated?: true;
   /** Messages per second that it serves. */
   readonly rate: number;
   readonly utilisation: number;
@@ -73,7 +76,7 @@ export interface LineLoad {
 /** The load that the workloads put on a system. */
 export interface SystemLoad {
   readonly calls: readonly CallLoad[];
-  /** Nodes with a service time, by index; those that are down left out. */
+  /** Nodes with a service time or a `capacity`, by index; those that are down left out. */
   readonly nodes: readonly NodeLoad[];
   /** The links that have a bandwidth and carry traffic, the busiest first. */
   readonly lines: () => readonly LineLoad[];
@@ -137,14 +140,15 @@ const knownLoads = new WeakMemo<System, KnownLoad[]>();
 
 /**
  * Whether there is any load to compute: a workload makes calls, and a node has a service time, a link has a bandwidth, or
- * the calls come near a ceiling.
+ * the calls come near a ceiling or a node's `capacity`.
  */
 export function hasLoad(system: System): boolean {
   return (
     system.workloads.some(({ calls, clients }) => calls.length > 0 && clients.length > 0) &&
     (system.groups.some(({ attributes }) => attributes.cpu !== null) ||
       system.network.classes.some(({ bandwidth }) => bandwidth !== null) ||
-      nearsCeiling(system))
+      nearsCeiling(system) ||
+      mayExceedRating(system))
   );
 }
 
@@ -168,8 +172,8 @@ export function meanLatency({ hits }: CallLoad, { latency, hitLatency, fails }: 
 /** Mean queueing delays, modeling nodes as M/G/1 queues and links as M/D/1 queues. Infinite delays are reported as zero. */
 export function waits(system: System, load: SystemLoad): QueueingDelays {
   const found = system.nodes.map(() => 0);
-  for (const { node, rate, service } of load.nodes) {
-    const wait = meanWait(rate, service);
+  for (const { node, rate, service, isRated } of load.nodes) {
+    const wait = isRated ? 0 : meanWait(rate, service);
     found[node] = Number.isFinite(wait) ? wait : 0;
   }
   const busy = load.lines().filter((line) => line.utilisation < 1);
@@ -235,6 +239,7 @@ class Loads {
       calls = calls.map((each) => (each.call.rate === null ? { ...each, rate: each.rate * slowed } : each));
       nodes = this.nodes(calls, services);
     }
+    if (mayExceedRating(system)) nodes = this.withRatings(nodes, calls);
     // Which flows are unknown must not depend on whether the lines are asked for.
     if (this.hasBandwidths()) for (const deployment of system.deployments) this.flow(deployment);
     const ceilings = ceilingsOf(system).map((ceiling) => {
@@ -357,6 +362,23 @@ class Loads {
       });
     }
     return loads;
+  }
+
+  /** Adds the nodes that only have a `capacity`, and replaces those that exceed it while their `cpu` keeps up. */
+  private withRatings(timed: readonly NodeLoad[], calls: readonly CallLoad[]): NodeLoad[] {
+    const loads = new Map(timed.map((load) => [load.node, load]));
+    for (const node of new Set(calls.flatMap(({ targets }) => targets))) {
+      const capacity = ratingOf(this.system, node);
+      const shares = calls.map(({ openRate, targets }) => (targets.includes(node) ? openRate / targets.length / capacity : 0));
+      // A node can serve exactly its capacity, whereas a queue grows from 100% on.
+      const open = shares.reduce((sum, share) => sum + share, 0) * (1 - 1e-9);
+      const byTime = loads.get(node);
+      if (open === 0 || (byTime !== undefined && (open < 1 || byTime.open >= open))) continue;
+      const service = serviceOf({ kind: 'constant', value: 1e9 / capacity });
+      const exact = { margin: 0, isBalanced: false, background: 0, certain: (): number => open };
+      loads.set(node, { node, service, isRated: true, rate: open * capacity, utilisation: open, open, shares, ...exact });
+    }
+    return [...loads.values()].sort((a, b) => a.node - b.node);
   }
 
   /** Messages per second at each node because of a call: protocol messages, requests and answers. */

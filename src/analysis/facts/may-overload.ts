@@ -1,3 +1,4 @@
+import { mayExceedRating } from '../../language/model/capacity.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodesKnownTo } from './cost/known-nodes.ts';
 import { nearsCeiling, type SystemLoad } from './load.ts';
@@ -8,7 +9,7 @@ import { nearsCeiling, type SystemLoad } from './load.ts';
  */
 export function mayOverload(system: System, warm: SystemLoad): boolean {
   const load = warm.cold();
-  if (maySaturate(load) || nearsCeiling(system) || load.unknown.length > 0) return true;
+  if (maySaturate(load) || nearsCeiling(system) || mayExceedRating(system) || load.unknown.length > 0) return true;
   const { calls, nodes } = load;
   const known = system.deployments.map((deployment) => nodesKnownTo(system, deployment));
   const all = nodes.reduce((sum, { rate }) => sum + rate, 0);

@@ -1,5 +1,6 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { ifDecided, Work } from '../../base/work.ts';
+import { ratingOf } from '../../language/model/capacity.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import { withDomains } from '../../theory/quorums/domain-faults.ts';
 import { FaultFamily, type FaultSet, goneNodes, unresponsive } from '../../theory/quorums/fault-sets.ts';
@@ -139,7 +140,7 @@ function arriving({ workloads, deployments }: System, nodes: readonly number[], 
 
 /** Each node's service rate relative to the fastest of `targets`, in integer steps. Nodes without a service time count as fastest. */
 function speeds(system: System, targets: readonly number[]): number[] {
-  const times = serviceTimes(system);
+  const times = serviceTimes(system).map((time, node) => time || 1e9 / ratingOf(system, node));
   const known = targets.map((node) => times[node] as number).filter((time) => time > 0);
   const fastest = Math.min(...known);
   return system.nodes.map(({ index }) => {

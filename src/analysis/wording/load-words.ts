@@ -67,6 +67,7 @@ export function loadDoubtText(doubt: LoadDoubt, nodes: string): string {
     quorum: `nothing says how many nodes of ${nodes} one request loads; add \`serving(…, calls: …)\``,
     guess: `${nodes} can't serve one call for each request; state its load with \`serving(…)\``,
     paths: `requests reach ${nodes} along too many combinations of caches and alternatives`,
+    operations: `workloads also call operations on ${nodes}, and the two loads aren't added up; call a service that needs the deployment instead`,
     unreached: `no workload reaches ${nodes}; add one that calls a service, or state a rate in \`serving(…)\``,
     hash: `the busiest node of ${nodes} is nearly saturated, and the hash function decides`,
   };

@@ -3,6 +3,7 @@ import { mean } from './distributions.ts';
 import type { Need } from './service.ts';
 import type { NodeAttributes, System } from './system.ts';
 import type { QuorumSystem } from './values.ts';
+import type { WorkloadCall } from './workload.ts';
 
 type Topology = Pick<System, 'groups' | 'nodes'>;
 
@@ -43,4 +44,20 @@ export function servingNeed(topology: Topology, rate: number, nodes: readonly nu
     return { kind: 'nodes', rate, quorum: { kind: 'weighted', threshold, nodes, weights } };
   const of = nodes.map((node): QuorumSystem => ({ kind: 'node', node }));
   return { kind: 'nodes', rate, quorum: { kind: 'atleast', count: Math.ceil(threshold / first), of } };
+}
+
+/** The calls of operations that a node accepts per second, whatever its `cpu` allows. Infinity if its group doesn't say. */
+export function ratingOf({ groups, nodes }: Topology, node: number): number {
+  return groups[nodes[node]?.group ?? -1]?.attributes.capacity ?? Number.POSITIVE_INFINITY;
+}
+
+/** Whether some node would exceed its `capacity` if it were the only target left. A closed loop slows down instead. */
+export function mayExceedRating(system: System): boolean {
+  if (system.groups.every(({ attributes }) => !attributes.capacity)) return false;
+  const rates = new Map<number, number>();
+  const add = ({ targets, rate }: WorkloadCall, clients: number): void => {
+    for (const node of targets) rates.set(node, (rates.get(node) ?? 0) + (rate ?? 0) * clients);
+  };
+  for (const { calls, clients } of system.workloads) for (const call of calls) add(call, clients.length);
+  return [...rates].some(([node, rate]) => rate > ratingOf(system, node));
 }

@@ -10,6 +10,8 @@ export function predictionText(measure: Measure): string {
   if (measure.kind === 'none') return 'nothing that a run measures';
   const name = measure.subject.kind === 'service' ? measure.subject.name : `\`${measure.subject.name}\``;
   if (measure.kind === 'load') return loadText(name, measure);
+  if (measure.kind === 'backlog')
+    return `${name} gets ${shareText(measure.utilization)} of the work that it can do, and calls go unanswered`;
   if (measure.kind === 'invariants' && !predictsHarm(measure)) return `${name} keeps its invariants`;
   if (measure.kind !== 'downtime' && measure.kind !== 'lost_data')
     return `${name} ${measure.kind === 'lost_writes' ? 'loses acknowledged writes' : 'violates an invariant'}`;

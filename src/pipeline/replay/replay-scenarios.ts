@@ -2,7 +2,7 @@ import { componentOf, serviceGraphOf } from '../../analysis/assess/index.ts';
 import { settlingTime } from '../../analysis/checks/services/settling-time.ts';
 import { componentAt } from '../../analysis/services/graph.ts';
 import { scopeOf } from '../../analysis/services/timeline/scope.ts';
-import type { DurationMeasure, LoadMeasure, Replay, ReplayFault, Subject } from '../../base/replay.ts';
+import type { BacklogMeasure, DurationMeasure, LoadMeasure, Replay, ReplayFault, Subject } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { requestRateOf } from '../../execution/simulator/traffic/requests.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
@@ -42,9 +42,14 @@ export function nameOfReplay({ measure, faultModel }: Replay, isWorstCase: boole
   const isOfOutage = measure.kind === 'downtime' && isWorstCase;
   if (isOfOutage || measure.kind === 'none') return `WorstOf${wordsOf(faultModel ?? '')}`;
   if (isWorstCase) return `WorstOf${wordsOf(faultModel ?? '')}For${wordsOf(measure.subject.name)}`;
-  const verb = { downtime: 'IsDown', lost_data: 'LosesData', lost_writes: 'LosesWrites', invariants: 'IsUnsafe', load: 'IsOverloaded' }[
-    measure.kind
-  ];
+  const verb = {
+    downtime: 'IsDown',
+    lost_data: 'LosesData',
+    lost_writes: 'LosesWrites',
+    invariants: 'IsUnsafe',
+    load: 'IsOverloaded',
+    backlog: 'FallsBehind',
+  }[measure.kind];
   return `${wordsOf(measure.subject.name)}${verb}${faultModel === null ? '' : `Under${wordsOf(faultModel)}`}`;
 }
 
@@ -70,6 +75,7 @@ class ReplayWriter {
     if (measure.kind === 'none' || component < 0) return [];
     if (measure.kind === 'downtime') return [this.downtime(measure, component)];
     if (measure.kind === 'load') return [this.load(measure)];
+    if (measure.kind === 'backlog') return this.backlog(measure);
     if (measure.kind === 'lost_data') return [this.lostData(measure)];
     const deployment = this.system.deployments[componentAt(serviceGraphOf(this.system), component).index] as Deployment;
     const writes = measure.kind === 'lost_writes' ? this.lostWrites(deployment, component) : null;
@@ -117,6 +123,13 @@ class ReplayWriter {
         ? `${metric}(${subject.name}) ${comparisons[metric]}`
         : `${metric}(latency(${subject.name})) <= ${durationLiteral(goal ?? 0)}`;
     return { ...common, start: 0, duration: Math.min(duration, 86_400 * second), expectations: [expectation] };
+  }
+
+  /** The run lasts until the wait in the queue is several times the clients' patience. */
+  private backlog({ subject, operation, utilization, patience }: BacklogMeasure): Written[] {
+    const wait = Math.min(longRun, (4 * (patience + second)) / Math.max(0.01, utilization - 1));
+    const timed = { ...this.lasting(0), start: second, duration: (5 + Math.ceil(wait / second)) * second, seeds: 1, options: [] };
+    return [operation, `${subject.name}.${operation}`].map((name) => ({ ...timed, expectations: [`success(${name}) >= 99%`] }));
   }
 
   /** A harm has to exceed the limit even if a repair or a copy ends it, and a failover must not. */

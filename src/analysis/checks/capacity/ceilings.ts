@@ -2,6 +2,7 @@ import type { Finding } from '../../../base/finding.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemLoad } from '../../facts/load.ts';
 import { deploymentName, finiteOnes } from '../../wording/words.ts';
+import { backlogReplay } from './backlog-replay.ts';
 import { nodeName, percent, roundedRate } from './words.ts';
 
 /** DS3601: a deployment gets more calls than its blocks or batches can hold. */
@@ -24,6 +25,7 @@ export function exceededCeilings(system: System, load: SystemLoad): Finding[] {
       why: `The protocol handles calls in blocks or batches of a limited size, one after the other. The load needs about ${percent(utilisation)} of their capacity.`,
       help: 'Use larger or more frequent blocks or batches, or split the calls over several deployments. More members add no capacity.',
       labels: [{ span: run.nameSpan, message: 'called here' }],
+      ...(reader === null && backlogReplay(system, heaviest, utilisation)),
       numbers: finiteOnes({ utilisation, rate, limit }),
     };
   });

@@ -12,6 +12,7 @@ import { faultSetWitness } from '../../wording/witnesses.ts';
 import { faultNote, faultPhrase, finiteOnes } from '../../wording/words.ts';
 import { sizeFixes } from '../fixes/candidates.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
+import { backlogReplay } from './backlog-replay.ts';
 import { exceededCeilings } from './ceilings.ts';
 import { reportCloseLoads, unknownLoads } from './unknown-load.ts';
 import { arithmetic, callName, heaviest, nodeName, percent } from './words.ts';
@@ -82,13 +83,14 @@ function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[]
         ? `${nodeName(system, worst.node)} is overloaded${missesClause(worst, load, 'if')}: it gets ${certain ? 'at least' : 'about'} ${percent(share)} of the work that it can do, and its queue grows without limit.`
         : `${nodeName(system, worst.node)} is overloaded at any rate: the mean of its \`cpu\` is infinite.`,
       why: `${arithmetic(worst, load)}. A node keeps up only if each second brings less than a second of work.${
-        certain ? ' The messages that the code always sends are enough to overload it.' : ''
+        certain && !worst.isRated ? ' The messages that the code always sends are enough to overload it.' : ''
       }`,
       source: queueSource,
       help: helpOf(fixes, worst, place.call),
       notes: [...othersNote(system, nodes), assumptions],
       labels: place.labels,
       witness: { kind: 'nodes', nodes: nodeNames(system, [worst.node]) },
+      ...backlogReplay(system, load.calls[cause], worst.open),
       fixes,
       numbers: finiteOnes({ utilisation: worst.utilisation, certain: worst.certain(), rate: worst.rate, service: worst.service.mean }),
     };
@@ -127,6 +129,7 @@ function overloadedAfter(
       ],
       labels: [...place.labels, { span: model.nameSpan, message: 'allows these faults' }],
       witness: { ...faultSetWitness(system, outage.faults), left: nodeNames(system, [worst.node]) },
+      ...backlogReplay(system, left.calls[cause], worst.open, { model, faults: outage.faults }),
       fixes,
       numbers: finiteOnes({ utilisation: worst.utilisation, before: now, rate: worst.rate, service: worst.service.mean }),
     };
@@ -310,7 +313,6 @@ function helpOf(fixes: readonly Fix[], worst: NodeLoad, call: CallLoad | null): 
   const faster = Number.isFinite(worst.service.mean)
     ? `Or handle messages faster: a mean \`cpu\` of ${formatDuration(service)} would lower the load to 80%.`
     : 'Or give `cpu` a finite mean.';
-  const [first] = fixes;
-  if (first !== undefined) return `${first.title}. ${faster}`;
-  return `${call === null ? 'Send less' : 'Spread the calls over more nodes'}. ${faster}`;
+  const first = fixes[0]?.title ?? (call === null ? 'Send less' : 'Spread the calls over more nodes');
+  return worst.isRated ? `${first}.` : `${first}. ${faster}`;
 }

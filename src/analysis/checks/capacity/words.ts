@@ -34,11 +34,13 @@ export function messagesAt(load: NodeLoad, call: CallLoad, share: number): numbe
 /** Explains a node's utilization call by call, largest first: "80 calls a second × 4.2 messages × 10ms = 336%". */
 export function arithmetic(load: NodeLoad, { calls }: SystemLoad): string {
   if (!Number.isFinite(load.service.mean)) return 'The mean of `cpu` is infinite, so any rate is too high';
+  const capacity = 1e9 / load.service.mean;
   const parts = load.shares
     .map((share, i) => ({ share, call: calls[i] as CallLoad }))
     .sort((a, b) => b.share - a.share)
     .filter(({ share }, i) => share > 0.0005 || (i === 0 && share > 0 && share >= load.background))
     .map(({ share, call }) => {
+      if (load.isRated) return `${callName(call)}: ${roundedRate(share * capacity)} of its \`capacity\` of ${roundedRate(capacity)}`;
       const messages = Number(messagesAt(load, call, share).toPrecision(3));
       return `${callName(call)}: ${rateOf(call)} × ${counted(messages, 'message')} × ${formatDuration(load.service.mean)} = ${percent(share)}`;
     });

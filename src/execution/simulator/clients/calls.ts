@@ -9,6 +9,7 @@ import { Category, type Task } from '../events/event-store.ts';
 import { awaitMoment } from '../faults/conditional-faults.ts';
 import type { Kernel } from '../kernel.ts';
 import { EventKind } from '../trace/trace.ts';
+import { Admission } from './admission.ts';
 import { ArgumentSource, interval } from './call-streams.ts';
 import { Refusal } from './refusal.ts';
 import { ScheduledCall } from './scheduled-call.ts';
@@ -55,6 +56,7 @@ export class Calls {
   private readonly streams: readonly Stream[];
   private readonly scheduled: readonly ScheduledCall[];
   readonly unique = { next: 0 };
+  readonly admission: Admission;
   private probes = 0;
   private orders = 0;
 
@@ -64,6 +66,7 @@ export class Calls {
     seed: number,
     scheduled: readonly ScenarioCall[] = [],
   ) {
+    this.admission = new Admission(kernel.system);
     this.scheduled = scheduled.flatMap((call, at) => {
       const random = new Random(seed, `call ${at}`);
       return call.clients.map((client) => new ScheduledCall(this, call, client, random, this.unique));
@@ -176,6 +179,11 @@ export class Calls {
   /** Makes a call that has no record, so that it counts neither for the metrics of its operation nor for a log of the run. */
   probe(caller: Caller, fields: Payload): void {
     this.attempt(new Call(this, caller, firstProbeId + this.probes++, fields));
+  }
+
+  /** Whether a message is a call other than a probe. */
+  isRecorded(payload: unknown): boolean {
+    return payload instanceof Call && payload.id < firstProbeId;
   }
 
   /** Sends the call, or sends it again. */

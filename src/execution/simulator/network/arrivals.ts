@@ -1,5 +1,6 @@
 import type { Random } from '../../../base/random.ts';
 import { relayedCallBytes } from '../../../language/model/network/message-size.ts';
+import type { Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { Category, Cell, EventCode } from '../events/event-store.ts';
 import type { Kernel } from '../kernel.ts';
@@ -28,8 +29,28 @@ export class Arrivals {
     else if (status.isDown(node)) this.miss(slot, node);
     else if (status.has(node, Flag.omitsReceive) && this.omissionDraws.chance(status.omitsReceipts[node] as number)) this.lose(slot);
     else if (status.has(node, Flag.paused)) held.hold(slot, node);
-    else if (status.has(node, Flag.queues)) this.enqueue(slot, node);
-    else this.kernel.handle(slot, null);
+    else if (status.has(node, Flag.queues) || this.exceedsCapacity(slot, node)) this.enqueue(slot, node);
+    else {
+      this.admit(slot, node);
+      this.kernel.handle(slot, null);
+    }
+  }
+
+  private exceedsCapacity(slot: number, node: number): boolean {
+    const { calls, status, now } = this.kernel;
+    return this.isLimited(slot, node) && (status.busy[node] === 1 || (calls as Calls).admission.waitAt(node, now) > 0);
+  }
+
+  /** The ns for which the node's `capacity` holds back a message. */
+  private admit(slot: number, node: number): number {
+    return this.isLimited(slot, node) ? (this.kernel.calls as Calls).admission.admit(node, this.kernel.now) : 0;
+  }
+
+  /** Whether it is a client's call at a node with a `capacity`. */
+  private isLimited(slot: number, node: number): boolean {
+    const { store, status, calls } = this.kernel;
+    const category = ((store.cells[(slot << 3) + Cell.head] as number) >> 4) & 3;
+    return status.has(node, Flag.rated) && category === Category.request && calls?.isRecorded(store.payloads[slot]) === true;
   }
 
   enqueue(slot: number, node: number): void {
@@ -52,7 +73,7 @@ export class Arrivals {
     store.cells[at + Cell.head] = (store.cells[at + Cell.head] as number) | EventCode.served;
     store.cells[at + Cell.hop] = status.epoch[node] as number;
     const time = this.isFree(slot) ? 0 : (status.service[node]?.draw(this.serviceDraws) ?? 0) * (status.slowness[node] as number);
-    const done = this.kernel.now + Math.floor(time + 0.5);
+    const done = this.kernel.now + Math.floor(Math.max(time, this.admit(slot, node)) + 0.5);
     // A service that outlasts the run keeps its node busy to the end.
     if (done > this.kernel.end) store.release(slot);
     else store.queue.push(slot, done);

@@ -42,7 +42,8 @@ export const nodeAttributes = {
   capacity: {
     takes: 'Rate',
     allowed: bounds.positive,
-    summary: 'How many requests a node can serve per second. With `cpu`, it serves `capacity` × `cpu` of them at a time.',
+    summary:
+      'How many requests or calls of operations a node can serve per second. With `cpu`, it serves `capacity` × `cpu` requests at a time.',
     example: '200/s',
   },
   read_capacity: {

@@ -63,7 +63,7 @@ export function expand(written: SystemCode, overrides: Overrides = {}): Expansio
   const workloads = expandWorkloads(context, deployments);
   const traffic = expandSources(context, { ...declared, workloads });
   if (context.broken) return { system: null, findings: context.findings };
-  const flowing = { ...declared, deployments, groups: context.groups, nodes: context.nodes, protocols: code.protocols };
+  const flowing = { ...declared, deployments, workloads, groups: context.groups, nodes: context.nodes, protocols: code.protocols };
   const { services, dependencies } = withSharedLoads(flowing, traffic, code.standbys !== undefined);
   const scenarios = expandScenarios(context, faultModels, deployments, network);
 

@@ -13,7 +13,7 @@ import { constantRate, noRate, productOf, type Rate, sumOf, variableRate } from 
 export type Threshold = Extract<Need, { readonly kind: 'atleast' }>;
 export type PoolNeed = Threshold & { readonly pool: Pool };
 
-export type Flowing = Pick<System, 'groups' | 'nodes' | 'services' | 'dependencies' | 'deployments' | 'protocols'>;
+export type Flowing = Pick<System, 'groups' | 'nodes' | 'services' | 'dependencies' | 'deployments' | 'workloads' | 'protocols'>;
 
 /** The load that one need puts on its nodes. */
 export interface Use {

@@ -83,8 +83,14 @@ class SharedLoads {
     if (rate !== undefined && !this.hasFigures) return of[0] as Need;
     const busiest = pinned.least / capacityOfNode(this.system, nodes[0] ?? -1);
     const isRisky = routing === 'key' && nodes.length > 1 && busiest > riskyUtilization && busiest < 1;
-    const doubt = this.totalOf(need).doubt ?? (isRisky ? 'hash' : undefined);
+    const doubt = this.totalOf(need).doubt ?? (isRisky ? 'hash' : undefined) ?? this.doubtOfOperations(need);
     return { kind: 'atleast', count: 1 + of.length, of: [written, ...of], pool: { ...need.pool, shared, pinned, ...(doubt && { doubt }) } };
+  }
+
+  private doubtOfOperations({ pool }: PoolNeed): LoadDoubt | undefined {
+    const { workloads, deployments } = this.system;
+    const called = workloads.flatMap(({ calls }) => calls.flatMap(({ deployment }) => deployments[deployment]?.members ?? []));
+    return pool.rate === undefined && called.some((node) => pool.nodes.includes(node)) ? 'operations' : undefined;
   }
 
   private isSized({ pool }: PoolNeed): boolean {
