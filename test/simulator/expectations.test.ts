@@ -4,8 +4,9 @@ import { describe as describeJudgement, judge, spansRuns } from '../../src/execu
 import { type RunSample, sampleKey } from '../../src/execution/simulator/verdicts/metrics.ts';
 import { emptyLibrary } from '../../src/language/frontend/library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
-import type { Expression, Metric } from '../../src/language/model/code.ts';
+import type { Expression } from '../../src/language/model/code.ts';
 import { expand } from '../../src/language/model/expand/expand.ts';
+import type { Metric } from '../../src/language/model/metric.ts';
 import type { System } from '../../src/language/model/system.ts';
 import { type Naive, NaiveInterpreter, TooMuch } from '../support/naive-interpreter.ts';
 import { randomExpressions } from '../support/random-expressions.ts';

@@ -4,7 +4,7 @@ import { runWithSample } from '../../src/execution/simulator/run-once.ts';
 import { EventKind } from '../../src/execution/simulator/trace/trace.ts';
 import { judge } from '../../src/execution/simulator/verdicts/expectations.ts';
 import type { Statistic } from '../../src/language/model/builtins/metrics.ts';
-import type { Metric } from '../../src/language/model/code.ts';
+import type { Metric } from '../../src/language/model/metric.ts';
 import type { WorkloadCall } from '../../src/language/model/workload.ts';
 import {
   at,

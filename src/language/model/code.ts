@@ -3,13 +3,13 @@ import type { Span } from '../../base/source.ts';
 import type { FunctionName } from './builtins/functions.ts';
 import type { scalingAttributes } from './builtins/load-attributes.ts';
 import type { MethodName } from './builtins/methods.ts';
-import type { CallDuration, EventMetric, FailoverMetric, OperationMetric, RunDuration, RunMetric, Statistic } from './builtins/metrics.ts';
 import type { GivenName } from './builtins/names.ts';
 import type { pauseAttributes } from './builtins/pauses.ts';
 import type { QuestionName } from './builtins/questions.ts';
 import type { StepAttribute, StepKind } from './builtins/steps.ts';
 import type { StoresAttribute } from './builtins/stores.ts';
 import type { Declared } from './declared.ts';
+import type { Metric } from './metric.ts';
 import type { ProblemName } from './problems.ts';
 import type { FieldType, Type } from './types.ts';
 import type { Value } from './values.ts';
@@ -457,38 +457,6 @@ export type Expression = ExpressionBase &
     | { readonly kind: 'carries'; readonly value: Expression; readonly of: Type }
     | { readonly kind: 'metric'; readonly metric: Metric }
   );
-
-// ---- metrics --------------------------------------------------------------------------------------------------------
-
-/** Identifies the deployment whose events and operations a metric measures. */
-interface MeasuredRun {
-  /** Index of the deployment in the system. */
-  readonly deployment: number;
-  /** The qualifier that is written before the dot, if there is one. */
-  readonly of?: string;
-}
-
-/** `downtime(Checkout)` or `lost_data(Checkout)`. `service` is an index into the services of the system. */
-export type ServiceMetric = (OfService & { readonly kind: 'downtime' | 'lost_data' }) | RequestMetric;
-
-/** What the requests to a service show. */
-export type RequestMetric = OfService &
-  ({ readonly kind: 'success' | 'throughput' | 'utilization' } | { readonly kind: 'latency'; readonly statistic: Statistic });
-
-interface OfService {
-  readonly service: number;
-  readonly name: string;
-}
-
-/** What an `expect` measures over a run. */
-export type Metric =
-  | (MeasuredRun & { readonly kind: EventMetric; readonly event: string })
-  | (MeasuredRun & { readonly kind: OperationMetric; readonly operation: string })
-  | (MeasuredRun & { readonly kind: FailoverMetric; readonly operation: string })
-  | (MeasuredRun & { readonly kind: CallDuration; readonly operation: string; readonly statistic: Statistic })
-  | (MeasuredRun & { readonly kind: RunDuration; readonly event: string; readonly statistic: Statistic })
-  | ServiceMetric
-  | { readonly kind: RunMetric };
 
 interface ExpressionBase {
   readonly type: Type;

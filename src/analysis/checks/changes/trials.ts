@@ -1,7 +1,8 @@
 import { OutOfWork, orOutOfWork } from '../../../base/work.ts';
 import { type GivenAction, withDefaultArguments } from '../../../language/model/builtins/fault-actions.ts';
-import type { Expression, ServiceMetric } from '../../../language/model/code.ts';
+import type { Expression } from '../../../language/model/code.ts';
 import type { Configuration } from '../../../language/model/expand/change-states.ts';
+import type { ServiceMetric } from '../../../language/model/metric.ts';
 import type { FaultAction, Scenario, ScenarioCall } from '../../../language/model/scenario.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
-import type { Metric } from '../../../language/model/code.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';

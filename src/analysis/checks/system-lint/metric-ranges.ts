@@ -9,7 +9,7 @@ import {
   type RunDuration,
   type RunMetric,
 } from '../../../language/model/builtins/metrics.ts';
-import type { Metric } from '../../../language/model/code.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';

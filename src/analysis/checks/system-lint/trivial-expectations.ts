@@ -1,5 +1,6 @@
 import type { Finding } from '../../../base/finding.ts';
-import type { Expression, Metric } from '../../../language/model/code.ts';
+import type { Expression } from '../../../language/model/code.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation, Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';

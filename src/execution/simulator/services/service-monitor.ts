@@ -4,7 +4,7 @@ import { copiesOf } from '../../../analysis/services/stores.ts';
 import { poolsBehind } from '../../../analysis/services/traffic/pools.ts';
 import { once } from '../../../base/once.ts';
 import { formatCount } from '../../../base/units.ts';
-import type { Metric, RequestMetric } from '../../../language/model/code.ts';
+import type { Metric, RequestMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { CallRecord, Calls } from '../clients/calls.ts';

@@ -1,8 +1,8 @@
 import { formatQuantity, type Unit } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
-import type { Metric } from '../../../language/model/code.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import { EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricsOf } from '../verdicts/expectations.ts';

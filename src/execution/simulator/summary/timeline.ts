@@ -1,4 +1,4 @@
-import type { Metric } from '../../../language/model/code.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { Observations, ObservedOperation } from './observe.ts';
 import type { Limit, Strip, Timeline } from './summary.ts';
 

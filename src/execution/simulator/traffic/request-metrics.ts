@@ -3,7 +3,7 @@ import { Latency } from '../../../analysis/services/traffic/latency.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
 import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
 import { formatDuration } from '../../../base/units.ts';
-import type { RequestMetric } from '../../../language/model/code.ts';
+import type { RequestMetric } from '../../../language/model/metric.ts';
 import type { Period } from '../summary/summary.ts';
 import { type Estimate, statistic } from '../verdicts/metrics.ts';
 import type { NodeQueue } from './node-queue.ts';

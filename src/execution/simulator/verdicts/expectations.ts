@@ -1,8 +1,9 @@
 import { formatQuantity } from '../../../base/units.ts';
 import { metrics, operationMetrics } from '../../../language/model/builtins/metrics.ts';
-import type { Expression, Metric } from '../../../language/model/code.ts';
+import type { Expression } from '../../../language/model/code.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import { walkExpression } from '../../../language/model/walk.ts';

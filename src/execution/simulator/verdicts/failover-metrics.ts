@@ -1,6 +1,6 @@
 import { missingPause } from '../../../analysis/checks/services/missing-pause.ts';
 import { ifDecided } from '../../../base/work.ts';
-import type { RequestMetric, ServiceMetric } from '../../../language/model/code.ts';
+import type { RequestMetric, ServiceMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { Call, Calls } from '../clients/calls.ts';

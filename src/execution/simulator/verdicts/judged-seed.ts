@@ -1,5 +1,5 @@
 import type { Span } from '../../../base/source.ts';
-import type { Metric } from '../../../language/model/code.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import { asksForOneRun, type Scenario } from '../../../language/model/scenario.ts';
 import { spanOfKey } from '../../../language/model/span-key.ts';
 import type { SeedOutcome } from '../scenario-setup.ts';

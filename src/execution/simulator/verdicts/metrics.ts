@@ -10,7 +10,7 @@ import {
   type Statistic,
   statistics,
 } from '../../../language/model/builtins/metrics.ts';
-import type { Metric, ServiceMetric } from '../../../language/model/code.ts';
+import type { Metric, ServiceMetric } from '../../../language/model/metric.ts';
 import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';

@@ -18,7 +18,8 @@ import {
 } from '../../model/builtins/metrics.ts';
 import { signaturePattern } from '../../model/builtins/signature.ts';
 import type { WordEntry } from '../../model/builtins/word.ts';
-import type { Expression, Metric, ServiceMetric } from '../../model/code.ts';
+import type { Expression } from '../../model/code.ts';
+import type { Metric, ServiceMetric } from '../../model/metric.ts';
 import type { NameUse } from '../generated/ast.ts';
 import { nameSpanOf, spanOf } from '../syntax.ts';
 import { simpleType } from '../types/type.ts';

@@ -1,7 +1,8 @@
 import type { Span } from '../../../base/source.ts';
 import { type GivenName, isOfNode } from '../builtins/names.ts';
 import type { QuestionName } from '../builtins/questions.ts';
-import type { Expression, FunctionCode, Metric, Statement } from '../code.ts';
+import type { Expression, FunctionCode, Statement } from '../code.ts';
+import type { Metric } from '../metric.ts';
 import type { ZonesAround } from '../placement.ts';
 import { federated, QuorumError, toQuorum } from '../quorum-values.ts';
 import { qualifiedTypeName, typeText } from '../text/type-text.ts';

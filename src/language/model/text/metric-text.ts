@@ -1,4 +1,4 @@
-import type { Metric } from '../code.ts';
+import type { Metric } from '../metric.ts';
 
 /** A metric as the language writes it: `p99(latency(Submit))`, `count(east.Committed)`. */
 export function metricText(metric: Metric): string {

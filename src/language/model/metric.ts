@@ -1,0 +1,31 @@
+import type { CallDuration, EventMetric, FailoverMetric, OperationMetric, RunDuration, RunMetric, Statistic } from './builtins/metrics.ts';
+
+/** Identifies the deployment whose events and operations a metric measures. */
+interface MeasuredRun {
+  /** Index of the deployment in the system. */
+  readonly deployment: number;
+  /** The qualifier that is written before the dot, if there is one. */
+  readonly of?: string;
+}
+
+/** `downtime(Checkout)` or `lost_data(Checkout)`. `service` is an index into the services of the system. */
+export type ServiceMetric = (OfService & { readonly kind: 'downtime' | 'lost_data' }) | RequestMetric;
+
+/** What the requests to a service show. */
+export type RequestMetric = OfService &
+  ({ readonly kind: 'success' | 'throughput' | 'utilization' } | { readonly kind: 'latency'; readonly statistic: Statistic });
+
+interface OfService {
+  readonly service: number;
+  readonly name: string;
+}
+
+/** What an `expect` measures over a run. */
+export type Metric =
+  | (MeasuredRun & { readonly kind: EventMetric; readonly event: string })
+  | (MeasuredRun & { readonly kind: OperationMetric; readonly operation: string })
+  | (MeasuredRun & { readonly kind: FailoverMetric; readonly operation: string })
+  | (MeasuredRun & { readonly kind: CallDuration; readonly operation: string; readonly statistic: Statistic })
+  | (MeasuredRun & { readonly kind: RunDuration; readonly event: string; readonly statistic: Statistic })
+  | ServiceMetric
+  | { readonly kind: RunMetric };
