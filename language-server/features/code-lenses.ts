@@ -71,10 +71,12 @@ export function withoutIcons(lenses: readonly CodeLens[]): CodeLens[] {
 }
 
 /** The title of a system's lens, such as "survives Production, ZoneLoss". `failing` names the scenarios and explorations that failed. */
-function systemVerdict({ cards, system }: CheckedSystem, findings: readonly Finding[], failing: readonly string[]): string {
+function systemVerdict({ cards, services, system }: CheckedSystem, findings: readonly Finding[], failing: readonly string[]): string {
   if (!system) return '$(error) not checked: fix the errors first';
+  const ofServices = services.flatMap(({ faultModels }) => faultModels.map(({ name, survives }) => ({ faultModel: name, survives })));
+  const verdicts = [...cards, ...ofServices];
   const under = (survives: boolean | 'undecided'): readonly (string | null)[] => [
-    ...new Set(cards.filter((card) => card.survives === survives).map(({ faultModel }) => faultModel)),
+    ...new Set(verdicts.filter((each) => each.survives === survives).map(({ faultModel }) => faultModel)),
   ];
   const errors = findings.filter(({ severity }) => severity === 'error');
   const harmful = errors.filter(({ outcomes }) => outcomes !== undefined);

@@ -1,5 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { CompletionItem, DocumentSymbol, Hover, InlayHint, Location, TextEdit, WorkspaceEdit } from 'vscode-languageserver-protocol';
+import type {
+  CodeLens,
+  CompletionItem,
+  DocumentSymbol,
+  Hover,
+  InlayHint,
+  Location,
+  TextEdit,
+  WorkspaceEdit,
+} from 'vscode-languageserver-protocol';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { LspClient } from '../support/lsp-client.ts';
 
@@ -226,6 +235,12 @@ describe('load', () => {
     expect(await labels(loaded('service Shop { needs serving(web, calls: 2, |) }'))).toEqual(['behind', 'hits', 'key']);
     expect(await labels(loaded('service Shop { needs serving(web, key: |) }'))).toEqual(['zipf', 'uniform_key']);
     expect(await labels(loaded('service Shop { needs Site  requires | }'))).toContain('p99(latency)');
+  });
+
+  test('the lens of a system without deployments has the verdict of its services', async () => {
+    const { place } = await at(loaded('|faults One { crash 1 of web }  workload users { call Site with (rate: 50/s) }'));
+    const [lens] = await client.request<CodeLens[]>('textDocument/codeLens', place);
+    expect(lens?.command?.title).toContain('survives One');
   });
 
   test('a hover has the table of a service, and explains the new words', async () => {
