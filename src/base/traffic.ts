@@ -66,11 +66,27 @@ export type LoadDoubt = 'cycle' | 'split' | 'quorum' | 'guess' | 'paths' | 'unre
 /** The first terms of a harmonic sum are added up. The midpoint rule gives the rest to seven digits. */
 const exactRanks = 200;
 
-/** The share of calls that the shard of the hottest key expects, whatever the hash function is. */
-export function hottestShare({ count, skew }: Keys, shards: number): number {
+function harmonicSum(count: number, skew: number): number {
   let sum = 0;
   for (let rank = Math.min(count, exactRanks); rank >= 1; rank--) sum += rank ** -skew;
   const integral = (rank: number): number => (Math.abs(skew - 1) < 1e-9 ? Math.log(rank) : rank ** (1 - skew) / (1 - skew));
-  if (count > exactRanks) sum += integral(count + 0.5) - integral(exactRanks + 0.5);
-  return 1 / sum + (1 - 1 / sum) / shards;
+  return count > exactRanks ? sum + integral(count + 0.5) - integral(exactRanks + 0.5) : sum;
+}
+
+/** The share of calls that the shard of the hottest key expects, whatever the hash function is. */
+export function hottestShare({ count, skew }: Keys, shards: number): number {
+  const first = 1 / harmonicSum(count, skew);
+  return first + (1 - first) / shards;
+}
+
+/**
+ * A share that the busiest shard exceeds under few hash functions. The other keys add a sum of independent terms to each shard, so the
+ * largest of n shards is about √(2 ln n) standard deviations above the mean (Raab & Steger 1998).
+ */
+export function unluckyShare(keys: Keys, shards: number): number {
+  const { count, skew } = keys;
+  const squares = Math.max(0, harmonicSum(count, 2 * skew) - 1) / harmonicSum(count, skew) ** 2;
+  const deviation = Math.sqrt((squares * (shards - 1)) / shards ** 2);
+  const ofAny = 1 / shards + deviation * Math.sqrt(2 * Math.log(4 * shards));
+  return Math.min(1, Math.max(hottestShare(keys, shards) + deviation, ofAny));
 }

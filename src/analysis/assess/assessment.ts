@@ -17,6 +17,7 @@ import type { RecoveryStep } from '../services/timeline/steps.ts';
 import type { Timeline } from '../services/timeline/timeline.ts';
 import type { Hop, Station } from '../services/traffic/hops.ts';
 import type { Untimed } from '../services/traffic/latency.ts';
+import type { Retries } from '../services/traffic/retries.ts';
 import type { LoadFigure } from './load/figures.ts';
 import type { Breach } from './needs/gate-faults.ts';
 import type { RequirementFailure } from './requirements/breaking-faults.ts';
@@ -96,7 +97,9 @@ export interface Recovery {
 
 /** One moment at which requests get through to a service. */
 export interface LoadSample extends FaultWitness {
+  /** With the retries that happen anyway. */
   readonly hops: readonly Hop[];
+  readonly retries: Retries;
   /** Whether its nodes keep up. */
   readonly serves: boolean;
   /** Whether it lasts until a repair that has no stated time, or for good. */

@@ -24,6 +24,9 @@ export interface CeilingLoad extends Ceiling {
   readonly verdict: 'below' | 'close' | 'above';
 }
 
+/** The turn of a member that is down ends in a timeout, which may last this many turns. */
+const missedTurn = 5;
+
 /** The number of members among which round trips are compared. */
 const maxSampled = 16;
 
@@ -41,7 +44,7 @@ export function ceilingLoad(system: System, ceiling: Ceiling, rate: number, down
   const utilisation = rate === 0 ? 0 : rate / limit;
   const loaded = { ...ceiling, rate, utilisation };
   if ((rate > 0 && rate >= most) || utilisation >= 1 + estimateMargin) return { ...loaded, verdict: 'above' };
-  return { ...loaded, verdict: utilisation > up * (1 - estimateMargin) ? 'close' : 'below' };
+  return { ...loaded, verdict: utilisation > (up / (up + missedTurn * (1 - up))) * (1 - estimateMargin) ? 'close' : 'below' };
 }
 
 function ceilingOf(system: System, deployment: Deployment): Ceiling | null {

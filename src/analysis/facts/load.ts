@@ -152,13 +152,13 @@ export function hasLoad(system: System): boolean {
   );
 }
 
-/** Whether a deployment gets at least half the calls that it can handle, which may be too many after an outage. */
+/** Whether a deployment gets at least a tenth of the calls that it can handle, which may be too many after an outage. */
 export function nearsCeiling(system: System): boolean {
   return ceilingsOf(system).some(({ deployment, limit }) => {
     const rates = system.workloads.flatMap(({ calls, clients }) =>
       calls.map((call) => (call.deployment === deployment && call.limit === null ? (call.rate ?? 0) * clients.length : 0)),
     );
-    return rates.reduce((sum, rate) => sum + rate, 0) >= limit / 2;
+    return rates.reduce((sum, rate) => sum + rate, 0) >= limit / 10;
   });
 }
 

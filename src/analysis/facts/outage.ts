@@ -5,6 +5,7 @@ import type { FaultModel, System } from '../../language/model/system.ts';
 import { withDomains } from '../../theory/quorums/domain-faults.ts';
 import { FaultFamily, type FaultSet, goneNodes, unresponsive } from '../../theory/quorums/fault-sets.ts';
 import type { OutageBudget } from '../../theory/quorums/zone-choices.ts';
+import { ceilingsOf } from './ceilings.ts';
 import { type SystemLoad, systemLoad } from './load.ts';
 import { serviceTimes } from './service-times.ts';
 
@@ -47,12 +48,16 @@ export function worstOutages(
     .filter(({ attributes }) => attributes.cpu !== null)
     .map(({ first, size }) => Array.from({ length: size }, (_, at) => first + at).filter((node) => members.has(node)))
     .filter((nodes) => nodes.some((node) => !known.has(node)));
+  const producers = ceilingsOf(system).flatMap(({ deployment, reader }) => {
+    const all = reader === null ? (system.deployments[deployment]?.members ?? []) : [];
+    return [all, all.filter((node) => !known.has(node))];
+  });
   const family = new FaultFamily(system, model);
   const found = new Map<string, Outage>();
   const loads = new Map<string, SystemLoad>();
   const loadAfter = (down: readonly number[]): SystemLoad =>
     getOrInsert(loads, `${down}`, () => systemLoad(system, { down, effort, shouldStop }));
-  for (const nodes of [...called.filter((targets) => targets.length > 0), ...behind]) {
+  for (const nodes of [...called, ...behind, ...producers].filter((each) => each.length > 0)) {
     const candidates = ifDecided(() => candidatesFor(system, family, nodes, new Work(6_000_000 * effort, shouldStop)));
     if (candidates === null) giveUp?.(nodes);
     const worst = busiestOf(candidates ?? [], nodes, loadAfter);

@@ -1,3 +1,4 @@
+import { hottestShare, unluckyShare } from '../../../base/traffic.ts';
 import { statistics } from '../../../language/model/builtins/metrics.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { percentileOf } from '../../../theory/probability/delays.ts';
@@ -29,15 +30,23 @@ export function figureOf(
   measure: LoadGoal<number>['measure'],
   factor: number = 1,
 ): LoadFigure {
-  const hasKeys = (): boolean => [...visitsOf(graph, hops).values()].some(({ station }) => station.pool.keys);
+  const hasEstimates = (): boolean => [...visitsOf(graph, hops).values()].some(({ station }) => station.pool.keys || station.hasRetries);
   if (measure === 'utilization')
-    return { value: factor * (bottleneckOf(graph, hops)?.utilization ?? 0), isEstimate: hasKeys(), untimed: [] };
+    return { value: factor * (bottleneckOf(graph, hops)?.utilization ?? 0), isEstimate: hasEstimates(), untimed: [] };
   const { sources = [] } = graph.traffic ?? {};
   const clients = [...new Set(sources.flatMap((source) => (source.component === service ? source.clients : [])))];
-  const { delay, untimed, isExact } = new Latency(graph, hops, clients, { factor });
+  const { delay, untimed, isExact } = new Latency(graph, hops, clients, factor);
   const { share } = statistics[measure];
   if (share !== null) return { value: percentileOf(delay, share), isEstimate: true, untimed };
-  return { value: delay.mean, isEstimate: !isExact || hasKeys() || sources.some(({ arrival }) => arrival !== 'poisson'), untimed };
+  return { value: delay.mean, isEstimate: !isExact || hasEstimates() || sources.some(({ arrival }) => arrival !== 'poisson'), untimed };
+}
+
+/** By how much an unlucky hash raises the utilization of the bottleneck. */
+export function unluckyFactorOf(graph: ServiceGraph, hops: readonly Hop[]): number {
+  const unlucky = [...visitsOf(graph, hops).values()].map(({ station: { pool, nodes }, utilization }) =>
+    pool.keys ? (utilization * unluckyShare(pool.keys, nodes.length)) / hottestShare(pool.keys, nodes.length) : 0,
+  );
+  return Math.max(0, ...unlucky) * headroomOf(graph, hops);
 }
 
 /** The factor on all traffic that saturates the first node. */

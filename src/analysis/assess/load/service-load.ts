@@ -3,29 +3,13 @@ import { once } from '../../../base/once.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { ServiceGraph, Source } from '../../services/graph.ts';
-import { lastingIncident } from '../../services/timeline/incident.ts';
-import { wholeScopeOf } from '../../services/timeline/scope.ts';
-import { State, View } from '../../services/timeline/state.ts';
-import { type Hop, Hops } from '../../services/traffic/hops.ts';
-import { busiestWith, isStorm, recoveryRateOf, settledAttempts } from '../../services/traffic/retries.ts';
+import { type Calm, cachesOn, type Routes } from '../../services/traffic/calm.ts';
+import { isStorm } from '../../services/traffic/retries.ts';
 import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
 import type { Assessment, LoadGap, LoadMiss, LoadRisk, LoadSample, Recovery, ServiceLoad } from '../assessment.ts';
 import { highest } from '../recovery/goals.ts';
 import { holds, type Verdict, verdictOf } from '../verdict.ts';
-import { figureOf, isClose } from './figures.ts';
-
-/** Where requests go while nothing fails, with warm and with empty caches. */
-export interface Calm {
-  readonly graph: ServiceGraph;
-  readonly warm: Hops;
-  readonly cold: Hops;
-}
-
-export function calmOf(graph: ServiceGraph): Calm {
-  const state = new State(wholeScopeOf(graph), lastingIncident({}), () => false);
-  const view = new View(state, 'serving');
-  return { graph, warm: new Hops(state, view, new Set()), cold: new Hops(state, view, { has: () => true }) };
-}
+import { figureOf, isClose, unluckyFactorOf } from './figures.ts';
 
 /** Percentiles are computed for this many moments, those with the longest means. */
 const mostPercentiles = 6;
@@ -61,7 +45,7 @@ export class LoadQueries implements ServiceLoad {
 
   cold(): LoadSample | null {
     const sample = this.sampleOf(this.calm.cold);
-    return sample && this.cachesOf(sample.hops).length > 0 ? sample : null;
+    return sample && cachesOn(this.graph, sample.hops).length > 0 ? sample : null;
   }
 
   worst(measure: LoadGoal<number>['measure']): LoadMiss | null {
@@ -79,7 +63,7 @@ export class LoadQueries implements ServiceLoad {
   verdictOn({ measure, limit }: LoadGoal<number>): Verdict<LoadMiss, LoadGap> {
     const worst = this.worst(measure);
     if (worst === null) return holds;
-    const isOpen = worst.isEstimate && isClose(worst.value, limit);
+    const isOpen = worst.isEstimate && (isClose(worst.value, limit) || (worst.value < limit && this.isUnlucky(worst, measure, limit)));
     if (worst.value > limit && !isOpen) return verdictOf([worst], []);
     const limited = this.recovery()?.limit;
     const doubted = [...visitsOf(this.graph, worst.sample.hops).values()].flatMap(({ station: { pool } }) => (pool.doubt ? pool : []));
@@ -109,30 +93,32 @@ export class LoadQueries implements ServiceLoad {
     const sample = graph.traffic?.sources.some(({ component, timeout }) => component === service && timeout !== null) ? this.cold() : null;
     const visit = sample && bottleneckOf(graph, sample.hops);
     if (!sample || !visit || visit.utilization < 1 || !this.sampleOf(this.calm.warm)?.serves) return null;
-    return { kind: 'cold', sample, station: visit.station, utilization: visit.utilization, caches: this.cachesOf(sample.hops) };
+    return { kind: 'cold', sample, station: visit.station, utilization: visit.utilization, caches: cachesOn(this.graph, sample.hops) };
+  }
+
+  /** Whether a hash that puts more keys on one shard would miss the goal. */
+  private isUnlucky({ sample }: LoadMiss, measure: LoadGoal<number>['measure'], limit: number): boolean {
+    const factor = unluckyFactorOf(this.graph, sample.hops);
+    return factor > 1 && figureOf(this.graph, this.service, sample.hops, measure, factor).value > limit;
   }
 
   private riskOf(source: Source, sample: LoadSample): LoadRisk | null {
-    const { graph } = this;
-    const { hops } = sample;
-    const calm = settledAttempts(graph, hops, source, 'calm');
-    const stalled = source.retries > 0 && !isStorm(calm) ? settledAttempts(graph, hops, source, 'stall') : null;
-    const attempts = stalled && isStorm(stalled) ? stalled : calm;
-    const { visit, utilization } = busiestWith(graph, hops, attempts.rate - source.rate);
-    if (visit === null || attempts.late < notableTimeouts) return null;
-    const common = { sample, source, station: visit.station, utilization };
-    if (attempts === calm) return { ...common, kind: 'timeouts', late: calm.late };
-    return { ...common, kind: 'retries', recoversBelow: recoveryRateOf(graph, hops, source) };
+    const { retries } = sample;
+    const isMetastable = source.retries > 0 && !isStorm(retries.calm(), source) && isStorm(retries.afterStall(), source);
+    const attempts = isMetastable ? retries.afterStall() : retries.calm();
+    const late = attempts.lateShareOf(source);
+    const busiest = late < notableTimeouts ? null : attempts.bottleneckOf(source);
+    if (busiest === null) return null;
+    const common = { sample, source, station: busiest.station, utilization: busiest.utilization };
+    return isMetastable
+      ? { ...common, kind: 'retries', recoversBelow: retries.recoveryRateOf(source) }
+      : { ...common, kind: 'timeouts', late };
   }
 
-  private cachesOf(hops: readonly Hop[]): number[] {
-    const pools = [...visitsOf(this.graph, hops).values()].map(({ station }) => station.pool);
-    return [...new Set(pools.flatMap(({ routing, nodes }) => (routing === 'cache' ? nodes : [])))];
-  }
-
-  private sampleOf(routes: Hops): LoadSample | null {
+  private sampleOf({ hops: routes, retries }: Routes): LoadSample | null {
     const hops = routes.of(this.service);
-    return hops && { faults: noFaults, hops, isLasting: true, serves: (bottleneckOf(this.graph, hops)?.utilization ?? 0) <= 1 };
+    const serves = (bottleneckOf(this.graph, hops ?? [])?.utilization ?? 0) <= 1;
+    return hops && { faults: noFaults, hops: retries.steady(hops), retries, isLasting: true, serves };
   }
 }
 

@@ -92,13 +92,12 @@ export class ServiceTrials {
     return this.most.flatMap(({ disaster, choice }) => {
       const { moments, intervals } = choice.outcome.timelineFor(service);
       const faults = withDomains(planner.system, planner.model, faultsOfDisaster(disaster));
-      return moments.flatMap(({ from, hops: all }, at): LoadSample | [] => {
+      return moments.flatMap(({ from, hops: all, retries }, at): LoadSample | [] => {
         const hops = all.get(service);
         const until = moments[at + 1]?.from ?? Infinity;
         const serves = !intervals.get(service)?.some((outage) => outage.from <= from && outage.to >= until);
-        return hops
-          ? { faults, ...(disaster.split && { sides: disaster.split.sides ?? [] }), hops, serves, isLasting: until >= openEnded }
-          : [];
+        const witness = { faults, ...(disaster.split && { sides: disaster.split.sides ?? [] }) };
+        return hops ? { ...witness, hops: retries.steady(hops), retries, serves, isLasting: until >= openEnded } : [];
       });
     });
   }

@@ -18,6 +18,9 @@ import { breachPhrase, modelLabels } from './stop-findings.ts';
 /** A stall of this many timeouts fills the queues. */
 const timeoutsInStall = 5;
 
+/** Above this utilization, queues are the likely cause of a delay. */
+const busy = 0.7;
+
 /** Words the findings about the load of one service under one fault model. */
 export class LoadFindings {
   constructor(
@@ -42,7 +45,7 @@ export class LoadFindings {
       span,
       message: `${name} misses its ${goalName(measure)} goal of ${limitText(measure, limit)} ${this.whenText(sample)}: ${detail}.`,
       help:
-        measure === 'utilization' || (busiest?.utilization ?? 0) > 0.7
+        measure === 'utilization' || (busiest?.utilization ?? 0) > busy
           ? 'Add nodes there, or send it fewer calls.'
           : 'Make fewer calls, or shorten their `cpu` or their links.',
       numbers: { [measure]: value, goal: limit },
@@ -73,13 +76,15 @@ export class LoadFindings {
     }
     const { span, timeout } = risk.source;
     if (risk.kind === 'timeouts') {
+      const isBusy = utilization > busy;
+      const cause = isBusy ? `${nodes} is ${shareText(utilization)} busy` : 'its needs take too long although no node is busy';
       return {
         ...common,
         code: 'DS3909',
         severity: risk.late > 0.5 ? 'error' : 'warning',
         span,
-        message: `About ${shareText(risk.late)} of the attempts to call ${name} time out${when}: ${nodes} is ${shareText(utilization)} busy, and the timeout is ${formatDuration(timeout ?? 0)}.`,
-        help: 'Raise the `timeout`, or add nodes.',
+        message: `About ${shareText(risk.late)} of the attempts to call ${name} time out${when}: ${cause}, and the timeout is ${formatDuration(timeout ?? 0)}.`,
+        help: isBusy ? 'Raise the `timeout`, or add nodes.' : 'Raise the `timeout`, make fewer calls, or shorten their `cpu` or `latency`.',
         numbers: { utilization, late: risk.late },
         replay: this.replayOf(faults, { metric: 'success', predicted: 1 - risk.late ** (risk.source.retries + 1), goal: null }),
       };

@@ -1,9 +1,10 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { componentAt, type ServiceGraph, type Source } from '../graph.ts';
 import type { State, View } from '../timeline/state.ts';
+import { cachesOn, calmOf } from './calm.ts';
 import { type Hop, Hops, type Station } from './hops.ts';
 import { poolsBehind } from './pools.ts';
-import { busiestWith, isStorm, recoveryRateOf, settledAttempts } from './retries.ts';
+import { isStorm, Retries } from './retries.ts';
 import { addedBy, bottleneckOf, keyOfStation, type Visit, visitsOf } from './visits.ts';
 
 /* What load adds to a timeline: backlogs that have to drain, and overloads that keep themselves alive. Times are in ns. */
@@ -15,6 +16,7 @@ export interface Moment {
   readonly hops: ReadonlyMap<number, readonly Hop[] | null>;
   /** Whether a cache is empty, and can't refill because its misses overload something. */
   readonly isCold: boolean;
+  readonly retries: Retries;
 }
 
 /** Some nodes answer too late for everyone who uses them. */
@@ -41,12 +43,15 @@ export class Moments {
   private readonly sources: readonly Source[];
   private readonly watched: readonly number[];
   private readonly cold = new Set<number>();
+  /** The nodes of caches that no request has reached yet. */
+  private readonly unused: Set<number>;
 
   constructor(private readonly state: State) {
     const { graph, components } = state.scope;
     this.graph = graph;
     this.sources = graph.traffic?.sources.filter(({ component }) => components.includes(component)) ?? [];
     const services = graph.traffic ? components.filter((each) => componentAt(graph, each).kind === 'service') : [];
+    this.unused = new Set(this.sources.length > 0 ? calmOf(graph).idleCaches() : []);
     this.watched = [
       ...new Set([...services.filter((each) => poolsBehind(graph, each).length > 0), ...this.sources.map(({ component }) => component)]),
     ];
@@ -56,13 +61,18 @@ export class Moments {
   record(view: View): void {
     const { state, cold, graph } = this;
     if (this.watched.length === 0) return;
+    for (const node of this.unused) cold.add(node);
     const timed = this.sources.filter(({ timeout }) => timeout !== null);
     const isRestarted = (node: number): boolean => !state.stoppedNodes.has(node);
     const emptied = [...cold].some(isRestarted) ? new Hops(state, view, cold) : null;
     const isCold = timed.some(({ component }) => isOverloaded(bottleneckOf(graph, emptied?.of(component) ?? [])?.utilization ?? 0));
     if (!isCold) cold.clear();
     const hops = new Hops(state, view, cold);
-    this.all.push({ from: state.now, isCold, hops: new Map(this.watched.map((each) => [each, hops.of(each)])) });
+    const known = new Map(this.watched.map((each) => [each, hops.of(each)]));
+    const retries = new Retries(graph, this.sources, ({ component }) => known.get(component) ?? null);
+    this.all.push({ from: state.now, isCold, hops: known, retries });
+    const used = this.unused.size > 0 ? this.sources.flatMap(({ component }) => cachesOn(graph, known.get(component) ?? [])) : [];
+    for (const node of used) this.unused.delete(node);
     for (const node of graph.traffic?.caches ?? []) if (!isRestarted(node)) cold.add(node);
   }
 
@@ -75,6 +85,11 @@ export class Moments {
 /** A stated rate may equal the capacity. */
 function isOverloaded(utilization: number): boolean {
   return utilization > 1 + roundingError;
+}
+
+interface Flowing {
+  readonly source: Source;
+  readonly hops: readonly Hop[];
 }
 
 /** Follows the work that waits at each pool, as the time that its busiest node needs for it. */
@@ -105,7 +120,7 @@ class Queues {
         this.backlogs.set(key, this.backlogAt(visit) + arrived * addedBy(this.graph, visit, source.rate));
       }
     }
-    const storms = flowing.flatMap(({ source, hops }) => this.stormOf(source, hops, moment.from, until) ?? []);
+    const storms = this.stormsOf(flowing, moment, until);
     const queued = [...users.values()].flatMap(({ visit, sources }) => this.workOff(visit, sources, moment, until) ?? []);
     for (const { station, cause } of storms)
       if (cause.kind === 'retries') this.backlogs.set(`${station.pool.nodes}`, longestQueue([cause.source]));
@@ -116,20 +131,22 @@ class Queues {
     return this.backlogs.get(`${station.pool.nodes}`) ?? 0;
   }
 
-  private stormOf(source: Source, hops: readonly Hop[], from: number, to: number): Jam | null {
+  private stormsOf(flowing: readonly Flowing[], { from, retries }: Moment, to: number): Jam[] {
     const { graph } = this;
-    const { retries, timeout } = source;
-    if (retries === 0 || timeout === null) return null;
-    const visits = [...visitsOf(graph, hops).values()];
+    const retrying = flowing.filter(({ source }) => source.retries > 0);
     const growthOf = ({ utilization }: Visit): number => (isOverloaded(utilization) ? (utilization - 1) * (to - from) : 0);
-    const isStalled = visits.some((visit) => this.backlogAt(visit) + growthOf(visit) >= timeout);
-    // An overload that ends before the queue is as long as the timeout causes no retries.
-    if (!isStalled && visits.some(({ utilization }) => utilization >= 1)) return null;
-    const attempts = settledAttempts(graph, hops, source, isStalled ? 'stall' : 'calm');
-    const { visit, utilization } = busiestWith(graph, hops, attempts.rate - source.rate);
-    if (!isStorm(attempts) || visit === null) return null;
-    const cause = { kind: 'retries', source, recoversBelow: recoveryRateOf(graph, hops, source) } as const;
-    return { from, to, station: visit.station, utilization, cause };
+    const isStalled = ({ source, hops }: Flowing): boolean =>
+      [...visitsOf(graph, hops).values()].some((visit) => this.backlogAt(visit) + growthOf(visit) >= (source.timeout ?? Infinity));
+    const stalled = new Set(retrying.filter(isStalled).map(({ source }) => source));
+    const attempts = stalled.size > 0 ? retries.settled(stalled) : retries.calm();
+    return retrying.flatMap(({ source, hops }): Jam | [] => {
+      // An overload that ends before the queue is as long as the timeout causes no retries.
+      if (!stalled.has(source) && (bottleneckOf(graph, hops)?.utilization ?? 0) >= 1) return [];
+      const busiest = isStorm(attempts, source) ? attempts.bottleneckOf(source) : null;
+      if (busiest === null) return [];
+      const cause = { kind: 'retries', source, recoversBelow: retries.recoveryRateOf(source) } as const;
+      return { from, to, station: busiest.station, utilization: busiest.utilization, cause };
+    });
   }
 
   /** Callers with a timeout are served again as soon as the queue is shorter than that. */

@@ -29,6 +29,8 @@ export interface Station extends Rates {
   readonly behind: readonly (readonly Hop[])[];
   /** Set if the nodes run it. */
   readonly deployment?: number;
+  /** Set if its rates include an estimate of retries. */
+  readonly hasRetries?: true;
 }
 
 const none: readonly Hop[] = [];

@@ -6,8 +6,7 @@ import { waitOfQueue } from '../../../theory/probability/erlang.ts';
 import { serviceOf } from '../../../theory/probability/queueing.ts';
 import { componentAt, type GraphNode, linkBetween, type ServiceGraph } from '../graph.ts';
 import type { Hop, Station } from './hops.ts';
-import type { Rates } from './pools.ts';
-import { hitShareOf, keyOfStation, sharesOf, visitsOf } from './visits.ts';
+import { hitShareOf, sharesOf } from './visits.ts';
 
 /** A part of a request's time that is unknown, and counts as 0. */
 export type Untimed =
@@ -15,14 +14,6 @@ export type Untimed =
   | { readonly kind: 'cpu' | 'link'; readonly nodes: readonly number[] }
   /** An external service without a `latency`, or a deployment whose members exchange messages over links with a declared latency. */
   | { readonly kind: 'external' | 'protocol'; readonly component: number };
-
-/** How the traffic differs from the declared one. */
-export interface Surge {
-  /** On all traffic. */
-  readonly factor?: number;
-  /** Further requests per second along the same hops. */
-  readonly added?: number;
-}
 
 /** Nodes that are alike for the latency, with their share of the calls. */
 type Callers = readonly (readonly [share: number, node: number])[];
@@ -36,11 +27,12 @@ export class Latency {
   private readonly known = new Map<readonly Hop[], Map<string, Delay>>();
   private readonly draws = new Map<Distribution, Delay>();
 
+  /** @param factor on all traffic. */
   constructor(
     private readonly graph: ServiceGraph,
-    private readonly hops: readonly Hop[],
+    hops: readonly Hop[],
     clients: readonly number[],
-    private readonly surge: Surge = {},
+    private readonly factor: number = 1,
   ) {
     this.delay = this.of(
       hops,
@@ -80,7 +72,7 @@ export class Latency {
     const { graph } = this;
     const { pool, nodes, behind, deployment } = station;
     const shares = sharesOf(graph, station);
-    const { shared, pinned } = this.ratesOn(station);
+    const [shared, pinned] = [this.factor * station.shared, this.factor * station.pinned];
     const even = sharesOf(graph, { ...station, pool: { ...pool, routing: 'any' } });
     const pinnedOn = (at: number): number => (pool.routing === 'any' ? Number(at === 0) : (shares[at] as number) / (shares[0] as number));
     const rates = nodes.map((_, at) => shared * (even[at] as number) + pinned * pinnedOn(at));
@@ -95,12 +87,6 @@ export class Latency {
       return [same.length * (shares[at] as number), visit];
     });
     return mixed([...visits, [Math.max(0, 1 - visits.reduce((sum, [share]) => sum + share, 1e-12)), noDelay]]);
-  }
-
-  private ratesOn(station: Station): Rates {
-    const { factor = 1, added = 0 } = this.surge;
-    const own = added === 0 ? undefined : visitsOf(this.graph, this.hops).get(keyOfStation(station))?.perRequest;
-    return { shared: factor * station.shared + added * (own?.shared ?? 0), pinned: factor * station.pinned + added * (own?.pinned ?? 0) };
   }
 
   private atNode(node: number, rate: number): Delay {

@@ -1,63 +1,136 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { once } from '../../../base/once.ts';
 import { chanceBeyond } from '../../../theory/probability/delays.ts';
 import type { ServiceGraph, Source } from '../graph.ts';
-import type { Hop } from './hops.ts';
+import type { Hop, Station } from './hops.ts';
 import { Latency } from './latency.ts';
-import { addedBy, type Visit, visitsOf } from './visits.ts';
+import { type Rates, utilizationOf } from './pools.ts';
+import { bottleneckOf, keyOfStation, type Visit, visitsOf } from './visits.ts';
 
 /*
  * Retries add load, and load causes timeouts. The rate of attempts x solves x = λ(1 + q + … + qʳ), where q is the share that times out
- * at x. A system with a good and a bad solution is metastable (Bronson et al., HotOS 2021; Huang et al., OSDI 2022).
+ * at x. A system with a good and a bad solution is metastable (Bronson et al., HotOS 2021; Huang et al., OSDI 2022). Sources that share
+ * nodes are solved together.
  */
 
+/** One solution. */
 export interface Attempts {
-  /** Per second. */
-  readonly rate: number;
-  /** The share of them that times out. */
-  readonly late: number;
+  /** The hops with the load of all retries. */
+  loaded(hops: readonly Hop[]): readonly Hop[];
+  /** The share of the attempts of a source that times out. */
+  lateShareOf(source: Source): number;
+  bottleneckOf(source: Source): Visit | null;
 }
+
+type Use = readonly [source: Source, visit: Visit];
 
 const mostRounds = 40;
 
-/** The solution that the attempts settle at, from the declared rate or from a stall in which all of them have timed out. */
-export function settledAttempts(graph: ServiceGraph, hops: readonly Hop[], source: Source, from: 'calm' | 'stall'): Attempts {
-  const rateAt = (late: number): number =>
-    source.rate * (late === 1 ? source.retries + 1 : (1 - late ** (source.retries + 1)) / (1 - late));
-  let rate = rateAt(from === 'calm' ? 0 : 1);
-  for (let round = 1; ; round++) {
-    const late = lateShareAt(graph, hops, source, rate);
-    if (Math.abs(rateAt(late) - rate) < 1e-3 * rate || round === mostRounds) return { rate, late };
-    rate = rateAt(late);
+/** A solution is found once no rate changes by this share. */
+const precision = 1e-3;
+
+export function isStorm(attempts: Attempts, source: Source): boolean {
+  return source.retries > 0 && attempts.lateShareOf(source) > 0.5;
+}
+
+/** The retries at one moment. */
+export class Retries {
+  private readonly retrying: readonly Source[];
+  private readonly usesAt = new Map<string, readonly Use[]>();
+
+  /** @param hopsOf null if the requests of a source don't get through. */
+  constructor(
+    private readonly graph: ServiceGraph,
+    sources: readonly Source[],
+    private readonly hopsOf: (source: Source) => readonly Hop[] | null,
+  ) {
+    this.retrying = sources.filter((source) => source.retries > 0 && hopsOf(source) !== null);
   }
-}
 
-function lateShareAt(graph: ServiceGraph, hops: readonly Hop[], source: Source, rate: number): number {
-  const { timeout, clients } = source;
-  if (timeout === null) return 0;
-  const added = rate - source.rate;
-  if (busiestWith(graph, hops, added).utilization >= 1) return 1;
-  return chanceBeyond(new Latency(graph, hops, clients, { added }).delay, timeout);
-}
+  readonly calm = once((): Attempts => this.settled(new Set()));
 
-export function isStorm({ late }: Attempts): boolean {
-  return late > 0.5;
-}
+  /** After all attempts have timed out. */
+  readonly afterStall = once((): Attempts => this.settled(new Set(this.retrying)));
 
-/** The visit that is busiest with this many more requests per second, and its utilization then. */
-export function busiestWith(
-  graph: ServiceGraph,
-  hops: readonly Hop[],
-  added: number,
-): { readonly visit: Visit | null; readonly utilization: number } {
-  let busiest: { readonly visit: Visit | null; readonly utilization: number } = { visit: null, utilization: 0 };
-  for (const visit of visitsOf(graph, hops).values()) {
-    const utilization = visit.utilization + addedBy(graph, visit, added);
-    if (utilization > busiest.utilization) busiest = { visit, utilization };
+  /** The hops with the retries that happen anyway. A storm is an outage, and has no figures. */
+  steady(hops: readonly Hop[]): readonly Hop[] {
+    return this.isSteady() ? this.calm().loaded(hops) : hops;
   }
-  return busiest;
+
+  /** The solution that the attempts settle at, if those of some sources have all timed out. */
+  settled(stalled: ReadonlySet<Source>): Attempts {
+    const { retrying } = this;
+    let rates = retrying.map((source) => attemptRate(source, Number(stalled.has(source))));
+    for (let round = 1; ; round++) {
+      const attempts = this.attemptsAt(new Map(retrying.map((source, at) => [source, (rates[at] as number) - source.rate])));
+      const next = retrying.map((source) => attemptRate(source, attempts.lateShareOf(source)));
+      if (round === mostRounds || next.every((rate, at) => Math.abs(rate - (rates[at] as number)) <= precision * rate)) return attempts;
+      rates = next;
+    }
+  }
+
+  /** The rate of a source below which all retries fit, so that a storm ends. Other sources with retries fall in proportion. */
+  recoveryRateOf(source: Source): number {
+    const factors = [...visitsOf(this.graph, this.hopsOf(source) ?? []).values()].flatMap(({ station, utilization }) => {
+      const shareOf = (rateOf: (each: Source) => number): number => utilizationOf(this.graph, station.nodes, this.ratesOn(station, rateOf));
+      const heaviest = shareOf((each) => attemptRate(each, 1));
+      return heaviest > 0 ? (1 - utilization + shareOf(({ rate }) => rate)) / heaviest : [];
+    });
+    return Math.max(0, source.rate * Math.min(...factors));
+  }
+
+  private readonly isSteady = once((): boolean => !this.retrying.some((source) => isStorm(this.calm(), source)));
+
+  /** @param added the retries of each source per second. */
+  private attemptsAt(added: ReadonlyMap<Source, number>): Attempts {
+    const known = new Map<readonly Hop[], readonly Hop[]>();
+    const late = new Map<Source, number>();
+    const hasRetries = [...added.values()].some((rate) => rate > 0);
+    const loadedStation = (station: Station): Station => {
+      const { shared, pinned } = this.ratesOn(station, (source) => added.get(source) ?? 0);
+      const rates = { shared: station.shared + shared, pinned: station.pinned + pinned };
+      return { ...station, ...rates, behind: station.behind.map(loaded), ...(shared + pinned > 0 && { hasRetries: true }) };
+    };
+    const loadedHop = (hop: Hop): Hop => {
+      if (hop.kind === 'external') return hop;
+      if (hop.kind === 'station') return loadedStation(hop);
+      if (hop.kind === 'service') return { ...hop, hops: loaded(hop.hops) };
+      return { ...hop, hops: loaded(hop.hops), cache: hop.cache && { ...hop.cache, station: loadedStation(hop.cache.station) } };
+    };
+    const loaded = (hops: readonly Hop[]): readonly Hop[] => (hasRetries ? getOrInsert(known, hops, () => hops.map(loadedHop)) : hops);
+    const hopsOf = (source: Source): readonly Hop[] => loaded(this.hopsOf(source) ?? []);
+    return {
+      loaded,
+      lateShareOf: (source) => getOrInsert(late, source, () => this.lateShareOn(hopsOf(source), source)),
+      bottleneckOf: (source) => bottleneckOf(this.graph, hopsOf(source)),
+    };
+  }
+
+  private lateShareOn(hops: readonly Hop[], { timeout, clients }: Source): number {
+    if (timeout === null) return 0;
+    if ((bottleneckOf(this.graph, hops)?.utilization ?? 0) >= 1) return 1;
+    return chanceBeyond(new Latency(this.graph, hops, clients).delay, timeout);
+  }
+
+  /** What the sources with retries send to some nodes. Needs whose nodes overlap count in full. */
+  private ratesOn(station: Station, rateOf: (source: Source) => number): Rates {
+    const uses = getOrInsert(this.usesAt, keyOfStation(station), () => [
+      ...new Set(station.nodes.flatMap((node) => this.usesByNode().get(node) ?? [])),
+    ]);
+    const sumOf = (part: keyof Rates): number => uses.reduce((sum, [source, { perRequest }]) => sum + rateOf(source) * perRequest[part], 0);
+    return { shared: sumOf('shared'), pinned: sumOf('pinned') };
+  }
+
+  private readonly usesByNode = once((): ReadonlyMap<number, readonly Use[]> => {
+    const uses = this.retrying.flatMap((source) =>
+      [...visitsOf(this.graph, this.hopsOf(source) ?? []).values()].map((visit): Use => [source, visit]),
+    );
+    const byNode = new Map<number, Use[]>();
+    for (const use of uses) for (const node of use[1].station.nodes) getOrInsert(byNode, node, () => []).push(use);
+    return byNode;
+  });
 }
 
-/** The rate of a source below which all of its retries fit, so that a storm ends. */
-export function recoveryRateOf(graph: ServiceGraph, hops: readonly Hop[], { rate, retries }: Source): number {
-  const rooms = [...visitsOf(graph, hops).values()].map((visit) => rate + (1 - visit.utilization) / addedBy(graph, visit, 1));
-  return Math.max(0, Math.min(...rooms.filter((room) => !Number.isNaN(room))) / (retries + 1));
+function attemptRate({ rate, retries }: Source, late: number): number {
+  return rate * (late === 1 ? retries + 1 : (1 - late ** (retries + 1)) / (1 - late));
 }

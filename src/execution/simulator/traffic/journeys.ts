@@ -1,4 +1,5 @@
 import { componentAt, type GraphNode, linkBetween, type ServiceGraph } from '../../../analysis/services/graph.ts';
+import { calmOf } from '../../../analysis/services/traffic/calm.ts';
 import { timeoutsInQueue } from '../../../analysis/services/traffic/congestion.ts';
 import type { Cache, Hop, Station } from '../../../analysis/services/traffic/hops.ts';
 import { entranceOf } from '../../../analysis/services/traffic/latency.ts';
@@ -28,6 +29,8 @@ export class Journeys {
   readonly queues = new Map<number, NodeQueue>();
   /** For each node of a cache that has started again, when that was, or when it last missed an answer. */
   readonly emptied = new Map<number, number>();
+  /** The nodes of caches that get no request until a fault. */
+  private readonly unused: Set<number>;
   private readonly random: Random;
   private readonly choice: NodeChoice;
   private readonly samplers = new Map<Distribution, Sampler>();
@@ -37,6 +40,7 @@ export class Journeys {
     seed: number,
     private readonly end: number,
   ) {
+    this.unused = new Set(calmOf(graph).idleCaches());
     this.random = new Random(seed, 'requests');
     this.choice = new NodeChoice(graph, this.random, seed);
   }
@@ -72,6 +76,7 @@ export class Journeys {
     const at = this.choice.at(station);
     const node = at < station.nodes.length ? yield* this.visit(station, at, attempt, caller) : -1;
     const start = attempt.now;
+    if (this.unused.delete(node)) this.emptied.set(node, start);
     const isCold = start < (this.emptied.get(node) ?? -Infinity) + timeoutsToRefill * (timeout ?? 0);
     if (node >= 0 && !isCold && this.random.chance(hits)) return -1;
     yield* this.along(hops, attempt, caller);

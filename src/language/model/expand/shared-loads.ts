@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { hottestShare, type Load, type LoadDoubt, type Pool } from '../../../base/traffic.ts';
+import { hottestShare, type Load, type LoadDoubt, type Pool, unluckyShare } from '../../../base/traffic.ts';
 import { capacityOfNode } from '../capacity.ts';
 import { allNeeds, type Need, type Service } from '../service.ts';
 import type { System } from '../system.ts';
@@ -74,7 +74,7 @@ class SharedLoads {
     if (need.kind !== 'atleast') return need;
     if (!isPoolNeed(need)) return { ...need, of: need.of.map((part) => this.rewritten(part)) };
     if (!this.isSized(need)) return need;
-    const { nodes, routing, rate } = need.pool;
+    const { nodes, routing, rate, keys } = need.pool;
     const { of, shared, pinned } = getOrInsert(this.sized, `${nodes} ${routing} ${[...this.useOf(need).given]}`, () => {
       const demand = this.demandOf(need, () => undefined);
       return { ...demand, of: [this.carries(need, demand), ...(demand.reliefs.length > 0 ? [guard(0, demand.reliefs)] : [])] };
@@ -82,7 +82,8 @@ class SharedLoads {
     const [written] = need.of as [Need];
     if (rate !== undefined && !this.hasFigures) return of[0] as Need;
     const busiest = pinned.least / capacityOfNode(this.system, nodes[0] ?? -1);
-    const isRisky = routing === 'key' && nodes.length > 1 && busiest > riskyUtilization && busiest < 1;
+    const luck = keys ? hottestShare(keys, nodes.length) / unluckyShare(keys, nodes.length) : 1;
+    const isRisky = routing === 'key' && nodes.length > 1 && busiest > Math.min(riskyUtilization, luck) && busiest < 1;
     const doubt = this.totalOf(need).doubt ?? (isRisky ? 'hash' : undefined) ?? this.doubtOfOperations(need);
     return { kind: 'atleast', count: 1 + of.length, of: [written, ...of], pool: { ...need.pool, shared, pinned, ...(doubt && { doubt }) } };
   }
