@@ -34,6 +34,8 @@ export interface Parentheses {
   readonly index: number;
   /** Whether the argument at the cursor has nothing yet but the word that is being typed. */
   readonly isEmpty: boolean;
+  /** Set if the first argument has a number. */
+  readonly startsWithNumber?: true;
 }
 
 const token =
@@ -143,6 +145,7 @@ function innermostBraces(frames: readonly Frame[]): Extract<Frame, { kind: 'brac
 }
 
 function readArgument(frame: Extract<Frame, { kind: 'parentheses' }>, piece: string, last: string): void {
+  if (frame.index === 0 && /^\d/.test(piece)) frame.startsWithNumber = true;
   if (piece === ',') {
     frame.index += 1;
     frame.argument = null;

@@ -66,6 +66,7 @@ export function serviceItems(
   if (callee === 'serving' && argument === 'key') return [...keyItems];
   if (argument !== null || (index === 0 && callee === 'atleast')) return null;
   if (callee === 'serving' && index === 0) return [...groups(), ...deployments, ...declaredBy('service'), ...declaredBy('external')];
+  if (callee === 'serving' && parentheses?.startsWithNumber) return groups();
   if (callee === 'serving') {
     const named = Object.entries(servingArguments).map(([name, word]) => namedItem(name, word, at));
     const key = { ...declarationItem(wordDeclaration('key', servingKey), CompletionItemKind.Property), insertText: 'key: ' };

@@ -72,8 +72,14 @@ describe('completion', () => {
   });
 
   test('offers goals, attributes and targets', async () => {
-    expect(await labels(system('service Shop {\nneeds kv\nrequires |\n}'))).toEqual(['availability', 'downtime']);
-    expect(await labels(system('external Mail (|)'))).toEqual(['availability', 'mtbf', 'mttr', 'failover']);
+    expect(await labels(system('service Shop {\nneeds kv\nrequires |\n}'))).toEqual([
+      'availability',
+      'downtime',
+      'p99(latency)',
+      'mean(latency)',
+      'utilization',
+    ]);
+    expect(await labels(system('external Mail (|)'))).toEqual(['availability', 'mtbf', 'mttr', 'failover', 'latency']);
     expect(await labels(system('dependencies of | { }'))).toEqual(['kv', 'web', 'store']);
     expect(await labels(system('dependencies of kv {\n|\n}'))).toEqual(expect.arrayContaining(['needs', 'starts_after']));
     expect(await labels(system('accept stops of |'))).toEqual(expect.arrayContaining(['kv', 'Site']));
@@ -176,7 +182,7 @@ describe('disaster recovery', () => {
     ['corrupt kv', 'replication copies'],
     ['corrupt(', 'until a restore'],
     ['failover(', 'first item'],
-    ['serving', 'adds up'],
+    ['serving', 'add up'],
     ['survives', 'must survive'],
     ['rpo', 'recovery point'],
   ])('explains %j', async (word, expected) => {

@@ -84,7 +84,6 @@ const cases: Readonly<Record<string, readonly (readonly [wrong: string, right: s
     ['run P with server: a, client: b', 'run P on server: a, client: b'],
     ['run P on a with (size: 3)', 'run P(size: 3) on a'],
     ['run P(size = 3) on a', 'run P(size: 3) on a'],
-    ['workload w on a { call Get with (rate: 5/s) }', 'workload w on a { call Get() with (rate: 5/s) }'],
     ['workload w on a { call Get() (rate: 5/s) }', 'workload w on a { call Get() with (rate: 5/s) }'],
     ['workload w on a { call Get() at 5/s }', 'workload w on a { call Get() with (rate: 5/s) }'],
     ['workload w on a { call Get() with (rate: 5 per second) }', 'workload w on a { call Get() with (rate: 5/s) }'],

@@ -168,6 +168,13 @@ test.each([
   expect(errors.map((error) => error.message)).toEqual([message]);
 });
 
+test('a call of an operation without parentheses gets them as a fix', () => {
+  const text = `protocol P { operation Get  on op: Get { reply } }
+    ${systemOf('node a  run P on a  workload w on a { call Get with (rate: 5/s) }')}`;
+  const errors = checkedFile('load.dsys', text).findings.filter(({ severity }) => severity === 'error');
+  expect(errors.map(({ fixes }) => fixes?.[0]?.title)).toEqual(['Write `Get()`']);
+});
+
 test('the new words stay usable as names', () => {
   const shares = load(`const calls = 2  const hits = 50%  node behind  node key (capacity: 100/s)
     workload utilization { call latency with (rate: 10/s) }

@@ -12,11 +12,14 @@ const quiet = systemWith({ scenario: '' });
 describe('a program logs the same as in real Node', () => {
   const cases: Record<string, string> = {
     'the order of ticks, promises and timers': `
-      setTimeout(() => { log('late'); }, 300);
-      const repeated = setInterval(() => { log('interval'); clearInterval(repeated); }, 150);
-      clearTimeout(+setTimeout(() => log('never'), 5));
-      setTimeout((x) => { log('timeout', x); Promise.resolve().then(() => log('then')); process.nextTick(() => log('tick')); }, 20, 7);
-      setImmediate(async () => { log('immediate'); await null; log('awaited'); queueMicrotask(() => log('microtask')); });
+      // The timers start in the immediate, so that a busy machine can't make them overtake it.
+      const startTimers = () => {
+        clearTimeout(+setTimeout(() => log('never'), 5));
+        setTimeout((x) => { log('timeout', x); Promise.resolve().then(() => log('then')); process.nextTick(() => log('tick')); }, 20, 7);
+        const repeated = setInterval(() => { log('interval'); clearInterval(repeated); }, 150);
+        setTimeout(() => { log('late'); }, 300);
+      };
+      setImmediate(async () => { startTimers(); log('immediate'); await null; log('awaited'); queueMicrotask(() => log('microtask')); });
       process.nextTick(() => log('first tick'));
       log('main', require.main === module);`,
     'promises from built-in modules': `

@@ -192,7 +192,7 @@ const foreignPatterns = once((): readonly ForeignPattern[] => [
   },
   { seen: /\{\s*(\w+\s*:[^{}]*?)\s*\}/g, write: '($1)', where: ['Attributes'] },
   { seen: /\bwith\s*\(/g, write: '(', where: ['Attributes'] },
-  { seen: /\{\s*(\w+\s*:[^{}]*?)\s*\}/g, write: 'with ($1)', where: ['with'] },
+  { seen: /(?<!\b(?:message|operation)\b[^{}\n]*)\{\s*(\w+\s*:[^{}]*?)\s*\}/g, write: 'with ($1)', where: ['with'] },
   { seen: /\b(latency|loss|bandwidth|duplicate|reorder)\s+(\d\S*)/g, write: 'with ($1: $2)', where: ['with'] },
   { seen: /\blink\s+([\w[\]]+)\s*(?:to\b|,)\s*([\w[\]]+)/g, write: 'link $1 -- $2' },
   { seen: /\bwith\s+(\w+\s*:\s*[^\s,{}():]+(?:\s*,\s*\w+\s*:\s*[^\s,{}():]+)*)/g, write: 'with ($1)' },
