@@ -81,7 +81,7 @@ export function hottestShare({ count, skew }: Keys, shards: number): number {
 
 /**
  * A share that the busiest shard exceeds under few hash functions. The other keys add a sum of independent terms to each shard, so the
- * largest of n shards is about √(2 ln n) standard deviations above the mean (Raab & Steger 1998).
+ * largest of n shards is about √(2 ln n) standard deviations above the mean.
  */
 export function unluckyShare(keys: Keys, shards: number): number {
   const { count, skew } = keys;

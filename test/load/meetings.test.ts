@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../src/base/random.ts';
 import { hottestShare, unluckyShare } from '../../src/base/traffic.ts';
+import { changesOf } from '../diff/compare.ts';
 import { replaysOf } from '../support/replays.ts';
 import { loadOf, systemOf } from './support.ts';
 
@@ -96,4 +97,16 @@ ${systemOf(`node v[5]  node user  timing synchronous(delay: 50ms)  faults Two { 
   run ProofOfAuthority(period: 1s, capacity: 10) on v
   workload w on user { call Submit(command: unique) to v[0] with (rate: ${rate}/s, timeout: 30s) }`)}`);
   expect(checked.caveats.filter((each) => 'gap' in each && each.gap?.name === 'unknown-load')).toHaveLength(gaps);
+});
+
+test.each([
+  ['rate: 900/s', 'rate: 1500/s'],
+  ['retries: 2', 'retries: 4'],
+  ['cpu: exponential(10ms)', 'cpu: exponential(20ms)'],
+])('a diff counts the change from %s to %s as worse, and not the way back', (old, now) => {
+  const text = systemOf(`node api[6] (capacity: 400/s, cpu: exponential(10ms))
+    workload w { call Buy with (rate: 900/s, timeout: 1s, retries: 2) }
+    service Buy { needs serving(api)  requires p99(latency) <= 20ms }`);
+  const isWorse = (before: string, after: string) => changesOf(before, after).some(({ effect }) => effect === 'worse');
+  expect([isWorse(text, text.replace(old, now)), isWorse(text.replace(old, now), text)]).toEqual([true, false]);
 });

@@ -4,7 +4,10 @@ import { isMateriallyMore } from './figures.ts';
 import { figuresOf, type Growth, type KnownFinding } from './findings.ts';
 
 /** The numbers of findings that measure the harm, so that more is worse. */
-const harmNumbers: readonly string[] = ['downtime', 'longest_stop', 'affected_share', 'exposed_share', 'utilisation', 'amplified'];
+const harmNumbers: readonly string[] = [
+  ...['downtime', 'longest_stop', 'affected_share', 'exposed_share', 'utilisation', 'amplified'],
+  ...['utilization', 'late', 'mean', 'p50', 'p90', 'p99', 'p999', 'max'],
+];
 
 /**
  * Whether the finding names only one example of the failures that cause it. Its words depend on the order of the declarations, and
