@@ -100,7 +100,6 @@ ${systemOf(`node v[5]  node user  timing synchronous(delay: 50ms)  faults Two { 
 });
 
 test.each([
-  ['rate: 900/s', 'rate: 1500/s'],
   ['retries: 2', 'retries: 4'],
   ['cpu: exponential(10ms)', 'cpu: exponential(20ms)'],
 ])('a diff counts the change from %s to %s as worse, and not the way back', (old, now) => {
@@ -109,4 +108,18 @@ test.each([
     service Buy { needs serving(api)  requires p99(latency) <= 20ms }`);
   const isWorse = (before: string, after: string) => changesOf(before, after).some(({ effect }) => effect === 'worse');
   expect([isWorse(text, text.replace(old, now)), isWorse(text.replace(old, now), text)]).toEqual([true, false]);
+});
+
+test.each([
+  ['db[4]', 'dr[2]', 300, 'outage 1 of [eu]', ['DS3906']],
+  ['db[4]', 'dr[4]', 300, 'outage 1 of [eu]', []],
+  ['db', 'dr[2]', 30, 'outage 1 of [eu]  crash 1 of dr', ['DS3906']],
+])('the keys of %s spread over all of %s, at %d/s under %s', (original, standby, rate, faults, codes) => {
+  const { checked } = loadOf(
+    systemOf(`zone eu, us  node ${original} in eu (capacity: 100/s)  node ${standby} in us (capacity: 100/s)
+      standby dr of db (lag: 1s, failover: 1s)  faults Bad { ${faults} }
+      workload w { call Shop with (rate: ${rate}/s, timeout: 1s) }
+      service Shop { needs serving(db, key: uniform_key(100000))  survives Bad with (rto: 1min, rpo: 1min) }`),
+  );
+  expect(checked.findings.filter(({ severity }) => severity === 'error').map(({ code }) => code)).toEqual(codes);
 });

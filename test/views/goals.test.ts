@@ -10,7 +10,7 @@ function resultOf(text: string) {
   return {
     service: checked.services[0],
     errors: errors.map(({ message }) => message),
-    notes: errors.flatMap(({ notes = [] }) => notes),
+    faults: errors.flatMap(({ replay }) => replay?.faults ?? []),
     claims: statements.flatMap(({ kind, text }) => (kind === 'holds' ? text : [])),
     open: Object.fromEntries(statements.flatMap(({ kind, gap, text }) => (kind === 'not-checked' ? [[gap?.name, text]] : []))),
   };
@@ -79,11 +79,11 @@ describe('a freeze', () => {
     resultOf(reported('short-freeze').replace('freeze = 4s', `freeze = ${freeze}`).replace('downtime <= 2s', `downtime <= ${goal}`));
 
   test('that ends before the failover counts with its own length', () => {
-    const { errors, notes } = config('4s', '2s');
+    const { errors, faults } = config('4s', '2s');
     expect(errors).toEqual([
       'Config misses its downtime goal of 2s if `etcd[0]` freezes for 4s: it waits 4 s for the freeze to end, and up to 9.52 s if `store` starts to fail over.',
     ]);
-    expect(notes).toEqual([expect.stringContaining('pause(etcd[0], for: 4s)')]);
+    expect(faults).toEqual([{ kind: 'pause', nodes: ['etcd[0]'], at: 0, lasts: 4e9 }]);
   });
 
   test('that outlasts the failover counts as the failover', () => {

@@ -31,7 +31,7 @@ export interface Threshold {
   /** Set if its parts belong to other lines, and only tell whether those have their usual load. */
   readonly isGuard?: true;
   /** Set if the need names the function that gave `count`. */
-  readonly rule?: 'majority' | 'atleast';
+  readonly rule?: 'majority' | 'atleast' | 'all';
   readonly calls?: Calls;
   readonly pool?: Pool;
 }

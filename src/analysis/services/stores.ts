@@ -98,6 +98,7 @@ export function needOn(graph: ServiceGraph, store: number, need?: Condition): Co
 /** How many of `size` nodes a need asks for. */
 function countAmong(graph: ServiceGraph, need: Threshold, size: number): number {
   const { count, of, rule, weights } = need;
+  if (rule === 'all') return size;
   if (rule === 'majority') return Math.floor(size / 2) + 1;
   if (rule === 'atleast' || (count === 1 && !weights)) return count;
   const total = weights?.reduce((sum, weight) => sum + weight, 0) ?? of.length;

@@ -26,7 +26,7 @@ export type Need =
     };
 
 /** The function with which a need counts nodes. On a standby of another size, `majority` gives another number than `atleast`. */
-export type CountingRule = 'majority' | 'atleast';
+export type CountingRule = 'majority' | 'atleast' | 'all';
 
 /** Only one item of a `failover(…)` is active, and a switch to another takes `after` ns. */
 export interface Failover {

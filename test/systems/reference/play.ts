@@ -298,7 +298,7 @@ export class Play {
       const { name, keys } = through.at(-1)!;
       if (this.holderOf(name) !== holder) return sum;
       const hottest = keys && 1 / Array.from({ length: keys.count }, (_, at) => (keys.isSkewed ? 1 / (at + 1) : 1)).reduce((a, b) => a + b);
-      const skew = hottest && name === holder ? hottest * up + 1 - hottest : 1;
+      const skew = hottest ? hottest * up + 1 - hottest : 1;
       return sum + through.reduce((product, leaf) => product * passes(leaf), rate * skew);
     }, 0);
   }

@@ -1,4 +1,4 @@
-import type { Pool } from '../../../base/traffic.ts';
+import { hottestShare, type Pool } from '../../../base/traffic.ts';
 import { activeParts, type Condition, componentAt, type ServiceGraph, type Threshold } from '../graph.ts';
 import { nodesOfGroup, storeOf } from '../stores.ts';
 import type { State, View } from '../timeline/state.ts';
@@ -148,12 +148,13 @@ export class Hops {
     const { shared, pinned } = ratesOf(need, this.relieves);
     const { loads } = state.scope;
     const moved = state.addedLoadOn(host) + (host === store ? 0 : (loads.get(host) ?? 0) - (loads.get(store) ?? 0));
+    const resharded = pool.keys && host !== store ? hottestShare(pool.keys, all.length) / hottestShare(pool.keys, pool.nodes.length) : 1;
     return {
       kind: 'station',
       pool,
       nodes,
       shared: shared + moved,
-      pinned,
+      pinned: pinned * resharded,
       behind: own.length === 0 ? behind : behind.map((hops) => (hops.length === 0 ? own : [...hops, ...own])),
       ...(isDeployment && { deployment: host }),
     };

@@ -64,7 +64,7 @@ function nodeNeed(node: number): Need {
 
 function nodesServing(context: ExpandContext, { of, key }: Served, nodes: readonly number[], isCalled: boolean): Need | null {
   if (isCalled && of.kind === 'nodes' && !hasCapacities(context, nodes, of.value, true)) return null;
-  const quorumOf = (count: number): Need => ({
+  const quorumOf = (count: number): Need & { readonly kind: 'nodes' } => ({
     kind: 'nodes',
     quorum: { kind: 'atleast', count, of: nodes.map((node) => ({ kind: 'node', node })) },
   });
@@ -73,7 +73,7 @@ function nodesServing(context: ExpandContext, { of, key }: Served, nodes: readon
     return poolNeed(isSized ? servingNeed(context, anyRate, nodes) : quorumOf(1), nodes, 'any');
   }
   const keys = keysOf(expandGenerator(context, key));
-  return keys && poolNeed(quorumOf(nodes.length), nodes, 'key', { keys });
+  return keys && poolNeed({ ...quorumOf(nodes.length), rule: 'all' }, nodes, 'key', { keys });
 }
 
 function keysOf(generator: Generator | null): Keys | null {
