@@ -15,10 +15,11 @@ import { coalitionsOf } from './coalitions.ts';
 import { columnsOf } from './columns.ts';
 import { yearlyOverview } from './downtime.ts';
 import { headlinesOf, overviewHeadlines, uncheckedHeadline, withProblems, withWarnings } from './headlines.ts';
-import { type LoadOverview, loadedServices, loadOverviewOf } from './load.ts';
+import { loadedServices, loadOverviewOf } from './load.ts';
 import {
   cellStatuses,
   type Headline,
+  type LoadOverview,
   type OverviewCell,
   type OverviewRow,
   type Premise,

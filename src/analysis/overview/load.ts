@@ -4,29 +4,7 @@ import { componentAt } from '../services/graph.ts';
 import { bottleneckOf, visitsOf } from '../services/traffic/visits.ts';
 import { headroomText, latencyText } from '../wording/load-words.ts';
 import { nodesText, shareText } from '../wording/service-words.ts';
-
-/** What the nodes behind one service carry, as plain data. Rates are per second, and times in ns. */
-export interface LoadOverview {
-  readonly service: string;
-  /** Of the workloads that call it. */
-  readonly rate: number;
-  /** The names of its busiest pools of nodes. */
-  readonly pools: readonly string[];
-  readonly cases: readonly LoadCase[];
-}
-
-/** Under a fault model, each figure is the worst of all disasters. */
-export interface LoadCase {
-  readonly kind: 'no-faults' | 'faults' | 'cold-cache';
-  readonly faultModel: string | null;
-  /** For each pool, of its busiest node. Null if no request goes there. */
-  readonly utilization: readonly (number | null)[];
-  /** The factor on all traffic that saturates the first node. */
-  readonly headroom: number;
-  /** Null if it is overloaded, or a part of the time is unknown. */
-  readonly mean: number | null;
-  readonly p99: number | null;
-}
+import type { LoadCase, LoadOverview } from './system-overview.ts';
 
 const mostPools = 6;
 

@@ -3,7 +3,6 @@ import type { OutcomeName } from '../../base/outcomes.ts';
 import type { RecoveryRow } from '../../base/recovery-row.ts';
 import type { Span } from '../../base/source.ts';
 import type { Loss } from '../../language/model/budget.ts';
-import type { LoadOverview } from './load.ts';
 
 /*
  * The overview of a whole system, which `dsys analyze`, the hover, the panel and the HTML report all show. It is plain data. Text has
@@ -207,4 +206,27 @@ export function needNotes({ isOptional, isAlternative }: Pick<OverviewRow, 'isOp
 export function cellText({ text, isAccepted, hasNoGoal }: OverviewCell): string {
   if (!isAccepted) return text;
   return `${text} (${hasNoGoal ? 'no goal' : 'accepted'})`;
+}
+
+/** What the nodes behind one service carry, as plain data. Rates are per second, and times in ns. */
+export interface LoadOverview {
+  readonly service: string;
+  /** Of the workloads that call it. */
+  readonly rate: number;
+  /** The names of its busiest pools of nodes. */
+  readonly pools: readonly string[];
+  readonly cases: readonly LoadCase[];
+}
+
+/** Under a fault model, each figure is the worst of all disasters. */
+export interface LoadCase {
+  readonly kind: 'no-faults' | 'faults' | 'cold-cache';
+  readonly faultModel: string | null;
+  /** For each pool, of its busiest node. Null if no request goes there. */
+  readonly utilization: readonly (number | null)[];
+  /** The factor on all traffic that saturates the first node. */
+  readonly headroom: number;
+  /** Null if it is overloaded, or a part of the time is unknown. */
+  readonly mean: number | null;
+  readonly p99: number | null;
 }
