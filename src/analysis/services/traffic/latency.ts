@@ -15,7 +15,7 @@ export type Untimed =
   /** An external service without a `latency`, or a deployment whose members exchange messages over links with a declared latency. */
   | { readonly kind: 'external' | 'protocol'; readonly component: number };
 
-/** Nodes that are alike for the latency, with their share of the calls. */
+/** Nodes that are interchangeable for the latency, with their share of the calls. */
 type Callers = readonly (readonly [share: number, node: number])[];
 
 /** The time of one request. Needs are called in order, by the nodes of the first one. */

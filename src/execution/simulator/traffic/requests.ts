@@ -95,7 +95,7 @@ export class Requests {
     this.isComplete = this.run();
   }
 
-  /** The requests that are under way at the end of the run are finished. */
+  /** The requests that are in flight at the end of the run are finished. */
   private run(): boolean {
     const { steps } = this;
     for (let step = steps.pop(); step; step = steps.pop()) {
