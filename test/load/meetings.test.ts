@@ -123,3 +123,15 @@ test.each([
   );
   expect(checked.findings.filter(({ severity }) => severity === 'error').map(({ code }) => code)).toEqual(codes);
 });
+
+test.each([
+  ['timing 1 of api with (slowdown: 10)', 'undecided'],
+  ['loss 30%', 'undecided'],
+  ['timing 1 of other with (slowdown: 10)', true],
+])('under `%s`, a goal for latency is %s', (budget, answer) => {
+  const { checked } = loadOf(
+    systemOf(`node api[3] (capacity: 100/s, cpu: exponential(10ms))  node other  faults F { ${budget} }
+      workload w { call Shop with (rate: 100/s) }  service Shop { needs serving(api)  requires p99(latency) <= 300ms }`),
+  );
+  expect(checked.services[0]!.meetsLoadGoals).toBe(answer);
+});

@@ -351,6 +351,8 @@ export type LoadGap =
   | ({ readonly kind: 'close' } & LoadMiss)
   /** None of its nodes says what it can serve. */
   | { readonly kind: 'no-capacity' }
+  /** The fault model slows its nodes down or loses their messages, and no figure includes that. */
+  | { readonly kind: 'degraded' }
   | { readonly kind: 'other'; readonly gap: Gap };
 
 /** Something that no fault model needs to allow in order to hurt. */

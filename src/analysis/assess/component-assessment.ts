@@ -74,7 +74,7 @@ export class ComponentAssessment implements Assessment {
     const { searches, component } = this;
     const { graph } = searches;
     if (!graph.traffic || componentAt(graph, component).kind !== 'service' || poolsBehind(graph, component).length === 0) return null;
-    this.knownLoad ??= new LoadQueries(searches.calm(), component, () => this.recovery);
+    this.knownLoad ??= new LoadQueries(searches.calm(), component, this.faults, () => this.recovery);
     return this.knownLoad;
   }
 

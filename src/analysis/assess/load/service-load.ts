@@ -1,5 +1,6 @@
 import { uniqueBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { ServiceGraph, Source } from '../../services/graph.ts';
@@ -24,6 +25,7 @@ export class LoadQueries implements ServiceLoad {
   constructor(
     private readonly calm: Calm,
     private readonly service: number,
+    private readonly model: FaultModel | null,
     private readonly recovery: () => Recovery | null,
   ) {
     this.graph = calm.graph;
@@ -73,6 +75,7 @@ export class LoadQueries implements ServiceLoad {
         ...worst.untimed.map((part) => ({ kind: 'untimed', part }) as const),
         ...(isOpen ? [{ kind: 'close', ...worst } as const] : []),
         ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
+        ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
         ...doubted.map(({ doubt = 'paths', nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
         ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
       ],
@@ -94,6 +97,17 @@ export class LoadQueries implements ServiceLoad {
     const visit = sample && bottleneckOf(graph, sample.hops);
     if (!sample || !visit || visit.utilization < 1 || !this.sampleOf(this.calm.warm)?.serves) return null;
     return { kind: 'cold', sample, station: visit.station, utilization: visit.utilization, caches: cachesOn(this.graph, sample.hops) };
+  }
+
+  private isDegraded(): boolean {
+    const visited = new Set(
+      this.samples().flatMap(({ hops }) => [...visitsOf(this.graph, hops).values()].flatMap(({ station }) => station.nodes)),
+    );
+    const hits = (nodes: readonly number[] | null): boolean => nodes === null || nodes.some((node) => visited.has(node));
+    return (this.model?.budgets ?? []).some((budget) => {
+      if (budget.kind === 'loss') return budget.probability > 0 && hits(budget.nodes);
+      return budget.kind === 'timing' && budget.count > 0 && budget.slowdown > 1 && hits(budget.nodes);
+    });
   }
 
   /** Whether a hash that puts more keys on one shard would miss the goal. */

@@ -76,6 +76,7 @@ export function gapUnder(name: GapName, model: FaultModel | null): GapId {
 function loadGapText({ graph }: Engine, { measure }: LoadGoal<number>, model: FaultModel | null, gap: LoadGap): string {
   if (gap.kind === 'untimed') return untimedText(graph, gap.part);
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
+  if (gap.kind === 'degraded') return `\`${model?.name}\` slows its nodes down or loses their messages`;
   if (gap.kind === 'other') return gapReason(graph, gap.gap);
   return `it is ${figureText(measure, gap)}${model ? ` under \`${model.name}\`` : ''}, which is too close to the goal; a run can decide`;
 }
