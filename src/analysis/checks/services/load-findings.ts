@@ -7,6 +7,7 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { Engine, LoadMiss, LoadRisk, LoadSample } from '../../assess/index.ts';
+import { scopeOf } from '../../services/timeline/scope.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { figureText, goalName, limitText, rateText, shareText, stationText } from '../../wording/load-words.ts';
 import { nodesText } from '../../wording/service-words.ts';
@@ -89,6 +90,7 @@ export class LoadFindings {
         replay: this.replayOf(faults, { metric: 'success', predicted: 1 - risk.late ** (risk.source.retries + 1), goal: null }),
       };
     }
+    const { switches, stores } = scopeOf(graph, [], [this.service.index]);
     const stall: ReplayFault = { kind: 'pause', nodes: nodeNames(system, station.nodes), at: 0, lasts: timeoutsInStall * (timeout ?? 0) };
     return {
       ...common,
@@ -97,7 +99,7 @@ export class LoadFindings {
       why: `Each request that times out comes back, so ${formatRate(risk.source.rate)} become ${formatRate(risk.source.rate * (risk.source.retries + 1))}.`,
       help: `Retry less often, or give ${nodes} the capacity for all attempts.`,
       numbers: { utilization, recovers_below: risk.recoversBelow },
-      replay: this.replayOf([...faults, stall], staysDown),
+      replay: this.replayOf([...faults, stall], { ...staysDown, ...(switches.length + stores.size > 0 && { maySwitch: true }) }),
     };
   }
 
@@ -116,7 +118,7 @@ export class LoadFindings {
     return new WitnessFaults(this.engine.system, this.model).of(sample, 'late', 'silence');
   }
 
-  private replayOf(faults: readonly ReplayFault[], figure: Pick<LoadMeasure, 'metric' | 'predicted' | 'goal'>): Replay {
+  private replayOf(faults: readonly ReplayFault[], figure: Pick<LoadMeasure, 'metric' | 'predicted' | 'goal' | 'maySwitch'>): Replay {
     const subject = { kind: 'service', name: this.service.name } as const;
     return { faults, measure: { kind: 'load', subject, ...figure }, faultModel: this.model?.name ?? null };
   }
