@@ -160,7 +160,8 @@ export class NeedDrawing {
 }
 
 /** A cycle must not pass through an alternative, so such a line keeps only its first item. */
-export function withoutAlternativeCycles(design: Design): Design {
+export function withoutAlternativeCycles(drawn: Design): Design {
+  const design = withoutCacheCycles(drawn);
   const leadsTo = (from: string, to: string) => reachable([from], (name) => targetsOf(design, name, ['needs', 'verifies'])).has(to);
   return withLines(design, (lines, owner) =>
     lines.map(({ edge, need }) => {
@@ -169,6 +170,20 @@ export function withoutAlternativeCycles(design: Design): Design {
       return { edge, need: isRejected ? leavesOf(need)[0]! : need };
     }),
   );
+}
+
+/** The nodes of a cache are alternatives too. */
+function withoutCacheCycles(design: Design): Design {
+  const cachesOf = (name: string) =>
+    allLines(withLines(design, (lines, owner) => (owner === name ? lines : [])))
+      .flatMap(({ need }) => leavesOf(need))
+      .flatMap((leaf) => (leaf.kind === 'called' && leaf.cache ? leaf.cache.name : []));
+  const nextOf = (name: string) => [...targetsOf(design, name, ['needs', 'verifies']), ...cachesOf(name)];
+  const pruned = (need: Need, owner: string): Need => {
+    if ('of' in need) return { ...need, of: need.of.map((item) => pruned(item, owner)) };
+    return need.kind === 'called' && need.cache && reachable([need.cache.name], nextOf).has(owner) ? { ...need, cache: null } : need;
+  };
+  return withLines(design, (lines, owner) => lines.map(({ edge, need }) => ({ edge, need: pruned(need, owner) })));
 }
 
 /** No node is overloaded while nothing fails. */
