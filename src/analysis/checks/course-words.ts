@@ -89,7 +89,7 @@ export class CourseWords {
       if (used !== undefined) return `${nameOf(graph, user)} can't fail over without ${nameOf(graph, used)}, which needs it in turn`;
     }
     for (const [store, route] of state.moved) {
-      const unmet = timeline.scope.stores.get(store)?.needs.some(({ need }) => !end.holds(need));
+      const unmet = timeline.scope.stores.get(store)?.lines.some(({ needs }) => !needs.every(end.holds));
       const isOverloaded = state.addedLoadOn(route.host) > 0 && timeline.scope.loads.has(route.host);
       if (!route.restore && (unmet || isOverloaded))
         return `${nameOf(graph, route.host)} takes over from ${nameOf(graph, store)}, and ${this.shortfallOf(timeline, store, route.host)}`;
@@ -123,7 +123,9 @@ export class CourseWords {
     if (all.kind !== 'atleast') return "isn't promoted";
     const capacity = end.capacityOf(all);
     if (capacity < rate && capacity > 0) return `would have to serve ${formatRate(rate)}, but can serve ${formatRate(capacity)}`;
-    const asked = (scope.stores.get(store)?.needs ?? []).map(({ need }) => needOn(graph, standby, need)).find((need) => !end.holds(need));
+    const asked = (scope.stores.get(store)?.lines ?? [])
+      .flatMap(({ needs }) => needs.map((need) => needOn(graph, standby, need)))
+      .find((need) => !end.holds(need));
     if (asked?.kind !== 'atleast') return "isn't promoted";
     if (asked.of.length === 0) return 'has no `capacity`';
     return `is too small: it has ${all.of.filter(end.holds).length} of the ${asked.count} nodes that are needed`;

@@ -265,9 +265,16 @@ export function hasWorkingSite(sites: Sites | undefined, failedDomains: readonly
   return sites?.some((site) => !site.some((domain) => failedDomains.includes(domain))) ?? true;
 }
 
-/** The conditions themselves and all of their parts. */
+/** The conditions themselves and all of their parts. A shared part is listed once. */
 export function allConditions(conditions: readonly Condition[]): Condition[] {
-  return conditions.flatMap((condition) => (condition.kind === 'atleast' ? [condition, ...allConditions(condition.of)] : [condition]));
+  const found = new Set<Condition>();
+  const visit = (condition: Condition): void => {
+    if (found.has(condition)) return;
+    found.add(condition);
+    if (condition.kind === 'atleast') condition.of.forEach(visit);
+  };
+  conditions.forEach(visit);
+  return [...found];
 }
 
 const switchLists = new WeakMemo<ServiceGraph, readonly Threshold[]>();

@@ -53,8 +53,10 @@ export function storeOf(graph: ServiceGraph, condition: Condition): number {
 }
 
 /** The largest parts of these conditions that are each about one store. */
-export function storeNeeds(graph: ServiceGraph, conditions: readonly Condition[]): Condition[] {
+export function storeNeeds(graph: ServiceGraph, conditions: readonly Condition[], seen: Set<Condition> = new Set()): Condition[] {
   return conditions.flatMap((condition) => {
+    if (seen.has(condition)) return [];
+    seen.add(condition);
     if (storeOf(graph, condition) >= 0) return condition;
     if (condition.kind !== 'atleast' || condition.count === 0) return [];
     // One copy must not stand in for several votes of a quorum.
@@ -62,6 +64,7 @@ export function storeNeeds(graph: ServiceGraph, conditions: readonly Condition[]
     return storeNeeds(
       graph,
       condition.of.filter(({ kind }) => !isVote || kind !== 'node'),
+      seen,
     );
   });
 }

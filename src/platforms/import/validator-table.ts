@@ -87,10 +87,12 @@ function withStakes(rows: readonly Row[], stakeAt: number): Entry[] {
   );
 }
 
+const totalLabels = ['total', 'totals', 'grand total', 'grand totals', 'sum', 'summe', 'gesamt', '合计', '总计', '合計', 'итого'];
+
 /** The label is the row's name or, without one, its first text. */
 function isTotal({ cells }: Row, nameAt: number): boolean {
   const label = cells[nameAt] || (cells.find((cell) => /\p{L}/u.test(cell)) ?? '');
-  return /^((grand )?totals?|sum|summe|gesamt|合计|总计|合計|итого):?$/i.test(label);
+  return totalLabels.includes(label.toLowerCase().replace(/:$/, ''));
 }
 
 function withoutTotals(all: readonly Entry[], nameAt: number): Entry[] {

@@ -20,8 +20,9 @@ system Pair {
 }
 `,
   'relay.js': `require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
-  const { dest, body } = JSON.parse(line);
+  const { src, dest, body } = JSON.parse(line);
   console.error('got ' + body.type);
+  if (body.type === 'init') console.log(JSON.stringify({ src: dest, dest: src, body: { type: 'init_ok', in_reply_to: body.msg_id } }));
   if (body.type === 'ask') console.log(JSON.stringify({ src: dest, dest: 'n1', body: { type: 'pass_on', hops: 1 } }));
   if (body.type === 'pass_on') throw new Error('nobody to ask');
 });

@@ -26,7 +26,7 @@ export const cautious: Figures = { unknown: 0, isCautious: true };
 export const hopeful: Figures = { unknown: 0, isCautious: false };
 
 /** The steps that a timeline counts as. They allow about two thousand small ones while the user types. */
-const work = { perTimeline: 2_000, perComponent: 100, perNode: 50 };
+const work = { perTimeline: 2_000, perComponent: 100, perNode: 50, perGuardPart: 20 };
 
 /** Each cluster may play this many timelines even when the shared limit is used up, so that small ones never starve. */
 const freeTimelines = 24;
@@ -36,8 +36,8 @@ const freeTimelines = 24;
  * @param classOf equal for interchangeable nodes.
  */
 export function tryDisasters(planner: Planner, cluster: Cluster, classOf: (node: number) => number, limit: Work): Trials {
-  const { components, nodes } = cluster.scope;
-  const price = work.perTimeline + work.perComponent * components.length + work.perNode * nodes.size;
+  const { components, nodes, guardSize } = cluster.scope;
+  const price = work.perTimeline + work.perComponent * components.length + work.perNode * nodes.size + work.perGuardPart * guardSize;
   const trials: Trial[] = [];
   let played = 0;
   const isComplete = ifDecided(() => {

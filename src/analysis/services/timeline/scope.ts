@@ -1,4 +1,5 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import {
@@ -15,10 +16,10 @@ import { copiesOf, linesOf, needOn, nodesOfGroup, primaryOf, type Route, routesO
 import { isPool, poolsBehind } from '../traffic/pools.ts';
 import { always } from '../what-if-map.ts';
 
-/** A need that a copy can meet, and the item of a `needs` or similar line that it is a part of. */
-export interface StoreNeed {
-  readonly need: Condition;
+/** An item of a `needs` or similar line, and those of its parts that a copy of one store can meet. */
+export interface StoreLine {
   readonly line: Condition;
+  readonly needs: readonly Condition[];
 }
 
 type Cycles = ReadonlyMap<number, ReadonlySet<number>>;
@@ -37,8 +38,10 @@ export interface Scope {
   /** The `failover(…)` and `grace(…)` items. */
   readonly switches: readonly Threshold[];
   readonly graces: readonly Threshold[];
+  /** The number of conditions that only say which load applies. They can far outnumber those that the user wrote. */
+  readonly guardSize: number;
   /** The stores with copies, and the store of each need on them. */
-  readonly stores: ReadonlyMap<number, { readonly needs: readonly StoreNeed[]; readonly routes: readonly Route[] }>;
+  readonly stores: ReadonlyMap<number, { readonly lines: readonly StoreLine[]; readonly routes: readonly Route[] }>;
   readonly storeOfNeed: ReadonlyMap<Condition, number>;
   /** The rate that each node group serves before any promotion. */
   readonly loads: ReadonlyMap<number, number>;
@@ -127,6 +130,7 @@ export function scopeOf(
     nodes,
     switches: thresholds.filter(({ failover }) => failover !== undefined),
     graces: thresholds.filter(({ grace }) => grace !== undefined),
+    guardSize: allConditions(thresholds.filter(({ isGuard }) => isGuard)).length,
     ...storesIn(graph, components, lines),
     loads: index.loads,
   };
@@ -149,22 +153,21 @@ export function wholeScopeOf(graph: ServiceGraph): Scope {
 }
 
 function storesIn(graph: ServiceGraph, components: readonly number[], lines: readonly Condition[]): Pick<Scope, 'stores' | 'storeOfNeed'> {
-  const stores = new Map<number, { readonly needs: StoreNeed[]; readonly routes: readonly Route[] }>();
+  const stores = new Map<number, { readonly lines: StoreLine[]; readonly routes: readonly Route[] }>();
   const storeOfNeed = new Map<Condition, number>();
   // Operators don't wait for a grace to run out, so its item counts as a line of its own.
   const items = allConditions(graph.copies ? lines : []).flatMap((each) =>
     each.kind === 'atleast' && each.grace !== undefined ? each.of : [],
   );
   for (const line of graph.copies ? [...lines, ...items] : []) {
-    for (const need of storeNeeds(graph, [line])) {
-      const store = storeOf(graph, need);
+    for (const [store, needs] of groupBy(storeNeeds(graph, [line]), (need) => storeOf(graph, need))) {
       if (copiesOf(graph, store).length === 0) continue;
-      getOrInsert(stores, store, () => ({ needs: [], routes: routesOf(graph, store) })).needs.push({ need, line });
-      storeOfNeed.set(need, store);
+      getOrInsert(stores, store, () => ({ lines: [], routes: routesOf(graph, store) })).lines.push({ line, needs });
+      for (const need of needs) storeOfNeed.set(need, store);
     }
   }
   // The data of a store has to be recovered even if no line needs the store itself.
   for (const store of components.filter((each) => copiesOf(graph, each).length > 0 && primaryOf(graph, each) === each))
-    getOrInsert(stores, store, () => ({ needs: [{ need: needOn(graph, store), line: always }], routes: routesOf(graph, store) }));
+    getOrInsert(stores, store, () => ({ lines: [{ line: always, needs: [needOn(graph, store)] }], routes: routesOf(graph, store) }));
   return { stores, storeOfNeed };
 }

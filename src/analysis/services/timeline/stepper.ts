@@ -11,7 +11,7 @@ import {
 } from '../graph.ts';
 import type { Route } from '../stores.ts';
 import type { Incident, PauseTimes, Plan } from './incident.ts';
-import { type Scope, type StoreNeed, usedInCycle } from './scope.ts';
+import { type Scope, type StoreLine, usedInCycle } from './scope.ts';
 import { type Level, type PendingPause, State, View } from './state.ts';
 import { Timers } from './timers.ts';
 
@@ -276,11 +276,10 @@ export class Stepper {
   /** One store at a time, because a promotion moves load. */
   private takeOver(): boolean {
     const { state, timers } = this;
-    for (const [store, { needs }] of this.scope.stores) {
+    for (const [store, { lines }] of this.scope.stores) {
       const routes = this.openRoutes(store);
       if (routes === null) continue;
-      const lackedIn = (mode: 'serving' | 'reachable'): Condition[] =>
-        needs.filter((each) => this.isLacked(store, each, mode)).map(({ need }) => need);
+      const lackedIn = (mode: 'serving' | 'reachable'): Condition[] => lines.flatMap((line) => this.lackedBy(store, line, mode));
       const lacked = lackedIn('reachable');
       if (lacked.length > 0) this.log.lackedStores.add(store);
       const [done] = routes.filter((route) => {
@@ -302,9 +301,10 @@ export class Stepper {
   }
 
   /** Nobody replaces a store that only fails over, or that an alternative covers. A route that is in progress goes on until the store serves. */
-  private isLacked(store: number, { need, line }: StoreNeed, mode: 'serving' | 'reachable'): boolean {
+  private lackedBy(store: number, { line, needs }: StoreLine, mode: 'serving' | 'reachable'): readonly Condition[] {
+    if (this.incident.destroyed.has(store) && !this.state.moved.has(store)) return needs;
     const { holds } = this.view(mode);
-    return (this.incident.destroyed.has(store) && !this.state.moved.has(store)) || (!holds(need) && !holds(line));
+    return holds(line) ? [] : needs.filter((need) => !holds(need));
   }
 
   private canTake(store: number, route: Route, lacked: readonly Condition[]): boolean {

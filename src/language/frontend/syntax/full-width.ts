@@ -14,8 +14,10 @@ const replacements: Readonly<Record<string, string>> = {
   ...{ '【': '[', '】': ']', '『': '{', '』': '}', '《': '<', '》': '>', '〈': '<', '〉': '>' },
 };
 
+const wideString = '[“”「＂][^“”「」＂"\\n]*[“”」＂"]';
+
 /** Comments and strings can contain any character. The group has the strings whose quotes are full-width. */
-const parts = new RegExp(String.raw`//.*|/\*[^]*?(?:\*/|$)|"(?:\\.|[^"\\\n])*"?|([“”「＂][^“”「」＂"\n]*[“”」＂"])|${wide.source}`, 'g');
+const parts = new RegExp(String.raw`//.*|/\*[^]*?(?:\*/|$)|"(?:\\.|[^"\\\n])*"?|(${wideString})|${wide.source}`, 'g');
 
 function narrowed(character: string): string {
   const plain = character.normalize('NFKC');
