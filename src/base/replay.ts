@@ -68,8 +68,6 @@ export interface LoadMeasure {
   /** A latency, or a share. */
   readonly predicted: number | null;
   readonly goal: number | null;
-  /** Set if its stall can start a switch or promotion, which takes the load off the stalled nodes. */
-  readonly maySwitch?: true;
 }
 
 /** A deployment gets `utilization` times the work that it can do, so calls of the operation fail or stay unanswered. */

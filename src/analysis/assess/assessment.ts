@@ -347,8 +347,8 @@ export interface LoadMiss extends LoadFigure {
 
 export type LoadGap =
   | { readonly kind: 'untimed'; readonly part: Untimed }
-  /** An estimate is too close to the limit. */
-  | ({ readonly kind: 'close' } & LoadMiss)
+  /** An estimate is too close to the limit, or is above it only if calls arrive at random. */
+  | ({ readonly kind: 'close' | 'arrivals' } & LoadMiss)
   /** None of its nodes says what it can serve. */
   | { readonly kind: 'no-capacity' }
   /** The fault model slows its nodes down or loses their messages, and no figure includes that. */

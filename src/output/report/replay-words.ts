@@ -36,8 +36,6 @@ export function measurementText(measure: Measure, { verdict, outcome }: Replayed
   if (verdict === null && measure.kind === 'lost_writes')
     return 'no write can be followed, because the protocol has no `stores` line with plain values, or the check names no member that fails';
   if (verdict === null) return 'the protocol has no invariant that could show it';
-  if ('maySwitch' in measure && outcome !== 'harm')
-    return `${verdict.detail}; the stall may have moved the load to an alternative or standby, which a shorter one wouldn't`;
   if (verdict.kind !== 'invariant') return verdict.detail;
   return outcome === 'no-harm' ? `every invariant ${verdict.detail}` : `${verdict.text} ${verdict.detail}`;
 }

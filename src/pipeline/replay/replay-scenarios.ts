@@ -53,6 +53,10 @@ export function nameOfReplay({ measure, faultModel }: Replay, isWorstCase: boole
   return `${wordsOf(measure.subject.name)}${verb}${faultModel === null ? '' : `Under${wordsOf(faultModel)}`}`;
 }
 
+function held(fault: ReplayFault): ReplayFault {
+  return typeof fault.lasts === 'number' ? { ...fault, lasts: 'unknown' } : fault;
+}
+
 type Written = Omit<Draft, 'under'> & Pick<WrittenScenario, 'limitNote' | 'checksInvariants'>;
 
 class ReplayWriter {
@@ -106,14 +110,17 @@ class ReplayWriter {
     };
   }
 
-  /** A figure is measured over the whole run, so its faults begin with the run. An outage has to outlast the faults by far. */
+  /** A figure is measured over the whole run, so its faults last as long. An outage has to outlast the faults by far. */
   private load({ subject, metric, predicted, goal }: LoadMeasure): Written {
     const { name, replay, system } = this;
     const common = { name, faults: replay.faults, seeds: 1, options: ['deployments: affected'] };
     const timeout = Math.max(second, ...(system.traffic ?? []).map((source) => source.timeout ?? 0));
     if (metric === 'downtime') {
-      const expectations = [`downtime(${subject.name}) <= ${durationLiteral(40 * timeout)}`];
-      return { ...common, start: 5 * timeout, duration: 60 * timeout, expectations };
+      // The trigger comes last.
+      const lasts = replay.faults.at(-1)?.lasts;
+      const limit = 35 * timeout + (typeof lasts === 'number' ? lasts : 0);
+      const expectations = [`downtime(${subject.name}) <= ${durationLiteral(limit)}`];
+      return { ...common, start: 5 * timeout, duration: 2 * limit - 20 * timeout, expectations };
     }
     const duration = Math.max(5, Math.ceil(enoughRequests / requestRateOf(serviceGraphOf(system)))) * second;
     const percent = (share: number): string => `${Number((100 * share).toFixed(4))}%`;
@@ -122,7 +129,13 @@ class ReplayWriter {
       metric === 'success' || metric === 'utilization'
         ? `${metric}(${subject.name}) ${comparisons[metric]}`
         : `${metric}(latency(${subject.name})) <= ${durationLiteral(goal ?? 0)}`;
-    return { ...common, start: 0, duration: Math.min(duration, 86_400 * second), expectations: [expectation] };
+    return {
+      ...common,
+      faults: replay.faults.map(held),
+      start: 0,
+      duration: Math.min(duration, 86_400 * second),
+      expectations: [expectation],
+    };
   }
 
   /** The run lasts until the wait in the queue is several times the clients' patience. */

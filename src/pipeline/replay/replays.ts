@@ -61,5 +61,5 @@ export function judgeReplay<Shown extends Judged>(
   if (error) return { outcome: 'not-checked', verdict: error };
   const [first] = telling;
   if (first === undefined || (checksInvariants && measure.kind === 'lost_writes')) return { outcome: 'not-checked', verdict: null };
-  return { outcome: isOpen(first) || 'maySwitch' in measure ? 'not-checked' : 'no-harm', verdict: first };
+  return { outcome: isOpen(first) ? 'not-checked' : 'no-harm', verdict: first };
 }

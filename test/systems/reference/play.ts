@@ -48,6 +48,8 @@ export class Play {
   private readonly corrupted: Set<string>;
   /** How long each switch, grace period, election and route has been running. */
   private readonly timers = new Map<unknown, number>();
+  /** The grace periods that end with this second. What comes back in it is still in time. */
+  private readonly lastMoments = new Set<Need>();
   private isTicking = false;
   private hasChanged = false;
   /** Who serves, and who would without switches and elections. Both stay as they are until a timer or a fault ends. */
@@ -130,6 +132,7 @@ export class Play {
     const { parts } = this.layout;
     const { stopped } = this;
     if (stopped.size > 0) this.start();
+    this.lastMoments.clear();
     const mustStop = (part: Part) => !stopped.has(part.name) && (this.isBroken(part) || !this.hasNeeds(part, this.alive));
     for (let part = parts.find(mustStop); part; part = parts.find(mustStop)) {
       stopped.add(part.name);
@@ -241,7 +244,7 @@ export class Play {
       case 'some':
         return met.filter(Boolean).length >= need.count;
       case 'grace':
-        return met[0]! || this.timer(need) < need.lasts;
+        return met[0]! || this.timer(need) < need.lasts || this.lastMoments.has(need);
       case 'failover':
         return this.isSwitchedOn(need, met) || (met.includes(true) && (!view.waits || this.timer(need) >= need.after));
     }
@@ -323,7 +326,9 @@ export class Play {
       if (this.nodesOf(need.name).every(serving.isUp)) this.reset(need);
       else if (this.nodesOf(need.name).some(serving.isUp) || this.either(true, false)) this.tick(need, need.after);
     } else if (need.kind === 'grace') {
-      if (this.areMet(need.of, serving)) this.reset(need);
+      const isMet = this.areMet(need.of, serving);
+      if (!isMet && this.timer(need) === need.lasts - 1) this.lastMoments.add(need);
+      if (isMet) this.reset(need);
       else this.tick(need, need.lasts);
     } else if (need.kind === 'failover') {
       const met = need.of.map((item) => this.isMet(item, serving));

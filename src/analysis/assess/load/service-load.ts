@@ -66,14 +66,15 @@ export class LoadQueries implements ServiceLoad {
     const worst = this.worst(measure);
     if (worst === null) return holds;
     const isOpen = worst.isEstimate && (isClose(worst.value, limit) || (worst.value < limit && this.isUnlucky(worst, measure, limit)));
-    if (worst.value > limit && !isOpen) return verdictOf([worst], []);
+    const isUpperBound = worst.value > limit && this.needsRandomArrivals(worst, measure, limit);
+    if (worst.value > limit && !isOpen && !isUpperBound) return verdictOf([worst], []);
     const limited = this.recovery()?.limit;
     const doubted = [...visitsOf(this.graph, worst.sample.hops).values()].flatMap(({ station: { pool } }) => (pool.doubt ? pool : []));
     return verdictOf<LoadMiss, LoadGap>(
       [],
       [
         ...worst.untimed.map((part) => ({ kind: 'untimed', part }) as const),
-        ...(isOpen ? [{ kind: 'close', ...worst } as const] : []),
+        ...(isOpen || isUpperBound ? [{ kind: isOpen ? 'close' : 'arrivals', ...worst } as const] : []),
         ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
         ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
         ...doubted.map(({ doubt = 'paths', nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
@@ -108,6 +109,13 @@ export class LoadQueries implements ServiceLoad {
       if (budget.kind === 'loss') return budget.probability > 0 && hits(budget.nodes);
       return budget.kind === 'timing' && budget.count > 0 && budget.slowdown > 1 && hits(budget.nodes);
     });
+  }
+
+  /** Whether only the queues miss the goal, although some calls come at even intervals and so wait less than computed. */
+  private needsRandomArrivals({ sample }: LoadMiss, measure: LoadGoal<number>['measure'], limit: number): boolean {
+    const { graph } = this;
+    if (measure === 'utilization' || !graph.traffic?.sources.some(({ arrival }) => arrival === 'constant')) return false;
+    return figureOf(graph, this.service, sample.hops, measure, 0).value <= limit;
   }
 
   /** Whether a hash that puts more keys on one shard would miss the goal. */

@@ -78,7 +78,8 @@ function loadGapText({ graph }: Engine, { measure }: LoadGoal<number>, model: Fa
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
   if (gap.kind === 'degraded') return `\`${model?.name}\` slows its nodes down or loses their messages`;
   if (gap.kind === 'other') return gapReason(graph, gap.gap);
-  return `it is ${figureText(measure, gap)}${model ? ` under \`${model.name}\`` : ''}, which is too close to the goal; a run can decide`;
+  const doubt = gap.kind === 'close' ? 'which is too close to the goal' : 'but less with `arrival: constant`';
+  return `it is ${figureText(measure, gap)}${model ? ` under \`${model.name}\`` : ''}, ${doubt}; a run can decide`;
 }
 
 function downtimeItem(id: GapId, rest: string): GapItem {

@@ -7,7 +7,7 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { Engine, LoadMiss, LoadRisk, LoadSample } from '../../assess/index.ts';
-import { scopeOf } from '../../services/timeline/scope.ts';
+import { timeoutsInQueue } from '../../services/traffic/congestion.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { figureText, goalName, limitText, rateText, shareText, stationText } from '../../wording/load-words.ts';
 import { nodesText } from '../../wording/service-words.ts';
@@ -16,8 +16,11 @@ import { breachOf } from '../course-words.ts';
 import { WitnessFaults } from '../replay/witness-faults.ts';
 import { breachPhrase, modelLabels } from './stop-findings.ts';
 
-/** A stall of this many timeouts fills the queues. */
-const timeoutsInStall = 5;
+/** A stall that fills the queues. Unlike a pause, it starts no failover that would take the load away. */
+const stall = { factor: 20, timeouts: 5 };
+
+/** A cache is down until the queues behind it are full, but at most for this many timeouts. */
+const longestRestart = 200;
 
 /** Above this utilization, queues are the likely cause of a delay. */
 const busy = 0.7;
@@ -65,7 +68,9 @@ export class LoadFindings {
     const common = { ...this.about(sample), code: 'DS3908', severity: 'warning', numbers: { utilization } } as const;
     const staysDown = { metric: 'downtime', predicted: null, goal: null } as const;
     if (risk.kind === 'cold') {
-      const restart: ReplayFault = { kind: 'crash', nodes: nodeNames(system, risk.caches), loses: null, at: 0, lasts: 1e9 };
+      const timeout = Math.max(...(system.traffic ?? []).map((source) => source.timeout ?? 0));
+      const lasts = Math.ceil(Math.min(longestRestart, timeoutsInQueue / (utilization - 1))) * timeout;
+      const restart: ReplayFault = { kind: 'crash', nodes: nodeNames(system, risk.caches), loses: null, at: 0, lasts };
       return {
         ...common,
         span: nameSpan,
@@ -90,8 +95,13 @@ export class LoadFindings {
         replay: this.replayOf(faults, { metric: 'success', predicted: 1 - risk.late ** (risk.source.retries + 1), goal: null }),
       };
     }
-    const { switches, stores } = scopeOf(graph, [], [this.service.index]);
-    const stall: ReplayFault = { kind: 'pause', nodes: nodeNames(system, station.nodes), at: 0, lasts: timeoutsInStall * (timeout ?? 0) };
+    const slowdown: ReplayFault = {
+      kind: 'slow',
+      nodes: nodeNames(system, station.nodes),
+      amount: stall.factor,
+      at: 0,
+      lasts: stall.timeouts * (timeout ?? 0),
+    };
     return {
       ...common,
       span,
@@ -99,7 +109,7 @@ export class LoadFindings {
       why: `Each request that times out comes back, so ${formatRate(risk.source.rate)} become ${formatRate(risk.source.rate * (risk.source.retries + 1))}.`,
       help: `Retry less often, or give ${nodes} the capacity for all attempts.`,
       numbers: { utilization, recovers_below: risk.recoversBelow },
-      replay: this.replayOf([...faults, stall], { ...staysDown, ...(switches.length + stores.size > 0 && { maySwitch: true }) }),
+      replay: this.replayOf([...faults, slowdown], staysDown),
     };
   }
 
@@ -118,7 +128,7 @@ export class LoadFindings {
     return new WitnessFaults(this.engine.system, this.model).of(sample, 'late', 'silence');
   }
 
-  private replayOf(faults: readonly ReplayFault[], figure: Pick<LoadMeasure, 'metric' | 'predicted' | 'goal' | 'maySwitch'>): Replay {
+  private replayOf(faults: readonly ReplayFault[], figure: Pick<LoadMeasure, 'metric' | 'predicted' | 'goal'>): Replay {
     const subject = { kind: 'service', name: this.service.name } as const;
     return { faults, measure: { kind: 'load', subject, ...figure }, faultModel: this.model?.name ?? null };
   }

@@ -65,7 +65,9 @@ export class Moments {
     const timed = this.sources.filter(({ timeout }) => timeout !== null);
     const isRestarted = (node: number): boolean => !state.stoppedNodes.has(node);
     const emptied = [...cold].some(isRestarted) ? new Hops(state, view, cold) : null;
-    const isCold = timed.some(({ component }) => isOverloaded(bottleneckOf(graph, emptied?.of(component) ?? [])?.utilization ?? 0));
+    const keepsCold = (hops: readonly Hop[]): boolean =>
+      cachesOn(graph, hops).some((node) => cold.has(node)) && isOverloaded(bottleneckOf(graph, hops)?.utilization ?? 0);
+    const isCold = timed.some(({ component }) => keepsCold(emptied?.of(component) ?? []));
     if (!isCold) cold.clear();
     const hops = new Hops(state, view, cold);
     const known = new Map(this.watched.map((each) => [each, hops.of(each)]));

@@ -10,7 +10,7 @@ export type Hop =
   | Station
   | { readonly kind: 'external'; readonly component: number }
   /** The hops of a service, in their order. All of its callers share the list. */
-  | { readonly kind: 'service'; readonly hops: readonly Hop[] }
+  | { readonly kind: 'service'; readonly component: number; readonly hops: readonly Hop[] }
   | { readonly kind: 'calls'; readonly times: number; readonly cache: Cache | null; readonly hops: readonly Hop[] };
 
 export interface Cache {
@@ -49,8 +49,14 @@ export class Hops {
     this.graph = state.scope.graph;
   }
 
-  /** Null if requests can't get through. */
+  /** Null if requests can't get through. A request goes around a cycle once, from where it enters. */
   of(component: number): readonly Hop[] | null {
+    const { state, view, cold, known } = this;
+    const isInCycle = known.size > 0 && componentAt(this.graph, component).kind === 'service' && state.scope.cycles.inPlace.has(component);
+    return (isInCycle ? new Hops(state, view, cold) : this).from(component);
+  }
+
+  private from(component: number): readonly Hop[] | null {
     const known = this.known.get(component);
     if (known !== undefined) return known;
     const { view } = this;
@@ -60,7 +66,7 @@ export class Hops {
     this.known.set(component, isUp ? none : null);
     const hops = !isUp && needs.every(view.holds) ? null : this.all([...needs, ...prefers.filter(view.holds)]);
     this.known.set(component, hops ?? (isUp ? none : null));
-    return this.of(component);
+    return this.from(component);
   }
 
   private all(conditions: readonly Condition[]): Hop[] | null {
@@ -73,9 +79,10 @@ export class Hops {
     if (state.moved.has(state.scope.storeOfNeed.get(condition) ?? -1)) return view.holds(condition) ? this.external(condition) : null;
     if (condition.kind === 'node') return this.isWorking(condition.node) ? none : null;
     if (condition.kind === 'component') {
-      const hops = this.of(condition.component);
+      const { component } = condition;
+      const hops = this.from(component);
       if (hops === null) return null;
-      return componentAt(this.graph, condition.component).kind === 'service' ? [{ kind: 'service', hops }] : this.external(condition);
+      return componentAt(this.graph, component).kind === 'service' ? [{ kind: 'service', component, hops }] : this.external(condition);
     }
     if (condition.isGuard) return none;
     if (isPool(condition)) return this.along(condition.of[0] as Condition) && [this.stationOf(condition)];
@@ -128,7 +135,7 @@ export class Hops {
 
   private behind(node: number): readonly Hop[] | null {
     const group = this.graph.nodes[node]?.component ?? -1;
-    return group < 0 ? none : this.of(group);
+    return group < 0 ? none : this.from(group);
   }
 
   private stationOf(need: PoolCondition): Station {
@@ -143,7 +150,7 @@ export class Hops {
     const all = host === store ? pool.nodes : [...componentAt(graph, host).members, ...nodesOfGroup(graph, host)];
     const nodes = route?.restore ? all : all.filter((node) => this.isWorking(node));
     const isDeployment = written?.kind === 'component';
-    const own = (isDeployment && this.of(host)) || none;
+    const own = (isDeployment && this.from(host)) || none;
     const behind = nodes.map((node) => this.behind(node) ?? none);
     const { shared, pinned } = ratesOf(need, this.relieves);
     const { loads } = state.scope;

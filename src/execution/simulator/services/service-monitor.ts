@@ -12,6 +12,7 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { Period } from '../summary/summary.ts';
 import { RequestMetrics } from '../traffic/request-metrics.ts';
 import { mostRequests, Requests, requestRateOf } from '../traffic/requests.ts';
+import { Slowdowns } from '../traffic/slowdowns.ts';
 import type { Declared, Estimate } from '../verdicts/metrics.ts';
 import { CallRoutes, hasSurroundings } from './call-routes.ts';
 import { declaredPart } from './declared-times.ts';
@@ -111,10 +112,12 @@ export class ServiceMonitor {
     const { scenario, seed, now: end } = this.calls.kernel;
     const { graph } = operators.scope;
     if (!graph.traffic || scenario.workloads !== 'all') return 'no workload calls a service in this run';
-    const unknown = this.applied.find(({ action }) => ['slow', 'lose', 'delay', 'hold'].includes(action.kind));
-    if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults`;
+    const unknown = this.applied.find(({ action }) =>
+      action.kind === 'slow' ? action.to : ['lose', 'delay', 'hold'].includes(action.kind),
+    );
+    if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults of links`;
     const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
-    const requests = isFew ? new Requests(operators, situations.all, seed, end) : null;
+    const requests = isFew ? new Requests(operators, situations.all, new Slowdowns(this.applied), seed, end) : null;
     if (requests?.isComplete) return new RequestMetrics(graph, requests, end);
     return `a run sends at most ${formatCount(mostRequests)} requests, with ten calls each, so shorten it`;
   });

@@ -9,6 +9,7 @@ import { Sampler } from '../../../language/model/random/sampler.ts';
 import type { Distribution } from '../../../language/model/values.ts';
 import { NodeChoice } from './node-choice.ts';
 import { NodeQueue } from './node-queue.ts';
+import type { Slowdowns } from './slowdowns.ts';
 
 /** One try of a request. Times are in ns. */
 export interface Attempt {
@@ -16,6 +17,9 @@ export interface Attempt {
   /** Whether a full queue has dropped it. */
   isLost: boolean;
   readonly timeout: number | null;
+  /** The random numbers that all tries of a request share, because they make the same calls with the same keys. */
+  readonly choices: number[];
+  chosen: number;
 }
 
 /** It yields each time at which it has to go on, and returns the node that it has reached first, or -1. */
@@ -35,10 +39,13 @@ export class Journeys {
   private readonly choice: NodeChoice;
   private readonly samplers = new Map<Distribution, Sampler>();
 
+  /** @param onCall is told whenever a call of one service to another has ended. */
   constructor(
     private readonly graph: ServiceGraph,
     seed: number,
     private readonly end: number,
+    private readonly slowdowns: Slowdowns,
+    private readonly onCall: (service: number, start: number, attempt: Attempt) => void,
   ) {
     this.unused = new Set(calmOf(graph).idleCaches());
     this.random = new Random(seed, 'requests');
@@ -52,11 +59,11 @@ export class Journeys {
       const hop = hops[at] as Hop;
       const from = entrance < 0 ? caller : entrance;
       let reached = -1;
-      if (hop.kind === 'station') reached = yield* this.visit(hop, this.choice.at(hop), attempt, from);
-      else if (hop.kind === 'service') yield* this.along(hop.hops, attempt, from);
+      if (hop.kind === 'station') reached = yield* this.visit(hop, this.choice.at(hop, this.choose(attempt)), attempt, from);
+      else if (hop.kind === 'service') yield* this.call(hop, attempt, from);
       else if (hop.kind === 'external') attempt.now += this.draw(componentAt(this.graph, hop.component).latency);
       else {
-        for (let left = Math.floor(hop.times + this.random.nextFloat()); left > 0 && !attempt.isLost; left--)
+        for (let left = Math.floor(hop.times + this.choose(attempt)); left > 0 && !attempt.isLost; left--)
           reached = yield* hop.cache ? this.behind(hop.cache, hop.hops, attempt, from) : this.along(hop.hops, attempt, from);
       }
       if (at === 0 && entranceOf(hops)) entrance = reached;
@@ -66,19 +73,27 @@ export class Journeys {
 
   /** One of the requests that a need states by their rate. */
   load(station: Station, now: number, timeout: number | null): void {
-    const queue = this.queueOf(station.nodes[this.choice.at(station)] ?? -1);
+    const queue = this.queueOf(station.nodes[this.choice.at(station, this.random.nextFloat())] ?? -1);
     const wait = queue?.waitAt(now, timeout) ?? 0;
     if (wait <= timeoutsInQueue * (timeout ?? Infinity)) queue?.serve(now + wait, true);
   }
 
+  private *call({ component, hops }: Hop & { readonly kind: 'service' }, attempt: Attempt, caller: number): Journey {
+    const start = attempt.now;
+    yield* this.along(hops, attempt, caller);
+    this.onCall(component, start, attempt);
+    return -1;
+  }
+
   private *behind({ station, hits }: Cache, hops: readonly Hop[], attempt: Attempt, caller: number): Journey {
     const { timeout } = attempt;
-    const at = this.choice.at(station);
+    const at = this.choice.at(station, this.choose(attempt));
+    const isHit = this.choose(attempt) < hits;
     const node = at < station.nodes.length ? yield* this.visit(station, at, attempt, caller) : -1;
     const start = attempt.now;
     if (this.unused.delete(node)) this.emptied.set(node, start);
     const isCold = start < (this.emptied.get(node) ?? -Infinity) + timeoutsToRefill * (timeout ?? 0);
-    if (node >= 0 && !isCold && this.random.chance(hits)) return -1;
+    if (node >= 0 && !isCold && isHit) return -1;
     yield* this.along(hops, attempt, caller);
     if (isCold && (attempt.isLost || attempt.now - start > (timeout ?? Infinity))) this.emptied.set(node, start);
     return -1;
@@ -87,7 +102,7 @@ export class Journeys {
   private *visit(station: Station, at: number, attempt: Attempt, caller: number): Journey {
     const node = station.nodes[at] as number;
     const queue = this.queueOf(node);
-    attempt.now += this.draw(linkBetween(this.graph, caller, node));
+    attempt.now += this.trip(caller, node, attempt.now);
     if (queue) {
       yield attempt.now;
       const wait = queue.waitAt(attempt.now, attempt.timeout);
@@ -96,14 +111,29 @@ export class Journeys {
     }
     const hops = station.behind[at] ?? [];
     if (hops.length > 0) yield* this.along(hops, attempt, node);
-    attempt.now += this.draw(linkBetween(this.graph, node, caller));
+    attempt.now += this.trip(node, caller, attempt.now);
     return node;
   }
 
   /** Null for a node that takes no time. */
   private queueOf(node: number): NodeQueue | null {
     const figures: GraphNode | undefined = this.graph.nodes[node];
-    return figures?.capacity ? getOrInsert(this.queues, node, () => new NodeQueue(figures, this.random, this.end)) : null;
+    if (!figures?.capacity) return null;
+    return getOrInsert(
+      this.queues,
+      node,
+      () => new NodeQueue(figures, this.random, this.end, (start, work) => this.slowdowns.endOf(node, start, work)),
+    );
+  }
+
+  private choose(attempt: Attempt): number {
+    const { choices } = attempt;
+    if (attempt.chosen === choices.length) choices.push(this.random.nextFloat());
+    return choices[attempt.chosen++] as number;
+  }
+
+  private trip(from: number, to: number, now: number): number {
+    return this.draw(linkBetween(this.graph, from, to)) * this.slowdowns.factorAt(from, now);
   }
 
   private draw(delay: Distribution | 'relayed' | null | undefined): number {

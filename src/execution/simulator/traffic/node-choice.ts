@@ -19,15 +19,18 @@ export class NodeChoice {
     private readonly seed: number,
   ) {}
 
-  /** An index into the working nodes. In a cache, it is beyond them if the node of the key is down. */
-  at(station: Station): number {
+  /**
+   * An index into the working nodes. In a cache, it is beyond them if the node of the key is down.
+   * @param key from 0 to 1.
+   */
+  at(station: Station, key: number): number {
     const { pool, nodes } = station;
-    if (pool.routing === 'cache') return this.random.nextInt(pool.nodes.length);
+    if (pool.routing === 'cache') return Math.floor(key * pool.nodes.length);
     if (pool.routing === 'one' || nodes.length === 1) return 0;
     const below = getOrInsert(this.tables, station, () =>
       cumulative(pool.keys ? this.hashed(pool.keys, nodes.length) : nodes.map((node) => this.graph.nodes[node]?.capacity ?? 1)),
     );
-    return rankOf(below, this.random.nextFloat());
+    return rankOf(below, pool.keys ? key : this.random.nextFloat());
   }
 
   /** The weight of each shard. Each seed has a hash function of its own. */

@@ -27,6 +27,7 @@ export class NodeQueue {
     { cpu, capacity = Infinity, workers = 1 }: GraphNode,
     private readonly random: Random,
     private readonly end: number,
+    private readonly endOf: (start: number, work: number) => number,
   ) {
     this.work = new Sampler(cpu ?? { kind: 'exponential', mean: 1e9 / capacity });
     this.meanWork = routingCost(this.work.distribution);
@@ -52,12 +53,13 @@ export class NodeQueue {
   /** Returns how long the work takes. Without `occupies`, the load is there already, as a rate that a need states. */
   serve(start: number, occupies: boolean): number {
     const work = this.work.draw(this.random);
-    if (!occupies) return work;
-    const until = start + work * this.stretch;
+    const takes = this.endOf(start, work) - start;
+    if (!occupies) return takes;
+    const until = this.endOf(start, work * this.stretch);
     this.busy += Math.max(0, Math.min(until, this.end) - start);
     if (this.unused-- > 0) this.free.push(until);
     else this.free.replaceTop(until);
-    return work;
+    return takes;
   }
 
   /** Whether it is still behind at the end of the run. */

@@ -29,7 +29,7 @@ export class RequestMetrics {
     }
     const { latencies = [], inRun = 0, failed = 0 } = requests.answers.get(service) ?? {};
     const count = latencies.length + failed + requests.waitingFor(service);
-    if (count === 0) return { value: null, doubt: `no request of a workload to \`${name}\` has ended` };
+    if (count === 0) return { value: null, doubt: `no request to \`${name}\` has ended` };
     if (kind === 'success') return known(latencies.length / count);
     if (kind !== 'latency') return known(inRun / (this.end / 1e9));
     if (latencies.length === 0) return { value: null, doubt: `no request to \`${name}\` was answered in time` };

@@ -11,13 +11,14 @@ import { interval } from '../clients/call-streams.ts';
 import { Playback, unobserved } from '../services/playback.ts';
 import type { Situation } from '../services/situations.ts';
 import { type Attempt, Journeys } from './journeys.ts';
+import type { Slowdowns } from './slowdowns.ts';
 
 /*
  * Sends the requests of workloads through the queues of the nodes, along the needs. The timeline says which nodes work and which
  * alternatives are in use; all waits, rates and shares come from the requests themselves. Times are in ns.
  */
 
-/** What has become of the requests to one component. */
+/** What has become of the requests of workloads to one component or, if there is no such workload, of those of other services. */
 export interface Answers {
   readonly latencies: number[];
   /** How many of the answers came before the end of the run. */
@@ -35,6 +36,7 @@ interface Request {
   readonly source: Source;
   readonly arrival: number;
   readonly client: number;
+  readonly choices: number[];
   isAnswered: boolean;
 }
 
@@ -79,6 +81,7 @@ export class Requests {
   constructor(
     private readonly operators: Operators,
     situations: readonly Situation[],
+    slowdowns: Slowdowns,
     seed: number,
     private readonly end: number,
   ) {
@@ -86,7 +89,12 @@ export class Requests {
     const sources = graph.traffic?.sources ?? [];
     this.graph = graph;
     this.random = new Random(seed, 'arrivals');
-    this.journeys = new Journeys(graph, seed, end);
+    const called = new Set(sources.map(({ component }) => component));
+    this.journeys = new Journeys(graph, seed, end, slowdowns, (service, start, attempt) => {
+      if (called.has(service)) return;
+      if (attempt.isLost) this.answersOf(service).failed++;
+      else this.answer(service, start, attempt.now);
+    });
     this.start(this.follow(situations));
     for (const source of sources) this.start(this.arrive(source));
     const timeouts = sources.map(({ timeout }) => timeout ?? Infinity);
@@ -152,7 +160,7 @@ export class Requests {
     for (let time = source.start; time < this.end; time += interval(rate, arrival, this.random)) {
       yield time;
       const client = clients.length === 0 ? -1 : (clients[this.random.nextInt(clients.length)] as number);
-      const request: Request = { source, arrival: time, client, isAnswered: false };
+      const request: Request = { source, arrival: time, client, choices: [], isAnswered: false };
       this.start(timeout === null ? this.attempt(request, time) : this.attempts(request, timeout));
     }
   }
@@ -172,7 +180,7 @@ export class Requests {
       if (!request.isAnswered) yield this.now + timeout;
       if (request.isAnswered) return;
     }
-    this.answersOf(request).failed++;
+    this.answersOf(request.source.component).failed++;
   }
 
   private *attempt(request: Request, start: number): Process {
@@ -182,17 +190,21 @@ export class Requests {
       this.held.push({ request, start });
       return;
     }
-    const attempt: Attempt = { now: this.now, isLost: false, timeout };
+    const attempt: Attempt = { now: this.now, isLost: false, timeout, choices: request.choices, chosen: 0 };
     yield* this.journeys.along(hops, attempt, request.client);
     if (attempt.isLost || attempt.now - start > (timeout ?? Infinity)) return;
     request.isAnswered = true;
-    const answers = this.answersOf(request);
-    answers.latencies.push(attempt.now - request.arrival);
-    if (attempt.now <= this.end) answers.inRun++;
+    this.answer(component, request.arrival, attempt.now);
   }
 
-  private answersOf({ source }: Request): Answers {
-    return getOrInsert(this.answers, source.component, () => ({ latencies: [], inRun: 0, failed: 0 }));
+  private answer(component: number, start: number, end: number): void {
+    const answers = this.answersOf(component);
+    answers.latencies.push(end - start);
+    if (end <= this.end) answers.inRun++;
+  }
+
+  private answersOf(component: number): Answers {
+    return getOrInsert(this.answers, component, () => ({ latencies: [], inRun: 0, failed: 0 }));
   }
 
   /** The requests without a timeout that still wait at the end, because they don't get through. */

@@ -1,0 +1,33 @@
+import type { FaultAction } from '../../../language/model/scenario.ts';
+
+interface Slowdown {
+  readonly nodes: readonly number[];
+  readonly from: number;
+  readonly to: number;
+  readonly factor: number;
+}
+
+/** The `slow` faults of nodes in a run. Times are in ns. */
+export class Slowdowns {
+  private readonly all: readonly Slowdown[];
+
+  constructor(applied: readonly FaultAction[]) {
+    this.all = applied.flatMap(({ at, action }) =>
+      action.kind === 'slow' ? { nodes: action.nodes, from: at, to: at + (action.for ?? Infinity), factor: action.factor } : [],
+    );
+  }
+
+  factorAt(node: number, time: number): number {
+    return this.all.reduce(
+      (product, { nodes, from, to, factor }) => (from <= time && time < to && nodes.includes(node) ? product * factor : product),
+      1,
+    );
+  }
+
+  /** When a node finishes work that would take this long at full speed. */
+  endOf(node: number, start: number, work: number): number {
+    const factor = this.factorAt(node, start);
+    const change = this.all.reduce((first, { from, to }) => (to > start ? Math.min(first, from > start ? from : to) : first), Infinity);
+    return start + work * factor <= change ? start + work * factor : this.endOf(node, change, work - (change - start) / factor);
+  }
+}
