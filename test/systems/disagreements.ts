@@ -64,7 +64,7 @@ class Comparer {
     yield* this.wronglyMet(cases);
     for (const demand of demands) {
       if (demand.isStated && this.verdict(demand) === null) yield `no verdict: on ${demandText(demand)}`;
-      if (isKnown) yield* this.wronglyUnmet(demand, cases);
+      if (this.reference.doubtsUnder(model, demand.service).length === 0) yield* this.wronglyUnmet(demand, cases, isKnown);
       yield* this.unreported(demand, cases, isKnown);
     }
     for (const { name: service, survives } of this.design.services)
@@ -84,11 +84,12 @@ class Comparer {
     }
   }
 
-  private *wronglyUnmet(demand: Demand, cases: readonly Case[]): Generator<string> {
+  /** @param isKnown whether the reference also knows the other services, whose goals choose the plan. */
+  private *wronglyUnmet(demand: Demand, cases: readonly Case[], isKnown: boolean): Generator<string> {
     const verdict = this.verdict(demand);
     if (verdict === true || verdict === null) return;
     if (verdict === 'undecided' && hasRestartWaits(this.design)) return;
-    const isSafe = (each: Case) => isSurelyMet(each) || each.courses.every((course) => surelyMeets(course, demand));
+    const isSafe = (each: Case) => (isKnown && isSurelyMet(each)) || each.courses.every((course) => surelyMeets(course, demand));
     if (cases.every(isSafe)) yield `${verdict === false ? 'wrongly missed' : 'needlessly open'}: ${demandText(demand)}`;
     else if (verdict === 'undecided' && demand.isStated && !this.answers.hasCondition(demand.model)) {
       const isUnknownTime = ({ courses }: Case) => {
@@ -176,6 +177,8 @@ class Comparer {
       if (cases.some(({ courses }) => !mayBeMet(courses, own))) return 'missed';
       const isSafe = (each: Case) =>
         isSurelyMet(each) || each.courses.every((course) => own.every((demand) => surelyMeets(course, demand)));
+      const isMetByAnyPlan = cases.every(({ courses }) => courses.every((course) => own.every((demand) => surelyMeets(course, demand))));
+      if (isMetByAnyPlan) return this.reference.doubtsUnder(model, name)[0] ?? 'met';
       if (cases.every(isSafe)) return doubt ?? 'met';
       const isForced = (each: Case) => isSafe(each) || !mayBeMet(each.courses, each.relatedDemands);
       return cases.every(isForced) ? 'depends on the plan' : (doubt ?? 'two readings');

@@ -28,6 +28,30 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
   return [...Object.entries(doubts).flatMap(([doubt, applies]) => (applies ? doubt : [])), ...scenery.flatMap(({ doubt }) => doubt ?? [])];
 }
 
+function reliedOnBy(design: Design, service: string): Set<string> {
+  const { standbys, backups } = design;
+  return reachable([service], (name) => [
+    ...targetsOf(design, name, allEdges),
+    ...standbys.flatMap((each) => (each.name === name || each.original === name ? [each.name, each.original] : [])),
+    ...backups.flatMap((each) => (each.original === name ? [each.name, each.keptIn] : [])),
+  ]);
+}
+
+/** The design without the parts that a service can't come to rely on under any plan, and without the traffic that can't reach the rest. */
+export function partOf(design: Design, service: string): Design {
+  const relied = reliedOnBy(design, service);
+  const kept = <Part extends { name: string }>(parts: readonly Part[]) => parts.filter(({ name }) => relied.has(name));
+  return {
+    ...design,
+    groups: kept(design.groups),
+    deployments: kept(design.deployments),
+    standbys: kept(design.standbys),
+    services: kept(design.services),
+    dependencies: kept(design.dependencies),
+    traffic: design.traffic.filter(({ name }) => [...reliedOnBy(design, name)].some((each) => relied.has(each))),
+  };
+}
+
 /** Whether a part may stay down after its repair. Then failures can add up one after another, which the reference doesn't play. */
 export function hasRestartWaits(design: Design): boolean {
   const awaited = (name: string) => targetsOf(design, name, ['needs', 'verifies', 'starts_after']);

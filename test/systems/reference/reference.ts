@@ -1,8 +1,8 @@
 /* The reference's answers about a whole design. It follows the manual, and imports nothing from src/. */
-import { type Design, type Goal, type Model, named, namesOf, type Service } from '../design.ts';
+import { type Budget, type Design, type Goal, type Model, named, namesOf, type Service } from '../design.ts';
 import { isProduct } from '../protocols.ts';
 import { allNodes, type Disaster, disastersOf, type Fault, keyOf, nodesIn, repairTimeOf, targetsKeyOf } from './disasters.ts';
-import { doubtsOf } from './doubts.ts';
+import { doubtsOf, partOf } from './doubts.ts';
 import { Layout } from './layout.ts';
 import { type Course, coursesOf, type Outcome, type Range } from './outcomes.ts';
 
@@ -87,9 +87,17 @@ export class Reference {
     });
   }
 
-  /** Why things may be worse under this fault model than the upper bounds say. */
-  doubtsUnder(model: Model): string[] {
-    return [...doubtsOf(this.design, model), ...(this.allowed.get(model.name)!.isSample ? ['too many disasters'] : [])];
+  /** Why things may be worse under this fault model than the upper bounds say, for one service or for any. */
+  doubtsUnder(model: Model, service?: string): string[] {
+    const { design } = this;
+    const part = service ? partOf(design, service) : design;
+    const nodes = allNodes(part);
+    const reaches = ({ kind, targets }: Budget) =>
+      !['timing', 'omission', 'crash'].includes(kind) ||
+      targets.length === 0 ||
+      targets.some((target) => nodesIn(design, target).some((node) => nodes.includes(node)));
+    const doubts = doubtsOf(part, { budgets: service ? model.budgets.filter(reaches) : model.budgets });
+    return [...doubts, ...(this.allowed.get(model.name)!.isSample ? ['too many disasters'] : [])];
   }
 
   private caseOf(disaster: Disaster, courses: Course[]): Case {
