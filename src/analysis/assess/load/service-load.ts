@@ -5,7 +5,7 @@ import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { ServiceGraph, Source } from '../../services/graph.ts';
 import { type Calm, cachesOn, type Routes } from '../../services/traffic/calm.ts';
-import { isStorm } from '../../services/traffic/retries.ts';
+import { isStorm, type Retries } from '../../services/traffic/retries.ts';
 import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
 import type { Assessment, LoadGap, LoadMiss, LoadRisk, LoadSample, Recovery, ServiceLoad } from '../assessment.ts';
 import { highest } from '../recovery/goals.ts';
@@ -126,7 +126,8 @@ export class LoadQueries implements ServiceLoad {
 
   private riskOf(source: Source, sample: LoadSample): LoadRisk | null {
     const { retries } = sample;
-    const isMetastable = source.retries > 0 && !isStorm(retries.calm(), source) && isStorm(retries.afterStall(), source);
+    const stormsIn = (each: Retries): boolean => isStorm(each.afterStall(), source);
+    const isMetastable = source.retries > 0 && !isStorm(retries.calm(), source) && stormsIn(retries) && stormsIn(retries.arriving());
     const attempts = isMetastable ? retries.afterStall() : retries.calm();
     const late = attempts.lateShareOf(source);
     const busiest = late < notableTimeouts ? null : attempts.bottleneckOf(source);

@@ -59,3 +59,9 @@ export function poolsBehind(graph: ServiceGraph, component: number): readonly Po
     return found;
   });
 }
+
+/** The pools of the `serving` needs with a rate. */
+export function statedPools(graph: ServiceGraph): Pool[] {
+  const pools = [...graph.components.keys()].flatMap((component) => poolsBehind(graph, component).map(({ pool }) => pool));
+  return [...new Set(pools)].filter(({ rate }) => rate !== undefined);
+}

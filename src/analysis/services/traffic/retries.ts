@@ -4,7 +4,7 @@ import { chanceBeyond } from '../../../theory/probability/delays.ts';
 import type { ServiceGraph, Source } from '../graph.ts';
 import type { Hop, Station } from './hops.ts';
 import { Latency } from './latency.ts';
-import { type Rates, utilizationOf } from './pools.ts';
+import { type Rates, statedPools, utilizationOf } from './pools.ts';
 import { bottleneckOf, keyOfStation, type Visit, visitsOf } from './visits.ts';
 
 /*
@@ -35,6 +35,7 @@ export function isStorm(attempts: Attempts, source: Source): boolean {
 
 /** The retries at one moment. */
 export class Retries {
+  private readonly flowing: readonly Source[];
   private readonly retrying: readonly Source[];
   private readonly usesAt = new Map<string, readonly Use[]>();
 
@@ -44,13 +45,26 @@ export class Retries {
     sources: readonly Source[],
     private readonly hopsOf: (source: Source) => readonly Hop[] | null,
   ) {
-    this.retrying = sources.filter((source) => source.retries > 0 && hopsOf(source) !== null);
+    this.flowing = sources.filter((source) => hopsOf(source) !== null);
+    this.retrying = this.flowing.filter(({ retries }) => retries > 0);
   }
 
   readonly calm = once((): Attempts => this.settled(new Set()));
 
   /** After all attempts have timed out. */
   readonly afterStall = once((): Attempts => this.settled(new Set(this.retrying)));
+
+  /** The rates of stations also count callers that are down and alternatives that may be in use. This has only the calls that arrive. */
+  readonly arriving = once((): Retries => {
+    const { graph, flowing } = this;
+    const stated = statedPools(graph);
+    const rerated = withStations((station) => {
+      const { shared, pinned } = this.ratesOn(station, ({ rate }) => rate);
+      const beside = stated.filter(({ nodes }) => nodes.some((node) => station.pool.nodes.includes(node)));
+      return { ...station, shared: beside.reduce((sum, { rate = 0 }) => sum + rate, shared), pinned };
+    });
+    return new Retries(graph, flowing, (source) => rerated(this.hopsOf(source) ?? []));
+  });
 
   /** The hops with the retries that happen anyway. A storm is an outage, and has no figures. */
   steady(hops: readonly Hop[]): readonly Hop[] {
@@ -72,7 +86,12 @@ export class Retries {
   /** The rate of a source below which all retries fit, so that a storm ends. Other sources with retries fall in proportion. */
   recoveryRateOf(source: Source): number {
     const factors = [...visitsOf(this.graph, this.hopsOf(source) ?? []).values()].flatMap(({ station, utilization }) => {
-      const shareOf = (rateOf: (each: Source) => number): number => utilizationOf(this.graph, station.nodes, this.ratesOn(station, rateOf));
+      const shareOf = (rateOf: (each: Source) => number): number =>
+        utilizationOf(
+          this.graph,
+          station.nodes,
+          this.ratesOn(station, (each) => (each.retries > 0 ? rateOf(each) : 0)),
+        );
       const heaviest = shareOf((each) => attemptRate(each, 1));
       return heaviest > 0 ? (1 - utilization + shareOf(({ rate }) => rate)) / heaviest : [];
     });
@@ -83,21 +102,18 @@ export class Retries {
 
   /** @param added the retries of each source per second. */
   private attemptsAt(added: ReadonlyMap<Source, number>): Attempts {
-    const known = new Map<readonly Hop[], readonly Hop[]>();
     const late = new Map<Source, number>();
     const hasRetries = [...added.values()].some((rate) => rate > 0);
-    const loadedStation = (station: Station): Station => {
+    const withRetries = withStations((station) => {
       const { shared, pinned } = this.ratesOn(station, (source) => added.get(source) ?? 0);
-      const rates = { shared: station.shared + shared, pinned: station.pinned + pinned };
-      return { ...station, ...rates, behind: station.behind.map(loaded), ...(shared + pinned > 0 && { hasRetries: true }) };
-    };
-    const loadedHop = (hop: Hop): Hop => {
-      if (hop.kind === 'external') return hop;
-      if (hop.kind === 'station') return loadedStation(hop);
-      if (hop.kind === 'service') return { ...hop, hops: loaded(hop.hops) };
-      return { ...hop, hops: loaded(hop.hops), cache: hop.cache && { ...hop.cache, station: loadedStation(hop.cache.station) } };
-    };
-    const loaded = (hops: readonly Hop[]): readonly Hop[] => (hasRetries ? getOrInsert(known, hops, () => hops.map(loadedHop)) : hops);
+      return {
+        ...station,
+        shared: station.shared + shared,
+        pinned: station.pinned + pinned,
+        ...(shared + pinned > 0 && { hasRetries: true }),
+      };
+    });
+    const loaded = (hops: readonly Hop[]): readonly Hop[] => (hasRetries ? withRetries(hops) : hops);
     const hopsOf = (source: Source): readonly Hop[] => loaded(this.hopsOf(source) ?? []);
     return {
       loaded,
@@ -112,7 +128,7 @@ export class Retries {
     return chanceBeyond(new Latency(this.graph, hops, clients).delay, timeout);
   }
 
-  /** What the sources with retries send to some nodes. Needs whose nodes overlap count in full. */
+  /** What the sources send to some nodes. Needs whose nodes overlap count in full. */
   private ratesOn(station: Station, rateOf: (source: Source) => number): Rates {
     const uses = getOrInsert(this.usesAt, keyOfStation(station), () => [
       ...new Set(station.nodes.flatMap((node) => this.usesByNode().get(node) ?? [])),
@@ -122,13 +138,27 @@ export class Retries {
   }
 
   private readonly usesByNode = once((): ReadonlyMap<number, readonly Use[]> => {
-    const uses = this.retrying.flatMap((source) =>
+    const uses = this.flowing.flatMap((source) =>
       [...visitsOf(this.graph, this.hopsOf(source) ?? []).values()].map((visit): Use => [source, visit]),
     );
     const byNode = new Map<number, Use[]>();
     for (const use of uses) for (const node of use[1].station.nodes) getOrInsert(byNode, node, () => []).push(use);
     return byNode;
   });
+}
+
+/** Returns a function that changes every station of some hops. Lists that were shared stay shared. */
+function withStations(change: (station: Station) => Station): (hops: readonly Hop[]) => readonly Hop[] {
+  const known = new Map<readonly Hop[], readonly Hop[]>();
+  const ofStation = (station: Station): Station => ({ ...change(station), behind: station.behind.map(ofAll) });
+  const ofHop = (hop: Hop): Hop => {
+    if (hop.kind === 'external') return hop;
+    if (hop.kind === 'station') return ofStation(hop);
+    if (hop.kind === 'service') return { ...hop, hops: ofAll(hop.hops) };
+    return { ...hop, hops: ofAll(hop.hops), cache: hop.cache && { ...hop.cache, station: ofStation(hop.cache.station) } };
+  };
+  const ofAll = (hops: readonly Hop[]): readonly Hop[] => getOrInsert(known, hops, () => hops.map(ofHop));
+  return ofAll;
 }
 
 function attemptRate({ rate, retries }: Source, late: number): number {

@@ -2,7 +2,7 @@ import type { Operators } from '../../../analysis/assess/index.ts';
 import type { ServiceGraph, Source } from '../../../analysis/services/graph.ts';
 import { timeoutsInQueue } from '../../../analysis/services/traffic/congestion.ts';
 import { type Hop, Hops, type Station } from '../../../analysis/services/traffic/hops.ts';
-import { poolsBehind } from '../../../analysis/services/traffic/pools.ts';
+import { statedPools } from '../../../analysis/services/traffic/pools.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { Heap } from '../../../base/heap.ts';
 import { Random } from '../../../base/random.ts';
@@ -56,11 +56,6 @@ export const mostRequests: number = 3_000_000;
 export function requestRateOf(graph: ServiceGraph): number {
   const stated = statedPools(graph).map(({ rate = 0 }) => rate);
   return [...(graph.traffic?.sources ?? []).map(({ rate }) => rate), ...stated].reduce((sum, rate) => sum + rate, 0);
-}
-
-function statedPools(graph: ServiceGraph): Pool[] {
-  const pools = [...graph.components.keys()].flatMap((component) => poolsBehind(graph, component).map(({ pool }) => pool));
-  return [...new Set(pools)].filter(({ rate }) => rate !== undefined);
 }
 
 export class Requests {
