@@ -40,7 +40,15 @@ import type { ProveParams } from '../src/output/editor-api/proof-view.ts';
 import { completion } from './completion/completion.ts';
 import { incomingCalls, outgoingCalls, prepareCallHierarchy } from './features/call-hierarchy.ts';
 import { checkWorkspace } from './features/check-workspace.ts';
-import { codeActions, findFixesAt, fixesPatienceMs, lacksFix, riskActions, simulationActions } from './features/code-actions.ts';
+import {
+  codeActions,
+  findFixesAt,
+  fixesPatienceMs,
+  lacksFix,
+  repairActions,
+  riskActions,
+  simulationActions,
+} from './features/code-actions.ts';
 import { codeLenses, withoutIcons } from './features/code-lenses.ts';
 import { definition } from './features/definition.ts';
 import { foldingRanges } from './features/folding.ts';
@@ -254,7 +262,8 @@ connection.onCodeAction(
     const acceptances = riskActions(session, uri, range);
     // Fixes for findings take priority and are returned without waiting for a quorum search.
     const changes = fixes.length > 0 ? fixes : await quorumFixes.at(uri, range, isAsked ? fixesPatienceMs : undefined);
-    return [...changes, ...acceptances, ...(client.isExtension ? simulationActions(session, uri, range) : [])];
+    const ownCommands = client.isExtension ? [...repairActions(session, uri, range), ...simulationActions(session, uri, range)] : [];
+    return [...changes, ...acceptances, ...ownCommands];
   }),
 );
 connection.languages.inlayHint.on(
@@ -313,6 +322,10 @@ connection.onRequest(
   answer((params: DetailsParams) => details(analysis, params)),
 );
 connection.onRequest(requests.libraryText, ({ uri }: LibraryTextParams): LibraryTextResult => workspace.text(uri) ?? '');
+connection.onRequest(
+  requests.repair,
+  answer(async ({ uri }: { readonly uri: string }, token) => (await import('./features/repair.ts')).repair(session, uri, token)),
+);
 connection.onRequest(
   requests.checkWorkspace,
   answer((): CheckWorkspaceResult => checkWorkspace(session)),

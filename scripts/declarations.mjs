@@ -7,6 +7,7 @@ import { join } from 'node:path';
 const files = {
   'apps/api/index': 'cjs',
   'base/recovery-row': 'cjs',
+  'base/repair': 'cjs',
   'base/replay': 'cjs',
   'output/report/json-report': 'cjs',
   'apps/langium/index': 'js',

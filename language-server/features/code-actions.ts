@@ -5,7 +5,7 @@ import { predicateOf } from '../../src/base/outcomes.ts';
 import { type LineIndex, spanNear } from '../../src/base/source.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
-import { simulateCommand } from '../../src/output/editor-api/messages.ts';
+import { repairCommand, simulateCommand } from '../../src/output/editor-api/messages.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
 import { predictionText } from '../../src/output/report/replay-words.ts';
 import { replayable } from '../../src/pipeline/replay/replays.ts';
@@ -46,6 +46,13 @@ export function simulationActions(session: Session, uri: string, range: Range): 
     const command = { title, command: simulateCommand, arguments: [params] };
     return { title, kind: CodeActionKind.QuickFix, command, diagnostics: diagnostic && [diagnostic] };
   });
+}
+
+/** The search for a repair only starts when the user asks for it. */
+export function repairActions(session: Session, uri: string, range: Range): CodeAction[] {
+  if (!replayable(findingsAt(session, uri, range)).some(({ severity }) => severity === 'error')) return [];
+  const title = 'Repair the whole system…';
+  return [{ title, kind: CodeActionKind.QuickFix, command: { title, command: repairCommand, arguments: [uri] } }];
 }
 
 /** The fixes that accept the risks in a range. */

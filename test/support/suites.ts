@@ -13,6 +13,8 @@ const long = [
   'test/assess/witnesses.test.ts',
   'test/systems/runs.test.ts',
   'test/systems/reference.test.ts',
+  'test/repair/spoiled.test.ts',
+  'test/repair/repair.test.ts',
   'test/replay/findings.test.ts',
   'test/load/agreement.test.ts',
   'test/load/design.test.ts',

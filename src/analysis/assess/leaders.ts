@@ -5,7 +5,7 @@ import { componentAt, componentsIn, leavesOf, withLeaderNeeds } from '../service
 import type { Gap, Verdicts } from './assessment.ts';
 import type { CutOffFaults } from './faults.ts';
 import { unplacedNodes } from './gaps/unplaced-nodes.ts';
-import { needsRelays } from './needs/needed-nodes.ts';
+import { needsRelays, nodesBehind } from './needs/needed-nodes.ts';
 import type { Survivals } from './needs/survival.ts';
 import { failuresIn } from './needs/what-if.ts';
 
@@ -26,7 +26,10 @@ export function unreadyLeaders(survivals: Survivals, origin: number, model: CutO
       }
       isOpen ||= breach !== null || componentsIn(graph, needs).some((need) => survivals.of(need, spared).kind !== 'holds');
     }
-    const hasOtherFaults = model?.cuts !== undefined || model?.budgets.some(({ kind }) => kind === 'partition' || kind === 'timing');
+    const involved = new Set([...candidates, ...nodes, ...componentsIn(graph, needs).flatMap((need) => [...nodesBehind(graph, need)])]);
+    const canCutOff = (budget: Budget): boolean =>
+      budget.kind === 'partition' || (budget.kind === 'timing' && budget.nodes.some((node) => involved.has(node)));
+    const hasOtherFaults = model?.cuts !== undefined || model?.budgets.some(canCutOff);
     const isUnplaced = model !== null && nodes.some((node) => unplacedNodes(system, model).has(node));
     const hasOtherLeaders = componentsIn(graph, needs).some((need) => withLeaderNeeds(graph, need).length > 0);
     isOpen ||= hasOtherFaults || hasOtherLeaders || isUnplaced || needsRelays(system, [...new Set([...candidates, ...nodes])]);

@@ -1,11 +1,10 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { Report } from '../../output/report/json-report.ts';
 import { defaultLimits } from '../../pipeline/api.ts';
 
 /** A call of the API. The worker validates the arguments, because callers in JavaScript can pass anything. */
 export interface ApiCall {
-  readonly name: 'check' | 'simulate' | 'explore';
+  readonly name: 'check' | 'simulate' | 'explore' | 'repair';
   readonly sources: readonly unknown[];
   readonly options: unknown;
 }
@@ -14,7 +13,11 @@ export interface ApiCall {
 export type ApiAnswer = { readonly json: string } | { readonly usage: string };
 
 /** Settles only once the worker and all its own workers have ended. */
-export async function callInWorker(name: ApiCall['name'], sources: readonly unknown[], given: { signal?: unknown }): Promise<Report> {
+export async function callInWorker<Answer>(
+  name: ApiCall['name'],
+  sources: readonly unknown[],
+  given: { signal?: unknown },
+): Promise<Answer> {
   if (typeof given !== 'object' || given === null) throw failure('DSYS_USAGE', 'the options must be an object');
   const { signal, ...options } = given;
   if (signal !== undefined && !(signal instanceof AbortSignal)) throw failure('DSYS_USAGE', '`signal` must be an AbortSignal');
@@ -32,7 +35,7 @@ export async function callInWorker(name: ApiCall['name'], sources: readonly unkn
   });
   signal?.removeEventListener('abort', abort);
   signal?.throwIfAborted();
-  if ('json' in outcome) return JSON.parse(outcome.json) as Report;
+  if ('json' in outcome) return JSON.parse(outcome.json) as Answer;
   if ('usage' in outcome) throw failure('DSYS_USAGE', outcome.usage);
   if (outcome.code !== 'ERR_WORKER_OUT_OF_MEMORY') throw outcome;
   throw failure('DSYS_MEMORY', `dsys needs more than ${defaultLimits.memoryMb} MB for this call; pass fewer files, or ask for fewer runs`);

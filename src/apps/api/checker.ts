@@ -1,4 +1,6 @@
 import type { Finding } from '../../base/finding.ts';
+import type { Repair } from '../../base/repair.ts';
+import { counted } from '../../base/units.ts';
 import type { CheckedFile } from '../../language/frontend/check-file.ts';
 import { nodeLibrary } from '../../language/frontend/node-library.ts';
 import { nearest } from '../../language/frontend/suggestions.ts';
@@ -18,6 +20,7 @@ import { severitiesFor } from './configuration.ts';
 import { UsageError } from './exit-code.ts';
 import { displayPath, readImported, readNamed, repositoryPath } from './files.ts';
 import { installed } from './installation.ts';
+import type { Monitor } from './monitor.ts';
 import type { Results } from './results.ts';
 
 /** Where a command's files are read from. */
@@ -78,6 +81,17 @@ export class Checker {
   /** `effort` multiplies the work limits of searches. The default is higher than in the editor, where checks run as the user types. */
   check(uri: string, effort = thorough, fixes = true): CheckReport {
     return checkFile(this.workspace, uri, { constants: this.constants, effort, fixes, severities: severitiesFor(uri) });
+  }
+
+  /** Null if it is interrupted. `text` is the file as it is stored. */
+  async repair(uri: string, text: string, monitor: Monitor): Promise<Repair | null> {
+    const { repairOf } = await import('../../pipeline/repair/repair.ts');
+    const steps = repairOf(this.workspace, uri, text, severitiesFor(uri));
+    for (let [step, count] = [steps.next(), 1]; ; step = steps.next()) {
+      if (step.done) return step.value;
+      monitor.progress.update(`repairing ${displayPath(uri)} (${counted(count++, 'version')} tried)`);
+      if (await monitor.isInterrupted()) return null;
+    }
   }
 
   /** Checks the syntax, names and types of another version of a file. A URI in the same folder keeps relative imports working. */

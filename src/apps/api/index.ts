@@ -4,9 +4,11 @@
  * Each call gets a worker thread of its own, which runs the same functions as the command line (`worker.ts`). Even a check
  * evaluates the specification's code and fills caches, so this keeps both out of the host: it never loads the bundle.
  */
+import type { Repair } from '../../base/repair.ts';
 import type { Report } from '../../output/report/json-report.ts';
 import { callInWorker } from './call.ts';
 
+export type * from '../../base/repair.ts';
 export type * from '../../output/report/json-report.ts';
 
 /** The path of a file, or a text with the path from which its imports are resolved. The file needn't exist then. */
@@ -50,6 +52,11 @@ export interface ExploreOptions extends CheckOptions {
 /** Finds problems in specifications, like `dsys check`. A path can also name a folder or be a pattern. */
 export function check(sources: Source | readonly Source[], options: CheckOptions = {}): Promise<Report> {
   return callInWorker('check', Array.isArray(sources) ? sources : [sources], options);
+}
+
+/** Finds the smallest changes that meet all goals of a file, like `dsys check --fix --dry-run`. It writes nothing. */
+export function repair(source: Source, options: Pick<CheckOptions, 'signal'> = {}): Promise<Repair> {
+  return callInWorker('repair', [source], options);
 }
 
 /** Simulates the scenarios of a file, like `dsys run`. */

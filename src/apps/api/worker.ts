@@ -11,7 +11,7 @@ import { checkFiles } from './check.ts';
 import { Checker } from './checker.ts';
 import { UsageError } from './exit-code.ts';
 import { exploreFile } from './explorations.ts';
-import { collectFiles, singleFile, withText } from './files.ts';
+import { collectFiles, readNamed, singleFile, withText } from './files.ts';
 import { maxSeed } from './max-seed.ts';
 import type { Monitor } from './monitor.ts';
 import { Results } from './results.ts';
@@ -56,9 +56,7 @@ export async function answerCall(): Promise<void> {
   const answer = (message: ApiAnswer): void => parentPort?.postMessage(message);
   try {
     const checker = checkerOf(call);
-    const results = await perform(call, checker);
-    const report = results.withRanFile(results.report());
-    answer({ json: renderJson(report, new SourceLocator(checker.sources)) });
+    answer({ json: await perform(call, checker) });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     answer({ usage: error.message });
@@ -75,21 +73,27 @@ function checkerOf(call: ApiCall): Checker {
   return new Checker([...new Set(uris)]);
 }
 
-async function perform(call: ApiCall, checker: Checker): Promise<Results> {
+async function perform(call: ApiCall, checker: Checker): Promise<string> {
+  const jsonOf = (results: Results): string => renderJson(results.withRanFile(results.report()), new SourceLocator(checker.sources));
   switch (call.name) {
+    case 'repair': {
+      valid(z.strictObject({}), call.options, 'options');
+      const [uri = ''] = checker.uris;
+      return JSON.stringify(await checker.repair(uri, readNamed(uri), silent));
+    }
     case 'check': {
       checker.override(valid(checkOptions, call.options, 'options').set);
       const results = new Results('check');
       await checkFiles(silent, checker, results);
-      return results;
+      return jsonOf(results);
     }
     case 'simulate': {
       const options = valid(simulateOptions, call.options, 'options');
-      return withWorkers(options.jobs, (pool) => simulateFile(silent, pool, checker, options));
+      return jsonOf(await withWorkers(options.jobs, (pool) => simulateFile(silent, pool, checker, options)));
     }
     case 'explore': {
       const options = valid(exploreOptions, call.options, 'options');
-      return withWorkers(options.jobs, (pool) => exploreFile(silent, pool, checker, options));
+      return jsonOf(await withWorkers(options.jobs, (pool) => exploreFile(silent, pool, checker, options)));
     }
   }
 }

@@ -34,6 +34,7 @@ import {
   documentFormats,
   type ExploreOptions,
   type ExportOptions,
+  type FixOptions,
   type FmtOptions,
   type ImportOptions,
   type InitOptions,
@@ -106,8 +107,11 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
     settable(reported(watched(command)))
       .description('find problems in files')
       .argument('[path...]', specifications)
-      .action(async (paths: string[], options: CommonOptions & Watched) => {
+      .addOption(new Option('--fix', 'make the smallest changes that meet all goals').conflicts(['watch', 'set']))
+      .addOption(new Option('--dry-run', 'with --fix, print the changes as a diff and write nothing').conflicts('watch'))
+      .action(async (paths: string[], options: CommonOptions & Watched & FixOptions) => {
         if (options.watch) await (await import('./watch.ts')).watch(terminal, paths);
+        else if (options.fix || options.dryRun) await (await import('./commands/fix.ts')).fix(terminal, paths, options);
         else await (await import('./commands/check.ts')).check(terminal, paths, options);
       });
   },

@@ -34,6 +34,11 @@ export interface Watched {
   readonly watch: boolean;
 }
 
+export interface FixOptions {
+  readonly fix?: boolean;
+  readonly dryRun?: boolean;
+}
+
 export const diffDocumentFormats = ['json', 'markdown'] as const;
 export const commentHosts = ['github', 'gitlab'] as const;
 export type CommentHost = (typeof commentHosts)[number];

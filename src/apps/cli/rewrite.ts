@@ -1,4 +1,19 @@
-import { closeSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  closeSync,
+  fstatSync,
+  ftruncateSync,
+  openSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  type Stats,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { decodeText } from '../../base/decode-text.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { outFailure } from './out-file.ts';
@@ -18,8 +33,8 @@ const encoders: readonly ((text: string) => Buffer)[] = [
 ];
 
 /**
- * Replaces a file's text in place, which preserves its encoding, owner, mode and links. If the write fails, for example
- * on a full disk, the old text is restored.
+ * Replaces a file's text, and preserves its encoding, owner, mode and links. If the write fails, for example on a full disk, the old
+ * text stays.
  */
 export function rewrite(path: string, before: string, text: string): void {
   const old = readFileSync(path);
@@ -31,6 +46,7 @@ export function rewrite(path: string, before: string, text: string): void {
   let file: number | undefined;
   try {
     file = openSync(path, 'r+');
+    if (replace(realpathSync(path), fstatSync(file), encode(text))) return;
     try {
       overwrite(file, encode(text));
     } catch (error) {
@@ -41,6 +57,22 @@ export function rewrite(path: string, before: string, text: string): void {
     throw outFailure(path, '', error);
   } finally {
     if (file !== undefined) closeSync(file);
+  }
+}
+
+/** Writes a new file and renames it, so that nobody ever sees a part of it. Returns false if the new one can't be just like the old. */
+function replace(path: string, { nlink, mode, uid, gid }: Stats, bytes: Buffer): boolean {
+  if (nlink > 1) return false;
+  const temporary = join(dirname(path), `.${basename(path)}.${process.pid}`);
+  try {
+    writeFileSync(temporary, bytes, { flag: 'wx', mode: 0o600, flush: true });
+    chownSync(temporary, uid, gid);
+    chmodSync(temporary, mode);
+    renameSync(temporary, path);
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') rmSync(temporary, { force: true });
+    return false;
   }
 }
 

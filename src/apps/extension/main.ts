@@ -11,6 +11,7 @@ import { registerExport } from './export.ts';
 import { registerLibraryContent } from './library-content.ts';
 import { startOnDemand } from './on-demand.ts';
 import { registerProve } from './prove.ts';
+import { registerRepair } from './repair.ts';
 import { type FinishedRun, registerRun } from './run.ts';
 import { RunPanel } from './run-panel.ts';
 import { Server } from './server.ts';
@@ -47,6 +48,7 @@ export function activate(context: vscode.ExtensionContext): DsysApi {
     registerExport(server, panel),
     registerDebugger(server, panel),
     registerCheckWorkspace(server),
+    registerRepair(server),
     registerAgentTools(context),
     registerStatus(server),
     registerValuesAtCursor(panel),

@@ -23,6 +23,7 @@ export const requests = {
   exportRun: 'dsys/exportRun',
   evaluate: 'dsys/evaluate',
   prove: 'dsys/prove',
+  repair: 'dsys/repair',
 } as const;
 
 /** `initializationOptions` of the VS Code extension. */
@@ -55,6 +56,9 @@ export const proveCommand = 'dsys.prove';
 
 /** The command of the code action that simulates a finding (params: FailureScenarioParams). Only the extension has it. */
 export const simulateCommand = 'dsys.simulateFailure';
+
+/** The extension's command that repairs a file (argument: its URI). `dsys/repair` takes `{ uri }`, and answers with a `Repair`. */
+export const repairCommand = 'dsys.repair';
 
 /** URI scheme under which the VS Code extension shows the built-in library's files, read-only. */
 export const libraryScheme = 'dsys-library';

@@ -40,6 +40,12 @@ function reliedOnBy(design: Design, service: string): Set<string> {
 /** The design without the parts that a service can't come to rely on under any plan, and without the traffic that can't reach the rest. */
 export function partOf(design: Design, service: string): Design {
   const relied = reliedOnBy(design, service);
+  // Other services can move their load and their writes onto a standby.
+  if (
+    design.standbys.some(({ name }) => relied.has(name)) &&
+    allLines(design).some(({ need }) => leavesOf(need).some((leaf) => 'rate' in leaf))
+  )
+    return design;
   const kept = <Part extends { name: string }>(parts: readonly Part[]) => parts.filter(({ name }) => relied.has(name));
   return {
     ...design,

@@ -106,8 +106,9 @@ export function coursesOf(layout: Layout, disaster: Disaster, best: Reading = 'h
       Math.max(...(met.length > 0 ? met : [chosen]).map((side) => side.time(service)[bound]));
     const [sure, possible] = [sidesWith('high'), sidesWith('low')];
     const times = [sure, possible].flatMap((met) => [slowest('low', met), slowest('high', met)]);
-    // A product can stop for reasons that the reference doesn't know, and then its side no longer counts.
-    if (layout.design.deployments.some(isProduct)) times.push(Math.min(...sides.map((side) => side.time(service).low)));
+    // A product or a load can stop it for reasons that the reference doesn't know, and then its side no longer counts.
+    if (layout.design.deployments.some(isProduct) || layout.design.traffic.length > 0)
+      times.push(Math.min(...sides.map((side) => side.time(service).low)));
     // After a takeover, the service may have to follow the store to the other side.
     const time = rangeOf(...times, ...(chosen.hasTakeover ? [Math.max(...times, chosen.time(service).high)] : []));
     const losses = (possible.length > 0 ? sides : [chosen]).map((side) => side.loss(service));

@@ -149,7 +149,8 @@ export class Play {
     for (;;) {
       const serving = this.serving(true);
       const mayStart = ({ name, startsAfter }: Part) => this.idle.has(name) || this.areMet(startsAfter, serving);
-      const canStart = (part: Part) => stopped.has(part.name) && !this.isBroken(part) && this.hasNeeds(part, serving) && mayStart(part);
+      const canStart = (part: Part) =>
+        stopped.has(part.name) && !this.isBroken(part) && this.hasNeeds(part, serving, true) && mayStart(part);
       const starters = parts.filter(canStart);
       if (starters.length === 0) return serving;
       for (const { name } of starters) stopped.delete(name);
@@ -217,10 +218,11 @@ export class Play {
     return route?.kind === 'promote' ? this.holderOf(route.standby) : hostOf(store, route);
   }
 
-  private hasNeeds({ needs, leaderNeeds, deployment }: Part, view: View): boolean {
+  /** @param isToRun whether it only has to run, for which its leader needn't work. */
+  private hasNeeds({ needs, leaderNeeds, deployment }: Part, view: View, isToRun = view === this.alive): boolean {
     if (deployment === undefined) return this.areMet(needs, view);
     const { name, protocol } = deployment;
-    const canLead = this.areMet(leaderNeeds, view) || (view === this.alive && this.either(true, false));
+    const canLead = this.areMet(leaderNeeds, view) || (isToRun && this.either(true, false));
     if (this.isRenewed(name)) return canLead && this.areMet(this.layout.declaredNeeds(name, ['needs', 'verifies']), view);
     const members = this.nodesOf(name);
     const hasQuorum = members.filter(view.isUp).length >= protocols[protocol].quorum(members.length);

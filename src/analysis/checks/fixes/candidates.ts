@@ -158,6 +158,9 @@ function isWrittenRange(code: SystemCode, deployment: Deployment, name: string):
 /** Further values for numbers that may have to grow many times over, such as a number of confirmations. */
 const roundNumbers = [30, 35, 40, 45, 50, 60, 70, 80, 100, 120, 150, 200, 300, 500, 1000];
 
+/** Further values for numbers that may have to shrink many times over, such as a number of attempts. */
+const smallNumbers = [20, 10, 5, 3, 2, 1];
+
 /** A smaller fraction is taken to be an accepted risk rather than a share. Raising it would only accept more risk. */
 const minShare = 0.05;
 
@@ -193,7 +196,9 @@ function* otherValues(value: Value, type: Type): Generator<OtherValue> {
     }
     if (type.kind === 'Int') {
       const larger = roundNumbers.filter((number) => number > value + maxAdded);
-      for (const [at, changed] of larger.entries()) yield { value: changed, text: String(changed), cost: maxAdded + at + 1 };
+      const smaller = smallNumbers.filter((number) => number < value - maxAdded);
+      for (const [at, changed] of [...larger, ...smaller].entries())
+        yield { value: changed, text: String(changed), cost: maxAdded + at + 1 };
     }
   }
   if (type.kind === 'Duration' && typeof value === 'number' && value > 0) {

@@ -2,6 +2,7 @@ import { ifDecided } from '../../../base/work.ts';
 import { pluralOf, sharedNoun, zonesOfBudget, zonesPhrase } from '../../../language/model/domains.ts';
 import type { System } from '../../../language/model/system.ts';
 import { serviceGraphOf, targetsOf } from '../../assess/index.ts';
+import { primaryOf } from '../../services/stores.ts';
 import { Outage } from '../../services/what-if.ts';
 import { isStaked } from './stake-moves.ts';
 
@@ -16,8 +17,12 @@ const maxNodes = 30;
 /** Whether a service or deployment survives the loss of the nodes `before`, and stops after the change with that of the nodes `after`. */
 function becomesFatal(original: System, before: readonly number[], tried: System, after: readonly number[]): boolean {
   const found = ifDecided(() => {
-    const now = new Outage(serviceGraphOf(tried), { nodes: after });
-    const stopped = [...Array(original.services.length + original.deployments.length).keys()].filter((each) => !now.isUp(each));
+    const graph = serviceGraphOf(tried);
+    const now = new Outage(graph, { nodes: after });
+    // A standby has to be somewhere, and only counts through the services that use it.
+    const stopped = [...Array(original.services.length + original.deployments.length).keys()].filter(
+      (each) => !now.isUp(each) && primaryOf(graph, each) === each,
+    );
     const then = stopped.length > 0 && new Outage(serviceGraphOf(original), { nodes: before });
     return then && stopped.some((each) => then.isUp(each));
   });

@@ -18,7 +18,11 @@ import { channelEdits } from './zone-channels.ts';
  */
 export function* placementFixes(code: SystemCode, system: System, group: NodeGroup, model: FaultModel | null): Generator<FixCandidate> {
   if (group.placementSpan === null || zonesAreNodeSets(code)) return;
-  const deal = roundRobinPlacement(system, zonesThatFail(system, model), group);
+  const deal = roundRobinPlacement(
+    system,
+    zonesThatFail(system, model).toSorted((a, b) => a - b),
+    group,
+  );
   for (let added = 0; added <= maxAdded; added++) {
     const zones = deal(group.size + added);
     if (!canSpread(group, zones, added)) return;
@@ -66,7 +70,11 @@ export function* zoneFixes(code: SystemCode, system: System, group: NodeGroup, m
     grown = withZone(grown, name, last.parent, budget.targetsSpan);
     const larger = { system: grown, names: [...names] };
     const outages = [...budget.zones, ...names.map((_, i) => system.zones.length + i)];
-    const deal = roundRobinPlacement(grown, outages, group);
+    const deal = roundRobinPlacement(
+      grown,
+      outages.toSorted((a, b) => a - b),
+      group,
+    );
     for (let added = 0; added <= maxAddedWithZones; added++) {
       const zones = deal(group.size + added);
       if (!canSpread(group, zones, added)) break;
@@ -121,7 +129,7 @@ function wholeOf({ name, attributes }: NodeGroup): string {
   return haveWeights(attributes.weights) ? `the weight of \`${name}\`` : `\`${name}\``;
 }
 
-function haveWeights(weights: readonly number[]): boolean {
+export function haveWeights(weights: readonly number[]): boolean {
   return weights.some((weight) => weight !== weights[0]);
 }
 
@@ -143,7 +151,7 @@ function balanced(weights: readonly number[], places: number): number[] {
  * and within each of them over its leaf zones. Nodes with unequal weights are balanced by weight. The result is
  * shortened to its repeating part.
  */
-function roundRobinPlacement(
+export function roundRobinPlacement(
   system: System,
   outages: readonly number[],
   { attributes: { weights } }: NodeGroup,
@@ -152,7 +160,7 @@ function roundRobinPlacement(
     for (let at = zone; at >= 0; at = system.zones[at]?.parent ?? -1) if (at === outer) return true;
     return false;
   };
-  const listed = [...new Set(outages)].sort((a, b) => a - b);
+  const listed = [...new Set(outages)];
   const outermost = listed.filter((zone) => !listed.some((other) => other !== zone && isWithin(zone, other)));
   const innermost = system.zones.filter((zone) => !system.zones.some((other) => other.parent === zone.index)).map((zone) => zone.index);
   const inside = outermost.map((zone) => innermost.filter((leaf) => isWithin(leaf, zone)));

@@ -49,6 +49,16 @@ export function agentServer(): McpServer {
     (given, { mcpReq }) => report('check', given, mcpReq.signal),
   );
   server.registerTool(
+    'repair',
+    {
+      title: 'Repair a distributed system',
+      description: 'Find the smallest changes to placement, counts and settings that meet all goals. Returns a diff, and writes nothing.',
+      annotations,
+      inputSchema: z.object(source),
+    },
+    (given, { mcpReq }) => run(['check', '--fix', '--dry-run'], given, mcpReq.signal),
+  );
+  server.registerTool(
     'analyze',
     {
       title: 'Analyze a distributed system',

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { withEdits } from '../../../base/edits.ts';
 import { jsonText } from '../../../base/printable.ts';
 import { counted } from '../../../base/units.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
@@ -105,9 +106,7 @@ function fix(terminal: Terminal, uri: string, path: string, text: string, { edit
   }
   if (isInput(uri)) throw new UsageError("can't change standard input; name a file");
   if (edits.some(({ span }) => span.uri !== uri)) throw new UsageError(`didn't change ${path}: its quorums are in another file`);
-  const changed = [...edits]
-    .sort((a, b) => b.span.start - a.span.start)
-    .reduce((before, edit) => before.slice(0, edit.span.start) + edit.text + before.slice(edit.span.end), text);
+  const changed = withEdits(text, edits);
   if (changed !== text) rewrite(fileURLToPath(uri), text, changed);
   terminal.complain(`dsys: ${path}: ${changed === text ? 'already has these quorums' : `replaced ${replaces.join(' and ')}`}\n`);
 }

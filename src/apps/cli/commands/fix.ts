@@ -1,0 +1,47 @@
+import { fileURLToPath } from 'node:url';
+import { printable } from '../../../base/printable.ts';
+import type { Repair } from '../../../base/repair.ts';
+import { lineDiff } from '../../../output/report/line-diff.ts';
+import { repairLines } from '../../../output/report/repair-words.ts';
+import { Checker } from '../../api/checker.ts';
+import { ExitCode, UsageError } from '../../api/exit-code.ts';
+import { collectFiles, displayPath, isInput, readNamed } from '../../api/files.ts';
+import type { CommonOptions, FixOptions } from '../options.ts';
+import { rewrite } from '../rewrite.ts';
+import type { Terminal } from '../terminal.ts';
+import { check } from './check.ts';
+
+/** `dsys check --fix PATH…` repairs the files, and then checks them as they are. With `--dry-run`, it only prints the repairs. */
+export async function fix(terminal: Terminal, paths: readonly string[], options: CommonOptions & FixOptions): Promise<void> {
+  const { dryRun = false, format, report } = options;
+  if (!options.fix) throw new UsageError('--dry-run needs --fix');
+  if (dryRun && (format !== 'text' || report.length > 0))
+    throw new UsageError('--dry-run prints a diff, so it takes no --format or --report');
+  const checker = new Checker(collectFiles(paths, options.stdinFilename));
+  if (!dryRun && checker.uris.some(isInput)) throw new UsageError("can't change standard input; name a file, or add --dry-run");
+  const tell = (text: string): void => (format === 'text' ? terminal.print(printable(text)) : terminal.complain(text));
+  let isSound = true;
+  for (const uri of checker.uris) {
+    const text = readNamed(uri);
+    const repair = await checker.repair(uri, text, terminal);
+    if (repair === null) {
+      terminal.complain(`dsys: interrupted; ${displayPath(uri)} is unchanged\n`);
+      process.exitCode = ExitCode.stopped;
+      return;
+    }
+    const errors = checker.languageErrorsOf(uri);
+    isSound &&= errors === 0 && repair.systems.every(({ outcome }) => outcome === 'sound');
+    if (!dryRun && repair.text !== text) rewrite(fileURLToPath(uri), text, repair.text);
+    if (errors > 0) tell(`${displayPath(uri)} is left alone, because it has errors in its syntax, names or types.\n\n`);
+    tell(textOf(repair, !dryRun, checker.uris.length > 1 ? `${displayPath(uri)}: ` : ''));
+    if (dryRun) terminal.print(lineDiff(displayPath(uri), text, repair.text));
+  }
+  if (!dryRun) return check(terminal, paths, options);
+  if (isSound) tell('Nothing needs a repair.\n');
+  process.exitCode = isSound ? ExitCode.good : ExitCode.specification;
+}
+
+function textOf({ systems }: Repair, isApplied: boolean, prefix: string): string {
+  const paragraphs = systems.map((system) => repairLines(system, isApplied)).filter(({ length }) => length > 0);
+  return paragraphs.map((lines) => `${prefix}${lines.join('\n')}\n\n`).join('');
+}

@@ -1,0 +1,71 @@
+import * as vscode from 'vscode';
+import type { Repair } from '../../base/repair.ts';
+import { repairCommand, requests } from '../../output/editor-api/messages.ts';
+import { repairLines, sizeText } from '../../output/report/repair-words.ts';
+import { fileOf } from './active-file.ts';
+import type { Server } from './server.ts';
+
+const scheme = 'dsys-repair';
+
+/** `dsys.repair`: searches for a repair, shows it beside the file with its reasons, and applies all of it or nothing. */
+export function registerRepair(server: Server): vscode.Disposable {
+  let preview = '';
+  let previews = 0;
+  const show = (name: string, text: string): vscode.Uri => {
+    preview = text;
+    return vscode.Uri.from({ scheme, path: `/${name}`, query: String(++previews) });
+  };
+  return vscode.Disposable.from(
+    vscode.workspace.registerTextDocumentContentProvider(scheme, { provideTextDocumentContent: () => preview }),
+    vscode.commands.registerCommand(repairCommand, async (file?: unknown) => {
+      const uri = fileOf(file);
+      if (uri === undefined) return;
+      const document = await vscode.workspace.openTextDocument(uri);
+      const { version } = document;
+      const repair = await search(server, uri);
+      if (repair === null) return;
+      const lines = repair.systems.flatMap((system) => repairLines(system, false));
+      if (repair.text !== document.getText()) {
+        const comments = lines.flatMap((line) => line.split('\n')).map((line) => `// ${line}\n`);
+        await offer(document, version, repair, show(uri.path.split('/').at(-1) ?? '', `${comments.join('')}${repair.text}`));
+      } else if (lines.length > 0) {
+        await vscode.window.showTextDocument(show('Repair.txt', `${lines.join('\n')}\n`), { viewColumn: vscode.ViewColumn.Beside });
+      } else {
+        const isRead = repair.systems.length > 0;
+        void vscode.window.showInformationMessage(isRead ? 'Nothing needs a repair.' : 'A repair needs a system without language errors.');
+      }
+    }),
+  );
+}
+
+/** Null if it is cancelled. */
+async function search(server: Server, uri: vscode.Uri): Promise<Repair | null> {
+  const options = { location: vscode.ProgressLocation.Notification, title: 'Searching for a repair', cancellable: true };
+  return vscode.window.withProgress(options, (_, token) =>
+    server.request<Repair | null>(requests.repair, { uri: uri.toString() }, token).catch((error: unknown) => {
+      if (token.isCancellationRequested) return null;
+      throw error;
+    }),
+  );
+}
+
+async function offer(document: vscode.TextDocument, version: number, { systems, text }: Repair, preview: vscode.Uri): Promise<void> {
+  await vscode.commands.executeCommand('vscode.diff', document.uri, preview, 'Repair');
+  const sizes = systems.filter(({ outcome }) => outcome === 'repaired').map(sizeText);
+  const choice = await vscode.window.showInformationMessage(`The repair takes ${sizes.join(', and ')}.`, 'Apply');
+  const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs);
+  const isPreview = ({ input }: vscode.Tab): boolean => input instanceof vscode.TabInputTextDiff && input.modified.scheme === scheme;
+  await vscode.window.tabGroups.close(tabs.filter(isPreview));
+  if (choice === undefined) return;
+  if (document.version !== version) {
+    void vscode.window.showWarningMessage('The file has changed since the search, so nothing was applied.');
+    return;
+  }
+  const edit = new vscode.WorkspaceEdit();
+  for (const [at, line] of text.split(/\r?\n/).entries()) {
+    const old = document.lineAt(at);
+    if (old.text !== line) edit.replace(document.uri, old.range, line);
+  }
+  await vscode.workspace.applyEdit(edit);
+  await vscode.window.showTextDocument(document);
+}

@@ -1,0 +1,25 @@
+import type { TextEdit } from '../../base/finding.ts';
+import type { Suspects } from './suspects.ts';
+
+/** Something that the user has chosen and may change: where a group runs and how large it is, a setting, or a backup's schedule. */
+export interface Decision {
+  /** The other values, the nearest first. */
+  readonly options: () => readonly Option[];
+  /** How many rounds later than usual its options are tried. Null if it can't help. */
+  delayFor(suspects: Suspects): number | null;
+}
+
+export interface Option {
+  readonly title: string;
+  /** In the text that the search started from. */
+  readonly edits: readonly TextEdit[];
+  /** How far it is from the written value: the added nodes, or its place among the values of a setting. */
+  readonly distance: number;
+  /** The nodes that it adds, and what they cost. */
+  readonly added?: { readonly nodes: number; readonly cost: number };
+  /** When the search tries it. Null for the values between, which only trim a repair. */
+  readonly round: number | null;
+}
+
+/** The decisions that differ from the text. */
+export type Choice = ReadonlyMap<Decision, Option>;

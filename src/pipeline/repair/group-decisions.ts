@@ -1,0 +1,138 @@
+import { sizeEdits } from '../../analysis/checks/fixes/candidates.ts';
+import { haveWeights, roundRobinPlacement } from '../../analysis/checks/fixes/placement-fixes.ts';
+import type { TextEdit } from '../../base/finding.ts';
+import { uniqueBy } from '../../base/group-by.ts';
+import { spanAfter } from '../../base/source.ts';
+import { counted, listed } from '../../base/units.ts';
+import { isDomain, zonesOfBudget } from '../../language/model/domains.ts';
+import type { NodeGroup, System } from '../../language/model/system.ts';
+import type { GroupCode, SystemCode } from '../../language/model/system-code.ts';
+import type { Decision, Option } from './decision.ts';
+
+/* The size and the placement of a group are one decision, because more nodes often help only in other zones. */
+
+/** Up to this many added nodes, every size gets a round of its own. Further rounds each add a quarter. */
+const smallSteps = 6;
+
+/** A group grows by at most this many nodes, or this many times its size. More members soon stop helping a protocol. */
+const mostAdded = { nodes: 40, times: 3 };
+const mostAddedMembers = { nodes: 9, times: 1 };
+
+/** A large group grows in steps of this share. */
+const finestStep = 0.02;
+
+/** A group that fits in one zone is tried in at most this many. */
+const mostSingleZones = 6;
+
+export function groupDecision(code: SystemCode, system: System, group: NodeGroup): Decision {
+  return {
+    options: () => optionsOf(code, system, group),
+    delayFor: ({ groups }) => (groups.has(group.index) ? 0 : null),
+  };
+}
+
+function optionsOf(code: SystemCode, system: System, group: NodeGroup): Option[] {
+  const written = code.groups[group.index] as GroupCode;
+  const isMovable = written.placement !== null && written.placement.constant === undefined;
+  const spreads = isMovable ? spreadsOf(system, group).map((zones) => roundRobinPlacement(system, zones, group)) : [];
+  // A node without a `cost` counts like the most expensive one.
+  const cost = group.attributes.cost ?? Math.max(0, ...system.groups.map(({ attributes }) => attributes.cost ?? 0));
+  return sizesOf(system, group).flatMap(({ added, round }) => {
+    const size = group.size + added;
+    const resizing = added === 0 ? [] : resize(code, written, group, size);
+    if (resizing === null) return [];
+    const verb = `${added > 0 ? 'Raise' : 'Lower'} \`${group.name}\` from ${group.size} to ${counted(size, 'node')}`;
+    const isAsWritten = (zones: readonly number[]): boolean => sameCounts(dealt(zones, size), dealt(group.placement, size));
+    const placements = uniqueBy(
+      spreads.map((spread) => spread(size)),
+      (zones) => `${dealt(zones, size).sort()}`,
+    );
+    const moves = placements.filter((zones) => !isAsWritten(zones) || (added === 0 && haveWeights(group.attributes.weights)));
+    const moved = moves.map((zones) => {
+      const names = zones.map((zone) => system.zones[zone]?.name ?? '');
+      const places = listed([...new Set(names)]);
+      const alone = zones.length === 1 ? `Move \`${group.name}\` to ${places}` : `Spread \`${group.name}\` evenly over ${places}`;
+      const title = added === 0 ? alone : `${verb}, ${zones.length === 1 ? 'in' : 'spread evenly over'} ${places}`;
+      return { title, edits: [...resizing, place(written, names)] };
+    });
+    const inPlace = added === 0 ? [] : [{ title: verb, edits: resizing }];
+    return [...inPlace, ...moved].map(
+      (option): Option => ({ ...option, distance: Math.abs(added), added: { nodes: added, cost: added * cost }, round }),
+    );
+  });
+}
+
+/** Members with unequal weights stay as many as they are, because nobody has the weight for more. */
+function sizesOf(
+  { deployments }: System,
+  { first, size, attributes }: NodeGroup,
+): { readonly added: number; readonly round: number | null }[] {
+  if (haveWeights(attributes.weights)) return [{ added: 0, round: 0 }];
+  const sizes: { added: number; round: number | null }[] = [];
+  const most = deployments.some(({ members }) => members.includes(first)) && !attributes.capacity ? mostAddedMembers : mostAdded;
+  const step = Math.ceil(size * finestStep);
+  for (let [added, round, next] = [0, 0, 0]; added <= Math.max(most.nodes, most.times * size); added += step) {
+    const isTried = added >= next;
+    if (isTried) next = added < smallSteps * step ? added + step : Math.ceil(added * 1.25);
+    sizes.push({ added, round: isTried ? round++ : null });
+  }
+  // Some products have a fixed number of members.
+  return size > 1 ? sizes.toSpliced(2, 0, { added: -1, round: 2 }) : sizes;
+}
+
+/** Null if an expression computes the size. */
+function resize({ constants }: SystemCode, written: GroupCode, group: NodeGroup, size: number): TextEdit[] | null {
+  if (written.size === null) return [{ span: spanAfter(written.nameSpan), text: `[${size}]` }];
+  if (group.sizeIsLiteral) return size < group.size && group.lastWeight ? null : sizeEdits(group, size);
+  const name = written.size.kind === 'constant' ? written.size.name : null;
+  const value = constants.find((each) => each.name === name)?.value;
+  return value?.kind === 'literal' ? [{ span: value.span, text: String(size) }] : null;
+}
+
+function place({ placement }: GroupCode, names: readonly string[]): TextEdit {
+  const { span, preposition } = placement as NonNullable<GroupCode['placement']>;
+  const zones = names.length === 1 ? `${names}` : `[${names.join(', ')}]`;
+  if (preposition?.word !== 'across') return { span, text: zones };
+  return { span: { uri: span.uri, start: preposition.span.start, end: span.end }, text: `in ${zones}` };
+}
+
+function dealt(placement: readonly number[], size: number): number[] {
+  return Array.from({ length: size }, (_, at) => placement[at % placement.length] ?? -1);
+}
+
+function sameCounts(a: readonly number[], b: readonly number[]): boolean {
+  return `${a.toSorted()}` === `${b.toSorted()}`;
+}
+
+/**
+ * The lists of zones to spread a group over, the nearest first: its own zones, those around them, and all. Only a standby moves away
+ * altogether into zones that no fault model lets fail, because any other group would merely escape the faults.
+ */
+function spreadsOf(system: System, group: NodeGroup): (readonly number[])[] {
+  const zones = system.zones.filter((zone) => !isDomain(zone));
+  const path = (zone: number): number[] => (zone < 0 ? [] : [...path(system.zones[zone]?.parent ?? -1), zone]);
+  const own = new Set(group.placement.flatMap(path));
+  const inside = (parent: number): number[] => {
+    const children = zones.filter((zone) => zone.parent === parent).map(({ index }) => index);
+    return [...children.filter((zone) => own.has(zone)), ...children.filter((zone) => !own.has(zone))];
+  };
+  const regions = inside(-1);
+  const failing = new Set(system.faultModels.flatMap(({ budgets }) => budgets.flatMap(zonesOfBudget)));
+  const canFail = (zone: number): boolean => [...path(zone), ...inside(zone)].some((each) => failing.has(each));
+  const isSpread = (list: readonly number[]): boolean => list.length > 1;
+  const elsewhere = regions.filter((zone) => !own.has(zone) && (canFail(zone) || isStandby(system, group))).slice(0, mostSingleZones);
+  return [
+    [...new Set(group.placement)],
+    ...[regions.filter((zone) => own.has(zone))].filter((list) => list.some((zone) => inside(zone).length > 0)),
+    ...[regions.filter(canFail), regions].filter(isSpread),
+    ...(isStandby(system, group) || group.size === 1 ? elsewhere.map((zone) => [zone]) : []),
+    ...(group.size === 1 ? group.placement.flatMap((zone) => inside(path(zone).at(-2) ?? -2).filter(canFail)).map((zone) => [zone]) : []),
+  ];
+}
+
+function isStandby({ standbys = [], deployments }: System, { name, first }: NodeGroup): boolean {
+  return standbys.some(({ copy }) => {
+    if (copy.kind === 'deployment') return deployments[copy.deployment]?.members.includes(first);
+    return copy.kind === 'group' && copy.group === name;
+  });
+}

@@ -1,0 +1,247 @@
+import type { Finding } from '../../base/finding.ts';
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import { groupBy } from '../../base/group-by.ts';
+import type { ReplayFault } from '../../base/replay.ts';
+import type { Choice, Decision, Option } from './decision.ts';
+import { brokenNeeds, suspectsOf } from './suspects.ts';
+import type { Trial, Trials, Version } from './trials.ts';
+
+/*
+ * A local search that is guided by counterexamples. Each step changes one decision that a witness points to, and the witnesses found so
+ * far tell whether that is progress. If no step is, it goes on from the versions with other problems, since some changes only work in
+ * pairs. The result is then trimmed, and each change that adds nodes is challenged by a search without it.
+ */
+
+/** It yields after each version that it has checked, so that the caller can show progress or stop. */
+export type Steps<Result> = Generator<void, Result, undefined>;
+
+/** The versions that all searches for one system may check. */
+export interface Budget {
+  left: number;
+}
+
+/** What counts against a version. A missed figure counts by its logarithm, and by at most `mostExcess`. */
+const weights = { error: 10, brokenNeed: 4, risk: 3 };
+const mostExcess = 8;
+
+/** A smaller gain is no progress. */
+const leastGain = 0.05;
+
+/** The options of this many rounds are all tried. */
+const nearRounds = 3;
+
+/** The search goes on from at most this many versions that are no progress. */
+const mostDetours = 5;
+
+/** Trimming tries this many nearer distances of an option. */
+const nearerDistances = 2;
+
+export class Search {
+  private readonly witnesses = new Map<string, readonly ReplayFault[]>();
+  private readonly broken = new Map<Trial, Map<string, number>>();
+
+  constructor(
+    private readonly trials: Trials,
+    private readonly decisions: readonly Decision[],
+    private readonly budget: Budget,
+    private readonly mayRisk: boolean,
+  ) {}
+
+  /** The cheapest repair that it finds, or else the version that comes closest. */
+  *run(): Steps<Trial> {
+    const found = yield* this.solve(this.trials.start);
+    if (found.errors.length > 0) return found;
+    let best = yield* this.trim(found);
+    for (const [decision] of best.choice) {
+      const rest = yield* this.try(without(best.choice, decision));
+      if (rest === null || rest.system.nodes.length >= best.system.nodes.length) continue;
+      const rival = yield* this.descend(rest, { ban: { decision, below: best } });
+      if (!this.isAsGood(rival, best)) continue;
+      const trimmed = yield* this.trim(rival);
+      if (compare(trimmed.choice, best.choice) < 0) best = trimmed;
+    }
+    return best;
+  }
+
+  /** The version without one of its changes. */
+  *undone({ choice }: Trial, decision: Decision): Steps<Trial | null> {
+    return yield* this.try(without(choice, decision));
+  }
+
+  private *solve(start: Trial): Steps<Trial> {
+    let best = yield* this.descend(start, {});
+    const seen = new Set([problemsKey(start), problemsKey(best)]);
+    for (let left = mostDetours; left > 0 && best.errors.length > 0 && this.budget.left > 0; left--) {
+      const [detour] = this.ranked(this.trials.all.filter((trial) => !seen.has(problemsKey(trial))));
+      if (detour === undefined) break;
+      const end = yield* this.descend(detour, { isDetour: true });
+      seen.add(problemsKey(detour)).add(problemsKey(end));
+      if (this.scoreOf(end) < this.scoreOf(best) && this.allows(end)) best = yield* this.descend(end, {});
+    }
+    return best;
+  }
+
+  private *descend(start: Trial, limits: Limits): Steps<Trial> {
+    let current = start;
+    while (problemsOf(current).length > 0) {
+      const next = yield* this.step(current, limits);
+      if (next === null) break;
+      current = next;
+    }
+    return current;
+  }
+
+  /** The best change of the first round that has one. Only the decisions whose far options help get the later rounds. */
+  private *step(current: Trial, limits: Limits): Steps<Trial | null> {
+    for (const { replay } of problemsOf(current)) if (replay) this.witnesses.set(JSON.stringify(replay.faults), replay.faults);
+    const moves = this.movesFrom(current, limits);
+    const near = yield* this.bestOf(
+      current,
+      moves.filter(({ round }) => round < nearRounds),
+    );
+    if (near !== null || limits.isDetour) return near;
+    const promising: Move[] = [];
+    for (const far of groupBy(
+      moves.filter(({ round }) => round >= nearRounds),
+      ({ decision }) => decision,
+    ).values()) {
+      const rounds = [...new Set(far.map(({ round }) => round))];
+      const probes = far.filter(({ round }) => round === rounds[1] || round === rounds.at(-1));
+      if (yield* this.bestOf(current, probes)) promising.push(...far);
+    }
+    return yield* this.bestOf(current, promising);
+  }
+
+  private *bestOf(current: Trial, moves: readonly Move[]): Steps<Trial | null> {
+    const isProgress = (trial: Trial): boolean =>
+      this.scoreOf(trial) < this.scoreOf(current) - leastGain && (current.errors.length > 0 || trial.errors.length === 0);
+    for (const [, round] of [...groupBy(moves, (move) => move.round)].sort(([a], [b]) => a - b)) {
+      const tried: Trial[] = [];
+      for (const { decision, option } of round) {
+        if (this.budget.left <= 0) return null;
+        const trial = yield* this.try(new Map([...current.choice, [decision, option]]));
+        if (trial === null) continue;
+        const isDone = problemsOf(trial).length === 0 && trial.doubts <= current.doubts;
+        if (isDone && trial.system.nodes.length <= current.system.nodes.length && this.allows(trial)) return trial;
+        tried.push(trial);
+      }
+      const next = this.ranked(tried.filter(isProgress)).find((trial) => this.allows(trial));
+      if (next) return next;
+    }
+    return null;
+  }
+
+  private movesFrom(current: Trial, { ban }: Limits): Move[] {
+    const suspects = suspectsOf(current.system, problemsOf(current));
+    return this.decisions.flatMap((decision) => {
+      const delay = decision === ban?.decision ? null : decision.delayFor(suspects);
+      if (delay === null) return [];
+      const moves = decision.options().map((option): Move => ({ decision, option, round: (option.round ?? 0) + delay }));
+      const isCheaper = (option: Option): boolean =>
+        !ban || compare(new Map([...current.choice, [decision, option]]), ban.below.choice) < 0;
+      return moves.filter(({ option }) => option.round !== null && isCheaper(option));
+    });
+  }
+
+  /** Takes back every change that isn't needed, and moves the others as near to the written value as they can be. */
+  private *trim(repair: Trial): Steps<Trial> {
+    let best = repair;
+    for (let before: Trial | null = null; before !== best; ) {
+      before = best;
+      for (const decision of before.choice.keys()) best = yield* this.trimmed(best, decision);
+    }
+    return best;
+  }
+
+  private *trimmed(repair: Trial, decision: Decision): Steps<Trial> {
+    const { distance = 0 } = repair.choice.get(decision) ?? {};
+    const nearer = groupBy(
+      decision.options().filter((option) => option.distance < distance),
+      (option) => option.distance,
+    );
+    const options = [...nearer.values()].slice(-nearerDistances).flat();
+    for (const choice of [without(repair.choice, decision), ...options.map((option) => new Map([...repair.choice, [decision, option]]))]) {
+      const trial = yield* this.try(choice);
+      if (trial && trial !== repair && this.isAsGood(trial, repair) && compare(trial.choice, repair.choice) <= 0) return trial;
+    }
+    return repair;
+  }
+
+  private *try(choice: Choice): Steps<Trial | null> {
+    const before = this.trials.count;
+    const trial = this.trials.of(choice);
+    if (this.trials.count === before) return trial;
+    this.budget.left--;
+    yield;
+    return trial;
+  }
+
+  private allows(trial: Trial): boolean {
+    return trial.isHarmless() && (this.mayRisk || !trial.isRisky());
+  }
+
+  private isAsGood(trial: Trial, repair: Trial): boolean {
+    const isSound = trial.errors.length === 0 && trial.risks.length <= repair.risks.length && trial.doubts <= repair.doubts;
+    return isSound && trial.isHarmless() && (!trial.isRisky() || repair.isRisky());
+  }
+
+  private ranked(trials: readonly Trial[]): Trial[] {
+    return trials.toSorted((a, b) => this.scoreOf(a) - this.scoreOf(b) || a.doubts - b.doubts || compare(a.choice, b.choice));
+  }
+
+  private scoreOf(trial: Trial): number {
+    const { errors, risks, system } = trial;
+    if (errors.length === 0) return weights.risk * risks.length;
+    const known = getOrInsert(this.broken, trial, () => new Map());
+    const broken = [...this.witnesses].reduce((sum, [key, faults]) => sum + getOrInsert(known, key, () => brokenNeeds(system, faults)), 0);
+    return weights.error * errors.length + weights.risk * risks.length + weights.brokenNeed * broken + excessOf(trial);
+  }
+}
+
+interface Move {
+  readonly decision: Decision;
+  readonly option: Option;
+  readonly round: number;
+}
+
+interface Limits {
+  /** Set if it has to leave a decision as it is written, and to be cheaper than another repair. */
+  readonly ban?: { readonly decision: Decision; readonly below: Trial };
+  /** Set if it only tries the near rounds. */
+  readonly isDetour?: true;
+}
+
+function without(choice: Choice, decision: Decision): Choice {
+  return new Map([...choice].filter(([each]) => each !== decision));
+}
+
+export function problemsOf({ errors, risks }: Version): Finding[] {
+  return [...errors, ...risks];
+}
+
+/** Equal for versions with the same problems and switches. A switch can do nothing until another change uses it. */
+function problemsKey(version: Trial): string {
+  const keys = problemsOf(version).map(
+    (each) => `${each.code} ${each.service} ${each.deployment} ${each.faultModel} ${each.requirementIndex} ${each.outcomes}`,
+  );
+  const switches = [...version.choice].flatMap(([decision, { title }]) => (decision.options().length === 1 ? title : []));
+  return `${[...new Set([...keys, ...switches])].sort()}`;
+}
+
+/** By the cost of the added nodes, then by their number, and then by the number of changes. */
+function compare(a: Choice, b: Choice): number {
+  const sumOf = (choice: Choice, key: 'cost' | 'nodes'): number =>
+    [...choice.values()].reduce((sum, { added }) => sum + (added?.[key] ?? 0), 0);
+  return sumOf(a, 'cost') - sumOf(b, 'cost') || sumOf(a, 'nodes') - sumOf(b, 'nodes') || a.size - b.size;
+}
+
+/** By how much the figures miss their goals. */
+function excessOf({ checked, errors }: Version): number {
+  const ofYears = checked.services.map(({ availability: year }) => (year?.holds === false ? year.down.low / (1 - year.goal) : 1));
+  const ofReplays = errors.map(({ replay }) => {
+    if (replay === undefined || !('goal' in replay.measure) || !replay.measure.goal) return 1;
+    const { predicted, goal } = replay.measure;
+    return typeof predicted === 'number' ? predicted / goal : Infinity;
+  });
+  return [...ofYears, ...ofReplays].reduce((sum, ratio) => sum + Math.min(mostExcess, Math.log(Math.max(1, ratio))), 0);
+}

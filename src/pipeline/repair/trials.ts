@@ -1,0 +1,147 @@
+import { Engine } from '../../analysis/assess/index.ts';
+import type { HarmCheck } from '../../analysis/checks/fixes/harm.ts';
+import { priceOf } from '../../analysis/checks/fixes/prices.ts';
+import { harmCheckFor } from '../../analysis/checks/services/service-harm.ts';
+import { isUndecided } from '../../analysis/checks/undecided.ts';
+import { overlap, withEdits } from '../../base/edits.ts';
+import type { Finding, Severities, TextEdit } from '../../base/finding.ts';
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import { once } from '../../base/once.ts';
+import type { RepairGoal } from '../../base/repair.ts';
+import { contains } from '../../base/source.ts';
+import type { Workspace } from '../../language/frontend/workspace.ts';
+import type { System } from '../../language/model/system.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+import { type CheckedSystem, thorough } from '../api.ts';
+import { checkSystem, reportOf, soundSystems } from '../check.ts';
+import type { Choice } from './decision.ts';
+
+/* Judges versions of a file by the ordinary check, so a repair can't mean anything but "`check` passes". */
+
+/** One system in one text. */
+export interface Subject {
+  readonly workspace: Workspace;
+  readonly uri: string;
+  readonly text: string;
+  readonly name: string;
+  readonly severities: Severities | undefined;
+}
+
+export interface Version {
+  readonly checked: CheckedSystem;
+  readonly system: System;
+  readonly errors: readonly Finding[];
+  /** The warnings about a harm, such as a retry storm. */
+  readonly risks: readonly Finding[];
+  /** The other warnings, and the goals that aren't checked. */
+  readonly doubts: number;
+}
+
+export interface Trial extends Version {
+  readonly choice: Choice;
+  readonly text: string;
+  /** Whether it follows the rules for all fixes. */
+  readonly isHarmless: () => boolean;
+  /** Whether it raises the risk of losing data, as any smaller quorum does. */
+  readonly isRisky: () => boolean;
+}
+
+/** The work limit for a price. */
+export const priceWork = { limit: 500_000 };
+
+/** Null if the text has no such system, or can't be analyzed. */
+export function versionOf({ workspace, uri, text, name, severities }: Subject): Version | null {
+  workspace.setText(uri, text);
+  const code = soundSystems(workspace.check(uri)).find((each) => each.name === name);
+  if (code === undefined) return null;
+  // With `shouldStop`, the analysis doesn't push the user's own out of the cache.
+  const checkedWith = (effort: number): CheckedSystem => checkSystem(code, { effort, fixes: false, shouldStop: () => false });
+  const openIn = (checked: CheckedSystem): Finding[] =>
+    reportOf(uri, text, [], [checked], severities).findings.filter(({ expected, span }) => !expected && isAbout(code, checked, span));
+  const quick = checkedWith(1);
+  const checked = quick.leftOpen && !openIn(quick).some(isError) ? checkedWith(thorough) : quick;
+  if (checked.system === null || !checked.runnable) return null;
+  const findings = openIn(checked);
+  const warnings = findings.filter((finding) => finding.severity === 'warning' || isUndecided(finding));
+  const risks = warnings.filter(({ replay }) => replay !== undefined);
+  const open = checked.services.filter(({ holds }) => holds === 'undecided');
+  return { checked, system: checked.system, errors: findings.filter(isError), risks, doubts: warnings.length - risks.length + open.length };
+}
+
+function isError({ severity }: Finding): boolean {
+  return severity === 'error';
+}
+
+/** The comments of other declarations expect findings that this check doesn't make. */
+function isAbout(code: SystemCode, { findings }: CheckedSystem, span: Finding['span']): boolean {
+  return contains(code.span, span) || findings.some((each) => each.span.uri === span.uri && each.span.start === span.start);
+}
+
+export function goalOf({ name }: System, { service, deployment, faultModel, code }: Finding): RepairGoal {
+  return { subject: service ?? deployment ?? name, faultModel: faultModel ?? null, code };
+}
+
+/** Checks each choice once. */
+export class Trials {
+  readonly start: Trial;
+  private readonly known = new Map<string, Trial | null>();
+  private readonly harm: () => HarmCheck;
+
+  /** @param version that of the subject, whose URI no trial uses. */
+  constructor(
+    private readonly subject: Subject,
+    version: Version,
+  ) {
+    this.start = { ...version, choice: new Map(), text: subject.text, isHarmless: () => true, isRisky: () => false };
+    this.known.set(subject.text, this.start);
+    this.harm = once(() => harmCheckFor(version.checked.code, new Engine(version.system, {}), {}));
+  }
+
+  get all(): Trial[] {
+    return [...this.known.values()].filter((trial) => trial !== null);
+  }
+
+  get count(): number {
+    return this.known.size - 1;
+  }
+
+  /** Null if the changes contradict each other, or break the text. */
+  of(choice: Choice): Trial | null {
+    const edits = editsOf(choice);
+    if (edits === null) return null;
+    const text = withEdits(
+      this.subject.text,
+      edits.map((edit) => keepingComments(this.subject.text, edit)),
+    );
+    return getOrInsert(this.known, text, () => {
+      const version = versionOf({ ...this.subject, uri: trialUri(this.subject.uri), text });
+      if (version === null) return null;
+      const isHarmless = once(() => this.harm().isHarmless(version.system));
+      const isRisky = once(() => priceOf(this.start.system, version.system, true, priceWork)?.isRisk === true);
+      return { ...version, choice, text, isHarmless, isRisky };
+    });
+  }
+}
+
+/** A neighbor of the file, so that relative imports mean the same. */
+export function trialUri(uri: string): string {
+  return `${uri}~trial`;
+}
+
+/** A list that is replaced can have comments and line breaks, which then follow the new one. */
+function keepingComments(text: string, { span, text: replacement }: TextEdit): TextEdit {
+  const kept = text.slice(span.start, span.end).match(/[ \t]*(?:\/\/.*|\/\*[\s\S]*?\*\/)|(?:\r\n?|\n)[ \t]*/g) ?? [];
+  return { span, text: replacement + kept.join('') };
+}
+
+function editsOf(choice: Choice): TextEdit[] | null {
+  const edits: TextEdit[] = [];
+  for (const edit of [...choice.values()].flatMap((option) => option.edits)) {
+    if (edits.some((other) => overlap(edit, other))) return null;
+    // Two settings of a `run` without arguments each bring their own parentheses.
+    const at = edits.findIndex(({ span, text }) => span.start === edit.span.start && text.startsWith('(') && edit.text.startsWith('('));
+    if (at < 0) edits.push(edit);
+    else edits[at] = { span: edit.span, text: `${edits[at]?.text.slice(0, -1)}, ${edit.text.slice(1)}` };
+  }
+  return edits;
+}

@@ -1,0 +1,137 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { repairLines } from '../../src/output/report/repair-words.ts';
+import { errorsOf, repaired, repairFile } from './support.ts';
+
+const reported = (name: string) => readFileSync(new URL(`reported/${name}.dsys`, import.meta.url), 'utf8');
+
+const system = (lines: string) => `import Etcd from "dsys/products"\nsystem S {\n${lines}\n}\n`;
+
+describe('the reported systems', () => {
+  test.each([
+    ['capacity', 1, 2, 'api[6]'],
+    ['one-zone', 3, 0, 'etcd[3]   in [a, b, c]'],
+    ['two-groups', 2, 0, 'pg[3]     in [a, b, c]'],
+    ['availability', 1, 1, 'proxy[3]'],
+    ['standby-beside-primary', 1, 0, 'db_us in us_a'],
+    ['weekly-backup', 1, 0, 'every: 1d'],
+    ['validators-and-rpc', 2, 1, 'validator[4] in [aws, gcp, ovh, metal]'],
+    ['fewer-attempts-not-offered', 1, 0, 'const tries = 2'],
+  ])('%s takes %i changes and %i nodes, and a second run changes nothing', (name, changes, addedNodes, part) => {
+    const repair = repaired(reported(name));
+    expect(repair).toMatchObject({ outcome: 'repaired', changes: { length: changes }, addedNodes, text: expect.stringContaining(part) });
+    expect(repaired(repair.text).outcome).toBe('sound');
+  });
+
+  test('a standby is only proposed, with limits that pass', () => {
+    const text = reported('no-standby');
+    const { outcome, proposals } = repaired(text);
+    expect(outcome).toBe('proposed');
+    expect(proposals).toMatchObject([{ kind: 'standby', store: 'orders', place: 'us', lag: 60e9, failover: 1800e9 }]);
+    expect(errorsOf(text.replace(/\}\s*$/, `${proposals[0]!.lines.join('\n')}\n}`))).toEqual([]);
+  });
+
+  test('so is a backup', () => {
+    const { proposals } = repaired(reported('weekly-backup').replace(/ *backup nightly.*\n/, ''));
+    expect(proposals).toMatchObject([{ kind: 'backup', store: 'orders', every: 86_400e9, restore: 14_400e9 }]);
+  });
+});
+
+describe('from one node per group, all in one zone', () => {
+  test('it designs a chain of validators', () => {
+    const { text, addedNodes } = repaired(reported('validators-and-rpc').replace(/\[\d\]/g, ''));
+    expect(text).toContain('validator[4] in [aws, gcp, ovh, metal]');
+    expect(addedNodes).toBe(4);
+  });
+
+  test("it designs the README's shop", () => {
+    const [, shop = ''] = /```dsys\n(.*?)```/s.exec(readFileSync(new URL('../../README.md', import.meta.url), 'utf8')) ?? [];
+    expect(repaired(shop.replace(/\[\d\] +in \[.*\]/g, ' in a')).outcome).toBe('repaired');
+  });
+
+  test('it pairs a second node with the setting that uses it', () => {
+    const { text } = repaired(
+      reported('weekly-backup').replace('RDS(multi_az: true)', 'RDS').replace('db_eu[2] across eu', 'db_eu in eu_a'),
+    );
+    expect(text).toContain('db_eu[2] in [eu_a, eu_b]');
+    expect(text).toContain('RDS(multi_az: true) as orders on');
+  });
+});
+
+describe('a repair', () => {
+  const alternatives = (costs: readonly number[]) =>
+    system(`node x (capacity: 100/s, cost: ${costs[0]})  node y (capacity: 50/s, cost: ${costs[1]})  faults F { crash 1 of nodes }
+      service Web { needs serving(150/s, x) or serving(150/s, y) }`);
+
+  test('is the cheapest, even with more nodes', () => {
+    expect(repaired(alternatives([10, 10]))).toMatchObject({ addedNodes: 2, addedCost: 20, text: expect.stringContaining('x[3]') });
+    expect(repaired(alternatives([100, 10]))).toMatchObject({ addedNodes: 3, addedCost: 30, text: expect.stringContaining('y[4]') });
+  });
+
+  test('lowers retries rather than adding nodes', () => {
+    const repair = repaired(
+      system(`node api[2] (capacity: 100/s, cpu: 1ms)  service Web { needs serving(api) }
+        workload Users { call Web with (rate: 80/s, timeout: 1s, retries: 5) }`),
+    );
+    expect(repair).toMatchObject({ addedNodes: 0, text: expect.stringContaining('retries: 1') });
+  });
+
+  test('keeps comments and line endings', () => {
+    const text = reported('two-groups').replace('[a, a, b]', '[a, // first\n a, /* second */ b]').replaceAll('\n', '\r\n');
+    const after = repaired(text).text;
+    expect(after).toContain('[a, b, c] // first\r\n  /* second */ (mtbf');
+    expect(after.split('\r\n')).toHaveLength(text.split('\n').length);
+  });
+
+  test('changes no constant that a need or a fault model depends on', () => {
+    const lines = (need: string) =>
+      system(`const n = 2  node api[n]  faults F { crash 1 of api }  service Web { needs atleast(${need}, api) }`);
+    expect(repaired(lines('2')).text).toContain('const n = 3');
+    expect(repaired(lines('n')).outcome).toBe('impossible');
+  });
+
+  test("doesn't escape into a zone that can't fail", () => {
+    const { text } = repaired(system('zone a, b  node api in a  faults F { outage 1 of [a] }  service Web { needs atleast(1, api) }'));
+    expect(text).toContain('api[2] in [a, b]');
+  });
+
+  test('repairs each system of a file, and leaves a file with syntax errors alone', () => {
+    const one = (name: string) => `system ${name} { node api  faults F { crash 1 of api }  service Web { needs atleast(1, api) } }\n`;
+    expect(repairFile(one('A') + one('B')).text).toBe((one('A') + one('B')).replaceAll('node api', 'node api[2]'));
+    expect(repairFile(`${one('A')}system {`)).toEqual({ text: `${one('A')}system {`, systems: [] });
+  });
+
+  test('only proposes a smaller quorum', () => {
+    const { outcome, changes } = repaired(`protocol Copy(acks: Int) {
+        quorum Acks = atleast(acks, members)  requires liveness available(Acks)
+        operation Put()  on op: Put { if Acks.met(members) { reply } }
+      }
+      system S { node db[1 + 2]  faults F { crash 1 of db }  run Copy(acks: 3) on db }`);
+    expect(outcome).toBe('proposed');
+    expect(changes).toMatchObject([{ title: 'Set `acks` to 2 in `Copy`', price: expect.stringContaining('risk') }]);
+  });
+});
+
+describe('without a repair', () => {
+  test('it says that a majority needs a third region', () => {
+    const repair = repaired(
+      system(`zone eu { zone eu1, eu2 }  zone us { zone us1, us2 }  node etcd[3] in [eu1, eu2, us1]  run Etcd on etcd
+        faults Region { outage 1 of [eu, us] }`),
+    );
+    expect(repair.proposals).toMatchObject([{ kind: 'zones', added: 1, beside: ['eu', 'us'], areRegions: true }]);
+    expect(repairLines(repair, true).join('\n')).toContain('Get 1 more region');
+  });
+
+  test('it names the goals that conflict', () => {
+    const repair = repaired(
+      system(`zone a, b  node api in a  faults A { outage 1 of [a] }  faults B { outage 1 of [b] }
+        service Web { needs api  survives A, B }`),
+    );
+    expect(repair.conflict.map(({ faultModel }) => faultModel).sort()).toEqual(['A', 'B']);
+  });
+
+  test('it quotes the problem that no decision touches', () => {
+    const repair = repaired(system('node api[2]  faults F { crash 1 of api }  service Web { needs api }'));
+    expect(repair).toMatchObject({ outcome: 'impossible', conflict: [], unmet: [expect.stringContaining('Web stops')] });
+  });
+});
