@@ -40,7 +40,7 @@ async function answer(name: string, given: Record<string, unknown>): Promise<str
 
 it('offers its tools, each with a description', async () => {
   const { tools } = await client.listTools();
-  expect(tools.map(({ name }) => name)).toEqual(['check', 'analyze', 'test', 'explain', 'reference', 'example']);
+  expect(tools.map(({ name }) => name)).toEqual(['check', 'repair', 'analyze', 'test', 'explain', 'reference', 'example']);
   for (const { description } of tools) expect(description).toMatch(/\.$/);
   for (const { annotations } of tools) expect(annotations).toEqual({ readOnlyHint: true, openWorldHint: false });
 });
@@ -65,6 +65,11 @@ it('VS Code offers the same tools to its agent', async () => {
     writeFileSync(file, `${JSON.stringify(manifest, null, 2)}\n`);
   }
   expect(manifest.contributes.languageModelTools).toEqual(expected);
+});
+
+it('answers with a repair as a diff', async () => {
+  const text = 'system S { node api  faults F { crash 1 of api }  service Web { needs atleast(1, api) } }\n';
+  expect(await answer('repair', { text })).toMatch(/can be repaired with 1 change.*\+system S \{ node api\[2\]/s);
 });
 
 it('analyzes a system with the short answer of the command', async () => {

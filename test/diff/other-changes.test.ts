@@ -25,3 +25,8 @@ test.each([
 ])('deleting a finished migration is no improvement: %s', (more) => {
   expect(linesOf(system('', more), system('', more.replace(/change .*/, '')))).toEqual(['neutral: The migration `Move` was deleted']);
 });
+
+test('a change in cost is named', () => {
+  const priced = (count: number): string => `system S { node api[${count}] (cost: 70)  node db (cost: 0.1) }`;
+  expect(linesOf(priced(2), priced(3))).toContain('neutral: The nodes now cost 210.1 instead of 140.1');
+});

@@ -5,6 +5,7 @@ import { contains } from '../../base/source.ts';
 import type { NamedHarm, Statement } from '../../base/statement.ts';
 import type { LocalChange, Versions } from './change.ts';
 import { backupChanges } from './copies.ts';
+import { costChanges } from './cost.ts';
 import { acceptanceChanges, declarationChanges } from './declarations.ts';
 import { faultModelChanges } from './fault-models.ts';
 import { FigureComparison } from './figures.ts';
@@ -73,6 +74,7 @@ export function systemChanges(versions: Versions<CheckedVersion>, effort: number
     ...reported.map((change): LocalChange => (isNeutral(change) ? { ...change, effect: 'neutral' } : change)),
     ...(isAccepting ? [] : acceptanceChanges(match)),
     ...declared,
+    ...costChanges(match.systems),
   ];
 }
 

@@ -1,0 +1,34 @@
+// The CPU time of a repair, and of a check of a failing system, in a new process. Reference: the check of the passing twin.
+import { join } from 'node:path';
+import { cpuTimeOf } from './promela.ts';
+import { percentile, report } from './report.ts';
+import { realisticSystems } from './systems.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+function cpuSeconds(options: string, text: string): number {
+  const check = `"${process.execPath}" "${join(root, 'dist/cli/dsys.cjs')}" check ${options} main.dsys`;
+  // Exit code 1 means that the file has findings.
+  return cpuTimeOf(`${check} || [ $? = 1 ]`, 'main.dsys', text).seconds;
+}
+
+const systems = realisticSystems(root).map(({ text, broken }) => ({
+  passing: cpuSeconds('', text),
+  failing: cpuSeconds('', broken),
+  repair: cpuSeconds('--fix --dry-run', broken),
+}));
+
+for (const [key, name, maxRatio] of [
+  ['repair', 'dsys check --fix --dry-run', 10],
+  ['failing', 'dsys check of a failing system', 2],
+] as const) {
+  const ratios = systems.map((each) => each[key] / each.passing);
+  for (const [rank, share] of [
+    ['median', 0.5],
+    ['worst', 1],
+  ] as const) {
+    const system = systems[ratios.indexOf(percentile(ratios, share))] as (typeof systems)[number];
+    const reference = { name: 'the passing twin', value: system.passing };
+    report({ name: `${name}, ${rank} of ten`, value: system[key], unit: 'CPU-s', reference, maxRatio });
+  }
+}
