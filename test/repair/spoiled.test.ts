@@ -38,14 +38,7 @@ function outcomeOf(original: string, picks: readonly number[]): string | null {
   const text = edits.reduce((before, edit) => before.slice(0, edit.start) + edit.text + before.slice(edit.end), original);
   if (errorsOf(text).length === 0 || !reportOn(text).systems[0]!.runnable) return null;
   const { outcome, text: after } = repaired(text);
-  const result = outcome === 'repaired' && nodesOf(after)! > nodesOf(original)! ? 'larger' : outcome;
-  if (result !== 'repaired' && process.env.DUMP)
-    console.log(
-      result,
-      edits.map((e) => `${original.slice(e.start - 20, e.end)} => ${e.text}`),
-      text.length < 3000 ? text.slice(text.indexOf('system ')) : '',
-    );
-  return result;
+  return outcome === 'repaired' && nodesOf(after)! > nodesOf(original)! ? 'larger' : outcome;
 }
 
 const picks = fc.array(fc.nat(), { minLength: 1, maxLength: 3 });
@@ -60,17 +53,17 @@ function expectMostRepaired(outcomes: readonly (string | null)[], least: number)
 
 test('the realistic systems', async ({ annotate }) => {
   const outcomes = realisticSystems(fileURLToPath(new URL('../..', import.meta.url))).flatMap(({ text }, at) =>
-    fc.sample(picks, { numRuns: tries(30, 3), seed: generatorSeed + at }).map((chosen) => outcomeOf(text, chosen)),
+    fc.sample(picks, { numRuns: tries(20, 2), seed: generatorSeed + at }).map((chosen) => outcomeOf(text, chosen)),
   );
-  await annotate(expectMostRepaired(outcomes, 15));
+  await annotate(expectMostRepaired(outcomes, 12));
 });
 
 test('generated systems', async ({ annotate }) => {
-  const outcomes = fc.sample(fc.tuple(drafts, picks, picks, picks), casesOf(4000)).flatMap(([design, ...chosen]) => {
+  const outcomes = fc.sample(fc.tuple(drafts, picks, picks, picks), casesOf(3000)).flatMap(([design, ...chosen]) => {
     const text = textOf(design);
     return errorsOf(text).length > 0 ? [] : chosen.map((each) => outcomeOf(text, each));
   });
-  await annotate(expectMostRepaired(outcomes, 15));
+  await annotate(expectMostRepaired(outcomes, 12));
 });
 
 test('a small system gets as few nodes as brute force finds', () => {

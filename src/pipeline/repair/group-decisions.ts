@@ -24,6 +24,8 @@ const finestStep = 0.02;
 /** A group that fits in one zone is tried in at most this many. */
 const mostSingleZones = 6;
 
+const wholeMoveRound = 2;
+
 export function groupDecision(code: SystemCode, system: System, group: NodeGroup): Decision {
   return {
     options: () => optionsOf(code, system, group),
@@ -34,7 +36,8 @@ export function groupDecision(code: SystemCode, system: System, group: NodeGroup
 function optionsOf(code: SystemCode, system: System, group: NodeGroup): Option[] {
   const written = code.groups[group.index] as GroupCode;
   const isMovable = written.placement !== null && written.placement.constant === undefined;
-  const spreads = isMovable ? spreadsOf(system, group).map((zones) => roundRobinPlacement(system, zones, group)) : [];
+  const { spreads, others } = isMovable ? placesOf(system, group) : { spreads: [], others: [] };
+  const isCopy = isStandby(system, group);
   // A node without a `cost` counts like the most expensive one.
   const cost = group.attributes.cost ?? Math.max(0, ...system.groups.map(({ attributes }) => attributes.cost ?? 0));
   return sizesOf(system, group).flatMap(({ added, round }) => {
@@ -44,7 +47,7 @@ function optionsOf(code: SystemCode, system: System, group: NodeGroup): Option[]
     const verb = `${added > 0 ? 'Raise' : 'Lower'} \`${group.name}\` from ${group.size} to ${counted(size, 'node')}`;
     const isAsWritten = (zones: readonly number[]): boolean => sameCounts(dealt(zones, size), dealt(group.placement, size));
     const placements = uniqueBy(
-      spreads.map((spread) => spread(size)),
+      [...spreads, ...(added === 0 || isCopy ? others : [])].map((zones) => roundRobinPlacement(system, zones, group)(size)),
       (zones) => `${dealt(zones, size).sort()}`,
     );
     const moves = placements.filter((zones) => !isAsWritten(zones) || (added === 0 && haveWeights(group.attributes.weights)));
@@ -53,11 +56,13 @@ function optionsOf(code: SystemCode, system: System, group: NodeGroup): Option[]
       const places = listed([...new Set(names)]);
       const alone = zones.length === 1 ? `Move \`${group.name}\` to ${places}` : `Spread \`${group.name}\` evenly over ${places}`;
       const title = added === 0 ? alone : `${verb}, ${zones.length === 1 ? 'in' : 'spread evenly over'} ${places}`;
-      return { title, edits: [...resizing, place(written, names)] };
+      // Moving all nodes only helps if another group is their alternative.
+      const isLate = !isCopy && !zones.some((zone) => group.placement.includes(zone)) && zones.length === 1;
+      return { title, edits: [...resizing, place(written, names)], round: isLate ? wholeMoveRound : round };
     });
-    const inPlace = added === 0 ? [] : [{ title: verb, edits: resizing }];
+    const inPlace = added === 0 ? [] : [{ title: verb, edits: resizing, round }];
     return [...inPlace, ...moved].map(
-      (option): Option => ({ ...option, distance: Math.abs(added), added: { nodes: added, cost: added * cost }, round }),
+      (option): Option => ({ ...option, distance: Math.abs(added), added: { nodes: added, cost: added * cost } }),
     );
   });
 }
@@ -105,13 +110,14 @@ function sameCounts(a: readonly number[], b: readonly number[]): boolean {
 }
 
 /**
- * The lists of zones to spread a group over, the nearest first: its own zones, those around them, and all. Only a standby moves away
- * altogether into zones that no fault model lets fail, because any other group would merely escape the faults.
+ * The lists of zones to spread a group over (its own, those around them, and all), and the other zones to move it to. Only a standby
+ * moves into zones that no fault model lets fail, because any other group would merely escape the faults.
  */
-function spreadsOf(system: System, group: NodeGroup): (readonly number[])[] {
+function placesOf(system: System, group: NodeGroup): Record<'spreads' | 'others', (readonly number[])[]> {
   const zones = system.zones.filter((zone) => !isDomain(zone));
   const path = (zone: number): number[] => (zone < 0 ? [] : [...path(system.zones[zone]?.parent ?? -1), zone]);
-  const own = new Set(group.placement.flatMap(path));
+  const used = [...new Set(dealt(group.placement, group.size))];
+  const own = new Set(used.flatMap(path));
   const inside = (parent: number): number[] => {
     const children = zones.filter((zone) => zone.parent === parent).map(({ index }) => index);
     return [...children.filter((zone) => own.has(zone)), ...children.filter((zone) => !own.has(zone))];
@@ -121,13 +127,12 @@ function spreadsOf(system: System, group: NodeGroup): (readonly number[])[] {
   const canFail = (zone: number): boolean => [...path(zone), ...inside(zone)].some((each) => failing.has(each));
   const isSpread = (list: readonly number[]): boolean => list.length > 1;
   const elsewhere = regions.filter((zone) => !own.has(zone) && (canFail(zone) || isStandby(system, group))).slice(0, mostSingleZones);
-  return [
-    [...new Set(group.placement)],
-    ...[regions.filter((zone) => own.has(zone))].filter((list) => list.some((zone) => inside(zone).length > 0)),
-    ...[regions.filter(canFail), regions].filter(isSpread),
-    ...(isStandby(system, group) || group.size === 1 ? elsewhere.map((zone) => [zone]) : []),
-    ...(group.size === 1 ? group.placement.flatMap((zone) => inside(path(zone).at(-2) ?? -2).filter(canFail)).map((zone) => [zone]) : []),
-  ];
+  const around = [regions.filter((zone) => own.has(zone))].filter((list) => list.some((zone) => inside(zone).length > 0));
+  const neighbors = used.length === 1 ? inside(path(used[0] as number).at(-2) ?? -2).filter(canFail) : [];
+  return {
+    spreads: [used, ...around, ...[regions.filter(canFail), regions].filter(isSpread)],
+    others: [...elsewhere, ...neighbors].map((zone) => [zone]),
+  };
 }
 
 function isStandby({ standbys = [], deployments }: System, { name, first }: NodeGroup): boolean {

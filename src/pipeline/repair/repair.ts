@@ -73,11 +73,8 @@ class SystemRepairer {
   private *search(subject: Subject, start: Version, budget: Budget): Steps<Found> {
     const trials = new Trials(subject, start);
     const decisions = decisionsOf(start.checked.code, start.system, this.isAlone);
-    const search = new Search(trials, decisions, budget, true);
-    const first = yield* search.run();
-    const isRisky = first.errors.length === 0 && first.isRisky();
-    const safe = isRisky ? yield* new Search(trials, decisions, { left: mostTrials.least }, false).run() : first;
-    const best = safe.errors.length === 0 ? safe : first;
+    const search = new Search(trials, decisions, budget);
+    const best = yield* search.run();
     this.trials += trials.count;
     return { trials, search, best };
   }

@@ -10,6 +10,7 @@ import type { Trial, Trials, Version } from './trials.ts';
  * A local search that is guided by counterexamples. Each step changes one decision that a witness points to, and the witnesses found so
  * far tell whether that is progress. If no step is, it goes on from the versions with other problems, since some changes only work in
  * pairs. The result is then trimmed, and each change that adds nodes is challenged by a search without it.
+ * In a small system, all cheaper placements are tried too.
  */
 
 /** It yields after each version that it has checked, so that the caller can show progress or stop. */
@@ -33,6 +34,9 @@ const nearRounds = 3;
 /** The search goes on from at most this many versions that are no progress. */
 const mostDetours = 5;
 
+/** If there are at most this many cheaper placements, all are tried. */
+const mostEnumerated = 100;
+
 /** Trimming tries this many nearer distances of an option. */
 const nearerDistances = 2;
 
@@ -44,7 +48,6 @@ export class Search {
     private readonly trials: Trials,
     private readonly decisions: readonly Decision[],
     private readonly budget: Budget,
-    private readonly mayRisk: boolean,
   ) {}
 
   /** The cheapest repair that it finds, or else the version that comes closest. */
@@ -55,12 +58,31 @@ export class Search {
     for (const [decision] of best.choice) {
       const rest = yield* this.try(without(best.choice, decision));
       if (rest === null || rest.system.nodes.length >= best.system.nodes.length) continue;
-      const rival = yield* this.descend(rest, { ban: { decision, below: best } });
-      if (!this.isAsGood(rival, best)) continue;
+      const rival = yield* this.descend(rest, { banned: decision, below: best });
+      if (!isAsGood(rival, best)) continue;
       const trimmed = yield* this.trim(rival);
       if (compare(trimmed.choice, best.choice) < 0) best = trimmed;
     }
+    for (const choice of this.smallerChoices(best)) {
+      const rival = yield* this.try(choice);
+      if (rival && isAsGood(rival, best)) return rival;
+    }
     return best;
+  }
+
+  /** All cheaper ways to place and size the suspected groups, the cheapest first. Empty if there are too many. */
+  private smallerChoices({ choice: best }: Trial): Choice[] {
+    const { system } = this.trials.start;
+    const suspects = suspectsOf(system, problemsOf(this.trials.start));
+    const groups = this.decisions.filter((each) => each.delayFor(suspects) !== null && each.options().some(({ added }) => added));
+    let choices: Choice[] = [groups.reduce(without, best)];
+    for (const decision of groups) {
+      const options = decision.options().filter(({ added }) => added && added.nodes >= 0);
+      const changed = choices.flatMap((choice) => options.map((option) => new Map([...choice, [decision, option]])));
+      choices = [...choices, ...changed.filter((choice) => compareNodes(choice, best) < 0)];
+      if (choices.length > mostEnumerated) return [];
+    }
+    return choices.filter((choice) => compareNodes(choice, best) < 0).sort(compare);
   }
 
   /** The version without one of its changes. */
@@ -70,13 +92,17 @@ export class Search {
 
   private *solve(start: Trial): Steps<Trial> {
     let best = yield* this.descend(start, {});
+    // The first step may have led into a dead end.
+    const [first] = best.choice.keys();
+    const other = first && best.errors.length > 0 ? yield* this.descend(start, { banned: first }) : best;
+    if (this.scoreOf(other) < this.scoreOf(best)) best = other;
     const seen = new Set([problemsKey(start), problemsKey(best)]);
     for (let left = mostDetours; left > 0 && best.errors.length > 0 && this.budget.left > 0; left--) {
       const [detour] = this.ranked(this.trials.all.filter((trial) => !seen.has(problemsKey(trial))));
       if (detour === undefined) break;
       const end = yield* this.descend(detour, { isDetour: true });
       seen.add(problemsKey(detour)).add(problemsKey(end));
-      if (this.scoreOf(end) < this.scoreOf(best) && this.allows(end)) best = yield* this.descend(end, {});
+      if (this.scoreOf(end) < this.scoreOf(best) && end.isHarmless()) best = yield* this.descend(end, {});
     }
     return best;
   }
@@ -84,7 +110,7 @@ export class Search {
   private *descend(start: Trial, limits: Limits): Steps<Trial> {
     let current = start;
     while (problemsOf(current).length > 0) {
-      const next = yield* this.step(current, limits);
+      const next = (yield* this.step(current, limits)) ?? (yield* this.step(current, { ...limits, mayRisk: true }));
       if (next === null) break;
       current = next;
     }
@@ -98,6 +124,7 @@ export class Search {
     const near = yield* this.bestOf(
       current,
       moves.filter(({ round }) => round < nearRounds),
+      limits,
     );
     if (near !== null || limits.isDetour) return near;
     const promising: Move[] = [];
@@ -107,12 +134,13 @@ export class Search {
     ).values()) {
       const rounds = [...new Set(far.map(({ round }) => round))];
       const probes = far.filter(({ round }) => round === rounds[1] || round === rounds.at(-1));
-      if (yield* this.bestOf(current, probes)) promising.push(...far);
+      if (yield* this.bestOf(current, probes, limits)) promising.push(...far);
     }
-    return yield* this.bestOf(current, promising);
+    return yield* this.bestOf(current, promising, limits);
   }
 
-  private *bestOf(current: Trial, moves: readonly Move[]): Steps<Trial | null> {
+  private *bestOf(current: Trial, moves: readonly Move[], { mayRisk }: Limits): Steps<Trial | null> {
+    const allows = (trial: Trial): boolean => trial.isHarmless() && (mayRisk || current.isRisky() || !trial.isRisky());
     const isProgress = (trial: Trial): boolean =>
       this.scoreOf(trial) < this.scoreOf(current) - leastGain && (current.errors.length > 0 || trial.errors.length === 0);
     for (const [, round] of [...groupBy(moves, (move) => move.round)].sort(([a], [b]) => a - b)) {
@@ -122,23 +150,22 @@ export class Search {
         const trial = yield* this.try(new Map([...current.choice, [decision, option]]));
         if (trial === null) continue;
         const isDone = problemsOf(trial).length === 0 && trial.doubts <= current.doubts;
-        if (isDone && trial.system.nodes.length <= current.system.nodes.length && this.allows(trial)) return trial;
+        if (isDone && trial.system.nodes.length <= current.system.nodes.length && allows(trial)) return trial;
         tried.push(trial);
       }
-      const next = this.ranked(tried.filter(isProgress)).find((trial) => this.allows(trial));
+      const next = this.ranked(tried.filter(isProgress)).find(allows);
       if (next) return next;
     }
     return null;
   }
 
-  private movesFrom(current: Trial, { ban }: Limits): Move[] {
+  private movesFrom(current: Trial, { banned, below }: Limits): Move[] {
     const suspects = suspectsOf(current.system, problemsOf(current));
     return this.decisions.flatMap((decision) => {
-      const delay = decision === ban?.decision ? null : decision.delayFor(suspects);
+      const delay = decision === banned ? null : decision.delayFor(suspects);
       if (delay === null) return [];
       const moves = decision.options().map((option): Move => ({ decision, option, round: (option.round ?? 0) + delay }));
-      const isCheaper = (option: Option): boolean =>
-        !ban || compare(new Map([...current.choice, [decision, option]]), ban.below.choice) < 0;
+      const isCheaper = (option: Option): boolean => !below || compare(new Map([...current.choice, [decision, option]]), below.choice) < 0;
       return moves.filter(({ option }) => option.round !== null && isCheaper(option));
     });
   }
@@ -162,7 +189,7 @@ export class Search {
     const options = [...nearer.values()].slice(-nearerDistances).flat();
     for (const choice of [without(repair.choice, decision), ...options.map((option) => new Map([...repair.choice, [decision, option]]))]) {
       const trial = yield* this.try(choice);
-      if (trial && trial !== repair && this.isAsGood(trial, repair) && compare(trial.choice, repair.choice) <= 0) return trial;
+      if (trial && trial !== repair && isAsGood(trial, repair) && compare(trial.choice, repair.choice) <= 0) return trial;
     }
     return repair;
   }
@@ -174,15 +201,6 @@ export class Search {
     this.budget.left--;
     yield;
     return trial;
-  }
-
-  private allows(trial: Trial): boolean {
-    return trial.isHarmless() && (this.mayRisk || !trial.isRisky());
-  }
-
-  private isAsGood(trial: Trial, repair: Trial): boolean {
-    const isSound = trial.errors.length === 0 && trial.risks.length <= repair.risks.length && trial.doubts <= repair.doubts;
-    return isSound && trial.isHarmless() && (!trial.isRisky() || repair.isRisky());
   }
 
   private ranked(trials: readonly Trial[]): Trial[] {
@@ -205,8 +223,12 @@ interface Move {
 }
 
 interface Limits {
-  /** Set if it has to leave a decision as it is written, and to be cheaper than another repair. */
-  readonly ban?: { readonly decision: Decision; readonly below: Trial };
+  /** The decision that stays as it is written. */
+  readonly banned?: Decision;
+  /** The repair that it has to be cheaper than. */
+  readonly below?: Trial;
+  /** Set once no step is left that keeps data as safe as it was. */
+  readonly mayRisk?: true;
   /** Set if it only tries the near rounds. */
   readonly isDetour?: true;
 }
@@ -217,6 +239,11 @@ function without(choice: Choice, decision: Decision): Choice {
 
 export function problemsOf({ errors, risks }: Version): Finding[] {
   return [...errors, ...risks];
+}
+
+function isAsGood(trial: Trial, repair: Trial): boolean {
+  const isSound = trial.errors.length === 0 && trial.risks.length <= repair.risks.length && trial.doubts <= repair.doubts;
+  return isSound && trial.isHarmless() && (!trial.isRisky() || repair.isRisky());
 }
 
 /** Equal for versions with the same problems and switches. A switch can do nothing until another change uses it. */
@@ -230,9 +257,13 @@ function problemsKey(version: Trial): string {
 
 /** By the cost of the added nodes, then by their number, and then by the number of changes. */
 function compare(a: Choice, b: Choice): number {
+  return compareNodes(a, b) || a.size - b.size;
+}
+
+function compareNodes(a: Choice, b: Choice): number {
   const sumOf = (choice: Choice, key: 'cost' | 'nodes'): number =>
     [...choice.values()].reduce((sum, { added }) => sum + (added?.[key] ?? 0), 0);
-  return sumOf(a, 'cost') - sumOf(b, 'cost') || sumOf(a, 'nodes') - sumOf(b, 'nodes') || a.size - b.size;
+  return sumOf(a, 'cost') - sumOf(b, 'cost') || sumOf(a, 'nodes') - sumOf(b, 'nodes');
 }
 
 /** By how much the figures miss their goals. */
