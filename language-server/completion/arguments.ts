@@ -7,6 +7,7 @@ import {
   budgetAttributes,
   bursty,
   callAttributes,
+  domainAttributes,
   explorationAttributes,
   linkAttributes,
   nodeAttributes,
@@ -99,8 +100,9 @@ function attributesAt({ block, statement }: CompletionContext, { callee, isOuter
       return scenarioAttributes;
     case 'system explore':
       return explorationAttributes;
-    case 'system zone':
     case 'system domain':
+      return domainAttributes;
+    case 'system zone':
     case 'names zone':
       return zoneAttributes;
     case 'system node':

@@ -23,6 +23,7 @@ import { type Caveat, distinct, type Statement, type StatementKind, wholeSystem 
 import { counted, listed } from '../base/units.ts';
 import { ifDecided } from '../base/work.ts';
 import { externalRuns } from '../language/model/external-runs.ts';
+import { hasSources } from '../language/model/sources.ts';
 import { spanKey } from '../language/model/span-key.ts';
 import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
@@ -33,6 +34,8 @@ export interface SummaryOptions {
   readonly scenarios: 'run' | 'skipped' | 'apart';
   /** Whether another checked file imports this one. It is asked only of files without a system. */
   readonly isImported?: () => boolean;
+  /** Whether the systems have been given the facts of their sources. */
+  readonly hasComparedSources?: boolean;
   /** The external deployments of a system that have no program, if scenarios are run. By default, none has one. */
   readonly withoutProgram?: ((code: SystemCode) => readonly string[]) | undefined;
 }
@@ -47,8 +50,11 @@ export function summaryOf(report: CheckReport, options: SummaryOptions): Stateme
   const accepted = acceptedIn(report, (finding) => !inSystems.has(keyOf(finding)), null, span);
   const isUnused = report.systems.length === 0 && !report.findings.some(isError) && !options.isImported?.();
   const text = 'any deployment, because the file has no `system` and no checked file imports it';
+  const isTied = !options.hasComparedSources && report.systems.some(({ system }) => system && hasSources(system));
+  const uncompared = 'the model matches its sources; `dsys audit` compares them';
   return [
     ...report.systems.flatMap((system) => systemSummary(report, system, options)),
+    ...(isTied ? [{ kind: 'assumed', text: uncompared, subject: null, span } as const] : []),
     ...distinct(accepted),
     ...(isUnused ? [{ kind: 'not-checked', gap: gapId('no-system'), text, subject: null, span } as const] : []),
   ];

@@ -59,6 +59,8 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
   'node.compromise': [{ node: 'compromise: 90%' }, /not-checked: Byzantine nodes in `q`/],
   'node.refuses': harmless('Clients only learn sooner that a node is down.'),
   'node.capacity': harmless('It is only the unit of `serving`, which has its own checks.'),
+  'zone.source': harmless('It only names the zone for `dsys audit`.'),
+  'node.source': [{ node: 'source: "StatefulSet/q"' }, /assumed: the model matches its sources/],
   'node.cost': harmless('It only appears in comparisons of alternatives.'),
   'link.latency': [{ link: 'latency: lognormal(5ms, 1.0)' }, /not-checked: messages that take longer than the `delay` of 20ms/],
   'link.loss': [{ link: 'loss: 95%' }, /not-checked: how `Raft` copes with 95% message loss/],

@@ -47,7 +47,7 @@ export function constructsOfGrammar(skipped: readonly string[]): Set<string> {
 /** Where each table of attributes applies: a type of syntax node, a kind of budget, a timing model or a function. */
 const tables: Readonly<Record<string, object>> = {
   Zone: attributes.zoneAttributes,
-  Domain: attributes.zoneAttributes,
+  Domain: attributes.domainAttributes,
   NodeGroup: attributes.nodeAttributes,
   Link: attributes.linkAttributes,
   WorkloadCall: attributes.callAttributes,

@@ -11,6 +11,9 @@ const skippedRules = ['Scenario', 'Exploration', 'Change'];
 /** The constructs that are never generated, by the reason. A type of node stands for its properties and keywords too. */
 const leftOut: Readonly<Record<string, readonly string[]>> = {
   'they describe runs, explorations and migrations, which change no verdict of `check` on the system': skippedRules,
+  'only `dsys audit` acts on it, by rewriting the system before the same checks': [
+    ...['Zone(source)', 'NodeGroup(source)', 'External(source)', 'Backup(source)'],
+  ],
   'it names a scenario': ['AcceptUnchecked.scenario', "AcceptUnchecked 'in'"],
   'it hides findings, which the tests compare': ['ExpectFinding'],
   'it reads a file, and then acts like `channel` lines': ['Latencies'],

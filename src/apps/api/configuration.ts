@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
 import type { Severities } from '../../base/finding.ts';
 import { LineIndex } from '../../base/source.ts';
+import { listed } from '../../base/units.ts';
 import { type Config, ConfigError, Configs, configName } from '../../language/project/config.ts';
 import { readSourceFile } from '../../language/project/read-file.ts';
 import { UsageError } from './exit-code.ts';
@@ -24,6 +25,15 @@ export function acceptedInListings(): Readonly<Record<string, string>> {
   return configIn(process.cwd())?.acceptInListings ?? {};
 }
 
+/** The inputs that `dsys.json` lists for an environment. */
+export function environmentPaths(name: string): readonly string[] {
+  const { folder = '.', environments = {} } = configIn(process.cwd()) ?? {};
+  const paths = Object.hasOwn(environments, name) ? environments[name] : undefined;
+  if (paths) return paths.map((path) => relative(process.cwd(), join(folder, path)) || '.');
+  const names = Object.keys(environments);
+  throw new UsageError(`dsys.json has no environment \`${name}\`${names.length > 0 ? `; choose from ${listed(names)}` : ''}`);
+}
+
 /** Applies the options and paths from `dsys.json` as defaults for a command. */
 export function configure(command: Command): void {
   const config = configIn(process.cwd());
@@ -33,7 +43,7 @@ export function configure(command: Command): void {
     if (isOpen && value !== undefined) command.setOptionValueWithSource(name, value, 'config');
   }
   const [first] = command.registeredArguments;
-  if (!first?.variadic || command.args.length > 0) return;
+  if (!first?.variadic || command.args.length > 0 || command.getOptionValue('environment') !== undefined) return;
   if (!config?.paths) command.error(`error: missing required argument '${first.name()}'`);
   command.processedArgs[0] = config.paths.map((path) => relative(process.cwd(), join(config.folder, path)) || '.');
 }

@@ -64,6 +64,8 @@ export interface RepositoryOptions {
 
 export interface AuditOptions extends Omit<CommonOptions, 'set'>, RepositoryOptions {
   readonly failOn?: 'error' | 'warning';
+  /** The name of a list of inputs in `dsys.json`. */
+  readonly environment?: string;
 }
 
 export interface ImportOptions extends RepositoryOptions {

@@ -88,6 +88,8 @@ export interface External {
   readonly failover?: number;
   /** How long it takes to answer a call, in ns. */
   readonly latency?: Distribution;
+  /** Its address in the infrastructure. */
+  readonly source?: string;
 }
 
 /** What a `survives` line asks for under one fault model. Times are in ns. */
@@ -120,6 +122,8 @@ export interface Backup extends Declared {
   readonly placeSpan: Span;
   readonly every: number;
   readonly restore: number;
+  /** The address of the resource that takes it. */
+  readonly source?: string;
   /** What must be up before a restore can start. */
   readonly needs: readonly Need[];
 }

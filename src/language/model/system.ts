@@ -81,6 +81,8 @@ export interface Zone extends DeclaredUptime {
   /** Set for a domain whose definition names zones or other domains: all that fail with it, including nested zones. */
   readonly covers?: readonly number[];
   readonly fault?: StoreFault;
+  /** Its name in the infrastructure, if that is another. */
+  readonly source?: string;
   /** All nodes in this zone and its nested zones, in ascending order. */
   readonly nodes: readonly number[];
   readonly span: Span;
@@ -121,6 +123,8 @@ export interface NodeAttributes extends DeclaredUptime {
   readonly capacity?: number;
   /** The price of one node, in the user's own unit. */
   readonly cost?: number;
+  /** The addresses of the workloads or resources that run the nodes, separated by commas. */
+  readonly source?: string;
 }
 
 export interface SystemNode {

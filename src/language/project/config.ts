@@ -11,6 +11,7 @@ export interface Config {
   /** The folder that contains the file. */
   readonly folder: string;
   readonly paths?: readonly string[];
+  readonly environments?: Readonly<Record<string, readonly string[]>>;
   readonly severity?: Severities;
   readonly format?: string;
   readonly strict?: boolean;

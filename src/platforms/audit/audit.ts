@@ -1,6 +1,7 @@
 import { maxBriefStop } from '../../analysis/assess/index.ts';
 import type { Finding } from '../../base/finding.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { once } from '../../base/once.ts';
 import { type OutcomeName, predicateOf } from '../../base/outcomes.ts';
 import type { Statement } from '../../base/statement.ts';
 import { listed } from '../../base/units.ts';
@@ -11,6 +12,7 @@ import { observedCalls } from './application/observed.ts';
 import type { Edge } from './application/topology.ts';
 import { asDeployed, timingOf, withDefaultTiming } from './catalogue.ts';
 import type { Proviso, SurvivedLoss } from './cluster.ts';
+import type { SourceFacts } from './facts.ts';
 import { fileNameOf } from './input.ts';
 import { anyOf, Judge, type Loss, type Violation } from './judge.ts';
 import { patchesIn } from './kubernetes/kustomization.ts';
@@ -41,6 +43,8 @@ export interface Audit {
   readonly plans: readonly Plan[];
   readonly applications: readonly CheckedApplication[];
   readonly edges: readonly Edge[];
+  /** What the sources of a model can name. */
+  readonly facts: () => readonly SourceFacts[];
 }
 
 /** An audit whose statements a command may have reworded or extended. */
@@ -93,6 +97,7 @@ export function audit(files: readonly InputFile[], library: Library, judge: Judg
     plans: all.flatMap(({ plans = [] }) => plans),
     applications: all.flatMap(({ applications = [] }) => applications),
     edges: all.flatMap(({ edges = [] }) => edges),
+    facts: once(() => all.flatMap(({ facts }) => facts?.() ?? [])),
     clusters: deployed.map(({ cluster }) => cluster),
     assessed: deployed,
   };

@@ -5,6 +5,8 @@ import type { Clause } from './statements.ts';
 /** One deployment of a product: its members, where they are, and its settings. */
 export interface Cluster {
   readonly name: string;
+  /** The workloads that run its members, in their order, as the `source` of a model names them. */
+  readonly addresses?: readonly string[];
   readonly at: Span;
   /** Where the number of members is set. The default is `at`. */
   readonly countAt?: Span;

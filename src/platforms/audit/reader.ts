@@ -3,6 +3,7 @@ import type { CheckedApplication } from './application/check.ts';
 import type { ObservedCall } from './application/observed.ts';
 import type { Edge } from './application/topology.ts';
 import type { Cluster } from './cluster.ts';
+import type { SourceFacts } from './facts.ts';
 import type { InputError, InputFile } from './input.ts';
 import type { Judge } from './judge.ts';
 import type { AuditStatement } from './statements.ts';
@@ -48,4 +49,6 @@ export interface Reading {
   readonly foreign?: readonly string[];
   /** The Terraform plans and states, whose resources `dsys diff` compares. */
   readonly plans?: readonly Plan[];
+  /** Only the audit of a model asks for these. */
+  facts?(): readonly SourceFacts[];
 }

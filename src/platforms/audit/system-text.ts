@@ -1,4 +1,5 @@
 import { stringLiteral } from '../../base/source-text.ts';
+import { looseName } from '../../language/model/regions/regions.ts';
 import type { Cluster, Member, QuorumRule, Settings, SettingValue } from './cluster.ts';
 
 /* The `.dsys` text of a cluster. `dsys audit` checks this text, and `dsys import kubernetes` prints it. */
@@ -19,11 +20,18 @@ export function rolesOf(member: Member, { externalRoles = [] }: Deployed, { plai
 }
 
 /** The declaration of the members as the group `group`. `places` has the identifier of each member's zone, or is empty. */
-export function nodeLine({ members }: Deployed, group: string, places: readonly string[]): string {
-  const weights = members.some(({ weight = 1 }) => weight !== 1)
-    ? ` (weight: [${members.map(({ weight = 1 }) => weight).join(', ')}])`
-    : '';
-  return `node ${group}[${members.length}]${places.length > 0 ? ` in [${places.join(', ')}]` : ''}${weights}`;
+export function nodeLine({ members }: Deployed, group: string, places: readonly string[], addresses: readonly string[] = []): string {
+  const attributes = [
+    ...(members.some(({ weight = 1 }) => weight !== 1) ? [`weight: [${members.map(({ weight = 1 }) => weight).join(', ')}]`] : []),
+    ...(addresses.length > 0 ? [`source: ${stringLiteral(addresses.join(', '))}`] : []),
+  ];
+  const placement = places.length > 0 ? ` in [${places.join(', ')}]` : '';
+  return `node ${group}[${members.length}]${placement}${attributes.length > 0 ? ` (${attributes.join(', ')})` : ''}`;
+}
+
+/** The identifier of a zone in its declaration, with a `source` if it doesn't match the zone's real name. */
+export function zoneText(identifier: string, name: string): string {
+  return looseName(identifier) === looseName(name) ? identifier : `${identifier} (source: ${stringLiteral(name)})`;
 }
 
 /** The `run` line. The node `outside` plays the external roles. */

@@ -14,6 +14,7 @@ import { linkShapeWords } from '../../../src/language/model/builtins/link-shapes
 import { scalingAttributes } from '../../../src/language/model/builtins/load-attributes.ts';
 import { scheduleEntries } from '../../../src/language/model/builtins/schedules.ts';
 import type { ValueWord } from '../../../src/language/model/builtins/value-word.ts';
+import { sourcesOf } from '../../../src/language/model/sources.ts';
 import { costOf } from '../../../src/output/report/comparison.ts';
 import { deploymentCards } from '../../../src/pipeline/cards.ts';
 import { linkShapeEntries } from '../../support/word-entries.ts';
@@ -95,7 +96,9 @@ function tell(places: Places): string {
   const said = findings.map(({ code, message, numbers }) => ({ code, message, numbers }));
   // The total is what `analyze --compare` shows.
   const costs = systems.map(({ system }) => costOf({ groups: system?.groups ?? null }));
-  return JSON.stringify({ said, cards, runs, costs });
+  // These are what `audit` looks up in the infrastructure.
+  const sources = systems.map(({ system }) => system && [sourcesOf(system), system.zones.map(({ source }) => source)]);
+  return JSON.stringify({ said, cards, runs, costs, sources });
 }
 
 interface Place {

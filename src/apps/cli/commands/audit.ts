@@ -3,6 +3,7 @@ import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import { printableLine } from '../../../base/printable.ts';
 import type { Statement } from '../../../base/statement.ts';
 import { counted, enumerated, listed } from '../../../base/units.ts';
+import { isSpecification } from '../../../language/frontend/library.ts';
 import { nodeLibrary } from '../../../language/frontend/node-library.ts';
 import { renderAnswers, renderOneLiners } from '../../../output/report/audit-text.ts';
 import { citation } from '../../../output/report/citation.ts';
@@ -14,8 +15,9 @@ import type { Audit } from '../../../platforms/audit/audit.ts';
 import type { InputError } from '../../../platforms/audit/input.ts';
 import { Judge } from '../../../platforms/audit/judge.ts';
 import { withFewUnread } from '../../../platforms/audit/words.ts';
-import { ExitCode } from '../../api/exit-code.ts';
-import { displayPath } from '../../api/files.ts';
+import { environmentPaths } from '../../api/configuration.ts';
+import { ExitCode, UsageError } from '../../api/exit-code.ts';
+import { displayPath, isFolder } from '../../api/files.ts';
 import { installed } from '../../api/installation.ts';
 import { AuditInput } from '../audit-input.ts';
 import { withListingAcceptances } from '../listing-acceptances.ts';
@@ -25,7 +27,11 @@ import { auditEnvironments, type EnvironmentAudit, statementsOfAll } from '../re
 import type { Terminal } from '../terminal.ts';
 
 /** `dsys audit PATH…` reports the failures that manifests and listings allow. */
-export async function audit(terminal: Terminal, paths: readonly string[], options: AuditOptions): Promise<void> {
+export async function audit(terminal: Terminal, given: readonly string[], options: AuditOptions): Promise<void> {
+  const all = [...(options.environment === undefined ? [] : environmentPaths(options.environment)), ...given];
+  const modelPaths = all.filter((path) => isSpecification(path) && !isFolder(path));
+  const paths = all.filter((path) => !modelPaths.includes(path));
+  if (paths.length === 0) throw new UsageError(`name the infrastructure too, as in \`dsys audit ${modelPaths[0]} k8s plan.json\``);
   const input = new AuditInput(paths, options);
   const library = nodeLibrary(installed('package.json'));
   const judge = new Judge(library);
@@ -36,16 +42,22 @@ export async function audit(terminal: Terminal, paths: readonly string[], option
     ({ uri, line, message }) => `${uri} ${line} ${message}`,
   );
   const foreign = new Set(audits.flatMap((each) => each.foreign));
-  const { statements, hint } = withListingAcceptances(statementsOfAll(audits), input.files);
+  // The checks of a whole model take long to load.
+  const models =
+    modelPaths.length === 0 ? undefined : (await import('../repository/models.ts')).auditModels(modelPaths, found, input, library);
+  const sources = models?.sources ?? input.sources;
+  const own = statementsOfAll(audits).filter((statement) => !models?.answers(statement));
+  const { statements, hint } = withListingAcceptances([...(models?.statements ?? []), ...own], input.files);
   const unrendered = options.failOn === 'warning' ? input.unrendered.map(unrenderedFinding) : [];
-  const findings = [...findingsOf(audits), ...unrendered];
+  const ofModels = (models?.findings ?? []).map((finding) => escalated(finding, options));
+  const findings = [...ofModels, ...findingsOf(audits), ...unrendered];
   const refusals = input.refusals(errors, [...foreign]);
   for (const refusal of refusals) terminal.complain(`dsys: ${refusal}\n`);
   if (refusals.length > 0 && findings.length + statements.length + input.gaps.length + input.unrendered.length === 0) {
     process.exitCode = ExitCode.usage;
     return;
   }
-  const places = new SourceLocator(input.sources);
+  const places = new SourceLocator(sources);
   const isBrief = options.format === 'text' && !options.verbose && options.report.length === 0;
   const edges = (isBrief ? [] : audits.flatMap((each) => each.edges)).map(
     (edge): Statement => ({
@@ -67,8 +79,8 @@ export async function audit(terminal: Terminal, paths: readonly string[], option
     options,
   );
   const findingsIn = groupBy(findings, ({ span }) => span.uri);
-  const leadsWithAnswers =
-    options.format === 'text' && !options.verbose && !options.quiet && audits.some(({ applications }) => applications.length > 0);
+  const isTerse = options.format === 'text' && !options.verbose && !options.quiet;
+  const leadsWithAnswers = isTerse && !models && audits.some(({ applications }) => applications.length > 0);
   const brief = (each: Statement): Statement =>
     leadsWithAnswers && each.kind === 'accepted' ? { ...each, isDetail: true } : withFewUnread(each);
   const statementsIn = groupBy([...(isBrief ? statements.map(brief) : statements), ...edges, ...gaps], ({ span }) => span.uri);
@@ -76,13 +88,17 @@ export async function audit(terminal: Terminal, paths: readonly string[], option
   const output = new Output(
     terminal,
     'check',
-    input.sources,
+    sources,
     { ...options, isOneSystem: true, omitsFindings: leadsWithAnswers },
     async (report) => (await import('../repository/audit-html.ts')).auditHtml(audits, report, places, library, judge),
   );
   if (leadsWithAnswers) terminal.print(answersText(found, unrendered, options, places, terminal.style(options.color)));
-  for (const uri of new Set([...read, ...findingsIn.keys(), ...statementsIn.keys()]))
+  // The goals of a model matter most.
+  const first = [...ofModels.map(({ span }) => span.uri), ...(models?.uris ?? [])];
+  for (const uri of new Set([...first, ...read, ...findingsIn.keys(), ...statementsIn.keys()]))
     output.file({ uri, findings: (findingsIn.get(uri) ?? []).sort(byPlace), statements: statementsIn.get(uri) ?? [], cards: [] });
+  for (const finding of isTerse ? ofModels.filter(({ severity }) => severity === 'hint') : [])
+    terminal.print(renderFinding(finding, places, terminal.style(options.color)));
   process.exitCode = await output.finish(refusals.length);
   if (hint && options.strict && options.format === 'text') terminal.complain(`${printableLine(hint)}\n`);
 }

@@ -9,6 +9,7 @@ import { observedCalls } from '../../../platforms/audit/application/observed.ts'
 import type { Audit } from '../../../platforms/audit/audit.ts';
 import { audit } from '../../../platforms/audit/audit.ts';
 import { composeReader } from '../../../platforms/audit/compose/reader.ts';
+import type { SourceFacts } from '../../../platforms/audit/facts.ts';
 import type { InputFile } from '../../../platforms/audit/input.ts';
 import { ConflictError } from '../../../platforms/audit/input.ts';
 import type { Judge } from '../../../platforms/audit/judge.ts';
@@ -35,7 +36,9 @@ export function auditEnvironments(
     const hasVariants =
       result.errors.some((error) => error instanceof ConflictError) && rest.length > 1 && !rest.some(({ isNamed }) => isNamed);
     if (hasVariants) return variantsOf(rest).flatMap((variant) => audits({ ...variant, unapplied }));
-    if (unapplied) return [{ ...beforeOverlay(result, unapplied, found), name }];
+    const doubt = 'an overlay may change it; add --render';
+    const facts = (): readonly SourceFacts[] => result.facts().map(({ address, at }) => ({ address, at, doubts: [doubt] }));
+    if (unapplied) return [{ ...beforeOverlay(result, unapplied, found), name, facts }];
     return [{ ...result, name, findings: result.findings.map(withoutRenderedEdits) }];
   };
   return environments.flatMap(audits);
@@ -58,7 +61,7 @@ function beforeOverlay(result: Audit, targets: Overlay['targets'], found: Readon
 }
 
 /** Nobody can edit rendered output, so its fixes become advice. */
-function withoutRenderedEdits(finding: Finding): Finding {
+export function withoutRenderedEdits(finding: Finding): Finding {
   const { fixes = [], help = '', span } = finding;
   if (fixes.length === 0 || !span.uri.endsWith(encodeURI(renderedSuffix))) return finding;
   const advice = fixes.map(({ title, edits }) => {

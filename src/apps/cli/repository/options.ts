@@ -14,13 +14,14 @@ export function auditCommand(command: Command): Command {
     .addOption(
       new Option('--fail-on <severity>', 'the least severe finding that fails the command (default: error)').choices(['error', 'warning']),
     )
+    .option('--environment <name>', 'audit the model and inputs that dsys.json lists under this name')
     .description('find availability and data-loss risks in manifests, Compose files, Terraform plans and cluster listings')
     .argument(
       '<path...>',
-      'manifests, the output of `terraform show -json` or of tools such as `nodetool status`, folders, or - for standard input',
+      'manifests, the output of `terraform show -json` or of tools such as `nodetool status`, folders, - for standard input, or a .dsys file whose sources they are',
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  dsys audit . --render --fail-on warning\n  kubectl get nodes,pods,sts,pdb,cm -A -o json | dsys audit -',
+      '\nExamples:\n  dsys audit . --render --fail-on warning\n  dsys audit shop.dsys k8s plan.json\n  kubectl get nodes,pods,sts,pdb,cm -A -o json | dsys audit -',
     );
 }

@@ -1,4 +1,4 @@
-import { zoneAttributes } from '../../model/builtins/attributes.ts';
+import { domainAttributes } from '../../model/builtins/attributes.ts';
 import type { DomainCode } from '../../model/system-code.ts';
 import type { Domain } from '../generated/ast.ts';
 import { nameSpanOf, spanOf, textOf } from '../syntax.ts';
@@ -13,7 +13,7 @@ import { declareValue } from './system-nodes.ts';
 export function elaborateDomain(node: Domain, system: SystemContext): DomainCode | null {
   const { name, noun = 'domain' } = node;
   const nodes = elaborateNodes(node.nodes, system);
-  const attributes = elaborateAttributes(node.attributes, zoneAttributes, 'a domain', nameSpanOf(node), system.scope, system.context);
+  const attributes = elaborateAttributes(node.attributes, domainAttributes, 'a domain', nameSpanOf(node), system.scope, system.context);
   const detail = `domain ${node.noun ? `${node.noun} ` : ''}${name} = ${textOf(node.nodes)}`;
   const declaration = system.declare('domain', 'zone or domain', node, system.zones, detail, NODES);
   if (!declaration) return null;

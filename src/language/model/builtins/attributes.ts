@@ -7,7 +7,7 @@ import type { WordEntry } from './word.ts';
  * attributes (see `Attributes.values`), or it does not compile.
  */
 
-export const zoneAttributes = {
+export const domainAttributes = {
   availability: {
     takes: 'Real',
     allowed: bounds.probability,
@@ -21,6 +21,16 @@ export const zoneAttributes = {
     example: '365d',
   },
   mttr: { takes: 'Duration', allowed: bounds.nonNegative, summary: 'The mean length of an outage of the whole zone.', example: '1h' },
+} as const satisfies AttributeWords;
+
+export const zoneAttributes = {
+  ...domainAttributes,
+  source: {
+    takes: 'String',
+    summary: 'The name of the zone or region in the infrastructure, for `dsys audit`.',
+    otherwise: 'its own name, with `-` for `_`',
+    example: '"eu-west-1a"',
+  },
 } as const satisfies AttributeWords;
 
 export const nodeAttributes = {
@@ -91,6 +101,11 @@ export const nodeAttributes = {
     allowed: bounds.nonNegative,
     summary: 'The price of one node, in any unit, such as dollars a month. `dsys analyze --compare` adds it up.',
     example: '140',
+  },
+  source: {
+    takes: 'String',
+    summary: 'The workload or resource that runs these nodes. `dsys audit` takes their number, placement and settings from it.',
+    example: '"Deployment/web"',
   },
 } as const satisfies AttributeWords;
 

@@ -32,6 +32,11 @@ export const externalAttributes = {
     otherwise: 'unknown',
     example: 'lognormal(200ms, 0.5)',
   },
+  source: {
+    takes: 'String',
+    summary: 'The workload or resource behind the external service. `dsys audit` checks that it exists.',
+    example: '"aws_sqs_queue.jobs"',
+  },
 } as const satisfies AttributeWords;
 
 export const survivesAttributes = {
@@ -57,6 +62,11 @@ export const standbyAttributes = {
 export const backupAttributes = {
   every: { ...time, required: true, summary: 'The time between two backups. A restore loses the writes of that long.', example: '24h' },
   restore: { ...time, required: true, summary: 'The time to notice the failure, start new nodes and load the backup.', example: '2h' },
+  source: {
+    takes: 'String',
+    summary: 'The database whose automated backups these are. `dsys audit` checks that they are turned on.',
+    example: '"aws_db_instance.orders"',
+  },
 } as const satisfies AttributeWords;
 
 export const rebuildAttributes = {

@@ -74,7 +74,7 @@ function expandStandby(context: ExpandContext, { attributes, ...code }: StandbyC
 }
 
 function expandBackup(context: ExpandContext, { attributes, place, needs, ...code }: BackupCode): Backup {
-  const { every, restore, ...unread } = new Attributes(context, backupAttributes, attributes).values();
+  const { every, restore, source, ...unread } = new Attributes(context, backupAttributes, attributes).values();
   allRead(unread);
   context.broken ||= every === null || restore === null;
   return {
@@ -82,6 +82,7 @@ function expandBackup(context: ExpandContext, { attributes, place, needs, ...cod
     place: context.zone(place)?.index ?? -1,
     every: every ?? Infinity,
     restore: restore ?? Infinity,
+    ...(source !== null && { source }),
     needs: needs.map((need) => expandNeed(context, need)),
   };
 }

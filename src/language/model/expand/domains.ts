@@ -1,5 +1,5 @@
 import { Attributes, allRead } from '../attributes.ts';
-import { zoneAttributes } from '../builtins/attributes.ts';
+import { domainAttributes } from '../builtins/attributes.ts';
 import type { Expression } from '../code.ts';
 import type { ExpandContext } from './context.ts';
 
@@ -9,7 +9,7 @@ export function expandDomains(context: ExpandContext): void {
     const nodes = context.nodeSet(code.nodes);
     // Without its nodes, a domain could fail without harm, and the checks would pass for the wrong reason.
     if (nodes === undefined) context.broken = true;
-    const { availability, mtbf, mttr, ...unread } = new Attributes(context, zoneAttributes, code.attributes).values();
+    const { availability, mtbf, mttr, ...unread } = new Attributes(context, domainAttributes, code.attributes).values();
     allRead(unread);
     const covers = zonesIn(context, code.nodes);
     context.addZone({

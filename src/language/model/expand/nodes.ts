@@ -68,7 +68,9 @@ export function expandNodes(context: ExpandContext): void {
   const written = context.code.zones.map((code) => new Attributes(context, zoneAttributes, code.attributes).values());
   context.code.zones.forEach((code, index) => {
     const source = zoneIndex.get(code.attributesFrom ?? code.name) ?? index;
-    const { availability, mtbf, mttr, ...unread } = written[source] as (typeof written)[number];
+    const { availability, mtbf, mttr, source: _, ...unread } = written[source] as (typeof written)[number];
+    // The zones of a list share their figures, but not their name in the infrastructure.
+    const deployedAs = written[index]?.source ?? null;
     allRead(unread);
     const zone: Zone = {
       index,
@@ -78,6 +80,7 @@ export function expandNodes(context: ExpandContext): void {
       availability,
       mtbf,
       mttr,
+      ...(deployedAs !== null && { source: deployedAs }),
       span: code.span,
     };
     context.zones.push(zone);
@@ -235,7 +238,7 @@ function expandAttributes(context: ExpandContext, code: GroupCode, size: number)
   const written = code.attributes.map((each) => ({ ...each, value: replaceLiterals(each.value, context.overrides.literals) }));
   const attributes = new Attributes(context, nodeAttributes, written);
   const { weight, stake, refuses, read_capacity: readCapacity, write_capacity: writeCapacity, ...others } = attributes.values();
-  const { availability, mtbf, mttr, cpu, drift, compromise, cost, capacity, ...unread } = others;
+  const { availability, mtbf, mttr, cpu, drift, compromise, cost, capacity, source, ...unread } = others;
   allRead(unread);
   const name = attributes.span('stake') ? 'stake' : 'weight';
   const span = attributes.valueSpan(name);
@@ -253,6 +256,7 @@ function expandAttributes(context: ExpandContext, code: GroupCode, size: number)
     refuses: refuses ?? false,
     ...(cost !== null && { cost }),
     ...(capacity !== null && { capacity }),
+    ...(source !== null && { source }),
   };
 }
 

@@ -45,7 +45,8 @@ export function expandServices(context: ExpandContext): { services: Service[]; d
 }
 
 function expandExternal(context: ExpandContext, attributes: readonly AttributeCode[], place: string | undefined): External {
-  const { availability, mtbf, mttr, failover, latency, ...unread } = new Attributes(context, externalAttributes, attributes).values();
+  const values = new Attributes(context, externalAttributes, attributes).values();
+  const { availability, mtbf, mttr, failover, latency, source, ...unread } = values;
   allRead(unread);
   return {
     availability,
@@ -54,6 +55,7 @@ function expandExternal(context: ExpandContext, attributes: readonly AttributeCo
     ...(place && { place: context.zone(place)?.index }),
     ...(failover !== null && { failover }),
     ...(latency && { latency }),
+    ...(source !== null && { source }),
   };
 }
 

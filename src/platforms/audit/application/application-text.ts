@@ -8,7 +8,7 @@ import { Identifiers } from '../../import/identifiers.ts';
 import { asDeployed } from '../catalogue.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Judge } from '../judge.ts';
-import { capitals, nodeLine, runLine } from '../system-text.ts';
+import { capitals, nodeLine, runLine, zoneText } from '../system-text.ts';
 import type { Application } from './application.ts';
 import type { Edge, Part } from './topology.ts';
 import { acceptanceOf } from './topology.ts';
@@ -39,7 +39,14 @@ export function applicationText(application: Application, judge: Judge, printing
     parts.map((part) => [
       part,
       part.clusters.map((cluster) =>
-        clusterText(asDeployed(cluster), names.unique(printing ? cluster.name : '', 'workload'), needed.has(part), names, judge),
+        clusterText(
+          asDeployed(cluster),
+          names.unique(printing ? cluster.name : '', 'workload'),
+          needed.has(part),
+          names,
+          judge,
+          printing !== undefined,
+        ),
       ),
     ]),
   );
@@ -85,9 +92,16 @@ interface ClusterText {
   readonly item: string;
 }
 
-function clusterText(cluster: Cluster, group: string, isNeeded: boolean, names: Identifiers, judge: Judge): ClusterText {
+function clusterText(
+  cluster: Cluster,
+  group: string,
+  isNeeded: boolean,
+  names: Identifiers,
+  judge: Judge,
+  hasSource: boolean,
+): ClusterText {
   const { product, members, externalRoles = [], isUnreplicated } = cluster;
-
+  const addresses = hasSource ? cluster.addresses : [];
   if (
     typeof product !== 'string' ||
     !isNeeded ||
@@ -98,7 +112,13 @@ function clusterText(cluster: Cluster, group: string, isNeeded: boolean, names: 
     const least = members.length === 1 ? 1 : members.length - Math.max(0, judge.tolerance(cluster));
     const note = isUnreplicated ? '  // a database without replication: more nodes would not be copies' : '';
     const item = members.length === 1 ? group : `atleast(${least === members.length ? `${group}.size` : least}, ${group})`;
-    return { group, nodes: [`node ${group}[${members.length}]${note}`], runs: [], products: [], item };
+    return {
+      group,
+      nodes: [`${nodeLine({ members: members.map(({ name, at }) => ({ name, at })) }, group, [], addresses)}${note}`],
+      runs: [],
+      products: [],
+      item,
+    };
   }
   const roles = judge.rolesOf(product);
   const zones = new Map<string | undefined, string>();
@@ -109,7 +129,10 @@ function clusterText(cluster: Cluster, group: string, isNeeded: boolean, names: 
   return {
     group,
     item,
-    nodes: [...(zones.size > 0 ? [`zone ${[...zones.values()].join(', ')}`] : []), nodeLine(cluster, group, places)],
+    nodes: [
+      ...[...zones].map(([rack, zone]) => `zone ${hasSource && rack ? zoneText(zone, rack) : zone}`),
+      nodeLine(cluster, group, places, addresses),
+    ],
     runs: [
       ...(externalRoles.length > 0 ? [`node ${outside}  // stands for ${externalRoles.join(' and ')}, and is assumed to stay up`] : []),
       runLine(product, cluster, roles, group, outside, item),

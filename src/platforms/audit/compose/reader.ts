@@ -2,10 +2,12 @@ import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import { enumerated, listed } from '../../../base/units.ts';
 import { checkTopology } from '../application/check.ts';
+import { callsByAddress } from '../facts.ts';
 import type { InputFile } from '../input.ts';
 import { fileNameOf, InputError, uriNear } from '../input.ts';
 import type { Reader } from '../reader.ts';
 import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
+import { composeFacts } from './facts.ts';
 import type { ComposeProject } from './project.ts';
 import { projectOf } from './project.ts';
 import { composeTopology } from './topology.ts';
@@ -38,9 +40,13 @@ export const composeReader: Reader = {
     const projects = all.filter(
       (project) => !all.some((other) => other !== project && other.used.has(project.at.uri) && !isDefault(project.at, other.at)),
     );
-    const checked = projects.map((project) => checkTopology(composeTopology(project), options.calls ?? [], judge));
+    const checked = projects.map((project) => {
+      const topology = composeTopology(project);
+      return { project, parts: topology.parts, ...checkTopology(topology, options.calls ?? [], judge) };
+    });
     return {
       clusters: [],
+      facts: () => checked.flatMap(({ project, parts, edges }) => composeFacts(project, parts, callsByAddress(parts, edges))),
       errors: uniqueBy(errors, ({ uri, line }) => `${uri} ${line}`),
       applications: checked.flatMap(({ applications }) => applications),
       edges: checked.flatMap(({ edges }) => edges),

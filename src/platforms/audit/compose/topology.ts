@@ -78,6 +78,7 @@ function partOf(group: readonly ComposeService[], application: string): Part {
   const accepted = acceptancesIn(label('dsys-accept')?.text ?? '') ?? new Map();
   const cluster: Cluster = {
     name,
+    addresses: group.map((each) => `compose/${each.name}`),
     at,
     members,
     product,

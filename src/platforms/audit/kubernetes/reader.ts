@@ -7,6 +7,7 @@ import { checkTopology } from '../application/check.ts';
 import type { ObservedCall } from '../application/observed.ts';
 import type { Edge, Part } from '../application/topology.ts';
 import { isAuxiliary } from '../application/topology.ts';
+import { callsByAddress, type SourceFacts } from '../facts.ts';
 import type { Judge } from '../judge.ts';
 import type { Cluster, Reader, Reading } from '../reader.ts';
 import { withSpare } from '../size.ts';
@@ -15,6 +16,7 @@ import { survivedPlaces, unreadTexts } from '../words.ts';
 import { budgetResults } from './blocked-drains.ts';
 import { absenceOf, versionAssumption } from './budgets.ts';
 import { checkDrains, erasedData } from './drains.ts';
+import { kubernetesFacts } from './facts.ts';
 import { type Manifests, manifestsOf } from './manifests.ts';
 import { objectsOf } from './objects.ts';
 import { Placement } from './placement.ts';
@@ -64,7 +66,8 @@ function readingOf(manifests: Manifests, home: Span, judge: Judge, calls: readon
     hasUnknownPods: unread.some(({ kind }) => kind !== 'DaemonSet') || manifests.workloads.some(({ operated }) => operated),
     judge,
   });
-  const { applications, edges, ...inferred } = checkTopology(topologyOf(manifests), calls, judge);
+  const topology = topologyOf(manifests);
+  const { applications, edges, ...inferred } = checkTopology(topology, calls, judge);
   const singlePoints = applications.flatMap((each) => each.singlePoints ?? []);
   const fatal = new Set(singlePoints.flatMap(({ clusters }) => clusters));
   const findings = [...inferred.findings, ...results.filter((result) => 'severity' in result), ...withoutRepeats(checked)];
@@ -90,7 +93,8 @@ function readingOf(manifests: Manifests, home: Span, judge: Judge, calls: readon
       : cluster.accepted;
     return { ...cluster, accepted, needs: needs.get(service.cluster), isSinglePoint: fatal.has(service.cluster) };
   });
-  return { clusters, findings, statements, applications, edges };
+  const facts = (): readonly SourceFacts[] => kubernetesFacts(manifests, callsByAddress(topology.parts, edges));
+  return { clusters, findings, statements, applications, edges, facts };
 }
 
 /** The clusters that every caller can do without, in the user's own words. */

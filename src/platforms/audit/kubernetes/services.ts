@@ -15,7 +15,7 @@ import { type Comparison, compareSettings, separateServerOf } from './stated.ts'
 import { unreadOf } from './unread.ts';
 import { dig, itemsOf, textOf, wholeOf } from './values.ts';
 import { unreadFieldsOf } from './workload-fields.ts';
-import { isStateful, replicasOf, type Unread, type Workload } from './workloads.ts';
+import { addressOf, isStateful, replicasOf, type Unread, type Workload } from './workloads.ts';
 
 /** A cluster with the workloads that run its members. */
 export interface Service extends Pick<Comparison, 'findings' | 'erased' | 'early'> {
@@ -226,6 +226,7 @@ function serviceOf(
   });
   const base = {
     name,
+    addresses: workloads.map(addressOf),
     at: workload.nameAt,
     countAt: workload.countAt,
     members,

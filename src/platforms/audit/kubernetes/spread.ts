@@ -67,6 +67,14 @@ export function customKeysOf(workload: Workload): readonly string[] {
   return [...keys, apart && !apart.isEnforced ? apart.key : ''].filter((key) => !standard.test(key));
 }
 
+/** Whether a required node affinity chooses zones or regions in another way than by listing them, such as with `NotIn`. */
+export function hasExcludedZones(workload: Workload): boolean {
+  return itemsOf(dig(affinityOf(workload, 'nodeAffinity'), required, 'nodeSelectorTerms'))
+    .flatMap((term) => itemsOf(dig(term, 'matchExpressions')))
+    .filter((each) => ['zone', 'region'].includes(kindOfKey(textOf(dig(each, 'key')))))
+    .some((each) => !['In', 'Exists'].includes(textOf(dig(each, 'operator') ?? 'In')));
+}
+
 /** Whether a topology spread constraint is a hard rule rather than a preference. */
 export function isBinding(constraint: Field): boolean {
   return constraint.get('whenUnsatisfiable') !== 'ScheduleAnyway';

@@ -14,7 +14,7 @@ export interface Workload {
   readonly kind: string;
   readonly replicas: number;
   /** The range in which an autoscaler keeps the number of replicas. */
-  readonly scaled?: { readonly fewest: number; readonly most: number } | undefined;
+  readonly scaled?: { readonly fewest: number; readonly most: number; readonly at: Span } | undefined;
   /** The name of a claim that its pods share, although only one machine or pod can mount it. */
   readonly exclusiveClaim?: string | undefined;
   /** Whether the input has a Service that is named after its first pod. */
@@ -128,7 +128,8 @@ export function controlledWorkloads(inventory: Inventory): readonly Workload[] {
     const kind = textOf(spec.get('scaleTargetRef', 'kind')) || 'Deployment';
     const fewest = Math.max(1, wholeOf(spec.get('minReplicas') ?? spec.get('minReplicaCount')) ?? 1);
     const most = Math.max(fewest, wholeOf(spec.get('maxReplicas') ?? spec.get('maxReplicaCount')) ?? 100);
-    scalers.set(inventory.named(kind, textOf(spec.get('scaleTargetRef', 'name')), scaler.namespace), { fewest, most });
+    const at = spec.at(spec.get('minReplicaCount') === undefined ? 'minReplicas' : 'minReplicaCount');
+    scalers.set(inventory.named(kind, textOf(spec.get('scaleTargetRef', 'name')), scaler.namespace), { fewest, most, at });
   }
   return inventory.all.flatMap((resource): readonly Workload[] => {
     const { kind, name, namespace } = resource;
@@ -160,6 +161,11 @@ export function controlledWorkloads(inventory: Inventory): readonly Workload[] {
       },
     ];
   });
+}
+
+/** What the `source` of a model calls it. */
+export function addressOf({ resource, kind, name, operated }: Workload): string {
+  return `${resource.namespace === null ? '' : `${resource.namespace}/`}${operated ? resource.kind : kind}/${name}`;
 }
 
 /** Whether its pods have identities and usually keep data, as opposed to the interchangeable pods of a Deployment. */

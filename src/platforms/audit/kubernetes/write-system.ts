@@ -9,7 +9,7 @@ import { asDeployed, entryOf, stopsOf } from '../catalogue.ts';
 import type { Cluster, Member } from '../cluster.ts';
 import type { Judge } from '../judge.ts';
 import type { PlaceKind } from '../places.ts';
-import { capitals, nodeLine, nodesText, ruleProtocol, runLine, usedLines } from '../system-text.ts';
+import { capitals, nodeLine, nodesText, ruleProtocol, runLine, usedLines, zoneText } from '../system-text.ts';
 import { evictionsOf, keepsPrimary } from './drains.ts';
 import type { Manifests } from './manifests.ts';
 import { Placement } from './placement.ts';
@@ -101,13 +101,14 @@ function systemText(
   // A machine with one member needs no zone of its own. A product that knows its racks would take machines for racks.
   const isShared = new Set(members.map(({ machine }) => machine)).size < members.length && !hasRacks;
   const machines = named(isShared ? members.map(({ machine }) => machine) : [], 'machine');
-  const called = (place: string, name: string): string => (place === name ? '' : `  // ${commentText(place)}`);
+  const called = (place: string, name: string): string =>
+    place === name || zoneText(name, place) !== name ? '' : `  // ${commentText(place)}`;
   const zoneLines = [...zones].flatMap(([zone, name]) => {
     const inside = [...machines].filter(([machine]) => members.some((member) => member.machine === machine && member.zone === zone));
-    if (inside.length === 0) return [`  zone ${name}${called(zone, name)}`];
+    if (inside.length === 0) return [`  zone ${zoneText(name, zone)}${called(zone, name)}`];
     return [
-      `  zone ${name} {${called(zone, name)}`,
-      ...inside.map(([machine, inner]) => `    zone ${inner}${called(machine, inner)}`),
+      `  zone ${zoneText(name, zone)} {${called(zone, name)}`,
+      ...inside.map(([machine, inner]) => `    zone ${zoneText(inner, machine)}${called(machine, inner)}`),
       '  }',
     ];
   });
@@ -129,8 +130,8 @@ function systemText(
       ? [...ruleProtocol(protocol, product, members, `fewer stop ${stopsOf(cluster).replaceAll('`', '')}`, cluster.isUnreplicated), '']
       : []),
     `system ${system} {`,
-    ...(zones.size > 0 ? zoneLines : [...machines].map(([machine, name]) => `  zone ${name}${called(machine, name)}`)),
-    `  ${nodeLine(cluster, node, places)}`,
+    ...(zones.size > 0 ? zoneLines : [...machines].map(([machine, name]) => `  zone ${zoneText(name, machine)}${called(machine, name)}`)),
+    `  ${nodeLine(cluster, node, places, cluster.addresses)}`,
     ...(outside ? [`  node ${outside}  // stands for ${cluster.externalRoles?.join(' and ')}, and is assumed to stay up`] : []),
     ...(client ? [`  node ${client}`] : []),
     '  timing partially_synchronous(delay: 100ms, gst: 0s)',

@@ -87,9 +87,14 @@ function spread(count: number, zones: number | undefined): Deployment['instances
 }
 
 function dbInstance(resource: Resource): Deployment {
-  const isMultiAz = resource.get('multi_az', false);
-  if (!isMultiAz && resource.isSet('replicate_source_db'))
+  if (!resource.get('multi_az', false) && resource.isSet('replicate_source_db'))
     throw new NotKnown(clause('read-replica', [], 'it is a read replica, whose readers may have other sources'));
+  return dbInstanceOrReplica(resource);
+}
+
+/** A model says what a replica is for, so its instances can be judged. */
+export function dbInstanceOrReplica(resource: Resource): Deployment {
+  const isMultiAz = resource.get('multi_az', false);
   return {
     product: 'RDS',
     settings: { multi_az: { value: isMultiAz } },

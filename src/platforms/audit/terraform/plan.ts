@@ -31,6 +31,8 @@ export class Plan {
   readonly changes: readonly Fields[];
   readonly source: ObjectText;
   readonly uri: string;
+  /** The configurations of the providers by their keys, which a state lacks. */
+  readonly providers: unknown;
   private entries: readonly Fields[] | undefined;
   private readonly byType: ReadonlyMap<string, readonly Resource[]>;
 
@@ -42,6 +44,7 @@ export class Plan {
     const next = others.find((offset) => offset >= this.source.offset);
     if (next !== undefined) throw this.source.errorAt(next, 'a second plan starts here; put each into a file of its own');
     if (root.errored === true) throw this.source.errorAt(start, 'Terraform failed to finish this plan, so resources may be missing');
+    this.providers = valueAt(root.configuration, ['provider_config']);
     this.changes = objectsIn(root.resource_changes).filter(({ mode }) => mode !== 'data');
     for (const change of this.changes) this.checkNames(change);
     const changes = new Map(this.changes.flatMap((change) => (change.deposed ? [] : [[change.address, change.change]])));
@@ -145,6 +148,12 @@ export class Resource {
     const named = new Set((Array.isArray(references) ? references : []).map((local) => (this.module ? `${this.module}.${local}` : local)));
     const exact = candidates.filter(({ address }) => named.has(address));
     return onlyOf(exact.length > 0 ? exact : candidates.filter(({ address }) => named.has(address.replace(/\[[^[]*\]$/, ''))));
+  }
+
+  /** The region in the configuration of its provider, if that is a constant. */
+  providerRegion(): string | undefined {
+    const region = valueAt(this.plan.providers, [String(this.declaration?.provider_config_key), 'expressions', 'region', 'constant_value']);
+    return typeof region === 'string' ? region : undefined;
   }
 
   private expression(keys: readonly string[]): unknown {

@@ -11,6 +11,7 @@ import { InputError, type InputFile, type Reader, type Reading } from '../reader
 import { type AuditStatement, assumedAt, type Clause, clause, explained, statementAt } from '../statements.ts';
 import { consequence, neededText, survivedLoss } from '../words.ts';
 import { clusterOf, type Deployment, deployments, otherStores, retentionKeys, storesData } from './aws.ts';
+import { terraformFacts } from './facts.ts';
 import { NotKnown, Plan, planStarts, type Resource, valueAt } from './plan.ts';
 
 export const terraformReader: Reader = {
@@ -21,6 +22,7 @@ export const terraformReader: Reader = {
     const readings = files.flatMap((file) => readingsOf(file, judge, plans));
     return {
       plans,
+      facts: () => plans.flatMap(({ resources }) => resources.flatMap(terraformFacts)),
       clusters: readings.flatMap(({ clusters }) => clusters),
       findings: readings.flatMap(({ findings = [] }) => findings),
       statements: readings.flatMap(({ statements = [] }) => statements),
