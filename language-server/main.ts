@@ -70,6 +70,7 @@ import { BackgroundAnalysis } from './state/background-analysis.ts';
 import { Configuration } from './state/configuration.ts';
 import { Documents, syncKind } from './state/documents.ts';
 import { Manifests } from './state/manifests.ts';
+import { ModelAudits } from './state/model-audits.ts';
 import { Settings } from './state/settings.ts';
 
 /*
@@ -106,15 +107,19 @@ const analysis = new BackgroundAnalysis(session, {
   progress: (title, work) => withProgress(connection, client.showsProgress, title, work),
   log: (message) => connection.console.error(message),
 });
-documents.onPublished((uri, isOpen) => analysis.published(uri, isOpen));
+documents.onPublished((uri, isOpen) => {
+  analysis.published(uri, isOpen);
+  manifests.modelChanged(uri);
+});
 documents.onCleared((uri) => analysis.forget(uri));
 documents.onConfigured(() => {
   configuration.changed();
   session.forgetReports();
+  manifests.changed();
 });
 const quorumFixes = new QuorumFixes(session, (message) => connection.console.error(message));
 const settings = new Settings(connection, () => client);
-const manifests = new Manifests(connection, uris, () => settings.auditsManifests());
+const manifests = new Manifests(connection, uris, () => settings.auditsManifests(), new ModelAudits(workspace, configuration, uris));
 documents.onYamlChanged((uri) => manifests.changed(uri));
 const systemViews = new SystemViews(session, manifests);
 const failureScenarios = new FailureScenarios(session);

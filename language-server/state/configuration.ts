@@ -2,7 +2,7 @@ import { type Connection, DiagnosticSeverity } from 'vscode-languageserver';
 import { host } from '#host';
 import type { Severities } from '../../src/base/finding.ts';
 import { LineIndex } from '../../src/base/source.ts';
-import { ConfigError, Configs, configName } from '../../src/language/project/config.ts';
+import { type Config, ConfigError, Configs, configName } from '../../src/language/project/config.ts';
 import { toRange } from '../host/convert.ts';
 
 /** Reads the `dsys.json` that applies to each file, and reports its errors as diagnostics in that `dsys.json`. */
@@ -21,17 +21,27 @@ export class Configuration {
 
   constructor(private readonly connection: Connection) {}
 
-  readonly severitiesOf = (uri: string): Severities | undefined => {
+  readonly severitiesOf = (uri: string): Severities | undefined => this.configOf(uri)?.severity;
+
+  /** The URIs of the files and folders of each environment. */
+  environmentsOf(uri: string): ReadonlyMap<string, readonly string[]> {
+    const { folder, environments = {} } = this.configOf(uri) ?? {};
+    const uriOf = (path: string): string =>
+      new URL(`./${path.replace(/[%#?]/g, encodeURIComponent)}`, `${folder}/`).href.replace(/\/$/, '');
+    return new Map(Object.entries(environments).map(([name, paths]) => [name, paths.map(uriOf)]));
+  }
+
+  private configOf(uri: string): Config | undefined {
     // Some documents, such as untitled ones, aren't in a folder.
     if (!uri.includes('://')) return undefined;
     try {
-      return this.configs.of(parentOf(uri))?.severity;
+      return this.configs.of(parentOf(uri)) ?? undefined;
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
       this.show(error);
       return undefined;
     }
-  };
+  }
 
   /** Called when a `dsys.json` is changed, created or deleted. */
   changed(): void {

@@ -34,6 +34,7 @@ import { type LinesOf, toDiagnostic, toRange } from '../host/convert.ts';
 import type { UriMapper } from '../host/uris.ts';
 import { DebouncedQueue } from './debounced-queue.ts';
 import { syncKind } from './documents.ts';
+import type { ModelAudits } from './model-audits.ts';
 
 /** What the audit says about one open manifest. */
 interface Audited {
@@ -65,6 +66,7 @@ export class Manifests {
     private readonly connection: Connection,
     private readonly uris: UriMapper,
     private readonly isEnabled: () => Promise<boolean>,
+    private readonly models: ModelAudits,
   ) {}
 
   /** Takes the notifications about YAML documents. The result passes on those about all others. */
@@ -118,10 +120,17 @@ export class Manifests {
     return this.open.has(uri);
   }
 
-  /** Audits the open manifests next to a file again, or all of them. */
+  /** Audits the open manifests next to a file or in its environment again, or all of them. */
   changed(uri?: string): void {
-    for (const other of this.open.keys()) {
-      if (uri !== undefined && folderOf(other) !== folderOf(uri)) continue;
+    this.renew((other) => uri === undefined || folderOf(other) === folderOf(uri) || this.models.areRelated(other, uri));
+  }
+
+  modelChanged(uri: string): void {
+    this.renew((other) => this.models.areRelated(other, uri));
+  }
+
+  private renew(isAffected: (uri: string) => boolean): void {
+    for (const other of [...this.open.keys()].filter(isAffected)) {
       this.audits.delete(other);
       this.queue.touch(other);
       this.queue.want(other);
@@ -205,10 +214,15 @@ export class Manifests {
     const usable = files.filter((file) => !unusable.has(file.uri));
     const audited = unusable.size > 0 ? audit(usable, host.library, this.judge) : whole;
     const { findings, statements } = audited;
-    const lines = new Map(usable.map((file) => [file.uri, new LineIndex(file.text)]));
+    const modeled = await this.models.findingsIn(uri, this.judge, (file) => this.open.get(file)?.getText());
+    const texts = [...modeled.texts, ...usable.map((file) => [file.uri, file.text] as const)];
+    const lines = new Map(texts.map(([file, text]) => [file, new LineIndex(text)]));
     return {
-      findings: findings.filter(({ span }) => span.uri === uri),
-      notChecked: statements.filter(({ kind, span }) => kind === 'not-checked' && span.uri === uri),
+      findings: [...modeled.findings, ...findings.filter(({ span }) => span.uri === uri)],
+      notChecked: [
+        ...statements.filter(({ kind, span }) => kind === 'not-checked' && span.uri === uri),
+        ...modeled.gaps.flatMap((text) => unchecked(uri, text).notChecked),
+      ],
       linesOf: (file) => lines.get(file),
       whole: audited,
     };

@@ -1,4 +1,4 @@
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
 import type { Severities } from '../../base/finding.ts';
@@ -23,6 +23,12 @@ export function severitiesFor(uri: string): Severities | undefined {
 /** The reason for each sentence about a listing that `dsys.json` accepts. */
 export function acceptedInListings(): Readonly<Record<string, string>> {
   return configIn(process.cwd())?.acceptInListings ?? {};
+}
+
+/** The reason for each unread file or folder that `dsys.json` accepts, by its absolute path. */
+export function acceptedUnread(): ReadonlyMap<string, string> {
+  const { folder = '.', acceptUnread = {} } = configIn(process.cwd()) ?? {};
+  return new Map(Object.entries(acceptUnread).map(([path, reason]) => [resolve(folder, path), reason]));
 }
 
 /** The inputs that `dsys.json` lists for an environment. */

@@ -8,25 +8,21 @@ import { ConflictError } from '../../platforms/audit/input.ts';
 import { listingReader } from '../../platforms/audit/listings/reader.ts';
 import type { InputError, InputFile, ReadOptions } from '../../platforms/audit/reader.ts';
 import { readers } from '../../platforms/audit/readers.ts';
+import { type UnreadFormat, unreadFormatOf, unreadNames } from '../../platforms/audit/unread.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { collectData, displayPath, readData, repositoryPath } from '../api/files.ts';
 import type { RepositoryOptions } from './options.ts';
+import type { AuditEnvironment } from './repository/audit-environment.ts';
 import type { RepositoryLayout } from './repository/layout.ts';
 import { repositoryLayout, withLooseValues } from './repository/layout.ts';
 import type { Overlay } from './repository/overlays.ts';
 import { kustomizationIn, textAt } from './repository/overlays.ts';
+import { withOverrides } from './repository/overridden.ts';
 import { renderAll } from './repository/render.ts';
-
-/** Files that are deployed together. */
-export interface AuditEnvironment {
-  /** Null for the files that belong to no chart or overlay. */
-  readonly name: string | null;
-  readonly files: readonly InputFile[];
-  /** Set if an overlay's changes weren't applied, so that nothing can be said to survive. These are its targets. */
-  readonly unapplied?: Overlay['targets'] | undefined;
-}
+import { irrelevanceIn, type SkippedFiles } from './repository/skipped-files.ts';
 
 const dataNames = /\.(ya?ml|json)$|^Kustomization$/i;
+const inputNames = new RegExp(`${dataNames.source}|${unreadNames.source}`, 'i');
 const uriOf = (path: string): string => pathToFileURL(path).href;
 const shown = (path: string): string => (path === process.cwd() ? '.' : displayPath(uriOf(path)));
 
@@ -42,6 +38,7 @@ export class AuditInput {
   /** The URI of the first file, at which statements about the whole input are reported. */
   readonly home: string;
   readonly readOptions: ReadOptions;
+  readonly skipped: SkippedFiles;
   private readonly failures: string[] = [];
   /** The URIs of the files that the command line names, as opposed to those found in a folder or by a pattern. */
   private readonly named = new Set<string>();
@@ -55,18 +52,48 @@ export class AuditInput {
     this.readOptions = { profiles: profile, variables: envFile?.map((path) => readData(path).text).join('\n') };
     const absolute = (path: string): string => (path === '-' ? path : resolve(path));
     const skip = (folder: string): number => this.gaps.push(`the folder \`${shown(folder)}\`, which can't be read`);
-    const found = [...new Set(collectData(paths, dataNames, 'files with manifests', skip).map(absolute))];
     const named = new Set(paths.map(absolute));
+    const all = [...new Set(collectData(paths, inputNames, 'files with manifests', skip).map(absolute))];
+    const irrelevance = irrelevanceIn(paths);
+    const irrelevant = new Map<string, string>();
+    const unread = new Map<string, UnreadFormat>();
+    const found = all.filter((path) => {
+      if (named.has(path)) return true;
+      const [uri, rule] = [uriOf(path), irrelevance(path)];
+      const format = unreadFormatOf({ uri, text: '' });
+      if (rule) irrelevant.set(uri, rule);
+      else if (format) unread.set(uri, format);
+      return !rule && !format;
+    });
+    if (found.length === 0) throw new UsageError(nothingToRead(paths, unread));
     this.found = new Set(found.map(uriOf));
     const sorted = repositoryLayout(found, named);
     const layout = render ? withLooseValues(sorted) : sorted;
-    const files = layout.loose.flatMap((path) => this.read(path, named.has(path)));
-    if (files.length === found.length && files.every(({ text }) => text.trim() === ''))
+    const loose = layout.loose.flatMap((path) => this.read(path, named.has(path)));
+    if (loose.length === found.length && loose.every(({ text }) => text.trim() === ''))
       throw new UsageError(`no manifests found: \`${paths.join(', ')}\` is empty`);
+    const files = loose.filter((file) => {
+      const format = file.isNamed ? undefined : unreadFormatOf(file);
+      if (format) unread.set(file.uri, format);
+      return !format;
+    });
     this.home = files[0]?.uri ?? uriOf(found[0] as string);
     this.environments.push({ name: null, files });
     if (render) this.render(layout);
     else this.readUnrendered(layout);
+    // An overlay can refer to a file in an irrelevant folder.
+    for (const { uri } of this.files) irrelevant.delete(uri);
+    this.skipped = { irrelevant, unread };
+    this.withholdOverridden();
+  }
+
+  private withholdOverridden(): void {
+    const { environments, overrides } = withOverrides(this.environments);
+    this.environments.splice(0, this.environments.length, ...environments);
+    for (const { resource, path } of overrides) {
+      const text = `the changes that ${resource.kind} \`${resource.name}\` makes to \`${path || '.'}\`; audit the manifests that it applies`;
+      this.unrendered.push({ text, uri: resource.uri });
+    }
   }
 
   get files(): readonly InputFile[] {
@@ -156,16 +183,18 @@ export class AuditInput {
 
   /** The URIs of the text files in the folders that look like listings. They may be outdated, so only named listings are audited. */
   skippedListings(): string[] {
-    return [...new Set(collectData(this.paths, /\.(ya?ml|json|txt|out)$|^Kustomization$/i, '', () => undefined))].flatMap((path) => {
-      try {
-        if (this.paths.includes(path) || !/(?<!readme)\.(txt|out)$/i.test(path)) return [];
-        const file = readData(path);
-        return !this.texts.has(file.uri) && listingReader.detects(file) ? file.uri : [];
-      } catch {
-        // Nobody asked for this file, so it must not fail the audit if it is too large or unreadable.
-        return [];
-      }
-    });
+    return [...new Set(collectData(this.paths, new RegExp(`\\.(txt|out)$|${inputNames.source}`, 'i'), '', () => undefined))].flatMap(
+      (path) => {
+        try {
+          if (this.paths.includes(path) || !/(?<!readme)\.(txt|out)$/i.test(path)) return [];
+          const file = readData(path);
+          return !this.texts.has(file.uri) && listingReader.detects(file) ? file.uri : [];
+        } catch {
+          // Nobody asked for this file, so it must not fail the audit if it is too large or unreadable.
+          return [];
+        }
+      },
+    );
   }
 
   isNamed(uri: string): boolean {
@@ -199,6 +228,13 @@ export class AuditInput {
     pathOf: displayPath,
     repositoryPathOf: repositoryPath,
   };
+}
+
+function nothingToRead(paths: readonly string[], unread: SkippedFiles['unread']): string {
+  const [format] = unread.values();
+  const lead = `\`${paths.join(', ')}\` contains no files with manifests`;
+  if (!format) return `${lead} outside \`vendor/\` and \`testdata/\`; name the files to include them`;
+  return `${lead}, and dsys doesn't read ${format.name}${format.next ? `; ${format.next}` : ''}`;
 }
 
 function filesOf(environments: readonly AuditEnvironment[]): readonly InputFile[] {

@@ -342,9 +342,13 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
 
   import(command, terminal) {
     withRepository(command)
-      .description('turn Kubernetes manifests, Compose files, validators, or a Stellar or XRP Ledger network, into a .dsys file')
-      .addArgument(new Argument('<format>', 'the kind of input').choices(['kubernetes', 'compose', 'stellar', 'unl', 'validators']))
-      .argument('<file...>', 'a JSON file; for kubernetes and compose, files or folders; for validators, JSON pages or CSV')
+      .description(
+        'turn Kubernetes manifests, Compose files, Terraform plans, validators, or a Stellar or XRP Ledger network, into a .dsys file',
+      )
+      .addArgument(
+        new Argument('<format>', 'the kind of input').choices(['kubernetes', 'compose', 'terraform', 'stellar', 'unl', 'validators']),
+      )
+      .argument('<file...>', 'a JSON file; for kubernetes, compose and terraform, files or folders; for validators, JSON pages or CSV')
       .option('--out <file>', 'write to a file (default: print)')
       .option('--force', 'overwrite the file if it exists', false)
       .option('--trusted', 'leave out nodes that no other node trusts', false)

@@ -16,6 +16,7 @@ export interface Config {
   readonly format?: string;
   readonly strict?: boolean;
   readonly acceptInListings?: Readonly<Record<string, string>>;
+  readonly acceptUnread?: Readonly<Record<string, string>>;
   readonly limits?: Readonly<Record<string, number>>;
 }
 

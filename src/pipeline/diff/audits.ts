@@ -87,6 +87,9 @@ export function auditChanges(
       inBoth(audits, ({ statements }) => statements.flatMap((each) => withoutSubjects(each, scaled))),
       isSame,
       findings,
+      // A gap isn't closed by deleting its subject.
+      ({ kind, topic }) =>
+        kind === 'not-checked' && (topic?.subjects.slice(0, 1) ?? []).some((name) => isIn('old', name) && !isIn('now', name)),
     ),
     ...deleted.map(({ cluster }): LocalChange => {
       return {

@@ -103,7 +103,7 @@ class Comparison {
         findings.filter((finding) => isProblem(finding) && (finding.service || !this.isMissing(finding.deployment))),
       ),
       problemKey,
-    );
+    ).filter((problem) => !this.isArtifact(problem));
     const causes = problems.map((problem) => ({ problem, cause: this.causeOf(problem) }));
     const harmless = substitutions.filter((each) => !causes.some(({ cause }) => cause?.source === each));
     const findings = [
@@ -146,6 +146,12 @@ class Comparison {
     const members = this.system.deployments.find(({ called }) => called === deployment)?.members ?? [];
     const groups = groupsOf(this.system, members);
     return this.substitutions.some(({ part, unmatched }) => unmatched.length > 0 && groups.includes(part));
+  }
+
+  /** The worst placement can leave a zone empty, for example. A warning about that is no advice on how to write the model. */
+  private isArtifact(finding: Finding): boolean {
+    const { severity, outcome, service } = finding;
+    return severity === 'warning' && !outcome && !service && !this.problemsWithout(null).has(problemKey(finding));
   }
 
   private causeOf(problem: Finding): { readonly source: Substitution; readonly isEnough: boolean } | undefined {

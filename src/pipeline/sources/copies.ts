@@ -1,4 +1,4 @@
-import type { Backup, External } from '../../language/model/service.ts';
+import type { Backup, External, Standby } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { SourceFacts } from '../../platforms/audit/facts.ts';
@@ -10,27 +10,39 @@ import type { Difference, Substitution } from './substitution.ts';
 
 /** Removes the `standby` lines whose copy is this part, unless its source replicates that of the original. */
 export function withStandbys(written: SystemCode, system: System, copy: Substitution, all: readonly Substitution[]): Substitution {
-  return (system.standbys ?? []).reduce((part, standby, index): Substitution => {
-    if (!holdersOf(system, standby.copy).includes(part.part)) return part;
-    const without = (difference: Difference): Substitution => ({
-      ...part,
-      differences: [difference, ...part.differences],
-      apply(code, order) {
-        const applied = part.apply(code, order);
-        return { ...applied, standbys: (applied.standbys ?? []).filter((each) => each !== written.standbys?.[index]) };
-      },
-    });
-    const gone = goneAddress(part);
-    if (gone !== undefined) return without({ kind: 'gone', address: gone, at: part.at, modelAt: standby.span });
-    const [facts] = part.facts;
-    if (!facts || part.unmatched.length > 0) return part;
-    const originals = sourcesOfStore(system, standby.original, all);
-    if (!facts.replicates || (facts.replicates.of !== null && originals.length === 0))
-      return { ...part, doubts: [...part.doubts, "the input doesn't show whether it replicates the original of its `standby` line"] };
-    if (isReplicaOf(facts, originals)) return part;
-    const original = originals[0]?.address ?? 'the original';
-    return without({ kind: 'no-replica', original, address: facts.address, at: facts.replicates.at, modelAt: standby.span });
-  }, copy);
+  const lines = (system.standbys ?? []).flatMap((standby, index) =>
+    holdersOf(system, standby.copy).includes(copy.part)
+      ? { code: written.standbys?.[index], ...replication(system, standby, copy, all) }
+      : [],
+  );
+  const removed = lines.flatMap(({ code, difference }) => (difference ? [code] : []));
+  return {
+    ...copy,
+    differences: [...lines.flatMap(({ difference }) => difference ?? []), ...copy.differences],
+    doubts: [...copy.doubts, ...lines.flatMap(({ doubt }) => doubt ?? [])],
+    apply(code, order) {
+      const applied = copy.apply(code, order);
+      return removed.length === 0 ? applied : { ...applied, standbys: (applied.standbys ?? []).filter((each) => !removed.includes(each)) };
+    },
+  };
+}
+
+function replication(
+  system: System,
+  standby: Standby,
+  copy: Substitution,
+  all: readonly Substitution[],
+): { readonly difference?: Difference; readonly doubt?: string } {
+  const gone = goneAddress(copy);
+  if (gone !== undefined) return { difference: { kind: 'gone', address: gone, at: copy.at, modelAt: standby.span } };
+  const [facts, other] = copy.facts;
+  if (!facts || copy.unmatched.length > 0) return {};
+  const originals = sourcesOfStore(system, standby.original, all);
+  if (other || !facts.replicates || (facts.replicates.of !== null && originals.length === 0))
+    return { doubt: "the input doesn't show whether it replicates the original of its `standby` line" };
+  if (isReplicaOf(facts, originals)) return {};
+  const original = originals[0]?.address ?? 'the original';
+  return { difference: { kind: 'no-replica', original, address: facts.address, at: facts.replicates.at, modelAt: standby.span } };
 }
 
 /** Automated backups are kept in the region of their database. */

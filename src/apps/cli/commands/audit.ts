@@ -24,6 +24,7 @@ import { withListingAcceptances } from '../listing-acceptances.ts';
 import type { AuditOptions } from '../options.ts';
 import { Output } from '../output.ts';
 import { auditEnvironments, type EnvironmentAudit, statementsOfAll } from '../repository/environments.ts';
+import { skippedStatements } from '../repository/skipped-files.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** `dsys audit PATH…` reports the failures that manifests and listings allow. */
@@ -78,12 +79,14 @@ export async function audit(terminal: Terminal, given: readonly string[], option
     findings.length + statements.length === 0,
     options,
   );
+  const hasPlan = audits.some(({ plans }) => plans.length > 0);
+  const skipped = skippedStatements(input.skipped, read[0] ?? input.home, hasPlan, options.verbose || options.format !== 'text');
   const findingsIn = groupBy(findings, ({ span }) => span.uri);
   const isTerse = options.format === 'text' && !options.verbose && !options.quiet;
   const leadsWithAnswers = isTerse && !models && audits.some(({ applications }) => applications.length > 0);
   const brief = (each: Statement): Statement =>
     leadsWithAnswers && each.kind === 'accepted' ? { ...each, isDetail: true } : withFewUnread(each);
-  const statementsIn = groupBy([...(isBrief ? statements.map(brief) : statements), ...edges, ...gaps], ({ span }) => span.uri);
+  const statementsIn = groupBy([...(isBrief ? statements.map(brief) : statements), ...edges, ...gaps, ...skipped], ({ span }) => span.uri);
   // The files describe one system, however many they are.
   const output = new Output(
     terminal,
@@ -100,6 +103,8 @@ export async function audit(terminal: Terminal, given: readonly string[], option
   for (const finding of isTerse ? ofModels.filter(({ severity }) => severity === 'hint') : [])
     terminal.print(renderFinding(finding, places, terminal.style(options.color)));
   process.exitCode = await output.finish(refusals.length);
+  const hitLimit = audits.some(({ applications }) => applications.some(({ singlePoints }) => singlePoints === null));
+  if (process.exitCode === ExitCode.good && options.failOn === 'warning' && hitLimit) process.exitCode = ExitCode.stopped;
   if (hint && options.strict && options.format === 'text') terminal.complain(`${printableLine(hint)}\n`);
 }
 

@@ -8,7 +8,7 @@ import { projectChanges } from '../../../pipeline/diff/projects.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { displayPath, repositoryPath } from '../../api/files.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
-import { isMark, skippedFileChanges, unknownFileChanges, unrenderedChanges } from '../diff/unread-files.ts';
+import { hasUnreadChanges, isMark, skippedFileChanges, unknownFileChanges, unrenderedChanges } from '../diff/unread-files.ts';
 import { type Version, versionsOf } from '../diff/versions.ts';
 import type { DiffOptions } from '../options.ts';
 import { OutFile } from '../out-file.ts';
@@ -23,7 +23,8 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
   const environments = options.render
     ? (await import('../diff/environments.ts')).renderedChanges(versions, nodeLibrary(installed('package.json')))
     : unrenderedChanges(versions, args);
-  const { rest, rendered, isIncomplete } = environments;
+  const { rest, rendered } = environments;
+  const isIncomplete = environments.isIncomplete || hasUnreadChanges(versions);
   const data = await dataChanges(rest, rest.old.data.length + rest.now.data.length < old.data.length + now.data.length);
   const changes = inOrder([...projectChanges(versions, thorough), ...environments.changes, ...data.changes]);
   const places = new SourceLocator({
@@ -50,7 +51,9 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
     out.write(render(format));
     out.close();
   }
-  process.exitCode = options.failIfWorse && changes.some(({ effect }) => effect === 'worse') ? ExitCode.specification : ExitCode.good;
+  process.exitCode = ExitCode.good;
+  if (options.failIfWorse && isIncomplete) process.exitCode = ExitCode.stopped;
+  if (options.failIfWorse && changes.some(({ effect }) => effect === 'worse')) process.exitCode = ExitCode.specification;
   if (environments.hasFailed) process.exitCode = ExitCode.usage;
   if (options.comment)
     await (await import('../diff/comment.ts')).postComment(terminal, options.comment, report, args.slice(1), process.env);

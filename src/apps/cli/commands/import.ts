@@ -1,5 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { TableError } from '../../../base/csv.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { formatText } from '../../../language/frontend/format/format.ts';
 import { maxFileLength } from '../../../language/frontend/limits.ts';
@@ -15,6 +16,8 @@ import { objectsOf } from '../../../platforms/audit/kubernetes/objects.ts';
 import { kubernetesReader } from '../../../platforms/audit/kubernetes/reader.ts';
 import { writeSystems } from '../../../platforms/audit/kubernetes/write-system.ts';
 import { readerOf } from '../../../platforms/audit/readers.ts';
+import { terraformReader } from '../../../platforms/audit/terraform/reader.ts';
+import { writeResources } from '../../../platforms/audit/terraform/write-system.ts';
 import { ImportError, type ImportedNetwork, trustedOnly } from '../../../platforms/import/network.ts';
 import { readStellar } from '../../../platforms/import/stellar.ts';
 import { readUniqueNodeLists } from '../../../platforms/import/unique-node-lists.ts';
@@ -30,7 +33,7 @@ import { outFailure } from '../out-file.ts';
 import type { Terminal } from '../terminal.ts';
 
 type NetworkFormat = 'stellar' | 'unl';
-export type ImportFormat = NetworkFormat | 'kubernetes' | 'compose' | 'validators';
+export type ImportFormat = NetworkFormat | 'kubernetes' | 'compose' | 'terraform' | 'validators';
 
 /** Each node gets at least a comment line, so a network with too many nodes is refused before it is written. */
 const leastBytesPerNode = 8;
@@ -55,6 +58,7 @@ export function importNetwork(terminal: Terminal, format: ImportFormat, files: r
 
 function textOf(terminal: Terminal, format: ImportFormat, files: readonly string[], options: ImportOptions): string {
   if (format === 'kubernetes' || format === 'compose') return manifestsText(terminal, format, files, options);
+  if (format === 'terraform') return terraformText(terminal, files);
   return format === 'validators' ? validatorsText(terminal, files) : networkText(format, files, options.trusted);
 }
 
@@ -100,6 +104,28 @@ function manifestsText(terminal: Terminal, format: ImportFormat, paths: readonly
   });
   if (text === null) throw new UsageError('found no service whose quorum is known; name it with the annotation `dsys-quorum`');
   if (text.length > maxFileLength) throw new UsageError(`there are too many services: ${tooLarge}; import one namespace at a time`);
+  return formatted(text);
+}
+
+function terraformText(terminal: Terminal, paths: readonly string[]): string {
+  const input = new AuditInput(paths, {}, 'import terraform');
+  const library = nodeLibrary(installed('package.json'));
+  const judge = new Judge(library);
+  const files = input.files.filter(terraformReader.detects);
+  const { facts, clusters, errors } = audit(files, library, judge);
+  const others = input.files.filter((file) => file.isNamed && !files.includes(file));
+  const refused = [
+    ...input.refusals(errors, []),
+    ...others.map(({ uri }) => `\`import terraform\` can't read \`${displayPath(uri)}\`; it takes ${terraformReader.format}`),
+  ];
+  if (refused.length > 0) throw new UsageError(refused.join('\ndsys: '));
+  if (files.length === 0) throw new UsageError(`found no plan or state; pass ${terraformReader.format}`);
+  const [repeated] = [...groupBy(facts(), ({ address }) => address)].find(([, same]) => same.length > 1) ?? [];
+  if (repeated) throw new UsageError(`several files have \`${repeated}\`; import one environment at a time`);
+  for (const gap of input.gaps) terminal.complain(`dsys: left out ${printableLine(gap)}\n`);
+  const text = writeResources(facts(), clusters, paths.join(', '), judge);
+  if (text === null) throw new UsageError('found no database or broker that dsys knows');
+  if (text.length > maxFileLength) throw new UsageError(`there are too many resources: ${tooLarge}`);
   return formatted(text);
 }
 

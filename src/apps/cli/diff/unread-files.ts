@@ -3,6 +3,8 @@ import { shellWord } from '../../../base/shell-word.ts';
 import { listed } from '../../../base/units.ts';
 import type { DataFile } from '../../../pipeline/diff/audits.ts';
 import { inBoth, paired, type Uncompared, type Versions } from '../../../pipeline/diff/change.ts';
+import { planStarts } from '../../../platforms/audit/terraform/plan.ts';
+import { hasDeliveryObjects, terraformSource, unreadFormatOf } from '../../../platforms/audit/unread.ts';
 import type { EnvironmentChanges } from './environments.ts';
 import type { Version } from './versions.ts';
 
@@ -17,7 +19,23 @@ export function unknownFileChanges(files: Versions<readonly DataFile[]>): Uncomp
 }
 
 export function skippedFileChanges(files: Versions<readonly DataFile[]>): Uncompared[] {
-  return changedPaths(files).map((path) => ({ subject: `\`${path}\`, which dsys only reads if you name it`, fields: [] }));
+  return changedPaths(files).map((path) => {
+    const format = unreadFormatOf({ uri: path, text: '' });
+    return {
+      subject: `\`${path}\`, ${format ? `because dsys doesn't read ${format.name}` : 'which dsys only reads if you name it'}`,
+      fields: [],
+    };
+  });
+}
+
+/** Whether a file has changed that describes infrastructure, and whose effect dsys can't see. A changed plan stands for its source. */
+export function hasUnreadChanges(versions: Versions<Version>): boolean {
+  const hasNewPlan = changedPaths(inBoth(versions, ({ data }) => data.filter(({ text }) => planStarts(text).length > 0))).length > 0;
+  const isUnread = (file: DataFile): boolean => {
+    const format = unreadFormatOf(file);
+    return format ? format !== terraformSource || !hasNewPlan : hasDeliveryObjects(file.text);
+  };
+  return changedPaths(inBoth(versions, ({ data, skipped }) => [...data, ...skipped].filter(isUnread))).length > 0;
 }
 
 export function changedPaths(files: Versions<readonly DataFile[]>): string[] {

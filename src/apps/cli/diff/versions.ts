@@ -14,6 +14,7 @@ import { inBoth, type Versions } from '../../../pipeline/diff/change.ts';
 import type { Project } from '../../../pipeline/diff/projects.ts';
 import { listingReader } from '../../../platforms/audit/listings/reader.ts';
 import { planStarts } from '../../../platforms/audit/terraform/plan.ts';
+import { unreadNames } from '../../../platforms/audit/unread.ts';
 import { usageErrorOf } from '../../api/configuration.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import { installed, pages } from '../../api/installation.ts';
@@ -26,7 +27,7 @@ export interface Version extends Project {
   readonly name: string;
   /** The files that may be input for `dsys audit`. */
   readonly data: readonly DataFile[];
-  /** The listings and plans in text files that weren't named. They may be outdated, so they aren't compared. */
+  /** The listings and plans in text files that weren't named. They may be outdated, so they aren't compared. Also the files in unread formats. */
   readonly skipped: readonly DataFile[];
   /** The URIs of the files that the command line names. */
   readonly named: readonly string[];
@@ -124,12 +125,12 @@ function filesAt(tree: Tree, paths: readonly string[]): string[] {
 
 function skippedAt(tree: Tree, roots: readonly string[], pathOf: (file: string) => string): DataFile[] {
   const folders = roots.filter((root) => tree.kindOf(root) !== 'file');
-  const found = folders.flatMap((folder) => tree.find(folder, (name) => /\.(txt|out)$/i.test(name)));
+  const found = folders.flatMap((folder) => tree.find(folder, (name) => /\.(txt|out)$/i.test(name) || unreadNames.test(name)));
   const unnamed = found.filter((path) => !roots.includes(path));
   return unnamed.flatMap((path) => {
     try {
       const file: DataFile = { uri: uriOf(path), path: pathOf(path), text: tree.readInput(path) };
-      return listingReader.detects(file) || planStarts(file.text).length > 0 ? [file] : [];
+      return unreadNames.test(path) || listingReader.detects(file) || planStarts(file.text).length > 0 ? [file] : [];
     } catch {
       // Nobody asked for this file, so it must not fail the comparison if it is too large or unreadable.
       return [];

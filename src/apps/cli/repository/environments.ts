@@ -13,7 +13,8 @@ import type { SourceFacts } from '../../../platforms/audit/facts.ts';
 import type { InputFile } from '../../../platforms/audit/input.ts';
 import { ConflictError } from '../../../platforms/audit/input.ts';
 import type { Judge } from '../../../platforms/audit/judge.ts';
-import type { AuditEnvironment, AuditInput } from '../audit-input.ts';
+import type { AuditInput } from '../audit-input.ts';
+import type { AuditEnvironment } from './audit-environment.ts';
 import type { Overlay } from './overlays.ts';
 import { renderedSuffix } from './render.ts';
 
@@ -36,7 +37,7 @@ export function auditEnvironments(
     const hasVariants =
       result.errors.some((error) => error instanceof ConflictError) && rest.length > 1 && !rest.some(({ isNamed }) => isNamed);
     if (hasVariants) return variantsOf(rest).flatMap((variant) => audits({ ...variant, unapplied }));
-    const doubt = 'an overlay may change it; add --render';
+    const doubt = 'an overlay, Flux or Argo CD may change it; audit the rendered manifests';
     const facts = (): readonly SourceFacts[] => result.facts().map(({ address, at }) => ({ address, at, doubts: [doubt] }));
     if (unapplied) return [{ ...beforeOverlay(result, unapplied, found), name, facts }];
     return [{ ...result, name, findings: result.findings.map(withoutRenderedEdits) }];

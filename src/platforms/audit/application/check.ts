@@ -140,8 +140,10 @@ function assumed(text: string, span: Span): AuditStatement {
 
 function premisesOf({ name, entries, areEntriesGuessed, needed, singlePoints }: CheckedApplication): readonly AuditStatement[] {
   const [{ at }] = entries;
-  if (singlePoints === null)
-    return [assumed(`\`${name}\` has no single point of failure; dsys couldn't check its ${needed.size} workloads together`, at)];
+  if (singlePoints === null) {
+    const text = `whether \`${name}\` has a single point of failure, because dsys couldn't check its ${needed.size} workloads together`;
+    return [statementAt(at, 'not-checked', clause('too-many-workloads', [name], text))];
+  }
   const found = singlePoints.length === 0 ? ', among which dsys found no single point of failure' : '';
   return [
     assumed(

@@ -36,17 +36,23 @@ export interface ComposeService {
 
 const limits = { replicas: 1000, files: 200, depth: 30 };
 
+/** Those of `--env-file`, or of the `.env` next to a file. */
+export function variablesFor(file: InputFile, options: ReadOptions): Variables {
+  return new Variables(new Variables().assignmentsIn(options.variables ?? file.readOther?.(uriNear(file.uri, '.env')) ?? ''));
+}
+
 /** Later files override earlier ones. Throws InputError. */
 export function projectOf(files: readonly [InputFile, ...InputFile[]], options: ReadOptions): ComposeProject {
   const [first] = files;
   const loader = new Loader(first);
-  const variables = new Variables(new Variables().assignmentsIn(options.variables ?? first.readOther?.(uriNear(first.uri, '.env')) ?? ''));
+  const variables = variablesFor(first, options);
   const whole = loader.load(files, variables);
   const active = options.profiles ?? variables.values.get('COMPOSE_PROFILES')?.split(/\s*,\s*/) ?? [];
   const profilesOf = (tree: Tree): readonly string[] => wordsOf(child(tree, 'profiles'));
   const isActive = (tree: Tree): boolean =>
     profilesOf(tree).length === 0 || ['*', ...profilesOf(tree)].some((each) => active.includes(each));
   const all = fieldsOf(child(whole, 'services'));
+  const inactive = new Set(all.flatMap(([name, tree]) => (isActive(tree) ? [] : name)));
   const services = all
     .filter(([, tree]) => isActive(tree))
     .map(([name, tree]): ComposeService => {
@@ -54,6 +60,11 @@ export function projectOf(files: readonly [InputFile, ...InputFile[]], options: 
       const replicas = count?.text ? wholeOf(count.text) : 1;
       if (replicas === undefined || replicas > limits.replicas)
         throw loader.errorAt((count ?? tree).at, `the replicas of \`${name}\` must be a number up to ${limits.replicas}`);
+      if (replicas > 1 && child(tree, 'container_name')?.text)
+        throw loader.errorAt((count ?? tree).at, `\`${name}\` has a \`container_name\`, so Compose can't run more than one container`);
+      const [off, how] =
+        fieldsOf(child(tree, 'depends_on')).find(([other, each]) => inactive.has(other) && child(each, 'required')?.text !== 'false') ?? [];
+      if (how) throw loader.errorAt(how.at, `\`${name}\` depends on \`${off}\`, whose profile is off; enable it with \`--profile\``);
       const labels = new Map(fieldsOf(child(tree, 'labels')));
       const [mistake] = annotationMistakes({ annotations: Object.fromEntries([...labels].map(([key, { text = '' }]) => [key, text])) });
       if (mistake) throw loader.errorAt((labels.get(mistake[0]) ?? tree).at, `the label \`${mistake[0]}\` ${mistake[1]}`);

@@ -5,11 +5,11 @@ import { checkTopology } from '../application/check.ts';
 import { callsByAddress } from '../facts.ts';
 import type { InputFile } from '../input.ts';
 import { fileNameOf, InputError, uriNear } from '../input.ts';
-import type { Reader } from '../reader.ts';
+import type { Reader, ReadOptions } from '../reader.ts';
 import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
 import { composeFacts } from './facts.ts';
 import type { ComposeProject } from './project.ts';
-import { projectOf } from './project.ts';
+import { projectOf, variablesFor } from './project.ts';
 import { composeTopology } from './topology.ts';
 import { child, fieldsOf } from './tree.ts';
 
@@ -36,10 +36,16 @@ export const composeReader: Reader = {
         return [];
       }
     };
-    const all = [...groupBy(files, ({ uri, isNamed }) => isNamed || uriNear(uri, '.')).values()].flatMap((same) => projectsIn(same, load));
-    const projects = all.filter(
-      (project) => !all.some((other) => other !== project && other.used.has(project.at.uri) && !isDefault(project.at, other.at)),
+    const all = [...groupBy(files, ({ uri, isNamed }) => isNamed || uriNear(uri, '.')).values()].flatMap((same) =>
+      projectsIn(same, load, options),
     );
+    // Projects that build on each other are both judged, so that a cycle can't make all of them disappear.
+    const isPartOf = (project: ComposeProject, other: ComposeProject): boolean =>
+      other !== project && other.used.has(project.at.uri) && !isDefault(project.at, other.at);
+    const roots = new Set(all.filter((project) => !all.some((other) => isPartOf(project, other))));
+    const covered = new Set(roots);
+    for (const other of covered) for (const project of all) if (isPartOf(project, other)) covered.add(project);
+    const projects = all.filter((project) => roots.has(project) || !covered.has(project));
     const checked = projects.map((project) => {
       const topology = composeTopology(project);
       return { project, parts: topology.parts, ...checkTopology(topology, options.calls ?? [], judge) };
@@ -65,12 +71,14 @@ function isDefault(file: Span, other: Span): boolean {
 function projectsIn(
   files: readonly InputFile[],
   load: (files: readonly InputFile[]) => readonly ComposeProject[],
+  options: ReadOptions,
 ): readonly ComposeProject[] {
   if (files[0]?.isNamed) return load(files);
   const base = defaultNames.flatMap((name) => files.filter(({ uri }) => fileNameOf(uri) === name)).slice(0, 1);
-  const usual = [...base, ...files.filter(({ uri }) => /\/(docker-)?compose\.override\.ya?ml$/.test(uri)).slice(0, 1)];
+  const overrides = files.filter(({ uri }) => /\/(docker-)?compose\.override\.ya?ml$/.test(uri)).slice(0, 1);
+  const usual = chosenFiles(files, options) ?? [...base, ...overrides];
   const variants = files
-    .filter((file) => !usual.includes(file))
+    .filter((file) => !usual.some(({ uri }) => uri === file.uri))
     .flatMap((file) => {
       const alone = load([file]);
       return (alone.every(isComplete) ? alone : load([...base, file])).map((project) => ({
@@ -80,6 +88,19 @@ function projectsIn(
       }));
     });
   return [...load(usual), ...variants];
+}
+
+/** The files that the variable `COMPOSE_FILE` lists, if they can all be read. */
+function chosenFiles([first]: readonly InputFile[], options: ReadOptions): readonly InputFile[] | undefined {
+  if (!first) return undefined;
+  const { values } = variablesFor(first, options);
+  const paths = (values.get('COMPOSE_FILE') ?? '').split(values.get('COMPOSE_PATH_SEPARATOR') || ':').filter(Boolean);
+  const files = paths.flatMap((path) => {
+    const uri = uriNear(first.uri, path);
+    const text = path.startsWith('/') ? undefined : first.readOther?.(uri);
+    return text === undefined ? [] : { ...first, uri, text };
+  });
+  return paths.length > 0 && files.length === paths.length ? files : undefined;
 }
 
 function isComplete({ services }: ComposeProject): boolean {

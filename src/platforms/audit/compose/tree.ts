@@ -84,6 +84,7 @@ export function merged(base: Tree | undefined, override: Tree, key: string = '')
     const fields = new Map(fieldsOf(base));
     for (const [name, value] of fieldsOf(override)) {
       if (value.tag === '!reset') fields.delete(name);
+      else if (key === 'depends_on') fields.set(name, merged(withoutField(fields.get(name), 'required'), value, name));
       else fields.set(name, /^(environment|labels)$/.test(key) ? value : merged(fields.get(name), value, name));
     }
     return { at: (base ?? override).at, fields };
@@ -92,6 +93,11 @@ export function merged(base: Tree | undefined, override: Tree, key: string = '')
   if (!override.items && key !== 'env_file') return override.text === undefined ? (base ?? override) : override;
   const items = [...listOf(base), ...listOf(override)];
   return { at: override.at, items: key === 'volumes' ? [...new Map(items.map((item) => [mountOf(item).target, item])).values()] : items };
+}
+
+/** Compose fills in `required: true` before it merges, so an override that doesn't mention the field resets it. */
+function withoutField(tree: Tree | undefined, key: string): Tree | undefined {
+  return tree?.fields ? { ...tree, fields: new Map([...tree.fields].filter(([name]) => name !== key)) } : tree;
 }
 
 export function mountOf(volume: Tree): { readonly source: string; readonly target: string } {

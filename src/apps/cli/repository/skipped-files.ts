@@ -1,0 +1,76 @@
+import { relative, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { isPlaceholderReason } from '../../../analysis/checks/accept-lines.ts';
+import { acceptedFor } from '../../../analysis/checks/summary/accepted-gaps.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import type { Statement } from '../../../base/statement.ts';
+import { counted, listed } from '../../../base/units.ts';
+import { searchedFolder } from '../../../language/project/find-files.ts';
+import { terraformSource, type UnreadFormat } from '../../../platforms/audit/unread.ts';
+import { acceptedUnread } from '../../api/configuration.ts';
+import { UsageError } from '../../api/exit-code.ts';
+import { displayPath } from '../../api/files.ts';
+
+/* Says which files of the input weren't judged: those that a rule makes irrelevant, and those that dsys doesn't read. */
+
+export interface SkippedFiles {
+  /** By URI, the name of the folder that makes each irrelevant. */
+  readonly irrelevant: ReadonlyMap<string, string>;
+  /** By URI. */
+  readonly unread: ReadonlyMap<string, UnreadFormat>;
+}
+
+/** Third-party code and test fixtures, by Go's conventions. */
+const irrelevantFolders = ['vendor', 'testdata'];
+
+/** For a file, the name of the irrelevant folder that lies between it and every searched folder that contains it. */
+export function irrelevanceIn(paths: readonly string[]): (file: string) => string | undefined {
+  const roots = paths.flatMap((path) => (path === '-' ? [] : (searchedFolder(path) ?? [])));
+  return (file) => {
+    const rules = roots
+      .filter((root) => file.startsWith(root.endsWith(sep) ? root : root + sep))
+      .map((root) =>
+        relative(root, file)
+          .split(sep)
+          .find((name) => irrelevantFolders.includes(name)),
+      );
+    return rules.includes(undefined) ? undefined : rules[0];
+  };
+}
+
+/** @param hasPlan whether the input has a plan or state, which stands for Terraform's source. */
+export function skippedStatements(
+  { irrelevant, unread }: SkippedFiles,
+  home: string,
+  hasPlan: boolean,
+  listsAll: boolean,
+): readonly Statement[] {
+  const say = (kind: 'assumed' | 'not-checked', text: string): Statement => ({
+    kind,
+    text,
+    subject: null,
+    span: { uri: home, start: 0, end: 0 },
+    ...(kind === 'not-checked' && { lacksVerdict: true }),
+  });
+  const names = (uris: readonly string[]): string => listed(uris.map(displayPath), listsAll ? uris.length : 3);
+  const byRule = [...groupBy(irrelevant.keys(), (uri) => irrelevant.get(uri))].map(([folder, uris]) =>
+    say('assumed', `the ${counted(uris.length, 'file')} below \`${folder}/\` can be ignored: ${names(uris)}; name a file to audit it`),
+  );
+  const byFormat = [...groupBy(unread.keys(), (uri) => unread.get(uri) as UnreadFormat)].flatMap(([format, all]) => {
+    if (format === terraformSource && hasPlan) return say('assumed', `the plans and states in the input are up to date with ${names(all)}`);
+    const advice = format.next ? `; ${format.next}` : '';
+    return [...groupBy(all, reasonForUnread)].map(([reason, uris]) =>
+      acceptedFor(say('not-checked', `${names(uris)}, because dsys doesn't read ${format.name}${reason ? '' : advice}`), reason),
+    );
+  });
+  return [...byFormat, ...byRule];
+}
+
+/** The reason that `acceptUnread` of `dsys.json` gives for a file, or for a folder that contains it. */
+export function reasonForUnread(uri: string): string | undefined {
+  const file = fileURLToPath(uri);
+  const [path, reason] = [...acceptedUnread()].find(([each]) => file === each || file.startsWith(each + sep)) ?? [];
+  if (reason !== undefined && (reason.trim() === '' || isPlaceholderReason(reason)))
+    throw new UsageError(`\`acceptUnread\` in dsys.json needs your reason for accepting \`${relative('.', path ?? '')}\``);
+  return reason;
+}
