@@ -28,6 +28,9 @@ const commands = [
   ['import kubernetes new/k8s', 'leaves out'],
   ['import compose new/compose', 'needs'],
   ['import kubernetes broken', "isn't YAML"],
+  ['import kubernetes old/k8s --out old.dsys', ''],
+  ['audit old.dsys new/k8s --verbose', 'files checked'],
+  ['audit old.dsys new/k8s --format json', 'old.dsys'],
 ] as const;
 
 const cases = fc.sample(repositories, { seed: generatorSeed, numRuns: tries(40, 4) });

@@ -49,7 +49,7 @@ export function configure(command: Command): void {
     if (isOpen && value !== undefined) command.setOptionValueWithSource(name, value, 'config');
   }
   const [first] = command.registeredArguments;
-  if (!first?.variadic || command.args.length > 0 || command.getOptionValue('environment') !== undefined) return;
+  if (!first?.variadic || command.args.length > 0) return;
   if (!config?.paths) command.error(`error: missing required argument '${first.name()}'`);
   command.processedArgs[0] = config.paths.map((path) => relative(process.cwd(), join(config.folder, path)) || '.');
 }

@@ -100,6 +100,11 @@ export class AuditInput {
     return filesOf(this.environments);
   }
 
+  /** Whether all files could be opened, and all charts and overlays were rendered or need no rendering. */
+  get isComplete(): boolean {
+    return this.gaps.length + this.unrendered.length + this.failures.length === 0;
+  }
+
   get unpatchedFiles(): readonly InputFile[] {
     return filesOf(this.environments.filter(({ unapplied }) => !unapplied?.size));
   }

@@ -63,9 +63,9 @@ export interface ProductFacts {
   readonly readable: readonly string[];
 }
 
-/** A call that the caller can't do without. A host name may be confidential, so reports only print the resource that it leads to. */
+/** A call that the caller can't do without. A host name from a Secret, or one that may be part of a password, isn't printable. */
 export interface Call {
-  readonly to: { readonly addresses: readonly string[] } | { readonly host: string };
+  readonly to: { readonly addresses: readonly string[] } | { readonly host: string; readonly isPrintable: boolean };
   /** The name of the setting that shows it. */
   readonly key: string;
   readonly at: Span;
@@ -97,7 +97,8 @@ export function callsByAddress(parts: readonly Part[], edges: readonly Edge[]): 
   for (const part of parts) {
     for (const setting of part.settings()) {
       const remote = addressesIn(setting.key, setting.value).filter(({ host, isTelemetry }) => host.includes('.') && !isTelemetry);
-      for (const { host, line } of remote) add(part, { to: { host }, key: setting.key, at: setting.at(line) });
+      for (const { host, line, isCertain } of remote)
+        add(part, { to: { host, isPrintable: isCertain && !setting.isSecret }, key: setting.key, at: setting.at(line) });
     }
   }
   return calls;

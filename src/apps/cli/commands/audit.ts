@@ -24,6 +24,8 @@ import { withListingAcceptances } from '../listing-acceptances.ts';
 import type { AuditOptions } from '../options.ts';
 import { Output } from '../output.ts';
 import { auditEnvironments, type EnvironmentAudit, statementsOfAll } from '../repository/environments.ts';
+import { ledgerOf, ledgerText } from '../repository/ledger.ts';
+import { managedCallStatements } from '../repository/managed-calls.ts';
 import { skippedStatements } from '../repository/skipped-files.ts';
 import type { Terminal } from '../terminal.ts';
 
@@ -48,7 +50,10 @@ export async function audit(terminal: Terminal, given: readonly string[], option
     modelPaths.length === 0 ? undefined : (await import('../repository/models.ts')).auditModels(modelPaths, found, input, library);
   const sources = models?.sources ?? input.sources;
   const own = statementsOfAll(audits).filter((statement) => !models?.answers(statement));
-  const { statements, hint } = withListingAcceptances([...(models?.statements ?? []), ...own], input.files);
+  const { statements, hint } = withListingAcceptances(
+    [...(models?.statements ?? managedCallStatements(found, input.files)), ...own],
+    input.files,
+  );
   const unrendered = options.failOn === 'warning' ? input.unrendered.map(unrenderedFinding) : [];
   const ofModels = (models?.findings ?? []).map((finding) => escalated(finding, options));
   const findings = [...ofModels, ...findingsOf(audits), ...unrendered];
@@ -102,6 +107,7 @@ export async function audit(terminal: Terminal, given: readonly string[], option
     output.file({ uri, findings: (findingsIn.get(uri) ?? []).sort(byPlace), statements: statementsIn.get(uri) ?? [], cards: [] });
   for (const finding of isTerse ? ofModels.filter(({ severity }) => severity === 'hint') : [])
     terminal.print(renderFinding(finding, places, terminal.style(options.color)));
+  if (options.format === 'text' && !options.quiet && skipped.length > 0) terminal.print(`${ledgerText(ledgerOf(input, found))}\n`);
   process.exitCode = await output.finish(refusals.length);
   const hitLimit = audits.some(({ applications }) => applications.some(({ singlePoints }) => singlePoints === null));
   if (process.exitCode === ExitCode.good && options.failOn === 'warning' && hitLimit) process.exitCode = ExitCode.stopped;

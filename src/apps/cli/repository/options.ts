@@ -10,6 +10,10 @@ export function withRepository(command: Command): Command {
 }
 
 export function auditCommand(command: Command): Command {
+  command.hook('preAction', () => {
+    if (command.args.length === 0 && command.getOptionValue('environment') === undefined)
+      command.error("error: missing required argument 'path'");
+  });
   return withRepository(command)
     .addOption(
       new Option('--fail-on <severity>', 'the least severe finding that fails the command (default: error)').choices(['error', 'warning']),
@@ -17,7 +21,7 @@ export function auditCommand(command: Command): Command {
     .option('--environment <name>', 'audit the model and inputs that dsys.json lists under this name')
     .description('find availability and data-loss risks in manifests, Compose files, Terraform plans and cluster listings')
     .argument(
-      '<path...>',
+      '[path...]',
       'manifests, the output of `terraform show -json` or of tools such as `nodetool status`, folders, - for standard input, or a .dsys file whose sources they are',
     )
     .addHelpText(

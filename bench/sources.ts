@@ -1,0 +1,57 @@
+// How the audit of a model grows with its infrastructure. Each workload has a file of its own, and calls one shared workload.
+// Ten times the files may take at most twelve times the time and memory.
+
+import { nodeLibrary } from '../src/language/frontend/node-library.ts';
+import { Workspace } from '../src/language/frontend/workspace.ts';
+import { auditModel } from '../src/pipeline/sources/compare.ts';
+import { SourceInventory } from '../src/pipeline/sources/inventory.ts';
+import { audit } from '../src/platforms/audit/audit.ts';
+import { report } from './report.ts';
+
+const library = nodeLibrary(import.meta.url);
+
+const manifest = (name: string): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      topologySpreadConstraints:
+        - {maxSkew: 1, minDomains: 3, topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: ${name}}}}
+      containers: [{name: main, image: example/${name}, env: [{name: AUTH_URL, value: "http://w0x"}]}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: ${name}}
+spec: {type: LoadBalancer, selector: {app: ${name}}}
+`;
+
+const model = `system Shop {
+  zone a, b, c
+  node auth[3] in [a, b, c] (source: "Deployment/w0x")
+  node web[3] in [a, b, c] (source: "Deployment/w1x")
+  faults ZoneLoss { outage any zone }
+  service Checkout { needs atleast(2, web), atleast(1, auth) }
+}`;
+
+/** The CPU time in µs, and the peak memory of the process in kB. */
+function measure(workloads: number): { readonly time: number; readonly memory: number } {
+  const files = Array.from({ length: workloads }, (_, at) => ({ uri: `file:///w${at}.yaml`, text: manifest(`w${at}x`) }));
+  const workspace = new Workspace({ readText: () => undefined, library });
+  workspace.setText('file:///shop.dsys', model);
+  const before = process.cpuUsage();
+  const { findings, statements } = auditModel(workspace.check('file:///shop.dsys'), new SourceInventory(audit(files, library).facts()));
+  const { user, system } = process.cpuUsage(before);
+  if (findings.length > 0 || !statements.some(({ kind }) => kind === 'holds')) throw new Error('the model should pass');
+  return { time: user + system, memory: process.resourceUsage().maxRSS };
+}
+
+// The first run pays for compiling the code.
+measure(300);
+const [small, large] = [measure(300), measure(3000)];
+report({ name: 'a model and 3,000 workloads', value: large.time / 1000, unit: 'ms' });
+report({ name: 'time for 3,000 workloads, relative to 300', value: large.time / small.time, unit: '×', maxValue: 12 });
+report({ name: 'peak memory for 3,000 workloads, relative to 300', value: large.memory / small.memory, unit: '×', maxValue: 12 });
