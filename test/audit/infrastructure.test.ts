@@ -67,6 +67,14 @@ test('dsys.json accepts unread files, and names environments', async () => {
   expect(await run('audit --environment test', folder)).toEqual({ code: 2, text: expect.stringContaining('choose from `live`') });
 });
 
+test('a diff is complete if dsys.json accepts the unread file that has changed', async () => {
+  const files = ['old', 'new'].flatMap((side) =>
+    ['main.tf', 'web.yaml'].map((name) => [`${side}/${name}`, textOf(`terraform-source/${side}/${name}`)]),
+  );
+  const folder = repository({ ...Object.fromEntries(files), 'dsys.json': JSON.stringify({ acceptUnread: { 'new/main.tf': 'only DNS' } }) });
+  expect((await run('diff old new --fail-if-worse', folder)).code).toBe(0);
+});
+
 test('each overlay with the sources of a model is judged', async () => {
   const files = {
     'shop.dsys': textOf('drift/shop.dsys'),

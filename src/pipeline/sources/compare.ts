@@ -234,7 +234,10 @@ class Comparison {
     const { code, system, substitutions } = this;
     const assumed = (text: string): Statement => ({ kind: 'assumed', text, subject: code.name, span: code.nameSpan });
     const zones = [...new Set(substitutions.flatMap(({ assumedZones }) => assumedZones))].flatMap((zone) => system.zones[zone]?.name ?? []);
-    const unsourced = system.groups.filter(({ attributes }) => attributes.source === undefined).map(({ name }) => name);
+    const unsourced = [
+      ...system.groups.filter(({ attributes }) => attributes.source === undefined),
+      ...(system.backups ?? []).filter(({ source }) => source === undefined),
+    ].map(({ name }) => name);
     return [
       ...(zones.length > 0 ? [assumed(`the pods can use machines in the availability zones ${listed(zones, zones.length)}`)] : []),
       ...(unsourced.length > 0 ? [assumed(`the model is right about ${listed(unsourced)}, for which it names no \`source\``)] : []),

@@ -5,6 +5,7 @@ import type { DataFile } from '../../../pipeline/diff/audits.ts';
 import { inBoth, paired, type Uncompared, type Versions } from '../../../pipeline/diff/change.ts';
 import { planStarts } from '../../../platforms/audit/terraform/plan.ts';
 import { hasDeliveryObjects, terraformSource, unreadFormatOf } from '../../../platforms/audit/unread.ts';
+import { reasonForUnread } from '../repository/skipped-files.ts';
 import type { EnvironmentChanges } from './environments.ts';
 import type { Version } from './versions.ts';
 
@@ -35,7 +36,9 @@ export function hasUnreadChanges(versions: Versions<Version>): boolean {
     const format = unreadFormatOf(file);
     return format ? format !== terraformSource || !hasNewPlan : hasDeliveryObjects(file.text);
   };
-  return changedPaths(inBoth(versions, ({ data, skipped }) => [...data, ...skipped].filter(isUnread))).length > 0;
+  const files = inBoth(versions, ({ data, skipped }) => [...data, ...skipped].filter(isUnread));
+  const accepted = new Set([...files.old, ...files.now].flatMap(({ uri, path }) => (reasonForUnread(uri) === undefined ? [] : path)));
+  return changedPaths(files).some((path) => !accepted.has(path));
 }
 
 export function changedPaths(files: Versions<readonly DataFile[]>): string[] {

@@ -13,6 +13,7 @@ export interface Overridden {
 
 export function withOverrides(environments: readonly AuditEnvironment[]): Overridden {
   const all = environments.flatMap(({ files }) => files.flatMap(overridesIn));
+  if (all.length === 0) return { environments, overrides: [] };
   const overrides = new Set<DeliveryOverride>();
   // The root of the repository is unknown if the input is a copy, so any folder with the path counts.
   const isChanged = (folder: string, own?: string): boolean => {
@@ -21,19 +22,12 @@ export function withOverrides(environments: readonly AuditEnvironment[]): Overri
     for (const each of matching) overrides.add(each);
     return matching.length > 0;
   };
-  const split = environments.flatMap((environment): readonly AuditEnvironment[] => {
-    const { name, files } = environment;
-    const unapplied = new Set([null]);
-    if (all.length === 0) return [environment];
-    if (name !== null) return [isChanged(resolve(name)) ? { ...environment, unapplied } : environment];
-    const changed = files.filter(({ uri, text }) => /\bapiVersion"?\s*:/.test(text) && isChanged(dirname(fileURLToPath(uri)), uri));
-    const rest = files.filter((file) => !changed.includes(file));
-    return changed.length === 0
-      ? [environment]
-      : [
-          { name, files: rest },
-          { name, files: changed, unapplied },
-        ];
+  const marked = environments.map((environment): AuditEnvironment => {
+    const { name, files, unapplied = new Set<string>() } = environment;
+    const manifests = name === null ? files.filter(({ text }) => /\bapiVersion"?\s*:/.test(text)) : [];
+    const changed = manifests.filter(({ uri }) => isChanged(dirname(fileURLToPath(uri)), uri));
+    // Without targets, the findings stay and only the claims go.
+    return changed.length > 0 || (name !== null && isChanged(resolve(name))) ? { ...environment, unapplied } : environment;
   });
-  return { environments: split, overrides: [...overrides] };
+  return { environments: marked, overrides: [...overrides] };
 }

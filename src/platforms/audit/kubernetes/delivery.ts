@@ -12,7 +12,8 @@ export interface DeliveryOverride {
 
 /** The fields that can change replicas, placement or settings. Those for images, names and labels are left out. */
 const argoFields = ['replicas', 'patches', 'components'];
-const fluxFields = ['patches', 'patchesStrategicMerge', 'patchesJson6902', 'components', 'postBuild'];
+const fluxFields = ['patches', 'patchesStrategicMerge', 'patchesJson6902', 'components'];
+const helmFields = ['values', 'valuesObject', 'valueFiles', 'parameters', 'fileParameters'];
 
 export function overridesIn({ uri, text }: InputFile): readonly DeliveryOverride[] {
   if (!hasDeliveryObjects(text)) return [];
@@ -27,7 +28,8 @@ export function overridesIn({ uri, text }: InputFile): readonly DeliveryOverride
 
 function changedSources(resource: Resource): readonly Field[] {
   const version = textOf(resource.get('apiVersion'));
-  const isSet = (value: unknown): boolean => itemsOf(value).length + entriesOf(value).length > 0;
+  const isSet = (value: unknown): boolean =>
+    itemsOf(value).length + entriesOf(value).length + (typeof value === 'string' ? value.length : 0) > 0;
   if (version.startsWith('kustomize.toolkit.fluxcd.io/'))
     return fluxFields.some((field) => isSet(resource.get('spec', field))) ? [below(resource, 'spec')] : [];
   if (!version.startsWith('argoproj.io/')) return [];
@@ -35,7 +37,9 @@ function changedSources(resource: Resource): readonly Field[] {
   return [below(spec, 'source'), ...listAt(spec, 'sources')].filter(
     ({ get }) =>
       get('chart') === undefined &&
-      (argoFields.some((field) => isSet(get('kustomize', field))) || isSet(get('helm')) || isSet(get('plugin'))),
+      (argoFields.some((field) => isSet(get('kustomize', field))) ||
+        helmFields.some((field) => isSet(get('helm', field))) ||
+        isSet(get('plugin'))),
   );
 }
 

@@ -40,7 +40,7 @@ export function kubernetesFacts(manifests: Manifests, calls: ReadonlyMap<string,
 
 function instancesOf(workload: Workload, service: Service | undefined, manifests: Manifests): Instances {
   const { scaled, replicas, resource, countAt } = workload;
-  const count = scaled && replicas > 0 && !workload.pods ? scaled.fewest : replicas;
+  const count = scaled && replicas > 0 ? scaled.fewest : replicas;
   const signs = service?.cluster.signers !== undefined;
   const isPlain = !isStateful(workload) && service?.cluster.isUnreplicated !== true && typeof service?.cluster.product !== 'string';
   const isEditable = isPlain && !workload.pods && typeof resource.get('spec', 'replicas') === 'number';
