@@ -91,6 +91,13 @@ test('each overlay with the sources of a model is judged', async () => {
   expect([code, text.match(/^error.*/gm)]).toEqual([1, [expect.stringMatching(/Checkout .* \(in `k8s\/test`\)/)]]);
 });
 
+test('an imported plan has its standbys and backups, and passes', async () => {
+  const folder = repository({ 'plan.json': textOf('drift/plan.json') });
+  await run('import terraform plan.json --out model.dsys', folder);
+  expect(readFileSync(join(folder, 'model.dsys'), 'utf8')).toMatch(/standby orders_us of orders .*TODO[\s\S]*backup invoices_backup/);
+  expect(await run('audit model.dsys plan.json --strict', folder)).toEqual({ code: 0, text: expect.stringContaining('Orders meets') });
+});
+
 const filesIn = (folder: string, names: RegExp): string[] =>
   readdirSync(join(here, folder), { recursive: true, encoding: 'utf8' }).flatMap((name) => (names.test(name) ? `${folder}/${name}` : []));
 

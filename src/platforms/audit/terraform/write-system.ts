@@ -118,5 +118,5 @@ function serviceOf({ name, group, instances: { count } }: Store, cluster: Cluste
   while (taken.has(service)) service += 'Service';
   taken.add(service);
   const least = count - Math.max(0, cluster ? judge.tolerance(cluster) : 0);
-  return `service ${service} { needs ${name === group ? `atleast(${least}, ${group})` : name} }`;
+  return `service ${service} { needs ${name === group ? `atleast(${least}, ${group})` : name}  survives ZoneLoss }`;
 }
