@@ -79,7 +79,7 @@ describe('completion', () => {
       'mean(latency)',
       'utilization',
     ]);
-    expect(await labels(system('external Mail (|)'))).toEqual(['availability', 'mtbf', 'mttr', 'failover', 'latency']);
+    expect(await labels(system('external Mail (|)'))).toEqual(['availability', 'mtbf', 'mttr', 'failover', 'latency', 'source']);
     expect(await labels(system('dependencies of | { }'))).toEqual(['kv', 'web', 'store']);
     expect(await labels(system('dependencies of kv {\n|\n}'))).toEqual(expect.arrayContaining(['needs', 'starts_after']));
     expect(await labels(system('accept stops of |'))).toEqual(expect.arrayContaining(['kv', 'Site']));
@@ -121,7 +121,7 @@ describe('disaster recovery', () => {
     ['standby web of kv (|)', ['lag', 'failover']],
     ['backup nightly of |', stores],
     ['backup nightly of kv in |', ['a', 'b', 'Pay']],
-    ['backup nightly of kv in b (every: 1d, |)', ['restore']],
+    ['backup nightly of kv in b (every: 1d, |)', ['restore', 'source']],
     [`${backup}\ndependencies of | { }`, ['kv', 'web', 'store', 'nightly']],
     ['external Mail in |', ['a', 'b']],
     ['faults G { corrupt | }', stores],
