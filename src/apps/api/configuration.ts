@@ -1,8 +1,9 @@
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
 import type { Severities } from '../../base/finding.ts';
 import { LineIndex } from '../../base/source.ts';
+import { listed } from '../../base/units.ts';
 import { type Config, ConfigError, Configs, configName } from '../../language/project/config.ts';
 import { readSourceFile } from '../../language/project/read-file.ts';
 import { UsageError } from './exit-code.ts';
@@ -22,6 +23,21 @@ export function severitiesFor(uri: string): Severities | undefined {
 /** The reason for each sentence about a listing that `dsys.json` accepts. */
 export function acceptedInListings(): Readonly<Record<string, string>> {
   return configIn(process.cwd())?.acceptInListings ?? {};
+}
+
+/** The reason for each unread file or folder that `dsys.json` accepts, by its absolute path. */
+export function acceptedUnread(): ReadonlyMap<string, string> {
+  const { folder = '.', acceptUnread = {} } = configIn(process.cwd()) ?? {};
+  return new Map(Object.entries(acceptUnread).map(([path, reason]) => [resolve(folder, path), reason]));
+}
+
+/** The inputs that `dsys.json` lists for an environment. */
+export function environmentPaths(name: string): readonly string[] {
+  const { folder = '.', environments = {} } = configIn(process.cwd()) ?? {};
+  const paths = Object.hasOwn(environments, name) ? environments[name] : undefined;
+  if (paths) return paths.map((path) => relative(process.cwd(), join(folder, path)) || '.');
+  const names = Object.keys(environments);
+  throw new UsageError(`dsys.json has no environment \`${name}\`${names.length > 0 ? `; choose from ${listed(names)}` : ''}`);
 }
 
 /** Applies the options and paths from `dsys.json` as defaults for a command. */

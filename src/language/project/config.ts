@@ -11,10 +11,12 @@ export interface Config {
   /** The folder that contains the file. */
   readonly folder: string;
   readonly paths?: readonly string[];
+  readonly environments?: Readonly<Record<string, readonly string[]>>;
   readonly severity?: Severities;
   readonly format?: string;
   readonly strict?: boolean;
   readonly acceptInListings?: Readonly<Record<string, string>>;
+  readonly acceptUnread?: Readonly<Record<string, string>>;
   readonly limits?: Readonly<Record<string, number>>;
 }
 
