@@ -33,7 +33,6 @@ const peers = Object.keys(manifest.peerDependencies);
 
 /** These load from node_modules. The other dependencies are bundled, because `dsys check` needs them or they are only ES modules. */
 const unbundled = [
-  '@dagrejs/dagre',
   '@modelcontextprotocol/server',
   'chokidar',
   'vscode-languageserver',

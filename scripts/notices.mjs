@@ -9,7 +9,6 @@ export const noticesFile = 'THIRD-PARTY-NOTICES.txt';
 
 /** Packages whose published files contain other packages, but not their notices. */
 const embedded = {
-  '@dagrejs/dagre': ['@dagrejs/graphlib'],
   '@modelcontextprotocol/server': ['ajv', 'ajv-formats', 'content-type', 'fast-deep-equal', 'fast-uri', 'json-schema-traverse'],
 };
 

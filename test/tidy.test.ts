@@ -180,6 +180,8 @@ const layers: Record<string, readonly string[]> = {
     'src/base',
   ],
   'src/output/editor-api': [
+    'src/output/diagram',
+    'src/analysis/wording',
     'src/output/editor-api',
     'src/analysis/overview',
     'src/analysis/services',

@@ -1,16 +1,7 @@
 import type { Tone } from '../services/what-if-answers.ts';
 import type { CellStatus } from './system-overview.ts';
 
-/** Each tone has a sign and a word, so that none depends on color. */
-export const toneSigns: Readonly<Record<Tone, readonly [sign: string, word: string]>> = {
-  stops: ['✗', 'Problem'],
-  unsafe: ['✗', 'Unsafe'],
-  risk: ['⚠', 'Risk'],
-  unknown: ['?', 'Not checked'],
-  degraded: ['◑', 'Degraded'],
-  pause: ['◔', 'Pauses'],
-  ok: ['✓', 'Fine'],
-};
+export { toneSigns } from '../../base/tone.ts';
 
 export const toneOfStatus: Readonly<Record<CellStatus, Tone>> = {
   fine: 'ok',

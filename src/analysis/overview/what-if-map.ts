@@ -26,8 +26,9 @@ import { unmodelledText } from '../checks/gap-words.ts';
 import type { ServiceVerdict } from '../checks/services/service-verdict.ts';
 import { pauseSignatures, unknownPauses } from '../facts/pause-times.ts';
 import { componentAt, leavesOf } from '../services/graph.ts';
+import { openEnded } from '../services/timeline/incident.ts';
 import { Outage } from '../services/what-if.ts';
-import type { AssessedOutage } from '../services/what-if-map.ts';
+import type { AssessedOutage, GoalFigure } from '../services/what-if-map.ts';
 import { type MapRow, maxColumns, type Pauses, uncheckedRule, type WhatIfMap } from '../services/what-if-map.ts';
 import type { CheckResults, Problem } from './cells.ts';
 import { Cells } from './cells.ts';
@@ -166,7 +167,9 @@ function goalAfter(engine: Engine, checked: ServiceVerdict, { model }: FaultCase
   const { slowest, missesTime, missesData, gaps } = recovery;
   const copies = slowest.steps.flatMap((step) => (step.kind === 'copy' ? step.copy.name : []));
   const rto = survives?.rto ?? unmet?.goal ?? null;
-  if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal)) return [{ verdict: 'breaks', rto, copies }];
+  const figures = figuresOf(recovery, rto);
+  if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal))
+    return [{ verdict: 'breaks', rto, copies, figures }];
   const nodes = model.budgets.flatMap((budget) => ('nodes' in budget ? (budget.nodes ?? []) : []));
   const outage = new Outage(engine.graph, {
     nodes,
@@ -175,7 +178,18 @@ function goalAfter(engine: Engine, checked: ServiceVerdict, { model }: FaultCase
   if (gaps.length > 0 || (hasOpenGoal(checked, model.name) && !outage.holds(uncheckedGoal(engine, service).holdsIf)))
     return [{ verdict: 'open', rto, copies }];
   if (isOnlyAcceptedLoss(recovery)) return [{ verdict: 'accepted', rto, copies }];
-  return survives ? [{ verdict: 'holds', rto, copies }] : [];
+  return survives ? [{ verdict: 'holds', rto, copies, figures }] : [];
+}
+
+/** A loss that a protocol causes has no size, and so no figure. */
+function figuresOf({ goal, slowest, losses, missesTime, missesData }: Recovery, rto: number | null): GoalFigure[] {
+  const amounts = losses.flatMap(({ amount, isAccepted }) => (typeof amount === 'number' && !isAccepted ? amount : []));
+  const figure = (kind: GoalFigure['kind'], value: number, limit: number | null, isMissed: boolean): GoalFigure[] =>
+    limit === null || value > limit !== isMissed ? [] : [{ kind, value: Math.min(value, openEnded), limit, isMissed }];
+  return [
+    ...figure('downtime', slowest.time, rto, missesTime || (goal === null && slowest.time > (rto ?? Infinity))),
+    ...figure('lost_data', Math.max(0, ...amounts), goal?.rpo ?? null, missesData),
+  ];
 }
 
 function namesOf(problems: readonly Problem[]): OutcomeName[] {

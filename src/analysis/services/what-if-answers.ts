@@ -2,6 +2,7 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { once } from '../../base/once.ts';
 import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
+import { type Tone, tones } from '../../base/tone.ts';
 import { formatDuration, formatNumber, formatRate } from '../../base/units.ts';
 import { type Condition, componentAt, type Failures, hasWorkingSite, isMet, neededBy, type ServiceGraph } from './graph.ts';
 import { down } from './status-words.ts';
@@ -12,9 +13,7 @@ import { downtimeOf, type Timeline, timelineOf } from './timeline/timeline.ts';
 import { type ComponentState, Outage, type Shortfall, statesAcross } from './what-if.ts';
 import type { AssessedOutage, MapRow, Rule, WhatIfMap } from './what-if-map.ts';
 
-/** From the worst to the best. Only `ok` and `pause` claim that a component works. */
-export const tones = ['stops', 'unsafe', 'risk', 'unknown', 'degraded', 'pause', 'ok'] as const;
-export type Tone = (typeof tones)[number];
+export { type Tone, tones };
 
 /** What the user has clicked. */
 export interface Selection extends Failures {
@@ -44,7 +43,7 @@ export function answersTo(map: WhatIfMap, selection: Selection): Answer[] {
 export interface WhatIfResult {
   readonly answers: readonly Answer[];
   readonly timeline: Timeline;
-  rtoOf(component: number): number | null;
+  goalOf(component: number): AssessedOutage['goal'];
 }
 
 export function resultOf(map: WhatIfMap, selection: Selection): WhatIfResult {
@@ -52,7 +51,7 @@ export function resultOf(map: WhatIfMap, selection: Selection): WhatIfResult {
   return {
     answers: map.rows.map((row) => evaluation.answerOf(row)),
     timeline: evaluation.timeline(),
-    rtoOf: (component) => evaluation.goalOf(component)?.rto ?? null,
+    goalOf: (component) => evaluation.goalOf(component),
   };
 }
 

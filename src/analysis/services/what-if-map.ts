@@ -62,10 +62,19 @@ export interface AssessedOutage {
     readonly verdict: 'holds' | 'accepted' | 'open' | 'breaks';
     readonly rto: number | null;
     readonly copies: readonly string[];
+    readonly figures?: readonly GoalFigure[];
   };
   /** The other outcomes that start in this row: those of open violations, and those that are accepted or only risked. */
   readonly unsafe: readonly OutcomeName[];
   readonly risks: readonly OutcomeName[];
+}
+
+/** How long a service is down, or how many ns of writes it loses, and the goal for that. A value without bounds is `openEnded`. */
+export interface GoalFigure {
+  readonly kind: 'downtime' | 'lost_data';
+  readonly value: number;
+  readonly limit: number;
+  readonly isMissed: boolean;
 }
 
 /** A requirement, bracketed by two conditions on the nodes that are up. If only the second is met, it was not checked. */

@@ -1,5 +1,6 @@
 // Assembles the panel: lays out the page and subscribes its components to the store of user choices.
 
+import { isTelling } from '../../output/diagram/diagram.ts';
 import { handlerOf } from '../../output/editor-api/handler-of.ts';
 import type { RunView, SourcePlace } from '../../output/editor-api/view-model.ts';
 import { causeHead } from './cause/cause-head.ts';
@@ -8,6 +9,7 @@ import { StoryFigure } from './cause/story-figure.ts';
 import { wholeRun } from './cause/whole-run.ts';
 import { showExplored } from './explored.ts';
 import { Metrics } from './metrics.ts';
+import { runPlayer } from './playback/run-player.ts';
 import { runSummaries } from './runs/run-summaries.ts';
 import { indexStates, statusesAt } from './shared/at-cursor.ts';
 import { h } from './shared/dom.ts';
@@ -40,7 +42,13 @@ export interface Host {
 /** Messages in the first view of a run: few enough to follow single arrows. */
 const openingMessages = 220;
 
-const sections = { verdicts: 'Expectations', messages: 'All messages', cursor: 'Topology, state and events', metrics: 'Metrics' } as const;
+const sections = {
+  verdicts: 'Expectations',
+  diagram: 'Diagram',
+  messages: 'All messages',
+  cursor: 'Topology, state and events',
+  metrics: 'Metrics',
+} as const;
 
 export interface ShownRun {
   /** The number of arrows drawn. */
@@ -109,10 +117,17 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
   overview.element.addEventListener('pointerup', () => {
     messages.open = true;
   });
+  const player = run.playback ? [runPlayer(run.playback, { reveal: host.reveal, goTo })] : [];
+  // The diagram of a single deployment tells less than its calls or messages do.
+  const lead = run.playback && isTelling(run.playback.diagram) ? player : [];
   const explained = cause
-    ? [causeHead(cause, host.reveal, run.summary?.isInferred ? run.summary.sentence : undefined), ...comparison(run, cause, states)]
+    ? [
+        causeHead(cause, host.reveal, run.summary?.isInferred ? run.summary.sentence : undefined),
+        ...lead,
+        ...comparison(run, cause, states),
+      ]
     : [];
-  const summaries = runSummaries(run, { ...host, goTo });
+  const summaries = runSummaries(run, { ...host, goTo }, lead);
 
   root.replaceChildren(
     headView(run, host, () =>
@@ -124,6 +139,7 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
     ...(cause && story ? [...explained, story.element, wholeRun(story.scale, run.durationMs, overview.element)] : []),
     ...notCheckedView(run),
     section(store, sections.verdicts, heldText(run), verdictsView(run, { ...host, goTo })),
+    ...(lead === player || player.length === 0 ? [] : [section(store, sections.diagram, '', ...player)]),
     messages,
     section(store, sections.cursor, '', h('div', { class: 'at-cursor' }, topology.element, nodeState.element, log.element)),
     ...(run.plots.length > 0 ? [section(store, sections.metrics, '', metrics.element)] : []),
@@ -163,7 +179,13 @@ function openingChoices(run: RunView, index: MessageIndex, story: TimeView | und
     selectedMessage: -1,
     logOfNodeOnly: false,
     // If the run is explained, its picture is enough. Otherwise open all sections.
-    open: cause ? (unexplained ? [sections.verdicts] : []) : run.summary?.picture ? [sections.verdicts] : Object.values(sections),
+    open: cause
+      ? unexplained
+        ? [sections.verdicts]
+        : []
+      : run.summary?.picture
+        ? [sections.verdicts]
+        : Object.values(sections).filter((title) => title !== sections.diagram),
   };
 }
 

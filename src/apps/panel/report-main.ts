@@ -3,6 +3,7 @@
 import './panel.css';
 import './runs/runs.css';
 import './system/system.css';
+import './playback/playback.css';
 import './report.css';
 import { showReport } from './report.ts';
 

@@ -4,6 +4,7 @@ import type { Unit } from '../../base/units.ts';
 import type { Statistic } from '../../language/model/builtins/metrics.ts';
 import type { Cause } from './cause/cause.ts';
 import type { ProgramFault } from './foreign-program.ts';
+import type { RunCourse } from './services/course.ts';
 import type { ShrinkReport } from './shrink/report.ts';
 import type { Limit, RunSummary } from './summary/summary.ts';
 import type { Trace } from './trace/trace.ts';
@@ -33,6 +34,8 @@ export interface RunResult {
   readonly metrics: RunMetrics;
   /** Null unless a trace was asked for. */
   readonly trace: Trace | null;
+  /** Set if it has a trace, and follows services or copies. */
+  readonly course?: RunCourse;
 }
 
 /**

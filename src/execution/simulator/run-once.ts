@@ -1,5 +1,6 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import { formatDuration } from '../../base/units.ts';
+import { ifDecided } from '../../base/work.ts';
 import { isPlain } from '../../compiler/layout.ts';
 import type { Program } from '../../compiler/program.ts';
 import type { Expectation, FaultAction, Scenario, ScenarioCall } from '../../language/model/scenario.ts';
@@ -135,6 +136,7 @@ export function runWithSample(
   const firstFault = faults.applied[0]?.at ?? Number.POSITIVE_INFINITY;
   const sample = { ...measure(kernel), estimates: measureFailover(kernel, kernel.calls, firstFault) };
   const { expectations, undecided, conflicts } = judgeExpectations(kernel, sample, reached, options);
+  const course = trace === true && !kernel.error ? ifDecided(() => kernel.services?.course()) : null;
   return {
     result: {
       seed,
@@ -147,6 +149,7 @@ export function runWithSample(
       expectations,
       metrics: runMetrics(kernel, sample),
       trace: kernel.recorder?.finish() ?? null,
+      ...(course && { course }),
     },
     sample,
     open,

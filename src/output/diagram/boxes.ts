@@ -7,47 +7,23 @@ import {
   leavesOf,
   type ServiceGraph,
   type Sites,
+  switchesOf,
 } from '../../analysis/services/graph.ts';
-import type { Outage } from '../../analysis/services/what-if.ts';
-import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
+import type { MapRow } from '../../analysis/services/what-if-map.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { type Arrow, among, type Box, boxIdOf, type Diagram, type NodeGroup } from './diagram.ts';
+import { stakeOf } from './stake.ts';
 
 /* Which boxes and arrows the diagram of a system has. */
 
-export interface Box {
-  readonly id: string;
-  readonly name: string;
-  readonly note: string;
-  /** -1 for plain nodes and for a backup. */
-  readonly component: number;
-  readonly nodes: readonly number[];
-  /** Set if it is a standby or a backup. */
-  readonly copy?: Copy | undefined;
-  /** The outermost zone that holds all of it, or -1. */
-  readonly place: number;
+/** A service graph with a row for each component. */
+export interface SystemParts {
+  readonly graph: ServiceGraph;
+  readonly rows: readonly Pick<MapRow, 'component' | 'name' | 'note' | 'nodes'>[];
 }
 
-export interface Arrow {
-  readonly from: string;
-  readonly to: string;
-  readonly kind: 'needs' | 'prefers' | 'starts after' | 'copy';
-  readonly label: string;
-}
-
-export interface Diagram {
-  readonly boxes: readonly Box[];
-  readonly arrows: readonly Arrow[];
-  /** How many boxes of the system it leaves out. */
-  readonly omitted: number;
-}
-
-export const boxIdOf = (component: number): string => `component ${component}`;
-
-/** More boxes than this can't be read beside an editor. */
-const maxBoxes = 22;
-
-export function diagramOf({ graph, rows }: WhatIfMap): Diagram {
+export function diagramOf({ graph, rows }: SystemParts): Diagram {
   const groups = groupBy([...graph.nodes.keys()], (node) => graph.nodes[node]?.group ?? '');
   const groupId = (node: number): string => {
     const { component = -1, group } = graph.nodes[node] ?? {};
@@ -61,7 +37,7 @@ export function diagramOf({ graph, rows }: WhatIfMap): Diagram {
   ): Arrow[] => {
     const plain = leavesOf(conditions).nodes.filter((node) => !drawn.has(node));
     const targets = new Set([...plain.map(groupId), ...componentsIn(graph, conditions).map(boxIdOf)]);
-    return [...targets].map((to) => ({ from, to, kind, label: kind === 'starts after' ? 'to start' : '' }));
+    return [...targets].map((to) => ({ from, to, kind }));
   };
   const ofNeeds = rows.flatMap(({ component }) => {
     const { needs, prefers, startsAfter, members } = componentAt(graph, component);
@@ -73,13 +49,10 @@ export function diagramOf({ graph, rows }: WhatIfMap): Diagram {
     ];
   });
   const ofCopies = (graph.copies ?? []).flatMap((copy): Arrow[] => {
-    const [from, time] = [boxIdOf(copy.original), hoursText(copy.loss)];
+    const from = boxIdOf(copy.original);
     if (copy.kind === 'rebuild') return [];
-    if (copy.kind === 'standby') return [{ from, to: boxIdOf(copy.component), kind: 'copy', label: `${time} behind` }];
-    return [
-      { from, to: `backup ${copy.name}`, kind: 'copy', label: `every ${time}` },
-      ...arrowsTo(`backup ${copy.name}`, 'needs', copy.needs),
-    ];
+    if (copy.kind === 'standby') return [{ from, to: boxIdOf(copy.component), kind: 'copy' }];
+    return [{ from, to: `backup ${copy.name}`, kind: 'copy' }, ...arrowsTo(`backup ${copy.name}`, 'needs', copy.needs)];
   });
   const arrows = uniqueBy(
     [...ofNeeds, ...ofCopies].filter(({ from, to }) => from !== to),
@@ -97,50 +70,48 @@ export function diagramOf({ graph, rows }: WhatIfMap): Diagram {
     plain.delete(only.to);
     return nodes;
   };
+  const replaced = new Map(
+    switchesOf(graph).flatMap(({ of }) => {
+      const [first, ...others] = of.map((part) => arrowsTo('', 'needs', [part])[0]?.to);
+      return others.flatMap((other) => (other === first ? [] : [[other, first] as const]));
+    }),
+  );
+  const boxOf = (id: string, name: string, nodes: readonly number[], sites?: Sites, copy?: Copy): Box => {
+    const place = placeOf(graph, nodes, sites);
+    const replaces = copy ? boxIdOf(copy.original) : replaced.get(id);
+    const lag = copy && (copy.kind === 'standby' ? `${hoursText(copy.loss)} behind` : `every ${hoursText(copy.loss)}`);
+    return { id, name, note: '', isService: false, component: -1, nodes, zones: zonesOf(graph, nodes, place), place, replaces, lag };
+  };
   const boxes = rows.map(({ component, name, note, nodes: listed }): Box => {
     const { kind, sites } = componentAt(graph, component);
     const id = boxIdOf(component);
-    const nodes = kind === 'service' ? takeOwnNodes(id) : listed;
+    const isService = kind === 'service';
+    const nodes = isService ? takeOwnNodes(id) : listed;
     const copy = graph.copies?.find((each) => each.kind === 'standby' && each.component === component);
-    return { id, name, note: kind === 'service' ? '' : note, component, nodes, copy, place: placeOf(graph, nodes, sites) };
+    const stake = kind === 'deployment' ? stakeOf(graph, component, nodes) : undefined;
+    return { ...boxOf(id, name, nodes, sites, copy), note: isService ? '' : note, isService, component, stake };
   });
-  for (const [id, { name, nodes }] of plain) boxes.push({ id, name, note: '', component: -1, nodes, place: placeOf(graph, nodes) });
+  for (const [id, { name, nodes }] of plain) boxes.push(boxOf(id, name, nodes));
   for (const copy of graph.copies ?? []) {
-    if (copy.kind === 'backup')
-      boxes.push({
-        id: `backup ${copy.name}`,
-        name: copy.name,
-        note: 'backup',
-        component: -1,
-        nodes: [],
-        copy,
-        place: placeOf(graph, [], copy.sites),
-      });
+    if (copy.kind === 'backup') boxes.push({ ...boxOf(`backup ${copy.name}`, copy.name, [], copy.sites, copy), note: 'backup' });
   }
-  return among({ boxes, arrows, omitted: 0 }, new Set(boxes.map(({ id }) => id)));
+  const names = { nodeNames: graph.nodes.map(({ name }) => name), domainNames: graph.domains.map(({ name }) => name) };
+  return among({ boxes, arrows, ...names, omitted: 0 }, new Set(boxes.map(({ id }) => id)));
 }
 
-export function isTooLarge({ boxes }: Diagram): boolean {
-  return boxes.length > maxBoxes;
-}
+const [maxZones, maxLabel] = [9, 11];
 
-/** The part of a large diagram below one component: first the path to the cause of its stop, and then its nearest needs. */
-export function focusedOn(diagram: Diagram, root: number, outage: Outage): Diagram {
-  if (!isTooLarge(diagram)) return diagram;
-  const path = outage.isUp(root) ? [root] : outage.chainOf(root).map(({ component }) => component);
-  const kept = new Set(path.slice(0, maxBoxes).map(boxIdOf));
-  const outgoing = groupBy(diagram.arrows, ({ from }) => from);
-  for (const id of kept)
-    for (const { to } of outgoing.get(id) ?? []) if (kept.size < Math.min(maxBoxes, maxBoxes / 2 + path.length)) kept.add(to);
-  return among(diagram, kept);
-}
-
-function among({ boxes, arrows }: Diagram, kept: ReadonlySet<string>): Diagram {
-  return {
-    boxes: boxes.filter(({ id }) => kept.has(id)),
-    arrows: arrows.filter(({ from, to }) => kept.has(from) && kept.has(to)),
-    omitted: boxes.length - kept.size,
-  };
+/** Groups nodes by their innermost zones, or else by the outermost ones. Inside `east`, the zone `east_a` is just `a`. */
+function zonesOf({ domains }: ServiceGraph, all: readonly number[], place: number): NodeGroup[] {
+  const around = (node: number): FailureDomain[] => domains.filter(({ kind, nodes }) => kind === 'zone' && nodes.includes(node));
+  const groupings = [-1, 0].map((end) => groupBy(all, (node) => around(node).at(end)?.name ?? ''));
+  const groups = groupings.find(({ size }) => size <= maxZones) ?? new Map([['', all]]);
+  const outer = domains[place]?.name ?? '';
+  return Array.from(groups, ([name, nodes]) => {
+    const own = outer !== '' && `${name}_`.startsWith(`${outer}_`) ? name.slice(outer.length + 1) : name;
+    // The names of zones differ at their ends.
+    return { label: own.length > maxLabel ? `…${own.slice(1 - maxLabel)}` : own, nodes };
+  });
 }
 
 function placeOf({ domains }: ServiceGraph, nodes: readonly number[], sites?: Sites): number {

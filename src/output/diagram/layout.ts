@@ -1,154 +1,155 @@
-import { Graph, layout } from '@dagrejs/dagre';
-import type { FailureDomain, ServiceGraph } from '../../analysis/services/graph.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { Arrow, Box, Diagram } from './boxes.ts';
+import type { Box, Diagram, NodeGroup } from './diagram.ts';
+import { type Point, type Rectangle, type RoutedArrow, type Row, routesOf } from './routes.ts';
+import { fittedLines, textWidth } from './shapes.ts';
 
-/* Where everything is, in pixels. It doesn't depend on what has failed, so a click never moves a box. */
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Rectangle extends Point {
-  readonly width: number;
-  readonly height: number;
-}
+/*
+ * Where everything is, in pixels. Boxes stand in rows: first those of no single region, each below its users, and then the regions side
+ * by side. The layout doesn't depend on what has failed, so neither a click nor the slider moves a box.
+ */
 
 /** The nodes of a box in one zone, relative to the box. If there are too many for dots, they are only counted. */
-export interface NodeRun extends Point {
-  readonly label: string;
-  readonly nodes: readonly number[];
+export interface NodeRun extends Point, NodeGroup {
   readonly hasDots: boolean;
 }
 
 export interface PlacedBox extends Box, Rectangle {
+  /** The lines of its name, and the note that fits beside the last of them. */
+  readonly title: readonly string[];
+  readonly remark: string;
   readonly runs: readonly NodeRun[];
+  /** The baselines of its lag and of its status, and the top of its stake bar. */
+  readonly lagAt: Point;
+  readonly statusY: number;
+  readonly statusLines: number;
+  readonly stakeY: number;
 }
 
 export interface Layout {
-  /** The direction of the arrows. */
-  readonly axis: keyof Point;
+  readonly diagram: Diagram;
   readonly width: number;
   readonly height: number;
   readonly boxes: readonly PlacedBox[];
-  readonly arrows: readonly (Arrow & { readonly points: readonly Point[]; readonly labelAt: Point })[];
-  readonly places: readonly (Rectangle & { readonly domain: number })[];
+  readonly arrows: readonly RoutedArrow[];
+  readonly places: readonly (Rectangle & { readonly domain: number; readonly title: string })[];
 }
 
-/** There is no way to measure text outside a browser, so `character` is a generous mean for 11 pixels. */
-export const sizes = { box: 148, padding: 8, line: 15, dot: 12, character: 6.2, column: 600 } as const;
+/** `column` fits a panel of 600 pixels with its margins and scroll bar. */
+export const sizes = { column: 548, padding: 8, line: 16, dot: 14, baseline: 18, stake: 78 } as const;
 
-const [maxDots, maxRuns, maxLabel] = [6, 9, 11];
+const [gutter, channel, regionGap, regionEdge, maxDots, maxAcross] = [22, 20, 8, 6, 6, 3];
 
-/** From left to right if that fits beside an editor, and otherwise in the narrower direction. */
-export function layoutOf(graph: ServiceGraph, diagram: Diagram): Layout {
-  const across = arranged(graph, diagram, 'LR');
-  if (across.width <= sizes.column) return across;
-  const down = arranged(graph, diagram, 'TB');
-  return across.width < down.width ? across : down;
-}
-
-function arranged(system: ServiceGraph, { boxes, arrows }: Diagram, rankdir: 'TB' | 'LR'): Layout {
-  const places = [...new Set(boxes.map(({ place }) => place))].filter((place) => place >= 0);
-  const graph = new Graph({ compound: true });
-  graph.setGraph({ rankdir, nodesep: 22, edgesep: 10, ranksep: places.length > 0 ? 26 : 36, marginx: 2, marginy: 4 });
-  for (const place of places) graph.setNode(`place ${place}`, {});
-  const sized = boxes.map((box) => {
-    const runs = runsOf(system, box.nodes);
-    const statusLines = box.component < 0 ? 1 : 2;
-    graph.setNode(box.id, { width: sizes.box, height: (runs.at(-1)?.y ?? titleBaseline) + statusLines * sizes.line + sizes.padding });
-    if (box.place >= 0) graph.setParent(box.id, `place ${box.place}`);
-    return { ...box, runs };
-  });
-  for (const { from, to, label } of arrows)
-    graph.setEdge(from, to, label === '' ? {} : { width: label.length * sizes.character, height: sizes.line, labelpos: 'c' });
-  layout(graph);
-  if (rankdir === 'LR' && boxes[0] && graph.node(boxes[0].id).y > graph.graph().height / 2) flip(graph);
-  const rectangleOf = (id: string): Rectangle => {
-    const { x, y, width, height } = graph.node(id);
-    return { x: x - width / 2, y: y - height / 2, width, height };
+export function layoutOf(diagram: Diagram): Layout {
+  const depthOf = depthsOf(diagram);
+  const byDepth = diagram.boxes.toSorted((a, b) => depthOf(a) - depthOf(b));
+  const rows: Row[] = [];
+  const boxes: PlacedBox[] = [];
+  const places: Layout['places'][number][] = [];
+  let y = 2;
+  const addRow = (row: readonly PlacedBox[]): void => {
+    const height = Math.max(...row.map((box) => box.height));
+    const placed = row.map((box) => ({ ...box, y, height }));
+    boxes.push(...placed);
+    rows.push({ top: y, bottom: y + height, obstacles: placed, ids: row.map(({ id }) => id) });
+    y += height + channel;
   };
-  const { width, height } = graph.graph();
-  const axis = rankdir === 'LR' ? 'x' : 'y';
-  const placed = sized.map((box) => ({ ...box, ...rectangleOf(box.id) }));
-  return {
-    axis,
-    width,
-    height,
-    boxes: placed,
-    arrows: arrows.map((arrow) => {
-      const { points, x = 0, y = 0 } = graph.edge(arrow.from, arrow.to);
-      const stops = [centerOf(rectangleOf(arrow.from)), ...points.slice(1, -1), centerOf(rectangleOf(arrow.to))];
-      const route = betweenBoxes(
-        stops,
-        arrow.label === '' ? null : { x, y },
-        [rectangleOf(arrow.from), rectangleOf(arrow.to)],
-        placed,
-        axis,
-      );
-      return { ...arrow, points: route, labelAt: { x, y } };
-    }),
-    places: places.map((domain) => ({ domain, ...rectangleOf(`place ${domain}`) })),
+  const unplaced = byDepth.filter(({ place }) => place < 0);
+  for (const tier of groupBy(unplaced, depthOf).values()) {
+    const plain = tier.filter(({ stake }) => !stake);
+    for (const row of chunked(plain, maxAcross)) addRow(spread(row));
+    for (const box of tier) if (box.stake) addRow([sized(box, gutter, sizes.column - 2 * gutter)]);
+  }
+  const regions = [...new Set(byDepth.map(({ place }) => place))].filter((place) => place >= 0).sort((a, b) => a - b);
+  const across = regions.length === 4 ? 2 : Math.min(maxAcross, regions.length);
+  for (const band of chunked(regions, across)) {
+    const width = (sizes.column - 2 - (across - 1) * regionGap) / across;
+    const leftOf = (place: number): number => 1 + band.indexOf(place) * (width + regionGap);
+    const top = y - 2;
+    const titled = band.map((domain) => {
+      const [title = ''] = fittedLines(diagram.domainNames[domain] ?? '', width - 2 * gutter - 20, 1, true);
+      return { domain, title, x: leftOf(domain), y: top, width };
+    });
+    const obstacles = titled.map(({ x, title }) => ({ x: x + gutter, y, width: textWidth(`✗ ${title}`, true), height: sizes.line }));
+    rows.push({ top: y, bottom: y + sizes.line, obstacles, ids: [] });
+    y += sizes.line + channel - 4;
+    const inBand = byDepth.filter(({ place }) => band.includes(place));
+    if (across === 1) for (const tier of groupBy(inBand, depthOf).values()) for (const row of chunked(tier, 2)) addRow(spread(row));
+    else for (const row of paired(inBand)) addRow(row.map((box) => sized(box, leftOf(box.place) + gutter, width - gutter - regionEdge)));
+    places.push(...titled.map((place) => ({ ...place, height: y - top - 2 })));
+    y += channel / 2;
+  }
+  return { diagram, width: sizes.column, height: y, boxes, arrows: routesOf(diagram.arrows, rows), places };
+}
+
+/** The length of the longest chain of users above a box. An arrow that closes a cycle doesn't count, and a copy is beside its original. */
+function depthsOf({ arrows, boxes }: Diagram): (box: Box) => number {
+  const outgoing = groupBy(arrows, ({ from }) => from);
+  const [seen, finished] = [new Set<string>(), [] as string[]];
+  const visit = (id: string): void => {
+    if (seen.has(id)) return;
+    seen.add(id);
+    for (const { to } of outgoing.get(id) ?? []) visit(to);
+    finished.push(id);
   };
+  for (const { id } of boxes) visit(id);
+  const [depths, done] = [new Map<string, number>(), new Set<string>()];
+  for (const id of finished.reverse()) {
+    done.add(id);
+    for (const { to, kind } of outgoing.get(id) ?? [])
+      if (!done.has(to)) depths.set(to, Math.max(depths.get(to) ?? 0, (depths.get(id) ?? 0) + Number(kind !== 'copy')));
+  }
+  return ({ id }) => depths.get(id) ?? 0;
 }
 
-/** Turns a layout upside down. The first box is the most important one, and should be visible without scrolling. */
-function flip(graph: Graph): void {
-  const edges = graph.edges().map((edge) => graph.edge(edge));
-  const points = [...graph.nodes().map((id) => graph.node(id)), ...edges, ...edges.flatMap((edge) => edge.points)];
-  for (const point of new Set(points)) point.y = graph.graph().height - (point.y ?? 0);
+/** Rows with at most one box of each region. A standby is opposite its primary, and other boxes fill the first free row. */
+function paired(boxes: readonly Box[]): Box[][] {
+  const rows: Box[][] = [];
+  const isFree = (row: readonly Box[], { place }: Box): boolean => !row.some((other) => other.place === place);
+  const isFollower = (box: Box): boolean => boxes.some(({ id, replaces }) => id === box.replaces && replaces === undefined);
+  for (const box of boxes.filter((each) => !isFollower(each))) {
+    const [group, extra]: [Box[], Box[]] = [[box], []];
+    for (const follower of boxes.filter((each) => each.replaces === box.id && isFollower(each)))
+      (isFree(group, follower) ? group : extra).push(follower);
+    for (const together of [group, ...extra.map((each) => [each])]) {
+      const row = rows.find((each) => together.every((member) => isFree(each, member)));
+      if (row) row.push(...together);
+      else rows.push(together);
+    }
+  }
+  return rows.map((row) => row.sort((a, b) => a.place - b.place));
 }
 
-function centerOf({ x, y, width, height }: Rectangle): Point {
-  return { x: x + width / 2, y: y + height / 2 };
+function spread(row: readonly Box[]): PlacedBox[] {
+  const width = Math.min(240, (sizes.column - gutter - regionEdge - (row.length - 1) * gutter) / row.length);
+  const left = Math.max(gutter, (sizes.column - row.length * (width + gutter) + gutter) / 2);
+  return row.map((box, at) => sized(box, left + at * (width + gutter), width));
 }
 
-/** Straight lines between the layout's points would pass behind boxes. So an arrow crosses each rank of boxes along the axis. */
-function betweenBoxes(
-  stops: readonly Point[],
-  label: Point | null,
-  [from, to]: readonly [Rectangle, Rectangle],
-  boxes: readonly Rectangle[],
-  axis: keyof Point,
-): Point[] {
-  const sign = Math.sign(centerOf(to)[axis] - centerOf(from)[axis]);
-  const halfOf = ({ width, height }: Rectangle): number => (axis === 'x' ? width : height) / 2;
-  const moved = (point: Point, distance: number): Point => ({ ...point, [axis]: point[axis] + sign * distance });
-  const inner = stops.flatMap((point) => {
-    const half = Math.max(0, ...boxes.filter((box) => Math.abs(centerOf(box)[axis] - point[axis]) < 1).map(halfOf));
-    if (half > 0) return [moved(point, -half), moved(point, half)];
-    return point[axis] === label?.[axis] ? [point] : [];
+function sized(box: Box, x: number, width: number): PlacedBox {
+  const { padding, line, dot, baseline } = sizes;
+  const inner = width - 2 * padding;
+  const title = fittedLines(box.name, inner, 3, true);
+  const remark = textWidth(title.at(-1) ?? '', true) + textWidth(` ${box.note}`) <= inner ? box.note : '';
+  let [left, y] = [Infinity, baseline + (title.length - 1) * line];
+  const next = (length: number): Point => {
+    if (left + length > width - padding) [left, y] = [padding, y + line];
+    const point = { x: left, y };
+    left += length + 8;
+    return point;
+  };
+  const runs = (box.stake ? [] : box.zones).map(({ label, nodes }): NodeRun => {
+    const hasDots = nodes.length <= maxDots && textWidth(label) + nodes.length * dot + 2 <= inner;
+    const length = textWidth(label) + (hasDots ? nodes.length * dot + 2 : textWidth(` ${nodes.length}/${nodes.length}`));
+    return { label, nodes, hasDots, ...next(length) };
   });
-  return [
-    moved(centerOf(from), halfOf(from)),
-    ...inner.slice(1, -2),
-    moved(inner.at(-2) as Point, -arrowHead),
-    moved(centerOf(to), -halfOf(to)),
-  ];
+  const lagAt = box.lag === undefined ? { x: 0, y: 0 } : next(textWidth(box.lag));
+  const stakeY = y + padding;
+  const statusY = y + line + (box.stake ? sizes.stake : 0);
+  const statusLines = box.component < 0 ? 1 : Number(box.isService || width < 220) + 1 + Number(box.isService && width < 180);
+  const height = statusY + (statusLines - 1) * line + padding;
+  return { ...box, x, y: 0, width, height, title, remark, runs, lagAt, statusY, statusLines, stakeY };
 }
 
-const arrowHead = 7;
-
-export const titleBaseline: number = 18;
-
-/** Groups nodes by their innermost zones, or else by the outermost ones, and fills lines with them. */
-function runsOf({ domains }: ServiceGraph, all: readonly number[]): NodeRun[] {
-  const around = (node: number): FailureDomain[] => domains.filter(({ kind, nodes }) => kind === 'zone' && nodes.includes(node));
-  const groupings = [-1, 0].map((end) => groupBy(all, (node) => around(node).at(end)?.name ?? ''));
-  const groups = groupings.find(({ size }) => size <= maxRuns) ?? new Map([['', all]]);
-  let [x, y]: [number, number] = [sizes.padding, titleBaseline + sizes.line];
-  return [...groups].map(([name, nodes]) => {
-    // The names of zones differ at their ends.
-    const label = name.length > maxLabel ? `…${name.slice(1 - maxLabel)}` : name;
-    const hasDots = nodes.length <= maxDots;
-    const width =
-      label.length * sizes.character +
-      (hasDots ? nodes.length * sizes.dot : `${nodes.length}/${nodes.length} `.length * sizes.character) +
-      2;
-    if (x > sizes.padding && x + width > sizes.box - 2) [x, y] = [sizes.padding, y + sizes.line];
-    const run = { label, nodes, hasDots, x, y };
-    x += width + 6;
-    return run;
-  });
+function chunked<Item>(items: readonly Item[], size: number): Item[][] {
+  return [...groupBy([...items.entries()], ([at]) => Math.floor(at / size)).values()].map((chunk) => chunk.map(([, item]) => item));
 }

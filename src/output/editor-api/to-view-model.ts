@@ -11,6 +11,7 @@ import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts'
 import { notCheckedIn } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { System } from '../../language/model/system.ts';
 import { handlersOf } from './handlers.ts';
+import { playbackOf } from './run-story.ts';
 import { noSteps, stepTableOf } from './step-table.ts';
 import { Texts } from './texts.ts';
 import { topologyOfRun } from './topology-view.ts';
@@ -42,6 +43,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
   const events = eventsOf(trace, texts);
   const states = statesOf(trace, texts);
   const problem = problemOf(result);
+  const bands = bandsOf(trace, topology, durationMs);
   return {
     version: viewVersion,
     scenario: result.scenario,
@@ -67,7 +69,8 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     eventKinds: eventKindNames,
     variables: trace.names,
     messages,
-    bands: bandsOf(trace, topology, durationMs),
+    bands,
+    playback: playbackOf(system, result, bands, placeOf),
     events: events.table,
     states: states.table,
     steps: trace.length === 0 ? noSteps : stepTableOf(trace, rowOf, maxRows),

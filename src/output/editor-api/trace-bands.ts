@@ -9,6 +9,7 @@ interface OpenBand {
   readonly label: string;
   readonly fromMs: number;
   readonly nodes: readonly number[];
+  readonly domain?: string;
   /** An id that the fault's start and end events share, or -1. */
   readonly link: number;
   /** Whether a global heal ends the fault. It is undefined for faults that don't affect links. */
@@ -57,7 +58,7 @@ export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number
         end(fromMs, (fault) => fault.kind === 'crash' && fault.nodes[0] === node);
         break;
       case EventKind.outage:
-        begun.push({ kind: 'outage', label: `outage of ${name}`, fromMs, nodes: nodesIn(topology, name), link });
+        begun.push({ kind: 'outage', label: `outage of ${name}`, fromMs, nodes: nodesIn(topology, name), link, domain: name });
         break;
       case EventKind.outageEnd:
         end(fromMs, (fault) => fault.kind === 'outage' && fault.link === link);

@@ -5,6 +5,8 @@ import type { SentencePart } from '../../execution/simulator/cause/cause.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { BandKind } from '../../language/model/builtins/fault-actions.ts';
 import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts';
+import type { Diagram } from '../diagram/diagram.ts';
+import type { Story } from '../diagram/story.ts';
 
 /** Increment this when a change would make an older panel misread newer data. */
 export const viewVersion = 1;
@@ -98,6 +100,18 @@ export interface BandView {
   readonly fromMs: number;
   readonly toMs: number;
   readonly nodes: readonly number[];
+  /** The zone or domain of an outage. */
+  readonly domain?: string;
+}
+
+/** The diagram of a run, and what happens on it. Its times are in ns. */
+export interface PlaybackView {
+  readonly diagram: Diagram;
+  readonly story: Story;
+  /** The component that the scenario is about. */
+  readonly subject: number;
+  /** Where each service and deployment is declared, by component. */
+  readonly places: readonly (SourcePlace | null)[];
 }
 
 /** The event log, with one row per event in order of time. */
@@ -249,6 +263,7 @@ export interface RunView {
   readonly summaryPlaces?: readonly (SourcePlace | null)[];
   /** Under `vary`, the results for all values. The rest of the view is about `variant` alone. */
   readonly sweep?: RunSummary | undefined;
+  readonly playback?: PlaybackView | undefined;
   readonly handlers: readonly HandlerView[];
   readonly messageTypes: readonly string[];
   readonly eventKinds: readonly string[];

@@ -1,13 +1,15 @@
-import { outageAtStart, waitOf } from '../../analysis/services/timeline/steps.ts';
 import { resultOf } from '../../analysis/services/what-if-answers.ts';
+import { toneSigns } from '../../base/tone.ts';
 import { counted } from '../../base/units.ts';
 import type { MappedOverview } from '../../pipeline/mapped-overview.ts';
-import { diagramOf, focusedOn } from '../diagram/boxes.ts';
+import { diagramOf } from '../diagram/boxes.ts';
+import { focusedOn, openingFocus } from '../diagram/diagram.ts';
 import { layoutOf, sizes } from '../diagram/layout.ts';
 import { openingComponent, openingFailure, selectionOf } from '../diagram/opening.ts';
 import { Picture } from '../diagram/picture.ts';
-import { fittedLines, type Palette, type Shape, shape } from '../diagram/shapes.ts';
-import { recoveryTimeline } from '../diagram/timeline.ts';
+import { pathToCause, predictedStory } from '../diagram/predicted-story.ts';
+import { fittedLines, fontSize, type Palette, type Shape, shape } from '../diagram/shapes.ts';
+import { clockText, frameAt } from '../diagram/story.ts';
 import { headlineSentence, verdictMarks } from './overview-parts.ts';
 import { escapeXml } from './xml.ts';
 
@@ -22,6 +24,8 @@ const palette: Palette = {
   warnTint: '#fff3d6',
   bad: '#b5270b',
   badTint: '#fde9e5',
+  pause: '#17569c',
+  pauseTint: '#e6f0fb',
 };
 
 const margin = 12;
@@ -40,27 +44,29 @@ export function diagramSvg(systems: readonly MappedOverview[]): string {
 }
 
 function partsOf({ overview, map }: MappedOverview): Shape[] {
-  const title = paragraph(`${verdictMarks[overview.headline.verdict]} ${headlineSentence(overview, overview.headline, false)}`, 700);
+  const title = paragraph(`${verdictMarks[overview.headline.verdict]} ${headlineSentence(overview, overview.headline, false)}`, true);
   if (map === null) return [title];
   const selection = selectionOf(map, openingFailure(overview, map));
   const [result, root] = [resultOf(map, selection), openingComponent(overview)];
-  const diagram = focusedOn(diagramOf(map), root, outageAtStart(result.timeline));
-  const timeline = recoveryTimeline(map.graph, waitOf(result.timeline, root), result.rtoOf(root), palette);
+  const whole = diagramOf(map);
+  const diagram = focusedOn(whole, openingFocus(whole, root), pathToCause(result, root));
+  const story = predictedStory(map, diagram, selection, result);
+  const steps = [
+    ...story.steps.map(({ time, text }, at) => paragraph(`${at + 1}. ${clockText(time)} ${text}`, false)),
+    ...story.endings.map(({ tone, text }) => paragraph(`${toneSigns[tone][0]} ${text}`, true)),
+  ];
   return [
     title,
-    new Picture(map, layoutOf(map.graph, diagram), selection, result, palette).draw(),
-    ...(diagram.omitted > 0 ? [paragraph(`The system has ${counted(diagram.omitted, 'more part')}.`, 400)] : []),
-    ...(timeline ? [timeline] : []),
+    new Picture(layoutOf(diagram), frameAt(story, 0), palette).draw(),
+    ...(diagram.omitted > 0 ? [paragraph(`The system has ${counted(diagram.omitted, 'more part')}.`, false)] : []),
+    ...steps,
   ];
 }
 
-function paragraph(text: string, weight: number): Shape {
-  const lines = fittedLines(text, 72, 4).map((line, at) => shape('text', { y: 14 + 18 * at }, line));
-  return shape(
-    'svg',
-    { width: sizes.column, height: 18 * lines.length, 'font-size': 13, 'font-weight': weight, fill: palette.text },
-    ...lines,
-  );
+function paragraph(text: string, isBold: boolean): Shape {
+  const lines = fittedLines(text, sizes.column, 4, isBold).map((line, at) => shape('text', { y: 14 + 18 * at }, line));
+  const font = { 'font-size': fontSize, 'font-weight': isBold ? 700 : 400, fill: palette.text };
+  return shape('svg', { width: sizes.column, height: 18 * lines.length, ...font }, ...lines);
 }
 
 function written(part: Shape | string): string {

@@ -8,13 +8,18 @@ interface Actions {
 }
 
 /** The panel's summaries of a sweep and of the shown run. A violation has a view of its own, which replaces the latter. */
-export function runSummaries({ sweep, summary, summaryPlaces, cause, variant, seed }: RunView, actions: Actions): HTMLElement[] {
+export function runSummaries(
+  { sweep, summary, summaryPlaces, cause, variant, seed }: RunView,
+  actions: Actions,
+  lead: readonly HTMLElement[],
+): HTMLElement[] {
   const views: HTMLElement[] = [];
   if (sweep) views.push(summaryView(sweep, { current: variant, open: (row) => actions.rerun(row.seed ?? seed, row.variant) }));
-  if (!summary || cause) return views;
+  if (cause) return views;
+  if (!summary) return [...views, ...lead];
   const reveal = (link: number): void => {
     const place = summaryPlaces?.[link];
     if (place) actions.reveal(place);
   };
-  return [...views, summaryView(summary, { heading: sweep ? 'h2' : 'h1', reveal, goTo: (time) => actions.goTo(time / 1e6) })];
+  return [...views, summaryView(summary, { heading: sweep ? 'h2' : 'h1', lead, reveal, goTo: (time) => actions.goTo(time / 1e6) })];
 }

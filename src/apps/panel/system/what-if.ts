@@ -6,6 +6,7 @@ import { type Answer, failedNodesOf, resultOf, type Selection, type Tone, tones 
 import type { MapRow, WhatIfMap } from '../../../analysis/services/what-if-map.ts';
 import { counted } from '../../../base/units.ts';
 import { diagramOf } from '../../../output/diagram/boxes.ts';
+import { isTelling } from '../../../output/diagram/diagram.ts';
 import { openingComponent, openingFailure, selectionOf } from '../../../output/diagram/opening.ts';
 import type { ClickTarget } from '../../../output/diagram/shapes.ts';
 import type { ConcreteFailure, SystemView } from '../../../output/editor-api/system-view.ts';
@@ -44,7 +45,7 @@ export class WhatIf {
   private readonly columnOf: ReadonlyMap<number, number>;
   private readonly otherNodes: HTMLElement[];
   private readonly heaviest: number;
-  /** Null if nothing depends on anything else, so that the grid says it all. */
+  /** Null without dependencies and stakes, so that the grid says it all. */
   private readonly diagram: DiagramView | null;
   private shownRows = '';
 
@@ -81,10 +82,9 @@ export class WhatIf {
       button({ class: 'toggle mode', onclick: () => this.show({ ...this.failed, isByzantine: at === 1 }) }, name),
     );
     const whole = diagramOf(map);
-    this.diagram =
-      whole.arrows.length === 0
-        ? null
-        : new DiagramView(map, whole, openingComponent(view.overview), choices, (target) => this.flipAll(target));
+    this.diagram = isTelling(whole)
+      ? new DiagramView(map, whole, openingComponent(view.overview), choices, (target) => this.flipAll(target))
+      : null;
     const grid = h('div', {}, ...this.otherDomains(isComplete), this.table.element, this.chooser.element);
     this.element = h(
       'section',

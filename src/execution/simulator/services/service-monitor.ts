@@ -15,6 +15,7 @@ import { mostRequests, Requests, requestRateOf } from '../traffic/requests.ts';
 import { Slowdowns } from '../traffic/slowdowns.ts';
 import type { Declared, Estimate } from '../verdicts/metrics.ts';
 import { CallRoutes, hasSurroundings } from './call-routes.ts';
+import type { RunCourse } from './course.ts';
 import { declaredPart } from './declared-times.ts';
 import { KeyProbes } from './key-probes.ts';
 import { lostDataOf, writesLostWith } from './lost-data.ts';
@@ -122,6 +123,12 @@ export class ServiceMonitor {
     return `a run sends at most ${formatCount(mostRequests)} requests, with ten calls each, so shorten it`;
   });
 
+  /** Only for a run with a trace. */
+  course(): RunCourse {
+    const { course, playback } = this.timeline();
+    return { phases: course, actions: playback.steps };
+  }
+
   lostDataOf(service: number): Estimate {
     return lostDataOf(this.operators.scope.graph, service, this.situations.all, this.timeline().playback);
   }
@@ -167,6 +174,6 @@ export class ServiceMonitor {
       return [component, keys];
     });
     const probes = new ProbeAnswers(system, operators.scope.graph, new Map(answers), interval);
-    return new ServiceTimeline(operators, this.services, this.situations.all, probes, end);
+    return new ServiceTimeline(operators, this.services, this.situations.all, probes, end, Boolean(this.calls.kernel.recorder));
   });
 }

@@ -4,6 +4,7 @@ import { Outage } from '../../../analysis/services/what-if.ts';
 import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { formatDuration } from '../../../base/units.ts';
 import type { Estimate } from '../verdicts/metrics.ts';
+import type { RunCourse } from './course.ts';
 import { declaredPart } from './declared-times.ts';
 import { type DownPhase, lengthOf, OutageCauses } from './outage-causes.ts';
 import { Playback, type Track, unobserved } from './playback.ts';
@@ -24,6 +25,8 @@ const minRecoveries = 2;
 export class ServiceTimeline {
   readonly playback: Playback;
   private readonly phases: Phase[] = [];
+  /** Empty unless it `keepsCourse`. */
+  readonly course: RunCourse['phases'][number][] = [];
   private readonly blind = new Set<number>();
 
   constructor(
@@ -32,6 +35,7 @@ export class ServiceTimeline {
     private readonly situations: readonly Situation[],
     private readonly probes: ProbeAnswers,
     private readonly end: number,
+    keepsCourse: boolean,
   ) {
     this.playback = new Playback(operators, true);
     const changes = probes.changes().reverse();
@@ -43,6 +47,7 @@ export class ServiceTimeline {
         while ((changes.at(-1) ?? Infinity) <= from) changes.pop();
         const until = Math.min(next, changes.at(-1) ?? next, this.playback.nextEvent());
         this.phases.push(this.phaseOf(situation, from, until));
+        if (keepsCourse) this.keepCourse(from);
         from = until;
       } while (from < next);
     });
@@ -58,6 +63,15 @@ export class ServiceTimeline {
     const hit = isStopped ? [...new Set([...(this.phases.at(-1)?.hit ?? []), ...situation.failed])] : [];
     const sides = down.length === 0 ? [] : tracks.map(({ side, stepper }) => ({ side, state: stepper.fork().state }));
     return { from, until, situation, down, hit, sides };
+  }
+
+  private keepCourse(from: number): void {
+    const { tracks } = this.playback;
+    const out = this.operators.scope.components.filter((component) => !this.serves(component, tracks));
+    const paused = out.filter((component) => tracks.some(({ stepper }) => stepper.view('reachable').isUp(component)));
+    const down = out.filter((component) => !paused.includes(component));
+    const last = this.course.at(-1);
+    if (`${last?.down} ${last?.paused}` !== `${down} ${paused}`) this.course.push({ from, down, paused });
   }
 
   /** One side has to serve. Since any side may have the clients, none that has all needs may be waiting for a switch either. */

@@ -1,0 +1,117 @@
+// The diagram in a page: its elements, the keys that move between them, zoom and pan.
+
+import type { Layout } from '../../../output/diagram/layout.ts';
+import { Picture } from '../../../output/diagram/picture.ts';
+import type { ClickTarget, Palette, Shape } from '../../../output/diagram/shapes.ts';
+import type { Frame } from '../../../output/diagram/story.ts';
+import { button, h, svg } from '../shared/dom.ts';
+
+const palette: Palette = {
+  text: 'var(--panel-foreground)',
+  muted: 'var(--panel-muted)',
+  paper: 'var(--panel-background)',
+  soft: 'var(--soft)',
+  dot: 'var(--dot)',
+  good: 'var(--good)',
+  warn: 'var(--warn)',
+  warnTint: 'var(--warn-tint)',
+  bad: 'var(--bad)',
+  badTint: 'var(--bad-tint)',
+  pause: 'var(--pause)',
+  pauseTint: 'var(--pause-tint)',
+};
+
+const [zoomStep, leastZoom, mostZoom] = [1.25, 0.4, 3];
+/** A pointer that moves further than this, in pixels, pans instead of clicking. */
+const leastDrag = 4;
+
+/** What a click on a shape does, or null if it does nothing. */
+export type ActionOf = (target: ClickTarget) => (() => void) | null;
+
+export class Canvas {
+  readonly element = h('div', { class: 'diagram sideways', role: 'group', 'aria-label': 'Diagram' });
+  readonly tools: readonly HTMLElement[] = [
+    button({ class: 'tool', 'aria-label': 'Zoom out of the diagram', onclick: () => this.zoomBy(1 / zoomStep) }, '−'),
+    button({ class: 'tool', 'aria-label': 'Zoom into the diagram', onclick: () => this.zoomBy(zoomStep) }, '+'),
+  ];
+  private zoom = 1;
+  private width = 0;
+  /** The shapes that can be clicked. They are one stop for the Tab key, and the arrow keys move between them. */
+  private buttons: SVGElement[] = [];
+  private current = 0;
+  private hasPanned = false;
+
+  /** @param isToggle whether a click fails or repairs its target. */
+  constructor(
+    private readonly actionOf: ActionOf,
+    private readonly isToggle: boolean,
+  ) {
+    const { element } = this;
+    const onwheel = (event: WheelEvent): void => {
+      if (!event.ctrlKey && !event.metaKey) return;
+      event.preventDefault();
+      this.zoomBy(Math.exp(-event.deltaY / 400));
+    };
+    element.addEventListener('wheel', onwheel, { passive: false });
+    let grip = { x: 0, y: 0 };
+    element.addEventListener('pointerdown', ({ clientX, clientY }) => {
+      grip = { x: clientX, y: clientY };
+      this.hasPanned = false;
+    });
+    element.addEventListener('pointermove', ({ buttons, clientX, clientY, pointerType, target }) => {
+      if (buttons !== 1 || pointerType !== 'mouse' || target === element) return;
+      this.hasPanned ||= Math.hypot(clientX - grip.x, clientY - grip.y) > leastDrag;
+      if (!this.hasPanned) return;
+      element.scrollBy(grip.x - clientX, 0);
+      window.scrollBy(0, grip.y - clientY);
+      grip = { x: clientX, y: clientY };
+    });
+  }
+
+  draw(layout: Layout, frame: Frame): void {
+    const hadFocus = this.element.contains(document.activeElement);
+    this.buttons = [];
+    this.width = layout.width;
+    this.element.replaceChildren(this.build(new Picture(layout, frame, palette).draw()));
+    this.zoomBy(1);
+    this.moveTo(this.current, hadFocus);
+  }
+
+  private zoomBy(factor: number): void {
+    this.zoom = Math.min(mostZoom, Math.max(leastZoom, this.zoom * factor));
+    this.element.querySelector('svg')?.style.setProperty('width', `${this.width * this.zoom}px`);
+  }
+
+  private moveTo(position: number, takesFocus: boolean): void {
+    this.buttons[this.current]?.setAttribute('tabindex', '-1');
+    this.current = (position + this.buttons.length) % this.buttons.length || 0;
+    this.buttons[this.current]?.setAttribute('tabindex', '0');
+    if (takesFocus) this.buttons[this.current]?.focus();
+  }
+
+  private build({ tag, attributes, children, target }: Shape): SVGElement {
+    const content = children.map((child) => (typeof child === 'string' ? child : this.build(child)));
+    const action = target && this.actionOf(target);
+    if (!target || !action) return svg(tag, attributes, ...content);
+    const position = this.buttons.length;
+    const press = (): void => {
+      this.current = position;
+      action();
+    };
+    const onclick = (): void => {
+      if (!this.hasPanned) press();
+    };
+    const onkeydown = (event: KeyboardEvent): void => {
+      const [next, previous] = [position + 1, position - 1];
+      const goal = { ArrowRight: next, ArrowDown: next, ArrowLeft: previous, ArrowUp: previous, Home: 0, End: -1 }[event.key];
+      if (goal === undefined && event.key !== 'Enter' && event.key !== ' ') return;
+      event.preventDefault();
+      if (goal === undefined) press();
+      else this.moveTo(goal, true);
+    };
+    const role = { role: 'button', tabindex: -1, 'aria-label': target.label, 'aria-pressed': this.isToggle && `${target.isFailed}` };
+    const element = svg(tag, { ...attributes, ...role, onclick, onkeydown }, ...content);
+    this.buttons.push(element);
+    return element;
+  }
+}

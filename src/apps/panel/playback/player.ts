@@ -1,0 +1,79 @@
+// One diagram with its steps and its time slider, for a prediction and for a run alike. It only gets plain data.
+
+import { toneSigns } from '../../../base/tone.ts';
+import { counted } from '../../../base/units.ts';
+import type { Diagram } from '../../../output/diagram/diagram.ts';
+import { type Layout, layoutOf } from '../../../output/diagram/layout.ts';
+import { clockText, frameAt, momentsOf, type Status, type Story } from '../../../output/diagram/story.ts';
+import { button, h, withCode } from '../shared/dom.ts';
+import { type ActionOf, Canvas } from './canvas.ts';
+import { Clock } from './clock.ts';
+
+export interface PlayerOptions {
+  readonly whole: Diagram;
+  /** The box that the diagram is about, or null for the whole system. */
+  readonly focus: string | null;
+  readonly onFocus: (box: string | null) => void;
+  readonly actionOf: ActionOf;
+  /** Set if clicks fail things. The steps are then below the diagram, so that they don't move it away from the pointer. */
+  readonly isEditable: boolean;
+  readonly links?: readonly HTMLElement[];
+}
+
+export class Player {
+  readonly element: HTMLElement;
+  readonly clock = new Clock((moment) => this.draw(moment));
+  private readonly canvas: Canvas;
+  private readonly steps = h('ol', { class: 'story', 'aria-label': 'Steps' });
+  private readonly folded = h('span', { class: 'note' });
+  private shown: { readonly layout: Layout; readonly story: Story } | undefined;
+  private drawn: number | undefined;
+
+  constructor({ whole, focus, onFocus, actionOf, isEditable, links = [] }: PlayerOptions) {
+    this.canvas = new Canvas(actionOf, isEditable);
+    const choices = [{ id: null, name: 'the whole system' }, ...whole.boxes.filter(({ isService }) => isService)];
+    const chooser = h(
+      'select',
+      { onchange: () => onFocus(choices[chooser.selectedIndex]?.id ?? null) },
+      ...choices.map(({ id, name }) => h('option', { selected: id === focus }, name)),
+    );
+    const choice = h('label', { hidden: choices.length < 3 && focus === null }, 'Focus on ', chooser);
+    const tools = h('p', { class: 'diagram-tools' }, ...this.canvas.tools, choice, this.folded, ...links);
+    const telling = h('div', { class: 'telling' }, this.steps, this.clock.element);
+    const drawing = h('div', { class: 'drawing' }, this.canvas.element, tools);
+    this.element = h(
+      'div',
+      { class: isEditable ? 'player editable' : 'player' },
+      ...(isEditable ? [drawing, telling] : [telling, drawing]),
+    );
+  }
+
+  /** It opens at the first step. */
+  show(diagram: Diagram, story: Story): void {
+    this.shown = { layout: this.shown?.layout.diagram === diagram ? this.shown.layout : layoutOf(diagram), story };
+    this.drawn = undefined;
+    this.folded.textContent = diagram.omitted === 0 ? '' : `${counted(diagram.omitted, 'more part')} folded`;
+    const item = (time: number, when: string, { tone, text }: Status, look: string): HTMLElement => {
+      const onclick = (): void => this.clock.goTo(time);
+      return h(
+        'li',
+        { class: look },
+        button({ onclick }, h('span', { class: `when tone-${tone}` }, when), h('span', {}, ...withCode(text))),
+      );
+    };
+    this.steps.replaceChildren(
+      ...story.steps.map((step) => item(step.time, clockText(step.time), step, 'step')),
+      ...story.endings.map((ending) => item(story.end, toneSigns[ending.tone][0], ending, `ending tone-${ending.tone}`)),
+    );
+    this.clock.show(momentsOf(story), story.steps[0]?.time ?? story.end);
+  }
+
+  private draw(moment: number): void {
+    if (this.shown === undefined || moment === this.drawn) return;
+    const { layout, story } = this.shown;
+    this.drawn = moment;
+    this.canvas.draw(layout, frameAt(story, moment));
+    const current = story.steps.findLastIndex(({ time }) => time <= moment);
+    for (const [at, item] of [...this.steps.children].entries()) item.setAttribute('aria-current', at === current ? 'step' : 'false');
+  }
+}

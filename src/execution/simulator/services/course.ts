@@ -1,0 +1,9 @@
+import type { RecoveryAction } from '../../../analysis/services/timeline/steps.ts';
+
+/** What became of the components of the service graph in a run, for its diagram. Times are in ns. */
+export interface RunCourse {
+  /** Each lasts until the next. A component that is `paused` has its needs, and only waits for a failover. */
+  readonly phases: readonly { readonly from: number; readonly down: readonly number[]; readonly paused: readonly number[] }[];
+  /** The takeovers, switches and failovers whose times the system declares. */
+  readonly actions: readonly (RecoveryAction & { readonly start: number; readonly end: number })[];
+}

@@ -1,0 +1,185 @@
+import { componentAt, type FailureDomain, hasWorkingSite } from '../../analysis/services/graph.ts';
+import { openEnded } from '../../analysis/services/timeline/incident.ts';
+import { outageAtStart, waitOf } from '../../analysis/services/timeline/steps.ts';
+import { downtimeOf, returnOf } from '../../analysis/services/timeline/timeline.ts';
+import { type Answer, failedNodesOf, type Selection, type WhatIfResult } from '../../analysis/services/what-if-answers.ts';
+import type { MapRow, WhatIfMap } from '../../analysis/services/what-if-map.ts';
+import { shareText } from '../../analysis/wording/load-words.ts';
+import { hoursText } from '../../analysis/wording/recovery-words.ts';
+import { nodesText } from '../../analysis/wording/service-words.ts';
+import { counted } from '../../base/units.ts';
+import type { Box, Diagram } from './diagram.ts';
+import { type Fault, frameAt, type Status, type Step, type Story, up } from './story.ts';
+import {
+  actionStep,
+  boxOfCopy,
+  chosenEndings,
+  clauseOf,
+  copyStatus,
+  figureText,
+  joinedSteps,
+  nodesStatus,
+  type TimedAction,
+  trackOf,
+} from './story-words.ts';
+
+const before = -1;
+
+/** What the checks predict if the selected things fail and nothing is repaired. The steps are those that the shown boxes wait for. */
+export function predictedStory(map: WhatIfMap, shown: Diagram, selection: Required<Selection>, result: WhatIfResult): Story {
+  return new Prediction(map, shown, selection, result).story();
+}
+
+/** The components from this one to the cause of its stop. */
+export function pathToCause({ timeline }: WhatIfResult, root: number): number[] {
+  const outage = outageAtStart(timeline);
+  return outage.isUp(root) ? [] : outage.chainOf(root).map(({ component }) => component);
+}
+
+class Prediction {
+  private readonly answers: ReadonlyMap<number, Answer>;
+  private readonly faults: readonly Fault[];
+  private readonly failed: ReadonlyMap<number, Fault['kind']>;
+  /** The timeline knows neither lies nor the shape of the network. */
+  private readonly isTimed: boolean;
+  private readonly actions: readonly TimedAction[];
+  /** The services, or else all rows. */
+  private readonly subjects: readonly MapRow[];
+
+  constructor(
+    private readonly map: WhatIfMap,
+    private readonly shown: Diagram,
+    private readonly selection: Required<Selection>,
+    private readonly result: WhatIfResult,
+  ) {
+    const { domains, components, isByzantine } = selection;
+    this.answers = new Map(map.rows.map(({ component }, at) => [component, result.answers[at] as Answer]));
+    this.faults = [
+      { kind: 'down', from: before, to: null, nodes: map.alreadyDown, domains: [], components: [] },
+      { kind: isByzantine ? 'byzantine' : 'down', from: 0, to: null, nodes: [...failedNodesOf(map, selection)], domains, components },
+    ];
+    this.failed = frameAt({ tracks: {}, faults: this.faults }, 0).nodes;
+    this.isTimed = !isByzantine && map.network === null;
+    const waiting = this.isTimed ? shown.boxes.filter(({ component }) => component >= 0) : [];
+    this.actions = waiting.flatMap(({ component }) => waitOf(result.timeline, component).steps).filter(({ end }) => end < openEnded);
+    const services = map.rows.filter(({ component }) => componentAt(map.graph, component).kind === 'service');
+    this.subjects = services.length > 0 ? services : map.rows;
+  }
+
+  story(): Story {
+    const { map, shown, actions, faults } = this;
+    const onset = this.onset();
+    const returns = shown.boxes.map(({ component }) => this.returnOf(component)).filter((time) => time < openEnded);
+    const jamTimes = this.jams().flatMap(({ from, to }) => (to < openEnded ? [from, to] : from));
+    const later = [0, ...returns, ...jamTimes, ...actions.flatMap(({ start, end }) => [start, end])];
+    const times = [...new Set(onset === null ? [0] : [before, ...later])].sort((a, b) => a - b);
+    const tracks = Object.fromEntries(shown.boxes.map((box) => [box.id, trackOf(times, (time) => this.statusOf(box, time))]));
+    if (onset === null) return { start: 0, steps: [], endings: [], tracks, faults, end: 0 };
+    const recovery = actions.map((action) => actionStep(map.graph, action));
+    const steps = joinedSteps([onset, ...this.harms(), ...this.jamSteps(), ...recovery, ...this.returns()]);
+    const endings = chosenEndings(this.subjects.flatMap((row) => this.endingsOf(row)));
+    return { start: before, steps, endings, tracks, faults, end: times.at(-1) ?? 0 };
+  }
+
+  /** When a component is back, or infinite if it isn't, or if it is never out. */
+  private returnOf(component: number): number {
+    return (this.isTimed && returnOf(this.result.timeline, component)) || Infinity;
+  }
+
+  private jams(): WhatIfResult['timeline']['jams'] {
+    return this.isTimed ? this.result.timeline.jams : [];
+  }
+
+  private statusOf(box: Box, time: number): Status {
+    const { id, component, nodes } = box;
+    const { graph } = this.map;
+    if (time < 0) return nodesStatus(nodes, frameAt({ tracks: {}, faults: this.faults }, time).nodes);
+    const ofCopy = copyStatus(id, this.actions, time);
+    if (ofCopy) return ofCopy;
+    const jam = this.jams().find(
+      ({ from, to, station }) => from <= time && time < to && station.nodes.some((node) => nodes.includes(node)),
+    );
+    if (jam && !box.isService) return { tone: jam.to < openEnded ? 'pause' : 'stops', text: jamWords[jam.cause.kind](jam.utilization) };
+    const backup = graph.copies?.find((copy) => copy.kind === 'backup' && boxOfCopy(copy) === id);
+    if (backup?.kind === 'backup') return hasWorkingSite(backup.sites, this.selection.domains) ? up : { tone: 'stops', text: 'down' };
+    const answer = this.answers.get(component);
+    // A node group counts as up while its own needs are.
+    if (!answer || (componentAt(graph, component).kind === 'group' && answer.tone === 'ok')) return nodesStatus(nodes, this.failed);
+    if (time < this.returnOf(component)) return answer;
+    const back = `back after ${hoursText(downtimeOf(this.result.timeline, component))}`;
+    if (this.result.goalOf(component)?.verdict === 'breaks') return { tone: 'stops', text: `${back}, missed its goal` };
+    return answer.tone === 'pause' ? { tone: 'ok', text: back } : answer;
+  }
+
+  /** Null if nothing fails. */
+  private onset(): Step | null {
+    const { graph } = this.map;
+    const { nodes, domains, components, isByzantine } = this.selection;
+    const failed = domains.map((domain) => graph.domains[domain] as FailureDomain);
+    const names = [
+      ...failed.map(({ kind, name, fault }) => (fault?.kind === 'corruption' ? `the data of \`${fault.name}\`` : `${kind} \`${name}\``)),
+      ...components.map((component) => `\`${componentAt(graph, component).name}\``),
+      ...(nodes.length > 3 ? [counted(nodes.length, 'node')] : nodes.map((node) => `\`${graph.nodes[node]?.name}\``)),
+    ];
+    if (names.length === 0) return null;
+    const fails = failed[0]?.fault?.kind === 'corruption' ? 'is corrupted' : 'fails';
+    const [one, several] = isByzantine ? ['turns Byzantine', 'turn Byzantine'] : [fails, 'fail'];
+    return { time: 0, tone: 'stops', text: clauseOf(names, nodes.length > 3 ? several : one, several) };
+  }
+
+  private harms(): Step[] {
+    const named = (tone: Answer['tone'], one: string, several: string): Step[] => {
+      const isHit = ({ component }: MapRow): boolean =>
+        this.answers.get(component)?.tone === tone && (tone !== 'stops' || !this.isTimed || returnOf(this.result.timeline, component) > 0);
+      const names = this.subjects.filter(isHit).map((row) => this.nameOf(row));
+      return names.length === 0 ? [] : [{ time: 0, tone, text: clauseOf(names, one, several) }];
+    };
+    return [
+      ...named('stops', 'is down', 'are down'),
+      ...named('unsafe', 'is unsafe', 'are unsafe'),
+      ...named('pause', 'pauses', 'pause'),
+      ...named('degraded', 'is degraded', 'are degraded'),
+    ];
+  }
+
+  private jamSteps(): Step[] {
+    return this.jams().map(({ from, station, cause, utilization }) => ({
+      time: from,
+      tone: 'stops',
+      text: `${nodesText(this.map.graph, station.nodes)}: ${jamWords[cause.kind](utilization)}`,
+    }));
+  }
+
+  private returns(): Step[] {
+    const shown = this.subjects.filter(({ component }) => this.shown.boxes.some((box) => box.component === component));
+    const times = new Set(shown.map(({ component }) => this.returnOf(component)).filter((time) => time < openEnded));
+    return Array.from(times, (time): Step => {
+      const names = shown.filter(({ component }) => this.returnOf(component) === time).map((row) => this.nameOf(row));
+      return { time, tone: 'ok', text: clauseOf(names, 'is back', 'are back') };
+    });
+  }
+
+  private endingsOf(row: MapRow): Status[] {
+    const name = this.nameOf(row);
+    const answer = this.answers.get(row.component) as Answer;
+    const goal = this.result.goalOf(row.component);
+    const figures = (goal?.figures ?? []).map(({ isMissed, ...figure }): Status => {
+      return { tone: isMissed ? 'stops' : 'ok', text: figureText({ ...figure, name, noun: 'goal' }, isMissed) };
+    });
+    const missed = figures.filter(({ tone }) => tone === 'stops');
+    if (missed.length > 0) return missed;
+    if (goal?.verdict === 'holds' && (answer.tone === 'ok' || answer.tone === 'pause')) return figures;
+    return answer.tone === 'ok' || answer.tone === 'pause' ? [] : [{ tone: answer.tone, text: `${name}: ${answer.text}` }];
+  }
+
+  private nameOf({ name, component }: MapRow): string {
+    return componentAt(this.map.graph, component).kind === 'service' ? name : `\`${name}\``;
+  }
+}
+
+const jamWords: Readonly<Record<WhatIfResult['timeline']['jams'][number]['cause']['kind'], (utilization: number) => string>> = {
+  backlog: () => 'works off a backlog',
+  overload: (utilization) => `overloaded (${shareText(utilization)})`,
+  cold: (utilization) => `cold cache, load ${shareText(utilization)}`,
+  retries: (utilization) => `retry storm, load ${shareText(utilization)}`,
+};

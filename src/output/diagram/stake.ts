@@ -1,0 +1,35 @@
+import { allConditions, componentAt, type ServiceGraph, type Threshold } from '../../analysis/services/graph.ts';
+import { groupBy } from '../../base/group-by.ts';
+import type { Stake } from './diagram.ts';
+
+/** The votes of a deployment's widest quorum, if its members have different stakes or belong to domains such as operators. */
+export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly number[]): Stake | undefined {
+  const isVote = ({ of }: Threshold): boolean => of.length > 1 && of.every((part) => part.kind === 'node' && nodes.includes(part.node));
+  const [vote] = allConditions(componentAt(graph, component).needs)
+    .flatMap((need) => (need.kind === 'atleast' && need.rate === undefined && !need.isGuard && isVote(need) ? need : []))
+    .sort((a, b) => b.of.length - a.of.length || shareOf(b) - shareOf(a));
+  if (vote === undefined) return undefined;
+  const weightOf = new Map(vote.of.map((part, at) => [part.kind === 'node' ? part.node : -1, vote.weights?.[at] ?? 1]));
+  const voters = [...weightOf.keys()];
+  const holders = [...graph.domains.entries()].filter(
+    ([, { kind, fault, nodes: held }]) => kind !== 'zone' && !fault && held.some((node) => weightOf.has(node)),
+  );
+  const ofKind = holders.filter(([, { kind }]) => kind === holders[0]?.[1].kind);
+  if (ofKind.length === 0 && new Set(weightOf.values()).size === 1) return undefined;
+  const domainOf = (node: number): number => ofKind.find(([, domain]) => domain.nodes.includes(node))?.[0] ?? -1;
+  const parties = Array.from(groupBy(voters, (node) => (domainOf(node) < 0 ? -1 - node : domainOf(node))).values(), (held) => {
+    const [first = -1] = held;
+    const domain = domainOf(first);
+    return { label: (graph.domains[domain] ?? graph.nodes[first])?.name ?? '', nodes: held, domain };
+  });
+  const sumOf = (held: readonly number[]): number => held.reduce((sum, node) => sum + (weightOf.get(node) ?? 0), 0);
+  return {
+    weights: nodes.map((node) => weightOf.get(node) ?? 0),
+    quorum: vote.count,
+    parties: parties.sort((a, b) => sumOf(b.nodes) - sumOf(a.nodes)),
+  };
+}
+
+function shareOf({ count, of, weights }: Threshold): number {
+  return count / (weights?.reduce((sum, weight) => sum + weight, 0) ?? of.length);
+}

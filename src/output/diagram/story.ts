@@ -1,0 +1,82 @@
+import type { Tone } from '../../base/tone.ts';
+
+/* What happens on a diagram over time, as data that survives JSON. A prediction and a run tell it in the same form. Times are in ns. */
+
+export interface Story {
+  /** When it begins. It is negative in a prediction, whose faults begin at 0. */
+  readonly start: number;
+  /** In the order of time. */
+  readonly steps: readonly Step[];
+  /** The goals that are met or missed, the worst first. */
+  readonly endings: readonly Status[];
+  /** For each box, its statuses in the order of time. The first one holds from the start. */
+  readonly tracks: Readonly<Record<string, readonly Change[]>>;
+  readonly faults: readonly Fault[];
+  readonly end: number;
+}
+
+export interface Status {
+  readonly tone: Tone;
+  /** With names in backticks. */
+  readonly text: string;
+}
+
+export interface Change extends Status {
+  readonly time: number;
+}
+
+/** A sentence without its full stop. */
+export type Step = Change;
+
+export interface Fault {
+  /** An `impaired` node is slow or loses messages. */
+  readonly kind: 'down' | 'byzantine' | 'impaired';
+  readonly from: number;
+  /** Null if it lasts. */
+  readonly to: number | null;
+  readonly nodes: readonly number[];
+  readonly domains: readonly number[];
+  readonly components: readonly number[];
+}
+
+/** One moment of a story. */
+export interface Frame {
+  readonly statusOf: (box: string) => Status;
+  readonly nodes: ReadonlyMap<number, Fault['kind']>;
+  readonly domains: ReadonlySet<number>;
+  readonly components: ReadonlySet<number>;
+}
+
+export const up: Status = { tone: 'ok', text: 'up' };
+
+const mildestFirst: readonly Fault['kind'][] = ['impaired', 'down', 'byzantine'];
+
+export function frameAt({ tracks, faults }: Pick<Story, 'tracks' | 'faults'>, time: number): Frame {
+  const active = faults
+    .filter(({ from, to }) => from <= time && (to === null || time < to))
+    .sort((a, b) => mildestFirst.indexOf(a.kind) - mildestFirst.indexOf(b.kind));
+  return {
+    statusOf: (box) => tracks[box]?.findLast((change) => change.time <= time) ?? up,
+    nodes: new Map(active.flatMap(({ kind, nodes }) => nodes.map((node) => [node, kind] as const))),
+    domains: new Set(active.flatMap(({ domains }) => domains)),
+    components: new Set(active.flatMap(({ components }) => components)),
+  };
+}
+
+/** The times at which something changes, with the start and the end. A slider gives the same room to each gap between them. */
+export function momentsOf({ start, steps, tracks, faults, end }: Story): number[] {
+  const changes = [...steps, ...Object.values(tracks).flat()].map(({ time }) => time);
+  const times = [start, end, ...changes, ...faults.flatMap(({ from, to }) => [from, to ?? end])];
+  return [...new Set(times)].filter((time) => time >= start && time <= end).sort((a, b) => a - b);
+}
+
+/** "3:30", "2:30:00", or "0:01.25". */
+export function clockText(time: number): string {
+  if (time < 0) return 'before';
+  const hundredths = Math.round(time / 1e7);
+  const seconds = Math.floor(hundredths / 100);
+  const padded = (part: number): string => `${part}`.padStart(2, '0');
+  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
+  const fraction = hundredths % 100 === 0 || seconds >= 600 ? '' : `${(hundredths % 100) / 100}`.slice(1);
+  return `${hours > 0 ? `${hours}:${padded(minutes)}` : minutes}:${padded(seconds % 60)}${fraction}`;
+}

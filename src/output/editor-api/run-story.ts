@@ -1,0 +1,239 @@
+// The diagram of a run, and what happens on it.
+
+import { componentAt, hasWorkingSite, type ServiceGraph } from '../../analysis/services/graph.ts';
+import { Outage } from '../../analysis/services/what-if.ts';
+import { hoursText } from '../../analysis/wording/recovery-words.ts';
+import { groupBy } from '../../base/group-by.ts';
+import type { Span } from '../../base/source.ts';
+import { counted, formatQuantity } from '../../base/units.ts';
+import type { RunResult, ScenarioResult } from '../../execution/simulator/result.ts';
+import { limitOf, limitText } from '../../execution/simulator/summary/limit.ts';
+import type { Strip } from '../../execution/simulator/summary/summary.ts';
+import type { System } from '../../language/model/system.ts';
+import { partsOf } from '../../pipeline/system-parts.ts';
+import { diagramOf } from '../diagram/boxes.ts';
+import type { Box, Diagram } from '../diagram/diagram.ts';
+import { type Fault, type Frame, frameAt, type Status, type Step, type Story, up } from '../diagram/story.ts';
+import {
+  actionStep,
+  boxOfCopy,
+  chosenEndings,
+  clauseOf,
+  copyStatus,
+  figureText,
+  joinedSteps,
+  nodesStatus,
+  trackOf,
+} from '../diagram/story-words.ts';
+import type { BandKind, BandView, PlaybackView, SourcePlace } from './view-model.ts';
+
+/** A run with more changes than this, times its boxes, has no diagram, because its data would be larger than its messages. */
+const maxStatuses = 100_000;
+
+const faultKinds: Readonly<Record<BandKind, Fault['kind'] | null>> = {
+  crash: 'down',
+  outage: 'down',
+  byzantine: 'byzantine',
+  slow: 'impaired',
+  omission: 'impaired',
+  pause: 'impaired',
+  clock: 'impaired',
+  partition: null,
+};
+
+export function playbackOf(
+  system: System,
+  result: ScenarioResult,
+  bands: readonly BandView[],
+  placeOf: (span: Span) => SourcePlace | null,
+): PlaybackView | undefined {
+  const { shown } = result;
+  const parts = shown?.trace?.nodes.length === system.nodes.length && !result.explored ? partsOf(system) : null;
+  if (!shown || !parts || parts.rows.length === 0) return undefined;
+  const diagram = diagramOf(parts);
+  const run = new RunStory(system, parts.graph, result, shown, bands);
+  const story = run.storyOn(diagram);
+  if (story === null) return undefined;
+  const declared = [...system.services, ...system.deployments];
+  return { diagram, story, subject: run.subject(), places: declared.map(({ nameSpan }) => placeOf(nameSpan)) };
+}
+
+class RunStory {
+  private readonly faults: readonly Fault[];
+  /** Empty if the summary describes another seed. */
+  private readonly strips: readonly Strip[];
+
+  constructor(
+    private readonly system: System,
+    private readonly graph: ServiceGraph,
+    private readonly result: ScenarioResult,
+    private readonly shown: RunResult,
+    private readonly bands: readonly BandView[],
+  ) {
+    const { picture, seed } = result.summary ?? {};
+    this.strips = picture?.kind === 'timeline' && seed === undefined ? picture.strips : [];
+    this.faults = bands.flatMap((band): Fault | [] => {
+      const kind = faultKinds[band.kind];
+      const domains = graph.domains.flatMap(({ name }, domain) => (name === band.domain ? domain : []));
+      const to = toNs(band.toMs) < shown.end ? toNs(band.toMs) : null;
+      return kind === null ? [] : { kind, from: toNs(band.fromMs), to, nodes: band.nodes, domains, components: [] };
+    });
+  }
+
+  /** The first service that the scenario measures, or else the first component. */
+  subject(): number {
+    const [service = 0] = this.limits().flatMap(({ metric }) => ('service' in metric ? metric.service : []));
+    return service;
+  }
+
+  storyOn({ boxes }: Diagram): Story | null {
+    const { shown, graph, faults } = this;
+    const { actions = [], phases = [] } = shown.course ?? {};
+    const changes = [
+      ...faults.flatMap(({ from, to }) => [from, to ?? 0]),
+      ...actions.flatMap(({ start, end }) => [start, end]),
+      ...phases.map(({ from }) => from),
+      ...this.strips.flatMap(({ outages }) => outages.flatMap(({ from, to }) => [from, to])),
+      ...shown.violations.map(({ time }) => time),
+    ];
+    const times = [...new Set([0, ...changes])].filter((time) => time <= shown.end).sort((a, b) => a - b);
+    if (times.length * (boxes.length + graph.nodes.length) > maxStatuses) return null;
+    const moments = new Map(times.map((time) => [time, this.momentAt(time)]));
+    const statusOf = (box: Box, time: number): Status => this.statusOf(box, moments.get(time) as Moment);
+    const tracks = Object.fromEntries(boxes.map((box) => [box.id, trackOf(times, (time) => statusOf(box, time))]));
+    const first = Math.min(...this.bands.map(({ fromMs }) => toNs(fromMs)));
+    const recovery = actions.filter(({ end }) => end <= shown.end).map((action) => actionStep(graph, action));
+    const violations = shown.violations.map(({ time, property }): Step => ({ time, tone: 'unsafe', text: `\`${property}\` is violated` }));
+    // The cold start is no part of the story.
+    const effects = [...recovery, ...this.outageSteps(boxes, tracks)].filter(({ time }) => time >= first || this.bands.length === 0);
+    const steps = joinedSteps([...this.faultSteps(), ...effects, ...violations.slice(0, 1)]);
+    return { start: 0, steps, endings: chosenEndings(this.endings()), tracks, faults, end: shown.end };
+  }
+
+  /** Without a record of the services, the nodes that are down tell which quorums are left. */
+  private momentAt(time: number): Moment {
+    const frame = frameAt({ tracks: {}, faults: this.faults }, time);
+    const phase = this.shown.course?.phases.findLast(({ from }) => from <= time);
+    if (phase) return { time, frame, isDown: (each) => phase.down.includes(each), paused: phase.paused };
+    const nodes = [...frame.nodes].flatMap(([node, kind]) => (kind === 'down' ? node : []));
+    const outage = new Outage(this.graph, { nodes, domains: [...frame.domains] });
+    return { time, frame, isDown: (each) => !outage.isUp(each), paused: [] };
+  }
+
+  private statusOf({ id, name, component, nodes, isService }: Box, { time, frame, isDown, paused }: Moment): Status {
+    const { graph, shown } = this;
+    const ofCopy = copyStatus(id, shown.course?.actions ?? [], time);
+    if (ofCopy) return ofCopy;
+    const backup = graph.copies?.find((copy) => copy.kind === 'backup' && boxOfCopy(copy) === id);
+    if (backup?.kind === 'backup') return hasWorkingSite(backup.sites, [...frame.domains]) ? up : { tone: 'stops', text: 'down' };
+    if (component < 0) return nodesStatus(nodes, frame.nodes);
+    const { kind, index } = componentAt(graph, component);
+    const broken = shown.violations.find((each) => kind === 'deployment' && each.deployment === index && each.time <= time);
+    if (broken) return { tone: 'unsafe', text: `violates \`${broken.property}\`` };
+    if (isDown(component)) return { tone: 'stops', text: 'down' };
+    if (paused.includes(component)) return { tone: 'pause', text: time === 0 ? 'starts' : 'pauses' };
+    const strip = this.strips.find((each) => isService && each.shows === 'service' && each.name === name);
+    if (strip?.outages.some(({ from, to }) => from <= time && (time < to || to >= shown.end))) return { tone: 'stops', text: 'down' };
+    if (kind === 'group') return nodesStatus(nodes, frame.nodes);
+    const left = nodes.filter((node) => frame.nodes.get(node) !== 'down').length;
+    const isAffected = nodes.some((node) => frame.nodes.has(node));
+    if (left < nodes.length) return { tone: 'ok', text: `up (${left} of ${nodes.length} left)` };
+    return isAffected ? { tone: 'degraded', text: 'has faulty nodes' } : up;
+  }
+
+  private faultSteps(): Step[] {
+    const { bands, graph, shown } = this;
+    const together = [...groupBy(bands, ({ kind, fromMs, toMs, domain }) => `${kind} ${fromMs} ${toMs} ${domain}`).values()];
+    return together.flatMap((same): Step[] => {
+      const { kind, fromMs, toMs, label, domain } = same[0] as BandView;
+      const failed = graph.domains.find(({ name }) => name === domain);
+      const nodes = [...new Set(same.flatMap((band) => band.nodes))];
+      const own = nodes.length > 3 ? [counted(nodes.length, 'node')] : nodes.map((node) => `\`${graph.nodes[node]?.name}\``);
+      const names = failed ? [`${failed.kind} \`${failed.name}\``] : own;
+      const said = (one: string, several: string): string => clauseOf(names, !failed && nodes.length > 3 ? several : one, several);
+      if (failed?.fault?.kind === 'corruption')
+        return [{ time: toNs(fromMs), tone: 'stops', text: `the data of \`${failed.fault.name}\` is corrupted` }];
+      const words = onsetWords[kind];
+      const onset: Step = { time: toNs(fromMs), tone: 'stops', text: words ? said(...words) : `a fault begins: ${label}` };
+      const repair: Step = { time: toNs(toMs), tone: 'ok', text: words ? said('recovers', 'recover') : `the fault ends: ${label}` };
+      return repair.time < shown.end ? [onset, repair] : [onset];
+    });
+  }
+
+  /** When services stop and return, or else deployments, and when calls get no answers. */
+  private outageSteps(boxes: readonly Box[], tracks: Story['tracks']): Step[] {
+    const services = boxes.filter(({ isService }) => isService);
+    const isOut = (status: Status | undefined): boolean => status?.tone === 'stops' || status?.tone === 'pause';
+    const turns = (services.length > 0 ? services : boxes).flatMap(({ id, name, isService }) =>
+      (tracks[id] ?? []).flatMap((change, at, track) => {
+        const isTurn = at > 0 && change.tone !== 'unsafe' && isOut(change) !== isOut(track[at - 1]);
+        return isTurn ? { time: change.time, stops: isOut(change), name: isService ? name : `\`${name}\`` } : [];
+      }),
+    );
+    const ofBoxes = [...groupBy(turns, ({ time, stops }) => `${time} ${stops}`).values()].map((same): Step => {
+      const [{ time, stops }, names] = [same[0] as (typeof turns)[number], same.map(({ name }) => name)];
+      return {
+        time,
+        tone: stops ? 'stops' : 'ok',
+        text: stops ? clauseOf(names, 'is down', 'are down') : clauseOf(names, 'is back', 'are back'),
+      };
+    });
+    const ofCalls = this.strips.flatMap(({ shows, name, outages: [longest] }): Step[] => {
+      if (shows === 'service' || longest === undefined) return [];
+      return [{ time: longest.from, tone: 'pause', text: `\`${name}\` gets no answer for ${hoursText(longest.to - longest.from)}` }];
+    });
+    return [...ofBoxes, ...ofCalls];
+  }
+
+  /** The expectations that compare one metric with a constant, with what the shown run has measured. */
+  private limits(): (NonNullable<ReturnType<typeof limitOf>> & { readonly at: number; readonly span: Span })[] {
+    const { expectations = [] } = this.system.scenarios.find(({ name }) => name === this.result.scenario) ?? {};
+    return expectations.flatMap((expectation, at) => {
+      const limited = limitOf(this.system, expectation);
+      return limited ? { ...limited, at, span: expectation.span } : [];
+    });
+  }
+
+  private endings(): Status[] {
+    const { system, result, shown } = this;
+    const limits = this.limits();
+    return result.verdicts.flatMap(({ text, span, passed, notChecked, isNote }): Status | [] => {
+      const limited = limits.find((each) => each.span.uri === span.uri && each.span.start === span.start);
+      const { held = passed, measured = null } = shown.expectations[limited?.at ?? -1] ?? {};
+      if (isNote) return [];
+      if (!limited || measured === null || held !== passed) return passed ? [] : { tone: 'stops', text: `\`${text}\` fails` };
+      const { metric, limit } = limited;
+      if (notChecked && held) return { tone: 'unknown', text: `\`${text}\` is not checked` };
+      const tone = held ? 'ok' : 'stops';
+      const isUpper = limit.operator === '<' || limit.operator === '<=';
+      if (!('service' in metric) || (metric.kind !== 'downtime' && metric.kind !== 'lost_data') || !isUpper)
+        return { tone, text: `\`${text}\`: measured ${formatQuantity(measured, limit.unit)}, expected ${limitText(limit)}` };
+      const { kind, name, service } = metric;
+      const { survives = [], goals } = system.services[service] ?? {};
+      const stated = kind === 'downtime' ? [goals?.downtime?.limit, ...survives.map(({ rto }) => rto)] : survives.map(({ rpo }) => rpo);
+      const noun = stated.includes(limit.value) ? 'goal' : 'limit';
+      const isUnfinished = this.strips.some((each) => each.name === name && (each.outages[0]?.to ?? 0) >= shown.end);
+      if (kind === 'downtime' && isUnfinished && !held)
+        return { tone, text: `${name} is still down after ${hoursText(measured)}, and misses its ${noun} of ${hoursText(limit.value)}` };
+      return { tone, text: figureText({ kind, name, value: measured, limit: limit.value, noun }, !held) };
+    });
+  }
+}
+
+interface Moment {
+  readonly time: number;
+  readonly frame: Frame;
+  readonly isDown: (component: number) => boolean;
+  readonly paused: readonly number[];
+}
+
+const onsetWords: Readonly<Partial<Record<BandKind, readonly [one: string, several: string]>>> = {
+  crash: ['crashes', 'crash'],
+  outage: ['fails', 'fail'],
+  byzantine: ['turns Byzantine', 'turn Byzantine'],
+  pause: ['freezes', 'freeze'],
+};
+
+function toNs(ms: number): number {
+  return Math.round(ms * 1e6);
+}
