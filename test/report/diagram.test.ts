@@ -1,10 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { outageAtStart } from '../../src/analysis/services/timeline/steps.ts';
 import { answersTo, resultOf } from '../../src/analysis/services/what-if-answers.ts';
-import { diagramOf, focusedOn } from '../../src/output/diagram/boxes.ts';
-import { layoutOf, type Rectangle } from '../../src/output/diagram/layout.ts';
+import { diagramOf } from '../../src/output/diagram/boxes.ts';
+import { focusedOn, openingFocus } from '../../src/output/diagram/diagram.ts';
+import { layoutOf } from '../../src/output/diagram/layout.ts';
+import { predictedStory } from '../../src/output/diagram/predicted-story.ts';
+import type { Rectangle } from '../../src/output/diagram/routes.ts';
+import { clockText, frameAt, momentsOf } from '../../src/output/diagram/story.ts';
 import { diagramSvg } from '../../src/output/report/diagram-svg.ts';
 import { mappedOverview } from '../../src/pipeline/mapped-overview.ts';
 import { check } from '../assess/commands.ts';
@@ -18,24 +21,43 @@ function viewOf(text: string) {
   const { report, checked } = check(text);
   const view = mappedOverview(report, checked, { mostDowntimes: 0 });
   const map = view.map!;
-  const diagram = focusedOn(diagramOf(map), map.rows[0]!.component, outageAtStart(resultOf(map, {}).timeline));
-  return { view, map, diagram, layout: layoutOf(map.graph, diagram) };
+  const diagram = focusedOn(diagramOf(map), openingFocus(diagramOf(map), map.rows[0]!.component));
+  return { view, map, diagram, layout: layoutOf(diagram) };
 }
 
 const overlap = (a: Rectangle, b: Rectangle) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 function expectTidy(text: string) {
-  const { boxes, places, arrows } = viewOf(text).layout;
+  const { layout, map } = viewOf(text);
+  for (const each of [layout, layoutOf(diagramOf(map))]) expectTidyLayout(each);
+}
+
+function expectTidyLayout({ boxes, places, arrows }: ReturnType<typeof layoutOf>) {
   for (const box of boxes) {
     expect(boxes.filter((other) => overlap(box, other))).toEqual([box]);
     expect(places.filter((place) => overlap(box, place)).map(({ domain }) => domain)).toEqual(box.place < 0 ? [] : [box.place]);
   }
   expect(arrows.flatMap(({ points }) => points).every(({ x, y }) => Number.isFinite(x + y))).toBe(true);
+  const lines = arrows.flatMap(({ points }) =>
+    points.slice(1).map(({ x, y }, at) => {
+      const last = points[at]!;
+      return {
+        x: Math.min(x, last.x) + 0.1,
+        y: Math.min(y, last.y) + 0.1,
+        width: Math.abs(x - last.x) - 0.2,
+        height: Math.abs(y - last.y) - 0.2,
+      };
+    }),
+  );
+  expect(boxes.filter((box) => lines.some((line) => overlap(box, line))).map(({ name }) => name)).toEqual([]);
 }
 
-test.each(readdirSync(new URL('../../bench/systems', import.meta.url)))('each box of %s is in its own place only', (name) => {
-  expectTidy(read(`bench/systems/${name}`));
-});
+test.each(readdirSync(new URL('../../bench/systems', import.meta.url)))(
+  'each box of %s is in its own place only, and no arrow crosses it',
+  (name) => {
+    expectTidy(read(`bench/systems/${name}`));
+  },
+);
 
 test('so is each box of a generated system', () => {
   fc.assert(
@@ -50,6 +72,22 @@ test('a click on a region agrees with the check', () => {
   expect(clicked(example.replace('15min', '45min'))).toMatchObject({ tone: 'stops' });
 });
 
+test('a prediction goes from the fault through the takeover to the goal', () => {
+  const { map, diagram } = viewOf(example);
+  const selection = { nodes: [], domains: [0], components: [], isByzantine: false };
+  const story = predictedStory(map, diagram, selection, resultOf(map, selection));
+  expect(JSON.parse(JSON.stringify(story))).toEqual(story);
+  expect(story.steps.at(-1)).toMatchObject({ time: 900e9, text: expect.stringMatching(/`orders_us` takes over, without the last 5 s/) });
+  expect(story.endings[0]).toEqual({ tone: 'ok', text: expect.stringContaining('is down for 15 min, within its goal of 30 min') });
+  const standby = diagram.boxes.find(({ name }) => name === 'orders_us')!.id;
+  const statuses = momentsOf(story).map((time) => frameAt(story, time).statusOf(standby).text);
+  expect([...new Set(statuses)]).toEqual(['up', 'is taking over', 'has taken over']);
+});
+
+test('times read like a clock', () => {
+  expect([-1, 0, 1.308e9, 59.999e9, 210e9, 9000e9].map(clockText)).toEqual(['before', '0:00', '0:01.31', '1:00', '3:30', '2:30:00']);
+});
+
 test('a large system shows one service', () => {
   const names = Array.from({ length: 200 }, (_, at) => `S${at}`);
   const services = names.map((name) => `node n${name}[2]\n service ${name} { needs atleast(1, n${name}) }`);
@@ -61,6 +99,7 @@ test('a large system shows one service', () => {
 test('the picture shows the missed goal, and keeps text as text', () => {
   const { view } = viewOf(example.replace('15min', '45min'));
   const svg = diagramSvg([{ ...view, overview: { ...view.overview, headline: { ...view.overview.headline, text: '<script>' } } }]);
-  for (const text of ['&lt;script&gt;', 'orders_us takes over', 'goal 30 min', '5 s behind']) expect(svg).toContain(text);
+  for (const text of ['&lt;script&gt;', 'orders_us takes over', 'misses its goal of 30 min by 15 min', '5 s behind'])
+    expect(svg).toContain(text);
   expect(svg).not.toMatch(/<script|NaN|undefined/);
 });

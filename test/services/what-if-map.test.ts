@@ -47,7 +47,7 @@ function contradictions(system: System, map: WhatIfMap, selection: Selection): s
     .flatMap((own) => (own.length === 0 ? [] : [{ ...one, count: own.length, nodes: own, recovers } as Budget]));
   const model = nodes.length === 0 ? null : { ...withBudget(null, first, one), budgets };
   const { survivals } = new Engine(system);
-  const { answers, rtoOf } = resultOf(map, selection);
+  const { answers, goalOf } = resultOf(map, selection);
   return answers.flatMap(({ tone, text }, at) => {
     const { component, name } = map.rows[at] as WhatIfMap['rows'][number];
     const { kind, index } = map.graph.components[component] as WhatIfMap['graph']['components'][number];
@@ -57,7 +57,7 @@ function contradictions(system: System, map: WhatIfMap, selection: Selection): s
     const unmet = requirements.filter((requirement) => facts && evaluateRequirement(requirement, facts).holds !== true);
     const survival = survivals.of(component, model).kind;
     const isBroken = unmet.length > 0 || survival === 'breach' || survival === 'violation';
-    const rto = rtoOf(component);
+    const rto = goalOf(component)?.rto ?? null;
     const isRecovered = () => tone === 'pause' && rto !== null && new Engine(system).assess(component, model).recovery!.slowest.time <= rto;
     const isFalseSafe = ['ok', 'pause', 'degraded'].includes(tone) && isBroken && !isRecovered();
     const isFalseAlarm = tone === 'stops' && !selection.isByzantine && survival === 'holds' && unmet.length === 0;

@@ -87,6 +87,7 @@ const needingPrograms = [
   'test/cli/queue.test.ts',
   'test/cli/queue-server.test.ts',
   'test/cli/html-report.test.ts',
+  'test/panel/playback.test.ts',
   'test/cli/mcp.test.ts',
   'test/diff/revisions.test.ts',
   'test/servers/servers.test.ts',

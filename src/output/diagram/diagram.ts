@@ -25,7 +25,7 @@ export interface Box {
   readonly place: number;
   /** The box that it stands in for: the original of a standby or backup, or the first part of a `failover(…)`. */
   readonly replaces?: string | undefined;
-  /** How old the data of a standby or backup is: "2 min behind". */
+  /** A remark such as how old the data of a standby or backup is: "2 min behind". */
   readonly lag?: string | undefined;
   readonly stake?: Stake | undefined;
 }

@@ -4,8 +4,8 @@ import { type Point, type Rectangle, type RoutedArrow, type Row, routesOf } from
 import { fittedLines, textWidth } from './shapes.ts';
 
 /*
- * Where everything is, in pixels. Boxes stand in rows: first those of no single region, each below its users, and then the regions side
- * by side. The layout doesn't depend on what has failed, so neither a click nor the slider moves a box.
+ * Where everything is, in pixels. Boxes stand in rows: first those of no single region, each below its users, then the regions side
+ * by side, and then what the regions need. It doesn't depend on what has failed, so neither a click nor the slider moves a box.
  */
 
 /** The nodes of a box in one zone, relative to the box. If there are too many for dots, they are only counted. */
@@ -39,46 +39,69 @@ export const sizes = { column: 548, padding: 8, line: 16, dot: 14, baseline: 18,
 
 const [gutter, channel, regionGap, regionEdge, maxDots, maxAcross] = [22, 20, 8, 6, 6, 3];
 
-export function layoutOf(diagram: Diagram): Layout {
+/** @param isBrief whether statuses give no reasons, and so need fewer lines. */
+export function layoutOf(diagram: Diagram, isBrief = false): Layout {
   const depthOf = depthsOf(diagram);
-  const byDepth = diagram.boxes.toSorted((a, b) => depthOf(a) - depthOf(b));
+  const regions = [...new Set(diagram.boxes.map(({ place }) => place))].filter((place) => place >= 0).sort((a, b) => a - b);
+  // A frame around a single region would separate it from its needs, so its boxes name it instead.
+  const unframed = (box: Box): Box => ({
+    ...box,
+    place: -1,
+    lag: [box.lag ?? [], `in ${diagram.domainNames[box.place]}`].flat().join(', '),
+  });
+  const byDepth = diagram.boxes
+    .map((box) => (regions.length === 1 && box.place >= 0 ? unframed(box) : box))
+    .sort((a, b) => depthOf(a) - depthOf(b));
   const rows: Row[] = [];
   const boxes: PlacedBox[] = [];
   const places: Layout['places'][number][] = [];
   let y = 2;
-  const addRow = (row: readonly PlacedBox[]): void => {
+  const addRow = (slots: readonly Slot[]): void => {
+    const row = slots.map((slot) => sized(slot, isBrief));
     const height = Math.max(...row.map((box) => box.height));
     const placed = row.map((box) => ({ ...box, y, height }));
     boxes.push(...placed);
     rows.push({ top: y, bottom: y + height, obstacles: placed, ids: row.map(({ id }) => id) });
     y += height + channel;
   };
-  const unplaced = byDepth.filter(({ place }) => place < 0);
-  for (const tier of groupBy(unplaced, depthOf).values()) {
-    const plain = tier.filter(({ stake }) => !stake);
-    for (const row of chunked(plain, maxAcross)) addRow(spread(row));
-    for (const box of tier) if (box.stake) addRow([sized(box, gutter, sizes.column - 2 * gutter)]);
-  }
-  const regions = [...new Set(byDepth.map(({ place }) => place))].filter((place) => place >= 0).sort((a, b) => a - b);
-  const across = regions.length === 4 ? 2 : Math.min(maxAcross, regions.length);
-  for (const band of chunked(regions, across)) {
+  const addTiers = (unplaced: readonly Box[]): void => {
+    for (const tier of groupBy(unplaced, depthOf).values()) {
+      const plain = tier.filter(({ stake }) => !stake);
+      for (const row of chunked(plain, maxAcross)) addRow(spread(row));
+      for (const box of tier) if (box.stake) addRow([{ box, x: gutter, width: sizes.column - gutter - regionEdge }]);
+    }
+  };
+  const addRegions = (band: readonly number[], across: number): void => {
     const width = (sizes.column - 2 - (across - 1) * regionGap) / across;
     const leftOf = (place: number): number => 1 + band.indexOf(place) * (width + regionGap);
-    const top = y - 2;
+    const top = y;
     const titled = band.map((domain) => {
-      const [title = ''] = fittedLines(diagram.domainNames[domain] ?? '', width - 2 * gutter - 20, 1, true);
+      const [title = ''] = fittedLines(diagram.domainNames[domain] ?? '', width - 2 * gutter, 1, true);
       return { domain, title, x: leftOf(domain), y: top, width };
     });
     const obstacles = titled.map(({ x, title }) => ({ x: x + gutter, y, width: textWidth(`✗ ${title}`, true), height: sizes.line }));
-    rows.push({ top: y, bottom: y + sizes.line, obstacles, ids: [] });
-    y += sizes.line + channel - 4;
-    const inBand = byDepth.filter(({ place }) => band.includes(place));
-    if (across === 1) for (const tier of groupBy(inBand, depthOf).values()) for (const row of chunked(tier, 2)) addRow(spread(row));
-    else for (const row of paired(inBand)) addRow(row.map((box) => sized(box, leftOf(box.place) + gutter, width - gutter - regionEdge)));
-    places.push(...titled.map((place) => ({ ...place, height: y - top - 2 })));
+    rows.push({ top: y, bottom: y + sizes.line + 2, obstacles, ids: [] });
+    y += sizes.line + channel;
+    for (const row of paired(byDepth.filter(({ place }) => band.includes(place))))
+      addRow(row.map((box) => ({ box, x: leftOf(box.place) + gutter, width: width - gutter - regionEdge })));
+    places.push(...titled.map((place) => ({ ...place, height: y - top - 4 })));
     y += channel / 2;
-  }
+  };
+  const below = new Set(byDepth.flatMap(({ id, place }) => (place >= 0 ? id : [])));
+  const outgoing = groupBy(diagram.arrows, ({ from }) => from);
+  for (const id of below) for (const { to } of outgoing.get(id) ?? []) below.add(to);
+  addTiers(byDepth.filter(({ id }) => !below.has(id)));
+  const across = regions.length === 4 ? 2 : Math.min(maxAcross, regions.length);
+  if (across > 1) for (const band of chunked(regions, across)) addRegions(band, across);
+  addTiers(byDepth.filter(({ id, place }) => place < 0 && below.has(id)));
   return { diagram, width: sizes.column, height: y, boxes, arrows: routesOf(diagram.arrows, rows), places };
+}
+
+/** A box with its horizontal position. */
+interface Slot {
+  readonly box: Box;
+  readonly x: number;
+  readonly width: number;
 }
 
 /** The length of the longest chain of users above a box. An arrow that closes a cycle doesn't count, and a copy is beside its original. */
@@ -119,13 +142,13 @@ function paired(boxes: readonly Box[]): Box[][] {
   return rows.map((row) => row.sort((a, b) => a.place - b.place));
 }
 
-function spread(row: readonly Box[]): PlacedBox[] {
+function spread(row: readonly Box[]): Slot[] {
   const width = Math.min(240, (sizes.column - gutter - regionEdge - (row.length - 1) * gutter) / row.length);
   const left = Math.max(gutter, (sizes.column - row.length * (width + gutter) + gutter) / 2);
-  return row.map((box, at) => sized(box, left + at * (width + gutter), width));
+  return row.map((box, at) => ({ box, x: left + at * (width + gutter), width }));
 }
 
-function sized(box: Box, x: number, width: number): PlacedBox {
+function sized({ box, x, width }: Slot, isBrief: boolean): PlacedBox {
   const { padding, line, dot, baseline } = sizes;
   const inner = width - 2 * padding;
   const title = fittedLines(box.name, inner, 3, true);
@@ -142,12 +165,14 @@ function sized(box: Box, x: number, width: number): PlacedBox {
     const length = textWidth(label) + (hasDots ? nodes.length * dot + 2 : textWidth(` ${nodes.length}/${nodes.length}`));
     return { label, nodes, hasDots, ...next(length) };
   });
-  const lagAt = box.lag === undefined ? { x: 0, y: 0 } : next(textWidth(box.lag));
+  const [lag] = box.lag === undefined ? [] : fittedLines(box.lag, inner, 1);
+  const lagAt = lag === undefined ? { x: 0, y: 0 } : next(textWidth(lag));
   const stakeY = y + padding;
   const statusY = y + line + (box.stake ? sizes.stake : 0);
-  const statusLines = box.component < 0 ? 1 : Number(box.isService || width < 220) + 1 + Number(box.isService && width < 180);
+  const hasReason = !isBrief && !box.stake && box.component >= 0;
+  const statusLines = 1 + Number(hasReason) + Number(width < 200 && box.component >= 0 && box.isService !== isBrief);
   const height = statusY + (statusLines - 1) * line + padding;
-  return { ...box, x, y: 0, width, height, title, remark, runs, lagAt, statusY, statusLines, stakeY };
+  return { ...box, x, y: 0, width, height, title, remark, runs, lag, lagAt, statusY, statusLines, stakeY };
 }
 
 function chunked<Item>(items: readonly Item[], size: number): Item[][] {

@@ -20,7 +20,7 @@ export function stakeBar(box: PlacedBox, { weights, quorum, parties }: Stake, fr
     before += sumOf(nodes);
     const isFailed = nodes.every((node) => frame.nodes.has(node));
     const [name, share] = [`${isFailed ? '✗ ' : ''}${label}`, amount(sumOf(nodes))];
-    const text = [`${name} ${share}`, name, share].find((each) => textWidth(each) <= length - 6) ?? '';
+    const text = [`${name}${isCounted ? ':' : ''} ${share}`, name, share].find((each) => textWidth(each) <= length - 6) ?? '';
     const target: ClickTarget = {
       ...(domain < 0 ? { kind: 'nodes', indices: nodes } : { kind: 'domains', indices: [domain] }),
       label: `${label}, ${share} of the votes in ${box.name}`,

@@ -5,7 +5,7 @@ import { counted } from '../../../base/units.ts';
 import type { Diagram } from '../../../output/diagram/diagram.ts';
 import { type Layout, layoutOf } from '../../../output/diagram/layout.ts';
 import { clockText, frameAt, momentsOf, type Status, type Story } from '../../../output/diagram/story.ts';
-import { button, h, withCode } from '../shared/dom.ts';
+import { button, h, rich } from '../shared/dom.ts';
 import { type ActionOf, Canvas } from './canvas.ts';
 import { Clock } from './clock.ts';
 
@@ -15,8 +15,10 @@ export interface PlayerOptions {
   readonly focus: string | null;
   readonly onFocus: (box: string | null) => void;
   readonly actionOf: ActionOf;
-  /** Set if clicks fail things. The steps are then below the diagram, so that they don't move it away from the pointer. */
+  /** Set if clicks fail things. */
   readonly isEditable: boolean;
+  /** What to show directly above the diagram. */
+  readonly controls?: readonly HTMLElement[];
   readonly links?: readonly HTMLElement[];
 }
 
@@ -24,12 +26,14 @@ export class Player {
   readonly element: HTMLElement;
   readonly clock = new Clock((moment) => this.draw(moment));
   private readonly canvas: Canvas;
-  private readonly steps = h('ol', { class: 'story', 'aria-label': 'Steps' });
+  private readonly isEditable: boolean;
+  private readonly steps = h('ol', { class: 'walkthrough', 'aria-label': 'Steps' });
   private readonly folded = h('span', { class: 'note' });
   private shown: { readonly layout: Layout; readonly story: Story } | undefined;
   private drawn: number | undefined;
 
-  constructor({ whole, focus, onFocus, actionOf, isEditable, links = [] }: PlayerOptions) {
+  constructor({ whole, focus, onFocus, actionOf, isEditable, controls = [], links = [] }: PlayerOptions) {
+    this.isEditable = isEditable;
     this.canvas = new Canvas(actionOf, isEditable);
     const choices = [{ id: null, name: 'the whole system' }, ...whole.boxes.filter(({ isService }) => isService)];
     const chooser = h(
@@ -40,32 +44,35 @@ export class Player {
     const choice = h('label', { hidden: choices.length < 3 && focus === null }, 'Focus on ', chooser);
     const tools = h('p', { class: 'diagram-tools' }, ...this.canvas.tools, choice, this.folded, ...links);
     const telling = h('div', { class: 'telling' }, this.steps, this.clock.element);
-    const drawing = h('div', { class: 'drawing' }, this.canvas.element, tools);
-    this.element = h(
-      'div',
-      { class: isEditable ? 'player editable' : 'player' },
-      ...(isEditable ? [drawing, telling] : [telling, drawing]),
-    );
+    const drawing = h('div', { class: 'drawing' }, ...controls, this.canvas.element, tools);
+    this.element = h('div', { class: 'player' }, telling, drawing);
   }
 
-  /** It opens at the first step. */
+  /** It opens at the first violation of safety, or else at the first step. */
   show(diagram: Diagram, story: Story): void {
-    this.shown = { layout: this.shown?.layout.diagram === diagram ? this.shown.layout : layoutOf(diagram), story };
+    this.shown = { layout: this.shown?.layout.diagram === diagram ? this.shown.layout : layoutOf(diagram, !this.isEditable), story };
     this.drawn = undefined;
     this.folded.textContent = diagram.omitted === 0 ? '' : `${counted(diagram.omitted, 'more part')} folded`;
     const item = (time: number, when: string, { tone, text }: Status, look: string): HTMLElement => {
       const onclick = (): void => this.clock.goTo(time);
-      return h(
-        'li',
-        { class: look },
-        button({ onclick }, h('span', { class: `when tone-${tone}` }, when), h('span', {}, ...withCode(text))),
-      );
+      return h('li', { class: look }, button({ onclick }, h('span', { class: `when tone-${tone}` }, when), h('span', {}, ...rich(text))));
     };
+    const release = this.holdDiagram();
     this.steps.replaceChildren(
-      ...story.steps.map((step) => item(step.time, clockText(step.time), step, 'step')),
+      ...story.steps.map((step) => item(step.time, clockText(step.time), step, 'event')),
       ...story.endings.map((ending) => item(story.end, toneSigns[ending.tone][0], ending, `ending tone-${ending.tone}`)),
     );
-    this.clock.show(momentsOf(story), story.steps[0]?.time ?? story.end);
+    release();
+    this.clock.show(momentsOf(story), (story.steps.find(({ tone }) => tone === 'unsafe') ?? story.steps[0])?.time ?? story.end);
+  }
+
+  /** Keeps the diagram under the pointer while the steps above it change. Call the result afterwards. */
+  private holdDiagram(): () => void {
+    const { steps, canvas } = this;
+    if (!this.isEditable || !this.element.matches(':hover, :focus-within')) return () => undefined;
+    const { top } = canvas.element.getBoundingClientRect();
+    steps.style.minHeight = `${steps.offsetHeight}px`;
+    return () => window.scrollBy(0, canvas.element.getBoundingClientRect().top - top);
   }
 
   private draw(moment: number): void {

@@ -22,6 +22,12 @@ export function withCode(text: string): (Node | string)[] {
   return text.split(/`([^`]*)`/).map((part, at) => (at % 2 === 1 ? h('code', {}, part) : part));
 }
 
+/** Text with names in backticks. It is never parsed as HTML. */
+export function rich(text: string): (Node | string)[] {
+  const unbroken = (part: string): string => part.replace(/(?<=\d) (?=(?:ms|s|min|h)\b)/g, '\u00a0');
+  return withCode(text).map((part) => (typeof part === 'string' ? unbroken(part) : part));
+}
+
 /** As {@link h}, for a button that submits nothing. */
 export function button(attributes: Readonly<Record<string, Attribute>>, ...children: readonly (Node | string)[]): HTMLButtonElement {
   return h('button', { type: 'button', ...attributes }, ...children);

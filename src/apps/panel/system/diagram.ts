@@ -22,6 +22,7 @@ export class DiagramView {
     opening: number,
     choices: SystemChoices,
     onClick: (target: ClickTarget) => void,
+    controls: readonly HTMLElement[],
   ) {
     const chosen = whole.boxes.find(({ name, isService }) => isService && name === choices.service);
     this.focus = choices.service === null ? null : (chosen?.id ?? openingFocus(whole, opening));
@@ -31,7 +32,14 @@ export class DiagramView {
       this.shown = undefined;
       this.redraw();
     };
-    this.player = new Player({ whole, focus: this.focus, onFocus, actionOf: (target) => () => onClick(target), isEditable: true });
+    this.player = new Player({
+      whole,
+      focus: this.focus,
+      onFocus,
+      actionOf: (target) => () => onClick(target),
+      isEditable: true,
+      controls,
+    });
     this.element = this.player.element;
   }
 

@@ -4,7 +4,7 @@ import { toneSigns } from '../../../analysis/overview/signs.ts';
 import type { Headline } from '../../../analysis/overview/system-overview.ts';
 import type { Tone } from '../../../analysis/services/what-if-answers.ts';
 import type { SourceRange } from '../../../output/editor-api/system-view.ts';
-import { button, h, withCode } from '../shared/dom.ts';
+import { button, h, rich } from '../shared/dom.ts';
 import type { SystemChoices, SystemHost } from './host.ts';
 
 export const toneOfVerdict: Readonly<Record<Headline['verdict'], Tone>> = {
@@ -20,11 +20,7 @@ export function mark(tone: Tone): HTMLElement {
   return h('span', { class: `sign tone-${tone}`, role: 'img', 'aria-label': `${word}:` }, sign);
 }
 
-/** Text with names in backticks. It is never parsed as HTML. */
-export function rich(text: string): (Node | string)[] {
-  const unbroken = (part: string): string => part.replace(/(?<=\d) (?=(?:ms|s|min|h)\b)/g, '\u00a0');
-  return withCode(text).map((part) => (typeof part === 'string' ? unbroken(part) : part));
-}
+export { rich };
 
 /** @param keepsCase whether it can start with the name of a service. */
 export function sentence(text: string, keepsCase = false): (Node | string)[] {

@@ -83,7 +83,7 @@ export class WhatIf {
     );
     const whole = diagramOf(map);
     this.diagram = isTelling(whole)
-      ? new DiagramView(map, whole, openingComponent(view.overview), choices, (target) => this.flipAll(target))
+      ? new DiagramView(map, whole, openingComponent(view.overview), choices, (target) => this.flipAll(target), [this.placeChips()])
       : null;
     const grid = h('div', {}, ...this.otherDomains(isComplete), this.table.element, this.chooser.element);
     this.element = h(
@@ -91,9 +91,7 @@ export class WhatIf {
       {},
       heading('What if it fails?', graph.domains.length > 0 ? 'Click a zone or a node.' : 'Click a node.'),
       ...(map.hasByzantine ? [h('p', { class: 'chips' }, 'Selected nodes ', ...this.modes)] : []),
-      ...(this.diagram
-        ? tabs(choices, { Diagram: h('div', {}, this.placeChips(), this.diagram.element), Grid: grid }, isComplete)
-        : [grid]),
+      ...(this.diagram ? tabs(choices, { Diagram: h('div', {}, this.diagram.element), Grid: grid }, isComplete) : [grid]),
       h('p', { class: 'outcome' }, this.outcome, ' ', this.actions),
     );
   }
