@@ -22,6 +22,7 @@ import { judgeReplay, replayable, scenarioOfReplay, worstCases } from '../../src
 import { insertionOf, type WrittenScenario, withScenario } from '../../src/pipeline/replay/scenario-text.ts';
 import { summaryOf } from '../features/summaries.ts';
 import { refuse } from '../host/refuse.ts';
+import { furtherFaultsOf } from './further-faults.ts';
 import type { Session } from './session.ts';
 
 type Run = (params: RunParams) => Promise<RunResult>;
@@ -84,10 +85,13 @@ export class FailureScenarios {
     const isSaved = code.scenarios.some(({ name }) => name === params.scenario);
     // An edit may have changed the goal or the services since the scenario was generated.
     const isInFile = isSaved || this.write(latest).edit === null;
-    const { scenario, replay } = this.latest ?? latest;
+    const { scenario, replay, isAltered } = this.latest ?? latest;
     const current: RunParams = { ...params, scenario: scenario.name };
     const result = await (isInFile ? run(current) : this.runInCopy(current, code, scenario, run));
-    if (replay) return withPrediction(system, replay, scenario, result);
+    if (replay) {
+      const compared = isAltered ? result : withPrediction(system, replay, scenario, result);
+      return { ...compared, further: furtherFaultsOf(system, replay, result.bands) };
+    }
     return {
       ...result,
       ...(result.passed && scenario.predicted && { unreproduced: scenario.predicted }),

@@ -136,7 +136,9 @@ describe.runIf(await findChromium())('in a browser', { timeout: 180_000 }, () =>
 
   test('a chain shows its stake by operator, in the prediction and in the run', async () => {
     await showSystem('web3', reported('web3'));
+    expect((await steps())[0]).toMatch(/^0:00 operator foundation turns Byzantine/);
     await box('foundation, 38% of the votes').waitFor();
+    expect(await page.locator('.diagram').textContent()).toContain('2 of 5 votes Byzantine');
     await expectTidy();
     await showReplay('web3-run', reported('web3'), 0);
     expect(await page.locator('.diagram').textContent()).toContain('38% of the stake Byzantine');
@@ -144,11 +146,12 @@ describe.runIf(await findChromium())('in a browser', { timeout: 180_000 }, () =>
   });
 
   test('a retry storm outlasts its fault', async () => {
-    await showSystem('storm', storm);
     await showReplay('storm-run', storm, 0);
     expect((await steps()).join('\n')).toMatch(
-      /freeze; Membership is down.*recover.*Membership is still down after .* misses its goal of 1 min/s,
+      /slow down.*Membership is down.*recover.*Membership is still down after .* misses its limit/s,
     );
+    await page.locator('.walkthrough button').last().click();
+    expect(await box('Membership').getAttribute('aria-label')).toContain('requests pile up');
     await expectTidy();
   });
 

@@ -1,4 +1,5 @@
 // Makes the picture of the README, and those of the walkthrough from the real editor: `node test/vscode/picture.mjs [readme|walkthrough]`.
+// With `animation`, it records docs/images/playback.png instead: an error, a click, and the failure playing.
 // The extension ships those of the walkthrough, so shrink them afterwards: `pngquant --force --strip --nofs --ext .png walkthrough/*.png`.
 
 import { spawnSync } from 'node:child_process';
@@ -6,6 +7,7 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { animatedPng } from './animated-png.mjs';
 import { launchBrowser, openPage } from './browser.mjs';
 import { ensureInstalled } from './install.mjs';
 import { startServer } from './server.mjs';
@@ -26,8 +28,8 @@ await mkdir(images, { recursive: true });
 const browser = await launchBrowser({ ...installed, folder });
 const server = await startServer({ codeServer: installed.codeServer, folder, trust: true });
 try {
-  if (process.argv[2] !== 'walkthrough') await readme();
-  if (process.argv[2] !== 'readme') await walkthrough();
+  const pictures = { readme, walkthrough, animation };
+  for (const name of process.argv[2] ? [process.argv[2]] : ['readme', 'walkthrough']) await pictures[name]();
 } finally {
   await browser.close();
   await server.stop();
@@ -52,6 +54,35 @@ async function readme() {
   await page.setContent(stdout);
   await page.getByRole('button', { name: 'zone a', pressed: true }).waitFor();
   await page.screenshot({ path: path.join(images, 'system.png') });
+}
+
+async function animation() {
+  await cp(path.join(root, 'test/replay/reported/drill.dsys'), path.join(workspace, 'bookings.dsys'));
+  const { page, workbench } = await open({ width: 1250, height: 900 }, folder);
+  const frames = [];
+  const record = async (ms) => frames.push({ png: await page.screenshot(), ms });
+  await workbench.openFile('bookings.dsys');
+  await page.keyboard.press('Control+B');
+  await workbench.command('View: Toggle Minimap');
+  await page.locator('.squiggly-error').first().waitFor();
+  await workbench.command('Go to Next Problem (Error, Warning, Info)');
+  await page.locator('.marker-widget').waitFor();
+  await record(3_000);
+  await page.keyboard.press('Escape');
+  await page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();
+  const finding = page.locator('.quick-input-list .monaco-list-row', { hasText: 'Checkout loses' }).first();
+  await finding.hover();
+  await record(1_500);
+  await finding.click();
+  const slider = (await workbench.webview()).getByRole('slider', { name: 'Time', exact: true });
+  await slider.waitFor();
+  await page.locator('.notification-toast').waitFor({ state: 'detached' });
+  // One frame for each moment of the run.
+  for (let notch = 0; notch <= Number(await slider.getAttribute('max')); notch += 10) {
+    await slider.fill(`${notch}`);
+    await record(1_800);
+  }
+  await writeFile(path.join(images, 'playback.png'), animatedPng(frames));
 }
 
 /** One picture for each step. */

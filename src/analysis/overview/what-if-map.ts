@@ -26,7 +26,6 @@ import { unmodelledText } from '../checks/gap-words.ts';
 import type { ServiceVerdict } from '../checks/services/service-verdict.ts';
 import { pauseSignatures, unknownPauses } from '../facts/pause-times.ts';
 import { componentAt, leavesOf } from '../services/graph.ts';
-import { openEnded } from '../services/timeline/incident.ts';
 import { Outage } from '../services/what-if.ts';
 import type { AssessedOutage, GoalFigure } from '../services/what-if-map.ts';
 import { type MapRow, maxColumns, type Pauses, uncheckedRule, type WhatIfMap } from '../services/what-if-map.ts';
@@ -95,6 +94,12 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
     elsewhere: columns.length > 0 ? 'in no zone' : 'nodes',
     weights: new Set(weights).size > 1 ? weights : [],
     hasByzantine,
+    compromised: Object.fromEntries(
+      system.faultModels.map(({ name, budgets }) => [
+        name,
+        budgets.flatMap((budget) => (budget.kind === 'byzantine' ? (budget.whole?.zones ?? []) : [])),
+      ]),
+    ),
     alreadyDown: [],
     unplaced: { zone: [...system.nodes.keys()].filter((node) => isUnplaced(system, node)) },
   };
@@ -185,7 +190,7 @@ function goalAfter(engine: Engine, checked: ServiceVerdict, { model }: FaultCase
 function figuresOf({ goal, slowest, losses, missesTime, missesData }: Recovery, rto: number | null): GoalFigure[] {
   const amounts = losses.flatMap(({ amount, isAccepted }) => (typeof amount === 'number' && !isAccepted ? amount : []));
   const figure = (kind: GoalFigure['kind'], value: number, limit: number | null, isMissed: boolean): GoalFigure[] =>
-    limit === null || value > limit !== isMissed ? [] : [{ kind, value: Math.min(value, openEnded), limit, isMissed }];
+    limit === null || value > limit !== isMissed ? [] : [{ kind, value: value === Infinity ? 'unbounded' : value, limit, isMissed }];
   return [
     ...figure('downtime', slowest.time, rto, missesTime || (goal === null && slowest.time > (rto ?? Infinity))),
     ...figure('lost_data', Math.max(0, ...amounts), goal?.rpo ?? null, missesData),

@@ -20,6 +20,8 @@ export interface WhatIfMap {
   readonly weights: readonly number[];
   /** Whether a fault model allows Byzantine nodes. Only then do the rows have `byzantineRules`. */
   readonly hasByzantine: boolean;
+  /** By fault model, the domains that turn Byzantine as a whole. */
+  readonly compromised?: Readonly<Record<string, readonly number[]>>;
   /** Nodes that are known to be down, whatever else fails. */
   readonly alreadyDown: readonly number[];
   /** For each kind of failure domain, the nodes that may be in any one of them. */
@@ -69,10 +71,10 @@ export interface AssessedOutage {
   readonly risks: readonly OutcomeName[];
 }
 
-/** How long a service is down, or how many ns of writes it loses, and the goal for that. A value without bounds is `openEnded`. */
+/** How long a service is down, or how many ns of writes it loses, and the goal for that. `unbounded` is for good, or all. */
 export interface GoalFigure {
   readonly kind: 'downtime' | 'lost_data';
-  readonly value: number;
+  readonly value: number | 'unbounded';
   readonly limit: number;
   readonly isMissed: boolean;
 }

@@ -230,6 +230,7 @@ export class RunPanel implements vscode.Disposable {
         break;
       case 'applyFix':
       case 'simulate':
+      case 'addFault':
       case 'saveScenario':
         this.onSystemRequest(message);
         break;

@@ -12,6 +12,7 @@ import {
 } from '../../output/editor-api/messages.ts';
 import type { SystemRequest } from '../../output/editor-api/panel-messages.ts';
 import type { Located, SystemsView } from '../../output/editor-api/system-view.ts';
+import { withFault } from '../../output/editor-api/with-fault.ts';
 import { fileOf } from './active-file.ts';
 import { LastCommit } from './last-commit.ts';
 import type { RunPanel } from './run-panel.ts';
@@ -61,6 +62,7 @@ class SystemViewer {
   private readonly lastCommit: LastCommit;
   private shownEdits = 0;
   private isUpdating = false;
+  private simulated: FailureScenarioParams | undefined;
   private unsaved: (FailureScenarioParams & { readonly scenario: string }) | undefined;
 
   constructor(
@@ -96,6 +98,8 @@ class SystemViewer {
     } else if (request.type === 'simulate' && panel.systems) {
       const { system, failure, row } = request;
       await this.simulate({ uri: panel.systems.uri, system, failure, row });
+    } else if (request.type === 'addFault' && this.simulated) {
+      await this.simulate(withFault(this.simulated, request.fault));
     } else if (request.type === 'saveScenario' && unsaved) {
       // The file may have changed since the run, so the edit is computed again.
       const { edit } = await server.request<FailureScenarioResult>(requests.failureScenario, unsaved);
@@ -106,6 +110,7 @@ class SystemViewer {
 
   async simulate(params: FailureScenarioParams): Promise<void> {
     const { scenario, edit } = await this.server.request<FailureScenarioResult>(requests.failureScenario, params);
+    this.simulated = params;
     this.unsaved = edit === null ? undefined : { ...params, scenario };
     await vscode.commands.executeCommand(lensCommands.run, params.uri, { system: params.system, scenario, shrinks: false });
   }

@@ -1,5 +1,6 @@
 // Assembles the panel: lays out the page and subscribes its components to the store of user choices.
 
+import type { ReplayFault } from '../../base/replay.ts';
 import { isTelling } from '../../output/diagram/diagram.ts';
 import { handlerOf } from '../../output/editor-api/handler-of.ts';
 import type { RunView, SourcePlace } from '../../output/editor-api/view-model.ts';
@@ -32,6 +33,7 @@ export interface Host {
   readonly cursorMoved: (timeMs: number, node: number) => void;
   readonly rerun: (seed: number | undefined, variant?: string) => void;
   readonly walk: (path: readonly string[]) => void;
+  readonly addFault: (fault: ReplayFault) => void;
   readonly exportRun: () => void;
   /** Saves these parts of the page as a picture. */
   readonly savePicture: (parts: readonly Element[]) => void;
@@ -117,9 +119,9 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
   overview.element.addEventListener('pointerup', () => {
     messages.open = true;
   });
-  const player = run.playback ? [runPlayer(run.playback, { reveal: host.reveal, goTo })] : [];
+  const player = run.playback ? [runPlayer(run.playback, run.further, { ...host, goTo })] : [];
   // The diagram of a single deployment tells less than its calls or messages do.
-  const lead = run.playback && isTelling(run.playback.diagram) ? player : [];
+  const lead = run.playback && (isTelling(run.playback.diagram) || run.playback.diagram.boxes[0]?.isService) ? player : [];
   const explained = cause
     ? [
         causeHead(cause, host.reveal, run.summary?.isInferred ? run.summary.sentence : undefined),

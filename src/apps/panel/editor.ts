@@ -112,6 +112,7 @@ function show(subject: PanelSubject, origin: Origin): void {
     cursorMoved: (timeMs, node) => post({ type: 'cursor', timeMs, node }),
     rerun: (seed, variant = origin.variant) => rerun(origin, seed, variant),
     walk: (path) => post({ type: 'walk', origin: { ...origin, path, stopsBefore: true } }),
+    addFault: (fault) => post({ type: 'addFault', fault }),
     exportRun: () => post({ type: 'export' }),
     savePicture,
     keep: (chosen) => keep(origin, key, chosen),

@@ -19,11 +19,17 @@ interface Overview {
 }
 
 /** The part of a failure that the map can show, or null if it has other faults than crashes or Byzantine nodes, or both. */
-export function failedIn(failure: ConcreteFailure, { hasByzantine }: WhatIfMap): NamedFailures | null {
+export function failedIn(failure: ConcreteFailure, { hasByzantine, compromised, graph }: WhatIfMap): NamedFailures | null {
   const { zones, crashed, byzantine, omitting, slow, sides, cut, loss, duplicate } = failure;
   const isByzantine = byzantine.length > 0;
   if (omitting.length + slow.length + sides.length + cut.length + loss + duplicate > 0) return null;
   if (isByzantine && (!hasByzantine || zones.length + crashed.length > 0)) return null;
+  // The witness only names the members of one deployment, but an operator's other nodes lie too.
+  const whole = Object.entries(compromised ?? {})
+    .flatMap(([model, domains]) => (isByzantine && model === failure.faultModel ? domains : []))
+    .map((domain) => graph.domains[domain])
+    .find((domain) => byzantine.every((name) => domain?.nodes.some((node) => graph.nodes[node]?.name === name)));
+  if (whole) return { nodes: [], domains: [whole.name], components: [], isByzantine };
   return { nodes: [...crashed, ...byzantine], domains: [...zones], components: [], isByzantine };
 }
 

@@ -77,7 +77,9 @@ class Prediction {
     if (onset === null) return { start: 0, steps: [], endings: [], tracks, faults, end: 0 };
     const recovery = actions.map((action) => actionStep(map.graph, action));
     const steps = joinedSteps([onset, ...this.harms(), ...this.jamSteps(), ...recovery, ...this.returns()]);
-    const endings = chosenEndings(this.subjects.flatMap((row) => this.endingsOf(row)));
+    const isFolded = ({ component }: MapRow): number => Number(!shown.boxes.some((box) => box.component === component));
+    const shownFirst = this.subjects.toSorted((a, b) => isFolded(a) - isFolded(b));
+    const endings = this.endings(shownFirst);
     return { start: before, steps, endings, tracks, faults, end: times.at(-1) ?? 0 };
   }
 
@@ -159,15 +161,30 @@ class Prediction {
     });
   }
 
+  /** Services that just stay down share one sentence, because their boxes give the reasons. */
+  private endings(rows: readonly MapRow[]): Status[] {
+    const staysDown = ({ component }: MapRow): boolean =>
+      this.isTimed &&
+      componentAt(this.map.graph, component).kind === 'service' &&
+      returnOf(this.result.timeline, component) === Infinity &&
+      this.answers.get(component)?.tone === 'stops' &&
+      !this.result.goalOf(component)?.figures?.some(({ isMissed }) => isMissed);
+    const names = rows.filter(staysDown).map((row) => this.nameOf(row));
+    const down: Status[] = names.length === 0 ? [] : [{ tone: 'stops', text: clauseOf(names, 'stays down', 'stay down') }];
+    return chosenEndings([...rows.filter((row) => !staysDown(row)).flatMap((row) => this.endingsOf(row)), ...down]);
+  }
+
   private endingsOf(row: MapRow): Status[] {
     const name = this.nameOf(row);
     const answer = this.answers.get(row.component) as Answer;
     const goal = this.result.goalOf(row.component);
-    const figures = (goal?.figures ?? []).map(({ isMissed, ...figure }): Status => {
+    const figures = (goal?.figures ?? []).map(({ isMissed, value, ...rest }): Status => {
+      const figure = { ...rest, value: value === 'unbounded' ? Infinity : value };
       return { tone: isMissed ? 'stops' : 'ok', text: figureText({ ...figure, name, noun: 'goal' }, isMissed) };
     });
     const missed = figures.filter(({ tone }) => tone === 'stops');
-    if (missed.length > 0) return missed;
+    const isShown = this.shown.boxes.some(({ component }) => component === row.component);
+    if (missed.length > 0) return isShown ? missed : missed.slice(0, 1);
     if (goal?.verdict === 'holds' && (answer.tone === 'ok' || answer.tone === 'pause')) return figures;
     return answer.tone === 'ok' || answer.tone === 'pause' ? [] : [{ tone: answer.tone, text: `${name}: ${answer.text}` }];
   }

@@ -104,7 +104,7 @@ export function chosenEndings(all: readonly Status[]): Status[] {
   if (missed.length === 0) return sorted.slice(0, 2);
   const rest = missed.slice(maxEndings);
   if (rest.length <= 1) return missed;
-  return [...missed.slice(0, maxEndings), { tone: worstOf(rest), text: `${rest.length} more results are like these` }];
+  return [...missed.slice(0, maxEndings), { tone: worstOf(rest), text: `dsys finds ${rest.length} more problems` }];
 }
 
 function shortened(parts: readonly Status[], most: number, noun: string): string[] {

@@ -147,6 +147,8 @@ export interface FailureScenarioParams {
   /** The witness of a finding, or the worst case of a fault model. It takes the place of `failure` and `row`. */
   readonly replay?: Replay;
   readonly isWorstCase?: boolean;
+  /** Whether the user has added faults to the replay, so that its prediction no longer applies. */
+  readonly isAltered?: boolean;
 }
 
 /** `dsys/replays` takes `ScenariosParams`, and lists the runs that dsys can write itself. `simulateCommand` starts one. */

@@ -2,6 +2,7 @@
 // that was left open may still run the old script.
 
 import type { Fix } from '../../base/finding.ts';
+import type { ReplayFault } from '../../base/replay.ts';
 import type { ProofView } from './proof-view.ts';
 import type { ConcreteFailure, Located, SystemsView } from './system-view.ts';
 import type { RunView, SourcePlace, StepsView } from './view-model.ts';
@@ -46,6 +47,8 @@ export type SystemRequest =
   | { readonly type: 'showSystem'; readonly origin: Origin; readonly isRestore?: true }
   | { readonly type: 'applyFix'; readonly fix: Located<Fix> }
   | { readonly type: 'simulate'; readonly system: string; readonly failure: ConcreteFailure; readonly row: string | null }
+  /** Runs the latest replay again with one more fault. */
+  | { readonly type: 'addFault'; readonly fault: ReplayFault }
   | { readonly type: 'saveScenario' };
 
 /** A message without its version, which {@link fromPanel} adds. */

@@ -133,7 +133,8 @@ class RunStory {
     if (isDown(component)) return { tone: 'stops', text: 'down' };
     if (paused.includes(component)) return { tone: 'pause', text: time === 0 ? 'starts' : 'pauses' };
     const strip = this.strips.find((each) => isService && each.shows === 'service' && each.name === name);
-    if (strip?.outages.some(({ from, to }) => from <= time && (time < to || to >= shown.end))) return { tone: 'stops', text: 'down' };
+    if (strip?.outages.some(({ from, to }) => from <= time && (time < to || to >= shown.end)))
+      return { tone: 'stops', text: shown.course ? 'down (requests pile up)' : 'down' };
     if (kind === 'group') return nodesStatus(nodes, frame.nodes);
     const left = nodes.filter((node) => frame.nodes.get(node) !== 'down').length;
     const isAffected = nodes.some((node) => frame.nodes.has(node));
@@ -153,7 +154,7 @@ class RunStory {
       const said = (one: string, several: string): string => clauseOf(names, !failed && nodes.length > 3 ? several : one, several);
       if (failed?.fault?.kind === 'corruption')
         return [{ time: toNs(fromMs), tone: 'stops', text: `the data of \`${failed.fault.name}\` is corrupted` }];
-      const words = onsetWords[kind];
+      const words = kind === 'outage' || same.every((band) => band.nodes.length === 1) ? onsetWords[kind] : undefined;
       const onset: Step = { time: toNs(fromMs), tone: 'stops', text: words ? said(...words) : `a fault begins: ${label}` };
       const repair: Step = { time: toNs(toMs), tone: 'ok', text: words ? said('recovers', 'recover') : `the fault ends: ${label}` };
       return repair.time < shown.end ? [onset, repair] : [onset];
@@ -232,6 +233,8 @@ const onsetWords: Readonly<Partial<Record<BandKind, readonly [one: string, sever
   outage: ['fails', 'fail'],
   byzantine: ['turns Byzantine', 'turn Byzantine'],
   pause: ['freezes', 'freeze'],
+  slow: ['slows down', 'slow down'],
+  omission: ['loses messages', 'lose messages'],
 };
 
 function toNs(ms: number): number {

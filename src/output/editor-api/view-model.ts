@@ -1,6 +1,7 @@
 // The panel's view model: plain JSON-serializable data with no references into the rest of dsys. Tables are stored as
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
+import type { FaultKind } from '../../base/replay.ts';
 import type { SentencePart } from '../../execution/simulator/cause/cause.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { BandKind } from '../../language/model/builtins/fault-actions.ts';
@@ -112,6 +113,13 @@ export interface PlaybackView {
   readonly subject: number;
   /** Where each service and deployment is declared, by component. */
   readonly places: readonly (SourcePlace | null)[];
+}
+
+/** The faults that a user can add to a replay. */
+export interface FurtherFaults {
+  /** The time of the run, in ns, from which the faults of the replay count. */
+  readonly start: number;
+  readonly offers: readonly { readonly label: string; readonly fault: FaultKind }[];
 }
 
 /** The event log, with one row per event in order of time. */
@@ -264,6 +272,7 @@ export interface RunView {
   /** Under `vary`, the results for all values. The rest of the view is about `variant` alone. */
   readonly sweep?: RunSummary | undefined;
   readonly playback?: PlaybackView | undefined;
+  readonly further?: FurtherFaults | undefined;
   readonly handlers: readonly HandlerView[];
   readonly messageTypes: readonly string[];
   readonly eventKinds: readonly string[];

@@ -20,6 +20,7 @@ export interface PlayerOptions {
   /** What to show directly above the diagram. */
   readonly controls?: readonly HTMLElement[];
   readonly links?: readonly HTMLElement[];
+  readonly footer?: readonly HTMLElement[];
 }
 
 export class Player {
@@ -32,7 +33,7 @@ export class Player {
   private shown: { readonly layout: Layout; readonly story: Story } | undefined;
   private drawn: number | undefined;
 
-  constructor({ whole, focus, onFocus, actionOf, isEditable, controls = [], links = [] }: PlayerOptions) {
+  constructor({ whole, focus, onFocus, actionOf, isEditable, controls = [], links = [], footer = [] }: PlayerOptions) {
     this.isEditable = isEditable;
     this.canvas = new Canvas(actionOf, isEditable);
     const choices = [{ id: null, name: 'the whole system' }, ...whole.boxes.filter(({ isService }) => isService)];
@@ -44,7 +45,7 @@ export class Player {
     const choice = h('label', { hidden: choices.length < 3 && focus === null }, 'Focus on ', chooser);
     const tools = h('p', { class: 'diagram-tools' }, ...this.canvas.tools, choice, this.folded, ...links);
     const telling = h('div', { class: 'telling' }, this.steps, this.clock.element);
-    const drawing = h('div', { class: 'drawing' }, ...controls, this.canvas.element, tools);
+    const drawing = h('div', { class: 'drawing' }, ...controls, this.canvas.element, tools, ...footer);
     this.element = h('div', { class: 'player' }, telling, drawing);
   }
 

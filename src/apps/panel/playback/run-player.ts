@@ -1,16 +1,22 @@
+import type { ReplayFault } from '../../../base/replay.ts';
 import { focusedOn, openingFocus } from '../../../output/diagram/diagram.ts';
 import type { ClickTarget } from '../../../output/diagram/shapes.ts';
-import type { PlaybackView, SourcePlace } from '../../../output/editor-api/view-model.ts';
-import { button } from '../shared/dom.ts';
+import type { FurtherFaults, PlaybackView, SourcePlace } from '../../../output/editor-api/view-model.ts';
+import { button, h } from '../shared/dom.ts';
 import { Player } from './player.ts';
 
 interface Actions {
   readonly reveal: (place: SourcePlace) => void;
   readonly goTo: (timeMs: number) => void;
+  readonly addFault: (fault: ReplayFault) => void;
 }
 
 /** The diagram of a run. A click on a box goes to its line. */
-export function runPlayer({ diagram, story, subject, places }: PlaybackView, { reveal, goTo }: Actions): HTMLElement {
+export function runPlayer(
+  { diagram, story, subject, places }: PlaybackView,
+  further: FurtherFaults | undefined,
+  { reveal, goTo, addFault }: Actions,
+): HTMLElement {
   const components = new Map(diagram.boxes.map(({ id, component }) => [id, component]));
   const actionOf = ({ box = '' }: ClickTarget): (() => void) | null => {
     const place = places[components.get(box) ?? -1];
@@ -19,7 +25,23 @@ export function runPlayer({ diagram, story, subject, places }: PlaybackView, { r
   const focus = openingFocus(diagram, subject);
   const onFocus = (box: string | null): void => player.show(focusedOn(diagram, box), story);
   const links = [button({ class: 'link', onclick: () => goTo(player.clock.time / 1e6) }, 'Messages at this time')];
-  const player: Player = new Player({ whole: diagram, focus, onFocus, actionOf, isEditable: false, links });
+  const footer = further?.offers.length ? [faultChooser(further, () => player.clock.time, addFault)] : [];
+  const player: Player = new Player({ whole: diagram, focus, onFocus, actionOf, isEditable: false, links, footer });
   onFocus(focus);
   return player.element;
+}
+
+/** A time before the first fault counts as the time of that fault. */
+function faultChooser({ start, offers }: FurtherFaults, timeNow: () => number, addFault: Actions['addFault']): HTMLElement {
+  const chooser = h('select', {}, ...offers.map(({ label }) => h('option', {}, label)));
+  const onclick = (): void => {
+    const offer = offers[chooser.selectedIndex];
+    if (offer) addFault({ ...offer.fault, at: Math.max(0, 1e6 * Math.ceil((timeNow() - start) / 1e6)), lasts: null });
+  };
+  return h(
+    'p',
+    { class: 'diagram-tools' },
+    h('label', {}, 'Also fail ', chooser, ' at this time'),
+    button({ class: 'action', onclick }, 'Run with it'),
+  );
 }
