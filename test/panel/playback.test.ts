@@ -110,6 +110,10 @@ describe.runIf(await findChromium())('in a browser', { timeout: 180_000 }, () =>
     await page.getByLabel('Focus on').selectOption('the whole system');
     await box('Basket').waitFor();
     await expectTidy();
+    await page.setViewportSize({ ...screen, width: 460 });
+    await page.waitForFunction("document.querySelector('.diagram svg').clientWidth < 430");
+    await expectTidy();
+    await page.setViewportSize(screen);
   });
 
   test('the first screen of a replay has the steps and the missed goal, and it plays by keyboard', async () => {

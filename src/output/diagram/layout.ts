@@ -38,11 +38,17 @@ export interface Layout {
 export const sizes = { column: 548, padding: 8, line: 16, dot: 14, baseline: 18, stake: 78 } as const;
 
 const [gutter, channel, regionGap, regionEdge, maxDots, maxAcross] = [22, 20, 8, 6, 6, 3];
+const leastRegion = 168;
 
-/** @param isBrief whether statuses give no reasons, and so need fewer lines. */
-export function layoutOf(diagram: Diagram, isBrief = false): Layout {
+/**
+ * @param isBrief whether statuses give no reasons, and so need fewer lines.
+ * @param room the width that the page has for it. A diagram that needs more scrolls sideways.
+ */
+export function layoutOf(diagram: Diagram, isBrief = false, room: number = sizes.column): Layout {
   const depthOf = depthsOf(diagram);
   const regions = [...new Set(diagram.boxes.map(({ place }) => place))].filter((place) => place >= 0).sort((a, b) => a - b);
+  const across = regions.length === 4 ? 2 : Math.min(maxAcross, regions.length);
+  const column = Math.min(sizes.column, Math.max(room, leastRegion * Math.max(2, across)));
   // A frame around a single region would separate it from its needs, so its boxes name it instead.
   const unframed = (box: Box): Box => ({
     ...box,
@@ -67,12 +73,12 @@ export function layoutOf(diagram: Diagram, isBrief = false): Layout {
   const addTiers = (unplaced: readonly Box[]): void => {
     for (const tier of groupBy(unplaced, depthOf).values()) {
       const plain = tier.filter(({ stake }) => !stake);
-      for (const row of chunked(plain, maxAcross)) addRow(spread(row));
-      for (const box of tier) if (box.stake) addRow([{ box, x: gutter, width: sizes.column - gutter - regionEdge }]);
+      for (const row of chunked(plain, column < leastRegion * maxAcross ? 2 : maxAcross)) addRow(spread(row, column));
+      for (const box of tier) if (box.stake) addRow([{ box, x: gutter, width: column - gutter - regionEdge }]);
     }
   };
   const addRegions = (band: readonly number[], across: number): void => {
-    const width = (sizes.column - 2 - (across - 1) * regionGap) / across;
+    const width = (column - 2 - (across - 1) * regionGap) / across;
     const leftOf = (place: number): number => 1 + band.indexOf(place) * (width + regionGap);
     const top = y;
     const titled = band.map((domain) => {
@@ -91,10 +97,9 @@ export function layoutOf(diagram: Diagram, isBrief = false): Layout {
   const outgoing = groupBy(diagram.arrows, ({ from }) => from);
   for (const id of below) for (const { to } of outgoing.get(id) ?? []) below.add(to);
   addTiers(byDepth.filter(({ id }) => !below.has(id)));
-  const across = regions.length === 4 ? 2 : Math.min(maxAcross, regions.length);
   if (across > 1) for (const band of chunked(regions, across)) addRegions(band, across);
   addTiers(byDepth.filter(({ id, place }) => place < 0 && below.has(id)));
-  return { diagram, width: sizes.column, height: y, boxes, arrows: routesOf(diagram.arrows, rows), places };
+  return { diagram, width: column, height: y, boxes, arrows: routesOf(diagram.arrows, rows), places };
 }
 
 /** A box with its horizontal position. */
@@ -142,9 +147,9 @@ function paired(boxes: readonly Box[]): Box[][] {
   return rows.map((row) => row.sort((a, b) => a.place - b.place));
 }
 
-function spread(row: readonly Box[]): Slot[] {
-  const width = Math.min(240, (sizes.column - gutter - regionEdge - (row.length - 1) * gutter) / row.length);
-  const left = Math.max(gutter, (sizes.column - row.length * (width + gutter) + gutter) / 2);
+function spread(row: readonly Box[], column: number): Slot[] {
+  const width = Math.min(240, (column - gutter - regionEdge - (row.length - 1) * gutter) / row.length);
+  const left = Math.max(gutter, (column - row.length * (width + gutter) + gutter) / 2);
   return row.map((box, at) => ({ box, x: left + at * (width + gutter), width }));
 }
 

@@ -31,7 +31,7 @@ export default async function playback(workbench) {
   await panel.getByRole('button', { name: /^orders_dr.*has taken over/ }).waitFor();
   await panel.getByLabel('Also fail').selectOption('zone west');
   await panel.getByRole('button', { name: 'Run with it' }).click();
-  await step(/3:30.*zone west fails/).waitFor();
+  await step(/3:31.*zone west fails/).waitFor();
   assert.equal(await panel.getByText('Predicted:').count(), 0);
   await workbench.theme('Default Dark Modern', 'vs-dark');
   await workbench.picture('playback-dark');
@@ -39,7 +39,7 @@ export default async function playback(workbench) {
   await workbench.theme('Default Light Modern', 'vs');
 
   await panel.getByRole('button', { name: 'Save the scenario' }).click();
-  await page.locator('.view-line', { hasText: /at\s210s\soutage\(west\)/ }).waitFor();
+  await page.locator('.view-line', { hasText: /at\s211s\soutage\(west\)/ }).waitFor();
   await workbench.tab('drill.dsys').click();
   await workbench.command('File: Revert File');
 }

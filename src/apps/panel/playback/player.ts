@@ -3,7 +3,7 @@
 import { toneSigns } from '../../../base/tone.ts';
 import { counted } from '../../../base/units.ts';
 import type { Diagram } from '../../../output/diagram/diagram.ts';
-import { type Layout, layoutOf } from '../../../output/diagram/layout.ts';
+import { type Layout, layoutOf, sizes } from '../../../output/diagram/layout.ts';
 import { clockText, frameAt, momentsOf, type Status, type Story } from '../../../output/diagram/story.ts';
 import { button, h, rich } from '../shared/dom.ts';
 import { type ActionOf, Canvas } from './canvas.ts';
@@ -32,6 +32,7 @@ export class Player {
   private readonly folded = h('span', { class: 'note' });
   private shown: { readonly layout: Layout; readonly story: Story } | undefined;
   private drawn: number | undefined;
+  private room: number = sizes.column;
 
   constructor({ whole, focus, onFocus, actionOf, isEditable, controls = [], links = [], footer = [] }: PlayerOptions) {
     this.isEditable = isEditable;
@@ -47,11 +48,25 @@ export class Player {
     const telling = h('div', { class: 'telling' }, this.steps, this.clock.element);
     const drawing = h('div', { class: 'drawing' }, ...controls, this.canvas.element, tools, ...footer);
     this.element = h('div', { class: 'player' }, telling, drawing);
+    new ResizeObserver(() => this.fit()).observe(this.element);
+  }
+
+  /** A narrow panel gets narrower boxes rather than smaller text. */
+  private fit(): void {
+    const { shown, drawn } = this;
+    const room = Math.min(sizes.column, this.element.clientWidth - 1);
+    if (room <= 0 || room === this.room || shown === undefined || drawn === undefined) return;
+    this.room = room;
+    this.shown = { ...shown, layout: layoutOf(shown.layout.diagram, !this.isEditable, room) };
+    this.canvas.draw(this.shown.layout, frameAt(shown.story, drawn));
   }
 
   /** It opens at the first violation of safety, or else at the first step. */
   show(diagram: Diagram, story: Story): void {
-    this.shown = { layout: this.shown?.layout.diagram === diagram ? this.shown.layout : layoutOf(diagram, !this.isEditable), story };
+    this.shown = {
+      layout: this.shown?.layout.diagram === diagram ? this.shown.layout : layoutOf(diagram, !this.isEditable, this.room),
+      story,
+    };
     this.drawn = undefined;
     this.folded.textContent = diagram.omitted === 0 ? '' : `${counted(diagram.omitted, 'more part')} folded`;
     const item = (time: number, when: string, { tone, text }: Status, look: string): HTMLElement => {

@@ -31,17 +31,19 @@ export function runPlayer(
   return player.element;
 }
 
-/** A time before the first fault counts as the time of that fault. */
+/** The fault comes just after the slider's time, so that what the diagram shows still happens, but never before the first fault. */
 function faultChooser({ start, offers }: FurtherFaults, timeNow: () => number, addFault: Actions['addFault']): HTMLElement {
   const chooser = h('select', {}, ...offers.map(({ label }) => h('option', {}, label)));
   const onclick = (): void => {
     const offer = offers[chooser.selectedIndex];
-    if (offer) addFault({ ...offer.fault, at: Math.max(0, 1e6 * Math.ceil((timeNow() - start) / 1e6)), lasts: null });
+    const elapsed = timeNow() - start;
+    const unit = elapsed < 10e9 ? 1e7 : 1e9;
+    if (offer) addFault({ ...offer.fault, at: Math.max(0, unit * (Math.floor(elapsed / unit) + 1)), lasts: null });
   };
   return h(
     'p',
     { class: 'diagram-tools' },
-    h('label', {}, 'Also fail ', chooser, ' at this time'),
+    h('label', {}, 'Also fail ', chooser, ' after this time'),
     button({ class: 'action', onclick }, 'Run with it'),
   );
 }
