@@ -90,7 +90,7 @@ class RunStory {
     const { shown, graph, faults } = this;
     const { actions = [], phases = [] } = shown.course ?? {};
     const changes = [
-      ...faults.flatMap(({ from, to }) => [from, to ?? 0]),
+      ...this.bands.flatMap(({ fromMs, toMs }) => [toNs(fromMs), toNs(toMs)]),
       ...actions.flatMap(({ start, end }) => [start, end]),
       ...phases.map(({ from }) => from),
       ...this.strips.flatMap(({ outages }) => outages.flatMap(({ from, to }) => [from, to])),
@@ -114,13 +114,15 @@ class RunStory {
   private momentAt(time: number): Moment {
     const frame = frameAt({ tracks: {}, faults: this.faults }, time);
     const phase = this.shown.course?.phases.findLast(({ from }) => from <= time);
-    if (phase) return { time, frame, isDown: (each) => phase.down.includes(each), paused: phase.paused };
+    if (phase) return { time, frame, isDown: (each) => phase.down.includes(each), paused: phase.paused, isOpen: false };
     const nodes = [...frame.nodes].flatMap(([node, kind]) => (kind === 'down' ? node : []));
     const outage = new Outage(this.graph, { nodes, domains: [...frame.domains] });
-    return { time, frame, isDown: (each) => !outage.isUp(each), paused: [] };
+    const isActive = ({ fromMs, toMs }: BandView): boolean => toNs(fromMs) <= time && (time < toNs(toMs) || toNs(toMs) >= this.shown.end);
+    const isOpen = this.bands.some((band) => band.kind === 'partition' && isActive(band));
+    return { time, frame, isDown: (each) => !outage.isUp(each), paused: [], isOpen };
   }
 
-  private statusOf({ id, name, component, nodes, isService }: Box, { time, frame, isDown, paused }: Moment): Status {
+  private statusOf({ id, name, component, nodes, isService }: Box, { time, frame, isDown, paused, isOpen }: Moment): Status {
     const { graph, shown } = this;
     const ofCopy = copyStatus(id, shown.course?.actions ?? [], time);
     if (ofCopy) return ofCopy;
@@ -135,6 +137,7 @@ class RunStory {
     const strip = this.strips.find((each) => isService && each.shows === 'service' && each.name === name);
     if (strip?.outages.some(({ from, to }) => from <= time && (time < to || to >= shown.end)))
       return { tone: 'stops', text: shown.course ? 'down (requests pile up)' : 'down' };
+    if (isOpen) return { tone: 'unknown', text: 'not measured' };
     if (kind === 'group') return nodesStatus(nodes, frame.nodes);
     const left = nodes.filter((node) => frame.nodes.get(node) !== 'down').length;
     const isAffected = nodes.some((node) => frame.nodes.has(node));
@@ -167,7 +170,7 @@ class RunStory {
     const isOut = (status: Status | undefined): boolean => status?.tone === 'stops' || status?.tone === 'pause';
     const turns = (services.length > 0 ? services : boxes).flatMap(({ id, name, isService }) =>
       (tracks[id] ?? []).flatMap((change, at, track) => {
-        const isTurn = at > 0 && change.tone !== 'unsafe' && isOut(change) !== isOut(track[at - 1]);
+        const isTurn = at > 0 && change.tone !== 'unsafe' && change.tone !== 'unknown' && isOut(change) !== isOut(track[at - 1]);
         return isTurn ? { time: change.time, stops: isOut(change), name: isService ? name : `\`${name}\`` } : [];
       }),
     );
@@ -226,6 +229,8 @@ interface Moment {
   readonly frame: Frame;
   readonly isDown: (component: number) => boolean;
   readonly paused: readonly number[];
+  /** Whether links are cut, and the run doesn't follow what that does. */
+  readonly isOpen: boolean;
 }
 
 const onsetWords: Readonly<Partial<Record<BandKind, readonly [one: string, several: string]>>> = {
