@@ -125,7 +125,9 @@ class RunStory {
   private statusOf({ id, name, component, nodes, isService }: Box, { time, frame, isDown, paused, isOpen }: Moment): Status {
     const { graph, shown } = this;
     const ofCopy = copyStatus(id, shown.course?.actions ?? [], time);
-    if (ofCopy) return ofCopy;
+    // A later fault can take a standby away after it has taken over.
+    const isLost = isDown(component) && graph.copies?.some((copy) => copy.kind === 'standby' && copy.component === component);
+    if (ofCopy && !isLost) return ofCopy;
     const backup = graph.copies?.find((copy) => copy.kind === 'backup' && boxOfCopy(copy) === id);
     if (backup?.kind === 'backup') return hasWorkingSite(backup.sites, [...frame.domains]) ? up : { tone: 'stops', text: 'down' };
     if (component < 0) return nodesStatus(nodes, frame.nodes);
@@ -205,6 +207,7 @@ class RunStory {
       const limited = limits.find((each) => each.span.uri === span.uri && each.span.start === span.start);
       const { held = passed, measured = null } = shown.expectations[limited?.at ?? -1] ?? {};
       if (isNote) return [];
+      if (notChecked && !passed && measured === null) return { tone: 'unknown', text: `\`${text}\` is not checked` };
       if (!limited || measured === null || held !== passed) return passed ? [] : { tone: 'stops', text: `\`${text}\` fails` };
       const { metric, limit } = limited;
       if (notChecked && held) return { tone: 'unknown', text: `\`${text}\` is not checked` };

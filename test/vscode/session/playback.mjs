@@ -31,7 +31,10 @@ export default async function playback(workbench) {
   await panel.getByRole('button', { name: /^orders_dr.*has taken over/ }).waitFor();
   await panel.getByLabel('Also fail').selectOption('zone west');
   await panel.getByRole('button', { name: 'Run with it' }).click();
-  await step(/3:31.*zone west fails/).waitFor();
+  await step(/3:31.*zone west fails/)
+    .getByRole('button')
+    .click();
+  await panel.getByRole('button', { name: /^orders_dr.*: down/ }).waitFor();
   assert.equal(await panel.getByText('Predicted:').count(), 0);
   await workbench.theme('Default Dark Modern', 'vs-dark');
   await workbench.picture('playback-dark');
