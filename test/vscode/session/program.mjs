@@ -40,7 +40,7 @@ export default async function program(workbench) {
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'relay.js' }).click();
     const panel = await workbench.webview();
     await panel.locator('.badge.failed').waitFor();
-    assert.match(await panel.locator('h1').textContent(), /relay\.js:5: Error: nobody to ask/);
+    assert.match(await panel.locator('h1').textContent(), /relay\.js:6: Error: nobody to ask/);
     await workbench.picture('program');
     await panel.locator('summary', { hasText: 'Topology, state and events' }).click();
     await panel.locator('.event-log').scrollIntoViewIfNeeded();
