@@ -180,6 +180,8 @@ const layers: Record<string, readonly string[]> = {
     'src/base',
   ],
   'src/output/editor-api': [
+    'src/output/diagram',
+    'src/analysis/wording',
     'src/output/editor-api',
     'src/analysis/overview',
     'src/analysis/services',
@@ -495,6 +497,12 @@ describe('one engine decides what faults do', () => {
   it('and only the explanations of requirements use words', () => {
     expect(matching(['src/analysis/assess'], /wording\//).filter((file) => !/\/(questions|requirements)\//.test(file))).toEqual([]);
   });
+});
+
+it('the player of the diagram gets plain data, and imports nothing of the engine', () => {
+  const reached = new Set(sources('src/apps/panel/playback'));
+  for (const file of reached) for (const target of importsOf(file)) if (/^src.(apps|output.diagram)/.test(target)) reached.add(target);
+  expect([...reached].flatMap(importsOf).filter((target) => /^src.(analysis|execution|pipeline)/.test(target))).toEqual([]);
 });
 
 describe('a run is a function of its seed', () => {

@@ -27,7 +27,7 @@ import type { ServiceVerdict } from '../checks/services/service-verdict.ts';
 import { pauseSignatures, unknownPauses } from '../facts/pause-times.ts';
 import { componentAt, leavesOf } from '../services/graph.ts';
 import { Outage } from '../services/what-if.ts';
-import type { AssessedOutage } from '../services/what-if-map.ts';
+import type { AssessedOutage, GoalFigure } from '../services/what-if-map.ts';
 import { type MapRow, maxColumns, type Pauses, uncheckedRule, type WhatIfMap } from '../services/what-if-map.ts';
 import type { CheckResults, Problem } from './cells.ts';
 import { Cells } from './cells.ts';
@@ -94,6 +94,12 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
     elsewhere: columns.length > 0 ? 'in no zone' : 'nodes',
     weights: new Set(weights).size > 1 ? weights : [],
     hasByzantine,
+    compromised: Object.fromEntries(
+      system.faultModels.map(({ name, budgets }) => [
+        name,
+        budgets.flatMap((budget) => (budget.kind === 'byzantine' ? (budget.whole?.zones ?? []) : [])),
+      ]),
+    ),
     alreadyDown: [],
     unplaced: { zone: [...system.nodes.keys()].filter((node) => isUnplaced(system, node)) },
   };
@@ -166,7 +172,9 @@ function goalAfter(engine: Engine, checked: ServiceVerdict, { model }: FaultCase
   const { slowest, missesTime, missesData, gaps } = recovery;
   const copies = slowest.steps.flatMap((step) => (step.kind === 'copy' ? step.copy.name : []));
   const rto = survives?.rto ?? unmet?.goal ?? null;
-  if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal)) return [{ verdict: 'breaks', rto, copies }];
+  const figures = figuresOf(recovery, rto);
+  if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal))
+    return [{ verdict: 'breaks', rto, copies, figures }];
   const nodes = model.budgets.flatMap((budget) => ('nodes' in budget ? (budget.nodes ?? []) : []));
   const outage = new Outage(engine.graph, {
     nodes,
@@ -175,7 +183,18 @@ function goalAfter(engine: Engine, checked: ServiceVerdict, { model }: FaultCase
   if (gaps.length > 0 || (hasOpenGoal(checked, model.name) && !outage.holds(uncheckedGoal(engine, service).holdsIf)))
     return [{ verdict: 'open', rto, copies }];
   if (isOnlyAcceptedLoss(recovery)) return [{ verdict: 'accepted', rto, copies }];
-  return survives ? [{ verdict: 'holds', rto, copies }] : [];
+  return survives ? [{ verdict: 'holds', rto, copies, figures }] : [];
+}
+
+/** A loss that a protocol causes has no size, and so no figure. */
+function figuresOf({ goal, slowest, losses, missesTime, missesData }: Recovery, rto: number | null): GoalFigure[] {
+  const amounts = losses.flatMap(({ amount, isAccepted }) => (typeof amount === 'number' && !isAccepted ? amount : []));
+  const figure = (kind: GoalFigure['kind'], value: number, limit: number | null, isMissed: boolean): GoalFigure[] =>
+    limit === null || value > limit !== isMissed ? [] : [{ kind, value: value === Infinity ? 'unbounded' : value, limit, isMissed }];
+  return [
+    ...figure('downtime', slowest.time, rto, missesTime || (goal === null && slowest.time > (rto ?? Infinity))),
+    ...figure('lost_data', Math.max(0, ...amounts), goal?.rpo ?? null, missesData),
+  ];
 }
 
 function namesOf(problems: readonly Problem[]): OutcomeName[] {

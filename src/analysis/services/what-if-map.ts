@@ -20,6 +20,8 @@ export interface WhatIfMap {
   readonly weights: readonly number[];
   /** Whether a fault model allows Byzantine nodes. Only then do the rows have `byzantineRules`. */
   readonly hasByzantine: boolean;
+  /** By fault model, the domains that turn Byzantine as a whole. */
+  readonly compromised?: Readonly<Record<string, readonly number[]>>;
   /** Nodes that are known to be down, whatever else fails. */
   readonly alreadyDown: readonly number[];
   /** For each kind of failure domain, the nodes that may be in any one of them. */
@@ -62,10 +64,19 @@ export interface AssessedOutage {
     readonly verdict: 'holds' | 'accepted' | 'open' | 'breaks';
     readonly rto: number | null;
     readonly copies: readonly string[];
+    readonly figures?: readonly GoalFigure[];
   };
   /** The other outcomes that start in this row: those of open violations, and those that are accepted or only risked. */
   readonly unsafe: readonly OutcomeName[];
   readonly risks: readonly OutcomeName[];
+}
+
+/** How long a service is down, or how many ns of writes it loses, and the goal for that. `unbounded` is for good, or all. */
+export interface GoalFigure {
+  readonly kind: 'downtime' | 'lost_data';
+  readonly value: number | 'unbounded';
+  readonly limit: number;
+  readonly isMissed: boolean;
 }
 
 /** A requirement, bracketed by two conditions on the nodes that are up. If only the second is met, it was not checked. */

@@ -1,10 +1,13 @@
 // The panel's view model: plain JSON-serializable data with no references into the rest of dsys. Tables are stored as
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
+import type { FaultKind } from '../../base/replay.ts';
 import type { SentencePart } from '../../execution/simulator/cause/cause.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { BandKind } from '../../language/model/builtins/fault-actions.ts';
 import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts';
+import type { Diagram } from '../diagram/diagram.ts';
+import type { Story } from '../diagram/story.ts';
 
 /** Increment this when a change would make an older panel misread newer data. */
 export const viewVersion = 1;
@@ -98,6 +101,25 @@ export interface BandView {
   readonly fromMs: number;
   readonly toMs: number;
   readonly nodes: readonly number[];
+  /** The zone or domain of an outage. */
+  readonly domain?: string;
+}
+
+/** The diagram of a run, and what happens on it. Its times are in ns. */
+export interface PlaybackView {
+  readonly diagram: Diagram;
+  readonly story: Story;
+  /** The component that the scenario is about. */
+  readonly subject: number;
+  /** Where each service and deployment is declared, by component. */
+  readonly places: readonly (SourcePlace | null)[];
+}
+
+/** The faults that a user can add to a replay. */
+export interface FurtherFaults {
+  /** The time of the run, in ns, from which the faults of the replay count. */
+  readonly start: number;
+  readonly offers: readonly { readonly label: string; readonly fault: FaultKind }[];
 }
 
 /** The event log, with one row per event in order of time. */
@@ -249,6 +271,8 @@ export interface RunView {
   readonly summaryPlaces?: readonly (SourcePlace | null)[];
   /** Under `vary`, the results for all values. The rest of the view is about `variant` alone. */
   readonly sweep?: RunSummary | undefined;
+  readonly playback?: PlaybackView | undefined;
+  readonly further?: FurtherFaults | undefined;
   readonly handlers: readonly HandlerView[];
   readonly messageTypes: readonly string[];
   readonly eventKinds: readonly string[];
