@@ -3,25 +3,12 @@ import { levelNames } from '../../execution/history/transactions/model.ts';
 import { defaultSteps } from '../../execution/prover/result.ts';
 import { type Criterion, criteria } from '../../language/model/builtins/criteria.ts';
 import { type ExportFormat, exportFormats } from '../../output/report/exports/formats.ts';
-import { defaultLimits, shrinkRunsDefault, thorough } from '../../pipeline/api.ts';
-import { searchRunsDefault } from '../../pipeline/search.ts';
+import { thorough } from '../../pipeline/api.ts';
 import { toolVersion } from '../api/installation.ts';
 import { maxSeed } from '../api/max-seed.ts';
 import type { ImportFormat } from './commands/import.ts';
 import { afterHelp, commandsByTask, helpStyle, introduction, maxHelpWidth, showHelpAfterError } from './help.ts';
-import {
-  formatAndFile,
-  fraction,
-  integer,
-  positive,
-  rate,
-  readShares,
-  schedule,
-  scheduleHelp,
-  shard,
-  time,
-  twoNames,
-} from './option-values.ts';
+import { formatAndFile, fraction, integer, positive, rate, readShares, shard, time, twoNames } from './option-values.ts';
 import type { AuditOptions } from './options.ts';
 import {
   type AnalyzeOptions,
@@ -29,7 +16,6 @@ import {
   commentHosts,
   type DesignOptions,
   type DiffOptions,
-  type DocumentFormat,
   diffDocumentFormats,
   documentFormats,
   type ExploreOptions,
@@ -49,6 +35,19 @@ import {
   type WorkerOptions,
 } from './options.ts';
 import { auditCommand, withRepository } from './repository/options.ts';
+import {
+  collect,
+  coloured,
+  fromInput,
+  memoryHelp,
+  reported,
+  seeded,
+  settable,
+  shrinking,
+  waitHelp,
+  watched,
+  withStrict,
+} from './shared-options.ts';
 import { templates } from './templates.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -428,76 +427,3 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       .action(async () => (await import('./commands/lsp.ts')).lsp());
   },
 };
-
-/** Options of every command that reports findings or runs. */
-function reported(command: Command, formats: readonly DocumentFormat[] = documentFormats): Command {
-  const reportChoice = formatAndFile(formats, 'sarif=dsys.sarif');
-  return coloured(
-    withStrict(
-      command
-        .addOption(new Option('--format <format>', 'output format').choices(['text', ...formats]).default('text'))
-        .option('--report <format=file>', 'also write a report to a file, such as sarif=dsys.sarif (repeatable)', reportChoice, []),
-    )
-      .option('--verbose', 'also show hints, and what each deployment survives', false)
-      .option('--quiet', 'show only errors and failures', false),
-  );
-}
-
-function withStrict(command: Command): Command {
-  return command
-    .option('--strict', 'fail on anything not checked, and on unaccepted risks')
-    .option('--no-strict', 'turn off --strict, even if dsys.json sets it');
-}
-
-function watched(command: Command): Command {
-  return command.option('-w, --watch', 'run again whenever a file changes', false);
-}
-
-/** Options of every command that reads specifications. */
-function collect(text: string, before: readonly string[]): string[] {
-  return [...before, text];
-}
-
-function settable(command: Command): Command {
-  return fromInput(command.option('--set <name=value>', 'give a const another value, such as n=7 (repeatable)', collect, []));
-}
-
-const waitHelp = 'wait this long, such as 10min, if the queue is unreachable or saved results are locked (default: fail at once)';
-const memoryHelp = `memory limit for the states of an exploration, in MB per worker (default: ${defaultLimits.statesMb})`;
-
-/** Adds `--stdin-filename`, and applies the defaults from `dsys.json`. */
-function fromInput(command: Command): Command {
-  command.hook('preAction', async () => (await import('../api/configuration.ts')).configure(command));
-  return command.option('--stdin-filename <name>', 'file that standard input stands for, if the path is - (default: stdin.dsys)');
-}
-
-function coloured(command: Command): Command {
-  return command.addOption(new Option('--color <when>', 'use colors').choices(['auto', 'always', 'never']).default('auto'));
-}
-
-/** The options of `run` and `test` that select the runs. */
-function seeded(command: Command): Command {
-  return settable(command)
-    .option('--program <[name=]file>', 'run this JavaScript file or WASI module as an external protocol (repeatable)', collect, [])
-    .option('--seed <n>', 'first seed (default: set by the scenario, or 1)', integer(0, maxSeed))
-    .option('--runs <n>', 'number of seeds (default: set by the scenario)', integer(1, maxSeed))
-    .option('--schedule <strategy>', scheduleHelp, schedule)
-    .option(
-      '--search <n>',
-      `runs with each search schedule after a scenario has passed (default: ${searchRunsDefault}; 0: none)`,
-      integer(0),
-    )
-    .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
-    .option('--queue <url>', 'run the seeds on the machines where `dsys worker` runs')
-    .option('--wait <time>', waitHelp, time);
-}
-
-/** The options of `run` and `test` that control the shrinking of failing runs. */
-function shrinking(command: Command): Command {
-  // `--no-shrink` must come second: on its own it would switch `shrink` on by default.
-  return command
-    .optionsGroup('Shrinking:')
-    .option('--shrink', 'look for the smallest failing run, even if a property breaks as expected')
-    .option('--no-shrink', "don't look for the smallest failing run")
-    .option('--shrink-runs <n>', `limit for shrinking, in full-length runs per scenario (default: ${shrinkRunsDefault})`, integer(1));
-}
