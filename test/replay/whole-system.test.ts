@@ -178,3 +178,15 @@ test('`lost_data` leaves out the losses that the file accepts, and names them', 
     scenario Loss under Zone (duration: 20s, seeds: 1) { at 5s outage(a)  expect lost_data(Shop) <= 1min } }`);
   expect(result!.verdicts[0]).toMatchObject({ passed: true, detail: expect.stringContaining('= 5s besides accepted losses of `cache`') });
 });
+
+test.each([
+  ['', Infinity],
+  [', for: 10s', 120],
+])('a second outage%s of the standby that has taken over loses %d s of writes', (lasts, lost) => {
+  const [result] = resultsIn(`system S { zone a, b  node db in a  node dr in b
+    standby dr of db (lag: 2min, failover: 3s)
+    service Shop { needs db }
+    scenario Both (duration: 1min, seeds: 1) { at 5s outage(a)  at 20s outage(b${lasts})  expect lost_data(Shop) <= 2min } }`);
+  expect(result!.passed).toBe(lost === 120);
+  expect(result!.verdicts[0]!.detail).toContain(lost === 120 ? '2min' : 'no copy of `db` is left');
+});

@@ -20,7 +20,10 @@ export function storesWithData({ scope, moved }: State, among: ReadonlySet<numbe
 /** @param isShaken whether the disaster reaches a deployment, so that its own protocol may lose writes. */
 export function lossesOfStore(system: System, damage: Damage, ending: Ending, store: number, isShaken: (host: number) => boolean): Loss[] {
   const { moved, incident } = ending.state;
-  const route = moved.get(store) ?? (incident.destroyed.has(store) ? survivingStandby(ending, store) : null);
+  const taken = moved.get(store);
+  // In a run, a later fault can destroy the standby that has taken over.
+  const isGone = taken ? !taken.restore && incident.destroyed.has(taken.host) : incident.destroyed.has(store);
+  const route = isGone ? survivingStandby(ending, store) : (taken ?? null);
   if (route === undefined) return [{ store, amount: Infinity }];
   const copied: Loss[] = route && route.loss > 0 ? [{ store, amount: route.loss, copies: copiesAlong(route) }] : [];
   const host = route?.host ?? store;
