@@ -21,7 +21,7 @@ export interface SystemRepair {
   readonly addedNodes: number;
   /** What the added nodes cost. Null unless each has a `cost`. */
   readonly addedCost: number | null;
-  /** The messages of the problems that remain with the changes or, without a repair, in the best version that was tried. */
+  /** The messages of the warnings that remain with the changes or, without a repair, of the errors that it couldn't remove. */
   readonly unmet: readonly string[];
   /** Goals that can each be met, but that no version has met together. */
   readonly conflict: readonly RepairGoal[];

@@ -135,3 +135,18 @@ describe('without a repair', () => {
     expect(repair).toMatchObject({ outcome: 'impossible', conflict: [], unmet: [expect.stringContaining('Web stops')] });
   });
 });
+
+describe('designs that need many changes', () => {
+  test('a shop with traffic gets its web tier, cache and database at once', () => {
+    expect(repaired(reported('naive-shop'))).toMatchObject({ outcome: 'repaired', addedNodes: 6 });
+  });
+
+  test('a standby is proposed although it only helps with a larger web tier', () => {
+    const { proposals, changes } = repaired(reported('no-standby').replace('web_us[4]', 'web_us[2]'));
+    expect([proposals, changes]).toMatchObject([[{ kind: 'standby' }], [{ title: 'Raise `web_us` from 2 to 4 nodes' }]]);
+  });
+
+  test('Postgres is not left with a single etcd node', () => {
+    expect(repaired(reported('one-zone').replace('etcd[3]', 'etcd')).text).toContain('etcd[3]   in [a, b, c]');
+  });
+});

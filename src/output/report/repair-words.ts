@@ -17,17 +17,24 @@ export function repairLines(repair: SystemRepair, isApplied: boolean): string[] 
     case 'sound':
       return unmet.length > 0 ? [`${name} has no errors, and no change removes its warnings.`] : [];
     case 'repaired':
-      return [`${isApplied ? `Repaired ${name} with` : `${name} can be repaired with`} ${sizeText(repair)}:`, ...steps];
+      return [
+        `${isApplied ? `Repaired ${name} with` : `${name} can be repaired with`} ${sizeText(repair)}:`,
+        ...steps,
+        ...(isApplied || unmet.length === 0 ? [] : ['These warnings remain:', ...remaining]),
+      ];
     case 'proposed':
       return [`${name} needs something that only you can confirm, so nothing was changed. This meets its goals:`, ...steps];
     case 'unfinished':
-      return [`The search for a repair of ${name} ran out of steps after ${trials} versions. In the closest one:`, ...remaining];
+      return [`The search for a repair of ${name} ran out of steps after ${trials} versions. It couldn't remove:`, ...remaining];
     case 'impossible':
       if (unmet.length === 0) return [`${name} can't be repaired until the errors in its declarations are fixed.`];
       if (conflict.length > 0)
-        return [`The goals of ${name} conflict: dsys can meet each, but not ${conflict.map(goalText).join(' together with ')}.`];
+        return [
+          `The goals of ${name} conflict: dsys can meet each, but found no version for ${conflict.map(goalText).join(' together with ')}.`,
+          ...remaining,
+        ];
       return [
-        `dsys found no safe change of placement, counts or settings that repairs ${name}. In the closest of ${counted(trials + 1, 'version')}:`,
+        `dsys found no safe change of placement, counts or settings that repairs ${name}. It tried ${counted(trials, 'version')}, and couldn't remove:`,
         ...remaining,
       ];
   }

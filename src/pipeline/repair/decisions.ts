@@ -119,7 +119,10 @@ function retryDecision(workload: string, written: Literal | undefined): Decision
   if (typeof written?.value !== 'number') return [];
   const { value, span } = written;
   const fewer = Array.from({ length: Math.min(value, values.near + values.far) }, (_, retries): Value => {
-    return { title: `Lower the \`retries\` of \`${workload}\` from ${value} to ${retries}`, edits: [{ span, text: String(retries) }] };
+    return {
+      title: `Lower the \`retries\` of \`${workload}\` from ${value} to ${retries}, so that callers see more errors`,
+      edits: [{ span, text: String(retries) }],
+    };
   });
   return [
     decision(

@@ -1,5 +1,5 @@
 import { priceOf } from '../../analysis/checks/fixes/prices.ts';
-import type { Severities } from '../../base/finding.ts';
+import type { Finding, Severities } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import type { Proposal, Repair, RepairChange, RepairGoal, SystemRepair } from '../../base/repair.ts';
 import type { Workspace } from '../../language/frontend/workspace.ts';
@@ -12,7 +12,7 @@ import { goalOf, priceWork, type Subject, type Trial, Trials, trialUri, type Ver
 
 /* Finds the smallest set of changes after which a file's systems meet all their goals. `README.md` has the design. */
 
-/** The versions of a system that are checked for its own decisions, and again for proposals. Large systems get fewer. */
+/** The versions of a system that are checked for its own decisions, and half as many for each proposal. Large systems get fewer. */
 const mostTrials = { versions: 400, nodes: 100_000, least: 40 };
 
 /** @param text the file as it is stored. Everything but the changes stays as it is. */
@@ -66,8 +66,9 @@ class SystemRepairer {
       return { text: best.isRisky() ? text : best.text, repair: yield* this.described(start.system, found, []) };
     const proposed = yield* this.propose(start, best);
     if (proposed) return { text, repair: proposed };
-    if (budget.left <= 0) return { text, repair: this.unchanged('unfinished', best.errors) };
-    return { text, repair: { ...this.unchanged('impossible', best.errors), conflict: conflictIn(found) } };
+    const left = remainingOf(start, best);
+    if (budget.left <= 0) return { text, repair: this.unchanged('unfinished', left) };
+    return { text, repair: { ...this.unchanged('impossible', left), conflict: conflictIn(found) } };
   }
 
   private *search(subject: Subject, start: Version, budget: Budget): Steps<Found> {
@@ -79,25 +80,27 @@ class SystemRepairer {
     return { trials, search, best };
   }
 
-  /** Of the copies, only the set that leaves the fewest errors is searched from. */
+  /** Of the copies, it searches from the set that leaves the fewest errors, and from the largest, which may need other changes to help. */
   private *propose(start: Version, closest: Version): Steps<SystemRepair | null> {
     const { text } = this.subject;
     const subjectOf = (addition: Addition): Subject => ({ ...this.subject, uri: this.proposedUri, text: addition.text });
     let copies: { readonly addition: Addition; readonly errors: number } | null = null;
-    for (const addition of uniqueBy(copyAdditions(text, start, closest), (each) => each.text)) {
+    const additions = uniqueBy(copyAdditions(text, start, closest), (each) => each.text);
+    for (const addition of additions) {
       const errors = versionOf(subjectOf(addition))?.errors.length ?? Infinity;
       this.trials++;
       yield;
       if (errors < (copies?.errors ?? start.errors.length)) copies = { addition, errors };
       if (errors === 0) break;
     }
-    const budget = budgetFor(start.system);
-    const [ofCopies, ofZones] = [copies ? [copies.addition] : [], zoneAdditions(text, start, closest)];
+    const [fullest] = additions.toSorted((a, b) => b.proposals.length - a.proposals.length);
+    const ofCopies = [...new Set([copies?.addition, fullest])].filter((each) => each !== undefined);
+    const ofZones = zoneAdditions(text, start, closest);
     // A standby without any lag is rarely to be had.
     const isRare = ofCopies.some(({ proposals }) => proposals.some((each) => each.kind === 'standby' && each.lag === 0));
     for (const addition of isRare ? [...ofZones, ...ofCopies] : [...ofCopies, ...ofZones]) {
-      const version = budget.left > 0 ? versionOf(subjectOf(addition)) : null;
-      const found = version && (yield* this.search(subjectOf(addition), version, budget));
+      const version = versionOf(subjectOf(addition));
+      const found = version && (yield* this.search(subjectOf(addition), version, { left: budgetFor(start.system).left / 2 }));
       if (found?.best.errors.length === 0) return yield* this.described(start.system, found, addition.proposals);
     }
     return null;
@@ -123,6 +126,14 @@ class SystemRepairer {
     const unmet = problems.map(({ message }) => message);
     return { system: subject.name, outcome, changes: [], proposals: [], addedNodes: 0, addedCost: 0, unmet, conflict: [], trials };
   }
+}
+
+/** The user's own errors about the goals that the closest version still misses. */
+function remainingOf(start: Version, closest: Version): Version['errors'] {
+  const keyOf = (error: Finding): string => JSON.stringify(goalOf(start.system, error));
+  const missed = new Set(closest.errors.map(keyOf));
+  const same = start.errors.filter((error) => missed.has(keyOf(error)));
+  return same.length > 0 ? same : start.errors;
 }
 
 function isSetting(before: System, after: System): boolean {
@@ -151,9 +162,8 @@ function conflictIn({ trials, best }: Found): RepairGoal[] {
   const missed = goalsOf(best);
   // A version that is down without any fault hides its other misses.
   const isUp = (goals: Map<string, RepairGoal>): boolean => [...goals.values()].every(({ faultModel }) => faultModel !== null);
-  const rivals = trials.all
-    .map(goalsOf)
-    .filter((goals) => goals.size > 0 && isUp(goals) && ![...missed.keys()].some((key) => goals.has(key)));
-  const [rival] = rivals.sort((a, b) => a.size - b.size);
-  return rival ? [...missed.values(), ...rival.values()] : [];
+  const rivals = trials.all.filter((trial) => isUp(goalsOf(trial)) && ![...missed.keys()].some((key) => goalsOf(trial).has(key)));
+  const fewestFirst = rivals.sort((a, b) => a.errors.length - b.errors.length);
+  const rival = fewestFirst.find((trial) => trial.errors.length > 0 && trial.doubts <= best.doubts && trial.isHarmless());
+  return rival ? [...missed.values(), ...goalsOf(rival).values()] : [];
 }

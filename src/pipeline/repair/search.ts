@@ -119,7 +119,7 @@ export class Search {
 
   /** The best change of the first round that has one. Only the decisions whose far options help get the later rounds. */
   private *step(current: Trial, limits: Limits): Steps<Trial | null> {
-    for (const { replay } of problemsOf(current)) if (replay) this.witnesses.set(JSON.stringify(replay.faults), replay.faults);
+    this.learnFrom(current);
     const moves = this.movesFrom(current, limits);
     const near = yield* this.bestOf(
       current,
@@ -133,7 +133,7 @@ export class Search {
       ({ decision }) => decision,
     ).values()) {
       const rounds = [...new Set(far.map(({ round }) => round))];
-      const probes = far.filter(({ round }) => round === rounds[1] || round === rounds.at(-1));
+      const probes = far.filter(({ round }) => rounds.indexOf(round) < 2 || round === rounds.at(-1));
       if (yield* this.bestOf(current, probes, limits)) promising.push(...far);
     }
     return yield* this.bestOf(current, promising, limits);
@@ -151,6 +151,8 @@ export class Search {
         if (trial === null) continue;
         const isDone = problemsOf(trial).length === 0 && trial.doubts <= current.doubts;
         if (isDone && trial.system.nodes.length <= current.system.nodes.length && allows(trial)) return trial;
+        // A move may only shift the problem to another zone.
+        if (trial.system.nodes.length === current.system.nodes.length) this.learnFrom(trial);
         tried.push(trial);
       }
       const next = this.ranked(tried.filter(isProgress)).find(allows);
@@ -201,6 +203,10 @@ export class Search {
     this.budget.left--;
     yield;
     return trial;
+  }
+
+  private learnFrom({ errors }: Trial): void {
+    for (const { replay } of errors) if (replay) this.witnesses.set(JSON.stringify(replay.faults), replay.faults);
   }
 
   private ranked(trials: readonly Trial[]): Trial[] {

@@ -1,4 +1,4 @@
-import { Engine } from '../../analysis/assess/index.ts';
+import { componentOf, Engine } from '../../analysis/assess/index.ts';
 import type { HarmCheck } from '../../analysis/checks/fixes/harm.ts';
 import { priceOf } from '../../analysis/checks/fixes/prices.ts';
 import { harmCheckFor } from '../../analysis/checks/services/service-harm.ts';
@@ -10,7 +10,7 @@ import { once } from '../../base/once.ts';
 import type { RepairGoal } from '../../base/repair.ts';
 import { contains } from '../../base/source.ts';
 import type { Workspace } from '../../language/frontend/workspace.ts';
-import type { System } from '../../language/model/system.ts';
+import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { type CheckedSystem, thorough } from '../api.ts';
 import { checkSystem, reportOf, soundSystems } from '../check.ts';
@@ -116,10 +116,20 @@ export class Trials {
     return getOrInsert(this.known, text, () => {
       const version = versionOf({ ...this.subject, uri: trialUri(this.subject.uri), text });
       if (version === null) return null;
-      const isHarmless = once(() => this.harm().isHarmless(version.system));
+      const isHarmless = once(() => this.harm().isHarmless(version.system) && this.strandedIn(version) <= this.strandedIn(this.start));
       const isRisky = once(() => priceOf(this.start.system, version.system, true, priceWork)?.isRisk === true);
       return { ...version, choice, text, isHarmless, isRisky };
     });
+  }
+
+  /** How often a deployment outlasts one that it uses. It may meet its goals then, but it can't fail over any more. */
+  private strandedIn({ system }: Version): number {
+    const engine = this.harm().engineOf(system);
+    const stops = (index: number, model: FaultModel): boolean => engine.assess(componentOf(system, { index }), model).stop !== null;
+    const uses = system.deployments.flatMap(({ index, uses }) =>
+      uses.flatMap(({ single }) => (single < 0 ? [] : { user: index, used: single })),
+    );
+    return system.faultModels.flatMap((model) => uses.filter(({ user, used }) => stops(used, model) && !stops(user, model))).length;
   }
 }
 
