@@ -26,6 +26,7 @@ import { copiesOf, primaryOf, standbysOf } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { chainOf, criticalPath, outageAtStart } from '../../services/timeline/steps.ts';
 import type { Reason } from '../../services/what-if.ts';
+import { stationText } from '../../wording/load-words.ts';
 import { downText, hoursText, pathText, provisoText, stepText, timeText } from '../../wording/recovery-words.ts';
 import { chainText, nameOf } from '../../wording/service-words.ts';
 import { joined } from '../../wording/words.ts';
@@ -205,6 +206,8 @@ function standbyHelp({ system, graph }: Engine, course: Course, stores: readonly
 
 /** @param stateless a node group that the service lacks, and that may hold no data. */
 function timeHelp({ system, graph }: Engine, course: Course, { rto }: RecoveryGoal, stateless: string | undefined): string {
+  const storm = system.traffic && course.details?.().timeline.jams.find(({ to, cause }) => to === Infinity && cause.kind === 'retries');
+  if (storm) return `Retry less often, or give ${stationText(graph, storm.station)} the capacity for all attempts.`;
   if (course.time === Infinity && stateless !== undefined)
     return `Give that need an alternative in a place that survives this. If \`${stateless}\` holds no data, you can write \`rebuild ${stateless} (takes: …)\`.`;
   if (course.time === Infinity) return 'Give that need an alternative or a `standby` in a place that survives this.';
@@ -216,6 +219,7 @@ function timeHelp({ system, graph }: Engine, course: Course, { rto }: RecoveryGo
   if (deployment)
     return `Make \`${deployment.called}\` fail over faster, or raise the \`rto\`.${failoverSettings(system, deployment.index)}`;
   if (step?.kind === 'switch') return 'Shorten the switch (`after`), or raise the `rto`.';
+  if (step?.kind === 'backlog') return 'Add capacity there, give the callers a `timeout`, or raise the `rto`.';
   if (step?.kind !== 'copy') return 'Add a `standby` in a place that survives this, or raise the `rto`.';
   if (step.copy.kind === 'rebuild')
     return `Keep nodes running in a place that survives this, rebuild \`${step.copy.name}\` faster, or raise the \`rto\`.`;
