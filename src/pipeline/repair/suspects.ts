@@ -95,7 +95,7 @@ function failuresOf({ nodes, zones }: System, faults: readonly ReplayFault[]): F
   };
 }
 
-/** How many needs these faults break. It falls with each need that is mended, although the service stays down until the last one is. */
+/** How many needs these faults break. It falls with each need that is fixed, although the service stays down until the last one is. */
 export function brokenNeeds(system: System, faults: readonly ReplayFault[]): number {
   const graph = serviceGraphOf(system);
   const { holds } = new Outage(graph, failuresOf(system, faults));
