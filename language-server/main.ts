@@ -59,6 +59,7 @@ import { proofLenses, prove } from './features/proofs.ts';
 import { QuorumFixes } from './features/quorum-fixes.ts';
 import { references } from './features/references.ts';
 import { prepareRename, rename } from './features/rename.ts';
+import { Repairs } from './features/repair.ts';
 import { selectionRange } from './features/selection-ranges.ts';
 import { legend, semanticTokens } from './features/semantic-tokens.ts';
 import { signatureHelp } from './features/signature-help.ts';
@@ -131,6 +132,7 @@ const manifests = new Manifests(connection, uris, () => settings.auditsManifests
 documents.onYamlChanged((uri) => manifests.changed(uri));
 const systemViews = new SystemViews(session, manifests);
 const failureScenarios = new FailureScenarios(session);
+const repairs = new Repairs(session);
 
 /** Wraps a request handler so that it honors cancellation and returns URIs in the client's spelling. */
 function answer<Params, Result>(
@@ -329,7 +331,7 @@ connection.onRequest(
 connection.onRequest(requests.libraryText, ({ uri }: LibraryTextParams): LibraryTextResult => workspace.text(uri) ?? '');
 connection.onRequest(
   requests.repair,
-  answer(async ({ uri }: { readonly uri: string }, token) => (await import('./features/repair.ts')).repair(session, uri, token)),
+  answer(({ uri }: { readonly uri: string }, token) => repairs.of(uri, token)),
 );
 connection.onRequest(
   requests.checkWorkspace,

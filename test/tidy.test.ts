@@ -223,6 +223,17 @@ const layers: Record<string, readonly string[]> = {
     'src/language/model',
     'src/base',
   ],
+  'src/pipeline/repair': [
+    'src/pipeline/repair',
+    'src/pipeline',
+    'src/analysis/checks',
+    'src/analysis/assess',
+    'src/analysis/services',
+    'src/analysis/facts',
+    'src/language/frontend',
+    'src/language/model',
+    'src/base',
+  ],
   'src/pipeline/sources': [
     'src/pipeline/sources',
     'src/platforms/audit',

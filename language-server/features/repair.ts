@@ -1,23 +1,33 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import type { Repair } from '../../src/base/repair.ts';
-import { repairOf } from '../../src/pipeline/repair/repair.ts';
+import type { RepairResult } from '../../src/output/editor-api/messages.ts';
 import type { Session } from '../runs/session.ts';
 
-/** The searches share their scratch files, so a new one ends the one before. */
-let running: ReturnType<typeof repairOf> | null = null;
+/** Searches for repairs, and serves other requests between the versions that it tries. */
+export class Repairs {
+  /** The searches share their scratch files, so a new one ends the one before. */
+  private running: Generator<void, unknown> | null = null;
 
-/** Other requests are served between the versions that it tries. Null if it is cancelled, or if the file changes meanwhile. */
-export async function repair({ workspace, severitiesOf }: Session, uri: string, token: CancellationToken): Promise<Repair | null> {
-  const text = workspace.text(uri);
-  if (text === undefined) return null;
-  running?.return({ text, systems: [] });
-  const steps = repairOf(workspace, uri, text, severitiesOf(uri));
-  running = steps;
-  while (running === steps && !token.isCancellationRequested && workspace.text(uri) === text) {
-    const step = steps.next();
-    if (step.done) return step.value;
-    await new Promise((resolve) => setTimeout(resolve));
+  constructor(private readonly session: Session) {}
+
+  /** Null if it is cancelled, or if the file changes meanwhile. */
+  async of(uri: string, token: CancellationToken): Promise<RepairResult | null> {
+    const { repairOf } = await import('../../src/pipeline/repair/repair.ts');
+    const { repairLines, sizeText } = await import('../../src/output/report/repair-words.ts');
+    const { workspace, severitiesOf } = this.session;
+    const text = workspace.text(uri);
+    if (text === undefined) return null;
+    this.running?.return(null);
+    const steps = repairOf(workspace, uri, text, severitiesOf(uri));
+    this.running = steps;
+    while (this.running === steps && !token.isCancellationRequested && workspace.text(uri) === text) {
+      const { done, value: repair } = steps.next();
+      if (done) {
+        const sizes = repair.systems.filter(({ outcome }) => outcome === 'repaired').map(sizeText);
+        return { ...repair, lines: repair.systems.flatMap((system) => repairLines(system, false)), sizes };
+      }
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    steps.return({ text, systems: [] });
+    return null;
   }
-  steps.return({ text, systems: [] });
-  return null;
 }

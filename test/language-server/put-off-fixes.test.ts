@@ -41,6 +41,7 @@ test('the fixes follow the diagnostics without being asked for, and each only on
       'Accept that `Keep` can stop under `Two`',
       'Raise `keeper` from 3 to 7 nodes',
       'Accept that `Keep` can stop under `Three`',
+      'Repair the whole system…',
       'Simulate this failure: `Keep` stops under `Two`',
       'Simulate this failure: `Keep` stops under `Three`',
     ]);

@@ -1,7 +1,5 @@
 import * as vscode from 'vscode';
-import type { Repair } from '../../base/repair.ts';
-import { repairCommand, requests } from '../../output/editor-api/messages.ts';
-import { repairLines, sizeText } from '../../output/report/repair-words.ts';
+import { type RepairResult, repairCommand, requests } from '../../output/editor-api/messages.ts';
 import { fileOf } from './active-file.ts';
 import type { Server } from './server.ts';
 
@@ -24,7 +22,7 @@ export function registerRepair(server: Server): vscode.Disposable {
       const { version } = document;
       const repair = await search(server, uri);
       if (repair === null) return;
-      const lines = repair.systems.flatMap((system) => repairLines(system, false));
+      const { lines } = repair;
       if (repair.text !== document.getText()) {
         const comments = lines.flatMap((line) => line.split('\n')).map((line) => `// ${line}\n`);
         await offer(document, version, repair, show(uri.path.split('/').at(-1) ?? '', `${comments.join('')}${repair.text}`));
@@ -39,19 +37,18 @@ export function registerRepair(server: Server): vscode.Disposable {
 }
 
 /** Null if it is cancelled. */
-async function search(server: Server, uri: vscode.Uri): Promise<Repair | null> {
+async function search(server: Server, uri: vscode.Uri): Promise<RepairResult | null> {
   const options = { location: vscode.ProgressLocation.Notification, title: 'Searching for a repair', cancellable: true };
   return vscode.window.withProgress(options, (_, token) =>
-    server.request<Repair | null>(requests.repair, { uri: uri.toString() }, token).catch((error: unknown) => {
+    server.request<RepairResult | null>(requests.repair, { uri: uri.toString() }, token).catch((error: unknown) => {
       if (token.isCancellationRequested) return null;
       throw error;
     }),
   );
 }
 
-async function offer(document: vscode.TextDocument, version: number, { systems, text }: Repair, preview: vscode.Uri): Promise<void> {
+async function offer(document: vscode.TextDocument, version: number, { sizes, text }: RepairResult, preview: vscode.Uri): Promise<void> {
   await vscode.commands.executeCommand('vscode.diff', document.uri, preview, 'Repair');
-  const sizes = systems.filter(({ outcome }) => outcome === 'repaired').map(sizeText);
   const choice = await vscode.window.showInformationMessage(`The repair takes ${sizes.join(', and ')}.`, 'Apply');
   const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs);
   const isPreview = ({ input }: vscode.Tab): boolean => input instanceof vscode.TabInputTextDiff && input.modified.scheme === scheme;

@@ -1,6 +1,7 @@
 // The custom requests that extend the Language Server Protocol: their names, parameters and results. Both the client
 // and the server import this file, so they can't disagree.
 
+import type { Repair } from '../../base/repair.ts';
 import type { Replay } from '../../base/replay.ts';
 import type { StatementKind } from '../../base/statement.ts';
 import type { ConcreteFailure, SourceRange, SystemsView, SystemView } from './system-view.ts';
@@ -57,8 +58,16 @@ export const proveCommand = 'dsys.prove';
 /** The command of the code action that simulates a finding (params: FailureScenarioParams). Only the extension has it. */
 export const simulateCommand = 'dsys.simulateFailure';
 
-/** The extension's command that repairs a file (argument: its URI). `dsys/repair` takes `{ uri }`, and answers with a `Repair`. */
+/** The extension's command that repairs a file (argument: its URI). */
 export const repairCommand = 'dsys.repair';
+
+/** `dsys/repair` takes `{ uri }`, and searches for the changes that meet all goals of that file. */
+export interface RepairResult extends Repair {
+  /** What to change, or why nothing helps. */
+  readonly lines: readonly string[];
+  /** For each repaired system: "2 changes and 1 more node". */
+  readonly sizes: readonly string[];
+}
 
 /** URI scheme under which the VS Code extension shows the built-in library's files, read-only. */
 export const libraryScheme = 'dsys-library';
