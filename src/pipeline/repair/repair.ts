@@ -164,6 +164,10 @@ function conflictIn({ trials, best }: Found): RepairGoal[] {
   const isUp = (goals: Map<string, RepairGoal>): boolean => [...goals.values()].every(({ faultModel }) => faultModel !== null);
   const rivals = trials.all.filter((trial) => isUp(goalsOf(trial)) && ![...missed.keys()].some((key) => goalsOf(trial).has(key)));
   const fewestFirst = rivals.sort((a, b) => a.errors.length - b.errors.length);
-  const rival = fewestFirst.find((trial) => trial.errors.length > 0 && trial.doubts <= best.doubts && trial.isHarmless());
+  const isOpen = ({ checked }: Version, { subject, faultModel }: RepairGoal): boolean =>
+    checked.services.some(
+      ({ name, faultModels }) => name === subject && faultModels.some((each) => each.name === faultModel && each.survives !== true),
+    );
+  const rival = fewestFirst.find((trial) => trial.errors.length > 0 && ![...missed.values()].some((goal) => isOpen(trial, goal)));
   return rival ? [...missed.values(), ...goalsOf(rival).values()] : [];
 }

@@ -263,7 +263,8 @@ function problemsKey(version: Trial): string {
 
 /** By the cost of the added nodes, then by their number, and then by the number of changes. */
 function compare(a: Choice, b: Choice): number {
-  return compareNodes(a, b) || a.size - b.size;
+  const editsOf = (choice: Choice): number => [...choice.values()].flatMap(({ edits }) => edits).length;
+  return compareNodes(a, b) || a.size - b.size || editsOf(a) - editsOf(b);
 }
 
 function compareNodes(a: Choice, b: Choice): number {

@@ -13,10 +13,13 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
     const hasChoice = [...needed].some((name) => needsOf(design, name, allEdges).some((need) => 'of' in need));
     return hasChoice && [...needed].some(hasOriginal);
   });
+  // Without budgets, it is about the year, in which every place can fail.
+  const hitsPlaces = budgets.length === 0 || budgets.some(({ isOfPlaces }) => isOfPlaces) || has('outage', 'partition');
   const doubts = {
     products: deployments.some(isProduct),
     'unplaced nodes':
-      groups.some(({ zones }) => zones.length === 0) || scenery.some(({ text }) => /\bnode /.test(text) && has('partition')),
+      (hitsPlaces && groups.some(({ zones }) => zones.length === 0)) ||
+      scenery.some(({ text }) => /\bnode /.test(text) && has('partition')),
     'cut links': has('cut'),
     lies: has('byzantine') && (runsProtocols || dependencies.length > 0),
     'elections without a crash': runsProtocols && has('timing', 'partition', 'omission', 'loss', 'duplicate'),
