@@ -49,8 +49,7 @@ export class RequestMetrics {
     const outages = joined([...(ofNeeds.outages ?? []), ...jams]).sort((a, b) => b.to - b.from - (a.to - a.from));
     const [longest] = outages;
     if (ofNeeds.value === null || longest === undefined || longest.to - longest.from <= ofNeeds.value) return ofNeeds;
-    const last = jams.filter(({ to }) => to === longest.to);
-    const { from, node } = last[0] ?? { from: longest.from, node: jams[0]?.node ?? -1 };
+    const { node = -1 } = jams.find(({ to }) => to === longest.to) ?? jams[0] ?? {};
     const isAfterOutage = ofNeeds.outages?.some((outage) => outage.from === longest.from);
     const jam = `requests pile up at ${nodesText(this.graph, [node])}`;
     return {
@@ -58,7 +57,7 @@ export class RequestMetrics {
       value: longest.to - longest.from,
       outages,
       doubt: ofNeeds.doubt ?? (outages.some(({ to }) => to === this.end) ? 'an outage is unfinished at the end of the run' : null),
-      cause: isAfterOutage && ofNeeds.cause ? `${ofNeeds.cause}; then ${jam}` : `from ${formatDuration(from)}, ${jam}`,
+      cause: isAfterOutage && ofNeeds.cause ? `${ofNeeds.cause}; then ${jam}` : `from ${formatDuration(longest.from)}, ${jam}`,
     };
   }
 
