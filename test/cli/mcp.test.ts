@@ -162,7 +162,7 @@ it.runIf(hasPs).each(endings)('ends a running simulation at %s', async (how) => 
     else process.kill(server, how);
     await vi.waitUntil(() => !isRunning(), patiently);
     expect(await call).toBe('no answer');
-    if (how === 'cancellation') expect((await own.listTools()).tools).toHaveLength(6);
+    if (how === 'cancellation') expect((await own.listTools()).tools).toHaveLength(7);
   } finally {
     if (isRunning()) process.kill(pid, 'SIGKILL');
     await own.close();

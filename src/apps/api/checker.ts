@@ -34,6 +34,8 @@ const disk: FileSource = { readNamed, host: { readText: readImported, canonicalU
 
 /** Loads and checks the files of one command, with the constants that `--set` overrides. */
 export class Checker {
+  /** The named files as they were read, with their own line endings. Standard input can't be read again. */
+  readonly stored: ReadonlyMap<string, string>;
   private readonly workspace: Workspace;
   private constants: Record<string, Value> = {};
   private copies = 0;
@@ -44,7 +46,8 @@ export class Checker {
     { readNamed, host }: FileSource = disk,
   ) {
     this.workspace = new Workspace(host);
-    for (const uri of uris) this.workspace.setText(uri, readNamed(uri));
+    this.stored = new Map(uris.map((uri) => [uri, readNamed(uri)]));
+    for (const [uri, text] of this.stored) this.workspace.setText(uri, text);
   }
 
   readonly sources: Sources = {
@@ -83,10 +86,10 @@ export class Checker {
     return checkFile(this.workspace, uri, { constants: this.constants, effort, fixes, severities: severitiesFor(uri) });
   }
 
-  /** Null if it is interrupted. `text` is the file as it is stored. */
-  async repair(uri: string, text: string, monitor: Monitor): Promise<Repair | null> {
+  /** Null if it is interrupted. */
+  async repair(uri: string, monitor: Monitor): Promise<Repair | null> {
     const { repairOf } = await import('../../pipeline/repair/repair.ts');
-    const steps = repairOf(this.workspace, uri, text, severitiesFor(uri));
+    const steps = repairOf(this.workspace, uri, this.stored.get(uri) ?? '', severitiesFor(uri));
     for (let [step, count] = [steps.next(), 1]; ; step = steps.next()) {
       if (step.done) return step.value;
       monitor.progress.update(`repairing ${displayPath(uri)} (${counted(count++, 'version')} tried)`);

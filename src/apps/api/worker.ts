@@ -11,7 +11,7 @@ import { checkFiles } from './check.ts';
 import { Checker } from './checker.ts';
 import { UsageError } from './exit-code.ts';
 import { exploreFile } from './explorations.ts';
-import { collectFiles, readNamed, singleFile, withText } from './files.ts';
+import { collectFiles, singleFile, withText } from './files.ts';
 import { maxSeed } from './max-seed.ts';
 import type { Monitor } from './monitor.ts';
 import { Results } from './results.ts';
@@ -79,7 +79,7 @@ async function perform(call: ApiCall, checker: Checker): Promise<string> {
     case 'repair': {
       valid(z.strictObject({}), call.options, 'options');
       const [uri = ''] = checker.uris;
-      return JSON.stringify(await checker.repair(uri, readNamed(uri), silent));
+      return JSON.stringify(await checker.repair(uri, silent));
     }
     case 'check': {
       checker.override(valid(checkOptions, call.options, 'options').set);

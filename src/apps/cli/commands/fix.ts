@@ -5,7 +5,7 @@ import { lineDiff } from '../../../output/report/line-diff.ts';
 import { repairLines } from '../../../output/report/repair-words.ts';
 import { Checker } from '../../api/checker.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
-import { collectFiles, displayPath, isInput, readNamed } from '../../api/files.ts';
+import { collectFiles, displayPath, isInput } from '../../api/files.ts';
 import type { CommonOptions, FixOptions } from '../options.ts';
 import { rewrite } from '../rewrite.ts';
 import type { Terminal } from '../terminal.ts';
@@ -21,9 +21,8 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
   if (!dryRun && checker.uris.some(isInput)) throw new UsageError("can't change standard input; name a file, or add --dry-run");
   const tell = (text: string): void => (format === 'text' ? terminal.print(printable(text)) : terminal.complain(text));
   let isSound = true;
-  for (const uri of checker.uris) {
-    const text = readNamed(uri);
-    const repair = await checker.repair(uri, text, terminal);
+  for (const [uri, text] of checker.stored) {
+    const repair = await checker.repair(uri, terminal);
     if (repair === null) {
       terminal.complain(`dsys: interrupted; ${displayPath(uri)} is unchanged\n`);
       process.exitCode = ExitCode.stopped;
