@@ -384,7 +384,7 @@ export class Outage {
   }
 
   comesBack(component: number): boolean {
-    return component < 0 || (this.back ?? this.recover())[component] === 1;
+    return this.isUp(component) || (this.back ?? this.recover())[component] === 1;
   }
 
   private recover(): Uint8Array {

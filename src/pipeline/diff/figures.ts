@@ -34,7 +34,10 @@ export function effectOf({ old, now }: Versions<number>, least: number): Effect 
 export class FigureComparison {
   private readonly yearly: Versions<YearlyDowntime>;
   private readonly singles: Versions<readonly Failures[]>;
-  private readonly states = new Map<string, readonly ComponentState[]>();
+  private readonly oldSingles: ReadonlyMap<string, Failures>;
+  private readonly states: Versions<Map<Failures, readonly ComponentState[]>> = { old: new Map(), now: new Map() };
+  /** The old version's counterpart of each single failure of the new one. */
+  private readonly counterparts = new Map<Failures, Failures>();
 
   constructor(
     private readonly match: SystemMatch,
@@ -42,15 +45,17 @@ export class FigureComparison {
   ) {
     this.yearly = inBoth(subjects, ({ engine }) => new YearlyDowntime(engine));
     this.singles = inBoth(subjects, singleFailures);
+    this.oldSingles = new Map(this.singles.old.map((failures) => [keyOf(failures), failures]));
   }
 
   of(subject: Versions<Subject>): SubjectChange[] {
     const say = (kind: SubjectChange['kind'], found: readonly (readonly [Effect, string])[]): SubjectChange[] =>
       found.map(([effect, predicate]) => ({ effect, kind, predicate, subject: subject.now }));
+    const singles = { old: this.singlesOf('old', subject.old), now: this.singlesOf('now', subject.now) };
     return [
       ...say('downtime', this.downtime(subject)),
-      ...say('pause', this.pause(subject)),
-      ...say('survival', this.otherFailures(subject)),
+      ...say('pause', this.pause(subject, singles)),
+      ...say('survival', this.otherFailures(subject, singles.now)),
     ];
   }
 
@@ -105,17 +110,28 @@ export class FigureComparison {
   }
 
   private stateAfter(side: Side, failures: Failures, { component }: Subject): ComponentState {
-    const all = getOrInsert(this.states, `${side} ${failures.nodes ?? ''} ${failures.domains ?? ''} ${failures.components ?? ''}`, () =>
-      whatIf(this.match.systems[side], failures),
-    );
+    const all = getOrInsert(this.states[side], failures, () => whatIf(this.match.systems[side], failures));
     return all[component] as ComponentState;
   }
 
+  /** It is one of the old version's own single failures if it can be, so that they share their states. */
+  private inOldVersion(failures: Failures): Failures {
+    return getOrInsert(this.counterparts, failures, () => {
+      const inOld = (list: 'zones' | 'nodes' | 'services', items: readonly number[] = []): number[] =>
+        items.flatMap((item) => this.match.partner('now', list, item) ?? []);
+      const before = {
+        domains: inOld('zones', failures.domains),
+        nodes: inOld('nodes', failures.nodes),
+        components: inOld('services', failures.components),
+      };
+      return this.oldSingles.get(keyOf(before)) ?? before;
+    });
+  }
+
   /** The longest pause after any single failure, and that under each fault model. */
-  private pause(subject: Versions<Subject>): [Effect, string][] {
+  private pause(subject: Versions<Subject>, singles: Versions<readonly Failures[]>): [Effect, string][] {
     const { match } = this;
-    const states = (side: Side): ComponentState[] =>
-      this.singlesOf(side, subject[side]).map((failures) => this.stateAfter(side, failures, subject[side]));
+    const states = (side: Side): ComponentState[] => singles[side].map((failures) => this.stateAfter(side, failures, subject[side]));
     const after = { old: states('old'), now: states('now') };
     const longest = inBoth(after, (all) => all.reduce((most, { pause }) => Math.max(most, pause), 0));
     // A failover is no loss where there was an outage, and an outage is no gain where there was a failover.
@@ -139,18 +155,11 @@ export class FigureComparison {
   }
 
   /** Stops by external services, and degradation, which no fault model covers. */
-  private otherFailures(subject: Versions<Subject>): [Effect, string][] {
-    const { match } = this;
+  private otherFailures(subject: Versions<Subject>, singles: readonly Failures[]): [Effect, string][] {
     const { graph } = this.subjects.now.engine;
-    const inOld = (list: 'zones' | 'nodes' | 'services', items: readonly number[] = []): number[] =>
-      items.flatMap((item) => match.partner('now', list, item) ?? []);
-    const found = this.singlesOf('now', subject.now).map((failures) => {
-      const before = {
-        domains: inOld('zones', failures.domains),
-        nodes: inOld('nodes', failures.nodes),
-        components: inOld('services', failures.components),
-      };
-      const [old, now] = [this.stateAfter('old', before, subject.old), this.stateAfter('now', failures, subject.now)];
+    const found = singles.map((failures) => {
+      const old = this.stateAfter('old', this.inOldVersion(failures), subject.old);
+      const now = this.stateAfter('now', failures, subject.now);
       return { failures, isDegraded: old.state === 'up' && now.state === 'degraded', stops: old.state !== 'down' && now.state === 'down' };
     });
     const textOf = (list: typeof found): string => eitherOf(list.map(({ failures }) => failuresText(graph, failures)));
@@ -161,6 +170,10 @@ export class FigureComparison {
       ...(degrading.length > 0 ? [['worse', `(is|are) now degraded by the loss of ${textOf(degrading)}`] as [Effect, string]] : []),
     ];
   }
+}
+
+function keyOf({ nodes = [], domains = [], components = [] }: Failures): string {
+  return `${nodes} ${domains} ${components}`;
 }
 
 /** In a larger system, one node stands for those that have the same group, zone, weight and part in failovers. */

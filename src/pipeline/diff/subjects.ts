@@ -1,4 +1,4 @@
-import { componentOf, Engine, nodesBehind } from '../../analysis/assess/index.ts';
+import { componentOf, Engine, nodeBudget, nodesBehind, outageBudget } from '../../analysis/assess/index.ts';
 import { shortName } from '../../analysis/checks/summary/names.ts';
 import { joined } from '../../analysis/wording/words.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
@@ -24,6 +24,7 @@ export interface Subject {
 export class Subjects {
   readonly engine: Engine;
   private readonly models = new Map<string, FaultModel>();
+  private readonly byCount = new Map<string, Map<number, FaultModel>>();
 
   constructor(
     readonly system: System,
@@ -37,6 +38,15 @@ export class Subjects {
     const span = this.system.nameSpan;
     const key = [...budgets, ...cuts].map(keyOf).join(' ');
     return getOrInsert(this.models, key, () => ({ name: '', span, nameSpan: span, budgets, ...(cuts.length > 0 && { cuts }) }));
+  }
+
+  /** Any `count` of some nodes or zones fail. Most subjects ask the same, so this takes less than `model` to find the answers. */
+  failing(kind: 'crash' | 'byzantine' | 'outage', items: readonly number[]): (count: number) => FaultModel {
+    const { system } = this;
+    const known = getOrInsert(this.byCount, `${kind} ${items}`, () => new Map());
+    const budgetOf = (count: number): Budget =>
+      kind === 'outage' ? outageBudget(system, items, count) : nodeBudget(system, kind, items, count);
+    return (count) => getOrInsert(known, count, () => this.model(count === 0 ? [] : [budgetOf(count)]));
   }
 
   ofService({ index, name, nameSpan }: Service): Subject {

@@ -5,7 +5,6 @@
 
 import { type Assessment, commonGuarantees, type Guarantee, mostSurvived, nodeBudget, outageBudget } from '../../analysis/assess/index.ts';
 import type { Condition } from '../../analysis/services/graph.ts';
-import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { type OutcomeName, outcomes } from '../../base/outcomes.ts';
 import { counted } from '../../base/units.ts';
@@ -24,8 +23,10 @@ interface Scope {
   /** " of `etcd`" */
   readonly suffix: string;
   readonly items: Versions<readonly number[]>;
-  budget(system: System, items: readonly number[], count: number): Budget;
+  readonly kind: 'crash' | 'byzantine' | 'outage';
 }
+
+const fewFailures = 2;
 
 export class SurvivalComparison {
   private readonly changes: SubjectChange[] = [];
@@ -150,22 +151,23 @@ export class SurvivalComparison {
   }
 
   /** The number of failures that a guarantee tolerates: -1 if it never holds, and Infinity if it always does. */
-  private toleranceIn(side: Side, { items, budget }: Scope): (guarantee: Guarantee) => number {
+  private toleranceIn(side: Side, { items, kind }: Scope): (guarantee: Guarantee) => number {
+    const subjects = this.subjects[side];
     const { length } = items[side];
-    const known = new Map<number, Assessment>();
-    const under = (count: number): Assessment =>
-      getOrInsert(known, count, () => this.assess(side, count === 0 ? [] : [budget(this.match.systems[side], items[side], count)]));
+    const failing = subjects.failing(kind, items[side]);
+    const under = (count: number): Assessment => subjects.engine.assess(this.subject[side].component, failing(count));
     return (guarantee) => {
       const survives = (count: number): boolean => this.holdsIn(side, guarantee, under(count));
-      return survives(0) && survives(length) ? Infinity : mostSurvived(length - 1, survives);
+      if (survives(0) && survives(length)) return Infinity;
+      // Few failures are the rule, however many nodes there are.
+      return mostSurvived(length > fewFailures && !survives(fewFailures) ? fewFailures - 1 : length - 1, survives);
     };
   }
 
   private tolerances(): void {
     const { match, subject } = this;
     const { systems } = match;
-    const crash: Scope['budget'] = (system, nodes, count) => nodeBudget(system, 'crash', nodes, count);
-    const nodes: Scope = { noun: 'failed node', suffix: '', items: inBoth(subject, (each) => each.nodes), budget: crash };
+    const nodes: Scope = { noun: 'failed node', suffix: '', items: inBoth(subject, (each) => each.nodes), kind: 'crash' };
     const isWorse = this.compare(nodes, () => false);
     const byGroup = (side: Side) =>
       groupBy(subject[side].nodes, (node) => match.id(side, 'groups', systems[side].nodes[node]?.group ?? -1));
@@ -177,14 +179,13 @@ export class SurvivalComparison {
       this.compare(scope, (old, now) => now > old || (old === Infinity && now > 0));
     }
     if (subject.now.deployment && systems.now.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'))) {
-      const budget: Scope['budget'] = (system, members, count) => nodeBudget(system, 'byzantine', members, count);
-      this.compare({ ...nodes, noun: 'Byzantine node', budget }, () => false);
+      this.compare({ ...nodes, noun: 'Byzantine node', kind: 'byzantine' }, () => false);
     }
     const byLevel = (side: Side) =>
       groupBy(this.zonesOf(side), (zone) => systems[side].zones[zone]?.domainKind ?? depthOf(systems[side], zone));
     const levels = { old: byLevel('old'), now: byLevel('now') };
     for (const [level, own] of levels.now) {
-      const scope = { noun: `failed ${zoneNoun(systems.now.zones[own[0] ?? -1])}`, suffix: '', budget: outageBudget };
+      const scope = { noun: `failed ${zoneNoun(systems.now.zones[own[0] ?? -1])}`, suffix: '', kind: 'outage' } as const;
       // Single zones have been compared by name, and nodes that are in no zone survive them all.
       this.compare(
         { ...scope, items: { old: levels.old.get(level) ?? [], now: own } },

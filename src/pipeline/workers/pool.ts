@@ -43,6 +43,8 @@ const batchMs = 100;
 const remoteBatchMs = 2_000;
 /** How often the pool checks whether another worker would be worthwhile. */
 const pollMs = 50;
+/** How long V8's own threads are busy optimizing the code of a new worker. */
+const warmUpMs = 5_000;
 
 /** One worker per processor, up to a cap. */
 export function defaultWorkers(): number {
@@ -110,6 +112,8 @@ export class SimulationPool {
   private readonly refused: Work[] = [];
   private pollTimer: NodeJS.Timeout | null = null;
   private isClosed = false;
+  /** When the first task came. */
+  private firstUse: number | null = null;
 
   constructor(
     private readonly workerFile: string | URL,
@@ -189,6 +193,7 @@ export class SimulationPool {
         if (result !== null) settle(() => resolve(result));
       };
       const running: Running = { task, conclude, fail: (error) => settle(() => reject(error)) };
+      this.firstUse ??= performance.now();
       this.running.push(running);
       if (signal?.aborted) onAbort();
       else signal?.addEventListener('abort', onAbort);
@@ -215,12 +220,20 @@ export class SimulationPool {
       if (!work) break;
       worker.take(work.task, work.assignment, this.numberOf(work.task.request.code));
     }
-    while (this.workers.length < this.maxWorkers && this.workers.every(({ assignment }) => assignment)) {
+    while (this.workers.length < this.usefulWorkers() && this.workers.every(({ assignment }) => assignment)) {
       const work = this.workFor(null, null);
       if (!work) break;
       this.start().take(work.task, work.assignment, this.numberOf(work.task.request.code));
     }
     this.schedulePoll();
+  }
+
+  /** Campaigns leave the last processor to V8 at first. A worker on it would repeat the optimization, and delay that of the others. */
+  private usefulWorkers(): number {
+    const { maxWorkers, firstUse, running } = this;
+    const isWarm = firstUse !== null && performance.now() - firstUse > warmUpMs;
+    if (isWarm || maxWorkers !== processors || !running.every(({ task }) => task instanceof Campaign)) return maxWorkers;
+    return Math.max(1, processors - 1);
   }
 
   private dispatchRemote(): void {
