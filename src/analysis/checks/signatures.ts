@@ -1,14 +1,14 @@
 import { WeakMemo } from '../../base/memo.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import type { Type } from '../../language/model/types.ts';
-import { mentioned } from '../facts/mentions.ts';
+import { mentions } from '../facts/mentions.ts';
 
 const signing = new WeakMemo<ProtocolCode, boolean>();
 
 /** Whether any message, state or expression of the protocol is signed. */
 export function usesSignatures(protocol: ProtocolCode): boolean {
   return signing.get(protocol, () => {
-    const found = mentioned(protocol.handlers, 'intrinsic', mentioned(protocol.functions, 'intrinsic')).has('sign');
+    const found = mentions([protocol.handlers, protocol.functions], 'intrinsic', 'sign');
     return found || JSON.stringify([protocol.messages, protocol.state]).includes('"kind":"Signed"');
   });
 }

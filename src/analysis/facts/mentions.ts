@@ -9,17 +9,18 @@ type Mentions = ReadonlyMap<string, ReadonlySet<string>>;
 /** The names that each subtree of the (immutable) code mentions, grouped by kind. */
 const known = new WeakMemo<object, Mentions>();
 
+const none: ReadonlySet<string> = new Set();
+
 /**
- * Collects the names of one kind (`parameter`, `constant`, `quorum`, …) that the code mentions at any depth. It works
- * on any subtree, since every expression carries its kind and name.
+ * The names of one kind (`parameter`, `constant`, `quorum`, …) that the code mentions at any depth. It works on any subtree, since
+ * every expression carries its kind and name.
  */
-export function mentioned(code: unknown, kind: string, found = new Set<string>()): Set<string> {
-  if (Array.isArray(code)) {
-    // Cache the elements rather than the array, which callers often create just for this query.
-    for (const part of code) mentioned(part, kind, found);
-  } else if (typeof code === 'object' && code !== null) {
-    for (const name of known.get(code, mentionsIn).get(kind) ?? []) found.add(name);
-  }
+export function mentioned(code: unknown, kind: string): ReadonlySet<string> {
+  if (typeof code !== 'object' || code === null) return none;
+  if (!Array.isArray(code)) return known.get(code, mentionsIn).get(kind) ?? none;
+  // Cache the elements rather than the array, which callers often create just for this query.
+  const found = new Set<string>();
+  for (const part of code) for (const name of mentioned(part, kind)) found.add(name);
   return found;
 }
 
@@ -80,7 +81,7 @@ function definitionsOf(protocol: ProtocolCode): object {
 const isSlow = (budget: Budget): boolean => budget.kind === 'timing' && budget.slowdown > 1;
 
 /** The protocol's parameters on which a requirement depends, through its quorums, constants, functions and placement too. */
-export function parametersOf(protocol: ProtocolCode, requirement: number): Set<string> {
+export function parametersOf(protocol: ProtocolCode, requirement: number): ReadonlySet<string> {
   const code = withDependencies(protocol, protocol.requirements[requirement]?.condition);
   const { sharding } = protocol;
   const isPlaced = sharding !== undefined && (sharding.name === null || mentioned(code, 'constant').has(sharding.name));
@@ -113,7 +114,7 @@ function collectDependencies(protocol: ProtocolCode, start: unknown): unknown[] 
 
 /** The constants on which group sizes, a run's arguments or a fault model's budgets depend, directly or through other constants. */
 export function constantsOf(code: SystemCode, groups: readonly string[], run: number, faultModel: string | null): Set<string> {
-  const found = mentioned(
+  const direct = mentioned(
     [
       code.groups.filter((group) => groups.includes(group.name)).map((group) => group.size),
       code.runs[run],
@@ -123,6 +124,9 @@ export function constantsOf(code: SystemCode, groups: readonly string[], run: nu
     'constant',
   );
   // Later constants may be made of earlier ones.
-  for (const constant of [...code.constants].reverse()) if (found.has(constant.name)) mentioned(constant.value, 'constant', found);
+  const found = new Set(direct);
+  for (const constant of code.constants.toReversed()) {
+    if (found.has(constant.name)) for (const name of mentioned(constant.value, 'constant')) found.add(name);
+  }
   return found;
 }

@@ -165,7 +165,13 @@ export interface Dependencies<Item = Need> extends Omit<Needs<Item>, 'prefers'> 
 
 /** The needs themselves and all of their parts. */
 export function allNeeds(needs: readonly Need[]): Need[] {
-  return needs.flatMap((need) => (need.kind === 'atleast' ? [need, ...allNeeds(need.of)] : [need]));
+  const all: Need[] = [];
+  const visit = (need: Need): void => {
+    all.push(need);
+    if (need.kind === 'atleast') need.of.forEach(visit);
+  };
+  needs.forEach(visit);
+  return all;
 }
 
 export function isSameStore(first: Store, second: Store): boolean {

@@ -32,6 +32,8 @@ export function inTurn(delays: readonly Delay[]): Delay {
 }
 
 export function mixed(parts: readonly (readonly [share: number, delay: Delay])[]): Delay {
+  const [first] = parts;
+  if (first !== undefined && first[0] > 0 && parts.every(([share, delay]) => share <= 0 || delay === first[1])) return first[1];
   const byKey = new Map<string, readonly [share: number, delay: Delay]>();
   for (const [share, delay] of parts) if (share > 0) byKey.set(delay.key, [(byKey.get(delay.key)?.[0] ?? 0) + share, delay]);
   const of = [...byKey.values()];

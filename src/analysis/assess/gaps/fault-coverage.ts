@@ -94,7 +94,7 @@ const usedWords = new WeakMemo<ProtocolCode, UsedWords>();
 function wordsUsedBy({ requirements, constants, functions }: ProtocolCode): UsedWords {
   const of = (wanted: keyof UsedWords): Set<string> => {
     const code = [requirements.filter(({ kind }) => kind === wanted), constants, functions];
-    return mentioned(code, 'intrinsic', mentioned(code, 'given'));
+    return new Set([...mentioned(code, 'intrinsic'), ...mentioned(code, 'given')]);
   };
   return { safety: of('safety'), liveness: of('liveness') };
 }

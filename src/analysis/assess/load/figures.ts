@@ -4,7 +4,7 @@ import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { percentileOf } from '../../../theory/probability/delays.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import type { Hop } from '../../services/traffic/hops.ts';
-import { Latency, type Untimed } from '../../services/traffic/latency.ts';
+import { latencyOf, type Untimed } from '../../services/traffic/latency.ts';
 import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
 
 /** A utilization, or a latency in ns. */
@@ -35,7 +35,7 @@ export function figureOf(
     return { value: factor * (bottleneckOf(graph, hops)?.utilization ?? 0), isEstimate: hasEstimates(), untimed: [] };
   const { sources = [] } = graph.traffic ?? {};
   const clients = [...new Set(sources.flatMap((source) => (source.component === service ? source.clients : [])))];
-  const { delay, untimed, isExact } = new Latency(graph, hops, clients, factor);
+  const { delay, untimed, isExact } = latencyOf(graph, hops, clients, factor);
   const { share } = statistics[measure];
   if (share !== null) return { value: percentileOf(delay, share), isEstimate: true, untimed };
   return { value: delay.mean, isEstimate: !isExact || hasEstimates() || sources.some(({ arrival }) => arrival !== 'poisson'), untimed };

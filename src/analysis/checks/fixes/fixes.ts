@@ -157,7 +157,8 @@ export class FixTrials {
     return candidate && this.try(candidate);
   }
 
-  private skips(): boolean {
+  /** Whether nobody wants fixes. If so, it notes that a search was left out. */
+  skips(): boolean {
     this.hasSkipped = this.expand === null;
     return this.hasSkipped;
   }

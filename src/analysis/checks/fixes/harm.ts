@@ -162,7 +162,7 @@ export class HarmCheck {
     const changed = after.arguments.filter(({ value }, index) => !equalValues(value, before.arguments[index]?.value ?? value));
     return protocol.requirements.every((requirement, index) => {
       const { condition, span } = requirement;
-      const isRule = contains(product.span, span) && mentioned(condition, 'given', mentioned(condition, 'intrinsic')).size === 0;
+      const isRule = contains(product.span, span) && mentioned(condition, 'given').size + mentioned(condition, 'intrinsic').size === 0;
       if (!isRule || !changed.some(({ name }) => parametersOf(protocol, index).has(name))) return true;
       return evaluateRequirement(requirement, this.factsOf(tried, after, null)).holds === true;
     });

@@ -156,7 +156,8 @@ function survivorQuorums(protocol: ProtocolCode | undefined): Set<string> {
   const names = new Set<string>();
   for (const { condition } of protocol?.requirements ?? []) {
     walkExpression(condition, (part) => {
-      if (part.kind === 'intrinsic' && ['keeps_disks', 'keeps_writes', 'keeps_data'].includes(part.name)) mentioned(part, 'quorum', names);
+      if (part.kind !== 'intrinsic' || !['keeps_disks', 'keeps_writes', 'keeps_data'].includes(part.name)) return;
+      for (const name of mentioned(part, 'quorum')) names.add(name);
     });
   }
   return names;

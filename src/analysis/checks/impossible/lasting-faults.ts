@@ -1,7 +1,7 @@
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
-import { Engine } from '../../assess/index.ts';
 import { Facts, type FactsOptions } from '../../facts/facts.ts';
 import { maxTrialWork } from '../fixes/harm.ts';
+import type { SystemUnderCheck } from '../system-check.ts';
 
 /**
  * The fault model without the faults that recover. Impossibility results assume permanent failures: a protocol may wait
@@ -25,9 +25,9 @@ export function lastingFacts(checked: CheckLimits, system: System, deployment: D
 }
 
 /** Whether every requirement of the protocol holds in a deployment under a fault model (null: without faults). */
-export function requirementsHold(checked: CheckLimits, system: System, deployment: Deployment, model: FaultModel | null): boolean {
-  const { requirements } = new Engine(system, optionsFor(checked, system)).rulesOf(deployment, model);
-  return requirements.every(({ outcome }) => outcome.holds === true);
+export function requirementsHold(checked: SystemUnderCheck, system: System, deployment: Deployment, model: FaultModel | null): boolean {
+  const engine = system === checked.system ? checked.engine : checked.trials.harm.engineOf(system);
+  return engine.rulesOf(deployment, model).isSound;
 }
 
 function optionsFor({ system, effort, shouldStop }: CheckLimits, tried: System): FactsOptions {

@@ -4,7 +4,7 @@ import { protocolEnvironment } from '../../../language/model/environment.ts';
 import type { Environment } from '../../../language/model/evaluate/evaluate.ts';
 import { isQuorum } from '../../../language/model/value-operations.ts';
 import type { QuorumSystem, Value } from '../../../language/model/values.ts';
-import { mentioned } from '../../facts/mentions.ts';
+import { mentioned, mentions } from '../../facts/mentions.ts';
 import { tryEvaluate } from '../expressions.ts';
 import { combinations } from './possible-values.ts';
 
@@ -90,13 +90,11 @@ function numbersOf(protocol: ProtocolCode, names: ReadonlySet<string>, environme
 
 /** The parameters that an expression mentions, directly or through constants. */
 export function parametersIn(expression: Expression, protocol: ProtocolCode): Set<string> {
-  const names = mentioned(expression, 'parameter');
-  for (const constant of mentioned(expression, 'constant')) {
-    const value = protocol.constants.find(({ name }) => name === constant)?.value;
-    if (value) mentioned(value, 'parameter', names);
-  }
+  const constants = protocol.constants.filter(({ name }) => mentions(expression, 'constant', name));
+  const names = new Set(mentioned([expression, ...constants.map(({ value }) => value)], 'parameter'));
   // The parameters of a product's protocol are computed from its settings.
-  for (const { name, value, isDerived } of protocol.parameters.toReversed())
-    if (isDerived && names.has(name)) mentioned(value, 'parameter', names);
+  for (const { name, value, isDerived } of protocol.parameters.toReversed()) {
+    if (isDerived && names.has(name)) for (const setting of mentioned(value, 'parameter')) names.add(setting);
+  }
   return names;
 }

@@ -34,10 +34,8 @@ export function usesOf(protocol: ProtocolCode): DeclarationUses {
 /** The state, quorums and parameters of `used` that other protocols or scenarios read, by their names in `used`. */
 export function readOf(used: ProtocolCode, others: readonly ProtocolCode[], systems: readonly SystemCode[]): ReadonlySet<string> {
   // Scenarios choose moments and nodes by state: `crash(replica.filter(m => m.leading))`.
-  const read = mentioned(
-    systems.map(({ scenarios }) => scenarios),
-    'remote-state',
-  );
+  const scenarios = systems.map((system) => system.scenarios);
+  const read = new Set(mentioned(scenarios, 'remote-state'));
   for (const protocol of others) {
     for (const { name, protocol: of } of protocol.uses) {
       if (of !== used.name) continue;

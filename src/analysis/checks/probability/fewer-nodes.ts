@@ -33,7 +33,7 @@ export function fewerNodes({ system, trials, effort, shouldStop }: SystemUnderCh
     const groups = system.groups.filter(
       (group) => inside.has(group.first) && group.sizeIsLiteral && group.size > 1 && group.size % 2 === 0,
     );
-    if (groups.length === 0) return [];
+    if (groups.length === 0 || trials.skips()) return [];
     const facts = new Facts(system, deployment, system.faultModels[0] ?? null, { effort, shouldStop });
     const now = deploymentAvailability(facts);
     if (now?.kind !== 'known' || now.overall.down === 0) return [];

@@ -86,7 +86,7 @@ function namedSets(system: System, deployment: Deployment): NodeSets {
     const code = [...new Set([...conditions, ...defaults].flatMap((start) => withDependencies(protocol, start)))].filter(
       (part) => part !== typical,
     );
-    const read = mentioned(code, 'parameter');
+    const read = new Set(mentioned(code, 'parameter'));
     // A constant may measure the assignment. Its nodes only become distinct if a condition looks at them.
     const assignment = protocol.sharding?.attributes.find(({ name }) => name === 'assignment')?.value;
     const direct = mentioned([conditions, protocol.quorums, protocol.functions], 'parameter');

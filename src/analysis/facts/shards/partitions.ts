@@ -64,14 +64,32 @@ function dependenceOf({ system, deployment, model }: Facts, condition: Expressio
   const sharding = shardingOf(deployment);
   const protocol = system.protocols[deployment.protocol];
   if (sharding === undefined || protocol === undefined) return 'none';
-  const code = withDependencies(protocol, condition);
-  if (sharding.name !== null && !mentioned(code, 'constant').has(sharding.name)) return 'none';
-  const asked = mentioned(code, 'intrinsic');
-  if ([...asked].some((name) => Object.hasOwn(questions, name) && !aboutFaults.has(name))) return 'quantities';
+  const { constants, asksForQuantities, readsSpeed, asksForDelay } = readings.get(withDependencies(protocol, condition), readingOf);
+  if (sharding.name !== null && !constants.has(sharding.name)) return 'none';
+  if (asksForQuantities) return 'quantities';
   if (sharding.name !== null) return 'faults';
-  const names = mentioned(code, 'given');
-  const hasSlowQuorums = asked.has('quorum_delay') && model?.budgets.some(({ kind }) => kind === 'timing');
-  return hasSlowQuorums || aboutSpeed.some((name) => names.has(name)) ? 'quantities' : 'faults';
+  const hasSlowQuorums = asksForDelay && model?.budgets.some(({ kind }) => kind === 'timing');
+  return hasSlowQuorums || readsSpeed ? 'quantities' : 'faults';
+}
+
+/** What a condition reads, through its definitions too. */
+interface Reading {
+  readonly constants: ReadonlySet<string>;
+  readonly asksForQuantities: boolean;
+  readonly asksForDelay: boolean;
+  readonly readsSpeed: boolean;
+}
+
+const readings = new WeakMemo<readonly unknown[], Reading>();
+
+function readingOf(code: readonly unknown[]): Reading {
+  const [asked, names] = [mentioned(code, 'intrinsic'), mentioned(code, 'given')];
+  return {
+    constants: mentioned(code, 'constant'),
+    asksForQuantities: [...asked].some((name) => Object.hasOwn(questions, name) && !aboutFaults.has(name)),
+    asksForDelay: asked.has('quorum_delay'),
+    readsSpeed: aboutSpeed.some((name) => names.has(name)),
+  };
 }
 
 /** Whether a condition can have different values for different partitions of the deployment. */

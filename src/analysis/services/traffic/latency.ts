@@ -1,5 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
+import { Memo, WeakMemo } from '../../../base/memo.ts';
 import type { Distribution } from '../../../theory/probability/delays.ts';
 import { type Delay, drawn, inTurn, mixed, noDelay, repeated, sometimes } from '../../../theory/probability/delays.ts';
 import { waitOfQueue } from '../../../theory/probability/erlang.ts';
@@ -18,8 +19,15 @@ export type Untimed =
 /** Nodes that are interchangeable for the latency, with their share of the calls. */
 type Callers = readonly (readonly [share: number, node: number])[];
 
+const latencies = new WeakMemo<readonly Hop[], Memo<Latency>>();
+
+/** @param factor on all traffic. */
+export function latencyOf(graph: ServiceGraph, hops: readonly Hop[], clients: readonly number[], factor: number = 1): Latency {
+  return latencies.get(hops, () => new Memo()).get(`${factor} ${clients}`, () => new Latency(graph, hops, clients, factor));
+}
+
 /** The time of one request. Needs are called in order, by the nodes of the first one. */
-export class Latency {
+class Latency {
   readonly delay: Delay;
   readonly untimed: Untimed[] = [];
   /** Whether every queue has exponential service times, so that the mean is exact. */
@@ -27,12 +35,11 @@ export class Latency {
   private readonly known = new Map<readonly Hop[], Map<string, Delay>>();
   private readonly draws = new Map<Distribution, Delay>();
 
-  /** @param factor on all traffic. */
   constructor(
     private readonly graph: ServiceGraph,
     hops: readonly Hop[],
     clients: readonly number[],
-    private readonly factor: number = 1,
+    private readonly factor: number,
   ) {
     this.delay = this.of(
       hops,
@@ -44,6 +51,7 @@ export class Latency {
   }
 
   private of(hops: readonly Hop[], callers: Callers): Delay {
+    if (hops.length === 0) return noDelay;
     return getOrInsert(
       getOrInsert(this.known, hops, () => new Map()),
       `${callers}`,
@@ -73,7 +81,7 @@ export class Latency {
     const { pool, nodes, behind, deployment } = station;
     const shares = sharesOf(graph, station);
     const [shared, pinned] = [this.factor * station.shared, this.factor * station.pinned];
-    const even = sharesOf(graph, { ...station, pool: { ...pool, routing: 'any' } });
+    const even = pool.routing === 'any' ? shares : sharesOf(graph, { ...station, pool: { ...pool, routing: 'any' } });
     const pinnedOn = (at: number): number => (pool.routing === 'any' ? Number(at === 0) : (shares[at] as number) / (shares[0] as number));
     const rates = nodes.map((_, at) => shared * (even[at] as number) + pinned * pinnedOn(at));
     if (pool.routing !== 'cache' && nodes.some((node) => !graph.nodes[node]?.cpu)) this.untimed.push({ kind: 'cpu', nodes: pool.nodes });

@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import type { Load, Pool } from '../../../base/traffic.ts';
-import { allConditions, type Condition, componentAt, componentsIn, type ServiceGraph, type Threshold } from '../graph.ts';
+import { allConditions, type Component, type Condition, componentAt, componentsIn, type ServiceGraph, type Threshold } from '../graph.ts';
 
 export type PoolCondition = Threshold & { readonly pool: Pool };
 
@@ -40,6 +40,20 @@ function ownConditions(lines: readonly Condition[]): Condition[] {
   });
 }
 
+/** The pools and components that the lines of one component name. */
+interface Direct {
+  readonly pools: readonly PoolCondition[];
+  readonly components: readonly number[];
+}
+
+const direct = new WeakMemo<Component, Direct>();
+
+function directOf(graph: ServiceGraph, lines: readonly Condition[]): Direct {
+  const conditions = ownConditions(lines);
+  const leaves = conditions.filter(({ kind }) => kind !== 'atleast');
+  return { pools: conditions.filter(isPool), components: componentsIn(graph, leaves) };
+}
+
 const known = new WeakMemo<ServiceGraph, Map<number, readonly PoolCondition[]> | null>();
 
 /** The pools that requests to a component can reach. */
@@ -51,10 +65,9 @@ export function poolsBehind(graph: ServiceGraph, component: number): readonly Po
     const found: PoolCondition[] = [];
     const reached = new Set([component]);
     for (const each of reached) {
-      const conditions = ownConditions(linesOf(each));
-      found.push(...conditions.filter(isPool));
-      const leaves = conditions.filter(({ kind }) => kind !== 'atleast');
-      for (const next of componentsIn(graph, leaves)) reached.add(next);
+      const own = direct.get(componentAt(graph, each), () => directOf(graph, linesOf(each)));
+      found.push(...own.pools);
+      for (const next of own.components) reached.add(next);
     }
     return found;
   });

@@ -3,7 +3,7 @@ import { once } from '../../../base/once.ts';
 import { chanceBeyond } from '../../../theory/probability/delays.ts';
 import type { ServiceGraph, Source } from '../graph.ts';
 import type { Hop, Station } from './hops.ts';
-import { Latency } from './latency.ts';
+import { latencyOf } from './latency.ts';
 import { type Rates, statedPools, utilizationOf } from './pools.ts';
 import { bottleneckOf, keyOfStation, type Visit, visitsOf } from './visits.ts';
 
@@ -125,7 +125,7 @@ export class Retries {
   private lateShareOn(hops: readonly Hop[], { timeout, clients }: Source): number {
     if (timeout === null) return 0;
     if ((bottleneckOf(this.graph, hops)?.utilization ?? 0) >= 1) return 1;
-    return chanceBeyond(new Latency(this.graph, hops, clients).delay, timeout);
+    return chanceBeyond(latencyOf(this.graph, hops, clients).delay, timeout);
   }
 
   /** What the sources send to some nodes. Needs whose nodes overlap count in full. */

@@ -1,5 +1,5 @@
 import { componentAt, type ServiceGraph } from '../../../analysis/services/graph.ts';
-import { Latency } from '../../../analysis/services/traffic/latency.ts';
+import { latencyOf } from '../../../analysis/services/traffic/latency.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
 import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
 import { formatDuration } from '../../../base/units.ts';
@@ -34,7 +34,7 @@ export class RequestMetrics {
     if (kind === 'success') return known(latencies.length / count);
     if (kind !== 'latency') return known(inRun / (this.end / 1e9));
     if (latencies.length === 0) return { value: null, doubt: `no request to \`${name}\` was answered in time` };
-    const [part] = requests.epochs.flatMap(({ hops }) => new Latency(graph, hops.get(service) ?? [], []).untimed);
+    const [part] = requests.epochs.flatMap(({ hops }) => latencyOf(graph, hops.get(service) ?? [], []).untimed);
     return { value: statistic(Float64Array.from(latencies).sort(), metric.statistic), doubt: part ? untimedText(graph, part) : null };
   }
 
