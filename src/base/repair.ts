@@ -51,4 +51,6 @@ export type Proposal = { readonly lines: readonly string[] } & (
   | { readonly kind: 'standby'; readonly store: string; readonly place: string; readonly lag: number; readonly failover: number }
   | { readonly kind: 'backup'; readonly store: string; readonly place: string; readonly every: number; readonly restore: number }
   | { readonly kind: 'zones'; readonly added: number; readonly beside: readonly string[]; readonly areRegions: boolean }
+  /** A quick fix that changes something else than the decisions of a repair, such as links. */
+  | { readonly kind: 'fix'; readonly title: string }
 );

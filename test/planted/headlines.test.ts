@@ -26,7 +26,9 @@ function checkHeadline({ summary, shown, verdicts }: ScenarioResult) {
   if (picture?.kind === 'history') {
     const culprit = picture.calls[picture.culprit];
     if (!culprit) return expect(said).toContain("can't tell");
-    expect(summary!.sentence.startsWith(culprit.client)).toBe(true);
+    // Two results that rule out each other are told in their order.
+    const isRival = summary!.sentence.endsWith('whichever came first rules out the other result.');
+    expect(isRival ? summary!.sentence.includes(` and ${culprit.client} got`) : summary!.sentence.startsWith(culprit.client)).toBe(true);
     expect(culprit.to).toBe(Math.max(...picture.calls.map(({ to, result }) => (result.startsWith('returned') ? to! : 0))));
     return;
   }

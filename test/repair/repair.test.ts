@@ -1,10 +1,11 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../bench/systems.ts';
+import { withEdits } from '../../src/base/edits.ts';
 import { repairLines } from '../../src/output/report/repair-words.ts';
 import { check } from '../assess/commands.ts';
-import { errorsOf, repaired, repairFile } from './support.ts';
+import { errorsOf, repaired, repairFile, reportOn } from './support.ts';
 
 const reported = (name: string) => readFileSync(new URL(`reported/${name}.dsys`, import.meta.url), 'utf8');
 
@@ -171,4 +172,17 @@ describe('designs that need many changes', () => {
   test('Postgres is not left with a single etcd node', () => {
     expect(repaired(reported('one-zone').replace('etcd[3]', 'etcd')).text).toContain('etcd[3]   in [a, b, c]');
   });
+});
+
+test('whatever one quick fix can cure, a repair applies or proposes', () => {
+  const folder = new URL('../../docs/checks/', import.meta.url);
+  const outcomes = readdirSync(folder).flatMap((page) => {
+    const text = page.startsWith('DS3') && /```dsys.*\n([\s\S]*?)```/.exec(readFileSync(new URL(page, folder), 'utf8'))?.[1];
+    if (!text) return [];
+    const fixes = reportOn(text, true).findings.flatMap(({ severity, fixes = [] }) => (severity === 'error' ? fixes : []));
+    const isCurable = fixes.some(({ edits }) => errorsOf(withEdits(text, edits)).length === 0);
+    return isCurable ? [[page, repaired(text).outcome]] : [];
+  });
+  expect(outcomes.length).toBeGreaterThanOrEqual(15);
+  expect(outcomes.filter(([, outcome]) => outcome !== 'repaired' && outcome !== 'proposed')).toEqual([]);
 });

@@ -12,9 +12,9 @@ const workspace = new Workspace({
 });
 const uri = 'file:///repair.dsys';
 
-export function reportOn(text: string) {
+export function reportOn(text: string, fixes = false) {
   workspace.setText(uri, text);
-  return checkFile(workspace, uri, { effort: thorough, fixes: false });
+  return checkFile(workspace, uri, { effort: thorough, fixes });
 }
 
 export const errorsOf = (text: string) =>

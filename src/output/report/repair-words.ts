@@ -63,10 +63,11 @@ function goalText({ subject, faultModel, code }: RepairGoal): string {
 }
 
 function proposalText(proposal: Proposal): string {
+  if (proposal.kind === 'fix') return `${proposal.title}.`;
   return [`${needText(proposal)}:`, ...proposal.lines.map((line) => `       ${line}`)].join('\n');
 }
 
-function needText(proposal: Proposal): string {
+function needText(proposal: Exclude<Proposal, { readonly kind: 'fix' }>): string {
   if (proposal.kind === 'zones') {
     const { added, beside, areRegions } = proposal;
     const places = counted(added, `more ${areRegions ? 'region' : 'zone'}`);

@@ -7,10 +7,11 @@ import { isDomain } from '../../language/model/domains.ts';
 import { goalUnder, type Store } from '../../language/model/service.ts';
 import type { Deployment, System, Zone } from '../../language/model/system.ts';
 import type { GroupCode, RunCode, SystemCode } from '../../language/model/system-code.ts';
+import { checkSystem } from '../check.ts';
 import { suspectsOf } from './suspects.ts';
 import type { Version } from './trials.ts';
 
-/* What a repair can't apply, because only the user knows whether it can be had: a standby, a backup, or further zones. */
+/* What a repair can't apply, because only the user knows whether it can be had: a standby, a backup, further zones or links. */
 
 /** Some proposals, and the text with them. */
 export interface Addition {
@@ -46,6 +47,16 @@ export function copyAdditions(text: string, start: Version, closest: Version): A
       return sets.filter(({ length }) => length > 0).map((proposals) => ({ proposals, text: writer.textWith(proposals) }));
     }).flat(),
   );
+}
+
+/** The preferred quick fixes of the violated requirements. They also know changes that are no decisions, such as links. */
+export function fixAdditions(text: string, { checked: { code } }: Version): Addition[] {
+  const { findings } = checkSystem(code, { shouldStop: () => false });
+  const violations = findings.filter(({ severity, requirementIndex }) => severity === 'error' && requirementIndex !== undefined);
+  const fixes = violations.flatMap(({ fixes = [] }) => fixes.filter(({ preferred }) => preferred));
+  return fixes
+    .filter(({ edits }) => edits.every(({ span }) => span.uri === code.uri))
+    .map(({ title, edits }) => ({ proposals: [{ kind: 'fix', title, lines: [] }], text: withEdits(text, edits) }));
 }
 
 function isStore(store: Store, { index }: Deployment): boolean {

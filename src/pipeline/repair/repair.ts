@@ -7,7 +7,7 @@ import type { System } from '../../language/model/system.ts';
 import { errorsIn } from '../check.ts';
 import { type Decision, isSwitch } from './decision.ts';
 import { decisionsOf } from './decisions.ts';
-import { type Addition, copyAdditions, zoneAdditions } from './proposals.ts';
+import { type Addition, copyAdditions, fixAdditions, zoneAdditions } from './proposals.ts';
 import { type Budget, type Openings, problemsOf, Search, type Steps } from './search.ts';
 import { goalOf, priceWork, type Subject, type Trial, Trials, trialUri, type Version, versionOf } from './trials.ts';
 
@@ -102,7 +102,12 @@ class SystemRepairer {
     const ofZones = zoneAdditions(text, start, closest);
     // A standby without any lag is rarely to be had.
     const isRare = ofCopies.some(({ proposals }) => proposals.some((each) => each.kind === 'standby' && each.lag === 0));
-    for (const addition of isRare ? [...ofZones, ...ofCopies] : [...ofCopies, ...ofZones]) {
+    const tried = new Set(failed.trials.all.map((trial) => trial.text));
+    const inOrder = function* (): Generator<Addition> {
+      yield* isRare ? [...ofZones, ...ofCopies] : [...ofCopies, ...ofZones];
+      yield* uniqueBy(fixAdditions(text, start), (each) => each.text).filter((each) => !tried.has(each.text));
+    };
+    for (const addition of inOrder()) {
       const version = versionOf(subjectOf(addition));
       const budget = { left: budgetFor(start.system).left / 2 };
       const found = version && (yield* this.search(subjectOf(addition), version, budget, ofZones.includes(addition) ? failed : undefined));
