@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { Budget } from '../../src/language/model/system.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
-import { breaks, breaksBeyond, type Ladder, laddersOf, refusals } from '../support/borders.ts';
+import { breaks, breaksBeyond, type Ladder, laddersOf, refusals, risksForgetting } from '../support/borders.ts';
 import { type Target, targetsOf } from '../support/called-safe.ts';
 import { checkedFile } from '../support/library.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
@@ -68,9 +68,10 @@ describe('what is accepted breaks nothing', { timeout: 600_000 }, () => {
     const ladders = laddersOf(target).map((ladder, index) => ({ ladder, index }));
     const broken = someOf(ladders, 2).flatMap(({ ladder, index }) => {
       const { all, safe } = accepted(target, ladder);
+      const isWarned = all !== undefined && risksForgetting(target.system, all);
       const seeds = isSoak ? [1, 2, 3, 4, 5, 6, 7, 8] : [1 + (index % 8)];
       return seeds.flatMap((seed) => {
-        const found = all ? breaks(target, [all], seed) : [];
+        const found = all ? breaks(target, [all], seed).filter(({ side }) => !isWarned || side === 'liveness') : [];
         const unsafe = safe && safe !== all ? breaks(target, [safe], seed).filter(({ side }) => side === 'safety') : [];
         return [...found, ...unsafe].map(({ text }) => `${ladder.name}, seed ${seed}: ${text}`);
       });

@@ -161,6 +161,15 @@ describe('a power cut', () => {
     expect(under(synced).messages).not.toMatch(/loses? power/);
     expect(under(synced).said('not-checked')).not.toContain('unsynced');
   });
+
+  test.each([
+    ['d', true],
+    ['d[0]', false],
+  ])('of one of %s at a time is a risk for Kafka: %s', (targets, isRisk) => {
+    const { messages, said } = checked(`node d[3]  faults Cut { crash 1 of ${targets} with (recovers: true, loses: unsynced) }
+      run Kafka(replication_factor: 3, min_insync_replicas: 2) on d`);
+    expect([messages, said('risk').includes('lose power in a row')]).toEqual(['', isRisk]);
+  });
 });
 
 test.each([

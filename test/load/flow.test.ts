@@ -101,6 +101,18 @@ describe('an overload', () => {
     expect(messages.join()).toMatch(/40 s/);
     expect(checked.services[0]!.availability!.down.high * 864_000).toBeCloseTo(40, 1);
   });
+
+  test.each([
+    [20, []],
+    [100, [['DS3904', 'harm']]],
+  ])('at %i/s misses a goal only if a run would count the waits', (rate, replays) => {
+    const { checked, replays: run } = load(`node web (capacity: 150/s)  node db
+      faults Split { partition with (heals: 5s) }
+      workload a { call Feed with (rate: ${rate}/s) }
+      service Feed { needs serving(web), db  requires downtime <= 5s }`);
+    expect(run().filter(([code]) => code === 'DS3904')).toEqual(replays);
+    expect(checked.services[0]!.downtime!.holds).toBe(replays.length === 0 && 'undecided');
+  });
 });
 
 describe('latency', () => {

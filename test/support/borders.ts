@@ -1,5 +1,7 @@
 import { evaluateRequirement } from '../../src/analysis/assess/requirements/evaluate.ts';
+import { takenRisks } from '../../src/analysis/assess/risks.ts';
 import { Facts } from '../../src/analysis/facts/facts.ts';
+import { mentioned } from '../../src/analysis/facts/mentions.ts';
 import { asWritten } from '../../src/analysis/wording/expression-text.ts';
 import { Random } from '../../src/base/random.ts';
 import type { Span } from '../../src/base/source.ts';
@@ -102,6 +104,12 @@ function modelOf({ span, nameSpan }: System, budgets: readonly Budget[]): FaultM
 /** What the checks say against a system under these faults. */
 export function refusals(system: System, budgets: readonly Budget[]): Complaint[] {
   return system.deployments.flatMap((deployment) => refusalsOf(system, deployment, budgets));
+}
+
+/** Whether the checks warn that this fault loses writes if it strikes several times in quick succession, as chaos may. */
+export function risksForgetting(system: System, budget: Budget): boolean {
+  const risks = system.deployments.flatMap((each) => takenRisks(new Facts(system, each, modelOf(system, [budget]))));
+  return risks.some(({ cause }) => cause.kind === 'risk' && mentioned(cause.risk?.condition, 'intrinsic').has('can_forget'));
 }
 
 function refusalsOf(system: System, deployment: Deployment, budgets: readonly Budget[]): Complaint[] {

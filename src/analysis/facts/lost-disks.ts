@@ -69,10 +69,11 @@ export function remembering(loss: DataLoss, quorum: QuorumSystem, { system, mode
   return isAvailable(losses(loss, connected, model) ?? new FaultFamily(connected, null), quorum, work);
 }
 
-/** Whether all nodes of some quorum can lose their data. */
-export function canLoseQuorum(quorum: QuorumSystem, { system, members, model }: Facts, work: Work): boolean {
-  const family = losses('lost', system, model);
+/** Whether all nodes of some quorum can suffer this loss. */
+export function canLoseQuorum(loss: DataLoss, quorum: QuorumSystem, facts: Facts): boolean {
+  const { system, members, model } = facts;
+  const family = losses(loss, system, model);
   if (family === null) return false;
   const { among, seen } = quorumsAmong({ system, members }, [quorum]);
-  return seen.some(({ value }) => canAllFail(among.family(system, family.model, ['crash'], system.network), value, work));
+  return seen.some(({ value }) => canAllFail(among.family(system, family.model, ['crash'], system.network), value, facts.work()));
 }

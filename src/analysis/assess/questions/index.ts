@@ -4,7 +4,7 @@ import { available } from './available.ts';
 import { q2, q3, q4 } from './cover.ts';
 import { flowAnswerers } from './flow.ts';
 import { intersect } from './intersect.ts';
-import { canLose, canRestart, keepsData, keepsDisks, keepsWrites } from './keeps-disks.ts';
+import { canForget, canLose, canRestart, keepsData, keepsDisks, keepsWrites } from './keeps-disks.ts';
 import { failOnlyWith, keepsLast, latestUp } from './keeps-last.ts';
 import { capacity, load } from './load.ts';
 import { longestRepair } from './longest-repair.ts';
@@ -36,6 +36,7 @@ const answerers: Readonly<Record<QuestionName, Answerer>> = {
   keeps_writes: keepsWrites,
   keeps_data: keepsData,
   can_lose: canLose,
+  can_forget: canForget,
   can_restart: canRestart,
   keeps_last: keepsLast,
   latest_up: latestUp,

@@ -1,5 +1,6 @@
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { canLoseQuorum, type DataLoss, remembering } from '../../facts/lost-disks.ts';
+import { behindAtOnce } from '../../facts/over-time.ts';
 import { lossPhrase } from '../../wording/words.ts';
 import { type Answer, type AskedQuestion, explained, nodesAt, quorumAt } from './answer.ts';
 
@@ -30,7 +31,14 @@ export function keepsData(asked: AskedQuestion): Answer {
 /** `can_lose(Q)`: all nodes of some quorum can fail permanently or lose their disks. */
 export function canLose(asked: AskedQuestion): Answer {
   const quorum = quorumAt(asked, 0);
-  return { value: quorum !== undefined && canLoseQuorum(quorum, asked.facts, asked.facts.work()) };
+  return { value: quorum !== undefined && canLoseQuorum('lost', quorum, asked.facts) };
+}
+
+/** `can_forget(Q)`: all nodes of some quorum can lose their unsynced writes, however soon one fault follows another. */
+export function canForget(asked: AskedQuestion): Answer {
+  const { facts } = asked;
+  const quorum = quorumAt(asked, 0);
+  return { value: quorum !== undefined && canLoseQuorum('unsynced', quorum, facts.under(behindAtOnce(facts.model))) };
 }
 
 /** `can_restart(nodes)`: at least one of the nodes can crash and recover. */

@@ -176,10 +176,11 @@ export class Recoveries {
   }
 }
 
-/** The time to drain a backlog is an estimate. */
+/** The time to drain a backlog is an estimate, and callers may not notice its end. */
 function isTooClose({ time, steps }: Course, goal: RecoveryGoal | null): boolean {
-  const backlog = steps.find(({ kind }) => kind === 'backlog');
-  return backlog !== undefined && typeof goal?.rto === 'number' && backlog.start <= goal.rto && isClose(time, goal.rto);
+  const backlog = steps.find((step) => step.kind === 'backlog');
+  if (backlog === undefined || typeof goal?.rto !== 'number' || backlog.start > goal.rto) return false;
+  return isClose(time, goal.rto) || (time > goal.rto && time - backlog.end + backlog.noticedUntil <= goal.rto);
 }
 
 /** A goal that is met without the unknown pauses becomes a condition on them. */

@@ -25,7 +25,7 @@ export type RecoveryAction =
   | { readonly kind: 'switch'; readonly among: Threshold; readonly to: Condition | null }
   | { readonly kind: 'copy'; readonly copy: Copy }
   /** These nodes work off the requests that have waited. */
-  | { readonly kind: 'backlog'; readonly nodes: readonly number[] }
+  | { readonly kind: 'backlog'; readonly nodes: readonly number[]; readonly noticedUntil: number }
   /** `reconnect` is the end of a freeze or a partition. */
   | { readonly kind: 'repair' | 'reconnect'; readonly failures: Failures };
 
@@ -124,7 +124,10 @@ class Waits {
     const { scope, moments, jams } = this.timeline;
     const ready = { time, steps: this.stepsOf(component).steps.filter(({ end }) => end <= time) };
     const backlog = jamsOf(scope.graph, moments, jams, component).find(({ to, cause }) => to === time && cause.kind === 'backlog');
-    const wait = backlog ? followedBy(ready, backlog.from, time, { kind: 'backlog', nodes: backlog.station.pool.nodes }) : ready;
+    const wait =
+      backlog?.cause.kind === 'backlog'
+        ? followedBy(ready, backlog.from, time, { ...backlog.cause, nodes: backlog.station.pool.nodes })
+        : ready;
     this.known.set(component, wait);
     return wait;
   }

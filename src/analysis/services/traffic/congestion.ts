@@ -1,5 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { componentAt, type ServiceGraph, type Source } from '../graph.ts';
+import { routingCost } from '../../../language/model/distributions.ts';
+import { componentAt, type GraphNode, type ServiceGraph, type Source } from '../graph.ts';
 import type { State, View } from '../timeline/state.ts';
 import { cachesOn, calmOf } from './calm.ts';
 import { type Hop, Hops, type Station } from './hops.ts';
@@ -26,7 +27,9 @@ export interface Jam {
   readonly station: Station;
   readonly utilization: number;
   readonly cause:
-    | { readonly kind: 'backlog' | 'overload' | 'cold' }
+    | { readonly kind: 'overload' | 'cold' }
+    /** After `noticedUntil`, the waits are so short that a run counts no outage. */
+    | { readonly kind: 'backlog'; readonly noticedUntil: number }
     /** It ends once the rate of the source falls below `recoversBelow`. */
     | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number };
 }
@@ -35,6 +38,14 @@ export interface Jam {
 export const timeoutsInQueue: number = 2;
 
 const roundingError = 1e-9;
+
+/** Callers without a timeout wait for this time, and for this many service times. */
+const patience = { time: 1e9, requests: 10 };
+
+/** The longest wait at a node that a run doesn't count as an outage for callers without a timeout. */
+export function patienceAt({ cpu, capacity = Infinity }: GraphNode): number {
+  return Math.max(patience.time, patience.requests * (cpu ? routingCost(cpu) : 1e9 / capacity));
+}
 
 /** Records where requests go while a timeline is played. */
 export class Moments {
@@ -159,9 +170,11 @@ class Queues {
     const spare = 1 - utilization;
     this.backlogs.set(`${station.pool.nodes}`, spare === 0 ? backlog : Math.min(longest, Math.max(0, backlog - spare * (until - from))));
     if (isOverloaded(utilization)) return { from, to: until, station, utilization, cause: { kind: isCold ? 'cold' : 'overload' } };
-    const excess = backlog - Math.min(...sources.map(({ timeout }) => timeout ?? 0));
-    if (excess <= 0) return null;
-    return { from, to: Math.min(until, from + excess / Math.max(0, spare)), station, utilization, cause: { kind: 'backlog' } };
+    const timeout = Math.min(...sources.map((source) => source.timeout ?? 0));
+    if (backlog <= timeout) return null;
+    const downTo = (wait: number): number => (backlog <= wait ? from : Math.min(until, from + (backlog - wait) / Math.max(0, spare)));
+    const patient = station.nodes.reduce((most, node) => Math.max(most, patienceAt(this.graph.nodes[node] as GraphNode)), 0);
+    return { from, to: downTo(timeout), station, utilization, cause: { kind: 'backlog', noticedUntil: downTo(timeout || patient) } };
   }
 }
 

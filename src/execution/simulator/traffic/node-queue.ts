@@ -1,12 +1,11 @@
 import type { GraphNode } from '../../../analysis/services/graph.ts';
+import { patienceAt } from '../../../analysis/services/traffic/congestion.ts';
 import { Heap } from '../../../base/heap.ts';
 import type { Random } from '../../../base/random.ts';
 import { routingCost } from '../../../language/model/distributions.ts';
 import { Sampler } from '../../../language/model/random/sampler.ts';
 import type { Period } from '../summary/summary.ts';
 
-/** Callers without a timeout count a node as behind once they wait for a second, and for this many of its service times. */
-const patientWaits = 10;
 /** The diagram of a run shows its load in this many windows. */
 const windows = 40;
 
@@ -19,7 +18,7 @@ export class NodeQueue {
   readonly waits: number[] = new Array<number>(windows).fill(0);
   private readonly loadOfOne: number;
   private readonly work: Sampler;
-  private readonly meanWork: number;
+  private readonly patience: number;
   /** A node has a whole number of workers, so each is taken for a little more or less than the work, to match the capacity. */
   private readonly stretch: number;
   private readonly workers: number;
@@ -30,14 +29,15 @@ export class NodeQueue {
   private wasBehind = false;
 
   constructor(
-    { cpu, capacity = Infinity, workers = 1 }: GraphNode,
+    node: GraphNode,
     private readonly random: Random,
     private readonly end: number,
     private readonly endOf: (start: number, work: number) => number,
   ) {
+    const { cpu, capacity = Infinity, workers = 1 } = node;
     this.work = new Sampler(cpu ?? { kind: 'exponential', mean: 1e9 / capacity });
-    this.meanWork = routingCost(this.work.distribution);
-    this.stretch = (workers * 1e9) / capacity / this.meanWork;
+    this.patience = patienceAt(node);
+    this.stretch = (workers * 1e9) / capacity / routingCost(this.work.distribution);
     this.loadOfOne = (windows * 1e9) / capacity / end;
     this.workers = workers;
     this.unused = workers;
@@ -51,7 +51,7 @@ export class NodeQueue {
   /** How long a request that arrives now would wait. For `occupies`, see `serve`. */
   waitAt(now: number, timeout: number | null, occupies = true): number {
     const wait = this.unused > 0 ? 0 : Math.max(0, (this.free.peek() as number) - now);
-    const isBehind = wait > (timeout ?? Math.max(1e9, patientWaits * this.meanWork));
+    const isBehind = wait > (timeout ?? this.patience);
     if (isBehind) this.behind.push({ from: this.wasBehind ? (this.behind.pop() as Period).from : now, to: now });
     this.wasBehind = isBehind;
     const window = Math.floor((windows * now) / this.end);

@@ -42,6 +42,12 @@ export const quorumQuestions = {
       'Whether all nodes of some quorum can lose their data, through the permanent losses that `keeps_data` counts. A write that only this quorum has stored is then gone.',
     example: 'requires safety not can_lose(majority(members))',
   },
+  can_forget: {
+    signature: 'can_forget(quorum: Quorum): Bool',
+    summary:
+      'Whether all nodes of some quorum can lose their unsynced writes, at once or one after the other: crashes and outages with `recovers` and `loses: unsynced`.',
+    example: 'requires safety not can_forget(majority(members))',
+  },
   can_restart: {
     signature: 'can_restart(nodes: Set<Node>): Bool',
     summary: 'Whether one of these nodes can crash and come back: crashes and outages with `recovers`.',
