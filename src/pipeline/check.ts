@@ -181,7 +181,7 @@ function isForOperators({ runs }: SystemCode, { code, service, deployment, requi
 /** Cached because the editor calls `rememberedCheck` before `checkFile`, and both need the expansion. */
 const expansions = new WeakMemo<SystemCode, Expansion>();
 
-function expansionOf(code: SystemCode): Expansion {
+export function expansionOf(code: SystemCode): Expansion {
   return expansions.get(code, () => expand(code));
 }
 

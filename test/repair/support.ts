@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { finished } from '../../src/analysis/checks/fixes/search-step.ts';
 import type { Repair, SystemRepair } from '../../src/base/repair.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
@@ -21,8 +22,7 @@ export const errorsOf = (text: string) =>
   reportOn(text).findings.flatMap(({ severity, expected, message }) => (severity === 'error' && !expected ? message : []));
 
 export function repairFile(text: string): Repair {
-  const steps = repairOf(workspace, uri, text);
-  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+  return finished(repairOf(workspace, uri, text));
 }
 
 /** The repair of the only system. Whatever is called repaired must pass, and nothing else may be changed. */

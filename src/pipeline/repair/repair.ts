@@ -1,4 +1,5 @@
 import { priceOf } from '../../analysis/checks/fixes/prices.ts';
+import type { Steps } from '../../analysis/checks/fixes/search-step.ts';
 import type { Finding, Severities } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import type { Proposal, Repair, RepairChange, RepairGoal, SystemRepair } from '../../base/repair.ts';
@@ -8,7 +9,7 @@ import { errorsIn } from '../check.ts';
 import { type Decision, isSwitch } from './decision.ts';
 import { decisionsOf } from './decisions.ts';
 import { type Addition, copyAdditions, fixAdditions, zoneAdditions } from './proposals.ts';
-import { type Budget, type Openings, problemsOf, Search, type Steps } from './search.ts';
+import { type Budget, type Openings, problemsOf, Search } from './search.ts';
 import { goalOf, priceWork, type Subject, type Trial, Trials, trialUri, type Version, versionOf } from './trials.ts';
 
 /* Finds the smallest set of changes after which a file's systems meet all their goals. `README.md` has the design. */

@@ -1,20 +1,19 @@
+import { type Direction, type Steps, searchStep } from '../../analysis/checks/fixes/search-step.ts';
 import type { Finding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { ReplayFault } from '../../base/replay.ts';
+import type { System } from '../../language/model/system.ts';
 import { type Choice, type Decision, isSwitch, type Option } from './decision.ts';
-import { brokenNeeds, suspectsOf } from './suspects.ts';
+import { brokenNeeds, stillStops, suspectsOf } from './suspects.ts';
 import type { Trial, Trials, Version } from './trials.ts';
 
 /*
  * A local search that is guided by counterexamples. Each step changes one decision that a witness points to, and the witnesses found so
- * far tell whether that is progress. If no step is, it goes on from the neighbors with other problems, since some changes only work in
+ * far tell whether that is progress. If no step is, it goes on from the neighbors that trade a problem for another, since some changes only work in
  * pairs. The result is then trimmed, and each change that adds nodes is challenged by a search without it.
  * In a small system, all cheaper placements are tried too.
  */
-
-/** It yields after each version that it has checked, so that the caller can show progress or stop. */
-export type Steps<Result> = Generator<void, Result, undefined>;
 
 /** The versions that all searches for one system may check. */
 export interface Budget {
@@ -31,8 +30,8 @@ const mostExcess = 8;
 /** A smaller gain is no progress. */
 const leastGain = 0.05;
 
-/** The options of this many rounds are all tried. */
-const nearRounds = 3;
+/** The options of this many rounds are all tried. A detour tries no others. */
+const nearRounds = { step: 5, detour: 3 };
 
 /** The search goes on from at most this many versions that are no progress. */
 const mostDetours = 5;
@@ -45,7 +44,7 @@ const nearerDistances = 2;
 
 export class Search {
   private readonly witnesses = new Map<string, readonly ReplayFault[]>();
-  private readonly broken = new Map<Trial, Map<string, number>>();
+  private readonly broken = new Map<System, Map<string, number>>();
 
   /** @param openings the options to try as long as no choice has made use of a proposal. By default, all are tried. */
   constructor(
@@ -107,7 +106,8 @@ export class Search {
       [start, best].some((each) => problemsKey(each) === problemsKey(trial)) && switchesOf(trial).some((each) => !switched.has(each));
     for (let left = mostDetours; left > 0 && best.errors.length > 0 && this.budget.left > 0; left--) {
       const near = this.trials.all.filter((trial) => changesBeyond(best, trial) <= 1);
-      const [detour] = this.ranked(near.filter((trial) => !seen.has(problemsKey(trial)) || hasNewSwitch(trial)));
+      const isTrade = (trial: Trial): boolean => !seen.has(problemsKey(trial)) && !hasAllProblemsOf(best, trial);
+      const [detour] = this.ranked(near.filter((trial) => isTrade(trial) || hasNewSwitch(trial)));
       if (detour === undefined) break;
       if (seen.has(problemsKey(detour))) for (const each of switchesOf(detour)) switched.add(each);
       const end = yield* this.descend(detour, { deadEnd: best });
@@ -132,62 +132,51 @@ export class Search {
     return problemsKey(trial) === problemsKey(deadEnd) && this.scoreOf(trial) >= this.scoreOf(deadEnd) - leastGain;
   }
 
-  /** The best change of the first round that has one. Only the decisions whose far options help get the later rounds. */
   private *step(current: Trial, limits: Limits): Steps<Trial | null> {
     this.learnFrom(current);
-    const moves = this.movesFrom(current, limits);
-    const near = yield* this.bestOf(
-      current,
-      moves.filter(({ round }) => round < nearRounds),
-      limits,
-    );
-    if (near !== null || limits.deadEnd) return near;
-    const promising: Move[] = [];
-    for (const far of groupBy(
-      moves.filter(({ round }) => round >= nearRounds),
-      ({ decision }) => decision,
-    ).values()) {
-      const rounds = [...new Set(far.map(({ round }) => round))];
-      const probes = far.filter(({ round }) => rounds.indexOf(round) < 2 || round === rounds.at(-1));
-      if (yield* this.bestOf(current, probes, limits)) promising.push(...far);
-    }
-    return yield* this.bestOf(current, promising, limits);
+    return yield* searchStep(this.directionsFrom(current, limits), (round) => this.bestOf(current, round, limits));
   }
 
-  private *bestOf(current: Trial, moves: readonly Move[], { mayRisk }: Limits): Steps<Trial | null> {
+  private *bestOf(current: Trial, round: readonly Move[], { mayRisk }: Limits): Steps<Trial | null> {
     const allows = (trial: Trial): boolean => trial.isHarmless() && (mayRisk || current.isRisky() || !trial.isRisky());
     const isProgress = (trial: Trial): boolean =>
       this.scoreOf(trial) < this.scoreOf(current) - leastGain && (current.errors.length > 0 || trial.errors.length === 0);
-    for (const [, round] of [...groupBy(moves, (move) => move.round)].sort(([a], [b]) => a - b)) {
-      const tried: Trial[] = [];
-      for (const { decision, option } of round) {
-        if (this.budget.left <= 0) return null;
-        const trial = yield* this.try(new Map([...current.choice, [decision, option]]));
-        if (trial === null) continue;
-        const isDone = problemsOf(trial).length === 0 && trial.doubts <= current.doubts;
-        if (isDone && trial.system.nodes.length <= current.system.nodes.length && allows(trial)) return trial;
-        // A move may only shift the problem to another zone.
-        if (trial.system.nodes.length === current.system.nodes.length) this.learnFrom(trial);
-        tried.push(trial);
-      }
-      const next = this.ranked(tried.filter(isProgress)).find(allows);
-      if (next) return next;
+    const tried: Trial[] = [];
+    for (const { decision, option } of round) {
+      if (this.budget.left <= 0) return null;
+      const choice = new Map([...current.choice, [decision, option]]);
+      const trial = yield* this.try(choice, (system) => !isSwitch(decision) && this.isRefuted(current, system));
+      if (trial === null) continue;
+      const isDone = problemsOf(trial).length === 0 && trial.doubts <= current.doubts;
+      if (isDone && trial.system.nodes.length <= current.system.nodes.length && allows(trial)) return trial;
+      // A move may only shift the problem to another zone.
+      if (trial.system.nodes.length === current.system.nodes.length) this.learnFrom(trial);
+      tried.push(trial);
     }
-    return null;
+    return this.ranked(tried.filter(isProgress)).find(allows) ?? null;
   }
 
-  private movesFrom(current: Trial, { banned, below }: Limits): Move[] {
+  /** Whether the witnesses show that a change is no progress. One that breaks more without any fault may be half of a pair. */
+  private isRefuted({ errors, system: before }: Trial, system: System): boolean {
+    if (errors.length === 0 || !errors.every((error) => stillStops(system, error))) return false;
+    return this.brokenIn(system) >= this.brokenIn(before) && brokenNeeds(system, []) <= brokenNeeds(before, []);
+  }
+
+  private directionsFrom(current: Trial, { banned, below, deadEnd }: Limits): Direction<Move>[] {
     const suspects = suspectsOf(current, problemsOf(current));
     const { openings } = this;
     const isOpened = !openings || [...current.choice].some(([decision, option]) => openings.uses(decision, option));
-    const isAllowed = ({ decision, option }: Move): boolean =>
-      isOpened || openings.uses(decision, option) || openings.prepares(decision, option);
     return this.decisions.flatMap((decision) => {
       const delay = decision === banned ? null : decision.delayFor(suspects);
       if (delay === null) return [];
-      const moves = decision.options().map((option): Move => ({ decision, option, round: (option.round ?? 0) + delay }));
+      const isAllowed = (option: Option): boolean => isOpened || openings.uses(decision, option) || openings.prepares(decision, option);
       const isCheaper = (option: Option): boolean => !below || compare(new Map([...current.choice, [decision, option]]), below.choice) < 0;
-      return moves.filter(({ option }) => option.round !== null && isCheaper(option)).filter(isAllowed);
+      const rounds: Move[][] = [];
+      for (const option of decision.options().filter(isCheaper).filter(isAllowed)) {
+        if (option.round !== null) rounds[option.round + delay] = [...(rounds[option.round + delay] ?? []), { decision, option }];
+      }
+      const all = Array.from(rounds, (round) => round ?? []);
+      return { rounds: deadEnd ? all.slice(0, nearRounds.detour) : all, near: nearRounds.step };
     });
   }
 
@@ -215,10 +204,10 @@ export class Search {
     return repair;
   }
 
-  private *try(choice: Choice): Steps<Trial | null> {
-    const before = this.trials.count;
-    const trial = this.trials.of(choice);
-    if (this.trials.count === before) return trial;
+  private *try(choice: Choice, isRefuted?: (system: System) => boolean): Steps<Trial | null> {
+    const before = this.trials.work;
+    const trial = this.trials.of(choice, isRefuted);
+    if (this.trials.work === before) return trial;
     this.budget.left--;
     yield;
     return trial;
@@ -235,16 +224,19 @@ export class Search {
   private scoreOf(trial: Trial): number {
     const { errors, risks, system } = trial;
     if (errors.length === 0) return weights.risk * risks.length;
-    const known = getOrInsert(this.broken, trial, () => new Map());
-    const broken = [...this.witnesses].reduce((sum, [key, faults]) => sum + getOrInsert(known, key, () => brokenNeeds(system, faults)), 0);
-    return weights.error * errors.length + weights.risk * risks.length + weights.brokenNeed * broken + excessOf(trial);
+    return weights.error * errors.length + weights.risk * risks.length + weights.brokenNeed * this.brokenIn(system) + excessOf(trial);
+  }
+
+  /** The needs that the witnesses so far break. */
+  private brokenIn(system: System): number {
+    const known = getOrInsert(this.broken, system, () => new Map());
+    return [...this.witnesses].reduce((sum, [key, faults]) => sum + getOrInsert(known, key, () => brokenNeeds(system, faults)), 0);
   }
 }
 
 interface Move {
   readonly decision: Decision;
   readonly option: Option;
-  readonly round: number;
 }
 
 interface Limits {
@@ -271,12 +263,20 @@ function isAsGood(trial: Trial, repair: Trial): boolean {
   return isSound && trial.isHarmless() && (!trial.isRisky() || repair.isRisky());
 }
 
+function problemKeysOf(version: Version): Set<string> {
+  const keyOf = (each: Finding): string =>
+    `${each.code} ${each.service} ${each.deployment} ${each.faultModel} ${each.requirementIndex} ${each.outcomes}`;
+  return new Set(problemsOf(version).map(keyOf));
+}
+
 /** Equal for versions with the same problems. */
 function problemsKey(version: Version): string {
-  const keys = problemsOf(version).map(
-    (each) => `${each.code} ${each.service} ${each.deployment} ${each.faultModel} ${each.requirementIndex} ${each.outcomes}`,
-  );
-  return `${[...new Set(keys)].sort()}`;
+  return `${[...problemKeysOf(version)].sort()}`;
+}
+
+function hasAllProblemsOf(known: Version, version: Version): boolean {
+  const own = problemKeysOf(version);
+  return [...problemKeysOf(known)].every((key) => own.has(key));
 }
 
 function changesBeyond(known: Trial, { choice }: Trial): number {

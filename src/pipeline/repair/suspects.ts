@@ -54,11 +54,10 @@ interface Parts {
 }
 
 /** What the faults of a problem take away from its subject. If they stop nothing, it is all that the subject relies on. */
-function partsBehind(system: System, graph: ServiceGraph, { service, deployment, replay }: Finding): Parts {
-  const own = system.deployments.find(({ called }) => called === deployment);
-  const subject = service === undefined && own ? componentOf(system, own) : system.services.findIndex(({ name }) => name === service);
+function partsBehind(system: System, graph: ServiceGraph, problem: Finding): Parts {
+  const subject = subjectOf(system, problem);
   if (subject < 0) return { components: [...graph.components.keys()], nodes: [...system.nodes.keys()] };
-  const outage = new Outage(graph, failuresOf(system, replay?.faults ?? []));
+  const outage = new Outage(graph, failuresOf(system, problem.replay?.faults ?? []));
   if (outage.isUp(subject)) return everythingBehind(graph, [subject]);
   const components = new Set([subject]);
   const nodes: number[] = [];
@@ -83,6 +82,21 @@ function partsBehind(system: System, graph: ServiceGraph, { service, deployment,
     stores.flatMap((store) => (store < 0 ? [] : standbysOf(graph, store))),
   );
   return { components: [...components, ...standbys.components], nodes: [...nodes, ...standbys.nodes] };
+}
+
+/** The component that a problem is about, or -1. */
+function subjectOf(system: System, { service, deployment }: Finding): number {
+  const own = system.deployments.find(({ called }) => called === deployment);
+  return service === undefined && own ? componentOf(system, own) : system.services.findIndex(({ name }) => name === service);
+}
+
+/** Whether a problem is only that crashes or outages stop its subject, and the same ones stop it in this version. */
+export function stillStops(system: System, problem: Finding): boolean {
+  const { replay } = problem;
+  if (replay?.measure.kind !== 'downtime' || replay.measure.goal !== null || replay.measure.hasTakeovers) return false;
+  const subject = subjectOf(system, problem);
+  if (subject < 0 || !replay.faults.every(({ kind, at }) => at === 0 && (kind === 'crash' || kind === 'outage'))) return false;
+  return !new Outage(serviceGraphOf(system), failuresOf(system, replay.faults)).isUp(subject);
 }
 
 function everythingBehind(graph: ServiceGraph, roots: readonly number[]): Parts {

@@ -13,7 +13,7 @@ import type { Workspace } from '../../language/frontend/workspace.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { type CheckedSystem, thorough } from '../api.ts';
-import { checkSystem, reportOf, soundSystems } from '../check.ts';
+import { checkSystem, expansionOf, reportOf, soundSystems } from '../check.ts';
 import type { Choice } from './decision.ts';
 
 /* Judges versions of a file by the ordinary check, so a repair can't mean anything but "`check` passes". */
@@ -50,9 +50,9 @@ export interface Trial extends Version {
 export const priceWork = { limit: 500_000 };
 
 /** Null if the text has no such system, or can't be analyzed. */
-export function versionOf({ workspace, uri, text, name, severities }: Subject): Version | null {
-  workspace.setText(uri, text);
-  const code = soundSystems(workspace.check(uri)).find((each) => each.name === name);
+export function versionOf(subject: Subject): Version | null {
+  const { uri, text, severities } = subject;
+  const code = codeOf(subject);
   if (code === undefined) return null;
   // With `shouldStop`, the analysis doesn't push the user's own out of the cache.
   const checkedWith = (effort: number): CheckedSystem => checkSystem(code, { effort, fixes: false, shouldStop: () => false });
@@ -66,6 +66,17 @@ export function versionOf({ workspace, uri, text, name, severities }: Subject): 
   const risks = warnings.filter(({ replay }) => replay !== undefined);
   const open = checked.services.filter(({ holds }) => holds === 'undecided');
   return { checked, system: checked.system, errors: findings.filter(isError), risks, doubts: warnings.length - risks.length + open.length };
+}
+
+function codeOf({ workspace, uri, text, name }: Subject): SystemCode | undefined {
+  workspace.setText(uri, text);
+  return soundSystems(workspace.check(uri)).find((each) => each.name === name);
+}
+
+function systemOf(subject: Subject): System | null {
+  const code = codeOf(subject);
+  const expansion = code && expansionOf(code);
+  return expansion?.findings.some(isError) === false ? expansion.system : null;
 }
 
 function isError({ severity }: Finding): boolean {
@@ -85,6 +96,7 @@ export function goalOf({ name }: System, { service, deployment, faultModel, code
 export class Trials {
   readonly start: Trial;
   private readonly known = new Map<string, Trial | null>();
+  private readonly unchecked = new Map<string, System>();
   private readonly harm: () => HarmCheck;
 
   /** @param version that of the subject, whose URI no trial uses. */
@@ -101,20 +113,35 @@ export class Trials {
     return [...this.known.values()].filter((trial) => trial !== null);
   }
 
+  /** The number of versions besides the first. */
   get count(): number {
-    return this.known.size - 1;
+    return new Set([...this.known.keys(), ...this.unchecked.keys()]).size - 1;
   }
 
-  /** Null if the changes contradict each other, or break the text. */
-  of(choice: Choice): Trial | null {
+  /** It grows whenever a version is read or checked. */
+  get work(): number {
+    return this.known.size + this.unchecked.size;
+  }
+
+  /**
+   * Null if the changes contradict each other, or break the text.
+   * @param isRefuted whether a system isn't worth a check, which also gives null.
+   */
+  of(choice: Choice, isRefuted?: (system: System) => boolean): Trial | null {
     const edits = editsOf(choice);
     if (edits === null) return null;
     const text = withEdits(
       this.subject.text,
       edits.map((edit) => keepingComments(this.subject.text, edit)),
     );
+    const subject = { ...this.subject, uri: trialUri(this.subject.uri), text };
+    const system = isRefuted && !this.known.has(text) ? (this.unchecked.get(text) ?? systemOf(subject)) : null;
+    if (system && isRefuted?.(system)) {
+      this.unchecked.set(text, system);
+      return null;
+    }
     return getOrInsert(this.known, text, () => {
-      const version = versionOf({ ...this.subject, uri: trialUri(this.subject.uri), text });
+      const version = versionOf(subject);
       if (version === null) return null;
       const isHarmless = once(() => this.harm().isHarmless(version.system) && this.strandedIn(version) <= this.strandedIn(this.start));
       const isRisky = once(() => priceOf(this.start.system, version.system, true, priceWork)?.isRisk === true);

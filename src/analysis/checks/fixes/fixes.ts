@@ -1,4 +1,3 @@
-import { lastWhere } from '../../../base/bisect.ts';
 import type { Fix, TextEdit } from '../../../base/finding.ts';
 import { ifDecided, OutOfWork } from '../../../base/work.ts';
 import type { Sharding } from '../../../language/model/shards/sharding.ts';
@@ -7,11 +6,12 @@ import { uncapitalised } from '../../wording/words.ts';
 import { type Expand, type FixCandidate, systemWith } from './candidates.ts';
 import { type HarmCheck, maxTrialWork } from './harm.ts';
 import { lowersCount, priceOf } from './prices.ts';
+import { finished, type Steps, searchStep } from './search-step.ts';
 
 /*
- * The search for quick fixes, by generate and test. A check proposes candidate edits in several directions (more nodes,
+ * Quick fixes, each of which is one step of the search. A check proposes candidate edits in several directions (more nodes,
  * another placement, a longer timeout). Each candidate is applied to a copy of the system, and is offered only if it
- * resolves the finding and `HarmCheck` finds nothing that got worse. A work budget limits the search.
+ * resolves the finding and `HarmCheck` finds nothing that got worse. A work budget limits the trials.
  */
 
 export type { Expand };
@@ -38,9 +38,6 @@ const maxTrialSize = 50_000;
 
 /** Thrown for every remaining direction. It is shared because constructing an error costs as much as a small trial. */
 const tooMany = new OutOfWork('too many changes were tried');
-
-/** A monotone direction with more candidates than this is searched by bisection. */
-const maxLinearSearch = 24;
 
 /**
  * Tries candidate fixes by expanding the system with each of them, so that every offered fix is known to work and to do
@@ -185,20 +182,14 @@ export class FixTrials {
       const tried = this.try(candidate);
       return tried !== null && isFixed(tried, candidate) && !(candidate.part && works(candidate.part));
     };
-    return ifDecided(() => {
-      if (!monotone) {
-        for (const candidate of candidates) if (works(candidate)) return candidate;
-        return null;
-      }
-      const all = [...candidates];
-      // A few more nodes can fix a requirement that many more break again, since some limits depend on the node count.
-      const small = all.slice(0, smallest).find(works);
-      if (small) return small;
-      const rest = all.slice(smallest);
-      if (rest.length > 2 && !rest.slice(-2).some(works)) return null;
-      if (all.length > maxLinearSearch) return rest[lastWhere(-1, rest.length - 1, (at) => !works(rest[at] as FixCandidate)) + 1] ?? null;
-      return rest.find(works) ?? null;
-    });
+    const rounds = function* (): Generator<FixCandidate[]> {
+      for (const candidate of candidates) yield [candidate];
+    };
+    const bestOf = function* (round: readonly FixCandidate[]): Steps<FixCandidate | null> {
+      yield;
+      return round.find(works) ?? null;
+    };
+    return ifDecided(() => finished(searchStep([{ rounds: rounds(), near: monotone ? smallest : Infinity }], bestOf)));
   }
 
   /** The system with the candidate applied, or null if it fails to expand. Throws `OutOfWork` once the budget is spent. */
