@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
+import { settingsIn } from '../../src/platforms/audit/kubernetes/setting-texts.ts';
 import { endpointOf, locationOf } from '../../src/platforms/audit/locations.ts';
 import { Package } from '../cli/dsys.ts';
 import { generatorSeed, tries } from '../support/tries.ts';
@@ -54,6 +55,13 @@ test.each(cases.map((files, at) => [at, files] as const))('no output has a secre
     expect.soft(leaksIn(stdout + stderr), command).toEqual([]);
   }
   for (const format of formats) expect.soft(leaksIn(readFileSync(join(folder, `${format}.report`), 'utf8')), format).toEqual([]);
+});
+
+test.each(['=', '==', '= and more words', '=,admin,1', '==;admin'])('a secret that goes on with `%s` is no name of a setting', (rest) => {
+  for (const start of ['', '-']) {
+    const shown = settingsIn(`${start}${mark}${rest}\n`, 'phrase').map(({ name, standIn }) => standIn ?? name);
+    expect(shown.join()).not.toContain(mark);
+  }
 });
 
 test.each([

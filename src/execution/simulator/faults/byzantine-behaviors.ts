@@ -185,6 +185,7 @@ export class ByzantineBehaviors {
     const isMessage = category === Category.protocol && host.instances[node] !== undefined;
     if (isMessage && this.collusion.has(node)) this.collusion.hear({ host, message, payload: payload as Payload });
     const isTaken = (isMessage && this.withholding.shuns(node, sender)) || this.kernel.twins.deliver(delivery);
+    if (isTaken && isMessage) this.kernel.network.delivered += 1;
     if (isTaken && !this.nodes.has(sender)) this.hasActed(this.stateOf(node));
     return isTaken;
   }

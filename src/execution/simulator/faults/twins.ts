@@ -77,9 +77,7 @@ export class Twins {
     if (category === Category.request && !isFromTwin) this.makeRivalCall(delivery, isForSecond);
     const isForBoth = category === Category.protocol && !isFromTwin && twin.eavesdrops;
     if (isForSecond || isForBoth) this.asSecond(node, () => this.handle(delivery));
-    if (!isForSecond || isForBoth) return false;
-    if (category === Category.protocol) this.kernel.network.delivered += 1;
-    return true;
+    return isForSecond && !isForBoth;
   }
 
   /** Whether the twins made the call up, so that nobody waits for its answer. */

@@ -34,9 +34,9 @@ export function flagsIn(line: string, source: string): readonly NamedValue[] {
     });
 }
 
-/** Base64 ends with `=`, which looks like an assignment of nothing. */
+/** Base64 ends with `=`, which looks like an assignment of nothing, or of the fields that follow it. */
 function hasContent(value: string): boolean {
-  return /[^=\s"']/.test(value);
+  return /[^=\s"']/.test(value) && !/^[=,;]/.test(value);
 }
 
 const configurationFile = /\.(conf|cnf|cfg|properties|ya?ml)$/;
@@ -54,7 +54,8 @@ function settingsInFile(text: string, file: string): readonly NamedValue[] {
     while ((sections.at(-1)?.indent ?? -1) >= margin.length) sections.pop();
     const name = [...sections.map((section) => section.key), key].join('.');
     const value = rest.replace(/(\s#|<\/).*/, '').trim();
-    const isName = hasContent(value) && (allowsSpace ? separator : separator.trim()) !== '';
+    const isPadding = /^=\s/.test(separator);
+    const isName = hasContent(value) && !isPadding && (allowsSpace ? separator : separator.trim()) !== '';
     if (!value.endsWith('{') && (value !== '' || !/[:>]/.test(line))) return [{ name, key, value, ...(!isName && { standIn }) }];
     sections.push({ indent: margin.length, key });
     return [];
