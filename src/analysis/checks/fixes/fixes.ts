@@ -1,4 +1,5 @@
 import type { Fix, TextEdit } from '../../../base/finding.ts';
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { ifDecided, OutOfWork } from '../../../base/work.ts';
 import type { Sharding } from '../../../language/model/shards/sharding.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -45,7 +46,8 @@ const tooMany = new OutOfWork('too many changes were tried');
  * budget.
  */
 export class FixTrials {
-  private readonly tried = new Map<string, System | null>();
+  /** The keys of the candidates that the budget has paid for. */
+  private readonly charged = new Set<string>();
   private visited = 0;
   private exhausted = false;
   /** Whether a search was left out, because nobody wants fixes. */
@@ -61,11 +63,12 @@ export class FixTrials {
     private readonly effort: number,
     readonly harm: HarmCheck,
     private readonly results: Map<Fix, System> = new Map(),
+    private readonly tried: Map<string, System | null> = new Map(),
   ) {}
 
   /** A copy with an unused budget, for findings whose fixes must not depend on earlier trials. */
   fresh(): FixTrials {
-    return new FixTrials(this.system, this.expand, this.effort, this.harm, this.results);
+    return new FixTrials(this.system, this.expand, this.effort, this.harm, this.results, this.tried);
   }
 
   /** The system after a fix that this instance or one of its copies has found. */
@@ -194,12 +197,9 @@ export class FixTrials {
 
   /** The system with the candidate applied, or null if it fails to expand. Throws `OutOfWork` once the budget is spent. */
   private try(candidate: FixCandidate): System | null {
-    const known = this.tried.get(candidate.key);
-    if (known !== undefined) return known;
-    this.spend(1);
-    const system = this.expand && systemWith(candidate, this.system, this.expand);
-    this.tried.set(candidate.key, system);
-    return system;
+    if (!this.charged.has(candidate.key)) this.spend(1);
+    this.charged.add(candidate.key);
+    return getOrInsert(this.tried, candidate.key, () => this.expand && systemWith(candidate, this.system, this.expand));
   }
 
   /** Charges the budget with this much work for every node and link. */

@@ -2,7 +2,8 @@ import type { Fix } from '../../../base/finding.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Deployment, FaultModel, NodeGroup, System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
-import { type Assessment, type Course, Engine, type Gap } from '../../assess/index.ts';
+import { type Assessment, type Course, Engine, type Gap, serviceGraphOf } from '../../assess/index.ts';
+import { primaryOf } from '../../services/stores.ts';
 import { backupMoves } from '../fixes/backup-moves.ts';
 import { both, type FixCandidate, sizeFixes } from '../fixes/candidates.ts';
 import type { FixDirection, FixTrials } from '../fixes/fixes.ts';
@@ -47,8 +48,17 @@ function* pairedMoves(
   }
 }
 
-function losesAll(course: Course | undefined): boolean {
-  return course?.losses.some(({ amount, isAccepted }) => amount === Infinity && !isAccepted) ?? false;
+/** The stores that lose all their data. */
+function destroyedIn(course: Course | undefined): number[] {
+  return course?.losses.flatMap(({ store, amount, isAccepted }) => (amount === Infinity && !isAccepted ? store : [])) ?? [];
+}
+
+/** Other places for the backups of these stores, and of their standbys. */
+function backupMovesFor(system: System, stores: readonly number[]): FixCandidate[] {
+  const graph = serviceGraphOf(system);
+  const primaries = stores.map((store) => primaryOf(graph, store));
+  const names = (graph.copies ?? []).flatMap(({ name, original }) => (primaries.includes(primaryOf(graph, original)) ? name : []));
+  return (system.backups ?? []).flatMap((backup) => (names.includes(backup.name) ? backupMoves(system, backup) : []));
 }
 
 /** The changes to some nodes that can make more of them survive. */
@@ -102,14 +112,14 @@ export function survivalFixes(
       // Saving the data is worth offering even if the restore then misses a goal.
       return (
         assessment.problems.length === 0 ||
-        (tried.backups !== system.backups && tried.nodes === system.nodes && !losesAll(assessment.recovery?.lossiest))
+        (tried.backups !== system.backups && tried.nodes === system.nodes && destroyedIn(assessment.recovery?.lossiest).length === 0)
       );
     };
     return ifDecided(() => isFixed(trials.harm.engineOf(tried).assess(service, changed))) ?? false;
   };
   const ofDeployments = related.map(({ fixes = [] }) => fixes.filter((fix) => survives(trials.systemAfter(fix))));
   const enough = ofDeployments.find((fixes) => fixes.some(({ preferred }) => preferred)) ?? ofDeployments.flat();
-  const backups = losesAll(course) ? (system.backups ?? []).flatMap((backup) => backupMoves(system, backup)) : [];
+  const backups = backupMovesFor(system, destroyedIn(course));
   const lacksStake = system.deployments.some((each) => each.members.includes(nodes[0] ?? -1) && isStaked(system, each));
   // Only the search for a deployment moves stake, and makes sure that Byzantine members can't split the new quorums.
   const isSpecial = lacksStake || model?.budgets.some(({ kind }) => kind === 'byzantine');
