@@ -1,4 +1,5 @@
-// The CPU time of a repair, and of a check of a failing system, in a new process. Reference: the check of the passing twin.
+// The CPU time of a repair, and of a check of a failing system, in a new process: the median of three.
+// Reference: the check of the passing twin.
 import { join } from 'node:path';
 import { cpuTimeOf } from './promela.ts';
 import { percentile, report } from './report.ts';
@@ -9,7 +10,8 @@ const root = join(import.meta.dirname, '../..');
 function cpuSeconds(options: string, text: string): number {
   const check = `"${process.execPath}" "${join(root, 'dist/cli/dsys.cjs')}" check ${options} main.dsys`;
   // Exit code 1 means that the file has findings.
-  return cpuTimeOf(`${check} || [ $? = 1 ]`, 'main.dsys', text).seconds;
+  const times = Array.from({ length: 3 }, () => cpuTimeOf(`${check} || [ $? = 1 ]`, 'main.dsys', text).seconds);
+  return percentile(times, 0.5);
 }
 
 const systems = realisticSystems(root).map(({ text, broken }) => ({

@@ -6,6 +6,7 @@
 import { type Assessment, commonGuarantees, type Guarantee, mostSurvived, nodeBudget, outageBudget } from '../../analysis/assess/index.ts';
 import type { Condition } from '../../analysis/services/graph.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { once } from '../../base/once.ts';
 import { type OutcomeName, outcomes } from '../../base/outcomes.ts';
 import { counted } from '../../base/units.ts';
 import { pluralOf, sharedNoun, zoneNoun } from '../../language/model/domains.ts';
@@ -150,14 +151,18 @@ export class SurvivalComparison {
     return this.match.systems[side].zones.filter(({ nodes }) => nodes.some((node) => own.has(node))).map(({ index }) => index);
   }
 
+  private survivesIn(side: Side, { items, kind }: Scope): (guarantee: Guarantee, count: number) => boolean {
+    const { engine } = this.subjects[side];
+    const modelOf = this.subjects[side].failing(kind, items[side]);
+    return (guarantee, count) => this.holdsIn(side, guarantee, engine.assess(this.subject[side].component, modelOf(count)));
+  }
+
   /** The number of failures that a guarantee tolerates: -1 if it never holds, and Infinity if it always does. */
-  private toleranceIn(side: Side, { items, kind }: Scope): (guarantee: Guarantee) => number {
-    const subjects = this.subjects[side];
-    const { length } = items[side];
-    const failing = subjects.failing(kind, items[side]);
-    const under = (count: number): Assessment => subjects.engine.assess(this.subject[side].component, failing(count));
+  private toleranceIn(side: Side, scope: Scope): (guarantee: Guarantee) => number {
+    const { length } = scope.items[side];
+    const holds = this.survivesIn(side, scope);
     return (guarantee) => {
-      const survives = (count: number): boolean => this.holdsIn(side, guarantee, under(count));
+      const survives = (count: number): boolean => holds(guarantee, count);
       if (survives(0) && survives(length)) return Infinity;
       // Few failures are the rule, however many nodes there are.
       return mostSurvived(length > fewFailures && !survives(fewFailures) ? fewFailures - 1 : length - 1, survives);
@@ -172,11 +177,16 @@ export class SurvivalComparison {
     const byGroup = (side: Side) =>
       groupBy(subject[side].nodes, (node) => match.id(side, 'groups', systems[side].nodes[node]?.group ?? -1));
     const groups = { old: byGroup('old'), now: byGroup('now') };
+    const overall = once(() => this.guarantees.map(this.toleranceIn('now', nodes)));
     for (const [group, own] of isWorse || groups.now.size < 2 ? [] : groups.now) {
       const items = { old: groups.old.get(group) ?? [], now: own };
       // A further dependency is as good as the others if it tolerates a failure, and the total above hasn't dropped.
       const scope = { ...nodes, suffix: ` of \`${systems.now.groups[group]?.name}\``, items };
-      this.compare(scope, (old, now) => now > old || (old === Infinity && now > 0));
+      // Each group still tolerates as many failures as all nodes together, so only one that tolerated more can be worse.
+      const survived = this.survivesIn('old', scope);
+      const hadMore = (count: number, at: number): boolean =>
+        count < Infinity && survived(this.guarantees[at] as Guarantee, Math.min(count + 1, items.old.length));
+      if (overall().some(hadMore)) this.compare(scope, (old, now) => now > old || (old === Infinity && now > 0));
     }
     if (subject.now.deployment && systems.now.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'))) {
       this.compare({ ...nodes, noun: 'Byzantine node', kind: 'byzantine' }, () => false);
