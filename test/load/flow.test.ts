@@ -115,6 +115,19 @@ describe('an overload', () => {
   });
 });
 
+test.each([
+  ['a, b', 4, [null, 'Zone']],
+  ['a, a', 4, [null]],
+  ['a, a', 2, [null]],
+  ['a, b', 2, [null, 'Zone']],
+])('with a database in %s and %i web nodes, the table has the load under %j', (zones, web, models) => {
+  const { table } = load(`zone a, b  faults Zone { outage 1 of [a] }
+    node web[${web}] in [a, b] (capacity: 100/s)  node db[2] in [${zones}]
+    workload users { call Site with (rate: 150/s) }
+    service Site { needs serving(web), atleast(1, db) }`);
+  expect(table('Site').cases.map(({ faultModel }) => faultModel)).toEqual(models);
+});
+
 describe('latency', () => {
   const meanOf = (lines: string) => load(`${lines}  workload a { call Shop with (rate: 1/min) }`).table('Shop').cases[0]!.mean;
 

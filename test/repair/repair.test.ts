@@ -64,6 +64,14 @@ describe('from one node per group, all in one zone', () => {
     expect(text).toContain('db_eu[2] in [eu_a, eu_b]');
     expect(text).toContain('RDS(multi_az: true) as orders on');
   });
+
+  test('it pairs more copies with the brokers that hold them', () => {
+    const { text } = repaired(`import Kafka from "dsys/products"
+      system S { node b[3]  node c[5]  faults Two { crash 2 of b }
+        run Kafka(replication_factor: 3, min_insync_replicas: 2, offsets_topic_replication_factor: 3) as log on broker: b, controller: c
+        service Feed { needs log } }`);
+    expect(text).toMatch(/b\[4\].*Kafka\(replication_factor: 4/s);
+  });
 });
 
 describe('a repair', () => {
@@ -160,8 +168,29 @@ describe('without a repair', () => {
 });
 
 describe('designs that need many changes', () => {
+  const tickets = (web: string, zones: string) => `import Etcd, Postgres, Kafka from "dsys/products"
+    system Tickets {
+      zone a, b, c  faults ZoneLoss { outage any zone }
+      node web[${web}] in [a, b, c] (capacity: 400/s)  node pg[2] in [${zones}]  node etcd[3] in [a, b, c]  node broker[3] in [a, b, c]
+      run Etcd on etcd
+      run Postgres(synchronous_mode: true) as db on postgres: pg, etcd: etcd
+      run Kafka(replication_factor: 1, min_insync_replicas: 1, rack_aware: true) as orders on broker
+      workload fans { call Buy with (rate: 1800/s, timeout: 1s) }
+      service Buy { needs serving(web), db, orders  survives ZoneLoss with (rto: 1min, rpo: 0s) }
+    }`;
+
   test('a shop with traffic gets its web tier, cache and database at once', () => {
     expect(repaired(reported('naive-shop'))).toMatchObject({ outcome: 'repaired', addedNodes: 6 });
+  });
+
+  test.each([
+    ['9', 'a, b', 2],
+    ['6', 'a, a', 4],
+  ])("Kafka's defaults get the usual settings, with %s web nodes and Postgres in %s", (web, zones, count) => {
+    const { text, changes, trials } = repaired(tickets(web, zones));
+    expect(text).toContain('Kafka(replication_factor: 3, min_insync_replicas: 2,');
+    expect(changes).toHaveLength(count);
+    expect(trials).toBeLessThan(80);
   });
 
   test('a standby is proposed although it only helps with a larger web tier', () => {

@@ -374,7 +374,7 @@ export type LoadRisk = {
 export interface ServiceLoad {
   /** Without moments that have the same loads as an earlier one. */
   samples(): readonly LoadSample[];
-  /** The moment with the least headroom. Null if requests never get through. */
+  /** The moment with the least headroom. Null if requests never get through, or if something else than load can stop them for good. */
   busiest(): LoadSample | null;
   /** With empty caches. Null if no cache is on its way. */
   cold(): LoadSample | null;

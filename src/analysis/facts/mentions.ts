@@ -82,7 +82,12 @@ const isSlow = (budget: Budget): boolean => budget.kind === 'timing' && budget.s
 
 /** The protocol's parameters on which a requirement depends, through its quorums, constants, functions and placement too. */
 export function parametersOf(protocol: ProtocolCode, requirement: number): ReadonlySet<string> {
-  const code = withDependencies(protocol, protocol.requirements[requirement]?.condition);
+  return parametersIn(protocol, protocol.requirements[requirement]?.condition);
+}
+
+/** The same for any condition. */
+export function parametersIn(protocol: ProtocolCode, condition: unknown): ReadonlySet<string> {
+  const code = withDependencies(protocol, condition);
   const { sharding } = protocol;
   const isPlaced = sharding !== undefined && (sharding.name === null || mentioned(code, 'constant').has(sharding.name));
   return mentioned(isPlaced ? [code, withDependencies(protocol, sharding.attributes)] : code, 'parameter');

@@ -26,7 +26,12 @@ export function loadOverviewOf(engine: Engine, service: number): LoadOverview | 
   if (calm === null) return null;
   const cold = calm.cold();
   const ofModel = (load: ServiceLoad, faultModel: string | null) =>
-    ({ kind: faultModel === null ? 'no-faults' : 'faults', faultModel, samples: load.samples(), worst: load.worst.bind(load) }) as const;
+    ({
+      kind: faultModel === null ? 'no-faults' : 'faults',
+      faultModel,
+      samples: load.busiest() ? load.samples() : [],
+      worst: load.worst.bind(load),
+    }) as const;
   const ofCold = (sample: LoadSample) =>
     ({
       kind: 'cold-cache',

@@ -55,7 +55,10 @@ function overloadText({ rate, capacity, isOfBusiest }: Load, usual: number): str
 
 /** Why a part of a request's time is unknown, as a clause. */
 export function untimedText(graph: ServiceGraph, part: Untimed): string {
-  if (part.kind === 'cpu') return `${nodesText(graph, part.nodes)} has no \`cpu\``;
+  if (part.kind === 'cpu') {
+    const groups = new Set(part.nodes.map((node) => graph.nodes[node]?.group));
+    return `${nodesText(graph, part.nodes)} ${groups.size > 1 ? 'have' : 'has'} no \`cpu\``;
+  }
   if (part.kind === 'link') return `calls to ${nodesText(graph, part.nodes)} pass through relays`;
   const name = 'component' in part ? nameOf(graph, part.component) : '';
   if (part.kind === 'external') return `${name} has no \`latency\``;

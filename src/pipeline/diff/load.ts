@@ -12,7 +12,13 @@ import type { Side, SystemMatch } from './system-match.ts';
 
 type Said = readonly [effect: Effect, kind: SubjectChange['kind'], predicate: string];
 
-export function loadChanges(match: SystemMatch, subjects: Versions<Subjects>, subject: Versions<Subject>): SubjectChange[] {
+/** @param survival how the faults that it survives have changed. */
+export function loadChanges(
+  match: SystemMatch,
+  subjects: Versions<Subjects>,
+  subject: Versions<Subject>,
+  survival: Effect | null,
+): SubjectChange[] {
   const { systems } = match;
   const [old, now] = [systems.old.services[subject.old.component], systems.now.services[subject.now.component]];
   const engines = inBoth(subjects, ({ engine }) => engine);
@@ -22,7 +28,7 @@ export function loadChanges(match: SystemMatch, subjects: Versions<Subjects>, su
     return before ? { old: before, now: model } : [];
   });
   const service = { old, now };
-  const said = [...weakerGoals(service), ...changedTraffic(engines, service), ...changedHeadroom(engines, service, models)];
+  const said = [...weakerGoals(service), ...changedTraffic(engines, service), ...changedHeadroom(engines, service, models, survival)];
   return said.map(([effect, kind, predicate]) => ({ effect, kind, predicate, subject: subject.now }));
 }
 
@@ -46,7 +52,12 @@ function changedTraffic(engines: Versions<Engine>, service: Versions<Service>): 
 }
 
 /** Reports the fault model with the least headroom among those in which it has changed. */
-function changedHeadroom(engines: Versions<Engine>, service: Versions<Service>, models: readonly Versions<FaultModel>[]): Said[] {
+function changedHeadroom(
+  engines: Versions<Engine>,
+  service: Versions<Service>,
+  models: readonly Versions<FaultModel>[],
+  survival: Effect | null,
+): Said[] {
   const changes = [{ old: null, now: null }, ...models].flatMap((model) => {
     const [old, now] = (['old', 'now'] as const).map(
       (side) => engines[side].assess(service[side].index, model[side]).load?.busiest()?.hops,
@@ -61,7 +72,9 @@ function changedHeadroom(engines: Versions<Engine>, service: Versions<Service>, 
             0,
           )
         : null;
-    return effect ? { effect, headroom, busiest, model: model.now } : [];
+    // The faults that stop a service put no load on it, so surviving fewer of them seems to leave more headroom.
+    const isSideEffect = model.now !== null && survival !== null && effect !== survival;
+    return effect && !isSideEffect ? { effect, headroom, busiest, model: model.now } : [];
   });
   const [first] = changes.sort((a, b) => Number(b.effect === 'worse') - Number(a.effect === 'worse') || a.headroom.now - b.headroom.now);
   if (first === undefined) return [];

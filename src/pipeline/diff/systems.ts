@@ -136,7 +136,7 @@ function behaviorChanges(match: SystemMatch, subjects: Versions<Subjects>): { ch
     return [
       ...recoveryChanges(match, subjects, subject),
       ...survival,
-      ...loadChanges(match, subjects, subject),
+      ...loadChanges(match, subjects, subject, stopsMore ? 'worse' : (survival[0]?.effect ?? null)),
       ...figures.of(subject).filter(({ kind, effect }) => !(stopsMore && kind === 'pause' && effect === 'better')),
     ];
   });

@@ -107,7 +107,7 @@ export class Search {
     for (let left = mostDetours; left > 0 && best.errors.length > 0 && this.budget.left > 0; left--) {
       const near = this.trials.all.filter((trial) => changesBeyond(best, trial) <= 1);
       const isTrade = (trial: Trial): boolean => !seen.has(problemsKey(trial)) && !hasAllProblemsOf(best, trial);
-      const [detour] = this.ranked(near.filter((trial) => isTrade(trial) || hasNewSwitch(trial)));
+      const detour = this.ranked(near.filter(isTrade))[0] ?? this.ranked(near.filter(hasNewSwitch)).find((each) => each.isHarmless());
       if (detour === undefined) break;
       if (seen.has(problemsKey(detour))) for (const each of switchesOf(detour)) switched.add(each);
       const end = yield* this.descend(detour, { deadEnd: best });

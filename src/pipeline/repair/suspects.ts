@@ -1,43 +1,38 @@
-import { componentOf, serviceGraphOf } from '../../analysis/assess/index.ts';
-import { parametersOf } from '../../analysis/facts/mentions.ts';
+import { componentOf, deploymentAt, Engine, serviceGraphOf } from '../../analysis/assess/index.ts';
+import { parametersIn, parametersOf } from '../../analysis/facts/mentions.ts';
 import { type Condition, componentAt, type Failures, leavesOf, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { standbysOf } from '../../analysis/services/stores.ts';
 import { scopeOf } from '../../analysis/services/timeline/scope.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
 import type { Finding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { isLoss } from '../../base/outcomes.ts';
 import type { ReplayFault } from '../../base/replay.ts';
-import type { System } from '../../language/model/system.ts';
-import type { CheckedSystem } from '../api.ts';
+import type { ProtocolCode } from '../../language/model/code.ts';
+import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 
 /** The parts of a system that the witnesses of its problems point to, by their indices. */
 export interface Suspects {
   readonly groups: ReadonlySet<number>;
-  /** Each with the parameters of its violated requirements. */
+  /** Each with the parameters of the requirements and risks that cause a problem. */
   readonly deployments: ReadonlyMap<number, ReadonlySet<string>>;
   readonly backups: ReadonlySet<number>;
   readonly hasTraffic: boolean;
 }
 
-export function suspectsOf(
-  { system, checked }: { readonly system: System; readonly checked: CheckedSystem },
-  problems: readonly Finding[],
-): Suspects {
-  const graph = serviceGraphOf(system);
-  const parts = problems.map((problem) => partsBehind(system, graph, problem));
+export function suspectsOf({ system }: { readonly system: System }, problems: readonly Finding[]): Suspects {
+  const engine = new Engine(system);
+  const { graph } = engine;
   const deployments = new Map<number, Set<string>>();
+  const parts = problems.map((problem) => {
+    const own = partsBehind(engine, problem);
+    for (const deployment of own.components.flatMap((component) => deploymentAt(system, component) ?? [])) {
+      const parameters = getOrInsert(deployments, deployment.index, () => new Set());
+      for (const name of parametersBehind(engine, deployment, problem)) parameters.add(name);
+    }
+    return own;
+  });
   const components = parts.flatMap((each) => each.components).map((each) => componentAt(graph, each));
-  for (const { kind, index } of components) if (kind === 'deployment') deployments.set(index, new Set());
-  // A report merges the violated requirements of a deployment into the stop of its service.
-  const causes = new Set(problems.flatMap(({ sharedCause }) => sharedCause ?? []));
-  const merged = checked.findings.filter(({ sharedCause = '' }) => causes.has(sharedCause));
-  for (const { deployment: name, requirementIndex } of [...problems, ...merged]) {
-    const deployment = system.deployments.find(({ called }) => called === name);
-    const protocol = system.protocols[deployment?.protocol ?? -1];
-    if (!deployment || !protocol || requirementIndex === undefined) continue;
-    for (const parameter of parametersOf(protocol, requirementIndex))
-      getOrInsert(deployments, deployment.index, () => new Set()).add(parameter);
-  }
   const nodes = [...parts.flatMap((each) => each.nodes), ...components.flatMap(({ members }) => members)];
   const isOfService = problems.some(({ service }) => service !== undefined);
   return {
@@ -48,15 +43,40 @@ export function suspectsOf(
   };
 }
 
+function modelOf({ faultModels }: System, { faultModel }: Finding): FaultModel | null {
+  return faultModels.find(({ name }) => name === faultModel) ?? null;
+}
+
+function isAboutLoss({ replay }: Finding): boolean {
+  return replay?.measure.kind === 'lost_data' || replay?.measure.kind === 'lost_writes';
+}
+
+/** The parameters of the lines by which a deployment can cause a problem. A goal reports them under its own name. */
+function parametersBehind(engine: Engine, deployment: Deployment, problem: Finding): string[] {
+  const protocol = engine.system.protocols[deployment.protocol] as ProtocolCode;
+  if (problem.deployment === deployment.called && problem.requirementIndex !== undefined)
+    return [...parametersOf(protocol, problem.requirementIndex)];
+  const rules = engine.rulesOf(deployment, modelOf(engine.system, problem));
+  const harms = isAboutLoss(problem)
+    ? [...rules.harms, ...rules.risks].filter(({ outcomes }) => outcomes.some(isLoss))
+    : rules.harms.filter(({ outcomes }) => outcomes.includes('stops'));
+  const lines = harms.map(({ cause }) => (cause.kind === 'requirement' ? cause.requirement : cause.kind === 'risk' ? cause.risk : null));
+  return lines.flatMap((line) => [...parametersIn(protocol, line?.condition)]);
+}
+
 interface Parts {
   readonly components: readonly number[];
   readonly nodes: readonly number[];
 }
 
-/** What the faults of a problem take away from its subject. If they stop nothing, it is all that the subject relies on. */
-function partsBehind(system: System, graph: ServiceGraph, problem: Finding): Parts {
+/** The stores that lose data, or what the faults take away from the subject. If they stop nothing, it is all that the subject relies on. */
+function partsBehind(engine: Engine, problem: Finding): Parts {
+  const { system, graph } = engine;
   const subject = subjectOf(system, problem);
   if (subject < 0) return { components: [...graph.components.keys()], nodes: [...system.nodes.keys()] };
+  const losses = isAboutLoss(problem) ? (engine.assess(subject, modelOf(system, problem)).recovery?.losses ?? []) : [];
+  const losing = losses.flatMap(({ store, isAccepted }) => (isAccepted ? [] : [store, ...standbysOf(graph, store)]));
+  if (losing.length > 0) return everythingBehind(graph, losing);
   const outage = new Outage(graph, failuresOf(system, problem.replay?.faults ?? []));
   if (outage.isUp(subject)) return everythingBehind(graph, [subject]);
   const components = new Set([subject]);

@@ -42,7 +42,11 @@ export class LoadQueries implements ServiceLoad {
   });
 
   busiest(): LoadSample | null {
-    return highest(this.samples(), ({ hops }) => [bottleneckOf(this.graph, hops)?.utilization ?? 0]) ?? null;
+    const utilizationOf = ({ hops }: LoadSample): number => bottleneckOf(this.graph, hops)?.utilization ?? 0;
+    const busiest = highest(this.samples(), (sample) => [utilizationOf(sample)]);
+    // Nobody knows the load during a stop that never ends, unless the load is its cause.
+    const isUnknown = busiest === undefined || (this.recovery()?.slowest.time === Infinity && utilizationOf(busiest) <= 1);
+    return isUnknown ? null : busiest;
   }
 
   cold(): LoadSample | null {
