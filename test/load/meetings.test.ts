@@ -111,6 +111,18 @@ test.each([
   expect([isWorse(text, text.replace(old, now)), isWorse(text.replace(old, now), text)]).toEqual([true, false]);
 });
 
+test('a diff sees no change of headroom in the faults that only one version survives', () => {
+  const text = (db: string, web = 6) =>
+    systemOf(`zone a, b, c (mtbf: 365d, mttr: 10min)  faults Zone { outage any zone with (recovers: true) }
+      node web[${web}] in [a, b, c] (capacity: 400/s)  node db[3] in [a, b, c]
+      workload w { call Buy with (rate: 900/s, timeout: 1s) }
+      service Buy { needs serving(web), atleast(${db}, db) }`);
+  const effects = (old: string, now: string) =>
+    changesOf(old, now).flatMap(({ effect, text }) => (text.includes('headroom') ? effect : []));
+  expect([effects(text('2'), text('3')), effects(text('3'), text('2'))]).toEqual([[], []]);
+  expect(effects(text('3'), text('2', 5))).toEqual(['worse']);
+});
+
 test.each([
   ['db[4]', 'dr[2]', 300, 'outage 1 of [eu]', ['DS3906']],
   ['db[4]', 'dr[4]', 300, 'outage 1 of [eu]', []],

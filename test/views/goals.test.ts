@@ -103,3 +103,12 @@ describe('a freeze', () => {
     ]);
   });
 });
+
+test('an open goal comes before the tick of the service above it', () => {
+  const { headline } = analyze(`system S {
+    node web[2] (capacity: 100/s)
+    service Shop { needs web  requires downtime <= 1s }
+    service Ledger { needs Shop }
+  }`).overview;
+  expect([headline.verdict, headline.text]).toEqual(['not-checked', expect.stringContaining('Shop')]);
+});

@@ -82,10 +82,12 @@ function safetyFirst(findings: readonly Finding[], input: HeadlineInput): Headli
   });
 }
 
-/** The headlines of a whole overview. The first is never green above an open problem in the table, or an unchecked top-level row. */
+/** The headlines of a whole overview. The first is never green above an open goal, an open problem in the table, or an unchecked top-level row. */
 export function overviewHeadlines(input: HeadlineInput): Headline[] {
   const headlines = headlinesOf(input);
   if (headlines[0]?.verdict !== 'holds') return headlines;
+  const unmet = headlines.find(({ verdict }) => verdict === 'not-checked');
+  if (unmet) return [unmet, ...headlines.filter((each) => each !== unmet)];
   // A node group matters only through what runs on it.
   const cells = input.rows
     .filter(({ kind }) => kind !== 'group')

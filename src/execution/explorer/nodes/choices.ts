@@ -13,6 +13,8 @@ export interface Draws {
 export class Choices {
   private readonly digits: number[] = [];
   private readonly sizes: number[] = [];
+  /** How many values `decide` tells apart in each choice of this run. */
+  private readonly scripted: number[] = [];
   private at = 0;
   /** The number of choices that were made before the handler ran. They are not among its `draws`. */
   private skipped = 0;
@@ -39,9 +41,13 @@ export class Choices {
     return items[this.pick(items.length)] as Item;
   }
 
-  /** A number from 0 to `size` - 1. */
-  pick(size: number): number {
+  /**
+   * A number from 0 to `size` - 1.
+   * @param scripted how many of them a scenario can choose from, spread evenly from the first to the last.
+   */
+  pick(size: number, scripted: number = size): number {
     const at = this.at++;
+    this.scripted[at] = scripted;
     if (at === this.digits.length) {
       this.digits.push(0);
       this.sizes.push(size);
@@ -49,16 +55,16 @@ export class Choices {
     return this.digits[at] as number;
   }
 
-  /** The choices that this run has made, or null if there were none. */
+  /** The choices that this run has made, or null if a scenario can script none. */
   get draws(): Draws | null {
-    if (this.at === this.skipped) return null;
     let outcome = 0;
     let ways = 1;
     for (let i = this.at - 1; i >= this.skipped; i--) {
-      outcome = outcome * (this.sizes[i] as number) + (this.digits[i] as number);
-      ways *= this.sizes[i] as number;
+      const [digit, size, scripted] = [this.digits[i], this.sizes[i], this.scripted[i]] as [number, number, number];
+      outcome = outcome * scripted + (digit && Math.floor((digit * (scripted - 1)) / (size - 1)));
+      ways *= scripted;
     }
-    return { outcome, ways };
+    return ways > 1 ? { outcome, ways } : null;
   }
 
   /** Advances to the next combination. Returns false if there is none. */

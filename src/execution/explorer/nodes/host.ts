@@ -193,17 +193,22 @@ export class StepHost extends HonestHost implements Host {
   pick(_node: number, timerCount: number): number {
     return timerCount > 1 ? this.choices.pick(timerCount) : 0;
   }
+  /** A scenario can script the two ends. */
   length(_node: number, min: number, max: number): number {
-    if (this.clock === null) return this.choices.pick(2) === 0 ? min : max;
-    const { step } = this.clock;
-    return Math.min(max, min + this.pick(0, Math.ceil((max - min) / step) + 1) * step);
+    return this.timeBetween(min, max, 2);
   }
-  draw(node: number, distribution: Distribution): number {
+  /** A scenario can't script it, and fires the timer instead. */
+  draw(_node: number, distribution: Distribution): number {
     if (distribution.kind === 'constant') return distribution.value;
-    if (distribution.kind === 'uniform') return this.length(node, distribution.min, distribution.max);
+    if (distribution.kind === 'uniform') return this.timeBetween(distribution.min, distribution.max, 1);
     // Without a clock, this can only be a timer's delay, which is ignored.
     if (this.clock !== null) this.choices.unsupported = `a timer's delay has an unbounded distribution (${distribution.kind})`;
     return 0;
+  }
+  private timeBetween(min: number, max: number, scripted: number): number {
+    if (this.clock === null) return this.choices.pick(2, scripted) === 0 ? min : max;
+    const { step } = this.clock;
+    return Math.min(max, min + this.choices.pick(Math.ceil((max - min) / step) + 1, scripted) * step);
   }
   assertionFailed(_node: number, message: string, span: Span): void {
     // As in a simulation, the asserts of a Byzantine node do not count.
