@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { routingCost } from '../../../language/model/distributions.ts';
 import { componentAt, type GraphNode, type ServiceGraph, type Source } from '../graph.ts';
 import type { State, View } from '../timeline/state.ts';
 import { cachesOn, calmOf } from './calm.ts';
@@ -43,8 +42,8 @@ const roundingError = 1e-9;
 const patience = { time: 1e9, requests: 10 };
 
 /** The longest wait at a node that a run doesn't count as an outage for callers without a timeout. */
-export function patienceAt({ cpu, capacity = Infinity }: GraphNode): number {
-  return Math.max(patience.time, patience.requests * (cpu ? routingCost(cpu) : 1e9 / capacity));
+export function patienceAt({ workers = 1, capacity = Infinity }: GraphNode): number {
+  return Math.max(patience.time, (patience.requests * workers * 1e9) / capacity);
 }
 
 /** Records where requests go while a timeline is played. */
