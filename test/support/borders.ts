@@ -106,7 +106,7 @@ export function refusals(system: System, budgets: readonly Budget[]): Complaint[
   return system.deployments.flatMap((deployment) => refusalsOf(system, deployment, budgets));
 }
 
-/** Whether the checks warn that this fault loses writes if it strikes several times in quick succession, as chaos may. */
+/** Whether the checks warn that this fault loses writes if chaos injects it several times in quick succession. */
 export function risksForgetting(system: System, budget: Budget): boolean {
   const risks = system.deployments.flatMap((each) => takenRisks(new Facts(system, each, modelOf(system, [budget]))));
   return risks.some(({ cause }) => cause.kind === 'risk' && mentioned(cause.risk?.condition, 'intrinsic').has('can_forget'));

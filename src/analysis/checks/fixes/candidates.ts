@@ -308,6 +308,8 @@ export function* sizeAndNumberFixes(
   const { name, value, span, isLiteral } = argument;
   const type = settingType(system, deployment, name);
   if (type?.kind !== 'Int' || typeof value !== 'number' || span === null || !isLiteral) return;
+  // A partition gains nothing from nodes beyond its copies.
+  if (deployment.sharding?.nodes.includes(group.first) && group.size >= deployment.sharding.replicas.length + maxSteps) return;
   for (const size of [...sizeFixes(group)].slice(0, maxAddedWithNumber)) {
     for (let step = 1; step <= maxSteps; step++) {
       const raised = setting(code, system, deployment, argument, { value: value + step, text: String(value + step), cost: step });
