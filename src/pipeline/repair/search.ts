@@ -10,8 +10,8 @@ import type { Trial, Trials, Version } from './trials.ts';
 
 /*
  * A local search that is guided by counterexamples. Each step changes one decision that a witness points to, and the witnesses found so
- * far tell whether that is progress. If no step is, it goes on from the neighbors that trade a problem for another, since some changes only work in
- * pairs. The result is then trimmed, and each change that adds nodes is challenged by a search without it.
+ * far tell whether that is progress. If no step is, it goes on from the neighbors that trade a problem for another, since some changes
+ * only work in pairs. The result is then trimmed, and each change that adds nodes is challenged by a search without it.
  * In a small system, all cheaper placements are tried too.
  */
 
