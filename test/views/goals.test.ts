@@ -104,11 +104,14 @@ describe('a freeze', () => {
   });
 });
 
-test('an open goal comes before the tick of the service above it', () => {
+test.each([
+  ['atleast(1, web)', 'not-checked'],
+  ['web', 'at-risk'],
+])('an open goal comes before a tick, and after a stop in the table: with `needs %s`, the headline is %s', (need, verdict) => {
   const { headline } = analyze(`system S {
     node web[2] (capacity: 100/s)
-    service Shop { needs web  requires downtime <= 1s }
+    service Shop { needs ${need}  requires downtime <= 1s }
     service Ledger { needs Shop }
   }`).overview;
-  expect([headline.verdict, headline.text]).toEqual(['not-checked', expect.stringContaining('Shop')]);
+  expect(headline.verdict).toBe(verdict);
 });

@@ -82,12 +82,10 @@ function safetyFirst(findings: readonly Finding[], input: HeadlineInput): Headli
   });
 }
 
-/** The headlines of a whole overview. The first is never green above an open goal, an open problem in the table, or an unchecked top-level row. */
+/** The headlines of a whole overview. The first is never green above a problem in the table, an unchecked top row or an open goal. */
 export function overviewHeadlines(input: HeadlineInput): Headline[] {
   const headlines = headlinesOf(input);
   if (headlines[0]?.verdict !== 'holds') return headlines;
-  const unmet = headlines.find(({ verdict }) => verdict === 'not-checked');
-  if (unmet) return [unmet, ...headlines.filter((each) => each !== unmet)];
   // A node group matters only through what runs on it.
   const cells = input.rows
     .filter(({ kind }) => kind !== 'group')
@@ -96,7 +94,10 @@ export function overviewHeadlines(input: HeadlineInput): Headline[] {
     cells.find(({ cell }) => cell.status === 'unsafe' && !cell.isAccepted) ??
     cells.find(({ cell }) => cell.status === 'stops' && !cell.isAccepted) ??
     cells.find(({ row, cell }) => row.depth === 0 && cell.status === 'not-checked');
-  if (found === undefined) return headlines;
+  if (found === undefined) {
+    const unmet = headlines.find(({ verdict }) => verdict === 'not-checked');
+    return unmet ? [unmet, ...headlines.filter((each) => each !== unmet)] : headlines;
+  }
   const { row, cell, column } = found;
   const isOpen = cell.status === 'not-checked';
   const [node] = cell.failure.crashed;
