@@ -198,6 +198,23 @@ function wishFor({ crashes, outages }: Regions, { goal, reads, minThroughput, ma
   };
 }
 
+/** The solver cycles when it breaks the tie between the quickest strategies. */
+const cycling: [Regions, Wish] = [
+  {
+    stores: [
+      { zone: 2, reads: 10, writes: 5 },
+      { zone: 0, reads: 11.1, writes: 5 },
+      { zone: 2, reads: 10.2, writes: 5 },
+      { zone: 1, reads: 29.3, writes: 5 },
+    ],
+    rates: [1, 1, 1],
+    apart: [106, 109, 11],
+    crashes: 1,
+    outages: 0,
+  },
+  { goal: 'latency', reads: 1, minThroughput: null, maxLatency: null },
+];
+
 describe('quorums over several regions', () => {
   it('are the best of all, with a strategy that does what it says', () => {
     fc.assert(
@@ -221,7 +238,7 @@ describe('quorums over several regions', () => {
         near(best.latency, seen.latency);
         near(best.network, seen.network);
       }),
-      casesOf(300),
+      { ...casesOf(300), examples: [cycling] },
     );
   });
 

@@ -223,8 +223,9 @@ class Designer {
       let strategy: Strategy | null = null;
       const first = objective.minimize ?? 'load';
       for (const minimize of [first, ...(['load', 'latency', 'network'] as const).filter((other) => other !== first)]) {
-        const next: Strategy | null =
-          minimize === 'latency' && !this.isReachable ? strategy : space.best(request.workload, { ...limits, minimize });
+        if (minimize === 'latency' && !this.isReachable) continue;
+        // Each optimum leaves the next program almost no room, so the solver can cycle. That only loses the breaking of a tie.
+        const next: Strategy | null = ifDecided(() => space.best(request.workload, { ...limits, minimize }));
         if (next === null) break;
         strategy = next;
         limits = { ...limits, [`${minimize}Limit`]: next[minimize](request.workload) * slack };
