@@ -224,6 +224,19 @@ export class Elaboration implements NameIndex {
     return { declarations: this.declarations.length, uses: this.uses.length, hovers: this.hovers.length, problemCount: this.problemCount };
   }
 
+  /** Tries one reading of some code. If it has an error, the result is null, and the findings and the index stay as they were. */
+  tentatively<Result>(elaborate: () => Result): Result | null {
+    const { mark, deepReported } = this;
+    const findingCount = this.findings.length;
+    const result = elaborate();
+    if (!this.findings.slice(findingCount).some(({ severity }) => severity === 'error')) return result;
+    this.findings.length = findingCount;
+    for (const list of ['declarations', 'uses', 'hovers'] as const) this[list].length = mark[list];
+    this.problemCount = mark.problemCount;
+    this.deepReported = deepReported;
+    return null;
+  }
+
   /**
    * The entries that were added to the index since a mark. Null if there was an error, or if a name refers to a declaration outside
    * `whole`, because then the same text may mean something else after an edit.

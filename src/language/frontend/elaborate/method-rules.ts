@@ -24,11 +24,16 @@ export const methodRules: Readonly<Record<SpecialMethod, (call: MethodCall) => C
   },
   fold: (call) => {
     const hint = call.expected && call.expected.kind !== 'Never' ? call.expected : null;
-    let initial = inferArgument(call, 0, hint);
-    if (hint) initial = tryConvert(initial, hint) ?? initial;
-    if (initial.type.kind === 'Never') initial = { ...initial, type: optionalOf(heldBy(call)) };
-    const { type } = initial;
-    return { arguments: [initial, checkLambda(call, 1, [type, heldBy(call)], type).lambda], type };
+    const foldFrom = (initial: Expression): CheckedCall => {
+      const { type } = initial;
+      return { arguments: [initial, checkLambda(call, 1, [type, heldBy(call)], type).lambda], type };
+    };
+    const given = inferArgument(call, 0, hint);
+    const initial = (hint && tryConvert(given, hint)) ?? given;
+    if (initial.type.kind === 'Never') return foldFrom({ ...initial, type: optionalOf(heldBy(call)) });
+    // Where `none` is allowed as the result, the steps may still rely on a value.
+    const plain = initial.type.kind === 'Optional' && given.type.kind !== 'Never' ? tryConvert(given, initial.type.of) : null;
+    return plain ? (call.context.tentatively(() => foldFrom(initial)) ?? foldFrom(plain)) : foldFrom(initial);
   },
   flat_map: (call) => {
     const { lambda, result } = checkLambda(call, 0, itemsOf(call), NEVER);
