@@ -42,22 +42,31 @@ function textOf(all: readonly Tier[], capacities: readonly number[], scenario = 
     ${scenario}`);
 }
 
+function expectAgreement(all: readonly Tier[]): void {
+  const plenty = all.map(() => 10_000);
+  const unloaded = loadOf(textOf(all, plenty)).table('Shop');
+  const shareOf = (at: number) => unloaded.cases[1]!.utilization[unloaded.pools.indexOf(`tier${at}`)]!;
+  const capacities = all.map(({ utilization }, at) => Math.ceil((10_000 * shareOf(at) * 100) / utilization));
+  const { headroom, mean, p99 } = loadOf(textOf(all, capacities)).table('Shop').cases[1]!;
+  const expectations = ['utilization(Shop) <= 100%', 'mean(latency(Shop)) <= 1min', 'p99(latency(Shop)) <= 1min'];
+  const scenario = `scenario Run (duration: 400s, seeds: 1) { at 0s outage(a)  ${expectations.map((each) => `expect ${each}`).join('  ')} }`;
+  const [result] = resultsOf(fileWith(textOf(all, capacities, scenario)).systems[0]!);
+  const [utilization, ranMean, ranP99] = result!.verdicts.flatMap(({ measured }) => measured?.[0]?.value ?? []);
+  expect(Math.abs(utilization! - 1 / headroom)).toBeLessThan(0.02);
+  expect(Math.abs(ranMean! / mean! - 1)).toBeLessThan(0.05);
+  expect(Math.abs(ranP99! / p99! - 1)).toBeLessThan(0.1);
+}
+
 test('below 80%, check and run agree: utilization within 2 points, the mean within 5%, and p99 within 10%', { timeout: 3_600_000 }, () => {
-  const agree = fc.property(fc.array(tiers, { minLength: 1, maxLength: 4 }), (all) => {
-    const plenty = all.map(() => 10_000);
-    const unloaded = loadOf(textOf(all, plenty)).table('Shop');
-    const shareOf = (at: number) => unloaded.cases[1]!.utilization[unloaded.pools.indexOf(`tier${at}`)]!;
-    const capacities = all.map(({ utilization }, at) => Math.ceil((10_000 * shareOf(at) * 100) / utilization));
-    const { headroom, mean, p99 } = loadOf(textOf(all, capacities)).table('Shop').cases[1]!;
-    const expectations = ['utilization(Shop) <= 100%', 'mean(latency(Shop)) <= 1min', 'p99(latency(Shop)) <= 1min'];
-    const scenario = `scenario Run (duration: 400s, seeds: 1) { at 0s outage(a)  ${expectations.map((each) => `expect ${each}`).join('  ')} }`;
-    const [result] = resultsOf(fileWith(textOf(all, capacities, scenario)).systems[0]!);
-    const [utilization, ranMean, ranP99] = result!.verdicts.flatMap(({ measured }) => measured?.[0]?.value ?? []);
-    expect(Math.abs(utilization! - 1 / headroom)).toBeLessThan(0.02);
-    expect(Math.abs(ranMean! / mean! - 1)).toBeLessThan(0.05);
-    expect(Math.abs(ranP99! / p99! - 1)).toBeLessThan(0.1);
-  });
-  fc.assert(agree, { ...casesOf(100, 10), endOnFailure: true });
+  fc.assert(fc.property(fc.array(tiers, { minLength: 1, maxLength: 4 }), expectAgreement), { ...casesOf(100, 10), endOnFailure: true });
+});
+
+test.each<Partial<Tier>>([{}, { cpu: '1ms' }, { hits: 50 }, { size: 5 }])('and so they do if calls return to a busy node: %o', (more) => {
+  const tier: Tier = { size: 2, cpu: 'exponential(2ms)', utilization: 78, calls: 2, hits: null, place: 'needs', link: null };
+  expectAgreement([
+    { ...tier, utilization: 10 },
+    { ...tier, ...more },
+  ]);
 });
 
 test.each(solved)('the mean of a network of queues is that of another solver (%#)', ({ rate, tiers: all, mean }) => {

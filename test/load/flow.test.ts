@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checked } from '../changes/support.ts';
 import { checkedFile } from '../support/library.ts';
-import { fileWith, replaysOf, resultsOf } from '../support/replays.ts';
+import { replaysOf, resultsOf } from '../support/replays.ts';
 import { protocols } from '../systems/protocols.ts';
 import { loadOf, systemOf } from './support.ts';
 
@@ -129,17 +129,6 @@ test.each([
 });
 
 describe('latency', () => {
-  test('of two calls to one busy node is not checked against a goal that a run misses', () => {
-    const text = (goal: string, scenario = '') => `node db (capacity: 1316/s, cpu: 5ms)
-      workload users { call Shop with (rate: 500/s, timeout: 1min) }
-      service Shop { needs serving(db, calls: 2)  ${goal} }  ${scenario}`;
-    const goal = `p99(latency) <= ${Math.ceil((1.12 * load(text('')).table('Shop').cases[0]!.p99!) / 1e3)}us`;
-    const scenario = `scenario Run (duration: 100s, seeds: 1) { expect ${goal.replace('latency', 'latency(Shop)')} }`;
-    const [result] = resultsOf(fileWith(systemOf(text('', scenario))).systems[0]!);
-    expect(result!.verdicts.map(({ passed }) => passed)).toEqual([false]);
-    expect(load(text(`requires ${goal}`)).gaps).toHaveLength(1);
-  });
-
   const meanOf = (lines: string) => load(`${lines}  workload a { call Shop with (rate: 1/min) }`).table('Shop').cases[0]!.mean;
 
   test('has the round trips over declared links, and the time of external services', () => {

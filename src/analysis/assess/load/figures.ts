@@ -5,7 +5,7 @@ import { percentileOf } from '../../../theory/probability/delays.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import type { Hop } from '../../services/traffic/hops.ts';
 import { latencyOf, type Untimed } from '../../services/traffic/latency.ts';
-import { bottleneckOf, sharesOf, visitsOf } from '../../services/traffic/visits.ts';
+import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
 
 /** A utilization, or a latency in ns. */
 export interface LoadFigure {
@@ -47,18 +47,6 @@ export function unluckyFactorOf(graph: ServiceGraph, hops: readonly Hop[]): numb
     pool.keys ? (utilization * unluckyShare(pool.keys, nodes.length)) / hottestShare(pool.keys, nodes.length) : 0,
   );
   return Math.max(0, ...unlucky) * headroomOf(graph, hops);
-}
-
-/**
- * By how much a percentile can exceed its estimate, which takes the waits of a request as independent. A second call to a busy node
- * finds much the same queue, and n times with the correlation r have 1 + (n − 1)r times the variance.
- */
-export function revisitFactorOf(graph: ServiceGraph, hops: readonly Hop[]): number {
-  const inflations = [...visitsOf(graph, hops).values()].map(({ station, utilization, perRequest: { shared, pinned } }) => {
-    const sameNode = sharesOf(graph, station).reduce((sum, share) => sum + share ** 2, 0);
-    return (shared + pinned - 1) * sameNode * utilization;
-  });
-  return Math.sqrt(1 + Math.max(0, ...inflations));
 }
 
 /** The factor on all traffic that saturates the first node. */

@@ -10,7 +10,7 @@ import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
 import type { Assessment, LoadGap, LoadMiss, LoadRisk, LoadSample, Recovery, ServiceLoad } from '../assessment.ts';
 import { highest } from '../recovery/goals.ts';
 import { holds, type Verdict, verdictOf } from '../verdict.ts';
-import { figureOf, isClose, revisitFactorOf, unluckyFactorOf } from './figures.ts';
+import { figureOf, isClose, unluckyFactorOf } from './figures.ts';
 
 /** Percentiles are computed for this many moments, those with the longest means. */
 const mostPercentiles = 6;
@@ -122,10 +122,8 @@ export class LoadQueries implements ServiceLoad {
     return figureOf(graph, this.service, sample.hops, measure, 0).value <= limit;
   }
 
-  /** Whether a hash that puts more keys on one shard would miss the goal, or repeated calls that wait in the same queue. */
-  private isUnlucky({ sample, value }: LoadMiss, measure: LoadGoal<number>['measure'], limit: number): boolean {
-    const isPercentile = measure !== 'mean' && measure !== 'utilization';
-    if (isPercentile && value * revisitFactorOf(this.graph, sample.hops) > limit) return true;
+  /** Whether a hash that puts more keys on one shard would miss the goal. */
+  private isUnlucky({ sample }: LoadMiss, measure: LoadGoal<number>['measure'], limit: number): boolean {
     const factor = unluckyFactorOf(this.graph, sample.hops);
     return factor > 1 && figureOf(this.graph, this.service, sample.hops, measure, factor).value > limit;
   }

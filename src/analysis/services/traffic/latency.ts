@@ -1,13 +1,14 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { Memo, WeakMemo } from '../../../base/memo.ts';
+import { once } from '../../../theory/probability/counts.ts';
 import type { Distribution } from '../../../theory/probability/delays.ts';
 import { type Delay, drawn, inTurn, mixed, noDelay, repeated, sometimes } from '../../../theory/probability/delays.ts';
-import { waitOfQueue } from '../../../theory/probability/erlang.ts';
+import { type Revisits, waitOfQueue } from '../../../theory/probability/erlang.ts';
 import { serviceOf } from '../../../theory/probability/queueing.ts';
 import { componentAt, type GraphNode, linkBetween, type ServiceGraph } from '../graph.ts';
 import type { Hop, Station } from './hops.ts';
-import { hitShareOf, sharesOf } from './visits.ts';
+import { hitShareOf, keyOfStation, sharesOf, visitsOf } from './visits.ts';
 
 /** A part of a request's time that is unknown, and counts as 0. */
 export type Untimed =
@@ -37,7 +38,7 @@ class Latency {
 
   constructor(
     private readonly graph: ServiceGraph,
-    hops: readonly Hop[],
+    private readonly hops: readonly Hop[],
     clients: readonly number[],
     private readonly factor: number,
   ) {
@@ -87,23 +88,26 @@ class Latency {
     if (pool.routing !== 'cache' && nodes.some((node) => !graph.nodes[node]?.cpu)) this.untimed.push({ kind: 'cpu', nodes: pool.nodes });
     if (deployment !== undefined && this.hasSlowLinks(nodes)) this.untimed.push({ kind: 'protocol', component: deployment });
     const classes = [...groupBy(nodes.keys(), (at) => `${this.classOf(nodes[at] as number)} ${rates[at]}`).values()];
+    const calls = visitsOf(graph, this.hops).get(keyOfStation(station))?.calls ?? once;
     const visits = classes.map((same): [number, Delay] => {
       const at = same[0] as number;
       const node = nodes[at] as number;
       const trip = mixed(callers.map(([share, caller]) => [share, this.roundTrip(caller, node, pool.nodes)]));
-      const visit = inTurn([trip, this.atNode(node, rates[at] as number), this.of(behind[at] ?? [], [[1, node]])]);
+      const stay = this.atNode(node, rates[at] as number, { calls, share: shares[at] as number });
+      const visit = inTurn([trip, stay, this.of(behind[at] ?? [], [[1, node]])]);
       return [same.length * (shares[at] as number), visit];
     });
     return mixed([...visits, [Math.max(0, 1 - visits.reduce((sum, [share]) => sum + share, 1e-12)), noDelay]]);
   }
 
-  private atNode(node: number, rate: number): Delay {
+  private atNode(node: number, rate: number, revisits: Revisits): Delay {
     const { cpu, capacity, workers = 1 } = this.graph.nodes[node] as GraphNode;
     if (capacity === undefined) return noDelay;
     const work: Distribution = cpu ?? { kind: 'exponential', mean: 1e9 / capacity };
     const { mean, secondMoment } = serviceOf(work);
     this.isExact &&= work.kind === 'exponential';
-    return inTurn([waitOfQueue(rate, capacity, workers, mean === 0 ? 0 : secondMoment / mean ** 2 - 1), this.drawOf(work)]);
+    const variation = mean === 0 ? 0 : secondMoment / mean ** 2 - 1;
+    return inTurn([waitOfQueue(rate, capacity, workers, variation, revisits), this.drawOf(work)]);
   }
 
   private roundTrip(from: number, to: number, pool: readonly number[]): Delay {

@@ -1,5 +1,6 @@
 import { WeakMemo } from '../../../base/memo.ts';
 import { hottestShare } from '../../../base/traffic.ts';
+import { type Count, compound, countOf, either, once, plus } from '../../../theory/probability/counts.ts';
 import type { ServiceGraph } from '../graph.ts';
 import type { Cache, Hop, Station } from './hops.ts';
 import { type Rates, utilizationOf } from './pools.ts';
@@ -11,6 +12,7 @@ export interface Visit {
   readonly utilization: number;
   /** What one more request per second adds. */
   readonly perRequest: Rates;
+  readonly calls: Count;
 }
 
 export function keyOfStation({ nodes }: Station): string {
@@ -33,38 +35,50 @@ export function sharesOf(graph: ServiceGraph, { pool, nodes }: Station): number[
   return weights.map((weight) => weight / total);
 }
 
+const none: ReadonlyMap<string, Visit> = new Map();
+
 const known = new WeakMemo<readonly Hop[], ReadonlyMap<string, Visit>>();
 
 /** By `keyOfStation`, in the order of the first visits. */
 export function visitsOf(graph: ServiceGraph, hops: readonly Hop[]): ReadonlyMap<string, Visit> {
   return known.get(hops, () => {
     const visits = new Map<string, Visit>();
-    const add = (key: string, visit: Visit, times: number): void => {
-      const earlier = visits.get(key);
-      const { shared = 0, pinned = 0 } = earlier?.perRequest ?? {};
-      const perRequest = { shared: shared + times * visit.perRequest.shared, pinned: pinned + times * visit.perRequest.pinned };
-      visits.set(key, { ...(earlier && earlier.utilization >= visit.utilization ? earlier : visit), perRequest });
-    };
-    const addAll = (inner: readonly Hop[], times: number): void => {
-      for (const [key, visit] of inner.length > 0 ? visitsOf(graph, inner) : []) add(key, visit, times);
-    };
-    const addStation = (station: Station, times: number): void => {
+    const addStation = (station: Station, times: Count): void => {
       const shares = sharesOf(graph, station);
       const { routing, rate } = station.pool;
       const own = routing === 'any' ? { shared: rate === undefined ? 1 : 0, pinned: 0 } : { shared: 0, pinned: shares[0] ?? 0 };
-      const utilization = utilizationOf(graph, station.nodes, station);
-      if (station.nodes.length > 0) add(keyOfStation(station), { station, utilization, perRequest: own }, times);
-      for (const [at, inner] of station.behind.entries()) addAll(inner, times * (shares[at] ?? 0));
+      const visit = { station, utilization: utilizationOf(graph, station.nodes, station), perRequest: own, calls: once };
+      const ofCall = new Map<string, Visit>(station.nodes.length > 0 ? [[keyOfStation(station), visit]] : []);
+      const behind = new Map<string, Visit>();
+      for (const [at, inner] of station.behind.entries()) add(behind, innerOf(inner), countOf(shares[at] ?? 0), either);
+      add(ofCall, behind, once);
+      add(visits, ofCall, times);
     };
+    const innerOf = (inner: readonly Hop[]): ReadonlyMap<string, Visit> => (inner.length > 0 ? visitsOf(graph, inner) : none);
     for (const hop of hops) {
-      if (hop.kind === 'station') addStation(hop, 1);
-      if (hop.kind === 'service') addAll(hop.hops, 1);
+      if (hop.kind === 'station') addStation(hop, once);
+      if (hop.kind === 'service') add(visits, innerOf(hop.hops), once);
       if (hop.kind !== 'calls') continue;
-      if (hop.cache) addStation(hop.cache.station, hop.times);
-      addAll(hop.hops, hop.times * (1 - (hop.cache ? hitShareOf(hop.cache) : 0)));
+      if (hop.cache) addStation(hop.cache.station, countOf(hop.times));
+      add(visits, innerOf(hop.hops), compound(countOf(hop.times), countOf(1 - (hop.cache ? hitShareOf(hop.cache) : 0))));
     }
     return visits;
   });
+}
+
+function add(visits: Map<string, Visit>, more: ReadonlyMap<string, Visit>, times: Count, combine: typeof plus = plus): void {
+  for (const [key, visit] of more) {
+    const earlier = visits.get(key);
+    if (earlier === undefined && times === once) {
+      visits.set(key, visit);
+      continue;
+    }
+    const { shared = 0, pinned = 0 } = earlier?.perRequest ?? {};
+    const { station, utilization } = earlier && earlier.utilization >= visit.utilization ? earlier : visit;
+    const perRequest = { shared: shared + times.mean * visit.perRequest.shared, pinned: pinned + times.mean * visit.perRequest.pinned };
+    const calls = compound(times, visit.calls);
+    visits.set(key, { station, utilization, perRequest, calls: earlier ? combine(earlier.calls, calls) : calls });
+  }
 }
 
 /** The utilization that this many more requests per second add. */
