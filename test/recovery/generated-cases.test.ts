@@ -119,3 +119,10 @@ test('no standby takes over for a service that has no `survives` line, and so ga
     service Ledger { needs failover(db, after: 7s)  requires downtime <= 6s } }`);
   expect(errors).toEqual(['DS3904 Crash']);
 });
+
+test.each(['web', 'grace(web, for: 1s)'])('a partition that heals is a warning for a service that needs %s', (need) => {
+  const { findings } = check(
+    systemOf(`node web  node db  faults Split { partition with (heals: 70s) }  service Shop { needs db, ${need} }`),
+  ).report;
+  expect(findings.filter(({ service }) => service === 'Shop')).toMatchObject([{ code: 'DS3902', severity: 'warning' }]);
+});

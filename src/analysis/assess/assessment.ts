@@ -255,6 +255,10 @@ export interface FaultWitness {
   readonly cut?: readonly (readonly number[])[];
 }
 
+export function breachOf({ faults, sides }: FaultWitness): Breach {
+  return { faults, how: sides ? 'partition' : 'too-few', sides: sides ?? [] };
+}
+
 export function isRisk({ cause }: Harm): boolean {
   return cause.kind === 'risk';
 }

@@ -5,6 +5,7 @@ export { alikeNodes } from './alike-nodes.ts';
 export type { LoadGap, LoadMiss, LoadRisk, ServiceLoad } from './assessment.ts';
 export {
   type Assessment,
+  breachOf,
   type Conflict,
   type Course,
   type Disruption,

@@ -12,7 +12,7 @@ import { poolsBehind } from '../services/traffic/pools.ts';
 import { Outage, stuckAtColdStart } from '../services/what-if.ts';
 import { always } from '../services/what-if-map.ts';
 import type { Assessment, Cause, Disruption, FoundSequence, Gap, Harm, Recovery, Stranding, Survival, Verdicts } from './assessment.ts';
-import { isWorkLimit } from './assessment.ts';
+import { breachOf, isWorkLimit } from './assessment.ts';
 import { Deceptions, harmless } from './deceptions.ts';
 import { disruptionsOf, isBrief } from './disruptions.ts';
 import { isAboutLeaders, unreadyLeaders } from './leaders.ts';
@@ -107,6 +107,8 @@ export class Searches {
     if (cause && !('breach' in cause && this.isOnlyGraceMissing(service, cause.breach))) return found;
     const { stopping, gaps } = recoveryOf();
     const course = stopping();
+    // A grace period that is too short doesn't make a stop that ends by itself any worse.
+    if (course && course.time < Infinity && cause?.kind === 'disruption') return stopped(service, { ...cause, breach: breachOf(course) });
     if (course) return stopped(service, { kind: 'timeline', course });
     if (!cause) return { ...found, gaps: [...found.gaps, ...gaps.filter(isWorkLimit)] };
     const mayAddUp = this.sequences.waitingParts(service, faults).length > 0;

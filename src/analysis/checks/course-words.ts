@@ -1,6 +1,6 @@
 import { formatRate } from '../../base/units.ts';
 import type { RecoveryGoal } from '../../language/model/service.ts';
-import { type Breach, type Course, exceeds, type FaultWitness, type Harm, type LostData } from '../assess/index.ts';
+import { type Course, exceeds, type Harm, type LostData } from '../assess/index.ts';
 import { componentAt, hasWorkingSite, type Restore, type ServiceGraph, type StandbyCopy } from '../services/graph.ts';
 import { copiesOf, needOn } from '../services/stores.ts';
 import { openEnded } from '../services/timeline/incident.ts';
@@ -24,10 +24,6 @@ export function amountText({ amount }: LostData): string {
 }
 
 /** The disaster of a course, in the form in which the searches describe theirs. */
-export function breachOf({ faults, sides }: FaultWitness): Breach {
-  return { faults, how: sides ? 'partition' : 'too-few', sides: sides ?? [] };
-}
-
 /** Says why a service is down for so long after some failures, or loses so much. */
 export class CourseWords {
   /** @param harmDetail explains a harm of a deployment. */

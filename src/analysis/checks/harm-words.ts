@@ -6,6 +6,7 @@ import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 import { hasFaults, noFaults } from '../../theory/quorums/fault-sets.ts';
 import {
+  breachOf,
   breakingPhrase,
   deploymentAt,
   type Engine,
@@ -20,7 +21,7 @@ import { nameOf } from '../wording/service-words.ts';
 import { faultSetWitness } from '../wording/witnesses.ts';
 import { faultPhrase } from '../wording/words.ts';
 import { acceptHead, orAccept } from './accept-lines.ts';
-import { breachOf, CourseWords } from './course-words.ts';
+import { CourseWords } from './course-words.ts';
 import { harmReplay } from './replay/replays.ts';
 import { headlineOf, interpolated } from './requirements/headline.ts';
 import { sequenceDetail, sequenceText } from './services/sequence-findings.ts';

@@ -6,13 +6,12 @@ import type { FaultModel } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
-import type { Engine, LoadMiss, LoadRisk, LoadSample } from '../../assess/index.ts';
+import { breachOf, type Engine, type LoadMiss, type LoadRisk, type LoadSample } from '../../assess/index.ts';
 import { timeoutsInQueue } from '../../services/traffic/congestion.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { figureText, goalName, limitText, rateText, shareText, stationText } from '../../wording/load-words.ts';
 import { nodesText } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
-import { breachOf } from '../course-words.ts';
 import { WitnessFaults } from '../replay/witness-faults.ts';
 import { breachPhrase, modelLabels } from './stop-findings.ts';
 

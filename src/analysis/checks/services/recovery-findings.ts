@@ -7,6 +7,7 @@ import type { FaultModel } from '../../../language/model/system.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import {
   asAnswer,
+  breachOf,
   type Conflict,
   type Course,
   deploymentAt,
@@ -31,7 +32,7 @@ import { downText, hoursText, pathText, provisoText, stepText, timeText } from '
 import { chainText, nameOf } from '../../wording/service-words.ts';
 import { joined } from '../../wording/words.ts';
 import { acceptHead } from '../accept-lines.ts';
-import { amountText, breachOf } from '../course-words.ts';
+import { amountText } from '../course-words.ts';
 import { conditionOf, gapReason } from '../gap-words.ts';
 import { describeHarm, harmText } from '../harm-words.ts';
 import { failoverSettings } from './downtime-findings.ts';
