@@ -31,6 +31,14 @@ describe('the reported systems', () => {
     expect(check(reported(name), true).errors.map(({ help }) => help)).toContainEqual(expect.stringMatching(/^No single change is enough/));
   });
 
+  test('backups that are all too rare for one goal are all taken more often', () => {
+    const { text } = repaired(`system S { zone eu, us  node db in eu  node files in eu  node index in eu
+      ${['db', 'files', 'index'].map((store) => `backup ${store}_copy of ${store} in us (every: 1d, restore: 1min)`).join('\n')}
+      faults Fire { outage 1 of [eu] with (recovers: true, loses: all) }
+      service Shop { needs db, files, index  survives Fire with (rto: 1h, rpo: 1h) } }`);
+    expect(text.match(/every: 1h/g)).toHaveLength(3);
+  });
+
   test('a standby is only proposed, with limits that pass', () => {
     const text = reported('no-standby');
     const { outcome, proposals } = repaired(text);

@@ -24,7 +24,7 @@ export interface Budget {
 export type Openings = Record<'uses' | 'prepares', (decision: Decision, option: Option) => boolean>;
 
 /** What counts against a version. A missed figure counts by its logarithm, and by at most `mostExcess`. */
-const weights = { error: 10, brokenNeed: 4, risk: 3 };
+const weights = { error: 10, brokenNeed: 4, risk: 3, rareBackup: 1 };
 const mostExcess = 8;
 
 /** A smaller gain is no progress. */
@@ -224,7 +224,8 @@ export class Search {
   private scoreOf(trial: Trial): number {
     const { errors, risks, system } = trial;
     if (errors.length === 0) return weights.risk * risks.length;
-    return weights.error * errors.length + weights.risk * risks.length + weights.brokenNeed * this.brokenIn(system) + excessOf(trial);
+    const hidden = weights.brokenNeed * this.brokenIn(system) + weights.rareBackup * rareBackupsIn(trial);
+    return weights.error * errors.length + weights.risk * risks.length + hidden + excessOf(trial);
   }
 
   /** The needs that the witnesses so far break. */
@@ -297,6 +298,12 @@ function compareNodes(a: Choice, b: Choice): number {
   const sumOf = (choice: Choice, key: 'cost' | 'nodes'): number =>
     [...choice.values()].reduce((sum, { added }) => sum + (added?.[key] ?? 0), 0);
   return sumOf(a, 'cost') - sumOf(b, 'cost') || sumOf(a, 'nodes') - sumOf(b, 'nodes');
+}
+
+/** The backups that are too rare for a missed `rpo`. Its error has only the largest loss, which stays until the last one is changed. */
+function rareBackupsIn({ system: { backups = [] }, errors }: Version): number {
+  const goals = errors.flatMap(({ replay }) => (replay?.measure.kind === 'lost_data' && replay.measure.goal) || []);
+  return backups.filter(({ every }) => goals.some((goal) => every > goal)).length;
 }
 
 /** By how much the figures miss their goals. */
