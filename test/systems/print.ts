@@ -42,7 +42,11 @@ class Printer {
       words('domain', this.either('', 'provider'), each.name, '=', each.members.join(' + '), withAttributes(...ratesOf(each))),
     );
     const members = [...this.infrastructure(), ...this.recoveries(), ...this.demands()];
-    const lines = [...this.constants, ...this.either(members, members.toReversed()), ...domains];
+    // A shape such as `ring(nodes)` follows the order of the nodes.
+    const hasShape = design.scenery.some(({ text }) => /\blink \w+\(nodes/.test(text));
+    const isFixed = (line: string) => hasShape && line.startsWith('node ');
+    const reversed = [...members.filter((line) => !isFixed(line)).toReversed(), ...members.filter(isFixed)];
+    const lines = [...this.constants, ...this.either(members, reversed), ...domains];
     return [...heads, 'system Generated {', ...lines.map((line) => `  ${line}`), '}'].join('\n');
   }
 

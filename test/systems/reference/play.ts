@@ -34,7 +34,7 @@ export class Play {
   isAmbiguous = false;
 
   private now = 0;
-  /** The routes that were given up while their store didn't serve yet. They may have been finished all the same. */
+  /** The routes that were given up or not begun while their store didn't serve yet. They may have been finished all the same. */
   private readonly abandoned = new Map<string, Route>();
   /** When a fault or the pause of an external service ends, and when an unknown pause does. */
   private readonly ends: number[];
@@ -408,6 +408,10 @@ export class Play {
     else if (this.timer(route) > 0 && this.either(false, true)) {
       if (isWanted && !this.hasLostData(store) && this.hasSource(store, route, serving)) this.abandoned.set(store, route);
       this.reset(route);
+    } else if (isWanted && this.stopped.has(store) && this.hasSource(store, route, this.withoutWaits()) && this.either(false, true)) {
+      // A store that can't start until an election or a switch has ended may be replaced in that time.
+      this.tick(`${store} route`, route.takes);
+      if (this.timer(`${store} route`) === route.takes) this.abandoned.set(store, route);
     }
   }
 
