@@ -255,3 +255,11 @@ describe('an accepted problem without a measure of its harm', () => {
     expect(changed(edited(text, '[3]', '[5]').replaceAll('store', 'db'))).toEqual([]);
   });
 });
+
+it('a shorter grace period is worse, even if no outage has a stated length', () => {
+  const shop = (need: string) => `system S { node web  external Auth  service Shop { needs web, ${need} } }`;
+  expect(linesOf(shop('grace(Auth, for: 5min)'), shop('Auth'))).toEqual(['worse: Shop rides out no outage of `Auth` (was 5min)']);
+  expect(linesOf(shop('grace(Auth, for: 1min)'), shop('grace(Auth, for: 5min)'))).toEqual([
+    'better: Shop rides out an outage of `Auth` for 5min (was 1min)',
+  ]);
+});

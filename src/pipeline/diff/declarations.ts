@@ -1,7 +1,7 @@
 import { serviceGraphOf } from '../../analysis/assess/index.ts';
 import { acceptHead } from '../../analysis/checks/accept-lines.ts';
 import { shortName } from '../../analysis/checks/summary/names.ts';
-import { componentsIn, leavesOf } from '../../analysis/services/graph.ts';
+import { type Condition, componentsIn, leavesOf } from '../../analysis/services/graph.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { isSpan } from '../../base/source.ts';
 import { counted, formatDuration, formatRatio, listed } from '../../base/units.ts';
@@ -9,7 +9,7 @@ import { ifDecided } from '../../base/work.ts';
 import { isLibraryUri } from '../../language/frontend/library.ts';
 import type { Expression, ProtocolCode } from '../../language/model/code.ts';
 import { nodesOfQuorum } from '../../language/model/quorum-values.ts';
-import type { Need, PartitionGoal, Service } from '../../language/model/service.ts';
+import { allNeeds, type Need, type PartitionGoal, type Service } from '../../language/model/service.ts';
 import type { DeclaredUptime, Deployment, NodeGroup, System } from '../../language/model/system.ts';
 import type { Acceptance } from '../../language/model/system-code.ts';
 import { valueText } from '../../language/model/text/value-text.ts';
@@ -27,7 +27,7 @@ export function declarationChanges(match: SystemMatch): LocalChange[] {
     const after = now.services[match.partner('old', 'services', before.index) ?? -1];
     if (before.external) return [];
     if (after && !after.external)
-      return [...goalChanges(match, { old: before, now: after }), ...changedNeeds(match, { old: before, now: after })];
+      return [goalChanges, changedNeeds, changedGraces].flatMap((changesOf) => changesOf(match, { old: before, now: after }));
     return [worse(`The service ${before.name} ${after ? 'is now external' : 'was deleted'}, so it is no longer checked`, now.nameSpan)];
   });
   const deployments = old.deployments.flatMap((before) => {
@@ -158,17 +158,7 @@ function goalChanges(match: SystemMatch, { old, now }: Versions<Service>): Local
 
 /** Only the reviewer can tell whether the service has really become independent. */
 function changedNeeds(match: SystemMatch, service: Versions<Service>): LocalChange[] {
-  const needsOf = (side: 'old' | 'now'): Map<string, string> => {
-    const system = match.systems[side];
-    const graph = serviceGraphOf(system);
-    const needs = graph.components[service[side].index]?.needs ?? [];
-    const named = componentsIn(graph, needs).flatMap((component) => graph.components[component] ?? []);
-    const groups = leavesOf(needs).nodes.map((node) => system.groups[system.nodes[node]?.group ?? -1] as NodeGroup);
-    const lists = { service: 'services', external: 'services', deployment: 'deployments', group: 'groups' } as const;
-    const all = [...named, ...groups.map(({ name, index }) => ({ kind: 'group' as const, name, index }))];
-    return new Map(all.map(({ kind, index, name }) => [`${lists[kind]} ${match.id(side, lists[kind], index)}`, name]));
-  };
-  const [before, after] = [needsOf('old'), needsOf('now')];
+  const [before, after] = [partsIn(match, 'old', linesOf(match, 'old', service)), partsIn(match, 'now', linesOf(match, 'now', service))];
   const say = (verb: string, own: Map<string, string>, other: Map<string, string>): LocalChange[] => {
     const names = [...own].flatMap(([id, name]) => (other.has(id) ? [] : [name]));
     const text = `${service.now.name} ${verb} ${listed(names)}`;
@@ -183,6 +173,43 @@ function changedNeeds(match: SystemMatch, service: Versions<Service>): LocalChan
   if (fall === 0) return changes;
   const text = `${service.now.name} has a lower threshold in its \`needs\`: the number of nodes or dependencies that must be up fell by ${fall}`;
   return [...changes, { effect: 'neutral', kind: 'declaration', text, span: service.now.nameSpan }];
+}
+
+function linesOf(match: SystemMatch, side: 'old' | 'now', service: Versions<Service>): readonly Condition[] {
+  return serviceGraphOf(match.systems[side]).components[service[side].index]?.needs ?? [];
+}
+
+/** The names of what some needs are about, by ids that both versions share. */
+function partsIn(match: SystemMatch, side: 'old' | 'now', needs: readonly Condition[]): Map<string, string> {
+  const system = match.systems[side];
+  const graph = serviceGraphOf(system);
+  const named = componentsIn(graph, needs).flatMap((component) => graph.components[component] ?? []);
+  const groups = leavesOf(needs).nodes.map((node) => system.groups[system.nodes[node]?.group ?? -1] as NodeGroup);
+  const lists = { service: 'services', external: 'services', deployment: 'deployments', group: 'groups' } as const;
+  const all = [...named, ...groups.map(({ name, index }) => ({ kind: 'group' as const, name, index }))];
+  return new Map(all.map(({ kind, index, name }) => [`${lists[kind]} ${match.id(side, lists[kind], index)}`, name]));
+}
+
+/** Other comparisons only see a grace period if the outages that it covers have a stated length. */
+function changedGraces(match: SystemMatch, service: Versions<Service>): LocalChange[] {
+  const gracesOf = (side: 'old' | 'now'): Map<string, { readonly name: string; readonly time: number }> => {
+    const graces = new Map<string, { readonly name: string; readonly time: number }>();
+    const visit = (need: Condition, time: number): void => {
+      if (need.kind === 'atleast') for (const part of need.isGuard ? [] : need.of) visit(part, time + (need.grace ?? 0));
+      else
+        for (const [id, name] of partsIn(match, side, [need])) graces.set(id, { name, time: Math.min(time, graces.get(id)?.time ?? time) });
+    };
+    for (const need of linesOf(match, side, service)) visit(need, 0);
+    return graces;
+  };
+  if (![service.old, service.now].some(({ needs }) => allNeeds(needs).some((need) => 'grace' in need))) return [];
+  const before = gracesOf('old');
+  return [...gracesOf('now')].flatMap(([id, { name, time }]): LocalChange | [] => {
+    const old = before.get(id)?.time ?? time;
+    const outage = time === 0 ? `no outage of \`${name}\`` : `an outage of \`${name}\` for ${formatDuration(time)}`;
+    const text = `${service.now.name} rides out ${outage} (was ${formatDuration(old)})`;
+    return time === old ? [] : { effect: time < old ? 'worse' : 'better', kind: 'declaration', text, span: service.now.nameSpan };
+  });
 }
 
 /** The highest threshold on nodes that the needs have for each combination of groups. */
