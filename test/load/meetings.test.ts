@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { Random } from '../../src/base/random.ts';
 import { hottestShare, unluckyShare } from '../../src/base/traffic.ts';
 import { changesOf } from '../diff/compare.ts';
@@ -147,4 +147,27 @@ test.each([
       workload w { call Shop with (rate: 100/s) }  service Shop { needs serving(api)  requires p99(latency) <= 300ms }`),
   );
   expect(checked.services[0]!.meetsLoadGoals).toBe(answer);
+});
+
+describe('the load on a deployment follows it', () => {
+  const docs = (copy: string, more = '') =>
+    loadOf(`import RDS from "dsys/products"
+      system S { zone eu, us  node pg in eu (capacity: 4000/s)  run RDS as db on pg  ${copy}  ${more}
+        faults Region { outage 1 of [eu] }
+        workload users { call Docs with (rate: 600/s, timeout: 1s) }
+        service Docs { needs serving(db, calls: 3)  survives Region with (rto: 4h, rpo: 1h) } }`).messages;
+  const standby = (capacity: number) =>
+    `node pg_us in us (capacity: ${capacity}/s)  run RDS as db_us on pg_us  standby db_us of db (lag: 10s, failover: 20min)`;
+  const readers = (rate: number) => `workload readers { call Report with (rate: ${rate}/s) }  service Report { needs serving(db_us) }`;
+
+  test('to a standby or a restore that can carry it', () => {
+    expect(docs(standby(2000))).toEqual([]);
+    expect(docs(standby(4000), readers(2000))).toEqual([]);
+    expect(docs('backup nightly of db in us (every: 1h, restore: 1h)')).toEqual([]);
+  });
+
+  test('and overloads a standby that is smaller, or has users of its own', () => {
+    expect(docs(standby(1000))).toEqual([expect.stringContaining('would have to serve 1800/s on one node, which can serve 1000/s')]);
+    expect(docs(standby(4000), readers(2500))).toEqual([expect.stringContaining('would have to serve 4300/s on one node')]);
+  });
 });

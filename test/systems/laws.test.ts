@@ -19,7 +19,7 @@ import {
   requiredLeavesOf,
   withLines,
 } from './design.ts';
-import { isValid, systems, systemsWithout } from './systems.ts';
+import { drafts, isValid, systems, systemsWithout } from './systems.ts';
 import { answersOf, conditionOf } from './verdicts.ts';
 
 const cases = casesOf(isSoak ? 2000 : 200);
@@ -134,6 +134,33 @@ test('another backup never hurts', () => {
       const [before, after] = [answersOf(design).meetsGoals, answersOf(more).meetsGoals];
       if (before !== false) expect([true, before]).toContain(after);
     }),
+    cases,
+  );
+});
+
+test('traffic that is far below every capacity keeps no service down for good', () => {
+  const copiedIn = ({ standbys, backups, deployments, groups }: Design) => {
+    const original = [...standbys, ...backups][0]?.original ?? '';
+    return named(groups, named(deployments, original)?.group ?? original);
+  };
+  fc.assert(
+    fc.property(
+      drafts.filter((design) => copiedIn(design) !== undefined),
+      (copied) => {
+        const { name, size } = copiedIn(copied)!;
+        const drawn = under(copied, crashOf(name, size));
+        const groups = drawn.groups.map((group) => ({ ...group, capacity: 1_000_000 }));
+        const services = drawn.services.map((service) => ({ ...service, loadGoals: [] }));
+        const idle = { ...drawn, groups, services, traffic: [] };
+        const busy = { ...idle, traffic: namesOf(services).map((name) => ({ name, rate: 1, timeout: null, retries: null, extras: [] })) };
+        fc.pre(isValid(idle) && isValid(busy));
+        const lostIn = (design: Design) =>
+          answersOf(design).rows.flatMap(({ service, faultModel, downtime }) =>
+            downtime.value === 'unbounded' ? `${service} ${faultModel}` : [],
+          );
+        expect(lostIn(idle)).toEqual(expect.arrayContaining(lostIn(busy)));
+      },
+    ),
     cases,
   );
 });

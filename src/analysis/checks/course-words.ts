@@ -2,8 +2,9 @@ import { formatRate } from '../../base/units.ts';
 import type { RecoveryGoal } from '../../language/model/service.ts';
 import { type Course, exceeds, type Harm, type LostData } from '../assess/index.ts';
 import { componentAt, hasWorkingSite, type Restore, type ServiceGraph, type StandbyCopy } from '../services/graph.ts';
-import { copiesOf, needOn } from '../services/stores.ts';
+import { copiesOf, needOn, servingNodesOf } from '../services/stores.ts';
 import { openEnded } from '../services/timeline/incident.ts';
+import type { Scope } from '../services/timeline/scope.ts';
 import { usedInCycle } from '../services/timeline/scope.ts';
 import { chainOf, outageAtStart, waitOf, waitsToStart } from '../services/timeline/steps.ts';
 import type { Timeline } from '../services/timeline/timeline.ts';
@@ -118,17 +119,19 @@ export class CourseWords {
   /** What a standby lacks for the needs on its original, to follow its name. */
   private shortfallOf({ scope, end }: Timeline, store: number, standby: number): string {
     const { graph } = this;
-    const rate = (scope.loads.get(store) ?? 0) + (scope.loads.get(standby) ?? 0);
-    const all = needOn(graph, standby);
-    if (all.kind !== 'atleast') return "isn't promoted";
-    const capacity = end.capacityOf(all);
+    const sumOf = (loads: Scope['loads']): number => (loads.get(store) ?? 0) + (loads.get(standby) ?? 0);
+    const working = servingNodesOf(graph, standby).filter((node) => end.isNodeUp(node));
+    const capacities = working.flatMap((node) => graph.nodes[node]?.capacity ?? []);
+    const [rate, capacity] = [sumOf(scope.loads), capacities.reduce((sum, each) => sum + each, 0)];
     if (capacity < rate && capacity > 0) return `would have to serve ${formatRate(rate)}, but can serve ${formatRate(capacity)}`;
+    const [pinned, smallest] = [sumOf(scope.pinnedLoads), capacities.reduce((least, each) => Math.min(least, each), Infinity)];
+    if (smallest <= pinned) return `would have to serve ${formatRate(pinned)} on one node, which can serve ${formatRate(smallest)}`;
     const asked = (scope.stores.get(store)?.lines ?? [])
       .flatMap(({ needs }) => needs.map((need) => needOn(graph, standby, need)))
       .find((need) => !end.holds(need));
     if (asked?.kind !== 'atleast') return "isn't promoted";
     if (asked.of.length === 0) return 'has no `capacity`';
-    return `is too small: it has ${all.of.filter(end.holds).length} of the ${asked.count} nodes that are needed`;
+    return `is too small: it has ${working.length} of the ${asked.count} nodes that are needed`;
   }
 
   private restoreText(timeline: Timeline, { kind, name, sites, targets, needs }: Restore): string {

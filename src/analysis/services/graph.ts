@@ -26,6 +26,8 @@ export interface Threshold {
   readonly failover?: { readonly after: number; readonly active: 'first' | 'any' };
   /** Set if the parts are nodes that must serve this many requests per second. */
   readonly rate?: number;
+  /** Set if they serve them as the members of this component. */
+  readonly deployment?: number;
   /** Set if its only part may be out for this many ns. Only a timeline counts that time; elsewhere it is a plain need. */
   readonly grace?: number;
   /** Set if its parts belong to other lines, and only tell whether those have their usual load. */

@@ -48,8 +48,28 @@ export function storeOf(graph: ServiceGraph, condition: Condition): number {
   if (condition.kind === 'component') return componentAt(graph, condition.component).kind === 'service' ? -1 : condition.component;
   if (condition.kind === 'node') return graph.nodes[condition.node]?.component ?? -1;
   if (condition.grace !== undefined || condition.count === 0) return -1;
+  if (movesWithDeployment(graph, condition)) return condition.deployment;
   const [first = -1, ...others] = condition.of.map((part) => (part.kind === 'node' ? storeOf(graph, part) : -1));
   return others.every((store) => store === first) ? first : -1;
+}
+
+/** The load on the members of a deployment follows that deployment to its copies, whatever becomes of their node groups. */
+function movesWithDeployment(graph: ServiceGraph, need: Threshold): need is Threshold & { readonly deployment: number } {
+  const { deployment } = need;
+  return deployment !== undefined && (copiesOf(graph, deployment).length > 0 || primaryOf(graph, deployment) !== deployment);
+}
+
+/** The stores that serve the rate of a need. */
+export function storesServing(graph: ServiceGraph, need: Threshold): number[] {
+  return movesWithDeployment(graph, need) ? [need.deployment] : componentsIn(graph, [need]);
+}
+
+/** The nodes that serve the calls to a store. Of a deployment, those are the members that say what they can serve, if any do. */
+export function servingNodesOf(graph: ServiceGraph, store: number): readonly number[] {
+  const { kind, members } = componentAt(graph, store);
+  if (kind === 'group') return nodesOfGroup(graph, store);
+  const sized = members.filter((node) => graph.nodes[node]?.capacity !== undefined);
+  return sized.length > 0 ? sized : members;
 }
 
 /** The largest parts of these conditions that are each about one store. */
@@ -90,12 +110,13 @@ export function primaryOf(graph: ServiceGraph, store: number): number {
 
 /** The rule of a need, applied afresh to another store. Without a need, any one node will do. */
 export function needOn(graph: ServiceGraph, store: number, need?: Condition): Condition {
+  const nodes = servingNodesOf(graph, store);
+  const capacity = nodes.reduce((least, node) => Math.min(least, graph.nodes[node]?.capacity ?? Infinity), Infinity);
+  const rate = need?.kind === 'atleast' ? need.rate : undefined;
+  if (rate !== undefined && capacity < Infinity) return { ...(atLeastUp(Math.ceil(rate / capacity), nodes) as Threshold), rate };
   if (componentAt(graph, store).kind !== 'group') return { kind: 'component', component: store };
-  const nodes = nodesOfGroup(graph, store);
   if (need?.kind !== 'atleast') return atLeastUp(1, nodes);
-  if (need.rate === undefined) return atLeastUp(countAmong(graph, need, nodes.length), nodes);
-  const capacity = graph.nodes[nodes[0] ?? -1]?.capacity;
-  return capacity === undefined ? never : { ...(atLeastUp(Math.ceil(need.rate / capacity), nodes) as Threshold), rate: need.rate };
+  return rate === undefined ? atLeastUp(countAmong(graph, need, nodes.length), nodes) : never;
 }
 
 /** How many of `size` nodes a need asks for. */

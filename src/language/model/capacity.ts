@@ -1,6 +1,6 @@
 import { noLoad, type Pool } from '../../base/traffic.ts';
 import { mean } from './distributions.ts';
-import type { Need } from './service.ts';
+import type { Need, NodesNeed } from './service.ts';
 import type { NodeAttributes, System } from './system.ts';
 import type { QuorumSystem } from './values.ts';
 import type { WorkloadCall } from './workload.ts';
@@ -36,7 +36,7 @@ export function poolNeed(
 }
 
 /** The need that is met while the capacities of the working nodes add up to a rate. */
-export function servingNeed(topology: Topology, rate: number, nodes: readonly number[]): Need {
+export function servingNeed(topology: Topology, rate: number, nodes: readonly number[]): NodesNeed {
   const weights = nodes.map((node) => Math.round(capacityOfNode(topology, node) * stepsPerRate));
   const threshold = Math.max(1, Math.round(rate * stepsPerRate));
   const [first = 0] = weights;

@@ -7,7 +7,14 @@ import type { Distribution, QuorumSystem } from './values.ts';
 /** One item of a `needs`, `prefers` or `starts_after` line. The numbers are indices into the lists of `System`. */
 export type Need =
   /** For `serving`, `rate` is the load per second that the quorum can carry, including that of other needs. */
-  | { readonly kind: 'nodes'; readonly quorum: QuorumSystem; readonly rate?: number; readonly rule?: CountingRule }
+  | {
+      readonly kind: 'nodes';
+      readonly quorum: QuorumSystem;
+      readonly rate?: number;
+      /** Set if the nodes get that load as the members of this deployment. */
+      readonly deployment?: number;
+      readonly rule?: CountingRule;
+    }
   | { readonly kind: 'deployment'; readonly deployment: number }
   | { readonly kind: 'service'; readonly service: number }
   /** For `grace`, it has one part, whose outages it rides out for that many ns. */
@@ -24,6 +31,8 @@ export type Need =
       readonly calls?: Calls;
       readonly pool?: Pool;
     };
+
+export type NodesNeed = Extract<Need, { readonly kind: 'nodes' }>;
 
 /** The function with which a need counts nodes. On a standby of another size, `majority` gives another number than `atleast`. */
 export type CountingRule = 'majority' | 'atleast' | 'all';

@@ -176,8 +176,11 @@ function usedBy(system: System, deployment: Deployment): Pick<Component, 'uses' 
 }
 
 function conditionOf(system: System, need: Need): Condition {
-  if (need.kind === 'nodes')
-    return { ...formulaCondition(compile(need.quorum)), ...(need.rate && { rate: need.rate }), ...(need.rule && { rule: need.rule }) };
+  if (need.kind === 'nodes') {
+    const { quorum, rate, rule, deployment: index } = need;
+    const load = { ...(rate && { rate }), ...(index !== undefined && { deployment: componentOf(system, { index }) }) };
+    return { ...formulaCondition(compile(quorum)), ...load, ...(rule && { rule }) };
+  }
   if (need.kind === 'service') return { kind: 'component', component: need.service };
   if (need.kind === 'deployment') return { kind: 'component', component: componentOf(system, { index: need.deployment }) };
   const converted = (): Condition => ({ ...need, of: need.of.map((part) => conditionOf(system, part)) });

@@ -12,8 +12,20 @@ import {
   type ServiceGraph,
   type Threshold,
 } from '../graph.ts';
-import { copiesOf, linesOf, needOn, nodesOfGroup, primaryOf, type Route, routesOf, standbysOf, storeNeeds, storeOf } from '../stores.ts';
-import { isPool, poolsBehind } from '../traffic/pools.ts';
+import {
+  copiesOf,
+  linesOf,
+  needOn,
+  nodesOfGroup,
+  primaryOf,
+  type Route,
+  routesOf,
+  standbysOf,
+  storeNeeds,
+  storeOf,
+  storesServing,
+} from '../stores.ts';
+import { isPool, poolsBehind, ratesOf } from '../traffic/pools.ts';
 import { always } from '../what-if-map.ts';
 
 /** An item of a `needs` or similar line, and those of its parts that a copy of one store can meet. */
@@ -43,17 +55,18 @@ export interface Scope {
   /** The stores with copies, and the store of each need on them. */
   readonly stores: ReadonlyMap<number, { readonly lines: readonly StoreLine[]; readonly routes: readonly Route[] }>;
   readonly storeOfNeed: ReadonlyMap<Condition, number>;
-  /** The rate that each node group serves before any promotion. */
+  /** The rate that each store serves before any promotion. */
   readonly loads: ReadonlyMap<number, number>;
+  /** What its busiest node gets on top, as a leader or as the shard of a hot key. */
+  readonly pinnedLoads: ReadonlyMap<number, number>;
 }
 
 /** What all scopes of a graph share. */
-export interface GraphIndex {
+export interface GraphIndex extends Pick<Scope, 'loads' | 'pinnedLoads'> {
   /** For each component, all that it relies on directly, and the part of that which it needs in order to serve. */
   readonly reliedOn: readonly (readonly number[])[];
   readonly needed: readonly (readonly number[])[];
   readonly domainsOfNode: readonly (readonly number[])[];
-  readonly loads: ReadonlyMap<number, number>;
 }
 
 const indices = new WeakMemo<ServiceGraph, GraphIndex>();
@@ -68,7 +81,7 @@ export function graphIndexOf(graph: ServiceGraph): GraphIndex {
     for (const [domain, { nodes }] of graph.domains.entries()) for (const node of nodes) domainsOfNode[node]?.push(domain);
     const sharing = sourcesBeside(graph);
     const reliedOn = needed.map((own, at) => [...new Set([...own, ...componentsIn(graph, linesOf(graph, at)), ...sharing(at)])]);
-    return { needed, reliedOn, domainsOfNode, loads: loadsOf(graph) };
+    return { needed, reliedOn, domainsOfNode, ...loadsOf(graph) };
   });
 }
 
@@ -93,14 +106,18 @@ function neededInPlace(graph: ServiceGraph, component: number): number[] {
   return componentsIn(graph, [...own.needs, ...leaderNeedsOf(own), ...members]);
 }
 
-/** The rate of a `serving` need already includes the other needs on its nodes, so the largest one is the load of a group. */
-function loadsOf(graph: ServiceGraph): Map<number, number> {
-  const loads = new Map<number, number>();
+/** The rate of a `serving` need already includes the other needs on its nodes, so the largest one is the load of a store. */
+function loadsOf(graph: ServiceGraph): Pick<Scope, 'loads' | 'pinnedLoads'> {
+  const [loads, pinnedLoads] = [new Map<number, number>(), new Map<number, number>()];
+  const raise = (rates: Map<number, number>, store: number, rate: number): void => {
+    rates.set(store, Math.max(rate, rates.get(store) ?? 0));
+  };
   for (const need of graph.copies ? allConditions(graph.components.flatMap(({ needs, prefers }) => [...needs, ...prefers])) : []) {
-    if (need.kind !== 'atleast' || need.rate === undefined) continue;
-    for (const group of componentsIn(graph, [need])) loads.set(group, Math.max(need.rate, loads.get(group) ?? 0));
+    if (need.kind !== 'atleast') continue;
+    if (isPool(need)) raise(pinnedLoads, storeOf(graph, need.of[0] as Condition), ratesOf(need, () => false).pinned);
+    else if (need.rate !== undefined) for (const store of storesServing(graph, need)) raise(loads, store, need.rate);
   }
-  return loads;
+  return { loads, pinnedLoads };
 }
 
 /** @param roots components to include besides those of the conditions. */
@@ -133,6 +150,7 @@ export function scopeOf(
     guardSize: allConditions(thresholds.filter(({ isGuard }) => isGuard)).length,
     ...storesIn(graph, components, lines),
     loads: index.loads,
+    pinnedLoads: index.pinnedLoads,
   };
 }
 

@@ -10,7 +10,7 @@ import {
   type ServiceGraph,
   type Threshold,
 } from '../graph.ts';
-import { needOn, type Route } from '../stores.ts';
+import { needOn, type Route, storesServing } from '../stores.ts';
 import type { Incident } from './incident.ts';
 import type { Scope } from './scope.ts';
 
@@ -57,10 +57,10 @@ export class State {
     return (this.incident.unreachable.get(node) ?? 0) <= this.now;
   }
 
-  /** The rate that promotions have added to a node group. */
-  addedLoadOn(group: number): number {
+  /** The rate that promotions have added to a store. */
+  addedLoadOn(standby: number, loads: Scope['loads'] = this.scope.loads): number {
     let sum = 0;
-    for (const [store, { host }] of this.moved) if (host === group && store !== group) sum += this.scope.loads.get(store) ?? 0;
+    for (const [store, { host }] of this.moved) if (host === standby && store !== standby) sum += loads.get(store) ?? 0;
     return sum;
   }
 }
@@ -188,11 +188,9 @@ export class View {
     return activeParts(among).every(this.holds) || (this.state.active.get(among)?.every(this.holds) ?? false);
   }
 
-  private addedLoadOf({ of }: Threshold): number {
+  private addedLoadOf(need: Threshold): number {
     const { state } = this;
-    if (state.moved.size === 0) return 0;
-    const groups = new Set(of.map((part) => (part.kind === 'node' ? (state.scope.graph.nodes[part.node]?.component ?? -1) : -1)));
-    return [...groups].reduce((sum, group) => sum + state.addedLoadOn(group), 0);
+    return state.moved.size === 0 ? 0 : storesServing(state.scope.graph, need).reduce((sum, store) => sum + state.addedLoadOn(store), 0);
   }
 
   /** The capacity of the nodes of a need that are up, per second. */

@@ -1,6 +1,7 @@
 import { hottestShare, type Pool } from '../../../base/traffic.ts';
 import { activeParts, type Condition, componentAt, type ServiceGraph, type Threshold } from '../graph.ts';
-import { nodesOfGroup, storeOf } from '../stores.ts';
+import { servingNodesOf, storeOf } from '../stores.ts';
+import type { Scope } from '../timeline/scope.ts';
 import type { State, View } from '../timeline/state.ts';
 import { isPool, type PoolCondition, type Rates, ratesOf } from './pools.ts';
 
@@ -147,21 +148,21 @@ export class Hops {
     const store = storeOf(graph, written as Condition);
     const route = state.moved.get(store);
     const host = route?.host ?? store;
-    const all = host === store ? pool.nodes : [...componentAt(graph, host).members, ...nodesOfGroup(graph, host)];
+    const all = host === store ? pool.nodes : servingNodesOf(graph, host);
     const nodes = route?.restore ? all : all.filter((node) => this.isWorking(node));
     const isDeployment = written?.kind === 'component';
     const own = (isDeployment && this.from(host)) || none;
     const behind = nodes.map((node) => this.behind(node) ?? none);
     const { shared, pinned } = ratesOf(need, this.relieves);
-    const { loads } = state.scope;
-    const moved = state.addedLoadOn(host) + (host === store ? 0 : (loads.get(host) ?? 0) - (loads.get(store) ?? 0));
+    const ofOthers = (loads: Scope['loads']): number =>
+      state.addedLoadOn(host, loads) + (host === store ? 0 : (loads.get(host) ?? 0) - (loads.get(store) ?? 0));
     const resharded = pool.keys && host !== store ? hottestShare(pool.keys, all.length) / hottestShare(pool.keys, pool.nodes.length) : 1;
     return {
       kind: 'station',
       pool,
       nodes,
-      shared: shared + moved,
-      pinned: pinned * resharded,
+      shared: shared + ofOthers(state.scope.loads),
+      pinned: pinned * resharded + ofOthers(state.scope.pinnedLoads),
       behind: own.length === 0 ? behind : behind.map((hops) => (hops.length === 0 ? own : [...hops, ...own])),
       ...(isDeployment && { deployment: host }),
     };

@@ -2,13 +2,15 @@ import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Load } from '../../../base/traffic.ts';
 import { anyRate } from '../../../base/traffic.ts';
 import { capacityOfNode, servingNeed } from '../capacity.ts';
-import type { Need } from '../service.ts';
+import type { Need, NodesNeed } from '../service.ts';
 import type { System } from '../system.ts';
 
 /* Writes "these nodes can carry their load" as a monotone condition, so that every search and every timeline judges it. */
 
 export interface Demand {
   readonly nodes: readonly number[];
+  /** Set if the calls go to this deployment, which they run. */
+  readonly deployment: number | undefined;
   readonly shared: Load;
   readonly pinned: Load;
   /** For each extra load, what keeps it away. */
@@ -29,7 +31,9 @@ export function guard(count: number, of: readonly Need[]): Need {
  * One alternative for each capacity that may be enough, with the reliefs that it takes. The largest comes first.
  * @param hasStandbys whether to keep capacities that take the same nodes, because a standby has other ones.
  */
-export function carries(system: Pick<System, 'groups' | 'nodes'>, { nodes, shared, pinned, reliefs }: Demand, hasStandbys: boolean): Need {
+export function carries(system: Pick<System, 'groups' | 'nodes'>, demand: Demand, hasStandbys: boolean): Need {
+  const { nodes, deployment, shared, pinned, reliefs } = demand;
+  const needFor = (rate: number): NodesNeed => ({ ...servingNeed(system, rate, nodes), ...(deployment !== undefined && { deployment }) });
   const capacities = nodes.map((node) => capacityOfNode(system, node));
   const smallest = capacities.reduce((least, each) => Math.min(least, each));
   const total = sum(capacities);
@@ -37,16 +41,16 @@ export function carries(system: Pick<System, 'groups' | 'nodes'>, { nodes, share
     ofOne >= smallest ? Infinity : Math.max(anyRate, ofAll / (1 - ofOne / smallest));
   const lightest = enoughFor(shared.least, pinned.least);
   const heaviest = enoughFor(shared.least + sum(shared.extra), pinned.least + sum(pinned.extra));
-  if (lightest === Infinity) return servingNeed(system, 2 * total, nodes);
+  if (lightest === Infinity) return needFor(2 * total);
   const top = Math.min(heaviest, Math.max(total, lightest));
   const nodesPerLevel = Math.ceil((top - lightest) / smallest / mostLevels);
   const unit = capacities.every((each) => each === smallest) ? smallest * nodesPerLevel : (top - lightest) / mostLevels;
   const between = possibleLoads(shared, pinned)?.map(([ofAll, ofOne]) => enoughFor(ofAll, ofOne)) ?? multiplesOf(unit, lightest, top);
   const inner = between.filter((rate) => rate > lightest && rate < heaviest * (1 - 1 / stepsPerNode));
   const rates = [...(heaviest < Infinity ? [heaviest] : []), ...inner.sort((a, b) => b - a), lightest];
-  const levels = rates.map((rate) => ({ rate, need: servingNeed(system, rate, nodes) }));
+  const levels = rates.map((rate) => ({ rate, need: needFor(rate) }));
   const keyOf = ({ rate, need }: (typeof levels)[number]): number =>
-    !hasStandbys && need.kind === 'nodes' && need.quorum.kind === 'atleast' ? need.quorum.count : rate;
+    !hasStandbys && need.quorum.kind === 'atleast' ? need.quorum.count : rate;
   const alternatives = uniqueBy(levels, keyOf).map(({ rate, need }): Need => {
     if (rate === heaviest) return need;
     const stepsOf = (ofAll: number, ofOne: number): number => Math.round(stepsPerNode * (ofAll / rate + ofOne / smallest));

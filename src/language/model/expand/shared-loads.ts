@@ -75,7 +75,8 @@ class SharedLoads {
     if (!isPoolNeed(need)) return { ...need, of: need.of.map((part) => this.rewritten(part)) };
     if (!this.isSized(need)) return need;
     const { nodes, routing, rate, keys } = need.pool;
-    const { of, shared, pinned } = getOrInsert(this.sized, `${nodes} ${routing} ${[...this.useOf(need).given]}`, () => {
+    const key = `${nodes} ${routing} ${deploymentOf(need)} ${[...this.useOf(need).given]}`;
+    const { of, shared, pinned } = getOrInsert(this.sized, key, () => {
       const demand = this.demandOf(need, () => undefined);
       return { ...demand, of: [this.carries(need, demand), ...(demand.reliefs.length > 0 ? [guard(0, demand.reliefs)] : [])] };
     });
@@ -134,7 +135,7 @@ class SharedLoads {
       const of = variablesOf(term).map((variable) => this.guardOf(variable));
       return of.length === 1 ? (of[0] as Need) : { kind: 'atleast', count: 1, of };
     });
-    return { nodes: need.pool.nodes, shared: loadOf(shared), pinned: loadOf(pinned), reliefs };
+    return { nodes: need.pool.nodes, deployment: deploymentOf(need), shared: loadOf(shared), pinned: loadOf(pinned), reliefs };
   }
 
   private carries({ pool }: PoolNeed, demand: Demand): Need {
@@ -224,6 +225,10 @@ class SharedLoads {
     this.entangled.set(service, isEntangled);
     return isEntangled;
   }
+}
+
+function deploymentOf({ of: [written] }: PoolNeed): number | undefined {
+  return written?.kind === 'deployment' ? written.deployment : undefined;
 }
 
 /** The share of a need's calls that its busiest node gets, or 1 if the working nodes share them. */
