@@ -89,7 +89,15 @@ test('`accept` never makes a goal met', () => {
         ...namesOf([...design.services, ...design.externals]).map((name) => ({ outcome: 'stops' as const, name, under: null })),
       ];
       const verdictsOf = (of: Design) => answersOf(of).rows.map((row) => [row.service, row.downtime.meetsGoal, row.loss.meetsGoal]);
-      expect(verdictsOf({ ...design, accepts })).toEqual(verdictsOf({ ...design, accepts: [] }));
+      const [accepting, strict] = [
+        { ...design, accepts },
+        { ...design, accepts: [] },
+      ];
+      expect(answersOf(accepting).meetsGoals === true).toBe(answersOf(strict).meetsGoals === true);
+      // If no plan meets all goals, an accepted loss decides which of them a plan gives up.
+      const hasChoice = design.standbys.length + design.backups.length > 0 && answersOf(strict).meetsGoals !== true;
+      const neutral = hasChoice ? accepts.filter(({ outcome }) => outcome === 'stops') : accepts;
+      expect(verdictsOf({ ...design, accepts: neutral })).toEqual(verdictsOf(strict));
     }),
     cases,
   );
