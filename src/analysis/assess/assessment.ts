@@ -255,6 +255,7 @@ export interface FaultWitness {
   readonly cut?: readonly (readonly number[])[];
 }
 
+/** The disaster of a course, in the form in which the searches describe theirs. */
 export function breachOf({ faults, sides }: FaultWitness): Breach {
   return { faults, how: sides ? 'partition' : 'too-few', sides: sides ?? [] };
 }

@@ -4,8 +4,7 @@ import { type Course, exceeds, type Harm, type LostData } from '../assess/index.
 import { componentAt, hasWorkingSite, type Restore, type ServiceGraph, type StandbyCopy } from '../services/graph.ts';
 import { copiesOf, needOn, servingNodesOf } from '../services/stores.ts';
 import { openEnded } from '../services/timeline/incident.ts';
-import type { Scope } from '../services/timeline/scope.ts';
-import { usedInCycle } from '../services/timeline/scope.ts';
+import { type Scope, usedInCycle } from '../services/timeline/scope.ts';
 import { chainOf, outageAtStart, waitOf, waitsToStart } from '../services/timeline/steps.ts';
 import type { Timeline } from '../services/timeline/timeline.ts';
 import { jamsOf } from '../services/traffic/congestion.ts';
@@ -24,7 +23,6 @@ export function amountText({ amount }: LostData): string {
   return amount === Infinity ? 'all' : `the last ${hoursText(amount)}`;
 }
 
-/** The disaster of a course, in the form in which the searches describe theirs. */
 /** Says why a service is down for so long after some failures, or loses so much. */
 export class CourseWords {
   /** @param harmDetail explains a harm of a deployment. */

@@ -52,5 +52,6 @@ function correlationOf(calls: number, share: number, utilization: number): numbe
   const last = replaced ** whole;
   // The sum of (calls − j) · rʲ, for j from 1 to `whole`.
   const sum = (replaced / drained) * (calls - (calls - whole) * last - (1 - last) / drained);
-  return (2 * sum) / calls;
+  // Close to saturation, the differences are mostly rounding errors.
+  return drained < 1e-6 ? calls - 1 : (2 * sum) / calls;
 }

@@ -408,11 +408,15 @@ export class Play {
     else if (this.timer(route) > 0 && this.either(false, true)) {
       if (isWanted && !this.hasLostData(store) && this.hasSource(store, route, serving)) this.abandoned.set(store, route);
       this.reset(route);
-    } else if (isWanted && this.stopped.has(store) && this.hasSource(store, route, this.withoutWaits()) && this.either(false, true)) {
-      // A store that can't start until an election or a switch has ended may be replaced in that time.
+    } else if (isWanted && this.mayProceedWhileWaiting(store, route) && this.either(false, true)) {
       this.tick(`${store} route`, route.takes);
       if (this.timer(`${store} route`) === route.takes) this.abandoned.set(store, route);
     }
+  }
+
+  /** A route may begin while its store can't start until an election or a switch has ended. It then goes on. */
+  private mayProceedWhileWaiting(store: string, route: Route): boolean {
+    return (this.stopped.has(store) || this.timer(`${store} route`) > 0) && this.hasSource(store, route, this.withoutWaits());
   }
 
   private hasSource(store: string, route: Route, serving: View): boolean {
