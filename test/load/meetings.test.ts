@@ -166,6 +166,10 @@ describe('the load on a deployment follows it', () => {
     expect(docs('backup nightly of db in us (every: 1h, restore: 1h)')).toEqual([]);
   });
 
+  test("but not to a standby that doesn't say what it can serve", () => {
+    expect(docs(standby(1).replace('(capacity: 1/s)', ''))).toEqual([expect.stringContaining('`db_us` has no `capacity`')]);
+  });
+
   test('and overloads a standby that is smaller, or has users of its own', () => {
     expect(docs(standby(1000))).toEqual([expect.stringContaining('would have to serve 1800/s on one node, which can serve 1000/s')]);
     expect(docs(standby(4000), readers(2500))).toEqual([expect.stringContaining('would have to serve 4300/s on one node')]);

@@ -113,10 +113,10 @@ export function needOn(graph: ServiceGraph, store: number, need?: Condition): Co
   const nodes = servingNodesOf(graph, store);
   const capacity = nodes.reduce((least, node) => Math.min(least, graph.nodes[node]?.capacity ?? Infinity), Infinity);
   const rate = need?.kind === 'atleast' ? need.rate : undefined;
-  if (rate !== undefined && capacity < Infinity) return { ...(atLeastUp(Math.ceil(rate / capacity), nodes) as Threshold), rate };
+  if (rate !== undefined && nodes.length > 0)
+    return capacity === Infinity ? never : { ...(atLeastUp(Math.ceil(rate / capacity), nodes) as Threshold), rate };
   if (componentAt(graph, store).kind !== 'group') return { kind: 'component', component: store };
-  if (need?.kind !== 'atleast') return atLeastUp(1, nodes);
-  return rate === undefined ? atLeastUp(countAmong(graph, need, nodes.length), nodes) : never;
+  return atLeastUp(need?.kind === 'atleast' ? countAmong(graph, need, nodes.length) : 1, nodes);
 }
 
 /** How many of `size` nodes a need asks for. */
