@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sevenMembers, sixCases } from '../test/changes/cases.ts';
+import { sevenMembers, sixCases } from '../test/analysis/checks/changes/cases.ts';
 import { secondsOf } from './process.ts';
 import { percentile, report } from './report.ts';
 

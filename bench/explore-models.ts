@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explore } from '../src/execution/explorer/explore.ts';
-import { ringElection, twoPhaseCommit } from '../test/explorer/known-models.ts';
+import { ringElection, twoPhaseCommit } from '../test/execution/explorer/known-models.ts';
 import { prepare } from './dsys.ts';
 import { cpuTimeOf, ewd840InPromela, ewd998InPromela, hasSpin, ringInPromela, spin } from './promela.ts';
 import { goalOf } from './released-explorer.ts';

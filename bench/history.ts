@@ -5,7 +5,7 @@
 import { checkCriterion } from '../src/execution/history/criteria.ts';
 import type { HistoryOperation, SequentialModel } from '../src/execution/history/model.ts';
 import type { Criterion } from '../src/language/model/builtins/criteria.ts';
-import { generated, keyed, withBadRead } from '../test/history/generated.ts';
+import { generated, keyed, withBadRead } from '../test/execution/history/generated.ts';
 import { timed } from './dsys.ts';
 import { report } from './report.ts';
 import { wingGongLowe } from './wing-gong-lowe.ts';

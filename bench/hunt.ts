@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { explore } from '../src/execution/explorer/explore.ts';
 import { statesOf } from '../src/execution/explorer/hunt/middle.ts';
 import type { Exploration } from '../src/language/model/exploration.ts';
-import { leaderChanges } from '../test/explorer/known-models.ts';
+import { leaderChanges } from '../test/execution/explorer/known-models.ts';
 import { type Prepared, prepare } from './dsys.ts';
 import { goalOf } from './released-explorer.ts';
 import { percentile, report } from './report.ts';

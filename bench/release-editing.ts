@@ -9,7 +9,7 @@ const root = join(import.meta.dirname, '../..');
 const release = process.env.DSYS_BENCH_RELEASE_04;
 
 function reported(name: string): string {
-  return readFileSync(join(root, `test/replay/reported/${name}.dsys`), 'utf8');
+  return readFileSync(join(root, `test/pipeline/replay/reported/${name}.dsys`), 'utf8');
 }
 
 const systems = [

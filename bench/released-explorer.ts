@@ -1,7 +1,7 @@
 // The explorer's goals were set in seconds, on a machine where 5fc7739b explored a ring of 14 nodes in 12.5 s. That release can't finish
 // the larger models, so the same search is repeated here as a reference, which turns each goal into a ratio.
 import { join } from 'node:path';
-import { ringElection } from '../test/explorer/known-models.ts';
+import { ringElection } from '../test/execution/explorer/known-models.ts';
 import { cpuTimeOf } from './promela.ts';
 import type { Measurement } from './report.ts';
 

@@ -10,7 +10,7 @@ const release = process.env.DSYS_BENCH_RELEASE_04;
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
-const text = readFileSync(join(root, 'test/replay/reported/sre.dsys'), 'utf8');
+const text = readFileSync(join(root, 'test/pipeline/replay/reported/sre.dsys'), 'utf8');
 const written = `scenario ZoneEastFails under RegionLoss (duration: 31min, seeds: 1) {
   at 30s outage(east)
   expect downtime(Checkout) <= 30min

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { largeArchitecture } from '../test/services/large.ts';
+import { largeArchitecture } from '../test/analysis/services/large.ts';
 import { LspClient } from '../test/support/lsp-client.ts';
 import { positionOf } from './edits.ts';
 import { secondsOf } from './process.ts';

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { asEdn, simulatedTransactions } from '../test/history/transaction-histories.ts';
+import { asEdn, simulatedTransactions } from '../test/execution/history/transaction-histories.ts';
 import { secondsOf } from './process.ts';
 import { report } from './report.ts';
 

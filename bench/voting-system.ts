@@ -6,7 +6,7 @@ import type { CompiledProperty, Host, Instance, Payload, Program } from '../src/
 import type { Scenario } from '../src/language/model/scenario.ts';
 import type { System } from '../src/language/model/system.ts';
 import type { Distribution } from '../src/language/model/values.ts';
-import { makeScenario, makeSystem, property, span } from '../test/simulator/kit.ts';
+import { makeScenario, makeSystem, property, span } from '../test/execution/simulator/kit.ts';
 
 export const replicas = 16;
 export const quorum = 11;

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { largeArchitecture } from '../test/services/large.ts';
+import { largeArchitecture } from '../test/analysis/services/large.ts';
 import { report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');

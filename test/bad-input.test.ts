@@ -1,11 +1,11 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { folderWith, Package } from './cli/dsys.ts';
+import { folderWith, Package } from './apps/cli/dsys.ts';
 
 /*
  * Bad input of every kind, through the command line as it is shipped: a clear finding or error at the right place, the right
- * exit code, no stack trace, and an end. (`test/language/parser.test.ts` has the half-typed texts and the random bytes.)
+ * exit code, no stack trace, and an end. (`test/language/frontend/parser.test.ts` has the half-typed texts and the random bytes.)
  */
 let dsys: Package;
 beforeAll(() => {

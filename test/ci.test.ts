@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { Package } from './cli/dsys.ts';
+import { Package } from './apps/cli/dsys.ts';
 
 const read = (path: string): string => readFileSync(fileURLToPath(new URL(`../${path}`, import.meta.url)), 'utf8');
 const good = 'system S {\n  node a[2]\n  scenario Quiet (duration: 1s) { expect messages == 0 }\n}\n';

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { installCommand } from '../src/apps/cli/queue/server.ts';
-import { folderWith, Package } from './cli/dsys.ts';
+import { folderWith, Package } from './apps/cli/dsys.ts';
 import { freePort } from './support/redis.ts';
 
 /* What `deploy` has for others' machines: its commands do what they say, here with a few seeds. */

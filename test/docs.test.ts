@@ -7,8 +7,8 @@ import { reservedWords } from '../src/language/frontend/syntax/tokens.ts';
 import { Workspace } from '../src/language/frontend/workspace.ts';
 import { isQuestion } from '../src/language/model/builtins/questions.ts';
 import { checkFile } from '../src/pipeline/check.ts';
-import { checked } from './changes/support.ts';
-import { folderWith, Package } from './cli/dsys.ts';
+import { checked } from './analysis/checks/changes/support.ts';
+import { folderWith, Package } from './apps/cli/dsys.ts';
 import { findingsIndex } from './support/findings-index.ts';
 import { replayTutorial } from './support/tutorial.ts';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { List, Sharing } from '../../src/compiler/runtime/list.ts';
 import { appendable, settledSnapshot, syncedList } from '../../src/compiler/runtime/synced-list.ts';
-import { prepared } from '../services/runs.ts';
+import { prepared } from '../analysis/services/runs.ts';
 import { casesOf } from '../support/tries.ts';
 
 type Step = 'append' | 'overwrite' | 'sync' | 'send' | 'power cut';

@@ -8,8 +8,8 @@ import { parseConfig } from '../../src/language/project/config.ts';
 import { isFields } from '../../src/platforms/audit/object-text.ts';
 import { readStellar } from '../../src/platforms/import/stellar.ts';
 import { readUniqueNodeLists } from '../../src/platforms/import/unique-node-lists.ts';
-import { audited, captured } from '../audit/audited.ts';
-import { apart, budget, cluster, set, together } from '../audit/manifests.ts';
+import { audited, captured } from '../platforms/audit/audited.ts';
+import { apart, budget, cluster, set, together } from '../platforms/audit/manifests.ts';
 import { casesOf } from '../support/tries.ts';
 
 const stored = (name: string): string => readFileSync(new URL(`../released/stored/${name}`, import.meta.url), 'utf8');

@@ -4,7 +4,7 @@ import { formatText } from '../../src/language/frontend/format/format.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
-import { samples } from '../language/samples.ts';
+import { samples } from '../language/frontend/samples.ts';
 import { fuzz, mutatedBytes, place } from '../support/mutations.ts';
 import { tries } from '../support/tries.ts';
 import { mutatedTokens, tokensOf } from './mutated-tokens.ts';

@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 import type { Finding } from '../../src/base/finding.ts';
 import { ManifestError, resourcesOf } from '../../src/platforms/audit/kubernetes/documents.ts';
 import { InputError } from '../../src/platforms/audit/reader.ts';
-import { audited, findingsIn, imported } from '../audit/manifests.ts';
+import { audited, findingsIn, imported } from '../platforms/audit/manifests.ts';
 import { expectPlainSource } from '../support/generated-source.ts';
 import { awkwardTexts, fuzz, mutatedFiles, resultOrError } from '../support/mutations.ts';
 

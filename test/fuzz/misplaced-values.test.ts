@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readCalls } from '../../src/execution/recorded/read.ts';
-import { audited, captured } from '../audit/audited.ts';
+import { audited, captured } from '../platforms/audit/audited.ts';
 
 const plan = captured('aws-plan.txt');
 const withObjectAt = (wanted: string): string => JSON.stringify(JSON.parse(plan), (key, value) => (key === wanted ? {} : value));

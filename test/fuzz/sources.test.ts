@@ -7,13 +7,14 @@ import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { auditModel } from '../../src/pipeline/sources/compare.ts';
 import { SourceInventory } from '../../src/pipeline/sources/inventory.ts';
 import type { SourceFacts } from '../../src/platforms/audit/facts.ts';
-import { audited } from '../audit/audited.ts';
+import { audited } from '../platforms/audit/audited.ts';
 import { fuzz, mutatedFiles } from '../support/mutations.ts';
 import { mutatedTokens } from './mutated-tokens.ts';
 
 const uri = 'file:///shop.dsys';
 const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
-const drift = (name: string): string => readFileSync(new URL(`../audit/reported/infrastructure/drift/${name}`, import.meta.url), 'utf8');
+const drift = (name: string): string =>
+  readFileSync(new URL(`../platforms/audit/reported/infrastructure/drift/${name}`, import.meta.url), 'utf8');
 const listOf = (name: string): unknown => ({ kind: 'List', items: parseAllDocuments(drift(name)).map((each) => each.toJS()) });
 const factsOf = (...texts: string[]): readonly SourceFacts[] => audited(...texts).facts();
 

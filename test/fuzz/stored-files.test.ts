@@ -7,7 +7,7 @@ import { BlankCampaignFile, CampaignFileError } from '../../src/execution/campai
 import { readCampaignFile } from '../../src/execution/campaign/campaign-store.ts';
 import { CannotResume } from '../../src/execution/explorer/search/checkpoint.ts';
 import { TraceFileError, TraceReader } from '../../src/output/report/trace-reader.ts';
-import { exploredText, OftenSaved, savedIn } from '../explorer/kit.ts';
+import { exploredText, OftenSaved, savedIn } from '../execution/explorer/kit.ts';
 import { outcomesIn } from '../support/campaigns.ts';
 import { generatorSeed, tries } from '../support/tries.ts';
 

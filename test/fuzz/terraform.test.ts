@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { captured } from '../audit/audited.ts';
-import { auditedSource, expressions } from '../audit/hcl.ts';
+import { captured } from '../platforms/audit/audited.ts';
+import { auditedSource, expressions } from '../platforms/audit/hcl.ts';
 import { awkwardTexts, fuzz, mutatedBytes } from '../support/mutations.ts';
 
 const module = `variable "size" {\n  type = object({ zones = optional(set(string), ["a"]) })\n  nullable = false\n  default = {}\n}

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CompletionItem, DocumentSymbol, Hover, TextEdit, WorkspaceEdit } from 'vscode-languageserver-protocol';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { cluster, crash } from '../changes/cases.ts';
+import { cluster, crash } from '../analysis/checks/changes/cases.ts';
 import { LspClient } from '../support/lsp-client.ts';
 
 /* Changes in the editor. `|` marks the cursor. */

@@ -8,7 +8,7 @@ import type { RunView } from '../../src/output/editor-api/view-model.ts';
 import { LspClient } from '../support/lsp-client.ts';
 
 const uri = 'file:///replays/site.dsys';
-const reported = (name: string) => readFileSync(new URL(`../replay/reported/${name}.dsys`, import.meta.url), 'utf8');
+const reported = (name: string) => readFileSync(new URL(`../pipeline/replay/reported/${name}.dsys`, import.meta.url), 'utf8');
 
 let client: LspClient;
 beforeAll(async () => {

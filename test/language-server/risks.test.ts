@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { CodeAction } from 'vscode-languageserver-protocol';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { changesOf, edited } from '../diff/compare.ts';
+import { changesOf, edited } from '../pipeline/diff/compare.ts';
 import { LspClient } from '../support/lsp-client.ts';
 
 const text = `system Store {

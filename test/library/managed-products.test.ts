@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { outcomesOf, staysUp } from '../../src/analysis/assess/assessment.ts';
 import { Engine } from '../../src/analysis/assess/engine.ts';
 import { productGaps } from '../../src/analysis/checks/summary/product-gaps.ts';
-import { check } from '../assess/commands.ts';
-import { prepared } from '../services/runs.ts';
+import { check } from '../analysis/assess/commands.ts';
+import { prepared } from '../analysis/services/runs.ts';
 import { runScenario } from '../support/run-scenarios.ts';
 
 function textOf(run: string, size: number, faults: string, more = ''): string {

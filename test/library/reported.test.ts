@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { checked } from '../changes/support.ts';
-import { prepared } from '../services/runs.ts';
+import { checked } from '../analysis/checks/changes/support.ts';
+import { prepared } from '../analysis/services/runs.ts';
 import { problemsOf } from '../support/scenario-problems.ts';
 import { systemText, verdictOf } from './verdict.ts';
 

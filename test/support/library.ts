@@ -10,7 +10,7 @@ import { checkFile } from '../../src/pipeline/check.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 export const library = nodeLibrary(import.meta.url);
-/** The files whose protocols have handlers. Those in `maelstrom/` need a program, so `test/programs` runs them. */
+/** The files whose protocols have handlers. Those in `maelstrom/` need a program, so `test/execution/programs` runs them. */
 export const runnableFiles = library.list().filter((path) => !path.startsWith('maelstrom/'));
 const readText = (uri: string) => (existsSync(new URL(uri)) ? readFileSync(new URL(uri), 'utf8') : undefined);
 /** Of all files, so that what they import is read once. */

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { folderWith, Package } from '../cli/dsys.ts';
+import { folderWith, Package } from '../apps/cli/dsys.ts';
 import type { Recorder } from './record.ts';
 
 /** Commands that print JSON, by the format that they print. Later ones read the files that earlier ones write. */

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Report } from '../../src/output/report/json-report.ts';
-import { folderWith, Package } from '../cli/dsys.ts';
+import { folderWith, Package } from '../apps/cli/dsys.ts';
 import { filesIn } from './formats.ts';
 
 let dsys: Package;

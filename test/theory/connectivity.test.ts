@@ -5,7 +5,7 @@ import { Work } from '../../src/base/work.ts';
 import { connectivity, decideConnectivity, diameter, inseparable } from '../../src/theory/graphs/connectivity.ts';
 import { edgeConnectivity } from '../../src/theory/graphs/edge-connectivity.ts';
 import { type Graph, makeGraph } from '../../src/theory/graphs/graph.ts';
-import { range } from '../checks/systems.ts';
+import { range } from '../analysis/checks/systems.ts';
 import { casesOf } from '../support/tries.ts';
 import { bits, components, maskOf } from './brute-force.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { asWritten, withNumbers } from '../../src/analysis/wording/expression-text.ts';
 import { scaleThreshold, scaleWeights } from '../../src/theory/exact.ts';
-import { binary, given, literal } from '../checks/code.ts';
+import { binary, given, literal } from '../analysis/checks/code.ts';
 
 describe('weights are the decimals that were written', () => {
   it('adds tenths exactly', () => {

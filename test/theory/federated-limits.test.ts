@@ -7,7 +7,7 @@ import { smallestBlocking } from '../../src/theory/federated/blocking-sets.ts';
 import { federationOf } from '../../src/theory/federated/federation.ts';
 import { smallestSplitting } from '../../src/theory/federated/splitting-sets.ts';
 import { singleUnits } from '../../src/theory/federated/units.ts';
-import { atleast, faults, nowhere, range, sketch, strike } from '../checks/systems.ts';
+import { atleast, faults, nowhere, range, sketch, strike } from '../analysis/checks/systems.ts';
 
 /** Twelve nodes each of which needs its two neighbours and 7 of the others: no two of them trust alike. */
 const nodes = 12;

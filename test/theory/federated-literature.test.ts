@@ -12,7 +12,7 @@ import { smallestSplitting } from '../../src/theory/federated/splitting-sets.ts'
 import { symmetricTier, topTier } from '../../src/theory/federated/top-tier.ts';
 import { leastOverlap, type NodeList } from '../../src/theory/federated/unique-node-lists.ts';
 import { groupedUnits, singleUnits } from '../../src/theory/federated/units.ts';
-import { atleast, range } from '../checks/systems.ts';
+import { atleast, range } from '../analysis/checks/systems.ts';
 
 /** Numbers that others have published, each with its source. */
 

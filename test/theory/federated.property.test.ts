@@ -16,8 +16,8 @@ import { topTier } from '../../src/theory/federated/top-tier.ts';
 import { groupedUnits, singleUnits } from '../../src/theory/federated/units.ts';
 import { mark, marked } from '../../src/theory/node-marks.ts';
 import { FaultFamily, goneNodes } from '../../src/theory/quorums/fault-sets.ts';
-import { runs } from '../checks/random-systems.ts';
-import { atleast, range } from '../checks/systems.ts';
+import { runs } from '../analysis/checks/random-systems.ts';
+import { atleast, range } from '../analysis/checks/systems.ts';
 import { admissible, available, bits, isClosed, maskOf, met } from './brute-force.ts';
 import { federatedCases, inOrder, isSplitBy, minimalOnes, needs, quorumsDespite, slicesOf } from './federations.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { QuorumSystem, Slices } from '../../src/language/model/values.ts';
-import { type Case, cases } from '../checks/random-systems.ts';
-import { atleast, range } from '../checks/systems.ts';
+import { type Case, cases } from '../analysis/checks/random-systems.ts';
+import { atleast, range } from '../analysis/checks/systems.ts';
 import { bits, isClosed } from './brute-force.ts';
 
 /** Random federated systems, and the definitions over bit masks of their nodes: up to 7 nodes. */

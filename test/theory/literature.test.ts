@@ -7,7 +7,7 @@ import { isAvailable } from '../../src/theory/quorums/availability.ts';
 import { FaultFamily } from '../../src/theory/quorums/fault-sets.ts';
 import { compile } from '../../src/theory/quorums/formula.ts';
 import { findSplit } from '../../src/theory/quorums/intersection.ts';
-import { atleast, faults, outage, range, sketch, strike, weighted } from '../checks/systems.ts';
+import { atleast, faults, outage, range, sketch, strike, weighted } from '../analysis/checks/systems.ts';
 
 /** Numbers that others have published, each with its source. */
 

@@ -8,8 +8,8 @@ import type { Goal, Workload } from '../../src/theory/strategy/mix.ts';
 import { searchSystem } from '../../src/theory/strategy/search.ts';
 import { sizeOf, smallest } from '../../src/theory/strategy/sets.ts';
 import type { OptimizationTask } from '../../src/theory/strategy/task.ts';
-import { runs } from '../checks/random-systems.ts';
-import { range } from '../checks/systems.ts';
+import { runs } from '../analysis/checks/random-systems.ts';
+import { range } from '../analysis/checks/systems.ts';
 import { bits, maskOf } from './brute-force.ts';
 
 const asSet = (mask: number, nodes: number): Uint8Array => Uint8Array.from(range(nodes), (node) => (mask >> node) & 1);

@@ -6,8 +6,8 @@ import { isAvailable } from '../../src/theory/quorums/availability.ts';
 import { FaultFamily, goneNodes } from '../../src/theory/quorums/fault-sets.ts';
 import { compile } from '../../src/theory/quorums/formula.ts';
 import { findSplit, searchSplit } from '../../src/theory/quorums/intersection.ts';
-import { cases, runs } from '../checks/random-systems.ts';
-import { range } from '../checks/systems.ts';
+import { cases, runs } from '../analysis/checks/random-systems.ts';
+import { range } from '../analysis/checks/systems.ts';
 import { admissible, available, intersects, maskOf, met } from './brute-force.ts';
 
 /** Random quorum systems and fault models against the definitions, tried over every subset. */

@@ -6,8 +6,8 @@ import { compile, dual, type Formula, holds, leaves } from '../../src/theory/quo
 import { orbitsOf } from '../../src/theory/strategy/orbits.ts';
 import { classesOf, minimalProfiles, multiplicity, representative, resilientProfiles } from '../../src/theory/strategy/profiles.ts';
 import { hasChoice, StrategySpace, snap } from '../../src/theory/strategy/strategy.ts';
-import { quorumSystem, runs } from '../checks/random-systems.ts';
-import { atleast, range } from '../checks/systems.ts';
+import { quorumSystem, runs } from '../analysis/checks/random-systems.ts';
+import { atleast, range } from '../analysis/checks/systems.ts';
 import { casesOf } from '../support/tries.ts';
 import { bits, maskOf, met, minimalQuorums } from './brute-force.ts';
 

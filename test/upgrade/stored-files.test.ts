@@ -1,4 +1,4 @@
-/* The files in test/released/stored still open. test/cli has more tests for those of the first two releases. */
+/* The files in test/released/stored still open. test/apps/cli has more tests for those of the first two releases. */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parseConfig } from '../../src/language/project/config.ts';
 import type { Report } from '../../src/output/report/json-report.ts';
 import { TraceReader } from '../../src/output/report/trace-reader.ts';
-import { type Outcome, Package } from '../cli/dsys.ts';
+import { type Outcome, Package } from '../apps/cli/dsys.ts';
 
 let dsys: Package;
 let folder = '';

@@ -57,7 +57,7 @@ async function readme() {
 }
 
 async function animation() {
-  await cp(path.join(root, 'test/replay/reported/drill.dsys'), path.join(workspace, 'bookings.dsys'));
+  await cp(path.join(root, 'test/pipeline/replay/reported/drill.dsys'), path.join(workspace, 'bookings.dsys'));
   const { page, workbench } = await open({ width: 1250, height: 900 }, folder);
   const frames = [];
   const record = async (ms) => frames.push({ png: await page.screenshot(), ms });

@@ -10,7 +10,7 @@ export const name = 'session: a finding plays on the diagram, and takes one more
 /** @param {import('../workbench.mjs').Workbench} workbench */
 export default async function playback(workbench) {
   const { page } = workbench;
-  await copyFile(new URL('../../replay/reported/drill.dsys', import.meta.url), path.join(workbench.workspace, 'drill.dsys'));
+  await copyFile(new URL('../../pipeline/replay/reported/drill.dsys', import.meta.url), path.join(workbench.workspace, 'drill.dsys'));
   await workbench.openFile('drill.dsys');
   await page.locator('.monaco-editor .squiggly-error').first().waitFor({ state: 'attached' });
   await page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();

@@ -1,0 +1,128 @@
+/* Wrong answers that generated systems have shown, each in its smallest form. */
+import { describe, expect, test } from 'vitest';
+import { protocols } from '../../../systems/protocols.ts';
+import { check } from '../commands.ts';
+import { answer } from './answer.ts';
+
+const systemOf = (lines: string) =>
+  `${protocols.Vote.source}\n${protocols.Front.source}\n${protocols.Pair.source}\nsystem S {\n${lines}\n}`;
+const errorsOf = (lines: string) => check(systemOf(lines)).report.findings.filter(({ severity }) => severity === 'error');
+
+describe('a cycle of deployments that fail over', () => {
+  const cycle = (user: string) => `node db[3]
+    run Vote(takes: 1s) as log on db
+    run ${user}(takes: 1s) as store on db
+    faults Crash { crash 1 of db }
+    service Dns { needs store }
+    dependencies of log { needs Dns }`;
+
+  test('never resumes if one of them uses another', () => {
+    expect(errorsOf(cycle('Front')).map(({ message }) => message)).toEqual([
+      "Dns is down for good if `db[0]` crashes: `store` can't fail over without `log`, which needs it in turn.",
+    ]);
+  });
+
+  test('resumes if they only need each other', () => {
+    expect(errorsOf(`${cycle('Pair')}\ndependencies of store { needs log }`)).toEqual([]);
+  });
+});
+
+test('a preferred service has to stay up, even if its fallback would load a need', () => {
+  const { errors } = answer(`system S { zone a, b
+    node web in a (capacity: 160/s)
+    node search in b
+    faults Zone { outage 1 of [b] }
+    service Search { needs search }
+    service Shop { needs serving(100/s, web)  prefers failover(Search, serving(60/s, web), after: 1s)  survives Zone } }`);
+  expect(errors).toEqual(['DS3901 Zone']);
+});
+
+test('in the yearly downtime, a service waits for the faster of two alternatives that fail over together', () => {
+  const downWith = (slower: number) =>
+    check(
+      systemOf(`zone a (mtbf: 10d, mttr: 1s)
+        node one in a (availability: 100%)
+        node other in a (availability: 100%)
+        run Pair(takes: 1s) as fast on one
+        run Pair(takes: ${slower}s) as slow on other
+        service Shop { needs atleast(1, [fast, slow])  requires availability >= 99% }`),
+    ).checked.services[0]!.availability!.down.high * 864_000;
+  expect(downWith(1)).toBeCloseTo(2, 1);
+  expect(downWith(20)).toBeCloseTo(2, 1);
+});
+
+test('a need that is back for no time at all renews no grace', () => {
+  const { Bad } = answer(`system S { zone a
+    node db in a
+    node spare in a
+    backup hourly of db in a (every: 1h, restore: 3s)
+    faults Bad { corrupt db }
+    service Ledger { needs grace(db, for: 1s), failover(db, spare, after: 1s) }
+    service Shop { needs grace(Ledger, for: 2s)  survives Bad with (rto: 1s, rpo: 1h) } }`);
+  expect(Bad).toEqual([1, 3600]);
+});
+
+test('a standby that needs its original fails over only after it', () => {
+  const { Both } = answer(
+    systemOf(`node db[3]
+      node replica[2]
+      run Vote(takes: 1s) as store on db
+      run Pair(takes: 2s) as copy on replica
+      standby copy of store (lag: 1s, failover: 1min)
+      dependencies of copy { needs store }
+      faults Both { crash 1 of db  crash 1 of replica }
+      service Reports { needs copy  survives Both with (rto: 1min) }`),
+  );
+  expect(Both).toEqual([3, 0]);
+});
+
+test('a deployment without durable state is back after its repair, even with empty disks', () => {
+  const { Wipe } = answer(`${protocols.Steady.source}
+    system S { zone a (mtbf: 10d, mttr: 3s)
+      node web in a
+      run Steady as front on web
+      faults Wipe { outage 1 of [a] with (recovers: true, loses: all) }
+      service Shop { needs front  survives Wipe with (rto: 1min) } }`);
+  expect(Wipe).toEqual([3, 0]);
+});
+
+test('the yearly figure counts the part of a switch that outlasts the repair', () => {
+  const { down } = check(`${protocols.Steady.source}
+    system S {
+      node web (mtbf: 10d, mttr: 1s)
+      node db (mtbf: 10d, mttr: 1s)
+      node spare (mtbf: 10d, mttr: 1s)
+      run Steady as front on web
+      dependencies of web { leader needs db }
+      dependencies of db { needs failover(front, failover(spare, after: 1s), after: 2s) }
+      service Shop { needs db  requires availability >= 99% } }`).checked.services[0]!.availability!;
+  expect(down.high * 864_000).toBeCloseTo(3, 1);
+});
+
+test('a cycle that stays down after its repair leaves no alternative for the next outage', () => {
+  const errors = errorsOf(`zone eu, us
+    node db in eu  node aux in eu  node spare in us
+    faults Zone { outage 1 of [eu, us] with (recovers: true) }
+    service Shop { needs db or spare }
+    dependencies of db { needs aux }
+    dependencies of aux { needs db }`);
+  expect(errors).toMatchObject([{ witness: { sequence: expect.any(String) }, help: expect.stringMatching(/^Break the cycle/) }]);
+});
+
+test('no standby takes over for a service that has no `survives` line, and so gains nothing from it', () => {
+  const { errors } = answer(`system S {
+    node db[3] (mtbf: 30d, mttr: 15s)
+    node replica
+    standby replica of db (lag: 9s, failover: 4s)
+    faults Crash { crash 2 of db with (recovers: true) }
+    service Shop { needs Ledger  survives Crash with (rto: 60s, rpo: 1s) }
+    service Ledger { needs failover(db, after: 7s)  requires downtime <= 6s } }`);
+  expect(errors).toEqual(['DS3904 Crash']);
+});
+
+test.each(['web', 'grace(web, for: 1s)'])('a partition that heals is a warning for a service that needs %s', (need) => {
+  const { findings } = check(
+    systemOf(`node web  node db  faults Split { partition with (heals: 70s) }  service Shop { needs db, ${need} }`),
+  ).report;
+  expect(findings.filter(({ service }) => service === 'Shop')).toMatchObject([{ code: 'DS3902', severity: 'warning' }]);
+});

@@ -1,0 +1,182 @@
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
+import { Workspace } from '../../../src/language/frontend/workspace.ts';
+import {
+  budgetAttributes,
+  callAttributes,
+  linkAttributes,
+  nodeAttributes,
+  timingModels,
+  zoneAttributes,
+} from '../../../src/language/model/builtins/attributes.ts';
+import { checkFile } from '../../../src/pipeline/check.ts';
+import { summaryOf } from '../../../src/pipeline/summary.ts';
+
+const uri = 'file:///work/a.dsys';
+const workspace = new Workspace({
+  readText: () => undefined,
+  library: nodeLibrary(fileURLToPath(new URL('../../../package.json', import.meta.url))),
+});
+
+function check(text: string) {
+  workspace.setText(uri, text);
+  const report = checkFile(workspace, uri, {});
+  const lines = summaryOf(report, { scenarios: 'skipped' }).map(({ kind, text }) => `${kind}: ${text}`);
+  return { report, said: [...report.findings.map(({ code }) => code), ...lines].join('\n') };
+}
+
+const raft = ({ zone = '', node = '', link = '', timing = '', faults = 'crash 1 of q', call = '', to = 'any(q)', more = '' }) =>
+  check(`import Raft from "dsys/consensus/raft"
+system S {
+  timing ${timing || 'partially_synchronous(delay: 20ms)'}
+  zone a ${zone && `(${zone})`}  zone b, c
+  node q[3] in [a, b, c] ${node && `(${node})`}
+  ${link && `channel q -- q with (${link})`}
+  faults F { ${faults} }
+  run Raft on q
+  ${call && `node app  workload w on app { call Submit(unique) to ${to} with (${call}) }`}
+  ${more}
+}`).said;
+
+const calls = 'rate: 5/s, timeout: 1s, retries: 3';
+const harmless = (reason: string) => ({ reason });
+
+/** For each attribute: an extreme value and what the check then says, or the reason why no value can make the verdict wrong. */
+const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: string }> = {
+  'zone.availability': [{ zone: 'availability: 10%' }, /not-checked: an outage of zone `a`/],
+  'zone.mtbf': [{ zone: 'mtbf: 1s, mttr: 1min' }, /not-checked: an outage of zone `a`/],
+  'zone.mttr': [{ zone: 'mtbf: 1h, mttr: 100h' }, /not-checked: an outage of zone `a`/],
+  'node.availability': [{ node: 'availability: 10%' }, /DS3505/],
+  'node.mtbf': [{ node: 'mtbf: 1s, mttr: 1min' }, /DS3505/],
+  'node.mttr': [{ node: 'mtbf: 1h, mttr: 100h' }, /DS3505/],
+  'node.cpu': [{ node: 'cpu: 200ms' }, /DS3002/],
+  'node.read_capacity': [{ node: 'read_capacity: 1/s', call: calls }, /not-checked: whether the workloads exceed/],
+  'node.write_capacity': [{ node: 'write_capacity: 1/s', call: calls }, /not-checked: whether the workloads exceed/],
+  'node.weight': harmless('Only weighted quorums and code that reads weights use it, in checks and in runs alike.'),
+  'node.stake': harmless('It is another name for `weight`.'),
+  'node.drift': [{ node: 'drift: 90%' }, /not-checked: how `Raft` copes with 90% clock drift/],
+  'node.compromise': [{ node: 'compromise: 90%' }, /not-checked: Byzantine nodes in `q`/],
+  'node.refuses': harmless('Clients only learn sooner that a node is down.'),
+  'node.capacity': harmless('It is only the unit of `serving`, which has its own checks.'),
+  'zone.source': harmless('It only names the zone for `dsys audit`.'),
+  'node.source': [{ node: 'source: "StatefulSet/q"' }, /assumed: the model matches its sources/],
+  'node.cost': harmless('It only appears in comparisons of alternatives.'),
+  'link.latency': [{ link: 'latency: lognormal(5ms, 1.0)' }, /not-checked: messages that take longer than the `delay` of 20ms/],
+  'link.loss': [{ link: 'loss: 95%' }, /not-checked: how `Raft` copes with 95% message loss/],
+  'link.duplicate': [{ link: 'duplicate: 90%' }, /not-checked: how `Raft` copes with 90% duplicated messages/],
+  'link.reorder': [{ link: 'reorder: 90%' }, /not-checked: how `Raft` copes with 90% reordered messages/],
+  'link.bandwidth': [{ link: 'bandwidth: 1Kbps' }, /not-checked: how `Raft` copes with a bandwidth of 1kbps/],
+  'link.fifo': harmless('It only rules out some orders of delivery.'),
+  'synchronous.delay': [{ timing: 'synchronous(delay: 1us)' }, /DS2104/],
+  'partially_synchronous.delay': [{ timing: 'partially_synchronous(delay: 1us)' }, /DS2105/],
+  'partially_synchronous.gst': [{ timing: 'partially_synchronous(delay: 20ms, gst: 1h)' }, /assumed: .* after the first 1h/],
+  'crash.recovers': harmless('A node that comes back counts as down, and the summary assumes that its disk survives.'),
+  'crash.loses': [{ faults: 'crash 1 of q with (recovers: true, loses: all)' }, /DS3001/],
+  'omission.side': [{ faults: 'omission 1 of q with (side: receive)' }, /not-checked: whether a member that sends but can't receive/],
+  'omission.recovers': harmless('The node counts as down throughout.'),
+  'timing.slowdown': [{ node: 'cpu: 1ms', faults: 'timing 1 of q with (slowdown: 1000)' }, /DS3002/],
+  'timing.skew': [{ faults: 'timing 1 of q with (skew: 1h)' }, /not-checked: how `Raft` copes with clock skew/],
+  'timing.pause': [{ faults: 'timing 2 of q with (slowdown: 1, pause: 1h)' }, /DS3013/],
+  'timing.recovers': harmless('The node counts as slow throughout.'),
+  'byzantine.colludes': harmless('Requirements always assume that Byzantine nodes work together.'),
+  'byzantine.recovers': [{ faults: 'byzantine 1 of q with (recovers: true)' }, /not-checked: an attacker who moves/],
+  'outage.recovers': harmless('A zone that comes back counts as down, and the summary assumes that its disks survive.'),
+  'outage.loses': [{ faults: 'outage 1 of [a, b, c] with (recovers: true, loses: all)' }, /DS3001/],
+  'partition.heals': [{ faults: 'partition with (heals: 1h)' }, /holds: .* a partition that heals within 1h/],
+  'call.rate': [{ node: 'cpu: 1ms', call: 'rate: 5000/s, timeout: 1s' }, /DS360[12]/],
+  'call.arrival': harmless('It changes queueing delays, but not the mean load.'),
+  'call.think': [{ call: 'think: 1ms' }, /not-checked: how long workload `w` waits after a fault/],
+  'call.timeout': [{ call: 'rate: 5/s, timeout: 1us' }, /DS3403/],
+  'call.retries': harmless('It decides how many single calls fail, about which the summary claims nothing.'),
+  'call.start': harmless('The load is checked as if the calls had begun.'),
+  'call.limit': harmless('It only ends the load.'),
+};
+
+describe('no attribute is ignored in silence', () => {
+  it('has an entry for each attribute', () => {
+    const places = { zone: zoneAttributes, node: nodeAttributes, link: linkAttributes, call: callAttributes };
+    const all = Object.entries({ ...places, ...timingModels, ...budgetAttributes });
+    expect(Object.keys(table).sort()).toEqual(all.flatMap(([place, words]) => Object.keys(words).map((word) => `${place}.${word}`)).sort());
+  });
+
+  it.each(Object.entries(table).flatMap(([name, entry]) => (Array.isArray(entry) ? [[name, ...entry] as const] : [])))(
+    '%s',
+    (_, settings, expected) => {
+      expect(raft(settings)).toMatch(expected);
+    },
+  );
+
+  it('reports bursts at any loss rate, and loss on the links of clients', () => {
+    expect(raft({ link: 'loss: bursty(0.5%, length: 500)' })).toMatch(/not-checked: .* 0.5% message loss in bursts/);
+    expect(raft({ call: calls, more: 'channel app -- q with (loss: 50%)' })).toMatch(/not-checked: .* 50% message loss/);
+  });
+
+  it('lists everyday values as an assumption at most', () => {
+    const said = raft({ zone: 'availability: 99.9%', node: 'drift: 0.1%, cpu: 100us', link: 'loss: 0.1%, bandwidth: 10Mbps', call: calls });
+    expect(said).not.toMatch(/not-checked/);
+    expect(said).toMatch(/assumed: the protocols tolerate 0.1% message loss/);
+  });
+
+  it('leaves link faults to a scenario that expects something', () => {
+    const more = 'scenario Calm (duration: 1s) { expect success(Submit) >= 99% }';
+    expect(raft({ link: 'loss: 5%', call: calls, more }).match(/not-checked.*/g)).toEqual([expect.stringMatching(/the scenarios/)]);
+  });
+});
+
+describe('clients that an allowed fault cuts off', () => {
+  const outage = 'outage 1 of [a, b, c]';
+  it.each([
+    [{ to: 'q[0]' }, 'only to `q[0]`, so it may get no answer if `q[0]` crashes'],
+    [{ to: 'q[0]' }, 'keeps running, because requirements cover only members, not their clients: `app` sends'],
+    [{ to: 'q[1]', faults: outage }, 'may get no answer if zone `b` fails'],
+    [{ to: 'any(q[0] + q[1])', faults: `${outage}  crash 1 of q` }, 'may get no answer if zone `a` fails and `q[1]` crashes', false],
+    [{ more: 'link q -- q  link app -- q[2]' }, 'may get no answer if `q[2]` crashes'],
+    [{ more: 'link q -- q  link app -> q  link q[1] -> app' }, 'may get no answer if `q[1]` crashes'],
+    [{ more: 'node lb  link q -- q  link app -- lb  link lb -- q', faults: 'crash 1 of q + lb' }, 'may get no answer if `lb` crashes'],
+  ])('%j', (settings, reason, isAvailable = true) => {
+    // A deployment that stops has an error of its own.
+    expect(raft({ call: calls, ...settings }).includes(reason)).toBe(isAvailable);
+  });
+
+  it.each([{}, { to: 'any(q[0] + q[1])' }, { faults: 'crash 1 of q + app' }, { more: 'link q -- q  link app -- q[0] + q[1]' }])(
+    'not with %j',
+    (settings) => {
+      const said = raft({ call: calls, ...settings });
+      expect(said).toMatch(/holds: `S` survives/);
+      expect(said).not.toMatch(/not-checked/);
+    },
+  );
+});
+
+it('withholds a fix that gives up failover', () => {
+  const { report } = check(`import PrimaryBackup from "dsys/replication/primary_backup"
+system S { timing partially_synchronous(delay: 20ms)  node db[3]  run PrimaryBackup(copies: 1) on db }`);
+  expect(report.findings.flatMap(({ fixes = [] }) => fixes.map(({ title }) => title))).toEqual([
+    'Set `copies` to 2, at the cost of waiting for 2 nodes instead of 1',
+  ]);
+});
+
+describe('a slow Patroni primary', () => {
+  const patroni = (settings: string, timing: string, servers = '2', slow = 1) =>
+    check(`import EtcdRaft from "dsys/consensus/raft_etcd"
+import Patroni from "dsys/replication/patroni"
+system S {
+  timing partially_synchronous(delay: 20ms)  node pg[${servers}]  node e[3]
+  faults F { timing ${slow} of pg with (${timing}) }
+  run EtcdRaft on e  run Patroni(${settings}) on postgres: pg, etcd: e
+}`);
+
+  it('risks lost writes if replication is asynchronous', () => {
+    expect(patroni('', 'slowdown: 100000').said).toMatch(/risk: `Patroni` can lose writes/);
+    expect(patroni('synchronous_mode: true', 'slowdown: 100000').said).not.toMatch(/risk:/);
+  });
+
+  it('gets help that names only the settings that can help, with their direction', () => {
+    expect(patroni('', 'pause: 60s').report.findings.map(({ help }) => help)).toEqual([expect.stringMatching(/^Set `ttl` to 150s/)]);
+    // With a size that is no literal, no fix can add servers, and no longer `retry_timeout` fits into `ttl`.
+    expect(patroni('synchronous_mode: true', 'slowdown: 5000', '1 + 1', 2).report.findings.map(({ help }) => help)).toEqual([
+      'To meet this requirement, raise `retry_timeout`. However, dsys found no value that solves this problem without causing another one.',
+    ]);
+  });
+});

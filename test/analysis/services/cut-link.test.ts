@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { defaultLimits } from '../../../src/pipeline/api.ts';
+import { checkedFile } from '../../support/library.ts';
+import { runScenarios } from '../../support/run-scenarios.ts';
+import { prepared } from './runs.ts';
+
+const recipe = /^scenario Cut [^}]*\}/m.exec(readFileSync(new URL('../../../docs/guides/recovery.md', import.meta.url), 'utf8'))?.[0];
+const fileOf = (lines: string) => `import Etcd from "dsys/products"\nsystem S { node etcd[3]  ${lines} }`;
+
+test.each([true, false])(
+  "the manual's scenario for a cut link passes only with pre-vote: %s",
+  (preVote) => {
+    const runs = prepared(fileOf(`run Etcd(pre_vote: ${preVote}) on etcd  service Store { needs Etcd }  ${recipe}`))
+      .runs()
+      .flat();
+    expect(runs.flatMap(({ violations }) => violations)).toEqual([]);
+    expect(runs.every(({ expectations }) => expectations[0]!.measured! <= 500e6)).toBe(preVote);
+  },
+  120_000,
+);
+
+test.each([
+  ['at 1s disconnect(n[0], n[1])', /n\[0\] still has waits = true, and the link n\[0\] – n\[1\] is still cut.*end the fault with `for:`/],
+  ['at 1s partition(n[0], n[1..2])', /still partitioned into \{n\[0\]\} \| \{n\[1\], n\[2\]\}/],
+  ['at 1s disconnect(n[1], n[2])', /could not identify the cause/],
+  ['at 1s disconnect(n[0], n[1], for: 1s)', /could not identify the cause/],
+  ['at 1s disconnect(n[0], n[1])  at 2s heal()', /could not identify the cause/],
+])('a missed deadline names a cut only if it still affects the member: %s', (faults, expected) => {
+  const text = `protocol P { var waits = true  eventually Served within 2s { forall m in members: m.waits leads_to not m.waits } }
+    system S { node n[3]  run P on n  scenario Cut (duration: 9s, seeds: 1) { ${faults} } }`;
+  const { code } = checkedFile('cut.dsys', text).systems[0]!;
+  const { results } = runScenarios({
+    code,
+    scenarios: [],
+    seed: null,
+    runs: null,
+    trace: true,
+    summary: true,
+    constants: {},
+    limits: defaultLimits,
+  });
+  expect(`${results[0]?.summary?.sentence} ${results[0]?.summary?.detail}`).toMatch(expected);
+});
+
+test("a product's liveness failure opens with the guarantee that it missed", () => {
+  const text = fileOf(`node client  run Etcd on etcd  scenario Cut (duration: 15s, seeds: 1) {
+    at 0s disconnect(etcd[0], etcd[1..2])  at 1s call Get(key: "k") from client to etcd[0] }`);
+  const { code } = checkedFile('cut.dsys', text).systems[0]!;
+  const request = { code, scenarios: [], seed: null, runs: null, trace: true, summary: true, constants: {}, limits: defaultLimits };
+  const { summary, findings } = runScenarios(request).results[0]!;
+  expect(summary?.sentence).toBe(
+    'Etcd failed to ensure that every member answers reads: the link etcd[0] – {etcd[1], etcd[2]} is still cut.',
+  );
+  expect(summary?.detail).toMatch(
+    /^This breaks ReadAnswered\. At 11\S* etcd\[0\] has had asking = 1 since 1\.001s: .* was lost\. Its deadline passed\./,
+  );
+  expect(findings[0]?.message).toMatch(/^`Etcd` failed to ensure that every member answers reads\. `ReadAnswered` hadn't happened by /);
+});

@@ -1,0 +1,79 @@
+/* A campaign whose seeds ran in 0.4 still opens, but can't be continued if today's runs differ. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, expect, it } from 'vitest';
+import { Checker } from '../../../src/apps/api/checker.ts';
+import { CampaignTarget } from '../../../src/apps/cli/campaign-target.ts';
+import { editCampaign } from '../../support/campaigns.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'dsys-attacks-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** Why a campaign of scenario `X` is closed if it lacks the mark of today's runs. */
+function whyOutdated(text: string): string | null {
+  const [file, path] = [join(folder, 'main.dsys'), join(folder, 'seeds.campaign')];
+  writeFileSync(file, text);
+  rmSync(path, { force: true });
+  const uri = pathToFileURL(file).href;
+  const checker = new Checker([uri]);
+  const code = checker.systemsOf(uri)[0]!;
+  const options = {
+    checker,
+    uri,
+    code,
+    scenario: 'X',
+    settings: [],
+    schedule: undefined,
+    coverage: false,
+    seed: null,
+    runs: null,
+    shard: null,
+  };
+  const whyClosed = (): string | null => {
+    const target = new CampaignTarget(path, options);
+    target.close();
+    return target.closed;
+  };
+  whyClosed();
+  expect(whyClosed()).toBeNull();
+  editCampaign(path, { correctedRuns: undefined });
+  return whyClosed();
+}
+
+it.each([
+  ['sign(1)', 'byzantine(r[0], equivocate)', true],
+  ['sign(1)', 'chaos(rate: 1/s)', true],
+  ['sign(1)', 'byzantine(r[0], silent)', false],
+  ['1', 'byzantine(r[0], collude)', true],
+  ['1', 'byzantine(r[0], equivocate)', false],
+])('sending %s with %s', (value, action, isClosed) => {
+  const text = `protocol P { message M(x: ${value === '1' ? 'Int' : 'Signed<Int>'})  on start { broadcast M(${value}) }  on m: M { } }
+system S { node r[3]  faults F { byzantine 1 of r }  run P on r  scenario X under F (duration: 1s) { ${action} } }`;
+  expect(whyOutdated(text)).toEqual(isClosed ? expect.stringContaining('neither signed their lies nor ran as twins') : null);
+});
+
+it.each([
+  ['service A { needs a }  standby b of a (lag: 1s, failover: 1s)', true],
+  ['service A { needs failover(a, b, after: 1s) }', true],
+  ['service A { needs a or b }', false],
+])('measuring %s', (lines, isClosed) => {
+  const text = `system S { node a  node b  ${lines}  scenario X (duration: 5s) { at 1s crash(a)  expect downtime(A) <= 2s } }`;
+  expect(whyOutdated(text)).toEqual(isClosed ? expect.stringContaining("didn't follow all dependencies") : null);
+});
+
+it("running a user's program", () => {
+  const text = 'external protocol P { operation Ask() }  system S { node a  run P on a  scenario X (duration: 1s) {} }';
+  expect(whyOutdated(text)).toContain("didn't behave as Maelstrom's do");
+});
+
+it.each([
+  ['10min', 'crash(a)', true],
+  ['10min', 'crash(r)', false],
+  ['5min', 'crash(a)', false],
+])('probing for %s during %s', (duration, action, isClosed) => {
+  const text = `protocol P { operation Ask()  on op: Ask { reply } }
+system S { node a  node r  run P on r  service A { needs P }  scenario X (duration: ${duration}) { ${action}  expect downtime(A) <= 2s } }`;
+  expect(whyOutdated(text)).toEqual(isClosed ? expect.stringContaining('sent more probes') : null);
+});

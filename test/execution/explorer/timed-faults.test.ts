@@ -1,0 +1,148 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { ExplorationReport } from '../../../src/execution/simulator/result.ts';
+import { reportOf } from './kit.ts';
+
+const explored = (protocol: string, faults: string, attributes = '', body = ''): ExplorationReport =>
+  reportOf(`protocol P { message M  ${protocol} }
+system S {
+  node a[2]  node b  node c
+  domain both = a
+  timing synchronous(delay: 10ms)
+  faults F { ${faults} }
+  run P on x: a, y: b
+  explore E under F (duration: 100ms, step: 10ms${attributes}) { ${body} }
+}`).results[0]!.explored!;
+
+const hearsOne = `role x { on start { send M to y } }
+  role y { var bad = false  var got = false  timer t  on start { set t after 30ms }  on m: M { got = true }  on timeout t { bad = not got } }
+  invariant Safe { forall m in y: not m.bad }`;
+
+test.each([
+  ['timing 1 of a', true],
+  ['timing 1 of a with (pause: 50ms)', true],
+  ['timing 2 of a', false],
+  ['timing 1 of a  timing 1 of a[0]', false],
+  ['timing 1 of a  timing 1 of a with (pause: 50ms, slowdown: 1)', false],
+  // The receiver is paused while both messages are due, and its overdue timer fires first.
+  ['timing 1 of a + b with (pause: 50ms)', false],
+])('one of two senders is heard in time under %s: %s', (faults, holds) => {
+  expect(explored(hearsOne, faults).isProof).toBe(holds);
+});
+
+test('slowness moves to another node, and the result says that an omission does not', () => {
+  const missesBoth = `role x { timer t every 30ms  on timeout t { send M to y } }
+    role y {
+      timer u  var heard: Set<Node> = {}  var missed: Set<Node> = {}
+      on start { set u after 45ms }
+      on m: M from p { heard += p }
+      on timeout u { missed = missed | (x \\ heard)  heard = {}  set u after 30ms }
+    }
+    invariant Safe { forall m in y: m.missed.size < 2 }`;
+  expect(explored(missesBoth, 'timing 1 of a').claims.filter((claim) => claim.includes('is slow'))).toHaveLength(2);
+  expect(explored(missesBoth, 'omission 1 of a').assumed).toContain('an `omission` fault stays on the same node for the whole run');
+});
+
+test('a run that only waits for a deadline names its slow nodes', () => {
+  const waits = `role x { on start { send M to y } }  role y { var got = false  on m: M { got = true } }
+    eventually Got within 30ms { forall m in y: m.got }`;
+  expect(explored(waits, 'timing 1 of a', ', liveness: true').isProof).toBe(true);
+  expect(explored(waits, 'timing 2 of a', ', liveness: true').claims).toEqual([
+    'A run in which the nodes only start and wait breaks Got',
+    'In that run, a[0] is slow: the M that should reach b by 10ms is late',
+    'In that run, a[1] is slow: the M that should reach b by 10ms is late',
+  ]);
+});
+
+test('an `eventually` must be met again after a later Byzantine fault', () => {
+  const lapses = `role x { }  role y { var got = true  timer t  on start { set t after 10ms }  on timeout t { got = false } }
+    eventually Got within 20ms { forall m in y: m.got }`;
+  expect(explored(lapses, 'byzantine 1 of a', ', liveness: true').found[0]?.scenario?.text).toContain('at 10ms byzantine(');
+  expect(explored(lapses, 'omission 1 of a', ', liveness: true').assumed?.join()).toContain('even if a later omission fault');
+});
+
+test('a scenario keeps a partition although a client must reach the side that is cut off', () => {
+  const asked = hearsOne.replace(
+    'bad = not got }',
+    'alone = not got }  var alone = false  operation Ask()  on op: Ask { bad = alone  reply }',
+  );
+  expect(explored(asked, 'partition', '', 'call Ask() from c to b').found[0]?.scenario?.text).toContain('disconnect(');
+});
+
+test('the examples of docs/guides/exploring-time.md pass', () => {
+  const page = readFileSync(new URL('../../../docs/guides/exploring-time.md', import.meta.url), 'utf8');
+  const results = [...page.matchAll(/```dsys\n(.*?)```/gs)].flatMap(([, text]) => reportOf(text!).results);
+  expect(results.map(({ passed }) => passed)).toEqual([true, true, true, true]);
+  expect(page).toContain(results[0]?.explored?.claims[0]);
+});
+
+const calm = 'role x { }  role y { var bad = false  on m: M { } }  invariant Safe { forall m in y: not m.bad }';
+
+test.each([
+  ['partition with (heals: 50ms)', 'never delays them'],
+  ['timing 1 of a with (pause: 50ms)', 'overdue timers fire before any waiting message'],
+  ['crash 1 of a', 'restarts only if its budget says `recovers: true`'],
+  ['crash 1 domain of [both]', 'never only some'],
+  ['timing 1 of a with (pause: 50ms)', 'pauses only between handlers'],
+  ['byzantine 1 of a', 'even if they never lie'],
+])('a pass under %s says how it reads that budget', (faults, assumption) => {
+  expect(explored(calm, faults).assumed?.join()).toContain(assumption);
+});
+
+test.each([
+  ['Node', true],
+  ['Boxed', true],
+  ['Bool', false],
+])('a forged %s that could name the client is listed as not checked: %s', (type, isListed) => {
+  const { isProof, notChecked } = explored(`record Boxed(v: Node?)  message N(v: ${type})  on m: N { }  ${calm}`, 'byzantine 1 of a');
+  expect(notChecked.join().includes('names a node outside the protocol')).toBe(isListed);
+  expect(isProof).toBe(!isListed);
+});
+
+test('the calls of a Byzantine client are listed as not checked', () => {
+  const { isProof, notChecked } = explored(
+    `operation Do()  on op: Do { reply }  ${calm}`,
+    'byzantine 1 of a + c',
+    '',
+    'call Do() from c to b',
+  );
+  expect(notChecked.join()).toContain('calls that a Byzantine client makes up');
+  expect(isProof).toBe(false);
+});
+
+test('the result says that a fault can drop a pending `leads_to`', () => {
+  const waits = `role x { }  role y { var got = false  timer t  on start { set t after 10ms }  on timeout t { got = true } }
+    eventually Got within 20ms { forall m in y: not m.got leads_to m.got }`;
+  expect(explored(waits, 'crash 1 of a', ', liveness: true').assumed?.join()).toContain('a pending `leads_to`');
+});
+
+test.each([
+  ['random(10ms..30ms)', true],
+  ['20ms', false],
+])('a pass says whether it only sampled a delay of %s', (delay, isSampled) => {
+  const { assumed } = explored(`timer t  on start { set t after ${delay} }  on timeout t { }  ${calm}`, '');
+  expect(assumed?.includes('random durations are tried only at intervals of 10ms')).toBe(isSampled);
+});
+
+test('a pass keeps its assumptions if it has also found an expected run', () => {
+  const faults = 'partition with (heals: 50ms)';
+  expect(explored(calm, faults, '', 'expect reachable(exists m in y: not m.bad)').assumed).toEqual(explored(calm, faults).assumed);
+});
+
+test.each(['loss 1%', 'duplicate 1%', 'timing 1 of a with (skew: 5ms, slowdown: 1)'])(
+  'a pass says that %s restarts no `eventually`',
+  (faults) => {
+    const { assumed } = explored(`${calm}  eventually Calm within 20ms { forall m in y: not m.bad }`, faults, ', liveness: true');
+    expect(assumed?.join()).toContain(`only has to come true once, even if a later ${faults.split(' ')[0]} fault`);
+  },
+);
+
+test.each([
+  ['c', true],
+  ['a', false],
+])('an omission of %s is listed as not checked if it relays messages: %s', (node, isListed) => {
+  const [result] = reportOf(`protocol P { message M  ${calm} }
+    system S { node a  node b  node c  link a -- c  link c -- b  faults F { omission 1 of ${node} }  run P on x: a, y: b  explore E under F { } }`).results;
+  expect(result!.explored!.notChecked.join().includes('while it relays them')).toBe(isListed);
+  expect(result!.explored!.isProof).toBe(!isListed);
+});

@@ -1,0 +1,93 @@
+/**
+ * The headline of a failing run names the step that broke the property, or says that dsys doesn't know it. That step is found
+ * independently here: it is the last handler that ran before the simulator noticed the violation.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { ScenarioResult } from '../../../src/execution/simulator/result.ts';
+import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
+import type { SystemCode } from '../../../src/language/model/system-code.ts';
+import { defaultLimits } from '../../../src/pipeline/api.ts';
+import { checkedFile } from '../../support/library.ts';
+import { plantedBugs, systemWith } from '../../support/planted.ts';
+import { runScenarios } from '../../support/run-scenarios.ts';
+import { someOf } from '../../support/tries.ts';
+
+function run(code: SystemCode, scenarios: string[], seed: number, runs: number) {
+  return runScenarios({ code, scenarios, seed, runs, trace: true, summary: true, constants: {}, limits: defaultLimits }).results;
+}
+
+const triggers: number[] = [EventKind.deliver, EventKind.timeout, EventKind.start, EventKind.recover];
+
+function checkHeadline({ summary, shown, verdicts }: ScenarioResult) {
+  const said = `${summary?.sentence} ${summary?.detail}`;
+  expect(said).not.toMatch(/undefined|NaN|nothing to show/);
+  const { picture } = summary!;
+  if (picture?.kind === 'history') {
+    const culprit = picture.calls[picture.culprit];
+    if (!culprit) return expect(said).toContain("can't tell");
+    // Two results that rule out each other are told in their order.
+    const isRival = summary!.sentence.endsWith('whichever came first rules out the other result.');
+    expect(isRival ? summary!.sentence.includes(` and ${culprit.client} got`) : summary!.sentence.startsWith(culprit.client)).toBe(true);
+    expect(culprit.to).toBe(Math.max(...picture.calls.map(({ to, result }) => (result.startsWith('returned') ? to! : 0))));
+    return;
+  }
+  const violation = shown!.violations.find(({ property }) => said.includes(`breaks ${property}`));
+  if (!violation) {
+    // Only a number shows the failure, so the headline blames no step.
+    expect(shown!.violations).toEqual([]);
+    expect(verdicts.filter(({ text }) => /^(violated|not )/.test(text))).toEqual([]);
+    return expect(summary!.sentence).toMatch(/\d/);
+  }
+  const trace = shown!.trace!;
+  const row = trace.kind.findLastIndex((kind, at) => at <= violation.event && triggers.includes(kind));
+  const isDeadline = violation.kind === 'eventually' || violation.kind === 'leads_to';
+  const crash = trace.kind.findLastIndex((kind, at) => at <= violation.event && kind === EventKind.crash);
+  if (!isDeadline && crash > row && trace.time[crash] === violation.time) return expect(said).toMatch(/(After|It broke when) .* crashed/);
+  // A missed deadline has no step of its own, but an outage can explain it.
+  if (isDeadline && /(was|were) (down|Byzantine)[.,]/.test(said)) return expect(said).toContain('possibly because of the faulty nodes');
+  if (violation.kind === 'always' && violation.event < 0) return expect(said).toContain('when the `always` began to apply');
+  if (isDeadline) return expect(said).toMatch(/could not identify the cause|from \S+ to .*, after .*\. This breaks \w+, which was due by/);
+  if (row < 0 || trace.time[row] !== violation.time) return expect(said).toContain('No handler ran at that moment');
+  const name = trace.names[trace.name[row]!];
+  const trigger = {
+    [EventKind.deliver]: `${name} from ${trace.nodes[trace.peer[row]!]}`,
+    [EventKind.timeout]: `timer ${name}`,
+    [EventKind.start]: 'its start',
+    [EventKind.recover]: 'a restart',
+  }[trace.kind[row]!];
+  expect(said).toContain(trigger);
+  expect(said).toContain(trace.nodes[trace.node[row]!]);
+}
+
+describe('the headline of a planted bug', () => {
+  const page = readFileSync('docs/background/known-bugs.md', 'utf8');
+  it.each(someOf(plantedBugs(), 4).map((bug) => [bug.id, bug] as const))('%s', (id, bug) => {
+    const seed = Number(new RegExp(`^\\| \\[${id}\\] \\| [^|]* \\| (\\d+)`, 'm').exec(page)![1]);
+    checkHeadline(run(systemWith(bug, bug.protocol), [], seed, 1)[0]!);
+  });
+});
+
+describe('the headline of an example that fails on purpose', () => {
+  const failing = readdirSync('examples')
+    .filter((name) => name.endsWith('.dsys'))
+    .filter((name) => /scenario [^}]*expect (violated|not )/.test(readFileSync(`examples/${name}`, 'utf8')));
+  it.each(someOf(failing, 1))(
+    '%s',
+    (name) => {
+      for (const { code, system } of checkedFile(`examples/${name}`, readFileSync(`examples/${name}`, 'utf8')).systems) {
+        for (const { name, expectations, seeds, seed } of system?.scenarios ?? []) {
+          if (!expectations.some(({ text }) => /^(violated|not )/.test(text))) continue;
+          const first = seed ?? 1;
+          let found: ScenarioResult | undefined;
+          for (let at = first; at < first + seeds && !found; at += 1) {
+            const results = run(code, [name], at, 1);
+            found = results.find(({ verdicts }) => verdicts.every(({ text, passed }) => passed || !/^(violated|not )/.test(text)));
+          }
+          checkHeadline(found!);
+        }
+      }
+    },
+    60_000,
+  );
+});

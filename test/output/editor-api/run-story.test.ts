@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest';
+import { type ReadingKind, sideKinds } from '../../../src/output/diagram/diagram.ts';
+import { frameAt } from '../../../src/output/diagram/story.ts';
+import { viewOf } from '../../support/run-view.ts';
+
+function playbackOf(lines: string) {
+  const text = `import Etcd from "dsys/products"
+system Shop {
+  zone a, b, c
+  node etcd[3] in [a, b, c]
+  run Etcd as config on etcd
+  service Api { needs config }
+  scenario Drill (duration: 20s, seeds: 1) { ${lines} }
+}`;
+  const { diagram, story } = viewOf('shop.dsys', 1, text).playback!;
+  expect(JSON.parse(JSON.stringify(story))).toEqual(story);
+  const statusAt = (name: string, seconds: number) =>
+    frameAt(story, seconds * 1e9).statusOf(diagram.boxes.find((box) => box.name === name)!.id);
+  return { story, diagram, statusAt };
+}
+
+test('a measured service goes down and returns, and the ending says by how much it misses its limit', () => {
+  const { story, statusAt } = playbackOf('at 5s outage(a, for: 6s)  at 5s outage(b, for: 6s)  expect downtime(Api) <= 2s');
+  expect(story.steps[0]).toMatchObject({ time: 5e9, text: 'zone `a` fails; zone `b` fails; Api is down' });
+  expect([4, 8, 19].map((time) => statusAt('Api', time).tone)).toEqual(['ok', 'stops', 'ok']);
+  expect(story.endings).toEqual([
+    {
+      tone: 'stops',
+      text: expect.stringMatching(/^Api is down for .*, and misses its limit of 2 s by /),
+      figure: { kind: 'downtime', value: expect.any(Number), limit: 2e9 },
+    },
+  ]);
+});
+
+test('without a measurement, lost quorums show, and nothing is called up during a partition', () => {
+  const { statusAt } = playbackOf('at 2s crash({etcd[0], etcd[1]}, for: 2s)  at 10s partition(etcd[0], etcd[1], etcd[2], for: 5s)');
+  expect([1, 3, 8, 12, 16].map((time) => statusAt('config', time).tone)).toEqual(['ok', 'stops', 'ok', 'unknown', 'ok']);
+});
+
+test('the leader is drawn, and another member leads after it has crashed', () => {
+  const leadersAt = (lines: string, seconds: readonly number[]) => {
+    const { story, diagram } = playbackOf(`${lines}  expect downtime(Api) <= 9s`);
+    const { id } = diagram.boxes.find(({ name }) => name === 'config')!;
+    return seconds.map((time) => frameAt(story, time * 1e9).readingOf(id, 'leader')!);
+  };
+  const [first] = leadersAt('', [4.9])[0]!.nodes!;
+  const [before, during, after] = leadersAt(`at 5s crash(etcd[${first}])`, [4.9, 5.01, 19]);
+  expect(before).toMatchObject({ text: `etcd[${first}] leads`, nodes: [first] });
+  expect(during).toMatchObject({ text: 'no leader', nodes: [] });
+  expect(after!.nodes).toHaveLength(1);
+  expect(after!.nodes).not.toContain(first);
+});
+
+function ownProtocol(body: string) {
+  const text = `protocol Own { ${body} }
+system Own3 {
+  node n[5]
+  run Own on n
+  scenario Go (duration: 10s, seeds: 1) {}
+}`;
+  const { diagram, story } = viewOf('own.dsys', 1, text).playback!;
+  return {
+    kinds: diagram.boxes[0]!.readings,
+    at: (seconds: number, kind: ReadingKind) => frameAt(story, seconds * 1e9).readingOf(diagram.boxes[0]!.id, kind),
+  };
+}
+
+test.each([
+  ['var leader: Node? = none', 'leader = members.first'],
+  ['var is_leader = false', 'is_leader = self == members.first'],
+  ['enum Job { Helper, Leader }  var job = Job.Helper', 'if self == members.first { job = Job.Leader }'],
+])("a user's protocol names its leader with `%s`", (declaration, statement) => {
+  expect(ownProtocol(`${declaration}  on start { ${statement} }`).at(1, 'leader')).toMatchObject({ text: 'n[0] leads', nodes: [0] });
+});
+
+test('a `primary` is no leader unless the protocol fails over', () => {
+  expect(ownProtocol('var primary = false  on start { primary = true }').kinds).toEqual([]);
+});
+
+test('a fork shows who is on which side, when it begins and at the end', () => {
+  const { at } = ownProtocol(`
+    var choice: String? = none
+    timer decide
+    on start { set decide after (members.count(m => m < self) + 1) * 1s }
+    on timeout decide { choice = ["x", "x", "y", "y", "z"][members.count(m => m < self)] }
+    invariant Agreement { forall a, b in members: a.choice == none or b.choice == none or a.choice == b.choice }`);
+  const sidesAt = (seconds: number) => sideKinds.map((kind) => at(seconds, kind)?.text);
+  expect(sidesAt(2.5)).toEqual([undefined, undefined]);
+  expect(sidesAt(3.5)).toEqual(['"x": n[0] and n[1]', '"y": n[2]']);
+  expect(sidesAt(10)).toEqual(['"x": n[0] and n[1]', '"y": n[2] and n[3]']);
+});
+
+test('measured load and backlog rise in a retry storm, and stay high after its cause', () => {
+  const text = `system Storm {
+  node app[3] (capacity: 100/s, cpu: exponential(40ms))
+  workload users { call Api with (rate: 200/s, timeout: 2s, retries: 3) }
+  service Api { needs serving(app) }
+  scenario Stall (duration: 80s, seeds: 1) { at 20s pause(app, for: 10s)  expect downtime(Api) <= 20s }
+}`;
+  const { diagram, story } = viewOf('storm.dsys', 1, text).playback!;
+  const at = (seconds: number, kind: ReadingKind) => frameAt(story, seconds * 1e9).readingOf(diagram.boxes[0]!.id, kind)!;
+  expect(at(19, 'load').bar![0]).toBeGreaterThan(0.55);
+  expect([at(19, 'load').tone, at(19, 'backlog').text]).toEqual(['ok', 'no backlog']);
+  // Four attempts for each request are 267% of the capacity.
+  expect(1 / at(80, 'load').bar![0]).toBeGreaterThan(2.3);
+  expect([at(80, 'load').tone, at(80, 'backlog').tone]).toEqual(['stops', 'stops']);
+});
+
+test('a deployment that misses a requirement is only down once its calls get no answer', () => {
+  const { story, diagram } = viewOf('examples/retry-storm.dsys', 1).playback!;
+  expect(story.tracks[diagram.boxes[0]!.id]).toMatchObject([
+    { time: 0, tone: 'risk' },
+    { time: 2e9, tone: 'stops' },
+  ]);
+  expect(story.steps[0]?.text).toBe('`service` freezes; `Request` gets no answer for 22 s');
+});

@@ -1,0 +1,35 @@
+import { expect } from 'vitest';
+import { finished } from '../../../src/analysis/checks/fixes/search-step.ts';
+import type { Repair, SystemRepair } from '../../../src/base/repair.ts';
+import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
+import { Workspace } from '../../../src/language/frontend/workspace.ts';
+import { thorough } from '../../../src/pipeline/api.ts';
+import { checkFile } from '../../../src/pipeline/check.ts';
+import { repairOf } from '../../../src/pipeline/repair/repair.ts';
+
+const workspace = new Workspace({
+  readText: () => undefined,
+  library: nodeLibrary(new URL('../../../package.json', import.meta.url).pathname),
+});
+const uri = 'file:///repair.dsys';
+
+export function reportOn(text: string, fixes = false) {
+  workspace.setText(uri, text);
+  return checkFile(workspace, uri, { effort: thorough, fixes });
+}
+
+export const errorsOf = (text: string) =>
+  reportOn(text).findings.flatMap(({ severity, expected, message }) => (severity === 'error' && !expected ? message : []));
+
+export function repairFile(text: string): Repair {
+  return finished(repairOf(workspace, uri, text));
+}
+
+/** The repair of the only system. Whatever is called repaired must pass, and nothing else may be changed. */
+export function repaired(text: string): SystemRepair & { text: string } {
+  const { systems, text: after } = repairFile(text);
+  expect(systems).toHaveLength(1);
+  if (systems[0]!.outcome === 'repaired') expect(errorsOf(after)).toEqual([]);
+  else expect(after).toBe(text);
+  return { ...systems[0]!, text: after };
+}
