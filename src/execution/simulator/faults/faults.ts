@@ -102,6 +102,7 @@ export class Faults {
   private last(action: LastingAction, undo: () => void): void {
     const { kernel } = this;
     const id = this.network.newId();
+    kernel.recorder?.noteTargets(id, action);
     kernel.recorder?.note(EventKind.links, -1, action.kind, actionDetail(action, kernel.system), id);
     faultsChanged(kernel);
     undoAfter(kernel, action.for, () => {

@@ -17,6 +17,7 @@ export class NetworkFaults {
     const id = this.newId();
     cut.add(id, sides);
     this.watch(id, action);
+    recorder?.noteSides(id, sides);
     recorder?.note(EventKind.partition, -1, '', sides.map((side) => namesOf(side, system)).join(' | '), id);
     this.rerouted();
     this.reconnectAfter(action.for, id, () => recorder?.note(EventKind.heal, -1, '', '', id));
@@ -34,6 +35,7 @@ export class NetworkFaults {
     const id = this.newId();
     cut.disconnect(id, action.from, action.to, action.one_way);
     this.watch(id, action);
+    recorder?.noteTargets(id, action);
     recorder?.note(EventKind.links, -1, 'disconnect', actionDetail(action, system), id);
     this.rerouted();
     this.reconnectAfter(action.for, id, () => recorder?.note(EventKind.linksEnd, -1, 'disconnect', '', id));

@@ -281,7 +281,8 @@ export class Network {
 
   /** Schedules the arrival of a message at `time`. */
   put(slot: number, time: number): void {
-    const { store, now, end } = this.kernel;
+    const { store, now, end, recorder } = this.kernel;
+    if (recorder !== null) this.recordHop(slot, time);
     // A message that would arrive after the end of the run is never delivered.
     if (time > end) {
       store.release(slot);
@@ -292,5 +293,15 @@ export class Network {
       store.cells[depth] = (store.cells[depth] as number) | this.kernel.nextInInstant();
     }
     store.queue.push(slot, time);
+  }
+
+  private recordHop(slot: number, arrival: number): void {
+    const { store, now, recorder } = this.kernel;
+    const { cells } = store;
+    const at = slot << 3;
+    const from = cells[at + Cell.hop] as number;
+    const to = cells[at + Cell.node] as number;
+    if (from === cells[at + Cell.sender] && to === cells[at + Cell.target]) return;
+    recorder?.hopped(cells[at + Cell.number] as number, from, to, now, arrival);
   }
 }

@@ -1,3 +1,4 @@
+import type { TraceAnnex } from './annex.ts';
 import { decodeTexts, type PackedTexts } from './packed-texts.ts';
 import type { PackedTrace } from './packed-trace.ts';
 import type { IntColumn, Trace } from './trace.ts';
@@ -14,6 +15,7 @@ export class LazyTrace implements Trace {
   readonly length: number;
   readonly truncated: boolean;
   readonly names: readonly string[];
+  readonly annex: TraceAnnex | undefined;
   // One field of each pair is null. They are private with `#`, so that copies leave them out.
   #packed: PackedTrace | null;
   #columns: TraceColumns | null = null;
@@ -28,6 +30,7 @@ export class LazyTrace implements Trace {
     this.length = packed.length;
     this.truncated = packed.truncated;
     this.names = packed.names;
+    this.annex = packed.annex;
     // Copies only get an object's own properties, so the getters are moved there.
     for (const [name, { get }] of Object.entries(Object.getOwnPropertyDescriptors(LazyTrace.prototype))) {
       if (get) Object.defineProperty(this, name, { get, enumerable: true });

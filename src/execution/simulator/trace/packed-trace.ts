@@ -5,7 +5,7 @@ import type { Trace } from './trace.ts';
  * The compact form in which a run records its trace. Each entry has a few 32-bit words, and omits whatever follows from
  * earlier entries. `unpack-trace.ts` expands the entries into rows.
  */
-export interface PackedTrace extends Pick<Trace, 'nodes' | 'zones' | 'length' | 'truncated' | 'names'> {
+export interface PackedTrace extends Pick<Trace, 'nodes' | 'zones' | 'length' | 'truncated' | 'names' | 'annex'> {
   readonly texts: PackedTexts;
   /** The entries. No entry crosses the end of a block. */
   readonly blocks: readonly Int32Array<ArrayBuffer>[];

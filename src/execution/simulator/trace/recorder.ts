@@ -1,4 +1,5 @@
 import type { CallHandle, Payload, Program } from '../../../compiler/program.ts';
+import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { Refusal } from '../clients/refusal.ts';
 import { Category } from '../events/event-store.ts';
@@ -62,6 +63,21 @@ export class Recorder {
 
   duplicated(category: number, deployment: number, from: number, to: number, index: number, number: number): void {
     this.builder.add(EventKind.duplicate, from, to, this.messageName(category, deployment, index, number), number, -1);
+  }
+
+  /** Records that a relayed message is on the link from `from` to `to` between two times. */
+  hopped(number: number, from: number, to: number, start: number, end: number): void {
+    if (!this.builder.truncated) this.builder.annex.addHop(number, from, to, start, end);
+  }
+
+  /** Records the sides of a partition, before its row. */
+  noteSides(id: number, sides: readonly (readonly number[])[]): void {
+    if (!this.builder.truncated) this.builder.annex.addSides(id, sides);
+  }
+
+  /** Records the links or nodes that a fault affects, before its row. */
+  noteTargets(id: number, action: PlainAction): void {
+    if (!this.builder.truncated) this.builder.annex.addTargets(id, action);
   }
 
   timeout(deployment: number, node: number, timer: number): void {

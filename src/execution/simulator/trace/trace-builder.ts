@@ -1,5 +1,6 @@
 import type { System } from '../../../language/model/system.ts';
 import type { SimulatorLimits } from '../limits.ts';
+import { AnnexBuilder } from './annex-builder.ts';
 import { LazyTrace } from './lazy-trace.ts';
 import { Bits, Entry } from './packed-trace.ts';
 import { EventKind, type EventKindValue, type Trace, type TraceSink } from './trace.ts';
@@ -24,6 +25,7 @@ export class TraceBuilder {
   length = 0;
   /** The texts of the details. With a sink, only those of the current part. */
   texts = new TraceTexts();
+  annex = new AnnexBuilder();
   /** Whether a row was left out. */
   truncated = false;
   private readonly maxLength: number;
@@ -197,6 +199,7 @@ export class TraceBuilder {
     this.part += 1;
     this.length = 0;
     this.texts = new TraceTexts();
+    this.annex = new AnnexBuilder();
     this.filled = 0;
     this.blocks = [];
     this.time = 0;
@@ -213,6 +216,7 @@ export class TraceBuilder {
       truncated,
       names,
       texts: this.texts.packed(),
+      annex: this.annex.finish(),
       blocks: [...this.blocks, this.words.slice(0, this.filled)],
       moments,
       subjects,

@@ -1,3 +1,5 @@
+import type { TraceAnnex } from './annex.ts';
+
 /**
  * A trace in columns: typed arrays of equal length, with one row per event in order of time. Names and texts are
  * indices into side tables. The columns are transferable, so a million events reach the panel as a few buffers. A run
@@ -26,6 +28,8 @@ export interface Trace {
   readonly detail: IntColumn;
   readonly names: readonly string[];
   readonly details: readonly string[];
+  /** Missing in the traces that 0.5 and earlier releases wrote. */
+  readonly annex?: TraceAnnex | undefined;
 }
 
 /** An integer column of the narrowest type that fits its values. */

@@ -42,6 +42,12 @@ export class CoverageRecorder implements RunObserver {
     this.kernel = kernel;
   }
 
+  hopped(): void {}
+
+  noteSides(): void {}
+
+  noteTargets(): void {}
+
   finish(): null {
     this.programs.forEach(({ coverage }, at) => {
       coverage?.counts.forEach((count, point) => {

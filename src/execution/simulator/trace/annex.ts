@@ -1,0 +1,59 @@
+import type { ValueTree } from '../../../base/value-tree.ts';
+
+/** The data of a trace that doesn't fit into its rows. Tables are columns of equal length in order of time, which is in ns. */
+export interface TraceAnnex {
+  readonly faults: readonly FaultReach[];
+  readonly hops: HopTable;
+  readonly shown?: ShownTable;
+}
+
+/** What the fault of a `partition` or `links` row affects. */
+export type FaultReach = {
+  /** The `link` of its row. */
+  readonly id: number;
+} & (
+  | { readonly kind: 'sides' /** Nodes in none of them form one more side. */; readonly sides: readonly (readonly number[])[] }
+  | { readonly kind: 'links'; readonly from: readonly number[]; readonly to: readonly number[]; readonly isOneWay: boolean }
+  | { readonly kind: 'nodes'; readonly nodes: readonly number[] }
+);
+
+/** One row for each link that a relayed message sets out on. A lost message got as far as the end of its last hop. */
+export interface HopTable {
+  /** The `link` of the message's rows. */
+  readonly message: readonly number[];
+  readonly from: readonly number[];
+  readonly to: readonly number[];
+  readonly start: readonly number[];
+  readonly end: readonly number[];
+}
+
+/** Something that a deployment's protocol shows of each member. */
+export interface ShownLine {
+  readonly deployment: number;
+  readonly kind: 'label' | 'leader' | 'decided' | 'spread';
+  /** A label's name, or what is decided or spreads. */
+  readonly name: string;
+}
+
+/**
+ * One row for each change of a line at a node.
+ *
+ * | kind | `index` | `value` |
+ * |---|---|---|
+ * | `label` | 0 | the new value |
+ * | `leader` | 1 while it leads, else 0 | -1 |
+ * | `decided` | a position, from 0; the decisions from there on are replaced | the decision, or -1 if they end there |
+ * | `spread` | 0 | the item that it has heard of for the first time |
+ */
+export interface ShownTable {
+  readonly lines: readonly ShownLine[];
+  /** Equal values have the same index. */
+  readonly values: readonly ValueTree[];
+  readonly time: readonly number[];
+  readonly node: readonly number[];
+  readonly line: readonly number[];
+  readonly index: readonly number[];
+  readonly value: readonly number[];
+  /** The time from which changes are missing, because the table was full. */
+  readonly fullAt?: number;
+}
