@@ -22,10 +22,9 @@ import { judgeReplay, replayable, scenarioOfReplay, worstCases } from '../../src
 import { insertionOf, type WrittenScenario, withScenario } from '../../src/pipeline/replay/scenario-text.ts';
 import { summaryOf } from '../features/summaries.ts';
 import { refuse } from '../host/refuse.ts';
+import { type Run, runEditedCopy } from './edited-copy.ts';
 import { furtherFaultsOf } from './further-faults.ts';
 import type { Session } from './session.ts';
-
-type Run = (params: RunParams) => Promise<RunResult>;
 
 /** The request that replays a finding. Null if no run can show it. */
 export function replayParams(session: Session, uri: string, { replay, span }: Finding): FailureScenarioParams | null {
@@ -37,7 +36,6 @@ export function replayParams(session: Session, uri: string, { replay, span }: Fi
 /** Writes scenarios for findings and for clicks in the system view, and runs the latest one in a copy of its file. */
 export class FailureScenarios {
   private latest: (FailureScenarioParams & { readonly scenario: WrittenScenario }) | null = null;
-  private copies = 0;
 
   constructor(private readonly session: Session) {}
 
@@ -89,7 +87,7 @@ export class FailureScenarios {
     const current: RunParams = { ...params, scenario: scenario.name };
     const result = await (isInFile ? run(current) : this.runInCopy(current, code, scenario, run));
     if (replay) {
-      const compared = isAltered ? result : withPrediction(system, replay, scenario, result);
+      const compared = isAltered || params.lines?.length ? result : withPrediction(system, replay, scenario, result);
       return { ...compared, further: furtherFaultsOf(system, replay, result.bands) };
     }
     return {
@@ -117,16 +115,8 @@ export class FailureScenarios {
 
   private async runInCopy(params: RunParams, code: SystemCode, scenario: WrittenScenario, run: Run): Promise<RunResult> {
     const { session } = this;
-    const { uri } = params;
-    // A URI in the same folder keeps relative imports working.
-    const copy = `${uri}~${++this.copies}`;
-    session.workspace.setText(copy, withScenario(session.workspace.text(uri) ?? '', code, scenario));
-    try {
-      const result: RunResult = { ...(await run({ ...params, uri: copy, shrinks: false })), limitNote: scenario.limitNote };
-      return JSON.parse(JSON.stringify(result).replaceAll(JSON.stringify(copy), () => JSON.stringify(uri)));
-    } finally {
-      session.workspace.delete(copy);
-    }
+    const text = withScenario(session.workspace.text(params.uri) ?? '', code, scenario);
+    return { ...(await runEditedCopy(session, params, text, run)), limitNote: scenario.limitNote };
   }
 }
 

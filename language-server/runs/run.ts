@@ -70,7 +70,7 @@ export async function run(
     scenarios: [scenario],
     seed: params.seed ?? null,
     runs: params.seed === undefined ? (params.runs ?? null) : 1,
-    trace: true,
+    trace: 'described',
     summary: true,
     after: params.after,
     constants: {},

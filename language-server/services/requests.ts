@@ -8,6 +8,7 @@ import {
 } from 'vscode-languageserver';
 import { host } from '#host';
 import {
+  type AddLinesParams,
   type ChangesParams,
   type DetailsParams,
   type EvaluateParams,
@@ -29,6 +30,8 @@ import { prove } from '../features/proofs.ts';
 import { Repairs } from '../features/repair.ts';
 import { selectionRange } from '../features/selection-ranges.ts';
 import { SystemViews, topologyWithCard } from '../features/topology.ts';
+import { addLines, runWithLines } from '../runs/added-lines.ts';
+import type { Run } from '../runs/edited-copy.ts';
 import { Commands } from '../runs/commands.ts';
 import { DebuggedRuns } from '../runs/debugged-runs.ts';
 import { RunExporter } from '../runs/exports.ts';
@@ -50,7 +53,8 @@ export function handleRequests(shared: SharedServices): string[] {
 
   /** Runs a scenario, then updates the diagnostics and code lenses with its result. */
   async function simulate(params: RunParams, token: CancellationToken): Promise<RunResult> {
-    const result = await failureScenarios.run(params, (given) => run(session, connection, exports, debugged, given, token));
+    const runAsWritten: Run = (given) => run(session, connection, exports, debugged, given, token);
+    const result = await failureScenarios.run(params, (given) => runWithLines(session, given, runAsWritten));
     await shared.dsys.Publisher.publish(params.uri);
     void connection.sendRequest('workspace/codeLens/refresh').catch(() => undefined);
     return result;
@@ -78,6 +82,7 @@ export function handleRequests(shared: SharedServices): string[] {
   on(requests.systemView, ({ uri }: SystemViewParams) => systemViews.of(uri));
   on(requests.failureScenario, (params: FailureScenarioParams) => failureScenarios.write(params));
   on(requests.replays, ({ uri }: ScenariosParams) => failureScenarios.offers(uri));
+  on(requests.addLines, (params: AddLinesParams) => addLines(session, params));
   on(requests.steps, (params: StepsParams) => steps.after(params));
   on(requests.prove, (params: ProveParams, token) => prove(session, params, token));
   on(requests.details, (params: DetailsParams) => details(analysis, params));

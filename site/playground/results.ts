@@ -5,6 +5,7 @@ import { button } from '../../src/apps/panel/shared/dom.ts';
 import {
   type ExportFormatInfo,
   type ExportResult,
+  type AddLinesResult,
   type FailureScenarioParams,
   type FailureScenarioResult,
   type RunParams,
@@ -82,7 +83,7 @@ export class Results {
     if (!run) return;
     const { scenario, seed, variant, topology } = run;
     const isUnsaved = this.unsaved?.scenario === scenario;
-    const origin = { uri, system: topology.system, scenario, seed, variant: variant ?? undefined, isUnsaved };
+    const origin = { uri, system: topology.system, scenario, seed, variant: variant ?? undefined, isUnsaved, lines: choice.lines };
     this.shown.run = { subject: { kind: 'run', run }, origin, version };
     this.select('run');
   }
@@ -141,10 +142,10 @@ export class Results {
         return this.run({ system, scenario, shrinks: false });
       }
       case 'saveScenario':
-        return this.saveScenario();
+        return this.saveScenario(message.origin);
       case 'rerun': {
-        const { system, scenario, seed, variant } = message.origin;
-        return this.run({ system, scenario, seed, variant });
+        const { system, scenario, seed, variant, lines } = message.origin;
+        return this.run({ system, scenario, seed, variant, lines });
       }
       case 'walk':
         return this.walk(message.origin);
@@ -159,15 +160,21 @@ export class Results {
     }
   }
 
-  private async saveScenario(): Promise<void> {
+  /** The text may have changed since the run, so the edits are computed now. */
+  private async saveScenario({ uri, system, scenario, lines = [], isUnsaved }: Origin): Promise<void> {
     const { project, unsaved } = this;
-    if (!unsaved) return;
-    const { version } = project;
-    // The text may have changed since the run, so the edit is computed again.
-    const { edit } = await project.server.request<FailureScenarioResult>(requests.failureScenario, unsaved);
-    if (edit) project.edit(version, byFile([edit]));
-    this.unsaved = undefined;
-    if (this.shown.run) this.shown.run = { ...this.shown.run, origin: { ...this.shown.run.origin, isUnsaved: false } };
+    if (isUnsaved && unsaved) {
+      const { version } = project;
+      const { edit } = await project.server.request<FailureScenarioResult>(requests.failureScenario, unsaved);
+      if (edit) project.edit(version, byFile([edit]));
+      this.unsaved = undefined;
+    }
+    if (lines.length > 0) {
+      const { version } = project;
+      const edit = await project.server.request<AddLinesResult>(requests.addLines, { uri, system, scenario, lines });
+      project.edit(version, byFile([edit]));
+    }
+    if (this.shown.run) this.shown.run = { ...this.shown.run, origin: { ...this.shown.run.origin, isUnsaved: false, lines: undefined } };
   }
 
   private async walk(origin: Origin): Promise<void> {

@@ -142,11 +142,11 @@ export function enumerated(phrases: readonly string[], most = 5): string {
 }
 
 /** Distinct integers in ascending order, with consecutive ones joined: `1 to 3`, `7`. */
-export function integerRanges(sorted: readonly number[]): string[] {
+export function integerRanges(sorted: readonly number[], between = ' to '): string[] {
   return sorted.flatMap((from, at) => {
     if (sorted[at - 1] === from - 1) return [];
     const to = sorted.findLast((later, index) => later - from === index - at);
-    return [to === from ? `${from}` : `${from} to ${to}`];
+    return [to === from ? `${from}` : `${from}${between}${to}`];
   });
 }
 

@@ -45,6 +45,9 @@ export class DebugSession {
   /** How the client numbers lines and columns and names files, as its `initialize` request says. */
   private client = { firstLine: 1, firstColumn: 1, usesUris: false };
 
+  /** Where the user asked the panel to begin. */
+  private startAt: { readonly timeMs: number; readonly node: number } | undefined;
+
   constructor(
     private readonly run: RunView,
     private readonly host: DebugHost,
@@ -80,7 +83,10 @@ export class DebugSession {
   /** The request handlers. Each returns the response body and an optional action to run after the response is sent. */
   private readonly actions: Readonly<Record<string, (given: Readonly<Record<string, unknown>>) => readonly [Body, (() => unknown)?]>> = {
     initialize: (given) => [this.initialize(given), () => this.event('initialized')],
-    launch: () => [undefined],
+    launch: ({ startAt }) => {
+      this.startAt = startAt as DebugSession['startAt'];
+      return [undefined];
+    },
     setBreakpoints: (given) => [{ breakpoints: this.setBreakpoints(given) }],
     setExceptionBreakpoints: () => [{ breakpoints: [] }],
     configurationDone: () => [undefined, () => this.begin()],
@@ -139,6 +145,13 @@ export class DebugSession {
   /** Stops at the first breakpoint. If none is hit, it stops where the property is violated, or else at the start. */
   private async begin(): Promise<void> {
     const { cause, steps } = this.run;
+    const { startAt } = this;
+    if (startAt) {
+      const latest = steps.node.findLastIndex((node, step) => node === startAt.node && (steps.timeMs[step] as number) <= startAt.timeMs);
+      this.replay.at = Math.max(0, latest);
+      this.stopped('entry');
+      return;
+    }
     const brokenAt = cause ? steps.timeMs.findLastIndex((timeMs) => timeMs <= cause.timeMs) : -1;
     this.replay.at = -1;
     if (await this.toBreakpoint(1)) this.stopped('breakpoint');

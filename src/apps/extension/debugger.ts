@@ -12,6 +12,10 @@ const debugType = 'dsys';
 
 /** Steps through a run in the editor's debugger, with the panel beside it. */
 export function registerDebugger(server: Server, panel: RunPanel): vscode.Disposable {
+  panel.onDebug = ({ uri, system, scenario, seed }, timeMs, node) => {
+    const configuration = { ...configurationFor(vscode.Uri.parse(uri)), system, scenario, seed, startAt: { timeMs, node } };
+    void vscode.debug.startDebugging(undefined, configuration);
+  };
   return vscode.Disposable.from(
     vscode.commands.registerCommand('dsys.debug', (file?: unknown, choice?: RunChoice) => {
       const uri = fileOf(file);

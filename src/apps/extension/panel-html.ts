@@ -21,7 +21,7 @@ export function panelHtml(webview: vscode.Webview, assets: vscode.Uri): string {
 <title>dsys run</title>
 </head>
 <body>
-<main id="app"><p class="waiting loading">Loading… If this message stays, close the panel and open it again.</p></main>
+<main id="app" data-host="vscode"><p class="waiting loading">Loading… If this message stays, close the panel and open it again.</p></main>
 <script nonce="${nonce}" src="${script}"></script>
 </body>
 </html>`;

@@ -5,6 +5,7 @@ import {
   type Origin,
   type PanelSubject,
   protocolVersion,
+  type Staleness,
   type SystemRequest,
   type ToPanel,
 } from '../../output/editor-api/panel-messages.ts';
@@ -35,6 +36,8 @@ export class RunPanel implements vscode.Disposable {
   private panel: vscode.WebviewPanel | undefined;
   /** The current content. It is sent again whenever the page reloads, because VS Code discards a hidden page. */
   private shown: { readonly subject: PanelSubject; readonly origin: Origin } | undefined;
+  private isEdited = false;
+  private runsUnderWay = 0;
   private waitingForDrawn: (() => void)[] = [];
   /** Runs while the page is expected to report that its script has loaded. */
   private loading: ReturnType<typeof setTimeout> | undefined;
@@ -55,6 +58,8 @@ export class RunPanel implements vscode.Disposable {
   /** Called when the user asks in the panel for the same run again, or for another seed. */
   onRerun: (origin: Origin, after?: readonly string[]) => void = () => undefined;
 
+  onDebug: (origin: Origin, timeMs: number, node: number) => void = () => undefined;
+
   onSystemRequest: (request: SystemRequest) => void = () => undefined;
 
   /** Whether a scenario exists only for a click in the system view. */
@@ -64,13 +69,16 @@ export class RunPanel implements vscode.Disposable {
     private readonly context: vscode.ExtensionContext,
     private readonly log: (problem: string) => void,
   ) {
-    this.registration = vscode.window.registerWebviewPanelSerializer(viewType, {
-      deserializeWebviewPanel: async (panel) => this.adopt(panel),
-    });
+    this.registration = vscode.Disposable.from(
+      vscode.window.registerWebviewPanelSerializer(viewType, { deserializeWebviewPanel: async (panel) => this.adopt(panel) }),
+      vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+        if (contentChanges.length > 0 && this.isSourceOfRun(document.uri.toString())) this.setEdited(true);
+      }),
+    );
   }
 
   /** Shows a run; resolves when it is drawn, or when the panel was closed before. */
-  showRun(uri: vscode.Uri, run: RunView): Promise<void> {
+  showRun(uri: vscode.Uri, run: RunView, lines?: readonly string[]): Promise<void> {
     return this.show(
       { kind: 'run', run },
       {
@@ -80,9 +88,44 @@ export class RunPanel implements vscode.Disposable {
         seed: run.seed,
         variant: run.variant ?? undefined,
         isUnsaved: this.isUnsaved(uri.toString(), run.scenario),
+        lines,
       },
       run.scenario,
     );
+  }
+
+  /** Marks the shown run as the previous one until the next has ended. */
+  async whileRunning<Result>(next: Promise<Result>): Promise<Result> {
+    this.runsUnderWay++;
+    this.sendStaleness();
+    try {
+      return await next;
+    } finally {
+      this.runsUnderWay--;
+      this.sendStaleness();
+    }
+  }
+
+  /** The file now has all that the shown run had. */
+  markSaved(): void {
+    if (this.shown) this.shown = { ...this.shown, origin: { ...this.shown.origin, isUnsaved: false, lines: undefined } };
+    this.setEdited(false);
+  }
+
+  private isSourceOfRun(uri: string): boolean {
+    return this.run !== undefined && (this.shown?.origin.uri === uri || this.run.handlers.some(({ place }) => place.uri === uri));
+  }
+
+  private setEdited(isEdited: boolean): void {
+    if (this.isEdited === isEdited) return;
+    this.isEdited = isEdited;
+    this.sendStaleness();
+  }
+
+  private sendStaleness(): void {
+    const ifIdle: Staleness | null = this.isEdited ? 'edited' : null;
+    const message: ToPanel = { version: protocolVersion, type: 'stale', staleness: this.runsUnderWay > 0 ? 'running' : ifIdle };
+    if (this.run) void this.panel?.webview.postMessage(message);
   }
 
   /** Shows the system view; resolves when it is drawn, or when the panel was closed before. */
@@ -138,6 +181,7 @@ export class RunPanel implements vscode.Disposable {
 
   private async show(subject: PanelSubject, origin: Origin, name: string): Promise<void> {
     this.shown = { subject, origin };
+    this.isEdited = false;
     const panel = this.panel ?? this.create();
     this.tellShown();
     panel.title = `${titles[subject.kind]}: ${name}`;
@@ -216,6 +260,9 @@ export class RunPanel implements vscode.Disposable {
       case 'rerun':
         this.onRerun(message.origin);
         break;
+      case 'debug':
+        this.onDebug(message.origin, message.timeMs, message.node);
+        break;
       case 'exploreFrom':
         this.onRerun(message.origin, message.origin.path);
         break;
@@ -252,6 +299,7 @@ export class RunPanel implements vscode.Disposable {
     if (!this.panel || !this.shown) return;
     const message: ToPanel = { version: protocolVersion, type: 'show', ...this.shown };
     void this.panel.webview.postMessage(message);
+    this.sendStaleness();
   }
 
   /** Updates the context key that enables commands for the shown run. */

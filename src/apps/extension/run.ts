@@ -23,6 +23,7 @@ export interface RunChoice {
   readonly variant?: string;
   readonly shrinks?: boolean;
   readonly after?: readonly string[];
+  readonly lines?: readonly string[];
 }
 
 /** The result of all seeds of a scenario, or of an exploration. */
@@ -48,19 +49,14 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     const programs = await programsOf(server, uri, chosen.system, asking);
     if (!programs) return undefined;
     const seeds = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds', 0);
-    const result = await simulate(server, {
-      uri: uri.toString(),
-      ...chosen,
-      ...(seeds > 0 ? { runs: seeds } : {}),
-      keepsEvents: true,
-      programs,
-    });
+    const params: RunParams = { uri: uri.toString(), ...chosen, ...(seeds > 0 ? { runs: seeds } : {}), keepsEvents: true, programs };
+    const result = await panel.whileRunning(simulate(server, params));
     // A single seed says nothing about the scenario as a whole.
-    if (result && chosen.seed === undefined && !chosen.after) onResult({ uri, result });
-    if (result) await panel.showRun(uri, result);
+    if (result && chosen.seed === undefined && !chosen.after && !chosen.lines?.length) onResult({ uri, result });
+    if (result) await panel.showRun(uri, result, chosen.lines);
     return result;
   };
-  panel.onRerun = ({ uri, system, scenario, seed, variant }, after) => {
+  panel.onRerun = ({ uri, system, scenario, seed, variant, lines }, after) => {
     void run(
       uri,
       {
@@ -69,6 +65,7 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
         ...(seed === undefined ? {} : { seed }),
         ...(variant ? { variant } : {}),
         ...(after ? { after } : {}),
+        ...(lines ? { lines } : {}),
       },
       'reuse',
     );

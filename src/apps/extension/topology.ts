@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import type { Fix } from '../../base/finding.ts';
 import { manifestLanguage } from '../../output/editor-api/manifests.ts';
 import {
+  type AddLinesResult,
   type FailureScenarioParams,
   type FailureScenarioResult,
   lensCommands,
@@ -10,7 +11,7 @@ import {
   simulateCommand,
   type TopologyResult,
 } from '../../output/editor-api/messages.ts';
-import type { SystemRequest } from '../../output/editor-api/panel-messages.ts';
+import type { Origin, SystemRequest } from '../../output/editor-api/panel-messages.ts';
 import type { Located, SystemsView } from '../../output/editor-api/system-view.ts';
 import { withFault } from '../../output/editor-api/with-fault.ts';
 import { fileOf } from './active-file.ts';
@@ -90,7 +91,7 @@ class SystemViewer {
   }
 
   async handle(request: SystemRequest): Promise<void> {
-    const { server, panel, unsaved } = this;
+    const { panel } = this;
     if (request.type === 'showSystem') await this.show(vscode.Uri.parse(request.origin.uri), request.origin.system);
     else if (request.type === 'applyFix') {
       if (this.shownEdits !== this.edits) throw new Error('the file has changed, so wait for the view to update');
@@ -100,12 +101,19 @@ class SystemViewer {
       await this.simulate({ uri: panel.systems.uri, system, failure, row });
     } else if (request.type === 'addFault' && this.simulated) {
       await this.simulate(withFault(this.simulated, request.fault));
-    } else if (request.type === 'saveScenario' && unsaved) {
-      // The file may have changed since the run, so the edit is computed again.
+    } else if (request.type === 'saveScenario') await this.save(request.origin);
+  }
+
+  /** The file may have changed since the run, so the edits are computed now. */
+  private async save({ uri, system, scenario, lines = [], isUnsaved }: Origin): Promise<void> {
+    const { server, unsaved } = this;
+    if (isUnsaved && unsaved) {
       const { edit } = await server.request<FailureScenarioResult>(requests.failureScenario, unsaved);
       this.unsaved = undefined;
       if (edit !== null) await apply([edit]);
     }
+    if (lines.length > 0) await apply([await server.request<AddLinesResult>(requests.addLines, { uri, system, scenario, lines })]);
+    this.panel.markSaved();
   }
 
   async simulate(params: FailureScenarioParams): Promise<void> {

@@ -9,7 +9,7 @@ import { StoryFigure } from './cause/story-figure.ts';
 import { wholeRun } from './cause/whole-run.ts';
 import { showExplored } from './explored.ts';
 import { Metrics } from './metrics.ts';
-import { runPlayer } from './playback/run-player.ts';
+import { runPictures } from './run-pictures.ts';
 import { runSummaries } from './runs/run-summaries.ts';
 import { indexStates, statusesAt } from './shared/at-cursor.ts';
 import { h } from './shared/dom.ts';
@@ -24,7 +24,8 @@ import { NodeState } from './space-time/node-state.ts';
 import { Overview } from './space-time/overview.ts';
 import { SpaceTime } from './space-time/space-time.ts';
 import { revealing, type TimeView } from './space-time/time-scale.ts';
-import { headView, heldText, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
+import { Film } from './stage/film.ts';
+import { headView, heldText, idleView, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
 
 export interface Host {
   readonly reveal: (place: SourcePlace, keepsFocus?: boolean) => void;
@@ -32,6 +33,8 @@ export interface Host {
   readonly rerun: (seed: number | undefined, variant?: string) => void;
   readonly walk: (path: readonly string[]) => void;
   readonly addFault: (fault: ReplayFault) => void;
+  readonly addLine: (line: string, timeMs: number) => void;
+  readonly debug: ((node: number, timeMs: number) => void) | undefined;
   readonly exportRun: () => void;
   /** Saves these parts of the page as a picture. */
   readonly savePicture: (parts: readonly Element[]) => void;
@@ -53,14 +56,23 @@ export interface ShownRun {
   /** The number of arrows drawn. */
   readonly arrows: number;
   readonly follow: (timeMs: number, node: number, message: number) => void;
+  readonly dispose: () => void;
+}
+
+export interface Opening {
+  /** What the user chose when this run was last shown. */
+  readonly choices: Choices | undefined;
+  readonly openingMs: number | undefined;
+  /** What to show above the run. */
+  readonly bars: readonly HTMLElement[];
 }
 
 /** Replaces the page with the view of a run. */
-export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefined, host: Host): ShownRun {
+export function showRun(root: HTMLElement, run: RunView, { choices: kept, openingMs, bars }: Opening, host: Host): ShownRun {
   if (run.explored && run.digest === '') {
     themed(undefined);
     showExplored(root, run, host);
-    return { arrows: 0, follow: () => undefined };
+    return { arrows: 0, follow: () => undefined, dispose: () => undefined };
   }
   const { cause } = run;
   const index = indexMessages(run.messages);
@@ -75,7 +87,8 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
     if (handler) host.reveal(handler.place, true);
   };
   const story = cause && new StoryFigure(run, cause, index, selectMessage);
-  const store = new Store(kept ?? openingChoices(run, index, story?.scale));
+  const film = run.scene ? new Film({ ...run, scene: run.scene }) : null;
+  const store = new Store(kept ?? openingChoices(run, index, story?.scale, openingMs ?? film?.findOpeningTime() ?? 0));
   const theme = readTheme();
   const seriesOf = new Map(typesInUse(run).map(({ type }, series) => [type, series]));
 
@@ -120,24 +133,20 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
     state.open = true;
     nodeState.focus();
   };
-  const player = run.playback ? [runPlayer(run.playback, run.further, { ...host, goTo, showState })] : [];
-  const explained = cause
-    ? [
-        causeHead(cause, host.reveal, run.summary?.isInferred || run.summary?.explainsDelay ? run.summary.sentence : undefined),
-        ...player,
-        ...comparison(run, cause, states),
-      ]
-    : [];
-  const summaries = runSummaries(run, host, player);
+  // The faults of an exploration's run are steps that it chose, not lines of a scenario.
+  const pictures = runPictures(run, film, states, store, { ...host, goTo, showState, addLine: run.explored ? undefined : host.addLine });
+  const outage = run.summary?.isInferred || run.summary?.explainsDelay ? run.summary.sentence : undefined;
+  const { sweep, sentence, details } = runSummaries(run, host);
+  const headline = cause ? [causeHead(cause, host.reveal, outage)] : sentence;
+  const compared = cause ? comparison(run, cause, states) : [];
+  const saved = (): Element[] => [...sweep, ...headline, ...pictures.elements, ...compared, ...(story ? [story.picture] : details)];
+  const head = headView(run, host, () => host.savePicture(saved()), pictures.tabs);
 
   root.replaceChildren(
-    headView(run, host, () =>
-      host.savePicture(cause && story ? [...explained, story.picture] : [...summaries, ...(messages.open ? [diagram.body] : [])]),
-    ),
-    ...problemView(run, host.reveal),
-    ...summaries,
+    h('div', { class: 'first-screen' }, ...bars, head, ...problemView(run, host.reveal), ...sweep, ...headline, ...idleView(run), ...pictures.elements),
+    ...details,
     ...notesView(run),
-    ...(cause && story ? [...explained, story.element, wholeRun(story.scale, run.durationMs, overview.element)] : []),
+    ...(story ? [...compared, story.element, wholeRun(story.scale, run.durationMs, overview.element)] : []),
     ...notCheckedView(run),
     section(store, sections.verdicts, heldText(run), verdictsView(run, { ...host, goTo })),
     messages,
@@ -148,9 +157,11 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
     const changed = readTheme();
     for (const view of [diagram, overview, legend, metrics]) view.setTheme(changed);
   });
+  pictures.mount();
   store.flush();
   return {
     arrows: diagram.arrows,
+    dispose: pictures.unmount,
     follow(timeMs, node, message) {
       store.set({ selectedNode: node, selectedMessage: message });
       goTo(timeMs);
@@ -158,20 +169,17 @@ export function showRun(root: HTMLElement, run: RunView, kept: Choices | undefin
   };
 }
 
-/** The initial choices. The cursor starts at the violation, or else at the first fault, or else at the start of the run. */
-function openingChoices(run: RunView, index: MessageIndex, story: TimeView | undefined): Choices {
+function openingChoices(run: RunView, index: MessageIndex, story: TimeView | undefined, openingMs: number): Choices {
   const { cause } = run;
-  const violated = run.verdicts.flatMap(({ timeMs }) => (timeMs === null ? [] : [timeMs]));
-  const moment = cause?.timeMs ?? (violated.length > 0 ? Math.min(...violated) : (run.bands[0]?.fromMs ?? 0));
+  const moment = cause?.timeMs ?? openingMs;
   const view = story
     ? { fromMs: story.fromMs, toMs: Math.min(run.durationMs, story.toMs) }
     : openingView(index, moment, run.durationMs, openingMessages);
   const faulty = run.bands.flatMap(({ kind, nodes }) => (kind === 'partition' || kind === 'outage' ? [] : nodes));
   const [side] = cause?.sides ?? [];
   return {
-    // If no messages are sent near that time, the view follows the messages, so clamp the cursor to keep it visible.
-    cursorMs: Math.min(view.toMs, Math.max(view.fromMs, moment)),
-    view,
+    cursorMs: moment,
+    view: revealing(view, moment, run.durationMs),
     hiddenNodes: hiddenAtFirst(run.topology.nodes.length, [...(side ? [side.node] : []), ...faulty], run.messages.from, run.messages.to),
     hiddenTypes: [],
     selectedNode: side?.node ?? (run.bands[0]?.kind === 'crash' ? (run.bands[0].nodes[0] ?? 0) : 0),

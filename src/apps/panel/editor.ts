@@ -12,6 +12,7 @@ import {
 import { viewVersion } from '../../output/editor-api/view-model.ts';
 import { type ShownRun, showRun } from './app.ts';
 import { showProof } from './proof/proof.ts';
+import { markStale, unsavedBar } from './run-notices.ts';
 import { button, h } from './shared/dom.ts';
 import { pictureOf } from './shared/picture.ts';
 import type { Choices } from './shared/store.ts';
@@ -38,6 +39,8 @@ interface PanelState {
 
 const vscode = acquireVsCodeApi();
 const root = document.getElementById('app') as HTMLElement;
+/** The playground shows this page too. */
+const hasDebugger = root.dataset.host === 'vscode';
 const post = (message: FromPanelBody): void => vscode.postMessage(fromPanel(message));
 
 const savePicture = (parts: readonly Element[]): void => post({ type: 'picture', svg: pictureOf(parts) });
@@ -52,19 +55,26 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
   if (!isMessage(event.data)) return;
   const message = event.data as ToPanel;
   if (message.type === 'show') show(message.subject, message.origin);
+  else if (message.type === 'stale') markStale(root, message.staleness);
   else follow?.(message.timeMs, message.node, message.message);
 });
 
 /** Moves the shown run to the debugger's position. */
 let follow: ShownRun['follow'] | undefined;
+let dispose: ShownRun['dispose'] | undefined;
+/** The time at which the user has added a line, so that the next run opens there. */
+let clickedMs: number | undefined;
 
 const systemChoices = newChoices();
 
 showWaiting();
 post({ type: 'ready' });
 
-function show(subject: PanelSubject, origin: Origin): void {
+function show(subject: PanelSubject, given: Origin): void {
+  let origin = given;
   follow = undefined;
+  dispose?.();
+  dispose = undefined;
   if (subject.kind === 'system') {
     keep(origin, '', undefined);
     if (!subject.isUpdate) systemChoices.system = null;
@@ -107,7 +117,16 @@ function show(subject: PanelSubject, origin: Origin): void {
   const kept = keptState();
   const choices = kept?.run === key ? kept.choices : undefined;
   keep(origin, key, choices);
-  const shown = showRun(root, run, choices, {
+  const saved = (): void => {
+    origin = { ...origin, isUnsaved: false, lines: undefined };
+  };
+  const bars = origin.isUnsaved || origin.lines?.length ? [unsavedBar(origin, post, saved)] : [];
+  const shown = showRun(root, run, { choices, bars, openingMs: origin.lines?.length ? clickedMs : undefined }, {
+    addLine: (line, timeMs) => {
+      clickedMs = timeMs;
+      rerun({ ...origin, lines: [...(origin.lines ?? []), line] }, run.seed, origin.variant);
+    },
+    debug: hasDebugger ? (node, timeMs) => post({ type: 'debug', origin, timeMs, node }) : undefined,
     reveal: (place, keepsFocus = false) => post({ type: 'reveal', place, keepsFocus }),
     cursorMoved: (timeMs, node) => post({ type: 'cursor', timeMs, node }),
     rerun: (seed, variant = origin.variant) => rerun(origin, seed, variant),
@@ -118,10 +137,8 @@ function show(subject: PanelSubject, origin: Origin): void {
     keep: (chosen) => keep(origin, key, chosen),
   });
   follow = shown.follow;
-  if (origin.isUnsaved) {
-    root.prepend(unsavedBar(origin));
-    window.scrollTo(0, 0);
-  }
+  dispose = shown.dispose;
+  if (bars.length > 0) window.scrollTo(0, 0);
   // After the next frame the canvases have been given their size and drawn.
   requestAnimationFrame(() => requestAnimationFrame(() => post({ type: 'drawn', arrows: shown.arrows })));
 }
@@ -129,20 +146,6 @@ function show(subject: PanelSubject, origin: Origin): void {
 /** Without a seed, all seeds run. After an edit, the seed that is shown may pass while others fail. */
 function rerun(origin: Origin, seed?: number, variant?: string): void {
   post({ type: 'rerun', origin: { ...origin, seed, variant: seed === undefined ? undefined : variant } });
-}
-
-/** Offers to save a scenario that was written for a click in the system view. */
-function unsavedBar(origin: Origin): HTMLElement {
-  const text = h('span', { role: 'status' }, `The scenario ${origin.scenario} isn't in your file.`);
-  const back = button({ class: 'action', onclick: () => post({ type: 'showSystem', origin }) }, 'Back to the system');
-  const onclick = (): void => {
-    post({ type: 'saveScenario' });
-    text.textContent = '';
-    back.focus();
-    save.remove();
-  };
-  const save = button({ class: 'action', onclick }, 'Save the scenario');
-  return h('p', { class: 'unsaved' }, text, save, back);
 }
 
 /** Offers to run again. After a reload of the window, the extension no longer has the run and sends nothing. */

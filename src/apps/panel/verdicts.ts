@@ -14,10 +14,12 @@ export interface VerdictActions {
 }
 
 /** The badge with the overall verdict. */
-export function badge({ passed: isShownPassing, explored, sweep, seed, skipsSeeds, unreproduced }: RunView): HTMLElement {
+export function badge(run: RunView): HTMLElement {
+  const { passed: isShownPassing, explored, sweep, seed, skipsSeeds, unreproduced } = run;
   const passed = isShownPassing && sweep?.result !== 'breaks';
   if (explored?.isOpen) return h('span', { class: 'badge open' }, 'Not proved');
   if (passed && unreproduced) return h('span', { class: 'badge open' }, 'Not reproduced');
+  if (passed && isIdle(run)) return h('span', { class: 'badge open' }, 'Nothing happened');
   if (passed && skipsSeeds) return h('span', { class: 'badge open' }, `Seed ${seed} passed`);
   return h('span', { class: passed ? 'badge passed' : 'badge failed' }, passed ? '✓ Passed' : '✗ Failed');
 }
@@ -27,6 +29,7 @@ export function headView(
   run: RunView,
   actions: Pick<VerdictActions, 'rerun' | 'walk' | 'exportRun'>,
   savePicture: () => void,
+  tabs: readonly HTMLElement[] = [],
 ): HTMLElement {
   const facts = [
     run.topology.system,
@@ -47,10 +50,15 @@ export function headView(
     h(run.cause || run.summary || run.sweep ? 'b' : 'h1', {}, run.scenario),
     ...(run.cause && run.passed ? ['expects this violation'] : []),
     h('span', { class: 'facts' }, ...withCode(facts.filter(Boolean).join(' · '))),
-    button({ class: 'action', onclick: () => actions.rerun(undefined) }, run.skipsSeeds ? 'Run all seeds' : 'Run again'),
-    ...stepButton(run, actions.walk),
-    saveButton(savePicture),
-    button({ class: 'action', title: 'Save this run for another tool', onclick: actions.exportRun }, 'Export…'),
+    h(
+      'span',
+      { class: 'run-actions' },
+      ...(tabs.length > 0 ? [h('span', { class: 'picture-tabs' }, ...tabs)] : []),
+      button({ class: 'action', onclick: () => actions.rerun(undefined) }, run.skipsSeeds ? 'Run all seeds' : 'Run again'),
+      ...stepButton(run, actions.walk),
+      saveButton(savePicture),
+      button({ class: 'action', title: 'Save this run for another tool', onclick: actions.exportRun }, 'Export…'),
+    ),
   );
 }
 
@@ -70,6 +78,18 @@ export function problemView({ problem, problemPlace: place }: RunView, reveal: V
   if (!problem) return [];
   const link = place ? [button({ class: 'link', onclick: () => reveal(place) }, 'Show line')] : [];
   return [h('p', { class: 'problem', role: 'alert' }, ...withCode(problem), ' ', ...link)];
+}
+
+/** A run in which nothing happens passes without showing anything. */
+export function idleView(run: RunView): readonly HTMLElement[] {
+  if (!isIdle(run)) return [];
+  const advice = 'No node sent a message or changed its state. Add a `workload`, or a `call` line in the scenario.';
+  return [h('p', { class: 'note' }, ...withCode(advice))];
+}
+
+function isIdle({ scene, states, playback, passed, explored }: RunView): boolean {
+  const hasServices = playback?.diagram.boxes.some(({ isService }) => isService);
+  return passed && !explored && !hasServices && scene?.sent.timesMs.length === 0 && states.timeMs.every((timeMs) => timeMs === 0);
 }
 
 export function notesView({ limitNote, unreproduced, comparison }: RunView): readonly HTMLElement[] {

@@ -15,7 +15,6 @@ import { type RunOutcome, runWithSample } from './run-once.ts';
 import type { ScenarioSetup, SeedOutcome } from './scenario-setup.ts';
 import { type ShrinkOptions, shrinkResult } from './shrink/shrink-result.ts';
 import { summarize, summarizeWorst } from './summary/summarize.ts';
-import type { RunSummary } from './summary/summary.ts';
 import { maxMeasuredSteps, worstSeed } from './summary/worst-seed.ts';
 import type { CoverageData } from './verdicts/coverage.ts';
 import { CoverageRecorder } from './verdicts/coverage-recorder.ts';
@@ -30,8 +29,11 @@ import { specificationsFor } from './verdicts/specifications.ts';
 import { tally } from './verdicts/tally.ts';
 import { verdictsOf } from './verdicts/verdicts.ts';
 
-/** Whether the shown run gets a trace: always, never, or only if something broke. The run is repeated to record it. */
-export type TraceMode = boolean | 'broken';
+/**
+ * Whether the shown run gets a trace: always, never, or only if something broke. The run is repeated to record it.
+ * `described` keeps it too, and shows the run that the summary describes, which may be a worse one than the first.
+ */
+export type TraceMode = boolean | 'broken' | 'described';
 
 /** Unless a trace may be wanted, a passing run is repeated for its summary only if that adds little time: if it is short, or one of many. */
 const maxRepeatedSteps = 200_000;
@@ -139,7 +141,7 @@ export function concludeScenario(runner: SeedRunner, runs: FinishedRuns): Scenar
   const limited = last < Number.POSITIVE_INFINITY || lost.length > 0 || report.undecidedExpectations.length > 0;
   const trace = !runs.cancelled && (runs.trace === 'broken' && findings.length > 0 ? true : runs.trace);
   const isBroken = stored !== null && (stored.error !== null || stored.violations.length > 0);
-  const keepsTrace = trace === 'broken' ? isBroken : trace;
+  const keepsTrace = trace === 'broken' ? isBroken : trace !== false;
   const summarizes = runs.summary === true && !runs.cancelled && (findings.length > 0 || !safetyOnly);
   const isCheap = (stored?.steps ?? 0) <= maxRepeatedSteps || tallied.seeds.count >= manySeeds;
   const observes = summarizes && (trace !== false || findings.length > 0 || isCheap);
@@ -167,7 +169,7 @@ export function concludeScenario(runner: SeedRunner, runs: FinishedRuns): Scenar
     shown,
     cause: causeOf(system, again?.result ?? null, ({ property, deployment }) => isExpected(scenario, property, deployment)),
   };
-  const result = summarizes ? { ...judged, summary: summaryOf(runner, judged, again, outcomes) } : judged;
+  const result = summarizes ? { ...judged, ...describe(runner, judged, again, outcomes, trace === 'described') } : judged;
   if (!runs.shrink || runs.cancelled || isErratic || (foreign.length > 0 && !hasPrograms)) return result;
   return shrinkResult(runner.setup, tallied, result, runs.shrink, { shouldStop: runner.shouldStop, onProgress: runs.onShrink });
 }
@@ -178,21 +180,24 @@ function differsAgain(runner: SeedRunner, { seed, digest, error }: RunResult): b
 }
 
 /** Describes the shown run or, if a scenario with calls or services passes and asks for no particular run, its worst seed. */
-function summaryOf(
+function describe(
   runner: SeedRunner,
   result: ScenarioResult,
   again: RunOutcome | null,
   outcomes: readonly SeedOutcome[],
-): RunSummary | undefined {
+  showsWorst: boolean,
+): Pick<ScenarioResult, 'shown' | 'summary'> {
   const { system, scenario } = runner.setup;
   const { shown, passed, seeds } = result;
   const observations = again?.observations;
   const measures = shown?.metrics.operations.some(({ calls }) => calls > 0) || observations?.services.length;
   if (!shown || !passed || !measures || seeds.count < 2 || scenario.expectations.some(asksForOneRun))
-    return summarize(system, scenario.expectations, result, observations);
+    return { shown, summary: summarize(system, scenario.expectations, result, observations) };
   const known = outcomes.map((outcome) => outcome.result);
   const found = worstSeed({ result: shown, observations }, known, result, (run) => repeated(runner, run, false, true));
-  return summarizeWorst(system, scenario.expectations, result, found);
+  const isOther = showsWorst && found.worst.result.seed !== shown.seed && result.cause === undefined;
+  const played = (isOther && repeated(runner, found.worst.result, true, true)?.result) || shown;
+  return { shown: played, summary: summarizeWorst(system, scenario.expectations, { ...result, shown: played }, found) };
 }
 
 /** Repeats a run to record more of it. Null if it was stopped, or if it now has a different digest than its stored outcome. */

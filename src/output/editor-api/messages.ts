@@ -16,6 +16,7 @@ export const requests = {
   changes: 'dsys/changes',
   failureScenario: 'dsys/failureScenario',
   replays: 'dsys/replays',
+  addLines: 'dsys/addLines',
   steps: 'dsys/steps',
   libraryText: 'dsys/libraryText',
   details: 'dsys/details',
@@ -81,7 +82,7 @@ export interface RunParams {
   readonly uri: string;
   readonly system?: string;
   readonly scenario?: string;
-  /** Show this seed instead of the one the server would choose (the first failing one, else the first). */
+  /** Show this seed instead of the one the server would choose (the first failing one, else the worst). */
   readonly seed?: number;
   /** Under `vary`, the value to show, as `RunView.variant` has it. The default is the first that fails, or else the first. */
   readonly variant?: string;
@@ -95,6 +96,8 @@ export interface RunParams {
   readonly keepsEvents?: boolean;
   /** The path of the program for each of `ScenarioInfo.programs`. Send only files that the user has picked, because they are executed. */
   readonly programs?: Readonly<Record<string, string>>;
+  /** Further lines of the scenario, for this run only. */
+  readonly lines?: readonly string[];
   readonly workDoneToken?: string | number;
 }
 
@@ -172,6 +175,16 @@ export interface FailureScenarioResult {
   /** The edit that saves it. Null if the file has it already. */
   readonly edit: { readonly span: SourceRange; readonly text: string } | null;
 }
+
+/** `dsys/addLines` returns the edit that adds lines at the end of a scenario. */
+export interface AddLinesParams {
+  readonly uri: string;
+  readonly system: string;
+  readonly scenario: string;
+  readonly lines: readonly string[];
+}
+
+export type AddLinesResult = NonNullable<FailureScenarioResult['edit']>;
 
 /** `dsys/steps` lists the steps that are enabled after a path of step keys. The result is null if the exploration isn't possible. */
 export interface StepsParams {

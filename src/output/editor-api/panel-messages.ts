@@ -31,14 +31,20 @@ export interface Origin {
   readonly stopsBefore?: boolean;
   /** Whether the run's scenario was written for a click in the system view, and isn't in the file. */
   readonly isUnsaved?: boolean;
+  /** The lines that clicks have added to the scenario, which aren't in the file. */
+  readonly lines?: readonly string[] | undefined;
   /** Whether the subject is the system view. */
   readonly isSystemView?: boolean;
 }
+
+/** Why the shown run may not be what the file would give now. */
+export type Staleness = 'edited' | 'running';
 
 export type ToPanel = { readonly version: typeof protocolVersion } & (
   | { readonly type: 'show'; readonly subject: PanelSubject; readonly origin: Origin }
   /** The debugger has stopped at this point of the shown run. `message` is a row of the message table, or -1. */
   | { readonly type: 'follow'; readonly timeMs: number; readonly node: number; readonly message: number }
+  | { readonly type: 'stale'; readonly staleness: Staleness | null }
 );
 
 /** What the user asks for in the system view, or in a run that was started there. */
@@ -49,7 +55,8 @@ export type SystemRequest =
   | { readonly type: 'simulate'; readonly system: string; readonly failure: ConcreteFailure; readonly row: string | null }
   /** Runs the latest replay again with one more fault. */
   | { readonly type: 'addFault'; readonly fault: ReplayFault }
-  | { readonly type: 'saveScenario' };
+  /** Saves the scenario that dsys has written, and the lines of `origin`. */
+  | { readonly type: 'saveScenario'; readonly origin: Origin };
 
 /** A message without its version, which {@link fromPanel} adds. */
 export type FromPanelBody =
@@ -63,6 +70,8 @@ export type FromPanelBody =
   /** Reports the cursor's position, so that hovers in the editor can show the values at that time. */
   | { readonly type: 'cursor'; readonly timeMs: number; readonly node: number }
   | { readonly type: 'rerun'; readonly origin: Origin }
+  /** Starts the debugger at a node's latest step up to this time. */
+  | { readonly type: 'debug'; readonly origin: Origin; readonly timeMs: number; readonly node: number }
   /** Requests the state that the steps of `origin.path` lead to. */
   | { readonly type: 'walk'; readonly origin: Origin }
   /** Explores from the state that the steps of `origin.path` lead to. */

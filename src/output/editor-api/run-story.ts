@@ -26,7 +26,9 @@ import {
   nodesStatus,
   trackOf,
 } from '../diagram/story-words.ts';
+import { describeBands, groupBands } from './band-words.ts';
 import { RunReadings } from './run-readings.ts';
+import { topologyView } from './topology-view.ts';
 import type { BandKind, BandView, PlaybackView, SourcePlace } from './view-model.ts';
 
 /** A run with more changes than this, times its boxes, has no diagram, because its data would be larger than its messages. */
@@ -186,9 +188,9 @@ class RunStory {
 
   private faultSteps(): Step[] {
     const { bands, graph, shown } = this;
-    const together = [...groupBy(bands, ({ kind, fromMs, toMs, domain }) => `${kind} ${fromMs} ${toMs} ${domain}`).values()];
-    return together.flatMap((same): Step[] => {
-      const { kind, fromMs, toMs, label, domain } = same[0] as BandView;
+    const topology = topologyView(this.system);
+    return groupBands(bands).flatMap((same): Step[] => {
+      const { kind, fromMs, toMs, domain } = same[0] as BandView;
       const failed = graph.domains.find(({ name }) => name === domain);
       const nodes = [...new Set(same.flatMap((band) => band.nodes))];
       const own = nodes.length > 3 ? [counted(nodes.length, 'node')] : nodes.map((node) => `\`${graph.nodes[node]?.name}\``);
@@ -197,8 +199,8 @@ class RunStory {
       if (failed?.fault?.kind === 'corruption')
         return [{ time: toNs(fromMs), tone: 'stops', text: `the data of \`${failed.fault.name}\` is corrupted` }];
       const words = kind === 'outage' || same.every((band) => band.nodes.length === 1) ? onsetWords[kind] : undefined;
-      const onset: Step = { time: toNs(fromMs), tone: 'stops', text: words ? said(...words) : `a fault begins: ${label}` };
-      const repair: Step = { time: toNs(toMs), tone: 'ok', text: words ? said('recovers', 'recover') : `the fault ends: ${label}` };
+      const onset: Step = { time: toNs(fromMs), tone: 'stops', text: words ? said(...words) : describeBands(same, topology) };
+      const repair: Step = { time: toNs(toMs), tone: 'ok', text: words ? said('recovers', 'recover') : endOf(kind) };
       return repair.time < shown.end ? [onset, repair] : [onset];
     });
   }
@@ -261,10 +263,9 @@ class RunStory {
       const isUnfinished = this.strips.some((each) => each.name === name && (each.outages[0]?.to ?? 0) >= shown.end);
       const ending = figureEnding({ kind, name, value: measured, limit: limit.value, noun }, !held);
       if (kind !== 'downtime' || !isUnfinished || held) return ending;
-      const excess = measured > limit.value ? ` by at least ${hoursText(measured - limit.value)}` : '';
       return {
         ...ending,
-        text: `${name} is still down after ${hoursText(measured)}, and misses its ${noun} of ${hoursText(limit.value)}${excess}`,
+        text: `${name} is still down after ${hoursText(measured)}, and misses its ${noun} of ${hoursText(limit.value)}`,
       };
     });
   }
@@ -287,6 +288,10 @@ const onsetWords: Readonly<Partial<Record<BandKind, readonly [one: string, sever
   slow: ['slows down', 'slow down'],
   omission: ['loses messages', 'lose messages'],
 };
+
+function endOf(kind: BandKind): string {
+  return kind === 'partition' ? 'the links are back' : 'the fault ends';
+}
 
 function toNs(ms: number): number {
   return Math.round(ms * 1e6);

@@ -11,6 +11,7 @@ import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts'
 import { notCheckedIn } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { System } from '../../language/model/system.ts';
 import { handlersOf } from './handlers.ts';
+import { buildScene } from './run-scene.ts';
 import { playbackOf } from './run-story.ts';
 import { noSteps, stepTableOf } from './step-table.ts';
 import { Texts } from './texts.ts';
@@ -71,6 +72,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     messages,
     bands,
     playback: playbackOf(system, result, bands, placeOf),
+    scene: trace.nodes.length > 0 ? buildScene(system, trace, durationMs || 1) : undefined,
     events: events.table,
     states: states.table,
     steps: trace.length === 0 ? noSteps : stepTableOf(trace, rowOf, maxRows),

@@ -35,6 +35,7 @@ export function topologyView(system: System): TopologyView {
     ...(system.zones.some(isDomain) && { domains: system.zones.filter(isDomain).map(({ name, nodes }) => ({ name, nodes })) }),
     links,
     complete: network.complete,
+    ...(!network.complete && network.from.length > maxLinks && { omitsLinks: true }),
   };
 }
 
@@ -59,7 +60,7 @@ export function topologyOfRun(system: System, trace: Trace): TopologyView {
 }
 
 /** Attributes of a link in words: `5 ms, loss 1 %`. */
-function linkLabel({ latency, loss, burst, duplicate, reorder }: LinkAttributes): string {
+export function linkLabel({ latency, loss, burst, duplicate, reorder }: LinkAttributes): string {
   const parts = [latencyText(latency)];
   if (loss > 0) parts.push(`loss ${percent(loss)}${burst === null ? '' : ` in bursts of ${burst}`}`);
   if (duplicate > 0) parts.push(`duplicates ${percent(duplicate)}`);

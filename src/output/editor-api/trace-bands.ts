@@ -1,15 +1,11 @@
 // Extracts the lasting faults of a trace as bands, each with a start and an end time.
 
+import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { type BandKind, type FaultActionName, faultActionWords, isFaultAction } from '../../language/model/builtins/fault-actions.ts';
 import type { BandView, TopologyView } from './view-model.ts';
 
-interface OpenBand {
-  readonly kind: BandKind;
-  readonly label: string;
-  readonly fromMs: number;
-  readonly nodes: readonly number[];
-  readonly domain?: string;
+interface OpenBand extends Omit<BandView, 'toMs'> {
   /** An id that the fault's start and end events share, or -1. */
   readonly link: number;
   /** Whether a global heal ends the fault. It is undefined for faults that don't affect links. */
@@ -35,6 +31,7 @@ export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number
   const bands: BandView[] = [];
   let begun: OpenBand[] = [];
   const everyNode = topology.nodes.map((_, node) => node);
+  const reaches = new Map(trace.annex?.faults.map((reach) => [reach.id, reach]));
   const end = (toMs: number, ends: (fault: OpenBand) => boolean): void => {
     for (const { link: _, heals: __, ...fault } of begun.filter(ends)) bands.push({ ...fault, toMs });
     begun = begun.filter((fault) => !ends(fault));
@@ -64,14 +61,15 @@ export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number
         end(fromMs, (fault) => fault.kind === 'outage' && fault.link === link);
         break;
       case EventKind.partition:
-        begun.push({ kind: 'partition', label: `partition ${detail}`.trim(), fromMs, nodes: everyNode, link, heals: true });
+        begun.push({ kind: 'partition', label: `partition ${detail}`.trim(), fromMs, nodes: everyNode, link, heals: true, reach: reaches.get(link) });
         break;
       case EventKind.heal:
         // A heal without an id ends every partition.
         end(fromMs, (fault) => (link < 0 ? fault.heals === true : fault.kind === 'partition' && fault.link === link));
         break;
       case EventKind.links: {
-        const band = { kind: bandOf(name), label: `${name} ${detail}`, fromMs, nodes: namedIn(trace, detail), link };
+        const reach = reaches.get(link);
+        const band = { kind: bandOf(name), label: `${name} ${detail}`, fromMs, nodes: nodesReached(reach), link, reach, action: name };
         begun.push({ ...band, heals: name === 'disconnect' });
         break;
       }
@@ -91,10 +89,9 @@ export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number
   return bands.sort((a, b) => a.fromMs - b.fromMs);
 }
 
-/** The nodes that a text names. */
-function namedIn(trace: Trace, text: string): readonly number[] {
-  const names = new Set(text.split(/[{},\s]+/));
-  return trace.nodes.flatMap((name, node) => (names.has(name) ? [node] : []));
+function nodesReached(reach: FaultReach | undefined): readonly number[] {
+  if (reach?.kind === 'links') return [...new Set([...reach.from, ...reach.to])].sort((a, b) => a - b);
+  return reach?.kind === 'nodes' ? reach.nodes : [];
 }
 
 /** The nodes of a zone, including those of nested zones. */

@@ -4,10 +4,12 @@
 import type { FaultKind } from '../../base/replay.ts';
 import type { SentencePart } from '../../execution/simulator/cause/cause.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
+import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
 import type { BandKind } from '../../language/model/builtins/fault-actions.ts';
 import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts';
 import type { Diagram } from '../diagram/diagram.ts';
 import type { Story } from '../diagram/story.ts';
+import type { Scene } from './scene.ts';
 
 /** Increment this when a change would make an older panel misread newer data. */
 export const viewVersion = 1;
@@ -50,6 +52,8 @@ export interface TopologyView {
   readonly links: readonly LinkView[];
   /** Whether `links` was left empty because every two nodes are linked. */
   readonly complete: boolean;
+  /** Set if there are more links than `links` has. */
+  readonly omitsLinks?: true;
   /** The faults that the first deployment survives and the first that breaks it. Omitted if unknown, and in the view of a run. */
   readonly survives?: readonly { readonly label: string; readonly value: string }[];
 }
@@ -103,6 +107,10 @@ export interface BandView {
   readonly nodes: readonly number[];
   /** The zone or domain of an outage. */
   readonly domain?: string;
+  /** The action of a fault of links. */
+  readonly action?: string;
+  /** The sides of a partition, or the links of a fault. */
+  readonly reach?: FaultReach | undefined;
 }
 
 /** The diagram of a run, and what happens on it. Its times are in ns. */
@@ -272,6 +280,8 @@ export interface RunView {
   /** Under `vary`, the results for all values. The rest of the view is about `variant` alone. */
   readonly sweep?: RunSummary | undefined;
   readonly playback?: PlaybackView | undefined;
+  /** Missing if the run has no trace. */
+  readonly scene?: Scene | undefined;
   readonly further?: FurtherFaults | undefined;
   readonly handlers: readonly HandlerView[];
   readonly messageTypes: readonly string[];

@@ -189,7 +189,7 @@ class SimulationWorker {
       const checkpoints = request.saved
         ? new CheckpointFile(request.saved, !isHelper, (reason) => this.tell({ kind: 'unsaved', reason }))
         : null;
-      const asked = { ...request, trace: request.trace === true, coordinator, checkpoints };
+      const asked = { ...request, trace: request.trace === true || request.trace === 'described', coordinator, checkpoints };
       const report = runExplorations(asked, shouldStop, this.system(campaign, request.constants));
       this.tell(isHelper ? { kind: 'helped' } : { kind: 'explored', report });
     } catch (error) {

@@ -15,6 +15,9 @@ export class Clock {
   private moments: readonly number[] = [0];
   private timer: number | undefined;
 
+  /** Called when the slider has moved. */
+  onMove: () => void = () => undefined;
+
   /** @param changed gets the latest moment that has been reached. */
   constructor(private readonly changed: (moment: number) => void) {}
 
@@ -67,5 +70,6 @@ export class Clock {
     this.label.textContent = clockText(this.time);
     this.slider.setAttribute('aria-valuetext', clockText(this.time));
     this.changed(this.moments[Math.floor(this.slider.valueAsNumber / notches)] ?? 0);
+    this.onMove();
   }
 }

@@ -5,7 +5,15 @@ import type { FurtherFaults, PlaybackView, SourcePlace } from '../../../output/e
 import { button, h } from '../shared/dom.ts';
 import { Player } from './player.ts';
 
-interface Actions {
+export interface RunPlayer {
+  readonly element: HTMLElement;
+  timeMs(): number;
+  /** Follows another view to a time. */
+  seek(timeMs: number): void;
+}
+
+export interface RunPlayerActions {
+  readonly moved: (timeMs: number) => void;
   readonly reveal: (place: SourcePlace) => void;
   readonly goTo: (timeMs: number) => void;
   readonly showState: (node: number, timeMs: number) => void;
@@ -16,8 +24,8 @@ interface Actions {
 export function runPlayer(
   { diagram, story, subject, places }: PlaybackView,
   further: FurtherFaults | undefined,
-  { reveal, goTo, showState, addFault }: Actions,
-): HTMLElement {
+  { reveal, goTo, showState, addFault, moved }: RunPlayerActions,
+): RunPlayer {
   const components = new Map(diagram.boxes.map(({ id, component }) => [id, component]));
   const actionOf = ({ box, kind, indices: [node = 0] }: ClickTarget): (() => void) | null => {
     if (box === undefined) return kind === 'nodes' ? () => showState(node, player.clock.time / 1e6) : null;
@@ -30,11 +38,20 @@ export function runPlayer(
   const footer = further?.offers.length ? [faultChooser(further, () => player.clock.time, addFault)] : [];
   const player: Player = new Player({ whole: diagram, focus, onFocus, actionOf, isEditable: false, links, footer });
   onFocus(focus);
-  return player.element;
+  const { clock, element } = player;
+  const timeMs = (): number => clock.time / 1e6;
+  const tell = (): void => moved(timeMs());
+  clock.onMove = tell;
+  const seek = (time: number): void => {
+    clock.onMove = () => undefined;
+    clock.goTo(Math.round(time * 1e6));
+    clock.onMove = tell;
+  };
+  return { element, timeMs, seek };
 }
 
 /** The fault comes just after the slider's time, so that what the diagram shows still happens, but never before the first fault. */
-function faultChooser({ start, offers }: FurtherFaults, timeNow: () => number, addFault: Actions['addFault']): HTMLElement {
+function faultChooser({ start, offers }: FurtherFaults, timeNow: () => number, addFault: RunPlayerActions['addFault']): HTMLElement {
   const chooser = h('select', {}, ...offers.map(({ label }) => h('option', {}, label)));
   const onclick = (): void => {
     const offer = offers[chooser.selectedIndex];

@@ -1,5 +1,5 @@
 import type { RunView, SourcePlace } from '../../../output/editor-api/view-model.ts';
-import { button, h } from '../shared/dom.ts';
+import { h } from '../shared/dom.ts';
 import { summaryView } from './summary-view.ts';
 
 interface Actions {
@@ -9,25 +9,20 @@ interface Actions {
 
 /** The panel's summaries of a sweep and of the shown run. A violation has a view of its own, which replaces the latter. */
 export function runSummaries(
-  { sweep, summary, summaryPlaces, cause, variant, seed }: RunView,
+  { sweep: all, summary, summaryPlaces, cause, variant, seed }: RunView,
   actions: Actions,
-  lead: readonly HTMLElement[],
-): HTMLElement[] {
-  const views: HTMLElement[] = [];
-  if (sweep) views.push(summaryView(sweep, { current: variant, open: (row) => actions.rerun(row.seed ?? seed, row.variant) }));
-  if (cause) return views;
-  if (!summary) return [...views, ...lead];
+): Readonly<Record<'sweep' | 'sentence' | 'details', readonly HTMLElement[]>> {
+  const sweep = all ? [summaryView(all, { current: variant, open: (row) => actions.rerun(row.seed ?? seed, row.variant) })] : [];
+  if (cause || !summary) return { sweep, sentence: [], details: [] };
   const reveal = (link: number): void => {
     const place = summaryPlaces?.[link];
     if (place) actions.reveal(place);
   };
-  // The diagram and the metrics tell what a report needs a timeline for.
+  // The stage and the metrics tell what a report needs a timeline for.
   const told = summary.picture?.kind === 'timeline' ? { ...summary, picture: null } : summary;
-  const worst = summary.seed;
-  const onclick = (): void => actions.rerun(worst, variant ?? undefined);
-  const other =
-    worst === undefined
-      ? []
-      : [h('p', {}, `This was seed ${worst}, and seed ${seed} is shown below. `, button({ class: 'link', onclick }, `Play seed ${worst}`))];
-  return [...views, summaryView(told, { heading: sweep ? 'h2' : 'h1', lead: [...other, ...lead], reveal })];
+  const view = summaryView(told, { heading: all ? 'h2' : 'h1', reveal });
+  // The calls that contradict each other are the picture of their run.
+  if (told.picture) return { sweep, sentence: [view], details: [] };
+  const details = h('div', { class: 'run-summary' }, ...[...view.children].slice(1));
+  return { sweep, sentence: [view], details: [details] };
 }

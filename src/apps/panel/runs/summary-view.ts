@@ -11,8 +11,6 @@ import { timelineFigure } from './timeline-figure.ts';
 export interface SummaryOptions {
   /** The element for the sentence. The default is `h1`. */
   readonly heading?: 'h1' | 'h2' | 'h3';
-  /** What to show directly below the sentence. */
-  readonly lead?: readonly HTMLElement[];
   /** Shows the source of the link with this index. Without it, links are plain text. */
   readonly reveal?: (link: number, span: Span) => void;
   /** Opens the run for a value of a sweep. */
@@ -36,7 +34,6 @@ export function summaryView(summary: RunSummary, options: SummaryOptions = {}): 
       ' ',
       ...withCode(sentence),
     ),
-    ...(options.lead ?? []),
     ...(detail || muted ? [h('p', {}, ...linked(summary, options), ' ', h('span', { class: 'run-muted' }, ...withCode(muted)))] : []),
     ...(picture?.kind === 'timeline' ? [timelineFigure(picture)] : []),
     ...(picture?.kind === 'history' ? [historyFigure(picture)] : []),

@@ -12,6 +12,8 @@ export interface Choices {
   /** Row of the message table, or -1. */
   readonly selectedMessage: number;
   readonly logOfNodeOnly: boolean;
+  /** The title of the picture that the user has switched to. */
+  readonly picture?: string;
   /** Titles of the sections that are open. */
   readonly open: readonly string[];
 }

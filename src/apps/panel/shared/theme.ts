@@ -53,9 +53,10 @@ export function seriesStyle(theme: Theme, index: number): { readonly colour: str
   };
 }
 
-/** Calls back when the editor's theme changes: VS Code then rewrites the body's class and the root's variables. */
-export function onThemeChange(listener: () => void): void {
+/** Calls back when the editor's theme changes: VS Code then rewrites the body's class and the root's variables. Returns what stops that. */
+export function onThemeChange(listener: () => void): () => void {
   const observer = new MutationObserver(listener);
   observer.observe(document.body, { attributes: true, attributeFilter: ['class', 'data-vscode-theme-id'] });
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['style'] });
+  return () => observer.disconnect();
 }

@@ -1,0 +1,50 @@
+// What a cut does: how many messages it has lost so far, and the votes on each side of it.
+
+import type { VNode } from 'preact';
+import { formatCount } from '../../../base/units.ts';
+import { nameNodes } from '../../../output/editor-api/band-words.ts';
+import type { Votes } from '../../../output/editor-api/scene.ts';
+import { Icon, icons } from './icons.tsx';
+import type { PictureProps } from './picture.ts';
+import { countUpTo } from './sorted.ts';
+
+/** More votes are only counted, not drawn. */
+const maxPips = 9;
+
+export function CutStatus({ film, moment: { faults }, timeMs }: Pick<PictureProps, 'film' | 'moment' | 'timeMs'>): VNode | null {
+  const { lost, quorum, knownMs } = film.run.scene;
+  if (timeMs > knownMs) return <span>The trace was cut short, so nothing is known about this time.</span>;
+  if (faults.cutSinceMs === null) return null;
+  const count = lost.weight * (countUpTo(lost.timesMs, timeMs) - countUpTo(lost.timesMs, faults.cutSinceMs - 1e-7));
+  const [first, ...others] = quorum && faults.sides.length === 2 ? orderSides(film.run.bands, faults.sides) : [];
+  const votesOf = (side: readonly number[]): VNode => {
+    const voters = side.filter((node) => quorum?.voters.includes(node) && faults.conditionOf(node) !== 'crash');
+    return drawVotes(voters.length, quorum as Votes, nameNodes(side, film.topology).replaceAll('`', ''));
+  };
+  return (
+    <>
+      {first && votesOf(first)}
+      <span class="lost-count">
+        <Icon path={icons.cross} look="bad small" />
+        {`${lost.weight > 1 ? 'about ' : ''}${formatCount(count)} lost`}
+      </span>
+      {others.map(votesOf)}
+    </>
+  );
+}
+
+/** A ring has the first side of the run's first partition on the left. */
+function orderSides([band]: PictureProps['film']['run']['bands'], sides: readonly (readonly number[])[]): (readonly number[])[] {
+  const left = band?.reach?.kind === 'sides' ? (band.reach.sides[0]?.[0] ?? 0) : 0;
+  return sides.toSorted((a, b) => Number(b.includes(left)) - Number(a.includes(left)));
+}
+
+function drawVotes(count: number, { needed }: Votes, side: string): VNode {
+  const pips = needed <= maxPips ? Array.from({ length: needed }, (_, at) => <i class={at < count ? 'has' : 'lacks'} />) : [];
+  return (
+    <span class="votes" title={side}>
+      {pips}
+      {count < needed ? `${count} of ${needed} votes` : `${count} votes, enough`}
+    </span>
+  );
+}

@@ -1,0 +1,33 @@
+// The faults that a click can add to a run, as lines of its scenario.
+
+import type { TopologyView } from '../../../output/editor-api/view-model.ts';
+import type { Faults } from './faults.ts';
+import type { Target } from './picture.ts';
+
+export interface Offer {
+  readonly title: string;
+  readonly line: string;
+}
+
+/** The fault comes just after this time, so that what the picture shows still happens. */
+export function offerFaults(target: Target, timeMs: number, { nodes, zones }: TopologyView, faults: Faults): Offer[] {
+  const at = `at ${(Math.floor(timeMs) + 1) / 1000}s`;
+  const offer = (title: string, action: string): Offer => ({ title, line: `${at} ${action}` });
+  if (target.kind === 'zone') {
+    const zone = zones[target.zone]?.name;
+    return [offer('Fail this zone', `outage(${zone})`), offer('Cut it off', `isolate(${zone})`)];
+  }
+  if (target.kind === 'link') {
+    const ends = `${nodes[target.from]?.name}, ${nodes[target.to]?.name}`;
+    if (faults.stateOfLink(target.from, target.to) === 'cut') return [offer('Heal all cuts', 'heal()')];
+    return [offer('Cut this link', `disconnect(${ends})`), offer('Slow it down', `slow(${ends}, factor: 10)`)];
+  }
+  const node = nodes[target.node]?.name;
+  if (faults.conditionOf(target.node) === 'crash') return [offer('Restart it', `recover(${node})`)];
+  return [
+    offer('Crash it', `crash(${node})`),
+    offer('Cut it off', `isolate(${node})`),
+    offer('Slow it down', `slow(${node}, factor: 10)`),
+    offer('Make it Byzantine', `byzantine(${node}, equivocate)`),
+  ];
+}

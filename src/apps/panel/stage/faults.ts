@@ -1,0 +1,68 @@
+// What the faults that are active at some time do to nodes and links.
+
+import type { BandKind, BandView, RunView } from '../../../output/editor-api/view-model.ts';
+
+export type Condition = Exclude<BandKind, 'outage' | 'partition'>;
+
+/** The least severe first. */
+const conditions: readonly Condition[] = ['clock', 'slow', 'omission', 'byzantine', 'pause', 'crash'];
+
+export function bandsAt({ bands, durationMs }: Pick<RunView, 'bands' | 'durationMs'>, timeMs: number): BandView[] {
+  return bands.filter(({ fromMs, toMs }) => fromMs <= timeMs && (timeMs < toMs || toMs >= durationMs));
+}
+
+export class Faults {
+  /** The groups of nodes that partitions leave, or none. */
+  readonly sides: readonly (readonly number[])[];
+  /** When the earliest active cut began, or null. */
+  readonly cutSinceMs: number | null;
+  private readonly worst = new Map<number, Condition>();
+  private readonly sideOfNode: readonly number[];
+  private readonly ofLinks: readonly { readonly band: BandView; readonly from: ReadonlySet<number>; readonly to: ReadonlySet<number> }[];
+
+  constructor(
+    readonly bands: readonly BandView[],
+    nodes: number,
+  ) {
+    for (const condition of conditions) {
+      const own = bands.filter(({ kind, reach }) => (kind === 'outage' ? 'crash' : kind) === condition && reach?.kind !== 'links');
+      for (const node of own.flatMap((band) => band.nodes)) this.worst.set(node, condition);
+    }
+    this.sideOfNode = numberSides(bands, nodes);
+    const sides: number[][] = [];
+    for (const [node, side] of this.sideOfNode.entries()) (sides[side] ??= []).push(node);
+    this.sides = sides.length > 1 ? sides : [];
+    this.ofLinks = bands.flatMap((band) => {
+      const { reach } = band;
+      if (reach?.kind !== 'links') return [];
+      const forth = { band, from: new Set(reach.from), to: new Set(reach.to) };
+      return reach.isOneWay ? [forth] : [forth, { band, from: forth.to, to: forth.from }];
+    });
+    this.cutSinceMs = bands.find(({ kind }) => kind === 'partition')?.fromMs ?? null;
+  }
+
+  conditionOf(node: number): Condition | undefined {
+    return this.worst.get(node);
+  }
+
+  /** The worst that happens to the link between two nodes, in either direction. */
+  stateOfLink(a: number, b: number): 'cut' | 'impaired' | undefined {
+    if (this.sideOfNode[a] !== this.sideOfNode[b]) return 'cut';
+    const own = this.ofLinks.filter(({ from, to }) => (from.has(a) && to.has(b)) || (from.has(b) && to.has(a)));
+    if (own.length === 0) return undefined;
+    return own.some(({ band }) => band.kind === 'partition') ? 'cut' : 'impaired';
+  }
+}
+
+/** Two nodes are on one side if no partition separates them. */
+function numberSides(bands: readonly BandView[], nodes: number): number[] {
+  const keys = new Array<string>(nodes).fill('');
+  for (const { reach } of bands) {
+    if (reach?.kind !== 'sides') continue;
+    for (const [side, members] of reach.sides.entries()) {
+      for (const node of members) keys[node] += `${reach.id}:${side} `;
+    }
+  }
+  const numbers = new Map([...new Set(keys)].map((key, number) => [key, number]));
+  return keys.map((key) => numbers.get(key) as number);
+}

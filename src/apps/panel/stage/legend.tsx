@@ -1,0 +1,51 @@
+// Names the signs that a picture shows at this moment.
+
+import type { VNode } from 'preact';
+import { formatCount } from '../../../base/units.ts';
+import { lossType } from '../../../output/editor-api/scene.ts';
+import { bandWords } from '../shared/fault-words.ts';
+import type { Condition } from './faults.ts';
+import { type Flight, maxDrawn } from './flights.ts';
+import { icons, Key, lookOfKind } from './icons.tsx';
+import { conditionIcons } from './network/nodes.tsx';
+import type { PictureProps } from './picture.ts';
+
+const maxKinds = 6;
+
+interface LegendProps extends PictureProps {
+  /** The messages that the picture could draw. */
+  readonly flying: readonly Flight[];
+  /** What most links are like. */
+  readonly usualLabel?: string;
+}
+
+export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps): VNode {
+  const { faults, shown } = moment;
+  const nodes = [...film.topology.nodes.keys()];
+  const conditions = new Set(nodes.flatMap((node) => faults.conditionOf(node) ?? []));
+  const drawn = new Set(flying.slice(0, maxDrawn).map(({ type }) => type));
+  const kinds = film.flights.types.flatMap((type, kind) => (drawn.has(type) ? { name: film.run.messageTypes[type] ?? '', ...lookOfKind(kind) } : []));
+  const share = film.flights.keptShareAt(timeMs) * Math.min(1, maxDrawn / flying.length);
+  return (
+    <div class="stage-legend">
+      {nodes.some((node) => shown.leads(node) && faults.conditionOf(node) !== 'crash') && <Key path={icons.crown} look="fill crown" text="leader" />}
+      {[...conditions].map(keyOfCondition)}
+      {film.wave && [
+        <Key path={icons.dot} look="fill fresh" text="just heard" />,
+        <Key path={icons.dot} look="fill hue-0 small" text="heard" />,
+        <Key path={icons.dot} look="fill tiny" text="not yet" />,
+      ]}
+      {kinds.slice(0, maxKinds).map(({ name, shape, hue }) => (
+        <Key key={name} path={shape} look={`fill ${hue}`} text={name} />
+      ))}
+      {drawn.has(lossType) && <Key path={icons.cross} look="bad small" text="lost" />}
+      {usualLabel && <Key path={icons.line} look="plain" text={usualLabel} />}
+      {share < 1 && flying.length > 0 && <span>{share > 0.6 ? 'most messages' : `1 in ${formatCount(Math.round(1 / share))} messages`}</span>}
+    </div>
+  );
+}
+
+function keyOfCondition(condition: Condition): VNode {
+  if (condition === 'byzantine') return <Key path={icons.mask} look="fill byzantine small" text={bandWords[condition]} />;
+  return <Key path={conditionIcons[condition]} look={condition === 'crash' ? 'bad' : 'warn'} text={bandWords[condition]} />;
+}

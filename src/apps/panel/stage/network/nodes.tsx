@@ -1,0 +1,135 @@
+// The nodes of a network, with their state and captions.
+
+import type { VNode } from 'preact';
+import { statusText } from '../../shared/fault-words.ts';
+import { anchorX } from '../captions.ts';
+import type { Condition } from '../faults.ts';
+import { type Point, translate } from '../geometry.ts';
+import { icons, lookOfCamp } from '../icons.tsx';
+import { classes } from '../page.ts';
+import { asButton, type PictureProps } from '../picture.ts';
+import type { Label } from '../shown.ts';
+import { hearingOf } from '../wave.ts';
+import { lineHeight, type NetworkLayout, type NodeCaption } from './layout.ts';
+
+/** With more nodes, the Tab key would be trapped. The list in the state view reaches them all. */
+const maxTabStops = 30;
+
+export const conditionIcons: Readonly<Record<Exclude<Condition, 'byzantine'>, string>> = {
+  crash: icons.cross,
+  pause: icons.pause,
+  omission: icons.warning,
+  slow: icons.warning,
+  clock: icons.warning,
+};
+
+interface NodeState {
+  readonly condition: Condition | undefined;
+  readonly leads: boolean;
+  readonly camp: number;
+  readonly labels: readonly Label[];
+}
+
+export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout): VNode[] {
+  const { faults, shown, fork } = moment;
+  const { nodes } = film.topology;
+  const camps = new Map(fork?.camps.flatMap((camp, at) => camp.nodes.map((node) => [node, at] as const)));
+  return nodes.map(({ name }, node) => {
+    const condition = faults.conditionOf(node);
+    const isSilent = condition === 'crash' || condition === 'byzantine';
+    const state = { condition, leads: condition !== 'crash' && shown.leads(node), camp: camps.get(node) ?? -1, labels: isSilent ? [] : shown.labelsOf(node) };
+    const hearing = film.wave ? hearingOf(film.wave, node, timeMs) : undefined;
+    const look = classes('stage-node', condition, hearing, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
+    const caption = layout.nodeCaptions[node];
+    return (
+      <g key={name} class={classes(look, node === selected && 'selected')}>
+        <g
+          transform={translate(layout.points[node] as Point)}
+          {...asButton(describe(name, state), { kind: 'node', node }, choose)}
+          tabindex={nodes.length <= maxTabStops || node === Math.max(0, selected) ? 0 : -1}
+        >
+          {drawBody(layout.hasNamesInside ? name : '', state, layout.radius)}
+          {!layout.hasNamesInside && <title>{describe(name, state)}</title>}
+        </g>
+        {caption && drawCaption(caption, state.labels)}
+      </g>
+    );
+  });
+}
+
+function describe(name: string, { condition, leads, camp, labels }: NodeState): string {
+  const parts = [
+    statusText(condition ?? 'up'),
+    leads && 'leader',
+    camp >= 0 && `decided ${lookOfCamp(camp).letter}`,
+    ...labels.map((label) => `${label.name} ${label.text}`),
+  ];
+  return `${name}: ${parts.filter(Boolean).join(', ')}`;
+}
+
+function drawBody(name: string, state: NodeState, radius: number): VNode {
+  const lies = state.condition === 'byzantine';
+  const corners = [0, 1, 2, 3, 4, 5].map((at) => `${1.12 * radius * Math.sin((at * Math.PI) / 3)} ${1.12 * radius * Math.cos((at * Math.PI) / 3)}`);
+  return (
+    <>
+      <circle class="halo" r={radius + Math.min(6, radius / 2 + 1)} />
+      {lies ? <path class="body" d={`M${corners.join('L')}Z`} /> : <circle class="body" r={radius} />}
+      {lies && radius >= 9 && <path class="mask" d={icons.mask} transform={name ? 'translate(0 -13)' : `scale(${radius / 16})`} />}
+      {name && (
+        <text class="name" y={lies ? 4 : 0}>
+          {name}
+        </text>
+      )}
+      {drawBadges(state, radius)}
+    </>
+  );
+}
+
+function drawBadges({ condition, leads, camp }: NodeState, radius: number): VNode {
+  const isSmall = radius < 14;
+  const size = Math.max(0.55, Math.min(1, radius / 22));
+  const corner = (x: number, y: number): string => `${translate({ x: x * (radius + 4), y: y * (radius + 4) })} scale(${size})`;
+  const { shape, letter } = lookOfCamp(Math.max(0, camp));
+  return (
+    <>
+      {condition && condition !== 'byzantine' && (
+        <g class="sign condition" transform={isSmall ? `scale(${Math.max(0.4, radius / 11)})` : corner(-0.72, -0.72)}>
+          <circle r="11" />
+          <path d={conditionIcons[condition]} />
+        </g>
+      )}
+      {leads && (
+        <g class="sign crown" transform={corner(0.72, -0.72)}>
+          <circle r="11" />
+          <path d={icons.crown} transform="scale(.8)" />
+        </g>
+      )}
+      {camp >= 0 && radius >= 20 && (
+        <g class="sign camp" transform={translate({ x: 0.62 * radius, y: 0.75 * radius })}>
+          <path d={shape} transform="scale(2)" />
+          <text>{letter}</text>
+        </g>
+      )}
+      {camp >= 0 && radius < 20 && <path class="camp-shape" d={shape} transform={`scale(${radius / 8})`} />}
+    </>
+  );
+}
+
+function drawCaption(caption: NodeCaption, labels: readonly Label[]): VNode {
+  const x = anchorX(caption);
+  const lineAt = (line: number): number => caption.y + (line + 0.5) * lineHeight;
+  return (
+    <g class="caption" text-anchor={caption.anchor}>
+      {caption.title && (
+        <text class="title" x={x} y={lineAt(0)}>
+          {caption.title}
+        </text>
+      )}
+      {labels.slice(0, caption.labels).map(({ name, text }, at) => (
+        <text key={name} x={x} y={lineAt(at + (caption.title ? 1 : 0))}>
+          {name} <tspan>{text}</tspan>
+        </text>
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,67 @@
+// Chooses the shape in which a network is drawn. It depends only on the topology and the run's first fault, so nothing moves in a run.
+
+import type { BandView, TopologyView } from '../../../../output/editor-api/view-model.ts';
+import { boundsOf, type Point, rotate } from '../geometry.ts';
+import { layOutByStress } from './stress.ts';
+
+/** With more nodes, those of a ring would touch. */
+const maxRingNodes = 160;
+
+export interface Shape {
+  /** By node, in any unit. */
+  readonly points: readonly Point[];
+  /** If the nodes are on a circle around the origin: their order on it. */
+  readonly ring: readonly number[] | null;
+}
+
+export function chooseShape(topology: TopologyView, firstFault: BandView | undefined): Shape {
+  const { nodes, complete } = topology;
+  if (complete) return onRing(orderByZone(topology), (node) => nodes[node]?.zone ?? -1, firstFault);
+  const neighbors = nodes.map(() => new Set<number>());
+  for (const { from, to } of topology.links) {
+    neighbors[from]?.add(to);
+    neighbors[to]?.add(from);
+  }
+  if (suitsRing(neighbors)) return onRing([...nodes.keys()], () => -1, firstFault);
+  return { points: straighten(layOutByStress(neighbors.map((each) => [...each]))), ring: null };
+}
+
+function orderByZone({ nodes }: TopologyView): number[] {
+  return [...nodes.keys()].sort((a, b) => (nodes[a]?.zone ?? 0) - (nodes[b]?.zone ?? 0));
+}
+
+/** Rings with or without chords, small worlds, and graphs so dense that they have no other shape. */
+function suitsRing(neighbors: readonly ReadonlySet<number>[]): boolean {
+  const count = neighbors.length;
+  const shareLinked = (step: number): number => neighbors.filter((own, node) => own.has((node + step) % count)).length / count;
+  const density = neighbors.reduce((sum, { size }) => sum + size, 0) / (count * (count - 1));
+  if (count < 2 || (count > 4 && density > 0.6)) return true;
+  return count <= maxRingNodes && (shareLinked(1) === 1 || (shareLinked(1) >= 0.6 && shareLinked(2) >= 0.6));
+}
+
+/** Clusters are a little apart. The first cut is upright, and otherwise the first liars or the first node are on top. */
+function onRing(order: readonly number[], clusterOf: (node: number) => number, fault: BandView | undefined): Shape {
+  const steps = order.map((node, at) => (clusterOf(node) === clusterOf(order.at(at - 1) as number) ? 1 : 1.4));
+  const total = steps.reduce((sum, step) => sum + step, 0);
+  const points: Point[] = [];
+  let turn = 0;
+  for (const [at, node] of order.entries()) {
+    turn += (steps[at] as number) / total;
+    points[node] = rotate({ x: 1, y: 0 }, 2 * Math.PI * turn);
+  }
+  const side = fault?.reach?.kind === 'sides' ? fault.reach.sides[0] : undefined;
+  const led = side ?? (fault?.kind === 'byzantine' ? fault.nodes : order.slice(0, 1));
+  const sum = (axis: keyof Point): number => led.reduce((all, node) => all + (points[node]?.[axis] ?? 0), 0);
+  const goal = side || order.length === 2 ? Math.PI : -Math.PI / 2;
+  const angle = goal - Math.atan2(sum('y'), sum('x'));
+  return { points: points.map((point) => rotate(point, angle)), ring: order };
+}
+
+/** Turns the points so that their bounding box is smallest and lies flat, which aligns a grid with the panel. */
+function straighten(points: readonly Point[]): Point[] {
+  const turned = Array.from({ length: 90 }, (_, degrees) => points.map((point) => rotate(point, (degrees * Math.PI) / 180)));
+  const areas = turned.map(boundsOf).map(({ width, height }) => (width + 0.1) * (height + 0.1));
+  const best = turned[areas.indexOf(Math.min(...areas))] as Point[];
+  const { width, height } = boundsOf(best);
+  return width >= height ? best : best.map(({ x, y }) => ({ x: y, y: x }));
+}

@@ -1,0 +1,37 @@
+// What the stage gives to each kind of picture.
+
+import type { Film, Moment } from './film.ts';
+import type { Point, Size } from './geometry.ts';
+
+export type Target =
+  | { readonly kind: 'node'; readonly node: number }
+  | { readonly kind: 'link'; readonly from: number; readonly to: number }
+  | { readonly kind: 'zone'; readonly zone: number };
+
+export interface PictureProps {
+  readonly film: Film;
+  readonly timeMs: number;
+  readonly moment: Moment;
+  readonly size: Size;
+  /** Zooming spreads the picture over `k` times its size, while texts keep theirs. */
+  readonly view: Point & { readonly k: number };
+  /** A node, or -1. */
+  readonly selected: number;
+  /** The user has clicked on something, or pressed Enter on it. `place` is in the coordinates of the window. */
+  readonly choose: (target: Target, place: Point) => void;
+}
+
+/** The attributes that make a part of a picture a button. */
+export function asButton(label: string, target: Target, choose: PictureProps['choose']): Record<string, unknown> {
+  const open = (event: Event): void => {
+    event.preventDefault();
+    event.stopPropagation();
+    const { right, top, height } = (event.currentTarget as Element).getBoundingClientRect();
+    const isPointed = event instanceof MouseEvent && target.kind !== 'node' && event.clientX > 0;
+    choose(target, isPointed ? { x: event.clientX, y: event.clientY } : { x: right, y: top + height / 2 });
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'Enter') open(event);
+  };
+  return { role: 'button', tabindex: 0, 'aria-label': label, onClick: open, onContextMenu: open, onKeyDown };
+}

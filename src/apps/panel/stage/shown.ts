@@ -1,0 +1,124 @@
+// What the protocols show of their members at some time: labels, leaders and decisions.
+
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import type { ValueTree } from '../../../base/value-tree.ts';
+import type { ShownLine, ShownTable } from '../../../execution/simulator/trace/annex.ts';
+import { countUpTo } from './sorted.ts';
+import { summarize } from './state/value-words.ts';
+
+const maxLabels = 2;
+const maxLabelLength = 14;
+
+export interface Label {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** The first position at which members have decided differently. */
+export interface Fork {
+  readonly name: string;
+  readonly position: number;
+  readonly camps: readonly { readonly value: ValueTree; readonly nodes: readonly number[] }[];
+}
+
+const emptyTable: ShownTable = { lines: [], values: [], time: [], node: [], line: [], index: [], value: [] };
+
+/** A cursor in the table. Moving forward applies only the rows in between. */
+export class Shown {
+  /** The number of rows that are applied. It identifies the state. */
+  applied = 0;
+  private readonly table: ShownTable;
+  /** By line and node: the value of a label, 1 for a leader, or the decisions. */
+  private states: Map<number, number[]>[] = [];
+  /** By node: its labels, each with the longest text that it ever has. */
+  private readonly labelLines = new Map<number, Map<number, string>>();
+
+  constructor(table: ShownTable | null) {
+    this.table = table ?? emptyTable;
+    const { lines, line, node, value } = this.table;
+    for (const [row, index] of line.entries()) {
+      if (lines[index]?.kind !== 'label') continue;
+      const own = getOrInsert(this.labelLines, node[row] as number, () => new Map<number, string>());
+      const text = this.textOf(value[row] as number);
+      if (text.length >= (own.get(index) ?? '').length) own.set(index, text);
+    }
+    this.reset();
+  }
+
+  seek(timeMs: number): void {
+    const { time, fullAt = Infinity } = this.table;
+    const now = Math.round(timeMs * 1e6);
+    const wanted = now >= fullAt ? 0 : countUpTo(time, now);
+    if (wanted < this.applied) this.reset();
+    while (this.applied < wanted) this.apply(this.applied++);
+  }
+
+  labelsOf(node: number): Label[] {
+    return this.linesOf(node).flatMap(([line]) => {
+      const [value] = this.states[line]?.get(node) ?? [];
+      return value === undefined ? [] : { name: this.nameOf(line), text: this.textOf(value) };
+    });
+  }
+
+  /** The labels with their longest texts, for which the picture keeps room. */
+  widestLabelsOf(node: number): Label[] {
+    return this.linesOf(node).map(([line, text]) => ({ name: this.nameOf(line), text }));
+  }
+
+  leads(node: number): boolean {
+    return this.table.lines.some(({ kind }, line) => kind === 'leader' && this.states[line]?.get(node)?.[0] === 1);
+  }
+
+  findFork(isHonest: (node: number) => boolean): Fork | null {
+    for (const [line, { kind, name }] of this.table.lines.entries()) {
+      if (kind !== 'decided') continue;
+      const logs = [...(this.states[line] ?? [])].filter(([node]) => isHonest(node)).sort((a, b) => a[0] - b[0]);
+      const position = firstDisagreement(logs.map(([, log]) => log));
+      if (position === Infinity) continue;
+      const decided = logs.filter(([, log]) => position < log.length);
+      const camps = [...groupBy(decided, ([, log]) => log[position] as number)]
+        .sort((a, b) => a[0] - b[0])
+        .map(([value, members]) => ({ value: this.table.values[value] as ValueTree, nodes: members.map(([node]) => node) }));
+      return { name, position, camps };
+    }
+    return null;
+  }
+
+  private linesOf(node: number): [number, string][] {
+    return [...(this.labelLines.get(node) ?? [])].sort((a, b) => a[0] - b[0]).slice(0, maxLabels);
+  }
+
+  private nameOf(line: number): string {
+    return (this.table.lines[line] as ShownLine).name;
+  }
+
+  private textOf(value: number): string {
+    return summarize(this.table.values[value] ?? '', maxLabelLength);
+  }
+
+  private reset(): void {
+    this.applied = 0;
+    this.states = this.table.lines.map(() => new Map());
+  }
+
+  private apply(row: number): void {
+    const { lines, line, node, index, value } = this.table;
+    const { kind } = lines[line[row] as number] as ShownLine;
+    if (kind === 'spread') return;
+    const state = getOrInsert(this.states[line[row] as number] as Map<number, number[]>, node[row] as number, () => []);
+    if (kind === 'leader') {
+      state[0] = index[row] as number;
+      return;
+    }
+    state.length = index[row] as number;
+    if ((value[row] as number) >= 0) state.push(value[row] as number);
+  }
+}
+
+/** Two logs that differ can't both agree with the longest. */
+function firstDisagreement(logs: readonly (readonly number[])[]): number {
+  const longest = logs.reduce((best, log) => (log.length > best.length ? log : best), []);
+  const positions = logs.map((log) => log.findIndex((value, at) => value !== longest[at])).filter((at) => at >= 0);
+  return positions.reduce((least, at) => Math.min(least, at), Infinity);
+}

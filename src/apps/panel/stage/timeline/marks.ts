@@ -1,0 +1,71 @@
+// The moments of a run that the timeline names.
+
+import { describeBands, groupBands } from '../../../../output/editor-api/band-words.ts';
+import type { Film } from '../film.ts';
+
+export interface Mark {
+  readonly timeMs: number;
+  readonly kind: 'violation' | 'fault' | 'event';
+  readonly text: string;
+}
+
+/** More marks of a kind would be a smear. */
+const maxMarks = 40;
+
+/** The most important first. */
+export function listMarks(film: Film): Mark[] {
+  const { verdicts, bands, topology, durationMs } = film.run;
+  const groups = groupBands(bands).slice(0, maxMarks);
+  const violations = verdicts.flatMap(({ timeMs, text }): Mark | [] => (timeMs === null ? [] : { timeMs, kind: 'violation', text: `${text} broken` }));
+  const onsets = groups.map((same): Mark => ({ timeMs: same[0]?.fromMs ?? 0, kind: 'fault', text: describeBands(same, topology).replaceAll('`', '') }));
+  const ends = groups.flatMap(([band]): Mark | [] => (band && band.toMs < durationMs ? { timeMs: band.toMs, kind: 'event', text: 'back' } : []));
+  return [...violations.sort((a, b) => a.timeMs - b.timeMs), ...onsets, ...listRecoveries(film), ...listWaveEnd(film), ...listNewLeaders(film), ...ends];
+}
+
+function listRecoveries({ run: { summary, durationMs } }: Film): Mark[] {
+  const strips = summary?.picture?.kind === 'timeline' ? summary.picture.strips : [];
+  return strips.flatMap(({ name, shows, outages: [longest] }): Mark | [] => {
+    if (!longest || longest.to / 1e6 >= durationMs) return [];
+    return { timeMs: longest.to / 1e6, kind: 'event', text: shows === 'service' ? `${name} is back` : 'answers again' };
+  });
+}
+
+function listWaveEnd({ wave }: Film): Mark[] {
+  if (!wave || wave.timesMs.length < wave.audience) return [];
+  return [{ timeMs: wave.timesMs.at(-1) as number, kind: 'event', text: 'all have heard' }];
+}
+
+function listNewLeaders({ run: { scene, topology } }: Film): Mark[] {
+  const { shown } = scene;
+  if (!shown) return [];
+  const rows = [...shown.line.keys()].filter((row) => shown.lines[shown.line[row] as number]?.kind === 'leader' && shown.index[row] === 1);
+  // Leaders that take turns are no event.
+  if (rows.length > maxMarks / 4) return [];
+  return rows
+    .filter((row) => shown.time[row] !== 0)
+    .reverse()
+    .map((row) => ({ timeMs: (shown.time[row] as number) / 1e6, kind: 'event', text: `${topology.nodes[shown.node[row] as number]?.name} leads` }));
+}
+
+export interface PlacedMark extends Mark {
+  readonly x: number;
+  /** Where its text is, relative to `x`, or null if there is no room for it. */
+  readonly textX: number | null;
+}
+
+/** A text goes to the right of its mark, or else to the left. Marks under a more important text are left out. */
+export function placeMarks(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number, measure: (text: string) => number): PlacedMark[] {
+  const taken: (readonly [number, number])[] = [];
+  const take = (from: number, to: number): boolean => {
+    const isFree = from >= -8 && to <= width + 8 && taken.every(([left, right]) => to <= left || right <= from);
+    if (isFree) taken.push([from, to]);
+    return isFree;
+  };
+  return marks.flatMap((mark) => {
+    const x = xOf(mark.timeMs);
+    if (!take(x - 7, x + 7)) return [];
+    const length = measure(mark.text) + 6;
+    const textX = [11, -5 - length].find((offset) => take(x + offset - 3, x + offset + length - 3)) ?? null;
+    return { ...mark, x, textX };
+  });
+}

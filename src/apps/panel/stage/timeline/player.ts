@@ -1,0 +1,72 @@
+// Moves the time of the stage. Nothing plays by itself.
+
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { Film } from '../film.ts';
+import { prefersStillness } from '../page.ts';
+import { countUpTo } from '../sorted.ts';
+import type { Mark } from './marks.ts';
+
+export const speeds: readonly number[] = [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 1000];
+
+/** While no message is on its way, the whole run would take this long to play. */
+const lullRunMs = 30_000;
+const stillFrameMs = 500;
+
+export interface Player {
+  readonly isPlaying: boolean;
+  readonly speed: number;
+  setSpeed(speed: number): void;
+  toggle(): void;
+  /** Stops, and goes to a time. */
+  seek(timeMs: number): void;
+  /** Goes to the next or previous message, or mark. */
+  step(direction: 1 | -1, byMarks: boolean): void;
+}
+
+export function usePlayer(film: Film, marks: readonly Mark[], timeMs: number, setTime: (timeMs: number, isPlaying: boolean) => void): Player {
+  const { durationMs, scene } = film.run;
+  const [isPlaying, setPlaying] = useState(false);
+  const [speed, setSpeed] = useState(() => chooseSpeed(film));
+  const now = useRef(timeMs);
+  now.current = timeMs;
+  const markTimes = useMemo(() => Float64Array.from(marks, (mark) => mark.timeMs).sort(), [marks]);
+  const allTimes = useMemo(() => Float64Array.from([...scene.flights.startMs, ...scene.flights.endMs, ...markTimes]).sort(), [markTimes]);
+
+  useEffect(() => {
+    if (!isPlaying) return;
+    let last = performance.now();
+    let frame = requestAnimationFrame(function advance(clock: number): void {
+      frame = requestAnimationFrame(advance);
+      const elapsed = Math.max(0, clock - last);
+      if (prefersStillness() && elapsed < stillFrameMs) return;
+      last = clock;
+      const lullEnd = film.flights.endOfLull(now.current) ?? 0;
+      const skipped = Math.min(lullEnd, now.current + (elapsed * durationMs) / lullRunMs);
+      now.current = Math.min(durationMs, Math.max(skipped, now.current + elapsed * speed));
+      setTime(now.current, now.current < durationMs);
+      if (now.current >= durationMs) setPlaying(false);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [isPlaying, speed]);
+
+  const seek = (time: number): void => {
+    setPlaying(false);
+    setTime(Math.max(0, Math.min(durationMs, time)), false);
+  };
+  const toggle = (): void => {
+    setTime(!isPlaying && timeMs >= durationMs ? 0 : timeMs, false);
+    setPlaying(!isPlaying);
+  };
+  const step = (direction: 1 | -1, byMarks: boolean): void => {
+    const times = byMarks ? markTimes : allTimes;
+    seek(direction > 0 ? (times[countUpTo(times, timeMs)] ?? durationMs) : (times[countUpTo(times, timeMs - 1e-7) - 1] ?? 0));
+  };
+  return { isPlaying, speed, setSpeed, toggle, seek, step };
+}
+
+/** A wave takes some seconds to watch, and a message most of one. */
+function chooseSpeed({ wave, flights }: Film): number {
+  const wanted = Math.max(flights.typicalMs, wave ? 2 * wave.freshMs : 0) / 700;
+  const error = (speed: number): number => Math.abs(Math.log(speed / wanted));
+  return speeds.reduce((best, speed) => (error(speed) < error(best) ? speed : best));
+}

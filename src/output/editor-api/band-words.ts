@@ -1,0 +1,70 @@
+// Says what the lasting faults of a run do. Names are in backticks.
+
+import { groupBy } from '../../base/group-by.ts';
+import { counted, enumerated, integerRanges } from '../../base/units.ts';
+import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
+import type { BandKind, BandView, TopologyView } from './view-model.ts';
+
+const conditions: Readonly<Record<BandKind, string>> = {
+  crash: 'down',
+  outage: 'down',
+  pause: 'paused',
+  byzantine: 'Byzantine',
+  omission: 'losing messages',
+  partition: 'cut off',
+  slow: 'slow',
+  clock: 'off time',
+};
+
+/** The other actions are verbs for what links do to messages. */
+const linkConditions: Readonly<Record<string, string>> = { disconnect: 'cut', slow: 'slow' };
+
+/** The bands that begin and end together, and differ only in their nodes. */
+export function groupBands(bands: readonly BandView[]): BandView[][] {
+  return [...groupBy(bands, ({ kind, fromMs, toMs, domain, reach }) => `${kind} ${fromMs} ${toMs} ${domain} ${reach?.id}`).values()];
+}
+
+/** The state while a group of bands lasts: "`peer[0..49]` is cut off from `peer[50..99]`". */
+export function describeBands(same: readonly BandView[], topology: TopologyView): string {
+  const { kind, domain, reach, label, action = '' } = same[0] as BandView;
+  if (domain !== undefined) return `\`${domain}\` is down`;
+  if (reach?.kind === 'sides') return describeSides(reach.sides, topology);
+  if (reach?.kind === 'links') return describeLinks(action, reach, topology);
+  const nodes = same.flatMap((band) => band.nodes);
+  if (kind === 'partition' || nodes.length === 0) return label;
+  return `${nameNodes(nodes, topology)} ${nodes.length === 1 ? 'is' : 'are'} ${conditions[kind]}`;
+}
+
+function describeSides(sides: readonly (readonly number[])[], topology: TopologyView): string {
+  const [first = [], second] = sides;
+  if (sides.length > 2) return `the network is split ${sides.map(({ length }) => length).join(' | ')}`;
+  const subject = nameNodes(first, topology);
+  const isSingular = first.length === 1 || /^`[^`]*`$/.test(subject);
+  return `${subject} ${isSingular ? 'is' : 'are'} cut off${second ? ` from ${nameNodes(second, topology)}` : ''}`;
+}
+
+function describeLinks(action: string, { from, to, isOneWay }: FaultReach & { kind: 'links' }, topology: TopologyView): string {
+  const ends = [from, to].map((nodes) => nameNodes(nodes, topology));
+  const between = isOneWay ? `from ${ends.join(' to ')}` : `between ${ends.join(' and ')}`;
+  const condition = linkConditions[action];
+  if (from.length * to.length === 1) return `the link ${between} ${condition ? `is ${condition}` : `${action}s messages`}`;
+  return `the links ${between} ${condition ? `are ${condition}` : `${action} messages`}`;
+}
+
+/** A zone, ranges of groups, or else a count. */
+export function nameNodes(nodes: readonly number[], topology: TopologyView): string {
+  if (nodes.length > 1 && nodes.length === topology.nodes.length) return 'all nodes';
+  const zone = topology.nodes[nodes[0] ?? -1]?.zone ?? -1;
+  const isInZone = nodes.length > 1 && zone >= 0 && nodes.every((node) => topology.nodes[node]?.zone === zone);
+  if (isInZone && topology.nodes.filter((node) => node.zone === zone).length === nodes.length) return `\`${topology.zones[zone]?.name}\``;
+  const byGroup = groupBy(
+    nodes.toSorted((a, b) => a - b),
+    (node) => topology.nodes[node]?.group ?? '',
+  );
+  const names = [...byGroup].flatMap(([group, members]) => {
+    if (members.length <= 2) return members.map((node) => topology.nodes[node]?.name);
+    const first = topology.nodes.findIndex((node) => node.group === group);
+    return integerRanges(members.map((node) => node - first), '..').map((range) => `${group}[${range}]`);
+  });
+  return names.length > 3 ? counted(nodes.length, 'node') : enumerated(names.map((name) => `\`${name}\``));
+}

@@ -1,0 +1,63 @@
+// Builds the scene of a run from its trace.
+
+import type { ServiceGraph } from '../../analysis/services/graph.ts';
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
+import type { System } from '../../language/model/system.ts';
+import { partsOf } from '../../pipeline/system-parts.ts';
+import type { Bridge, Scene, Tally, Votes } from './scene.ts';
+import { linkLabel } from './topology-view.ts';
+import { collectFlights } from './trace-flights.ts';
+
+const maxTallied = 20_000;
+
+export function buildScene(system: System, trace: Trace, durationMs: number): Scene {
+  const isDeclared = trace.nodes.length === system.nodes.length;
+  const graph = isDeclared ? partsOf(system)?.graph : undefined;
+  return {
+    knownMs: trace.truncated ? (trace.time[trace.length - 1] ?? 0) / 1e6 : durationMs,
+    ...collectFlights(trace, durationMs),
+    sent: tally(trace, EventKind.send),
+    lost: tally(trace, EventKind.lose),
+    shown: trace.annex?.shown ?? null,
+    memberCounts: isDeclared ? system.deployments.map(({ members }) => members.length) : [],
+    bridges: isDeclared ? findBridges(system) : [],
+    quorum: graph ? findVotes(graph) : null,
+  };
+}
+
+function tally({ kind: kinds, time, length }: Trace, kind: EventKindValue): Tally {
+  let total = 0;
+  for (let row = 0; row < length; row++) if (kinds[row] === kind) total++;
+  const weight = Math.max(1, Math.ceil(total / maxTallied));
+  const timesMs: number[] = [];
+  let seen = 0;
+  for (let row = 0; row < length; row++) {
+    if (kinds[row] === kind && ++seen % weight === 0) timesMs.push((time[row] as number) / 1e6);
+  }
+  return { timesMs, weight };
+}
+
+function findBridges({ network, nodes }: System): Bridge[] {
+  const found = new Map<string, { readonly zones: Bridge['zones']; readonly classes: Set<number> }>();
+  for (const [link, from] of network.from.entries()) {
+    const a = nodes[from]?.zone ?? -1;
+    const b = nodes[network.to[link] as number]?.zone ?? -1;
+    if (a === b || a < 0 || b < 0) continue;
+    const zones: Bridge['zones'] = [Math.min(a, b), Math.max(a, b)];
+    getOrInsert(found, zones.join(), () => ({ zones, classes: new Set<number>() })).classes.add(network.linkClass[link] as number);
+  }
+  return [...found.values()].map(({ zones, classes }) => {
+    const labels = new Set([...classes].map((index) => linkLabel(network.classes[index]!)));
+    return { zones, label: labels.size === 1 ? [...labels].join() : '' };
+  });
+}
+
+function findVotes({ components }: ServiceGraph): Votes | null {
+  const deployments = components.filter(({ kind }) => kind === 'deployment');
+  const [need, ...others] = deployments.flatMap(({ needs }) => needs);
+  if (deployments.length !== 1 || others.length > 0 || need?.kind !== 'atleast') return null;
+  const voters = need.of.flatMap((part) => (part.kind === 'node' ? part.node : []));
+  const isPlain = voters.length === need.of.length && need.weights === undefined && need.rate === undefined;
+  return isPlain && need.count > 1 ? { voters, needed: need.count } : null;
+}

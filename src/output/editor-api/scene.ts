@@ -1,0 +1,53 @@
+// What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
+
+import type { ShownTable } from '../../execution/simulator/trace/annex.ts';
+
+export interface Scene {
+  /** The trace has no events after this time. It is the end of the run, unless the trace was cut short. */
+  readonly knownMs: number;
+  readonly flights: FlightTable;
+  /** For each of some equal parts of the run, the share of its messages that `flights` has. */
+  readonly keptShares: readonly number[];
+  readonly sent: Tally;
+  readonly lost: Tally;
+  /** Its times are in ns. */
+  readonly shown: ShownTable | null;
+  /** By deployment. */
+  readonly memberCounts: readonly number[];
+  /** The pairs of zones with declared links between them. */
+  readonly bridges: readonly Bridge[];
+  /** What the only deployment needs to make progress, if that is a plain count of votes. */
+  readonly quorum: Votes | null;
+}
+
+/** One row for each link that a message crosses, and one for each loss, in order of their start. */
+export interface FlightTable {
+  /** Index into `RunView.messageTypes`, or `lossType`. */
+  readonly type: readonly number[];
+  /** A loss happens at `from`, on its link to `to`. */
+  readonly from: readonly number[];
+  readonly to: readonly number[];
+  readonly startMs: readonly number[];
+  readonly endMs: readonly number[];
+  /** A hash of the message's id. A crowded picture draws the lowest ranks, so that no message flickers. */
+  readonly rank: readonly number[];
+}
+
+export const lossType = -1;
+
+/** Counts events over time: each of the ascending times stands for `weight` of them. */
+export interface Tally {
+  readonly timesMs: readonly number[];
+  readonly weight: number;
+}
+
+export interface Bridge {
+  readonly zones: readonly [number, number];
+  /** The latency, if all its links have the same. */
+  readonly label: string;
+}
+
+export interface Votes {
+  readonly voters: readonly number[];
+  readonly needed: number;
+}
