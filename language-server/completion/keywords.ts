@@ -77,6 +77,11 @@ const protocolMembers = [
     'Where the members keep the writes of an operation, for the metric `lost_writes`.',
     'stores ${1:Write.v} for m in ${2:members} with (values: ${3:m.log}, primary: ${0:m.leads})',
   ),
+  word(
+    'show',
+    'What the picture of a run shows of each member: two labels, `leader`, `decided` and `spread`.',
+    'show ${1:term}, leader: ${0:leading}',
+  ),
   word('shards', 'Splits the data into partitions, each replicated on a few nodes of a role.', 'shards ${1:members} with (copies: ${0:3})'),
   word('formerly', 'The order that the parameters had in an earlier version of the protocol.', 'formerly(${0})'),
   word('quorum', 'A named quorum system.', 'quorum ${1:Majority} = ${0:majority(members)}'),

@@ -3,9 +3,9 @@
 import type { TextEdit } from 'vscode-languageserver-protocol';
 import { button } from '../../src/apps/panel/shared/dom.ts';
 import {
+  type AddLinesResult,
   type ExportFormatInfo,
   type ExportResult,
-  type AddLinesResult,
   type FailureScenarioParams,
   type FailureScenarioResult,
   type RunParams,

@@ -6,6 +6,7 @@ import type { System } from '../language/model/system.ts';
 import type { Type } from '../language/model/types.ts';
 import type { Value } from '../language/model/values.ts';
 import { adopt } from './adopt.ts';
+import { compileShow } from './compiled-show.ts';
 import type { GeneratedProperty } from './generate.ts';
 import { type Generated, type GenerateOptions, generate } from './generate.ts';
 import {
@@ -55,6 +56,7 @@ class CompiledProgram implements Program {
   readonly conditions: Program['conditions'];
   readonly selections: Program['selections'];
   readonly stores: Program['stores'];
+  readonly shows: Program['shows'];
   readonly eventualities: Program['eventualities'];
   readonly responses: Program['responses'];
   readonly persistences: Program['persistences'];
@@ -122,6 +124,7 @@ class CompiledProgram implements Program {
     );
     this.selections = new Map(generated.selections.map(({ nodes, select }) => [spanKey(nodes.span), select]));
     this.stores = generated.stores;
+    this.shows = generated.shows.map((show) => compileShow(show, code, deployed, generated.types));
     this.responses = code.responses.map(({ name, span }, i) => ({
       ...(generated.responses[i] as Generated['responses'][number]),
       name,

@@ -1,10 +1,12 @@
 import type { AdversaryCode, Expression, Property, ProtocolCode } from '../language/model/code.ts';
 import { headerBytes } from '../language/model/network/message-size.ts';
+import type { ShowCode } from '../language/model/show.ts';
 import type { Deployment, System } from '../language/model/system.ts';
 import type { FieldType } from '../language/model/types.ts';
 import { Context, Module } from './context.ts';
 import { CoveragePoints, type ProgramCoverage } from './coverage.ts';
 import { Declarations, PROTOCOL_SCOPE, unqualified } from './declarations.ts';
+import { listShows } from './default-shows.ts';
 import { Effects } from './effects.ts';
 import { emitNodeClass, emitShapes } from './emit/class.ts';
 import { emit, store } from './emit/expression.ts';
@@ -34,6 +36,7 @@ import { maxMaskNodes } from './runtime/node-set.ts';
 import type { ShapeOperations } from './runtime/operations.ts';
 import { TypeTable } from './runtime/type-operations.ts';
 import type { Writer } from './runtime/writer.ts';
+import { emitShow } from './shows.ts';
 import { inFlightTypes, type StateQueries, stateQueries } from './state-queries.ts';
 import { emitStore } from './stores.ts';
 import { connectedBodies, localTriggers, usedShapes, withUsedTypes } from './used.ts';
@@ -61,6 +64,7 @@ interface Exports {
   readonly conditions: readonly PropertyFunction[];
   readonly selections: readonly CompiledSelection[];
   readonly stores: readonly Pick<CompiledStore, 'holders' | 'parts' | 'newest'>[];
+  readonly shows: readonly Pick<GeneratedShow, 'value' | 'length'>[];
   readonly scans: readonly CompiledResponse['scan'][];
   readonly pointwiseInvariants: readonly (Pointwise<PropertyFunction> | undefined)[];
   readonly pointwiseScans: readonly CompiledResponse['pointwise'][];
@@ -92,9 +96,18 @@ export interface Generated extends ValueShapes {
   readonly conditions: readonly (GeneratedProperty & { readonly condition: Expression })[];
   readonly selections: readonly { readonly nodes: Expression; readonly select: CompiledSelection }[];
   readonly stores: readonly CompiledStore[];
+  readonly shows: readonly GeneratedShow[];
   readonly persistences: readonly (GeneratedProperty & { readonly after: number })[];
   readonly sizeOf: (message: number, payload: Payload) => number;
   readonly texts: PayloadTexts;
+}
+
+export interface GeneratedShow {
+  readonly code: ShowCode;
+  readonly reads: number;
+  readonly value?: NonNullable<CompiledStore['newest']>;
+  /** Set for a list of decisions. */
+  readonly length?: NonNullable<CompiledStore['newest']>;
 }
 
 export interface GenerateOptions {
@@ -203,6 +216,7 @@ export function generate(
       const field = protocol.operations[operation]?.fields.findIndex(({ name }) => name === code.field) ?? -1;
       return { ...(exports.stores[i] as CompiledStore), operation, field, versionType: code.parts.version?.type ?? null };
     }),
+    shows: listShows(protocol).map((code, i) => ({ ...exports.shows[i], code, reads: code.value ? readsOf(code.value, module) : 0 })),
     sizeOf: exports.sizeOf,
     texts: exports.texts,
   };
@@ -265,6 +279,7 @@ function sourceOf(
   const selections = asked.selections.map((nodes, i) => emitSelection(nodes, `selection${i}`, module));
   const holders = protocol.stores.map((store, i) => emitSelection(store.holders, `holders${i}`, module));
   const stores = protocol.stores.map((store, i) => emitStore(store, `holders${i}`, module));
+  const shows = listShows(protocol).map((show) => emitShow(show, module));
   const pointwiseInvariants = protocol.invariants.map((property) => emitPointwise(property, 'invariant', module));
   const pointwiseScans = protocol.responses.map((property) => emitPointwise(property, 'response', module));
   const time = (limit: Expression | null): string => (limit === null ? 'null' : emitTime(limit, module));
@@ -308,7 +323,7 @@ function sourceOf(
     `node:N,adversaries:[${numbered('A', adversaryClasses.length)}],invariants:[${numbered('invariant', invariants.length)}],`,
     `eventualities:[${numbered('eventuality', eventualities.length)}],within:[${within.join(',')}],persistences:[${numbered('persistence', persistences.length)}],after:[${after.join(',')}],`,
     `scans:[${responses.map((_, i) => `response${i}_scan`).join(',')}],mets:[${responses.map((_, i) => `response${i}_met`).join(',')}],responsesWithin:[${responsesWithin.join(',')}],sizeOf(m,p){switch(m){${sizes.join('')}}},`,
-    `pointwiseInvariants:[${pointwiseInvariants}],pointwiseScans:[${pointwiseScans}],stores:[${stores}],`,
+    `pointwiseInvariants:[${pointwiseInvariants}],pointwiseScans:[${pointwiseScans}],stores:[${stores}],shows:[${shows}],`,
     `texts:{message:[${texts.message}],event:[${texts.event}],operation:[${texts.operation}]}};`,
   ].join('\n');
 }

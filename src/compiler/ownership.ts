@@ -133,5 +133,6 @@ export function overlaps(roots: Writes, writes: Writes): boolean {
 /** An expression that sets the value's `shared` flag and returns the value. */
 export function marked(text: string, type: Type, c: Context): string {
   const temp = c.temp();
+  if (c.mode === 'property') return `(lend(${temp}=${text},2),${temp})`;
   return type.kind === 'Optional' ? `((${temp}=${text})!==null&&(${temp}.shared=2),${temp})` : `((${temp}=${text}).shared=2,${temp})`;
 }

@@ -1,5 +1,7 @@
 import type { Span } from '../base/source.ts';
+import type { ValueTree } from '../base/value-tree.ts';
 import type { StoresAttribute } from '../language/model/builtins/stores.ts';
+import type { ShowCode } from '../language/model/show.ts';
 import type { Loss } from '../language/model/system.ts';
 import type { FieldType, Type } from '../language/model/types.ts';
 import type { Distribution, Value } from '../language/model/values.ts';
@@ -46,6 +48,7 @@ export interface Program {
   readonly conditions: ReadonlyMap<string, CompiledProperty>;
   readonly selections: ReadonlyMap<string, CompiledSelection>;
   readonly stores: readonly CompiledStore[];
+  readonly shows: readonly CompiledShow[];
   /** Builds the payload of message `message` from field values in declared order (for built-in Byzantine behaviors). */
   makeMessage(message: number, fields: readonly unknown[]): Payload;
   /** Makes an element of `in_flight(…)`, and sets the list of them that conditions see, by the name of their record. */
@@ -203,6 +206,19 @@ export interface Instance {
 
 /** The instances of a deployment, by system node. */
 type Instances = readonly (Instance | undefined)[];
+
+/** An item of a `show` line. Reading it leaves no mark on the state, and may throw a `RuntimeFailure`. */
+export interface CompiledShow extends Pick<ShowCode, 'kind' | 'name'> {
+  /** The state variables that it reads, as a mask of dirty bits. */
+  readonly reads: number;
+  /** The index of the event that spreads, or -1. */
+  readonly event: number;
+  isShownBy(node: number): boolean;
+  /** The value at a member. For `decided`, it is the list of decisions from the position `first` on. */
+  read(instances: Instances, members: readonly number[], node: number, first: number): ValueTree;
+  /** The number of decisions. */
+  count(instances: Instances, members: readonly number[], node: number): number;
+}
 
 /** Evaluates a state-dependent set of nodes, in ascending order. The arguments are those of `CompiledProperty.check`. */
 export type CompiledSelection = (instances: Instances, members: readonly number[], correct: readonly number[]) => readonly number[];

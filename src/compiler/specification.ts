@@ -333,6 +333,7 @@ function asProtocol(specification: SpecificationCode): ProtocolCode {
     responses: [],
     persistences: [],
     stores: [],
+    shows: [],
   };
 }
 

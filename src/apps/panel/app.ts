@@ -143,7 +143,17 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, openin
   const head = headView(run, host, () => host.savePicture(saved()), pictures.tabs);
 
   root.replaceChildren(
-    h('div', { class: 'first-screen' }, ...bars, head, ...problemView(run, host.reveal), ...sweep, ...headline, ...idleView(run), ...pictures.elements),
+    h(
+      'div',
+      { class: 'first-screen' },
+      ...bars,
+      head,
+      ...problemView(run, host.reveal),
+      ...sweep,
+      ...headline,
+      ...idleView(run),
+      ...pictures.elements,
+    ),
     ...details,
     ...notesView(run),
     ...(story ? [...compared, story.element, wholeRun(story.scale, run.durationMs, overview.element)] : []),

@@ -121,21 +121,26 @@ function show(subject: PanelSubject, given: Origin): void {
     origin = { ...origin, isUnsaved: false, lines: undefined };
   };
   const bars = origin.isUnsaved || origin.lines?.length ? [unsavedBar(origin, post, saved)] : [];
-  const shown = showRun(root, run, { choices, bars, openingMs: origin.lines?.length ? clickedMs : undefined }, {
-    addLine: (line, timeMs) => {
-      clickedMs = timeMs;
-      rerun({ ...origin, lines: [...(origin.lines ?? []), line] }, run.seed, origin.variant);
+  const shown = showRun(
+    root,
+    run,
+    { choices, bars, openingMs: origin.lines?.length ? clickedMs : undefined },
+    {
+      addLine: (line, timeMs) => {
+        clickedMs = timeMs;
+        rerun({ ...origin, lines: [...(origin.lines ?? []), line] }, run.seed, origin.variant);
+      },
+      debug: hasDebugger ? (node, timeMs) => post({ type: 'debug', origin, timeMs, node }) : undefined,
+      reveal: (place, keepsFocus = false) => post({ type: 'reveal', place, keepsFocus }),
+      cursorMoved: (timeMs, node) => post({ type: 'cursor', timeMs, node }),
+      rerun: (seed, variant = origin.variant) => rerun(origin, seed, variant),
+      walk: (path) => post({ type: 'walk', origin: { ...origin, path, stopsBefore: true } }),
+      addFault: (fault) => post({ type: 'addFault', fault }),
+      exportRun: () => post({ type: 'export' }),
+      savePicture,
+      keep: (chosen) => keep(origin, key, chosen),
     },
-    debug: hasDebugger ? (node, timeMs) => post({ type: 'debug', origin, timeMs, node }) : undefined,
-    reveal: (place, keepsFocus = false) => post({ type: 'reveal', place, keepsFocus }),
-    cursorMoved: (timeMs, node) => post({ type: 'cursor', timeMs, node }),
-    rerun: (seed, variant = origin.variant) => rerun(origin, seed, variant),
-    walk: (path) => post({ type: 'walk', origin: { ...origin, path, stopsBefore: true } }),
-    addFault: (fault) => post({ type: 'addFault', fault }),
-    exportRun: () => post({ type: 'export' }),
-    savePicture,
-    keep: (chosen) => keep(origin, key, chosen),
-  });
+  );
   follow = shown.follow;
   dispose = shown.dispose;
   if (bars.length > 0) window.scrollTo(0, 0);

@@ -50,7 +50,10 @@ export function runPictures(run: RunView, film: Film | null, states: StateIndex,
     return button({ class: 'picture-tab', onclick }, title);
   });
   const show = (): void => {
-    const chosen = Math.max(0, pictures.findIndex(({ title }) => title === store.get().picture));
+    const chosen = Math.max(
+      0,
+      pictures.findIndex(({ title }) => title === store.get().picture),
+    );
     for (const [at, { element }] of pictures.entries()) {
       element.hidden = at !== chosen;
       tabs[at]?.setAttribute('aria-pressed', String(at === chosen));
@@ -68,7 +71,12 @@ export function runPictures(run: RunView, film: Film | null, states: StateIndex,
       if (cursorMs !== shownMs) seek(cursorMs);
     });
   };
-  return { elements: pictures.map(({ element }) => element), tabs: tabs.length > 1 ? tabs : [], mount, unmount: () => unmountStage(holder) };
+  return {
+    elements: pictures.map(({ element }) => element),
+    tabs: tabs.length > 1 ? tabs : [],
+    mount,
+    unmount: () => unmountStage(holder),
+  };
 }
 
 function listVariables(run: RunView, states: StateIndex, node: number, timeMs: number): VariableState[] {

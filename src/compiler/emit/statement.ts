@@ -52,7 +52,7 @@ function emitStatement(statement: Statement, rest: readonly Statement[], c: Cont
         c.following.push(statement.body);
         const inner = c.hit('loop', '', statement.span) + emitBlock(statement.body, c, body);
         c.following.pop();
-        return `${changed ? `${markStatement(element, elementOf(statement.domain.type))}` : ''}${inner}`;
+        return `${changed ? `${markStatement(element, elementOf(statement.domain.type), c)}` : ''}${inner}`;
       });
     }
     case 'match':
@@ -112,7 +112,8 @@ function elementOf(type: Type): Type {
   return type.kind === 'List' || type.kind === 'Set' || type.kind === 'Range' ? type.of : type.kind === 'Map' ? type.key : type;
 }
 
-function markStatement(name: string, type: Type): string {
+function markStatement(name: string, type: Type, { mode }: Context): string {
+  if (mode === 'property') return `lend(${name},2);`;
   return type.kind === 'Optional' ? `if(${name}!==null)${name}.shared=2;` : `${name}.shared=2;`;
 }
 
@@ -146,7 +147,7 @@ function protectBorrows(statement: Statement, c: Context): string {
     if (!overlaps(lent.roots, { state, locals })) continue;
     const needed =
       (calls && own.some((part) => mentions(part, lent.name))) || c.following.slice(lent.depth).some((rest) => usedIn(rest, lent.name));
-    if (needed) text += markStatement(lent.js, lent.type);
+    if (needed) text += markStatement(lent.js, lent.type, c);
   }
   return text;
 }

@@ -42,7 +42,24 @@ export interface Shareable {
 
 /** Raises the `shared` flag of a value to at least `held`. Does nothing for null. */
 export function lend(value: unknown, held: number): void {
-  if (value !== null && (value as Shareable).shared < held) (value as Shareable).shared = held;
+  if (value === null || !((value as Shareable).shared < held)) return;
+  raisedFlags?.push([value as Shareable, (value as Shareable).shared]);
+  (value as Shareable).shared = held;
+}
+
+/** During `withoutMarks`, the values whose flags were raised, with their earlier flags. */
+let raisedFlags: [Shareable, number][] | null = null;
+
+/** Runs the code of a property and takes back its marks, which would cost later steps fuel. It must keep no run-time value. */
+export function withoutMarks<Result>(observe: () => Result): Result {
+  const raised: [Shareable, number][] = [];
+  raisedFlags = raised;
+  try {
+    return observe();
+  } finally {
+    raisedFlags = null;
+    for (const [value, flag] of raised.reverse()) value.shared = flag;
+  }
 }
 
 export function markElements(list: List): List {

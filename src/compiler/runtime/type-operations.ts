@@ -1,4 +1,5 @@
 import { formatBandwidth, formatDuration, formatRate, formatSize } from '../../base/units.ts';
+import type { ValueTree } from '../../base/value-tree.ts';
 import { plainBytes } from '../../language/model/network/message-size.ts';
 import { qualifiedTypeName, typeText } from '../../language/model/text/type-text.ts';
 import { quantityText } from '../../language/model/text/value-text.ts';
@@ -13,6 +14,7 @@ import { type NodeSet, nodesOfMask, population } from './node-set.ts';
 import type { CoreOperations, ShapeOperations, TypeNames, TypeOperations } from './operations.ts';
 import { type AnySet, ascending, type Key, type Primitive } from './sets.ts';
 import { byCanonical, COMMA, nodeSet, optional, plainWriter, sequence, signed } from './type-parts.ts';
+import { buildTree } from './value-trees.ts';
 import { FIRST_NODE_CALL, type Range } from './values.ts';
 import { Piece, StringWriter, type Writer } from './writer.ts';
 
@@ -60,6 +62,10 @@ export class TypeTable {
       this.byObject.set(type, operations);
     }
     return operations;
+  }
+
+  treeOf(value: unknown, type: Type): ValueTree {
+    return buildTree(value, type, this, this.names);
   }
 
   private byText(type: Type): TypeOperations {

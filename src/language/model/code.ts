@@ -11,6 +11,7 @@ import type { StoresAttribute } from './builtins/stores.ts';
 import type { Declared } from './declared.ts';
 import type { Metric } from './metric.ts';
 import type { ProblemName } from './problems.ts';
+import type { ShowCode } from './show.ts';
 import type { FieldType, Type } from './types.ts';
 import type { Value } from './values.ts';
 
@@ -72,6 +73,8 @@ export interface ProtocolCode extends Declared {
   /** `always … after d`: the condition must hold once `after` (in ns; null means 0) has passed since GST or the last fault. */
   readonly persistences: readonly (Property & { readonly after: Expression | null })[];
   readonly stores: readonly StoresCode[];
+  /** Missing if the protocol has no `show` line. */
+  readonly shows?: readonly ShowCode[];
 }
 
 /** `stores Write.v for m in members with (…)`: where the members keep the writes of an operation. */

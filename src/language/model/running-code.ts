@@ -14,6 +14,7 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'pauses',
   'because',
   'solves',
+  'shows',
   'acceptances',
   'acceptedGaps',
   'expectedFindings',

@@ -64,7 +64,10 @@ export function nameNodes(nodes: readonly number[], topology: TopologyView): str
   const names = [...byGroup].flatMap(([group, members]) => {
     if (members.length <= 2) return members.map((node) => topology.nodes[node]?.name);
     const first = topology.nodes.findIndex((node) => node.group === group);
-    return integerRanges(members.map((node) => node - first), '..').map((range) => `${group}[${range}]`);
+    return integerRanges(
+      members.map((node) => node - first),
+      '..',
+    ).map((range) => `${group}[${range}]`);
   });
   return names.length > 3 ? counted(nodes.length, 'node') : enumerated(names.map((name) => `\`${name}\``));
 }

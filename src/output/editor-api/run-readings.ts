@@ -10,7 +10,6 @@ import type { System } from '../../language/model/system.ts';
 import { type Box, sideKinds } from '../diagram/diagram.ts';
 import { type Gauge, lagGauge, loadGauge, noRequests, readingsOver, statedLoadGauge } from '../diagram/readings.ts';
 import { type Fault, frameAt, type Reading } from '../diagram/story.ts';
-import { leaderSignOf, StateHistory } from './state-history.ts';
 
 /** A measured figure gets a new reading only if its bar changes by this share, because each reading is a stop of the slider. */
 const leastChange = 0.08;
@@ -18,7 +17,6 @@ const leastChange = 0.08;
 const maxLeaderChanges = 500;
 
 export class RunReadings {
-  private readonly history: StateHistory;
   private readonly faultTimes: readonly number[];
 
   constructor(
@@ -30,7 +28,6 @@ export class RunReadings {
     private readonly leftOut: ReadonlySet<number>,
     private readonly faults: readonly Fault[],
   ) {
-    this.history = new StateHistory(system, shown.trace);
     this.faultTimes = ascending(faults.flatMap(({ from, to }) => (to === null ? from : [from, to])));
   }
 
@@ -83,26 +80,21 @@ export class RunReadings {
 
   /** The working members that take themselves for the leader. */
   private leaders(deployment: number): Reading[] {
-    const { system, history } = this;
-    const protocol = system.protocols[system.deployments[deployment]?.protocol ?? -1];
-    const sign = protocol && leaderSignOf(protocol);
-    const changes = sign ? history.changesOf(deployment, sign.variable) : [];
-    if (!sign) return [];
-    const claims = new Map<number, boolean>();
-    const turns = changes.flatMap(({ time, node, value }) => {
-      const leads = value === (sign.value ?? system.nodes[node]?.name);
-      const isTurn = leads !== (claims.get(node) ?? false);
-      claims.set(node, leads);
-      return isTurn ? { time, node, leads } : [];
-    });
+    const table = this.shown.trace?.annex?.shown;
+    const knownUntil = table?.fullAt ?? Infinity;
+    const line = table?.lines.findIndex((each) => each.kind === 'leader' && each.deployment === deployment);
+    const turns = (table?.line ?? []).flatMap((each, row) =>
+      each === line ? { time: table?.time[row] as number, node: table?.node[row] as number, leads: table?.index[row] === 1 } : [],
+    );
+    const claimants = [...new Set(turns.map(({ node }) => node))].sort((a, b) => a - b);
     // If nobody ever leads, the variable may have another meaning.
     if (turns.length === 0 || turns.length > maxLeaderChanges) return [];
-    const times = ascending([...this.faultTimes, ...turns.map(({ time }) => time), history.end]).filter(Number.isFinite);
+    const times = ascending([...this.faultTimes, ...turns.map(({ time }) => time), knownUntil]).filter(Number.isFinite);
     return readingsOver('leader', times, (time): Gauge => {
-      if (time >= history.end) return { tone: 'unknown', text: 'leader unknown' };
+      if (time >= knownUntil) return { tone: 'unknown', text: 'leader unknown' };
       const failed = this.failedAt(time);
       const leads = (node: number): boolean => turns.findLast((turn) => turn.node === node && turn.time <= time)?.leads ?? false;
-      const nodes = [...claims.keys()].filter((node) => leads(node) && failed.get(node) !== 'down');
+      const nodes = claimants.filter((node) => leads(node) && failed.get(node) !== 'down');
       if (nodes.length === 0) return { tone: 'pause', text: 'no leader', nodes };
       if (nodes.length === 1) return { tone: 'ok', text: `${this.names(nodes)} leads`, nodes };
       return { tone: 'risk', text: `${this.names(nodes)} lead`, nodes };

@@ -61,7 +61,15 @@ export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number
         end(fromMs, (fault) => fault.kind === 'outage' && fault.link === link);
         break;
       case EventKind.partition:
-        begun.push({ kind: 'partition', label: `partition ${detail}`.trim(), fromMs, nodes: everyNode, link, heals: true, reach: reaches.get(link) });
+        begun.push({
+          kind: 'partition',
+          label: `partition ${detail}`.trim(),
+          fromMs,
+          nodes: everyNode,
+          link,
+          heals: true,
+          reach: reaches.get(link),
+        });
         break;
       case EventKind.heal:
         // A heal without an id ends every partition.

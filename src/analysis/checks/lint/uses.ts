@@ -126,6 +126,7 @@ function gather(protocol: ProtocolCode): DeclarationUses {
   }
   for (const each of pauseExpressions(protocol.pauses)) expression(each);
   for (const { holders, parts } of protocol.stores) [holders, ...Object.values(parts)].forEach(expression);
+  for (const { value } of protocol.shows ?? []) expression(value ?? null);
   for (const value of Object.values(protocol.scaling ?? {})) if (value !== null && 'kind' in value) expression(value);
   for (const { value } of protocol.sharding?.attributes ?? []) expression(value);
   for (const quorum of protocol.quorums) expression(quorum.value);

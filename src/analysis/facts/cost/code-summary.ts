@@ -43,7 +43,7 @@ function read(protocol: ProtocolCode): CodeSummary {
     protocol.parameters.map((parameter) => [parameter.name, parameter.type]),
   ];
   return {
-    code: { ...protocol, requirements: [], invariants: [], eventualities: [], responses: [], persistences: [], stores: [] },
+    code: { ...protocol, requirements: [], invariants: [], eventualities: [], responses: [], persistences: [], stores: [], shows: [] },
     content: fingerprintOf([declarations, bodies]),
     constants: constantTypes,
     values,

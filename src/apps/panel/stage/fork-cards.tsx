@@ -14,7 +14,13 @@ const maxRows = 3;
 export function ForkCards({ fork, topology }: { readonly fork: Fork; readonly topology: TopologyView }): VNode {
   const camps = fork.camps.slice(0, maxCards);
   const { path, rows } = findDifference(camps.map(({ value }) => value));
-  const first = Math.max(0, Math.min(rows.findIndex(({ differs }) => differs), rows.length - maxRows));
+  const first = Math.max(
+    0,
+    Math.min(
+      rows.findIndex(({ differs }) => differs),
+      rows.length - maxRows,
+    ),
+  );
   return (
     <div class="fork-cards" role="group" aria-label="The first decisions that differ">
       {camps.map(({ nodes }, camp) => {

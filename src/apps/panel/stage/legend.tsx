@@ -24,11 +24,15 @@ export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps
   const nodes = [...film.topology.nodes.keys()];
   const conditions = new Set(nodes.flatMap((node) => faults.conditionOf(node) ?? []));
   const drawn = new Set(flying.slice(0, maxDrawn).map(({ type }) => type));
-  const kinds = film.flights.types.flatMap((type, kind) => (drawn.has(type) ? { name: film.run.messageTypes[type] ?? '', ...lookOfKind(kind) } : []));
+  const kinds = film.flights.types.flatMap((type, kind) =>
+    drawn.has(type) ? { name: film.run.messageTypes[type] ?? '', ...lookOfKind(kind) } : [],
+  );
   const share = film.flights.keptShareAt(timeMs) * Math.min(1, maxDrawn / flying.length);
   return (
     <div class="stage-legend">
-      {nodes.some((node) => shown.leads(node) && faults.conditionOf(node) !== 'crash') && <Key path={icons.crown} look="fill crown" text="leader" />}
+      {nodes.some((node) => shown.leads(node) && faults.conditionOf(node) !== 'crash') && (
+        <Key path={icons.crown} look="fill crown" text="leader" />
+      )}
       {[...conditions].map(keyOfCondition)}
       {film.wave && [
         <Key path={icons.dot} look="fill fresh" text="just heard" />,
@@ -40,7 +44,9 @@ export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps
       ))}
       {drawn.has(lossType) && <Key path={icons.cross} look="bad small" text="lost" />}
       {usualLabel && <Key path={icons.line} look="plain" text={usualLabel} />}
-      {share < 1 && flying.length > 0 && <span>{share > 0.6 ? 'most messages' : `1 in ${formatCount(Math.round(1 / share))} messages`}</span>}
+      {share < 1 && flying.length > 0 && (
+        <span>{share > 0.6 ? 'most messages' : `1 in ${formatCount(Math.round(1 / share))} messages`}</span>
+      )}
     </div>
   );
 }

@@ -2,7 +2,10 @@
 
 import { once } from '../../../base/once.ts';
 
-const ruler = once(() => ({ context: document.createElement('canvas').getContext('2d'), family: getComputedStyle(document.body).fontFamily }));
+const ruler = once(() => ({
+  context: document.createElement('canvas').getContext('2d'),
+  family: getComputedStyle(document.body).fontFamily,
+}));
 
 /** The width of a text in pixels. Digits count as zeros, because the pictures use tabular figures. */
 export function measure(text: string, font = '12px'): number {

@@ -91,14 +91,25 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   const Picture = isSwarm ? Swarm : Network;
   const escape = (): void => setSelected(-1);
   return (
-    <div class="stage" role="group" aria-label="The run" onClick={() => setMenu(null)} onKeyDown={(event) => handleKey(event, film, player, zoomBy, escape)}>
+    <div
+      class="stage"
+      role="group"
+      aria-label="The run"
+      onClick={() => setMenu(null)}
+      onKeyDown={(event) => handleKey(event, film, player, zoomBy, escape)}
+    >
       <div class="stage-middle">
         <div class="stage-view">
           <p class="stage-status">
             <CutStatus film={film} moment={moment} timeMs={timeMs} />
           </p>
           <div class="stage-frame" ref={frame}>
-            {size && <Picture {...{ film, timeMs, moment, size, view, choose }} selected={menu?.target.kind === 'node' ? menu.target.node : selected} />}
+            {size && (
+              <Picture
+                {...{ film, timeMs, moment, size, view, choose }}
+                selected={menu?.target.kind === 'node' ? menu.target.node : selected}
+              />
+            )}
           </div>
           <div class="stage-tools">
             {canSwitch(topology) && (
@@ -120,7 +131,9 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
           />
         )}
       </div>
-      <div ref={footer}>{footerSize && <Timeline film={film} marks={marks} timeMs={timeMs} width={footerSize.width} player={player} />}</div>
+      <div ref={footer}>
+        {footerSize && <Timeline film={film} marks={marks} timeMs={timeMs} width={footerSize.width} player={player} />}
+      </div>
       {menu && items.length > 0 && <Menu items={items} place={menu.place} close={() => setMenu(null)} />}
     </div>
   );
@@ -140,8 +153,17 @@ function useRepaintOnTheme(): void {
   useLayoutEffect(() => onThemeChange(() => setThemes((count) => count + 1)), []);
 }
 
-function listItems(target: Target, film: Film, timeMs: number, { addLine, variablesAt }: StageHost, select: (node: number) => void): MenuItem[] {
-  const looks = target.kind === 'node' && variablesAt ? [{ title: `Show the state of ${film.topology.nodes[target.node]?.name}`, act: () => select(target.node) }] : [];
+function listItems(
+  target: Target,
+  film: Film,
+  timeMs: number,
+  { addLine, variablesAt }: StageHost,
+  select: (node: number) => void,
+): MenuItem[] {
+  const looks =
+    target.kind === 'node' && variablesAt
+      ? [{ title: `Show the state of ${film.topology.nodes[target.node]?.name}`, act: () => select(target.node) }]
+      : [];
   if (!addLine || timeMs + 1 >= film.run.durationMs) return looks;
   const offers = offerFaults(target, timeMs, film.topology, film.momentAt(timeMs).faults);
   return [...looks, ...offers.map((offer) => ({ ...offer, act: () => addLine(offer.line, Math.floor(timeMs) + 1) }))];

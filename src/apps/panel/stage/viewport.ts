@@ -32,7 +32,9 @@ export function useZoom(element: RefObject<HTMLElement | null>, size: Size | nul
       zoom<HTMLElement, unknown>()
         .scaleExtent([1, 12])
         .clickDistance(4)
-        .filter((event: MouseEvent) => (event.type === 'wheel' ? event.ctrlKey || event.metaKey : event.type !== 'dblclick' && !event.button))
+        .filter((event: MouseEvent) =>
+          event.type === 'wheel' ? event.ctrlKey || event.metaKey : event.type !== 'dblclick' && !event.button,
+        )
         .wheelDelta((event: WheelEvent) => -event.deltaY / 300)
         .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => setView(transform)),
     [],

@@ -23,7 +23,8 @@ export function findWave(table: ShownTable | null, nodes: number, audiences: rea
   const first = rows.find((row) => !older.has(table.value[row])) ?? rows[0];
   if (first === undefined) return null;
   const heardMs = new Array<number>(nodes).fill(Infinity);
-  for (const row of rows.filter((each) => table.value[each] === table.value[first]).reverse()) heardMs[table.node[row] as number] = timeOf(row);
+  for (const row of rows.filter((each) => table.value[each] === table.value[first]).reverse())
+    heardMs[table.node[row] as number] = timeOf(row);
   const timesMs = heardMs.filter(Number.isFinite).sort((a, b) => a - b);
   const halfMs = (timesMs[timesMs.length >> 1] as number) - (timesMs[0] as number);
   return { heardMs, timesMs, audience: audiences[table.lines[line]?.deployment ?? -1] ?? nodes, freshMs: halfMs / 8 };

@@ -2,10 +2,12 @@ import type { CallHandle, Payload, Program } from '../../../compiler/program.ts'
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { Refusal } from '../clients/refusal.ts';
+import type { DeploymentHost } from '../deployment-host.ts';
 import { Category } from '../events/event-store.ts';
 import { isForeign } from '../foreign-program.ts';
 import type { Kernel } from '../kernel.ts';
 import type { SimulatorLimits } from '../limits.ts';
+import { ShownRecorder } from './shown-recorder.ts';
 import { type StateObserver, StateRecorder } from './state-recorder.ts';
 import { EventKind, type EventKindValue, type Trace, type TraceSink } from './trace.ts';
 import { TraceBuilder } from './trace-builder.ts';
@@ -14,20 +16,28 @@ import { TraceBuilder } from './trace-builder.ts';
 export class Recorder {
   private readonly builder: TraceBuilder;
   private readonly names: readonly ProgramNames[];
+  /** Null for a trace in parts, which nobody plays. */
+  private readonly shown: ShownRecorder | null;
   /** A broadcast's payload is one object: its text is made once. */
   private lastPayload: unknown = null;
   private lastDetail = -1;
   /** The names of the messages that programs have sent, by their numbers. */
   private readonly types = new Map<number, number>();
 
-  constructor(kernel: Kernel, programs: readonly Program[], limits: SimulatorLimits, sink: TraceSink | null = null) {
+  constructor(
+    private readonly kernel: Kernel,
+    programs: readonly Program[],
+    limits: SimulatorLimits,
+    sink: TraceSink | null = null,
+  ) {
     this.builder = new TraceBuilder(kernel.system, limits, sink && ((part) => this.handOut(part, sink)), kernel);
+    this.shown = sink ? null : new ShownRecorder(kernel);
     this.names = programs.map((program, at) => new ProgramNames(program, this.builder, kernel.system.deployments[at] as Deployment));
   }
 
   /** The trace as it stands. */
   finish(): Trace {
-    return this.builder.finish();
+    return this.builder.finish(this.shown?.finish());
   }
 
   /** Index of the last row, -1 before the first. */
@@ -88,6 +98,7 @@ export class Recorder {
     const { program, events } = this.of(deployment);
     program.writeFields('event', event, payload, this.builder.texts.begin());
     this.builder.add(EventKind.emit, node, -1, events[event] ?? -1, -1, this.builder.detail());
+    this.shown?.emitted(this.kernel.hosts[deployment] as DeploymentHost, node, event, payload);
   }
 
   /** Records a call (`call` or `nodeCall`) to `peer`. */
@@ -126,7 +137,15 @@ export class Recorder {
   }
 
   stateObserver(deployment: number): StateObserver {
-    return this.of(deployment).state;
+    const { state } = this.of(deployment);
+    const { shown, kernel } = this;
+    if (shown === null) return state;
+    return {
+      changed(node, instance, dirty) {
+        state.changed(node, instance, dirty);
+        shown.changed(kernel.hosts[deployment] as DeploymentHost, node, dirty);
+      },
+    };
   }
 
   /** Passes a part to the sink. Text ids are only valid within one part, so the cached ones are discarded. */

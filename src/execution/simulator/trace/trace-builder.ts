@@ -1,5 +1,6 @@
 import type { System } from '../../../language/model/system.ts';
 import type { SimulatorLimits } from '../limits.ts';
+import type { ShownTable } from './annex.ts';
 import { AnnexBuilder } from './annex-builder.ts';
 import { LazyTrace } from './lazy-trace.ts';
 import { Bits, Entry } from './packed-trace.ts';
@@ -142,10 +143,10 @@ export class TraceBuilder {
   }
 
   /** Returns the trace. With a sink, the remaining rows go to the sink and the result is empty. */
-  finish(): Trace {
+  finish(shown?: ShownTable): Trace {
     // Even an empty trace is passed on, because it lists the nodes.
     if (this.sink !== null && (this.length > 0 || this.part === 0)) this.handOut(this.sink);
-    return this.asTrace();
+    return this.asTrace(shown);
   }
 
   private countSends(firstNumber: number, count: number): void {
@@ -207,7 +208,7 @@ export class TraceBuilder {
     this.messages = 0;
   }
 
-  private asTrace(): Trace {
+  private asTrace(shown?: ShownTable): Trace {
     const { system, length, truncated, names, moments, subjects, subjectBits } = this;
     return new LazyTrace({
       nodes: system.nodes.map((node) => node.name),
@@ -216,7 +217,7 @@ export class TraceBuilder {
       truncated,
       names,
       texts: this.texts.packed(),
-      annex: this.annex.finish(),
+      annex: { ...this.annex.finish(), ...(shown && { shown }) },
       blocks: [...this.blocks, this.words.slice(0, this.filled)],
       moments,
       subjects,

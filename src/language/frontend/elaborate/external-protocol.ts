@@ -8,7 +8,7 @@ import type { Elaboration } from './context.ts';
 /* An `external protocol` declares what clients can call and what it needs. Its behavior is the user's program. */
 
 const behavior: ReadonlySet<ProtocolMember['$type']> = new Set([
-  ...(['StateVariable', 'Message', 'Timer', 'Event', 'Handler', 'Uses', 'Stores'] as const),
+  ...(['StateVariable', 'Message', 'Timer', 'Event', 'Handler', 'Uses', 'Stores', 'Show'] as const),
   ...(['Invariant', 'Eventually', 'Always'] as const),
 ]);
 

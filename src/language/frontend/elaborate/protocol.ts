@@ -50,6 +50,7 @@ import { elaborateRequirement, elaborateRisk } from './requirement.ts';
 import type { Scope, Setting } from './scope.ts';
 import { elaborateDelay } from './sending.ts';
 import { elaborateSharding, typicalReplicas } from './sharding.ts';
+import { elaborateShows } from './show.ts';
 import { elaborateFailure, elaborateMessageCost } from './signature-attributes.ts';
 import { elaborateSlices } from './slices.ts';
 import { StateInfo } from './state.ts';
@@ -168,6 +169,8 @@ class ProtocolElaborator {
     );
     const stored = this.of('Stores').map(({ node: each, scope }) => ({ node: each, scope: this.pure('property', scope) }));
     const stores = elaborateStores(stored, environment, context);
+    const shown = this.of('Show').map((each) => ({ ...each, scope: this.pure('property', each.scope) }));
+    const shows = elaborateShows(shown, environment, context);
     const code: ProtocolCode = {
       name: node.name,
       uri: context.uri,
@@ -198,6 +201,7 @@ class ProtocolElaborator {
       functions,
       ...properties,
       stores,
+      ...(shows.length > 0 && { shows }),
     };
     return { code, declaration: this.declaration, environment, scope: this.everything, functions: this.functions, names: this.names };
   }
@@ -230,6 +234,7 @@ class ProtocolElaborator {
         member.$type === 'ToleratedPauses' ||
         member.$type === 'Solves' ||
         member.$type === 'Stores' ||
+        member.$type === 'Show' ||
         member.$type === 'Scaling' ||
         member.$type === 'Shards' ||
         member.$type === 'FormerOrder' ||

@@ -5,7 +5,7 @@ import './system'
 
 Protocol: (external?='external')? 'protocol' name=ID ('(' (parameters+=Parameter (',' parameters+=Parameter)* ','?)? ')')? '{' members+=ProtocolMember* '}';
 
-ProtocolMember: Quorum | Requires | Risks | Pause | ToleratedPauses | Solves | Scaling | Shards | FormerOrder | Stores | Uses | Const | Enum | Record | StateVariable | Message | Timer | Operation | Event | Handler | FunctionDeclaration | Invariant | Eventually | Always | Role;
+ProtocolMember: Quorum | Requires | Risks | Pause | ToleratedPauses | Solves | Scaling | Shards | FormerOrder | Stores | Show | Uses | Const | Enum | Record | StateVariable | Message | Timer | Operation | Event | Handler | FunctionDeclaration | Invariant | Eventually | Always | Role;
 
 Role: 'role' name=ID '{' members+=ProtocolMember* '}';
 Uses: 'uses' name=ID ':' protocol=ID;
@@ -26,6 +26,8 @@ FormerParameter: name=ID;
 // Where the members keep the writes of an operation, for the metric `lost_writes`.
 Stores: 'stores' operation=StoredName '.' field=StoredName 'for' variable=BoundVariable 'in' domain=Interval 'with' attributes=Attributes;
 StoredName: name=ID;
+// What the picture of a run shows of each member.
+Show: 'show' items+=Argument (',' items+=Argument)*;
 
 Enum: 'enum' name=ID '{' (members+=EnumMember (',' members+=EnumMember)* ','?)? '}';
 EnumMember: name=ID;

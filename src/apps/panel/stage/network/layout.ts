@@ -66,7 +66,9 @@ export class NetworkLayout {
 
     const isCaptioned = this.radius >= minCaptionedRadius;
     const nodes = isCaptioned ? [...topology.nodes.keys()] : [];
-    const zones = topology.complete ? [...groupBy(shape.ring ?? [], (node) => topology.nodes[node]?.zone ?? -1)].filter(([zone]) => zone >= 0) : [];
+    const zones = topology.complete
+      ? [...groupBy(shape.ring ?? [], (node) => topology.nodes[node]?.zone ?? -1)].filter(([zone]) => zone >= 0)
+      : [];
     const unusual = isCaptioned ? topology.links.filter(({ label }) => label !== this.usualLabel).slice(0, 60) : [];
     const requests = [
       ...zones.map(([zone, members]) => this.requestForZone(zone, members)),
@@ -76,7 +78,11 @@ export class NetworkLayout {
     const discs = this.points.map((point) => ({ ...point, radius: this.radius + 3 }));
     const captions = placeCaptions(requests, discs, room);
     const placed = (text: string, caption: Caption | null | undefined): PlacedText | null => (caption ? { text, caption } : null);
-    this.arcs = zones.map(([zone, members]) => ({ zone, nodes: members, name: placed(topology.zones[zone]?.name ?? '', captions.shift()) }));
+    this.arcs = zones.map(([zone, members]) => ({
+      zone,
+      nodes: members,
+      name: placed(topology.zones[zone]?.name ?? '', captions.shift()),
+    }));
     this.nodeCaptions = nodes.map((node) => this.completeCaption(node, captions.shift()));
     this.linkLabels = unusual.flatMap(({ label }) => placed(label, captions.shift()) ?? []);
   }
@@ -139,7 +145,9 @@ export class NetworkLayout {
 
   private requestForZone(zone: number, members: readonly number[]): CaptionRequest {
     const { topology, measure } = this.input;
-    const middle = centroid([members[(members.length - 1) >> 1], members[members.length >> 1]].map((node) => this.points[node as number] as Point));
+    const middle = centroid(
+      [members[(members.length - 1) >> 1], members[members.length >> 1]].map((node) => this.points[node as number] as Point),
+    );
     const size = { width: measure(topology.zones[zone]?.name ?? '', '600 12px') + 16, height: 22 };
     return { beside: { ...middle, radius: this.radius + 9 }, direction: angleOf(middle, this.center), sizes: [size] };
   }

@@ -44,17 +44,28 @@ export function drawZoneNames({ arcs }: NetworkLayout, choose: Choose): VNode[] 
   });
 }
 
-export function drawLinks(topology: TopologyView, links: readonly LinkView[], layout: NetworkLayout, faults: Faults, choose: Choose): VNode {
+export function drawLinks(
+  topology: TopologyView,
+  links: readonly LinkView[],
+  layout: NetworkLayout,
+  faults: Faults,
+  choose: Choose,
+): VNode {
   const byState = groupBy(links, ({ from, to }) => faults.stateOfLink(from, to) ?? 'whole');
   const cut = byState.get('cut') ?? [];
   const isFaint = topology.complete || links.length > 2 * Math.max(30, topology.nodes.length);
-  const pathOfLink = (link: LinkView): string => pathOf(layout.curveOf(link.from, link.to)) + (link.directed ? arrowHead(link, layout) : '');
+  const pathOfLink = (link: LinkView): string =>
+    pathOf(layout.curveOf(link.from, link.to)) + (link.directed ? arrowHead(link, layout) : '');
   const single = (link: LinkView): VNode => {
     const { from, to } = link;
     const state = faults.stateOfLink(from, to);
     const label = [`link ${topology.nodes[from]?.name} to ${topology.nodes[to]?.name}`, link.label, state].filter(Boolean).join(', ');
     return (
-      <g class={classes('stage-link', state)} {...asButton(label, { kind: 'link', from, to }, choose)} tabindex={links.length <= maxTabStops ? 0 : -1}>
+      <g
+        class={classes('stage-link', state)}
+        {...asButton(label, { kind: 'link', from, to }, choose)}
+        tabindex={links.length <= maxTabStops ? 0 : -1}
+      >
         <title>{label}</title>
         <path class="grip" d={pathOfLink(link)} />
         <path d={pathOfLink(link)} />

@@ -52,7 +52,10 @@ export function Network(props: PictureProps): VNode {
 function firstFaultOf({ run: { bands } }: Film): Film['run']['bands'][number] | undefined {
   const [first] = bands;
   if (first?.kind !== 'byzantine') return first;
-  return { ...first, nodes: bands.filter(({ kind, fromMs }) => kind === first.kind && fromMs === first.fromMs).flatMap(({ nodes }) => nodes) };
+  return {
+    ...first,
+    nodes: bands.filter(({ kind, fromMs }) => kind === first.kind && fromMs === first.fromMs).flatMap(({ nodes }) => nodes),
+  };
 }
 
 /** Where every two nodes are linked, only the links that the run uses are drawn. */

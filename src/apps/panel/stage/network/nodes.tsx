@@ -37,7 +37,12 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
   return nodes.map(({ name }, node) => {
     const condition = faults.conditionOf(node);
     const isSilent = condition === 'crash' || condition === 'byzantine';
-    const state = { condition, leads: condition !== 'crash' && shown.leads(node), camp: camps.get(node) ?? -1, labels: isSilent ? [] : shown.labelsOf(node) };
+    const state = {
+      condition,
+      leads: condition !== 'crash' && shown.leads(node),
+      camp: camps.get(node) ?? -1,
+      labels: isSilent ? [] : shown.labelsOf(node),
+    };
     const hearing = film.wave ? hearingOf(film.wave, node, timeMs) : undefined;
     const look = classes('stage-node', condition, hearing, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
     const caption = layout.nodeCaptions[node];
@@ -69,7 +74,9 @@ function describe(name: string, { condition, leads, camp, labels }: NodeState): 
 
 function drawBody(name: string, state: NodeState, radius: number): VNode {
   const lies = state.condition === 'byzantine';
-  const corners = [0, 1, 2, 3, 4, 5].map((at) => `${1.12 * radius * Math.sin((at * Math.PI) / 3)} ${1.12 * radius * Math.cos((at * Math.PI) / 3)}`);
+  const corners = [0, 1, 2, 3, 4, 5].map(
+    (at) => `${1.12 * radius * Math.sin((at * Math.PI) / 3)} ${1.12 * radius * Math.cos((at * Math.PI) / 3)}`,
+  );
   return (
     <>
       <circle class="halo" r={radius + Math.min(6, radius / 2 + 1)} />

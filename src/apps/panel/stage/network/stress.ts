@@ -42,8 +42,10 @@ function countHops(neighbors: readonly (readonly number[])[]): Int32Array[] {
 
 /** A first coordinate for each node, along the two nodes that `earlier` explains least (FastMap: Faloutsos and Lin, SIGMOD 1995). */
 function projectOnPivots(hops: readonly Int32Array[], earlier: readonly number[]): number[] {
-  const squared = (a: number, b: number): number => Math.max(0, (hops[a]?.[b] as number) ** 2 - ((earlier[a] ?? 0) - (earlier[b] ?? 0)) ** 2);
-  const farthestFrom = (node: number): number => hops.reduce((best, _, other) => (squared(node, other) > squared(node, best) ? other : best), 0);
+  const squared = (a: number, b: number): number =>
+    Math.max(0, (hops[a]?.[b] as number) ** 2 - ((earlier[a] ?? 0) - (earlier[b] ?? 0)) ** 2);
+  const farthestFrom = (node: number): number =>
+    hops.reduce((best, _, other) => (squared(node, other) > squared(node, best) ? other : best), 0);
   const first = farthestFrom(0);
   const second = farthestFrom(first);
   const length = Math.sqrt(squared(first, second)) || 1;

@@ -56,7 +56,13 @@ export function StateView({ nodes, node, variables, select, debug }: StateViewPr
       <div class="tree" role="group" aria-label="Variables" tabindex={0}>
         {variables.length === 0 && <p class="note">This node has no variables.</p>}
         {variables.map((variable) => (
-          <Row key={variable.name} name={variable.name} value={variable.value} before={isLatest(variable) ? variable.before : variable.value} depth={0} />
+          <Row
+            key={variable.name}
+            name={variable.name}
+            value={variable.value}
+            before={isLatest(variable) ? variable.before : variable.value}
+            depth={0}
+          />
         ))}
       </div>
     </aside>

@@ -17,7 +17,10 @@ export function summarize(value: ValueTree, maxLength: number): string {
   if (whole.length <= maxLength) return whole;
   if (typeof value === 'string') return `${value.slice(0, maxLength - 1)}…`;
   if (!hasFields(value)) return counted(value.items.length, 'item');
-  const brief = enclose(value, value.items.map((item) => summarize(item, 12)));
+  const brief = enclose(
+    value,
+    value.items.map((item) => summarize(item, 12)),
+  );
   return summarize(brief, maxLength);
 }
 

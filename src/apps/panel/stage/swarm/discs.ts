@@ -34,7 +34,11 @@ export function findClusters({ nodes, zones }: TopologyView, heardMs: readonly n
   const order = [...nodes.keys()].sort((a, b) => (heardMs ? Math.sign((heardMs[a] as number) - (heardMs[b] as number)) || 0 : 0));
   const byGroup = new Set(nodes.map(({ group }) => group)).size <= maxDiscs;
   const nameOf = (node: number): string => zones[places[node] as number]?.name ?? (byGroup ? (nodes[node]?.group ?? '') : 'nodes');
-  const clusters = [...groupBy(order, nameOf)].map(([name, members]) => ({ name, zone: places[members[0] as number] as number, nodes: members }));
+  const clusters = [...groupBy(order, nameOf)].map(([name, members]) => ({
+    name,
+    zone: places[members[0] as number] as number,
+    nodes: members,
+  }));
   return clusters.sort((a, b) => a.zone - b.zone || a.name.localeCompare(b.name, 'en'));
 }
 
@@ -83,7 +87,8 @@ function inflate(clusters: readonly Cluster[], places: readonly Point[], room: S
       return { ...cluster, radius, x: margin.side + radius + x * (width - 2 * radius), y: margin.top + radius + y * (height - 2 * radius) };
     });
     const isApart = (a: Disc, at: number): boolean => discs.slice(0, at).every((b) => distance(a, b) >= a.radius + b.radius + gap);
-    if (spacing < 0.2 || discs.every((disc, at) => 2 * disc.radius <= Math.min(width, height) && isApart(disc, at))) return { discs, spacing };
+    if (spacing < 0.2 || discs.every((disc, at) => 2 * disc.radius <= Math.min(width, height) && isApart(disc, at)))
+      return { discs, spacing };
   }
 }
 

@@ -135,7 +135,11 @@ function drawMessages(flying: readonly Flight[], film: Film, { discs, discOf }: 
   });
 }
 
-function drawName({ name, zone, nodes }: PlacedDisc, caption: Caption | null | undefined, { film: { wave }, timeMs, choose }: PictureProps): VNode {
+function drawName(
+  { name, zone, nodes }: PlacedDisc,
+  caption: Caption | null | undefined,
+  { film: { wave }, timeMs, choose }: PictureProps,
+): VNode {
   const heard = nodes.filter((node) => (wave?.heardMs[node] ?? Infinity) <= timeMs).length;
   const text = `${name} ${wave ? `${Math.floor((100 * heard) / nodes.length)}%` : formatCount(nodes.length)}`;
   const target = zone >= 0 ? ({ kind: 'zone', zone } as const) : ({ kind: 'node', node: nodes[0] as number } as const);

@@ -16,10 +16,23 @@ const maxMarks = 40;
 export function listMarks(film: Film): Mark[] {
   const { verdicts, bands, topology, durationMs } = film.run;
   const groups = groupBands(bands).slice(0, maxMarks);
-  const violations = verdicts.flatMap(({ timeMs, text }): Mark | [] => (timeMs === null ? [] : { timeMs, kind: 'violation', text: `${text} broken` }));
-  const onsets = groups.map((same): Mark => ({ timeMs: same[0]?.fromMs ?? 0, kind: 'fault', text: describeBands(same, topology).replaceAll('`', '') }));
-  const ends = groups.flatMap(([band]): Mark | [] => (band && band.toMs < durationMs ? { timeMs: band.toMs, kind: 'event', text: 'back' } : []));
-  return [...violations.sort((a, b) => a.timeMs - b.timeMs), ...onsets, ...listRecoveries(film), ...listWaveEnd(film), ...listNewLeaders(film), ...ends];
+  const violations = verdicts.flatMap(({ timeMs, text }): Mark | [] =>
+    timeMs === null ? [] : { timeMs, kind: 'violation', text: `${text} broken` },
+  );
+  const onsets = groups.map(
+    (same): Mark => ({ timeMs: same[0]?.fromMs ?? 0, kind: 'fault', text: describeBands(same, topology).replaceAll('`', '') }),
+  );
+  const ends = groups.flatMap(([band]): Mark | [] =>
+    band && band.toMs < durationMs ? { timeMs: band.toMs, kind: 'event', text: 'back' } : [],
+  );
+  return [
+    ...violations.sort((a, b) => a.timeMs - b.timeMs),
+    ...onsets,
+    ...listRecoveries(film),
+    ...listWaveEnd(film),
+    ...listNewLeaders(film),
+    ...ends,
+  ];
 }
 
 function listRecoveries({ run: { summary, durationMs } }: Film): Mark[] {
@@ -44,7 +57,11 @@ function listNewLeaders({ run: { scene, topology } }: Film): Mark[] {
   return rows
     .filter((row) => shown.time[row] !== 0)
     .reverse()
-    .map((row) => ({ timeMs: (shown.time[row] as number) / 1e6, kind: 'event', text: `${topology.nodes[shown.node[row] as number]?.name} leads` }));
+    .map((row) => ({
+      timeMs: (shown.time[row] as number) / 1e6,
+      kind: 'event',
+      text: `${topology.nodes[shown.node[row] as number]?.name} leads`,
+    }));
 }
 
 export interface PlacedMark extends Mark {
@@ -54,7 +71,12 @@ export interface PlacedMark extends Mark {
 }
 
 /** A text goes to the right of its mark, or else to the left. Marks under a more important text are left out. */
-export function placeMarks(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number, measure: (text: string) => number): PlacedMark[] {
+export function placeMarks(
+  marks: readonly Mark[],
+  xOf: (timeMs: number) => number,
+  width: number,
+  measure: (text: string) => number,
+): PlacedMark[] {
   const taken: (readonly [number, number])[] = [];
   const take = (from: number, to: number): boolean => {
     const isFree = from >= -8 && to <= width + 8 && taken.every(([left, right]) => to <= left || right <= from);

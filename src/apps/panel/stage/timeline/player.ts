@@ -23,7 +23,12 @@ export interface Player {
   step(direction: 1 | -1, byMarks: boolean): void;
 }
 
-export function usePlayer(film: Film, marks: readonly Mark[], timeMs: number, setTime: (timeMs: number, isPlaying: boolean) => void): Player {
+export function usePlayer(
+  film: Film,
+  marks: readonly Mark[],
+  timeMs: number,
+  setTime: (timeMs: number, isPlaying: boolean) => void,
+): Player {
   const { durationMs, scene } = film.run;
   const [isPlaying, setPlaying] = useState(false);
   const [speed, setSpeed] = useState(() => chooseSpeed(film));

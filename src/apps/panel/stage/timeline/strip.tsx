@@ -20,7 +20,8 @@ export function drawStrip(film: Film, size: Size): DrawnStrip {
   if (wave) return drawWave(wave, run.durationMs, size);
   const strips = run.summary?.picture?.kind === 'timeline' ? run.summary.picture.strips : [];
   const calls = strips.filter(({ shows }) => shows === 'calls');
-  if (calls.flatMap(({ answered, failed }) => [...answered, ...failed]).reduce((sum, count) => sum + count, 0) >= minCalls) return drawCalls(calls, size);
+  if (calls.flatMap(({ answered, failed }) => [...answered, ...failed]).reduce((sum, count) => sum + count, 0) >= minCalls)
+    return drawCalls(calls, size);
   const services = strips.filter(({ shows }) => shows === 'service');
   if (services.length > 0) return drawOutages(services, run.durationMs, size);
   const counts = new Array<number>(Math.ceil(size.width / 6)).fill(0);

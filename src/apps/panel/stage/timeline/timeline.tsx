@@ -82,7 +82,13 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
         <button type="button" aria-label="Step back" title="Step back (←)" onClick={() => player.step(-1, false)}>
           <Icon path={icons.back} look="solid" />
         </button>
-        <button type="button" class="play" aria-label={player.isPlaying ? 'Pause' : 'Play'} title="Play or pause (Space)" onClick={player.toggle}>
+        <button
+          type="button"
+          class="play"
+          aria-label={player.isPlaying ? 'Pause' : 'Play'}
+          title="Play or pause (Space)"
+          onClick={player.toggle}
+        >
           <Icon path={player.isPlaying ? icons.stop : icons.play} look="solid" />
         </button>
         <button type="button" aria-label="Step forward" title="Step forward (→)" onClick={() => player.step(1, false)}>
