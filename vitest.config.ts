@@ -1,12 +1,15 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { slowFiles, suites } from './test/support/suites.ts';
+import { chosenSuite, projectsOf, slowFiles } from './test/support/suites.ts';
 
 /** Starts the longest files first, so that no core is idle for long at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification): number => slowFiles.findIndex((file) => moduleId.endsWith(file));
+    const place = ({ moduleId }: TestSpecification): number => {
+      const at = slowFiles.findIndex((file) => moduleId.endsWith(file));
+      return at < 0 ? slowFiles.length : at;
+    };
     return (await super.sort(files)).sort((a, b) => place(a) - place(b));
   }
 }
@@ -14,6 +17,7 @@ class LongestFirst extends BaseSequencer {
 const shared = {
   setupFiles: ['test/support/native.mjs', 'test/support/seed.ts'],
   server: { deps: { external: [/(?<!\/test)\/(src|language-server)\/.*\.ts$/, /\/native\.mjs$/] } },
+  runner: 'test/support/suite-runner.ts',
   pool: 'forks',
   // Most code runs briefly here, so Node 20 should spend less time on optimizing it.
   execArgv: process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [],
@@ -29,6 +33,6 @@ export default defineConfig({
     globalSetup: ['test/support/compile.ts'],
     maxWorkers: availableParallelism(),
     sequence: { sequencer: LongestFirst },
-    projects: suites.map((suite) => ({ test: { ...shared, ...suite } })),
+    projects: projectsOf(chosenSuite).map((project) => ({ test: { ...shared, ...project } })),
   },
 });

@@ -29,12 +29,13 @@ export function build(...args) {
   cpSync('dist', process.env.DSYS_TEST_BUNDLES, { recursive: true });
 }
 
-/** A Vitest command, and a function that reads its results after it has run. */
+/** A Vitest command, and functions that read its results after it has run. */
 export function vitest(...args) {
   const report = join(mkdtempSync(join(scratch, 'vitest-')), 'report.json');
   return {
     ...tool('vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...args),
     results: () => vitestResults(report),
+    report: () => JSON.parse(readFileSync(report, 'utf8')),
   };
 }
 

@@ -1,21 +1,35 @@
-// `npm test` checks types and lint, and runs the quick tests. With --slow, this runs all other tests instead.
+// `npm test` checks the types of the source and lint, and runs the quick tests. With --slow, this runs all other tests instead.
+// With --demote, the quick tests that took too long are added to test/slow-tests.json.
 import { spawn } from 'node:child_process';
-import { availableParallelism } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build, scratch, soakCases, tool, vitest } from './test-setup.mjs';
 
-const { slow } = parseArgs({ options: { slow: { type: 'boolean' } } }).values;
+const { slow, demote } = parseArgs({ options: { slow: { type: 'boolean' }, demote: { type: 'boolean' } } }).values;
 
-const typeProjects = ['tsconfig.json', 'src/apps/panel/tsconfig.json', 'test/vscode/tsconfig.json', 'site/tsconfig.standalone.json'];
-const quickSteps = [
-  ...typeProjects.map((project) => ({ name: `types of ${project}`, ...tool('tsc', '--noEmit', '-p', project) })),
-  { name: 'lint and format', ...tool('biome', 'check', '.') },
-  { name: 'quick tests', ...vitest('--project=!slow') },
+const maxQuickMs = 250;
+
+const types = (project) => ({ name: `types of ${project}`, ...tool('tsc', '--noEmit', '-p', project) });
+const suite = (name) => ({ name: `${name} tests`, ...vitest(), env: { DSYS_SUITE: name }, isLive: true });
+const quickTests = suite('quick');
+
+/** The lanes run side by side, and the steps of a lane one after the other. */
+const quickLanes = [
+  [quickTests],
+  [
+    ...['tsconfig.source.json', 'src/apps/panel/tsconfig.json', 'site/tsconfig.standalone.json'].map(types),
+    { name: 'lint and format', ...tool('biome', 'check', '.') },
+  ],
 ];
-const slowSteps = [
-  { name: 'slow tests', ...vitest('--project=slow') },
-  { name: 'VS Code', command: process.execPath, args: ['test/vscode/run.mjs'], results: closingLineResults },
-  { name: 'site', command: process.execPath, args: ['site/run.mjs', '--test'], results: nodeTestResults },
+const slowLanes = [
+  [suite('slow')],
+  [
+    { name: 'VS Code', command: process.execPath, args: ['test/vscode/run.mjs'], results: closingLineResults },
+    { name: 'site', command: process.execPath, args: ['site/run.mjs', '--test'], results: nodeTestResults },
+    ...['tsconfig.json', 'test/vscode/tsconfig.json'].map(types),
+    ...soakCases.map(replayOf),
+  ],
 ];
 
 if (slow) {
@@ -26,52 +40,69 @@ if (slow) {
 }
 
 const outcomes = [];
-for (const step of slow ? slowSteps : quickSteps) outcomes.push(await runStep(step));
-const replays = slow ? soakCases.map(replayOf) : [];
-await Promise.all(Array.from({ length: availableParallelism() }, replay));
+await Promise.all((slow ? slowLanes : quickLanes).map(runLane));
+if (demote && !slow) demoteSlowTests(quickTests.report());
+console.log(`\n${outcomes.map(({ line }) => line).join('\n')}`);
 const broken = outcomes.filter(({ failed }) => failed > 0).map(({ name }) => name);
 const sum = (key) => outcomes.reduce((total, outcome) => total + outcome[key], 0);
 if (broken.length > 0) console.log(`\nfailed: ${broken.join(', ')}`);
 console.log(`\n${sum('passed')} passed, ${sum('failed')} failed`);
 process.exitCode = broken.length === 0 ? 0 : 1;
 
-async function replay() {
-  while (replays.length > 0) outcomes.push(await runStep(replays.shift()));
+async function runLane(steps) {
+  for (const step of steps) outcomes.push(await runStep(step));
 }
 
-/** Repeats a test that once failed in a soak. Several run at once, so only their failures are printed, on standard error. */
+/** Repeats a test that once failed in a soak. */
 function replayOf({ file, test = '', seed }) {
   const pattern = test.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   const env = { SOAK: '1', SEED: seed };
   return { name: `${file} with seed ${seed}`, ...vitest(file, `--testNamePattern=${pattern}$`), env, isQuiet: true };
 }
 
+/** Only one step prints as it goes. The others print when they are done, and quiet ones only if they fail. */
 async function runStep(step) {
-  if (!step.isQuiet) console.log(`\n── ${step.name}`);
   const started = Date.now();
   const { code, output } = await run(step);
-  const { passed, failed: reported = 0, skipped = 0 } = step.results?.(output) ?? { passed: code === 0 ? 1 : 0 };
+  const { passed, failed: reported = 0 } = step.results?.(output) ?? { passed: code === 0 ? 1 : 0 };
   // A step also fails if it crashes or runs no test.
   const failed = code === 0 && passed > 0 ? reported : Math.max(1, reported);
-  const seconds = Math.round((Date.now() - started) / 1000);
-  console.log(`── ${step.name}: ${passed} passed, ${failed} failed, ${skipped} skipped in ${seconds} s`);
-  return { name: step.name, passed, failed };
+  const line = `── ${step.name}: ${passed} passed, ${failed} failed in ${Math.round((Date.now() - started) / 1000)} s`;
+  if (!step.isLive && (failed > 0 || !step.isQuiet)) console.log(`\n${output}${line}\n`);
+  return { name: step.name, passed, failed, line };
 }
 
-function run({ command, args, env, isQuiet }) {
+function run({ command, args, env, isLive }) {
   const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...env } });
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text) => {
     output += text;
-    if (!isQuiet) process.stdout.write(text);
+    if (isLive) process.stdout.write(text);
   });
   child.on('error', (error) => console.error(error.message));
   return new Promise((resolve) => child.on('close', (code) => resolve({ code, output })));
 }
 
+/** It also forgets the names that no test has any more. */
+function demoteSlowTests({ testResults }) {
+  const path = 'test/slow-tests.json';
+  const slowTests = JSON.parse(readFileSync(path, 'utf8'));
+  for (const { name, assertionResults } of testResults) {
+    const file = relative('.', name).replaceAll('\\', '/');
+    const tests = assertionResults.map(({ ancestorTitles, title, duration }) => ({
+      name: [...ancestorTitles, title].join(' > '),
+      duration,
+    }));
+    const names = tests.filter((test) => test.duration > maxQuickMs || slowTests[file]?.includes(test.name)).map((test) => test.name);
+    slowTests[file] = names.length === tests.length && names.length > 0 ? 'all' : [...new Set(names)].sort();
+  }
+  const entries = Object.entries(slowTests).filter(([, names]) => names.length > 0);
+  writeFileSync(path, `${JSON.stringify(Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1))), null, 2)}\n`);
+}
+
 function nodeTestResults(output) {
   const count = (name) => Number(new RegExp(`^ℹ ${name} (\\d+)`, 'm').exec(output)?.[1] ?? 0);
-  return { passed: count('pass'), failed: count('fail'), skipped: count('skipped') };
+  return { passed: count('pass'), failed: count('fail') };
 }
 
 function closingLineResults(output) {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import picomatch from 'picomatch';
 import { expect, test } from 'vitest';
-import { slowFiles, suites } from './support/suites.ts';
+import { projectsOf, slowFiles, slowTests, suiteOf } from './support/suites.ts';
 
 function testFilesIn(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
@@ -13,17 +13,43 @@ function testFilesIn(folder: string): string[] {
   });
 }
 
-function suitesOf(file: string): string[] {
-  if (file.startsWith('site/')) return readFileSync('site/run.mjs', 'utf8').includes(`'${file}'`) ? ['site'] : [];
-  return suites.filter(({ include, exclude }) => picomatch.isMatch(file, include, { ignore: exclude })).map(({ name }) => name);
-}
+const isLoaded = (file: string, suite: 'quick' | 'slow') =>
+  projectsOf(suite).filter(({ include, exclude }) => picomatch.isMatch(file, include, { ignore: exclude })).length === 1;
 
 const files = testFilesIn('.');
 
-test('every test file belongs to exactly one suite', () => {
-  expect(files.filter((file) => suitesOf(file).length !== 1)).toEqual([]);
+test('every test is in a file that its suite loads once', () => {
+  const missed = files.filter((file) => {
+    if (file.startsWith('site/')) return !readFileSync('site/run.mjs', 'utf8').includes(`'${file}'`);
+    return ['a new test', ...(slowTests[file] ?? [])].some((name) => !isLoaded(file, suiteOf(file, name)));
+  });
+  expect(missed).toEqual([]);
 });
 
 test('every file of the slow suite exists', () => {
-  expect(slowFiles.filter((file) => !files.includes(file))).toEqual([]);
+  expect([...slowFiles, ...Object.keys(slowTests)].filter((file) => !files.includes(file))).toEqual([]);
+});
+
+const foldersIn = (folder: string) =>
+  readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
+
+/** These test the product as a whole, or what is outside `src`. */
+const others = ['fuzz', 'language-server', 'library', 'released', 'servers', 'specs', 'support', 'surface', 'systems', 'upgrade', 'vscode'];
+
+const stages = ['analysis', 'apps', 'execution', 'language', 'output', 'pipeline', 'platforms'];
+
+test('the folders of `test` mirror those of `src`', () => {
+  expect(foldersIn('test').filter((folder) => !others.includes(folder))).toEqual(foldersIn('src'));
+  const strays = stages.flatMap((stage) => foldersIn(`test/${stage}`).filter((part) => !foldersIn(`src/${stage}`).includes(part)));
+  expect(strays).toEqual([]);
+});
+
+test('the quick suite has tests of every part', () => {
+  const parts = [
+    ...foldersIn('src'),
+    'language-server',
+    'library',
+    ...stages.flatMap((stage) => foldersIn(`test/${stage}`).map((part) => `${stage}/${part}`)),
+  ];
+  expect(parts.filter((part) => !files.some((file) => file.startsWith(`test/${part}/`) && isLoaded(file, 'quick')))).toEqual([]);
 });

@@ -1,4 +1,17 @@
-/* Divides the test files between `npm test` and `npm run test:slow`. A file that isn't listed here belongs to `npm test`. */
+/*
+ * Divides the tests between `npm test` and `npm run test:slow`. The files that are listed here are slow as a whole. Of the other
+ * files, `slow-tests.json` names the slow tests, and all that it doesn't name are quick. So every test is in exactly one suite.
+ */
+import { readFileSync } from 'node:fs';
+
+export type Suite = 'quick' | 'slow';
+
+/** Undefined if Vitest was started directly, and runs the tests of both. */
+export const chosenSuite = process.env.DSYS_SUITE as Suite | undefined;
+
+export const slowTests: Readonly<Record<string, 'all' | readonly string[]>> = JSON.parse(
+  readFileSync(new URL('../slow-tests.json', import.meta.url), 'utf8'),
+);
 
 /** Longest first. */
 const long = [
@@ -101,14 +114,22 @@ const needingPrograms = [
   'test/servers/servers.test.ts',
 ];
 
-export const slowFiles = [...long, ...needingPrograms];
+export const slowFiles = [...long, ...needingPrograms, ...Object.keys(slowTests).filter((file) => slowTests[file] === 'all')];
+
+/** `test` is the name of a test, after those of its groups and ` > `. */
+export function suiteOf(file: string, test: string): Suite {
+  return slowFiles.includes(file) || slowTests[file]?.includes(test) ? 'slow' : 'quick';
+}
 
 /** These must start with empty caches. `vi.resetModules` doesn't empty them, because Node itself loads the product's modules. */
 const isolated = ['test/pipeline/caches.test.ts'];
 
-/** Vitest's projects. */
-export const suites = [
-  { name: 'quick', include: ['test/**/*.test.ts'], exclude: [...slowFiles, ...isolated] },
-  { name: 'isolated', include: isolated, exclude: [], isolate: true },
-  { name: 'slow', include: slowFiles, exclude: [] },
-];
+/** Vitest's projects, with the files that have tests of a suite. */
+export function projectsOf(suite: Suite | undefined) {
+  const include = suite === 'slow' ? [...new Set([...slowFiles, ...Object.keys(slowTests)])] : ['test/**/*.test.ts'];
+  const exclude = suite === 'quick' ? slowFiles : [];
+  return [
+    { name: 'shared', include, exclude: [...exclude, ...isolated] },
+    { name: 'isolated', include: isolated, exclude, isolate: true },
+  ];
+}

@@ -248,7 +248,7 @@ async function installExtensions({ codeServer }, base) {
 async function packageExtension(base) {
   const source = path.join(base, 'source');
   const vsix = path.join(base, 'dsys.vsix');
-  const left = new Set(['node_modules', '.git', 'dist', 'test', 'bench'].map((name) => path.join(root, name)));
+  const left = new Set(['node_modules', '.git', '.cache', 'dist', 'test', 'bench'].map((name) => path.join(root, name)));
   await cp(root, source, { recursive: true, filter: (file) => !left.has(file) });
   const built = process.env.DSYS_TEST_BUNDLES;
   if (built) await cp(built, path.join(source, 'dist'), { recursive: true });

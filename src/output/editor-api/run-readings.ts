@@ -6,7 +6,6 @@ import { shareText } from '../../analysis/wording/load-words.ts';
 import { enumerated, formatDuration } from '../../base/units.ts';
 import type { Cause } from '../../execution/simulator/cause/cause.ts';
 import type { RunResult } from '../../execution/simulator/result.ts';
-import type { System } from '../../language/model/system.ts';
 import { type Box, sideKinds } from '../diagram/diagram.ts';
 import { type Gauge, lagGauge, loadGauge, noRequests, readingsOver, statedLoadGauge } from '../diagram/readings.ts';
 import { type Fault, frameAt, type Reading } from '../diagram/story.ts';
@@ -20,7 +19,6 @@ export class RunReadings {
   private readonly faultTimes: readonly number[];
 
   constructor(
-    private readonly system: System,
     private readonly graph: ServiceGraph,
     private readonly shown: RunResult,
     private readonly cause: Cause | undefined,

@@ -119,7 +119,7 @@ class RunStory {
     const tracks = Object.fromEntries(boxes.map((box) => [box.id, trackOf(times, (time) => statusOf(box, time))]));
     const scenario = this.system.scenarios.find(({ name }) => name === this.result.scenario);
     const leftOut = scenario ? leftOutDeployments(this.system, scenario) : new Set<number>();
-    const measured = new RunReadings(this.system, graph, shown, this.result.cause, leftOut, faults);
+    const measured = new RunReadings(graph, shown, this.result.cause, leftOut, faults);
     const readings = Object.fromEntries(boxes.map((box) => [box.id, measured.of(box)]));
     const recovery = actions.filter(({ end }) => end <= shown.end).map((action) => actionStep(graph, action));
     const violations = shown.violations.map(({ time, property }): Step => ({ time, tone: 'unsafe', text: `\`${property}\` is violated` }));

@@ -1,5 +1,6 @@
 // What the faults that are active at some time do to nodes and links.
 
+import { groupBy } from '../../../base/group-by.ts';
 import type { BandKind, BandView, RunView } from '../../../output/editor-api/view-model.ts';
 
 export type Condition = Exclude<BandKind, 'outage' | 'partition'>;
@@ -29,8 +30,7 @@ export class Faults {
       for (const node of own.flatMap((band) => band.nodes)) this.worst.set(node, condition);
     }
     this.sideOfNode = numberSides(bands, nodes);
-    const sides: number[][] = [];
-    for (const [node, side] of this.sideOfNode.entries()) (sides[side] ??= []).push(node);
+    const sides = [...groupBy([...this.sideOfNode.keys()], (node) => this.sideOfNode[node]).values()];
     this.sides = sides.length > 1 ? sides : [];
     this.ofLinks = bands.flatMap((band) => {
       const { reach } = band;

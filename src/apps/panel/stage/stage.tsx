@@ -89,14 +89,14 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   };
   const items = menu ? listItems(menu.target, film, timeMs, host, select) : [];
   const Picture = isSwarm ? Swarm : Network;
-  const escape = (): void => setSelected(-1);
+  const closeState = (): void => setSelected(-1);
   return (
     <div
       class="stage"
       role="group"
       aria-label="The run"
       onClick={() => setMenu(null)}
-      onKeyDown={(event) => handleKey(event, film, player, zoomBy, escape)}
+      onKeyDown={(event) => handleKey(event, film, player, zoomBy, closeState)}
     >
       <div class="stage-middle">
         <div class="stage-view">
@@ -182,7 +182,7 @@ function drawZoomButtons(zoomBy: (factor: number) => void): VNode[] {
   ));
 }
 
-function handleKey(event: KeyboardEvent, film: Film, player: Player, zoomBy: (factor: number) => void, escape: () => void): void {
+function handleKey(event: KeyboardEvent, film: Film, player: Player, zoomBy: (factor: number) => void, closeState: () => void): void {
   const isNative = (event.target as Element).closest(event.key === ' ' ? 'select, button' : 'select') !== null;
   if (isNative || event.ctrlKey || event.metaKey || event.altKey) return;
   const actions: Readonly<Record<string, () => void>> = {
@@ -194,7 +194,7 @@ function handleKey(event: KeyboardEvent, film: Film, player: Player, zoomBy: (fa
     '+': () => zoomBy(zoomStep),
     '-': () => zoomBy(1 / zoomStep),
     '0': () => zoomBy(0),
-    Escape: escape,
+    Escape: closeState,
   };
   const action = actions[event.key];
   if (!action) return;

@@ -55,9 +55,9 @@ export class NetworkLayout {
     const { topology, shape, room, measure } = input;
     this.placeOnRing = new Map(shape.ring?.map((node, at) => [node, at]));
     const nameRadius = Math.max(...topology.nodes.map(({ name }) => measure(name, '600 13px'))) / 2 + 5;
-    const roughRadius = radiusAmong(fit(shape, room, { width: 50, height: 50 }).points);
+    const roughRadius = radiusAmong(fitShape(shape, room, { width: 50, height: 50 }).points);
     const wanted = nameRadius <= maxRadius ? Math.max(usualRadius, nameRadius) : usualRadius;
-    const fitted = fit(shape, room, this.chooseMargin(Math.min(roughRadius, wanted), nameRadius));
+    const fitted = fitShape(shape, room, this.chooseMargin(Math.min(roughRadius, wanted), nameRadius));
     this.points = fitted.points;
     this.center = fitted.center;
     this.radius = Math.min(radiusAmong(this.points), wanted);
@@ -180,7 +180,7 @@ function angleOf(from: Point, to: Point): number {
 }
 
 /** A tall panel gets a shape other than a ring turned upright. `center` is where the shape's origin ends up. */
-function fit({ points: given, ring }: Shape, room: Size, margin: Size): { readonly points: Point[]; readonly center: Point } {
+function fitShape({ points: given, ring }: Shape, room: Size, margin: Size): { readonly points: Point[]; readonly center: Point } {
   const points = !ring && room.height > 1.2 * room.width ? given.map(({ x, y }) => ({ x: y, y: x })) : given;
   const bounds = boundsOf(points);
   const across = Math.max(20, room.width - 2 * margin.width) / Math.max(bounds.width, 1e-3);

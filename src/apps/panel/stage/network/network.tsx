@@ -39,7 +39,7 @@ export function Network(props: PictureProps): VNode {
       <svg class="picture" {...size} role="group" aria-label={`The network of ${topology.system}`}>
         <g transform={translate(view)}>
           <g>{ground}</g>
-          <g aria-hidden="true">{drawMessages(flying, flights.types, layout, isStill)}</g>
+          <g>{drawMessages(flying, flights.types, layout, isStill)}</g>
           <g>{nodes}</g>
         </g>
       </svg>

@@ -59,11 +59,10 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
   const clock = momentText(timeMs, 1);
   return (
     <div class="stage-timeline">
-      <svg
-        width={width}
-        height={top + height + 20}
+      <div
+        class="slider"
         role="slider"
-        tabindex={0}
+        tabIndex={0}
         aria-label="Time"
         aria-valuemin={0}
         aria-valuemax={durationMs}
@@ -72,12 +71,14 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
         onPointerDown={drag}
         onPointerMove={drag}
       >
-        {still}
-        <g class="cursor" transform={translate({ x: xOf(timeMs), y: top })}>
-          <path d={`M0 -3V${height + 2}`} />
-          <circle cy={height} r="4" />
-        </g>
-      </svg>
+        <svg width={width} height={top + height + 20} aria-hidden="true">
+          {still}
+          <g class="cursor" transform={translate({ x: xOf(timeMs), y: top })}>
+            <path d={`M0 -3V${height + 2}`} />
+            <circle cy={height} r="4" />
+          </g>
+        </svg>
+      </div>
       <div class="controls">
         <button type="button" aria-label="Step back" title="Step back (←)" onClick={() => player.step(-1, false)}>
           <Icon path={icons.back} look="solid" />
