@@ -7,12 +7,12 @@ import { displayName } from '../../../language/model/product.ts';
 import type { PartitionGoal } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { ChangeCode } from '../../../language/model/system-code.ts';
-import { type Answer, Engine } from '../../assess/index.ts';
+import { Engine } from '../../assess/index.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import { capitalised, joined } from '../../wording/words.ts';
 import { type CaveatReporter, reportingTo } from '../caveats.ts';
+import { type GoalKind, goalKinds, worsenedAnswer } from '../services/goal-answers.ts';
 import { checkServices } from '../services/index.ts';
-import type { ServiceVerdict } from '../services/service-verdict.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { assumptionsOf, faultGapsOf } from './coverage.ts';
 import { Assessor } from './exposure.ts';
@@ -33,6 +33,9 @@ import type { ChangeVerdict } from './verdict.ts';
 
 const maxMembers = 500;
 const maxNodes = 10_000;
+
+/** `survives` lines are judged in every phase, including the last. */
+const kindsOfFinalGoals: readonly GoalKind[] = Object.values(goalKinds).filter((kind) => kind !== goalKinds.recovery);
 
 type ChangesUnderCheck = Omit<SystemUnderCheck, 'trials' | 'engine'>;
 
@@ -283,7 +286,8 @@ class ChangeCheck {
   /** Compares the goals of the services in the final state with those at the start. */
   private finalGoals(last: Configuration): { readonly missed: Finding[]; readonly open: string[] } {
     const { migration, checked } = this;
-    const [missed, open]: [Finding[], string[]] = [[], []];
+    const missed: Finding[] = [];
+    const open: string[] = [];
     if (this.assessor.services.length === 0 || last === migration.states.start) return { missed, open };
     const verdictsAt = (system: System): ReturnType<typeof checkServices> =>
       checkServices({ ...checked, system, engine: new Engine(system, checked), ...reportingTo([]) }, []);
@@ -297,32 +301,22 @@ class ChangeCheck {
         last.voters.some((node) => !named.includes(node) && !voters.includes(node))
       );
     };
-    const goalsOf = (verdict?: ServiceVerdict): [goal: string, holds: Answer | undefined, code: string][] => [
-      ['availability goal', verdict?.availability?.holds, 'DS3903'],
-      ['downtime goal', verdict?.downtime?.holds, 'DS3904'],
-      ['`requires serves` goal', verdict?.servesCutOff ?? undefined, 'DS3911'],
-      ['goals for load', verdict?.meetsLoadGoals, 'DS3907'],
-    ];
     const before = verdictsAt(checked.system).services;
     const { services: after, findings } = verdictsAt(final);
-    before.forEach((verdict, at) => {
-      goalsOf(verdict).forEach(([goal, held, code], index) => {
-        let holds = goalsOf(after[at])[index]?.[1];
-        if (holds && code === 'DS3911' && final.services[at]?.partitionGoals?.some(isOutdated)) holds = 'undecided';
-        if (held === undefined || held === false || holds === true || holds === held) return;
-        const { name, nameSpan: span } = migration.change;
-        const reason = findings.find((each) => each.code === code && each.service === verdict.name)?.message;
-        if (holds !== false) open.push(`whether ${verdict.name} still meets its ${goal} afterwards`);
-        else
-          missed.push({
-            code: 'DS3950',
-            severity: 'error',
-            span,
-            message: `After \`${name}\`, ${reason ?? `${verdict.name} misses its ${goal}.`}`,
-            notes: reason ? [] : [`${after[at]?.headline}.`],
-          });
-      });
-    });
+    const { name, nameSpan: span } = migration.change;
+    for (const [at, verdict] of before.entries()) {
+      const now = after[at];
+      for (const kind of kindsOfFinalGoals) {
+        const answers = now ? kind.answersOf(now) : [];
+        const isDoubtful = kind === goalKinds.partitionGoals && final.services[at]?.partitionGoals?.some(isOutdated);
+        const holds = worsenedAnswer(kind.answersOf(verdict), isDoubtful ? answers.map((answer) => answer && 'undecided') : answers);
+        if (holds === 'undecided') open.push(`whether ${verdict.name} still meets its ${kind.noun} afterwards`);
+        if (holds !== false) continue;
+        const reason = findings.find(({ code, service }) => code === kind.code && service === verdict.name)?.message;
+        const message = `After \`${name}\`, ${reason ?? `${verdict.name} misses its ${kind.noun}.`}`;
+        missed.push({ code: 'DS3950', severity: 'error', span, message, notes: reason ? [] : [`${now?.headline}.`] });
+      }
+    }
     return { missed, open };
   }
 

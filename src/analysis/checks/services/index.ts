@@ -152,7 +152,7 @@ class ServiceCheck {
       cases.map(({ assessment }) => assessment),
     );
     const stops = cases.map(({ survives }) => survives);
-    const goals = allOf<unknown, unknown>([...cutOff, ofLoad ?? holds, yearly, recovering?.verdict ?? holds, ...(isJudged ? stops : [])]);
+    const goals = allOf<unknown, unknown>([...cutOff, ...ofLoad, yearly, recovering?.verdict ?? holds, ...(isJudged ? stops : [])]);
     const meetsGoals = goals.kind === 'holds';
     const answer = asAnswer(allOf([goals, comesBack, ...stops]));
     const briefStop = this.briefStops.get(service);
@@ -166,7 +166,7 @@ class ServiceCheck {
       ...(needed.length > 0 && { externals: needed }),
       ...(risky.length > 0 && { risky }),
       ...(recovery && { recovery }),
-      ...(ofLoad && { meetsLoadGoals: asAnswer(ofLoad) }),
+      ...(ofLoad.length > 0 && { meetsLoadGoals: asAnswer(allOf(ofLoad)) }),
     };
     const hasFigure = availability?.holds === true || recovers;
     const bypassed = hasFigure ? bypassedBy(this.engine.graph, index) : [];
@@ -177,7 +177,13 @@ class ServiceCheck {
     const worst = own.find(({ code, severity }) => code === 'DS3905' && severity === 'error') ?? own.find(isError) ?? own[0];
     const headline = worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up`;
     const verdict = { service: index, name, holds: answer, faultModels, availability, downtime, servesCutOff, claim, headline, ...caveats };
-    return { ...verdict, ...(briefStop !== undefined && { briefStop }), ...(!meetsGoals && { unmetGoals: this.report.gapsOf(name) }) };
+    const lines = { partitionGoals: cutOff.map(asAnswer), loadGoals: ofLoad.map(asAnswer) };
+    return {
+      ...verdict,
+      ...lines,
+      ...(briefStop !== undefined && { briefStop }),
+      ...(!meetsGoals && { unmetGoals: this.report.gapsOf(name) }),
+    };
   }
 
   /** Null unless a `survives` line of the service names the fault model. */

@@ -16,13 +16,13 @@ export class LoadGoals {
     private readonly report: ServiceReport,
   ) {}
 
-  /** @param assessments under the fault models that it must survive. Returns null if it has no such goal. */
-  check(service: Service, assessments: readonly Assessment[]): Verdict<unknown, unknown> | null {
+  /** @param assessments under the fault models that it must survive. Returns a verdict for each of its goals. */
+  check(service: Service, assessments: readonly Assessment[]): Verdict<unknown, unknown>[] {
     const { engine } = this.checked;
-    if (!service.loadGoals && !engine.graph.traffic?.sources.some(({ component }) => component === service.index)) return null;
+    if (!service.loadGoals && !engine.graph.traffic?.sources.some(({ component }) => component === service.index)) return [];
     const all = [...new Set([engine.assess(service.index, null), ...assessments])];
     this.reportRisks(service, all);
-    return service.loadGoals ? allOf(service.loadGoals.map((goal) => this.checkGoal(service, goal, all))) : null;
+    return (service.loadGoals ?? []).map((goal) => this.checkGoal(service, goal, all));
   }
 
   /** A goal that is missed without faults is reported once. */

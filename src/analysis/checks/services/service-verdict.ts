@@ -32,6 +32,10 @@ export interface ServiceVerdict {
   readonly servesCutOff: Answer | null;
   /** Whether it meets its goals for latency and utilization, if it has any. */
   readonly meetsLoadGoals?: Answer;
+  /** The answer for each `requires serves` line. */
+  readonly partitionGoals: readonly Answer[];
+  /** The answer for each goal for latency or utilization. */
+  readonly loadGoals: readonly Answer[];
   /** One row for each fault model, if it has a `survives` line. */
   readonly recovery?: readonly RecoveryRow[];
   /** The longest stop during a partition or pause that is short enough to count as survived, in ns. */
@@ -59,7 +63,7 @@ export function claimOf(
     risky,
     recovery,
     meetsLoadGoals,
-  }: Omit<ServiceVerdict, 'headline' | 'claim' | 'service' | 'holds'>,
+  }: Omit<ServiceVerdict, 'headline' | 'claim' | 'service' | 'holds' | 'partitionGoals' | 'loadGoals'>,
   briefStop: number | undefined,
   exceptions: readonly string[] | null,
   bypassed: readonly string[],

@@ -41,9 +41,12 @@ function errorsOf({ findings }: CheckedSystem) {
     .filter(
       ({ severity, expected, code, requirementKind }) => (severity === 'error' || (expected && requirementKind)) && !/^DS209/.test(code),
     )
-    .map(({ code, deployment, labels, requirementKind }) =>
-      requirementKind ? `${deployment} ${requirementKind} ${labels![0]!.span.uri} ${labels![0]!.span.end - labels![0]!.span.start}` : code,
-    );
+    .map(({ code, deployment, labels, requirementKind, span }) => {
+      if (requirementKind)
+        return `${deployment} ${requirementKind} ${labels![0]!.span.uri} ${labels![0]!.span.end - labels![0]!.span.start}`;
+      // One missed goal for load must not hide another.
+      return code === 'DS3907' ? `${code} ${span.end - span.start}` : code;
+    });
 }
 
 /** Numbers that grow with what a budget allows. */
@@ -140,6 +143,40 @@ function expectNoHarm(text: string) {
   }
 }
 
+/** The only fix for `Locks` that adds no node moves one to the far zone, which `Search` then has to call. */
+function withLoadGoals(goals: string[], latency: string) {
+  const text = `system Shop {
+  zone a, b, far
+  node web in a (capacity: 1000/s, cpu: 1ms)
+  node store[3] in [a, a, b] (capacity: 1000/s, cpu: 1ms)
+  node probe in far
+  channel a -- b with (latency: 1ms)
+  channel a + b -- far with (latency: ${latency})
+  faults ZoneLoss { outage 1 of [a, b, far] }
+  faults OneStore { crash 1 of store }
+  workload users { call Search with (rate: 100/s) }
+  service Locks { needs majority(store) }
+  service Search {
+    needs serving(web), serving(store)
+    survives OneStore
+${goals.map((goal) => `    requires ${goal}`).join('\n')}
+  }
+}`;
+  return { name: `${goals.join(' and ')}, ${latency} away`, text };
+}
+
+const missedGoal = 'utilization <= 1%';
+const loaded = ['mean(latency) <= 20ms', 'p99(latency) <= 50ms']
+  .flatMap((goal) => [[goal], [missedGoal, goal]])
+  .flatMap((goals) => ['2ms', '80ms'].map((latency) => withLoadGoals(goals, latency)));
+
 describe('no fix does harm', () => {
+  test.each(loaded)('$name', ({ text }) => expectNoHarm(text));
+
+  test('a move that keeps the goals for load is still offered', () => {
+    const { findings } = checked(withLoadGoals(['mean(latency) <= 20ms'], '2ms').text);
+    expect(findings.flatMap(({ fixes = [] }) => fixes.map(({ title }) => title))).toContainEqual(expect.stringContaining('`far`'));
+  });
+
   test.each([...someOf(specs), ...someOf(files, 2).slice(0, isSoak ? undefined : 2)])('$name', ({ text }) => expectNoHarm(text));
 });
