@@ -53,7 +53,11 @@ const protocolMembers = [
     'A condition that a deployment must meet for the protocol to make progress.',
     'requires liveness ${1:available(Quorum)} because "${0}"',
   ),
-  word('risks', "A guarantee that the protocol doesn't give. The summary of each deployment names it.", 'risks ${1:stale_reads} "${0}"'),
+  word(
+    'risks',
+    "A guarantee that the protocol doesn't give. The summary of each deployment names it. `when` says which faults do the harm.",
+    'risks ${1:stale_reads} "${0}"',
+  ),
   word(
     'pauses',
     'How long calls stall after a failure that the protocol survives, such as during a leader election.',

@@ -100,12 +100,12 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
     ...(errors > 0 ? [] : (checked.changes ?? [])).flatMap(({ claim }) => (claim === null ? [] : say('holds', claim))),
     ...reportedRisks(system, code.acceptances).map((risk) => {
       const { lines, isAccepted } = acceptanceOfRisk(code.acceptances, risk);
-      const { text, parts: _, deployment, topic, ...harm } = risk;
+      const { text, deployment, topic, outcomes, faultModels } = risk;
       const statement: Statement = {
         ...say('risk', text, deployment.nameSpan),
         parts: risk.parts,
         topic,
-        risk: { ...harm, deployment: deployment.called },
+        risk: { outcomes, faultModels, deployment: deployment.called },
       };
       return isAccepted ? acceptedFor(statement, reasonsOf(lines)) : statement;
     }),

@@ -239,10 +239,11 @@ function boundsOf({ protocol, outside }: LibraryEntry, path: string): string[] {
 
 function risksOf({ protocol }: LibraryEntry): string[] {
   if (protocol.risks.length === 0) return [];
-  const rows = protocol.risks.map(({ outcomes, text: { sentence, condition } }) => {
+  const rows = protocol.risks.map(({ outcomes, text: { sentence, condition, trigger } }) => {
     // A page has no values for the placeholders, so it shows their expressions.
     const pieces = capital(sentence.replaceAll('\\"', '"')).replace(/\{(.*?)(?::%)?\}/g, '`$1`');
-    return `| ${outcomes.map(codeCell).join(', ')} | ${markdownCell(pieces)} | ${condition === null ? 'always' : codeCell(condition)} |`;
+    const harmful = trigger === null ? '' : `, and does harm when ${codeCell(trigger)}`;
+    return `| ${outcomes.map(codeCell).join(', ')} | ${markdownCell(pieces)} | ${condition === null ? 'always' : codeCell(condition)}${harmful} |`;
   });
   return [
     '## Risks',

@@ -40,6 +40,8 @@ export interface Assessment {
   readonly harms: readonly Harm[];
   /** The harms that are reported, and accepted, under its own name. The others are the problems of another component. */
   readonly problems: readonly Harm[];
+  /** The risks of a deployment, whether or not these faults trigger them. Only those that they do are among its harms. */
+  readonly listedRisks: readonly Harm[];
   /** The harm that stops it, apart from those that a protocol only declares as a risk. */
   readonly stop: Harm | null;
   readonly gaps: readonly Gap[];

@@ -2,7 +2,7 @@ import { once } from '../../base/once.ts';
 import { ifDecided, OutOfWork } from '../../base/work.ts';
 import { zonesOfBudget } from '../../language/model/domains.ts';
 import { goalUnder } from '../../language/model/service.ts';
-import type { Deployment, FaultModel, System, Zone } from '../../language/model/system.ts';
+import type { FaultModel, Zone } from '../../language/model/system.ts';
 import { componentAt, deploymentsNeededBy, directNeedsOf, neededBy } from '../services/graph.ts';
 import { copiesOf, reliedOnBy, routesOf } from '../services/stores.ts';
 import { poolsBehind } from '../services/traffic/pools.ts';
@@ -10,6 +10,7 @@ import type { Assessment, EvaluatedRequirement, Gap, Harm, Pause, ServiceLoad, S
 import { isRisk, outcomesOf, type Recovery, worstHarmsFirst } from './assessment.ts';
 import { isBrief } from './disruptions.ts';
 import { nodeBudget } from './faults.ts';
+import { hasDependencies } from './gaps/fault-coverage.ts';
 import { LoadQueries } from './load/service-load.ts';
 import { needsUnplaced, reachedByServices } from './needs/needed-nodes.ts';
 import { deploymentAt } from './needs/service-graph.ts';
@@ -61,6 +62,10 @@ export class ComponentAssessment implements Assessment {
     const { name } = componentAt(graph, this.component);
     if (!judgedByGoals(system).has(name) || this.searches.survivals.of(this.component, null).kind === 'breach') return own;
     return [...own.filter(({ outcomes }) => !isExcused(system, name, outcomes, this.faults?.name)), ...this.missedGoals()];
+  }
+
+  get listedRisks(): readonly Harm[] {
+    return this.rules?.listedRisks ?? [];
   }
 
   get recovery(): Recovery | null {
@@ -272,10 +277,4 @@ export class ComponentAssessment implements Assessment {
     // A leader that can't receive still looks alive, so no alternative takes over.
     for (const need of this.namedNeeds().slice(1)) yield* this.rulesAt(need)?.gaps.filter(({ kind }) => kind === 'deafness') ?? [];
   }
-}
-
-/** Whether a `dependencies of` block is about the deployment or about some of its members. */
-function hasDependencies({ dependencies, nodes, groups }: System, { index, members }: Deployment): boolean {
-  const isIn = (group: string, node: number): boolean => groups[nodes[node]?.group ?? -1]?.name === group;
-  return dependencies.some(({ of }) => (of.kind === 'deployment' ? of.deployment === index : members.some((node) => isIn(of.group, node))));
 }

@@ -1,27 +1,42 @@
 import { isLoss } from '../../base/outcomes.ts';
 import { ifDecided, OutOfWork } from '../../base/work.ts';
-import type { ProtocolCode, Requirement, Risk } from '../../language/model/code.ts';
+import type { Expression, ProtocolCode, Requirement, Risk } from '../../language/model/code.ts';
 import type { Facts } from '../facts/facts.ts';
 import { budgetsThatLose, membersWithDisk } from '../facts/lost-disks.ts';
 import { mentioned } from '../facts/mentions.ts';
 import { everyPartition, partitionsOf } from '../facts/shards/partitions.ts';
 import type { Harm } from './assessment.ts';
-import { outcomesOf } from './assessment.ts';
 import { componentOf } from './needs/service-graph.ts';
 import { evaluateRequirement } from './requirements/evaluate.ts';
 
-/** The guarantees that a deployment doesn't give under the faults of these facts, although no requirement is violated. */
-export function takenRisks(facts: Facts): Harm[] {
+/** The guarantees that a deployment doesn't give, although no requirement is violated. These faults may not trigger all of them. */
+export function listedRisks(facts: Facts): Harm[] {
   const { system, deployment } = facts;
   const origin = componentOf(system, deployment);
   const declared = (system.protocols[deployment.protocol]?.risks ?? []).filter((risk) => applies(risk, facts));
   const harms = declared.map((risk): Harm => ({ outcomes: risk.outcomes, origin, cause: { kind: 'risk', risk, facts } }));
-  if (outcomesOf(harms).some(isLoss) || !losesEveryCopy(facts)) return harms;
+  const isLossDeclared = harms.some((harm) => harm.outcomes.some(isLoss) && isTriggered(harm, facts));
+  if (isLossDeclared || !losesEveryCopy(facts)) return harms;
   return [...harms, { outcomes: ['lost_writes'], origin, cause: { kind: 'risk', risk: null, facts } }];
 }
 
-/** A condition that is undecided or has no value counts as true, because then nobody has shown that the guarantee holds. */
-export function applies({ condition, outcomes, span }: Risk, facts: Facts): boolean {
+/** The risks whose harm the faults of these facts can do. */
+export function takenRisks(facts: Facts): Harm[] {
+  return listedRisks(facts).filter((harm) => isTriggered(harm, facts));
+}
+
+/** Whether the faults of these facts do the harm of a listed risk. Without a `when` clause, they are taken to. */
+export function isTriggered({ cause }: Harm, facts: Facts): boolean {
+  return cause.kind !== 'risk' || cause.risk === null || mayHold(cause.risk.trigger, cause.risk, facts);
+}
+
+/** Whether the `if` clause lists a risk. */
+export function applies(risk: Risk, facts: Facts): boolean {
+  return mayHold(risk.condition, risk, facts);
+}
+
+/** A clause that is undecided or has no value counts as true, because then nobody has shown that the guarantee holds. */
+function mayHold(condition: Expression | null, { outcomes, span }: Risk, facts: Facts): boolean {
   if (condition === null) return true;
   const isTaken = (partition: Facts): boolean => {
     const outcome = evaluateRequirement({ kind: 'safety', condition, text: '', outcomes, sentences: [], because: null, span }, partition);
@@ -36,7 +51,7 @@ function losesEveryCopy(facts: Facts): boolean {
   const protocol = system.protocols[deployment.protocol];
   if (protocol === undefined || budgetsThatLose('lost', model).length === 0 || !storesData(protocol)) return false;
   // A protocol that asks about lost regions keeps its data apart from its members, and says itself when that is lost.
-  if (protocol.risks.some(({ condition }) => mentioned(condition, 'given').has('region_lost'))) return false;
+  if (protocol.risks.some(({ condition, trigger }) => mentioned([condition, trigger], 'given').has('region_lost'))) return false;
   const isLost = (partition: Facts): boolean => {
     const copies = membersWithDisk(system, partition.deployment).length;
     return copies > 0 && partition.lostDisks('lost').value >= copies;

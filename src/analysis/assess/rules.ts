@@ -15,7 +15,7 @@ import { isBudgetCovered, isDeafnessOpen } from './gaps/wider-faults.ts';
 import { componentOf } from './needs/service-graph.ts';
 import { evaluateRequirement } from './requirements/evaluate.ts';
 import { quorumsThatCannotForm } from './requirements/unformable-quorums.ts';
-import { takenRisks } from './risks.ts';
+import { isTriggered, listedRisks } from './risks.ts';
 
 /** What the `requires` and `risks` lines of one deployment say about some faults, whatever else the deployment needs. */
 export class DeploymentRules {
@@ -24,6 +24,7 @@ export class DeploymentRules {
   private evaluated: readonly EvaluatedRequirement[] | undefined;
   private stopped: TemporaryStop | OutOfWork | null | undefined;
   private violated: readonly Harm[] | undefined;
+  private listed: readonly Harm[] | undefined;
   private taken: readonly Harm[] | undefined;
   private open: readonly Gap[] | undefined;
 
@@ -69,8 +70,15 @@ export class DeploymentRules {
     return this.violated;
   }
 
+  /** The risks that it has as it is configured, including those that only other faults trigger. */
+  get listedRisks(): readonly Harm[] {
+    this.listed ??= this.alike?.listedRisks.length === 0 ? [] : listedRisks(this.unplanned);
+    return this.listed;
+  }
+
+  /** The risks whose harm these faults can do. A planned restart triggers a risk like any other. */
   get risks(): readonly Harm[] {
-    this.taken ??= this.alike?.risks.length === 0 ? [] : takenRisks(this.unplanned);
+    this.taken ??= this.listedRisks.filter((harm) => isTriggered(harm, this.facts));
     return this.taken;
   }
 

@@ -100,7 +100,9 @@ const comparable = new WeakMemo<ProtocolCode, boolean>();
 /** The costs of calls come from runs, whose random choices depend on the indices of the nodes. */
 function isComparable(protocol: ProtocolCode): boolean {
   const isKnown = (type: Type): boolean => type.kind === 'Quorum' || isNodeSet(type) || !mayHoldNodes(type);
-  if (surroundings.some((name) => mentions([protocol.requirements, protocol.risks], 'given', name))) return false;
+  // The triggers of risks are evaluated for each deployment.
+  const conditions = [protocol.requirements, protocol.risks.map(({ condition }) => condition)];
+  if (surroundings.some((name) => mentions(conditions, 'given', name)) || mentions(conditions, 'intrinsic', 'can_disturb')) return false;
   return protocol.parameters.every(({ type }) => isKnown(type)) && !asksForCosts(protocol.requirements, protocol);
 }
 

@@ -178,8 +178,10 @@ export interface Risk {
   readonly sentence: Sentence;
   /** Null if it applies to every deployment. */
   readonly condition: Expression | null;
-  /** The source text of the sentence, without its quotes, and of the condition. */
-  readonly text: { readonly sentence: string; readonly condition: string | null };
+  /** The `when` clause: whether some faults do the harm. Null if the condition says that, or if it takes no fault. */
+  readonly trigger: Expression | null;
+  /** The source text of the sentence, without its quotes, and of the clauses. */
+  readonly text: { readonly sentence: string; readonly condition: string | null; readonly trigger: string | null };
   readonly span: Span;
 }
 

@@ -245,9 +245,9 @@ export function propertyChanges(protocols: Versions<ProtocolCode>): LocalChange[
         what: `requirement \`${clauseOf(text)}\``,
         content: contentOf([condition, outcomes]),
       })),
-      ...risks.map(({ outcomes, condition }) => ({
+      ...risks.map(({ outcomes, condition, trigger }) => ({
         what: `\`risks ${outcomes.join(', ')}\` line`,
-        content: contentOf([outcomes, condition]),
+        content: contentOf([outcomes, condition, trigger]),
       })),
       ...[...invariants, ...eventualities, ...responses, ...persistences].map((property) => ({
         what: `property \`${property.name}\``,

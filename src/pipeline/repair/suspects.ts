@@ -1,4 +1,4 @@
-import { componentOf, deploymentAt, Engine, serviceGraphOf } from '../../analysis/assess/index.ts';
+import { componentOf, deploymentAt, Engine, type Harm, serviceGraphOf } from '../../analysis/assess/index.ts';
 import { parametersIn, parametersOf } from '../../analysis/facts/mentions.ts';
 import { type Condition, componentAt, type Failures, leavesOf, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { standbysOf } from '../../analysis/services/stores.ts';
@@ -8,7 +8,8 @@ import type { Finding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { isLoss } from '../../base/outcomes.ts';
 import type { ReplayFault } from '../../base/replay.ts';
-import type { ProtocolCode } from '../../language/model/code.ts';
+import type { Expression, ProtocolCode } from '../../language/model/code.ts';
+import { clausesOfRisk } from '../../language/model/risk-clauses.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 
 /** The parts of a system that the witnesses of its problems point to, by their indices. */
@@ -60,8 +61,12 @@ function parametersBehind(engine: Engine, deployment: Deployment, problem: Findi
   const harms = isAboutLoss(problem)
     ? [...rules.harms, ...rules.risks].filter(({ outcomes }) => outcomes.some(isLoss))
     : rules.harms.filter(({ outcomes }) => outcomes.includes('stops'));
-  const lines = harms.map(({ cause }) => (cause.kind === 'requirement' ? cause.requirement : cause.kind === 'risk' ? cause.risk : null));
-  return lines.flatMap((line) => [...parametersIn(protocol, line?.condition)]);
+  return harms.flatMap(conditionsOf).flatMap((condition) => [...parametersIn(protocol, condition)]);
+}
+
+function conditionsOf({ cause }: Harm): Expression[] {
+  if (cause.kind === 'requirement') return [cause.requirement.condition];
+  return cause.kind === 'risk' && cause.risk !== null ? clausesOfRisk(cause.risk) : [];
 }
 
 interface Parts {

@@ -315,7 +315,7 @@ function violationsOf(system: System, loss: Loss): readonly Violation[] | Clause
   const budgets = loss.map(({ count, among }) => nodeBudget(deployment, 'crash', among, count));
   const model = budgets.length === 0 ? null : modelOf(deployment, budgets, 'Loss');
   const engine = new Engine(system, { effort: 4 });
-  const { facts, requirements, risks } = engine.rulesOf(deployment, model);
+  const { facts, requirements, listedRisks } = engine.rulesOf(deployment, model);
   const violations: Violation[] = [];
   let gap: Clause | null = null;
   for (const { requirement, outcome } of requirements) {
@@ -333,7 +333,7 @@ function violationsOf(system: System, loss: Loss): readonly Violation[] | Clause
       violations.push({ outcomes: requirement.outcomes, reason: asReason(detail), topic: { ...topic, figures } });
     }
   }
-  for (const harm of risks) {
+  for (const harm of listedRisks) {
     const reason = asReason(describeHarm(engine, harm.origin, model, harm).detail);
     const line = harm.cause.kind === 'risk' ? harm.cause.risk?.text.sentence : undefined;
     violations.push({ outcomes: harm.outcomes, reason, topic: { name: `risk ${line ?? harm.outcomes}`, subjects: [] }, isRisk: true });

@@ -60,6 +60,12 @@ export function deploymentsBehind(system: System, deployment: Deployment): reado
   return [...found];
 }
 
+/** Whether a `dependencies of` block is about the deployment or about some of its members. */
+export function hasDependencies({ dependencies, nodes, groups }: System, { index, members }: Deployment): boolean {
+  const isIn = (group: string, node: number): boolean => groups[nodes[node]?.group ?? -1]?.name === group;
+  return dependencies.some(({ of }) => (of.kind === 'deployment' ? of.deployment === index : members.some((node) => isIn(of.group, node))));
+}
+
 export function hasRequirement(protocols: readonly ProtocolCode[], wanted: 'safety' | 'liveness'): boolean {
   return protocols.some(({ requirements }) => requirements.some(({ kind }) => kind === wanted));
 }

@@ -64,7 +64,8 @@ function riskedStops(engine: Engine, service: number): AvailabilityGap[] {
   const mayStop = (component: number): boolean => {
     const deployment = deploymentAt(system, component);
     if (!deployment || !outcomesOf(system.protocols[deployment.protocol]?.risks ?? []).includes('stops')) return false;
-    return modelsOf(system).some((model) => outcomesOf(engine.rulesOf(deployment, model).risks).includes('stops'));
+    // A year has failures that no fault model names, and they can trigger a risk too.
+    return modelsOf(system).some((model) => outcomesOf(engine.rulesOf(deployment, model).listedRisks).includes('stops'));
   };
   return system.deployments.length > 0 && awaitedBy(graph, service).some(mayStop) ? [{ kind: 'risked-stops' }] : [];
 }

@@ -79,7 +79,7 @@ export class UncountedOutages {
     return system.deployments.map((deployment) => ({
       deployment,
       under: modelsOf(system).filter(
-        (model) => mayRiskStop(deployment) && outcomesOf(this.engine.rulesOf(deployment, model).risks).includes('stops'),
+        (model) => mayRiskStop(deployment) && outcomesOf(this.engine.rulesOf(deployment, model).listedRisks).includes('stops'),
       ),
     }));
   });

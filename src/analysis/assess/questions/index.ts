@@ -1,6 +1,7 @@
 import type { QuestionName } from '../../../language/model/builtins/questions.ts';
 import type { Answer, Answerer, AskedQuestion } from './answer.ts';
 import { available } from './available.ts';
+import { canDisturb } from './can-disturb.ts';
 import { q2, q3, q4 } from './cover.ts';
 import { flowAnswerers } from './flow.ts';
 import { intersect } from './intersect.ts';
@@ -38,6 +39,7 @@ const answerers: Readonly<Record<QuestionName, Answerer>> = {
   can_lose: canLose,
   can_forget: canForget,
   can_restart: canRestart,
+  can_disturb: canDisturb,
   keeps_last: keepsLast,
   latest_up: latestUp,
   fail_only_with: failOnlyWith,

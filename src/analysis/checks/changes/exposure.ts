@@ -7,6 +7,7 @@ import type { Deployment, FaultModel, System } from '../../../language/model/sys
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import {
   type Accepted,
+  type Assessment,
   acceptanceOf,
   componentOf,
   deploymentAt,
@@ -206,10 +207,9 @@ function exposuresOf(
     for (const component of components) {
       const { name: subject } = componentAt(engine.graph, component);
       const assessment = engine.assess(component, faults);
-      const { problems } = assessment;
       const service = engine.system.services[component];
       const { gaps } = service && goalUnder(service, model?.name) ? (assessment.recovery as Recovery) : assessment;
-      for (const harm of problems) {
+      for (const harm of problemsOf(assessment)) {
         const kind = kindOf(engine.system, component, harm);
         const key = `${component} ${kind === 'service' ? harm.outcomes : keyOfHarm(harm)} ${model?.name}`;
         exposures.push({
@@ -226,6 +226,12 @@ function exposuresOf(
     }
   }
   return { exposures, open: [...open] };
+}
+
+/** A step that brings a new risk is exposed, even if only other faults trigger it. */
+function problemsOf({ problems, listedRisks }: Assessment): Set<Harm> {
+  const hasTrigger = ({ cause }: Harm): boolean => cause.kind === 'risk' && Boolean(cause.risk?.trigger);
+  return new Set([...problems, ...listedRisks.filter(hasTrigger)]);
 }
 
 function kindOf(system: System, component: number, harm: Harm): Exposure['kind'] {

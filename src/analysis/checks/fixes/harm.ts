@@ -175,7 +175,7 @@ export class HarmCheck {
   private takesNoRisk(tried: System, before: Deployment, after: Deployment): boolean {
     if (after.members.length !== before.members.length) return true;
     return this.underEachModel(tried, before, after, (then, now) =>
-      outcomesOf(newHarms(then.risks, now.risks).filter(isDeclaredRisk)).every((name) => name === 'stops'),
+      outcomesOf(newHarms(then.listedRisks, now.listedRisks).filter(isDeclaredRisk)).every((name) => name === 'stops'),
     );
   }
 

@@ -1,5 +1,6 @@
 import type { Expression, ProtocolCode } from '../../../language/model/code.ts';
 import { pauseExpressions } from '../../../language/model/pauses.ts';
+import { clausesOfRisk } from '../../../language/model/risk-clauses.ts';
 
 /** The outermost expressions outside of handlers and functions: defaults, quorum systems, requirements, initial values, properties. */
 export function pureExpressionsOf(protocol: ProtocolCode): readonly Expression[] {
@@ -10,7 +11,7 @@ export function pureExpressionsOf(protocol: ProtocolCode): readonly Expression[]
     ...values,
     ...state.map(({ initial }) => initial),
     ...conditions,
-    ...protocol.risks.flatMap(({ condition }) => condition ?? []),
+    ...protocol.risks.flatMap(clausesOfRisk),
     ...pauseExpressions(protocol.pauses),
   ];
 }

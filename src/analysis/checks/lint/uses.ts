@@ -120,8 +120,9 @@ function gather(protocol: ProtocolCode): DeclarationUses {
     expression(condition);
     for (const piece of sentences.flat()) if (typeof piece !== 'string') expression(piece.value);
   }
-  for (const { condition, sentence } of protocol.risks) {
+  for (const { condition, trigger, sentence } of protocol.risks) {
     expression(condition);
+    expression(trigger);
     for (const piece of sentence) if (typeof piece !== 'string') expression(piece.value);
   }
   for (const each of pauseExpressions(protocol.pauses)) expression(each);

@@ -116,5 +116,8 @@ function placeText({ system, graph }: Engine, nodes: readonly number[]): string 
 /** The safety requirements that are no longer known to hold, and the further risks. */
 function newDangers(calm: DeploymentRules, split: DeploymentRules): Pick<Harm, 'outcomes'>[] {
   const unmet = split.requirements.filter(({ outcome }, at) => outcome.holds !== true && calm.requirements[at]?.outcome.holds === true);
-  return [...unmet.map(({ requirement }) => requirement).filter(({ kind }) => kind === 'safety'), ...newHarms(calm.risks, split.risks)];
+  return [
+    ...unmet.map(({ requirement }) => requirement).filter(({ kind }) => kind === 'safety'),
+    ...newHarms(calm.listedRisks, split.listedRisks),
+  ];
 }

@@ -16,6 +16,8 @@ export interface TakenRisk {
   readonly outcomes: Outcomes;
   /** The fault models under which it applies; null stands for a system that has none. */
   readonly faultModels: readonly (string | null)[];
+  /** Whether any of them triggers it. Otherwise it takes faults that the system leaves out, and no goal judges it. */
+  readonly isTriggered: boolean;
   /** "`carts` can lose writes under `ZoneLoss`: …", without a full stop. */
   readonly text: string;
   readonly parts: SentenceParts;
@@ -34,7 +36,7 @@ export function risksOf(system: System): readonly TakenRisk[] {
 function risksOfDeployment(engine: Engine, deployment: Deployment): TakenRisk[] {
   const { system } = engine;
   const models = modelsOf(system);
-  const found = models.flatMap((model) => engine.rulesOf(deployment, model).risks.map((harm) => ({ harm, model })));
+  const found = models.flatMap((model) => engine.rulesOf(deployment, model).listedRisks.map((harm) => ({ harm, model })));
   const byLine = groupBy(found, ({ harm: { cause } }) => cause.kind === 'risk' && cause.risk);
   return [...(system.protocols[deployment.protocol]?.risks ?? []), null].flatMap((line, index) => {
     const same = byLine.get(line) ?? [];
@@ -46,7 +48,8 @@ function risksOfDeployment(engine: Engine, deployment: Deployment): TakenRisk[] 
     const parts = { subject: shortName(system, deployment), predicate: `${predicate}${under}${detail && `: ${detail}`}` };
     const figures = line ? figuresIn([line.sentence], engine.rulesOf(deployment, model).facts) : [];
     const topic = { name: `risk ${index} ${harm.outcomes}`, subjects: [deployment.called], figures };
-    return { deployment, outcomes: harm.outcomes, faultModels, text: `${parts.subject} ${parts.predicate}`, parts, topic };
+    const isTriggered = same.some((each) => engine.rulesOf(deployment, each.model).risks.includes(each.harm));
+    return { deployment, outcomes: harm.outcomes, faultModels, isTriggered, text: `${parts.subject} ${parts.predicate}`, parts, topic };
   });
 }
 
@@ -55,8 +58,8 @@ export function reportedRisks(system: System, lines: readonly Acceptance[]): Tak
   return risksOf(system).filter((risk) => acceptanceOfRisk(lines, risk).isAccepted || !isLeftToGoals(system, risk));
 }
 
-export function isLeftToGoals(system: System, { deployment, outcomes, faultModels }: TakenRisk): boolean {
-  return faultModels.every((model) => isExcused(system, deployment.called, outcomes, model));
+export function isLeftToGoals(system: System, { deployment, outcomes, faultModels, isTriggered }: TakenRisk): boolean {
+  return isTriggered && faultModels.every((model) => isExcused(system, deployment.called, outcomes, model));
 }
 
 /** How the `accept` lines of a system apply to a risk. */

@@ -7,6 +7,7 @@ import { deploymentEnvironment } from '../../../language/model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
 import { zonesAround } from '../../../language/model/placement.ts';
 import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
+import { clausesOfRisk } from '../../../language/model/risk-clauses.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { Type } from '../../../language/model/types.ts';
 import { isQuorum, nodesOf } from '../../../language/model/value-operations.ts';
@@ -80,7 +81,7 @@ function namedSets(system: System, deployment: Deployment): NodeSets {
   return known.get(deployment, () => {
     const { members, roles, sharding, uses } = deployment;
     const protocol = system.protocols[deployment.protocol] as ProtocolCode;
-    const conditions = [...protocol.requirements, ...protocol.risks].flatMap(({ condition }) => condition ?? []);
+    const conditions = [...protocol.requirements.map(({ condition }) => condition), ...protocol.risks.flatMap(clausesOfRisk)];
     const defaults = protocol.parameters.filter(({ name }) => sharding?.defaults.includes(name)).flatMap(({ value }) => value ?? []);
     const typical = protocol.constants.find(({ name }) => name === sharding?.name)?.value;
     const code = [...new Set([...conditions, ...defaults].flatMap((start) => withDependencies(protocol, start)))].filter(

@@ -44,7 +44,7 @@ export function otherReplicas(system: System, sharding: Sharding): readonly numb
 const aboutFaults: ReadonlySet<string> = new Set([
   ...['available', 'intersect', 'masking', 'overlap', 'resilience', 'splitting', 'q2', 'q3', 'q4', 'longest_pause', 'largest_skew'],
   ...['keeps_disks', 'keeps_writes', 'keeps_data', 'keeps_last', 'latest_up', 'fail_only_with', 'can_restart', 'quorum_delay'],
-  ...['can_lose', 'can_forget'],
+  ...['can_lose', 'can_forget', 'can_disturb'],
 ]);
 
 /** The names that measure the speed or the links of the members. */

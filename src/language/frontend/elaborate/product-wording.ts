@@ -43,10 +43,11 @@ export class Wording {
   }
 
   risk(risk: Risk): Risk {
-    const { sentence, condition } = risk.text;
+    const { sentence, condition, trigger } = risk.text;
     const text = {
       sentence: this.prose(this.withoutHiddenCause(sentence)),
       condition: condition === null ? null : this.formula(condition),
+      trigger: trigger === null ? null : this.formula(trigger),
     };
     return { ...risk, sentence: this.sentence(risk.sentence), text };
   }

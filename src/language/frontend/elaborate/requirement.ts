@@ -36,14 +36,19 @@ export function elaborateRequirement(node: Requires, scope: Scope, context: Elab
   };
 }
 
-/** `risks OUTCOMES "SENTENCE" if CONDITION` */
+/** `risks OUTCOMES "SENTENCE" if CONDITION when TRIGGER` */
 export function elaborateRisk(node: Risks, scope: Scope, context: Elaboration): Risk {
-  const { sentence, condition } = node;
+  const { sentence, condition, trigger } = node;
   return {
     outcomes: elaborateOutcomes(node.outcomes, defaultOutcome.safety, context),
     sentence: elaborateSentence(sentence, scope, context),
     condition: condition ? elaborateExpression(condition, BOOL, scope, context) : null,
-    text: { sentence: textOf(sentence).slice(1, -1), condition: condition ? context.textOf(spanOf(condition)) : null },
+    trigger: trigger ? elaborateExpression(trigger, BOOL, scope, context) : null,
+    text: {
+      sentence: textOf(sentence).slice(1, -1),
+      condition: condition ? context.textOf(spanOf(condition)) : null,
+      trigger: trigger ? context.textOf(spanOf(trigger)) : null,
+    },
     span: spanOf(node),
   };
 }
