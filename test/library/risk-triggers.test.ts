@@ -135,7 +135,7 @@ test('a slow failover leaves a goal open only if a fault reaches the deployment'
   expect(elsewhere.holds).toBe(true);
   expect(elsewhere.said('risk').join()).toContain('can stop');
   expect(checked(run, restart('x')).holds).toBe('undecided');
-  expect(checked(run, restart('other'), 'dependencies of x { needs any(other) }').holds).not.toBe(true);
+  expect(checked(run, restart('other'), 'dependencies of x { needs atleast(1, other) }').holds).not.toBe(true);
 });
 
 test.each([
