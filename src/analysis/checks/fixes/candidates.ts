@@ -30,7 +30,7 @@ export interface FixCandidate {
   /** The values to override when expanding the system, or null to reuse the original system. */
   readonly overrides: Overrides | null;
   /** A modification to apply after the system has been expanded. */
-  readonly change?: (system: System) => System;
+  readonly change?: (system: System, expand: Expand) => System | null;
 }
 
 export type Expand = (overrides: Overrides) => System | null;
@@ -41,7 +41,7 @@ export const maxAdded = 20;
 /** The system after a change, or null if it fails to expand. */
 export function systemWith({ overrides, change }: FixCandidate, system: System, expand: Expand): System | null {
   const expanded = overrides === null ? system : expand(overrides);
-  return expanded && change ? change(expanded) : expanded;
+  return expanded && change ? change(expanded, expand) : expanded;
 }
 
 /** Two changes of different decisions as one. */
@@ -61,7 +61,7 @@ export function both(first: FixCandidate, second: FixCandidate, title: string): 
     cost: first.cost + second.cost,
     key: `${first.key}, ${second.key}`,
     overrides: merged,
-    change: (expanded) => changes.reduce((changed, change) => change(changed), expanded),
+    change: (expanded, expand) => changes.reduce<System | null>((changed, change) => changed && change(changed, expand), expanded),
   };
 }
 

@@ -1,12 +1,13 @@
 import type { TextEdit } from '../../../base/finding.ts';
 import { spanAfter } from '../../../base/source.ts';
-import { formatDuration } from '../../../base/units.ts';
 import { listsTargets } from '../../../language/model/budget.ts';
 import { formatDelay, mean } from '../../../language/model/distributions.ts';
+import type { Overrides, ZoneChannel } from '../../../language/model/expand/context.ts';
 import type { System, Zone } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import type { Distribution } from '../../../language/model/values.ts';
 import { routesOf } from '../../facts/routes.ts';
+import type { Expand } from './candidates.ts';
 import { type OutageBudget, withOutageOf } from './placement.ts';
 
 export interface NewZones {
@@ -15,6 +16,8 @@ export interface NewZones {
   readonly edits: readonly TextEdit[];
   /** Adds the zones to a system, without nodes or attributes. */
   readonly addTo: (system: System) => System;
+  /** Gives a system the links that its nodes have once `placed` has moved some into the zones. Null if that fails to expand. */
+  readonly withLinks: (moved: System, placed: Overrides, expand: Expand) => System | null;
 }
 
 /**
@@ -34,9 +37,11 @@ export function newZones(
   const names: string[] = [];
   while (names.length < count) names.push(freshName(new Set([...taken, ...names]), names.at(-1) ?? like, peers.length + names.length));
   const declaration = `zone ${names.join(', ')}${attributes}`;
+  const behind = code.channels.at(-1);
+  const channels = behind ? channelsOf(system, peers, names) : [];
   const edits = [
     { span: spanAfter(span), text: `\n  ${declaration}` },
-    ...channelEdits(code, system, peers, names),
+    ...(behind && channels.length > 0 ? [{ span: spanAfter(behind.span), text: channels.map(channelText).join('') }] : []),
     ...budgets.filter(listsTargets).map((budget) => listing(system, budget, names)),
   ];
   const withZone = (before: System, name: string): System => {
@@ -44,7 +49,27 @@ export function newZones(
     const grown: System = { ...before, zones: [...before.zones, zone] };
     return budgets.reduce((changed, { targetsSpan }) => withOutageOf(changed, zone.index, targetsSpan), grown);
   };
-  return { names, declaration, edits, addTo: (before) => names.reduce(withZone, before) };
+  const withLinks = (moved: System, placed: Overrides, expand: Expand): System | null => {
+    // Without channels, all zones are equally far apart.
+    if (behind === undefined) return moved;
+    const zones = names.map((name) => ({ name, parent: system.zones[parent]?.name ?? null, attributes: [], span, nameSpan: span }));
+    // `addTo` numbers the new zones after the domains, whereas an expansion numbers them before.
+    const renumbered = (zone: number): number => (zone < system.zones.length ? zone : zone - system.zones.length + code.zones.length);
+    const placements = Object.entries(placed.placements ?? {}).map(([group, places]) => [group, places.map(renumbered)]);
+    const linked = expand({ ...placed, zones, channels, placements: Object.fromEntries(placements) });
+    return linked && withNetworkOf(linked, moved);
+  };
+  return { names, declaration, edits, addTo: (before) => names.reduce(withZone, before), withLinks };
+}
+
+/** A system with the links of another that has the same nodes, and with the bounds on delays that follow from them. */
+function withNetworkOf({ network, timing, deployments }: System, system: System): System {
+  return {
+    ...system,
+    network,
+    timing,
+    deployments: system.deployments.map((each) => ({ ...each, delay: deployments[each.index]?.delay })),
+  };
 }
 
 /** The edit that appends zones to those that a budget lists. */
@@ -65,30 +90,30 @@ function freshName(taken: ReadonlySet<string>, like: string, count: number): str
 }
 
 /**
- * Edits that append channels for new zones, with the same latencies to the other zones as the last existing zone has. A
- * file without channels needs none, because all its zones are equally far apart.
+ * Channels for new zones, with the same latencies to the other zones as the last existing zone has.
  * @param zones the indices of the zones that share an outage budget with the new ones.
  */
-function channelEdits(code: SystemCode, system: System, zones: readonly number[], added: readonly string[]): TextEdit[] {
-  const behind = code.channels.at(-1);
+function channelsOf(system: System, zones: readonly number[], added: readonly string[]): ZoneChannel[] {
   const last = zones.at(-1);
-  if (behind === undefined || last === undefined) return [];
+  if (last === undefined) return [];
   const others = zones.flatMap((zone) => {
     const latency = zone === last ? null : latencyBetween(system, zone, last);
     return latency === null ? [] : [{ zone, latency }];
   });
   const [farthest] = [...others].sort((a, b) => mean(b.latency) - mean(a.latency));
   if (farthest === undefined) return [];
-  const lines = added.flatMap((name, index) => [
+  return added.flatMap((name, index) => [
     ...others.map(({ zone, latency }) => channel(system.zones[zone]?.name ?? '', name, latency)),
     ...[system.zones[last]?.name ?? '', ...added.slice(0, index)].map((other) => channel(other, name, farthest.latency)),
   ]);
-  return [{ span: spanAfter(behind.span), text: lines.join('') }];
 }
 
-function channel(from: string, to: string, latency: Distribution): string {
-  const text = latency.kind === 'empirical' ? formatDuration(mean(latency)) : formatDelay(latency);
-  return `\n  channel ${from} -- ${to} with (latency: ${text})`;
+function channel(from: string, to: string, latency: Distribution): ZoneChannel {
+  return { from, to, latency: latency.kind === 'empirical' ? { kind: 'constant', value: mean(latency) } : latency };
+}
+
+function channelText({ from, to, latency }: ZoneChannel): string {
+  return `\n  channel ${from} -- ${to} with (latency: ${formatDelay(latency)})`;
 }
 
 /** The latency of the link between the first nodes of two zones, or null if there is no such link. */

@@ -50,7 +50,10 @@ export function inNewZones(added: NewZones, budget: OutageBudget, group: NodeGro
     cost: 1.9 * added.names.length + (others.groupSizes?.[group.name] ?? group.size) - group.size,
     key: `${placed.key} ${added.names} ${spanKey(budget.targetsSpan)}`,
     overrides: others.groupSizes ? others : null,
-    change: (expanded) => withPlacement(added.addTo(expanded), group.name, placements[group.name] ?? []),
+    change: (expanded, expand) => {
+      const moved = withPlacement(added.addTo(expanded), group.name, placements[group.name] ?? []);
+      return added.withLinks(moved, placed.overrides ?? {}, expand);
+    },
   };
 }
 

@@ -19,12 +19,22 @@ export interface Overrides {
   readonly groupSizes?: Readonly<Record<string, number>>;
   /** Zone indices that are assigned round-robin, keyed by the name of a node group. */
   readonly placements?: Readonly<Record<string, readonly number[]>>;
+  /** Zones and channels that are declared after the written ones. */
+  readonly zones?: SystemCode['zones'];
+  readonly channels?: readonly ZoneChannel[];
   /** Keyed by `argumentKey`. */
   readonly arguments?: Readonly<Record<string, Value>>;
   /** Keyed by the `spanKey` of a number in a system's quorum, in an argument of a `run`, or in an attribute of a node group. */
   readonly literals?: Readonly<Record<string, number>>;
   /** Whether each sharded deployment is reduced to the one partition that is simulated. */
   readonly isForRuns?: boolean;
+}
+
+/** `channel FROM -- TO with (latency: LATENCY)`, between the zones with these names. */
+export interface ZoneChannel {
+  readonly from: string;
+  readonly to: string;
+  readonly latency: Distribution;
 }
 
 /** The key of a deployment's argument in `Overrides.arguments`. */

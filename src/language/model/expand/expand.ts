@@ -39,7 +39,8 @@ export interface Expansion {
  * attributes are reported and treated as absent, so that the rest can still be checked.
  */
 export function expand(written: SystemCode, overrides: Overrides = {}): Expansion {
-  const code = withInlinedValues(written, overrides.constants);
+  const inlined = withInlinedValues(written, overrides.constants);
+  const code = overrides.zones ? { ...inlined, zones: [...inlined.zones, ...overrides.zones] } : inlined;
   const context = new ExpandContext(code, overrides);
   const constants = expandConstants(context);
   context.seed = expandSeed(context);

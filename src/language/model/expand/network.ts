@@ -270,6 +270,11 @@ function expandChannels(context: ExpandContext): Channel[] {
     if (!from || !to) continue;
     channels.push({ from: new Set(from), to: new Set(to), directed: code.directed, attributes, span: code.span, used: false });
   }
+  const { span } = context.code;
+  const nodesIn = (zone: string): Set<number> => new Set(context.zone(zone)?.nodes);
+  for (const { from, to, latency } of context.overrides.channels ?? []) {
+    channels.push({ from: nodesIn(from), to: nodesIn(to), directed: false, attributes: { latency, span }, span, used: true });
+  }
   return channels;
 }
 

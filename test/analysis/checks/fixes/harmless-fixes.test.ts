@@ -143,7 +143,7 @@ function expectNoHarm(text: string) {
   }
 }
 
-/** The only fix for `Locks` that adds no node moves one to the far zone, which `Search` then has to call. */
+/** The fixes for `Locks` move a node to the far zone, or to a new one that is as far, which `Search` then has to call. */
 function withLoadGoals(goals: string[], latency: string) {
   const text = `system Shop {
   zone a, b, far
