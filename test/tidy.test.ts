@@ -553,7 +553,8 @@ describe('module-level caches have one owner', () => {
     'src/language/frontend/elaborate/methods.ts': ['declarations'],
     'src/language/frontend/elaborate/symbols.ts': ['inAdversary', 'shared'],
     'src/language/frontend/syntax/next.ts': ['places', 'placesMade', 'elementIds', 'variants'],
-    // A recursion depth, and the state of the process.
+    // A recursion depth, an undo log for one call, and the state of the process.
+    'src/compiler/runtime/list.ts': ['raisedFlags'],
     'src/language/frontend/elaborate/functions.ts': ['demandedDepth'],
     'src/apps/cli/': ['running'],
     'src/apps/api/files.ts': ['piped', 'given'],

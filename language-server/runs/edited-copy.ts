@@ -3,13 +3,12 @@ import type { Session } from './session.ts';
 
 export type Run = (params: RunParams) => Promise<RunResult>;
 
-let copies = 0;
-
 /** Runs a file as if it had another text, whose lines must keep their numbers. */
-export async function runEditedCopy({ workspace }: Session, params: RunParams, text: string, run: Run): Promise<RunResult> {
+export async function runEditedCopy(session: Session, params: RunParams, text: string, run: Run): Promise<RunResult> {
+  const { workspace } = session;
   const { uri } = params;
   // A URI in the same folder keeps relative imports working.
-  const copy = `${uri}~${++copies}`;
+  const copy = `${uri}~${++session.copies}`;
   workspace.setText(copy, text);
   try {
     const result = await run({ ...params, uri: copy, shrinks: false });

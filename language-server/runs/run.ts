@@ -75,7 +75,7 @@ export async function run(
     after: params.after,
     constants: {},
     programs: await programsOf(checked.code, params),
-    limits: defaultLimits,
+    limits: { ...defaultLimits, keepsValues: params.keepsEvents === true },
     // By default, don't shrink if the user asked for a specific seed, because they want to see that exact run.
     shrink: (params.shrinks ?? params.seed === undefined) ? { runs: shrinkRunsDefault, expected: false } : undefined,
   };

@@ -26,6 +26,8 @@ export interface LastRun {
 
 /** The state that all features share: the workspace and the results computed from it. Only `update-handler.ts` changes the texts. */
 export class Session {
+  /** Numbers the edited copies of files that runs use. */
+  copies = 0;
   private reports = new WeakMap<CheckedFile, CheckReport>();
   /** Files whose report can't be assembled from cached results alone. */
   private readonly unchecked = new WeakSet<CheckedFile>();

@@ -2,7 +2,7 @@
 export type ValueTree = string | ValueBranch;
 
 export interface ValueBranch {
-  readonly kind: 'record' | 'tuple' | 'list' | 'set' | 'map';
+  readonly kind: 'record' | 'list' | 'set' | 'map';
   /** The name of a record's type, or ''. */
   readonly name: string;
   /** The names of a record's fields, or the texts of a map's keys. Empty for the other kinds. */

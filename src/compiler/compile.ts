@@ -1,4 +1,5 @@
 import { isLibraryUri } from '../base/source.ts';
+import type { ValueTree } from '../base/value-tree.ts';
 import type { AdversaryCode } from '../language/model/code.ts';
 import { inFlightName } from '../language/model/exploration-rules.ts';
 import { spanKey } from '../language/model/span-key.ts';
@@ -9,6 +10,7 @@ import { adopt } from './adopt.ts';
 import { compileShow } from './compiled-show.ts';
 import type { GeneratedProperty } from './generate.ts';
 import { type Generated, type GenerateOptions, generate } from './generate.ts';
+import type { ValueParts } from './program.ts';
 import {
   type CompiledProperty,
   type Host,
@@ -198,6 +200,16 @@ class CompiledProgram implements Program {
     for (const part of parts) if (typeof part === 'object') lend(part, Sharing.watched);
     into.whole = !out.full;
   }
+  treeOf(value: unknown, type: Type): ValueTree {
+    return this.generated.types.treeOf(value, type);
+  }
+
+  partsOf(value: unknown, type: Type): ValueParts | null {
+    const parts = this.generated.types.partsOf(value, type);
+    for (const item of parts?.items ?? []) if (typeof item === 'object') lend(item, Sharing.watched);
+    return parts;
+  }
+
   matchesPreview(variable: number, value: unknown, { parts, whole }: ValuePreview): boolean {
     let starts = this.starts[variable];
     if (starts === undefined) {

@@ -1,7 +1,7 @@
 // What a protocol without a `show` line shows of its members.
 
-import type { Expression, ProtocolCode, StateVariable } from '../language/model/code.ts';
-import { type ShowCode, shownMember } from '../language/model/show.ts';
+import type { Expression, ProtocolCode, ShowCode, StateVariable } from '../language/model/code.ts';
+import { shownMember } from '../language/model/show.ts';
 import { walkExpression } from '../language/model/walk.ts';
 
 const leaderNames: readonly string[] = ['leader', 'leading', 'leads', 'is_leader'];

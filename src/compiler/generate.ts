@@ -1,6 +1,5 @@
-import type { AdversaryCode, Expression, Property, ProtocolCode } from '../language/model/code.ts';
+import type { AdversaryCode, Expression, Property, ProtocolCode, ShowCode } from '../language/model/code.ts';
 import { headerBytes } from '../language/model/network/message-size.ts';
-import type { ShowCode } from '../language/model/show.ts';
 import type { Deployment, System } from '../language/model/system.ts';
 import type { FieldType } from '../language/model/types.ts';
 import { Context, Module } from './context.ts';

@@ -1,7 +1,7 @@
 import type { Span } from '../base/source.ts';
 import type { ValueTree } from '../base/value-tree.ts';
 import type { StoresAttribute } from '../language/model/builtins/stores.ts';
-import type { ShowCode } from '../language/model/show.ts';
+import type { ShowCode } from '../language/model/code.ts';
 import type { Loss } from '../language/model/system.ts';
 import type { FieldType, Type } from '../language/model/types.ts';
 import type { Distribution, Value } from '../language/model/values.ts';
@@ -79,6 +79,9 @@ export interface Program {
   preview(variable: number, value: unknown, out: Writer, into: ValuePreview): void;
   /** Whether the value still has the recorded parts and would be formatted identically. Always false for values without parts. */
   matchesPreview(variable: number, value: unknown, preview: ValuePreview): boolean;
+  treeOf(value: unknown, type: Type): ValueTree;
+  /** The items of a collection, or null for other values. They are marked as watched, so a later write replaces them by copies. */
+  partsOf(value: unknown, type: Type): ValueParts | null;
   /** A canonical JSON-like text of the value, for digests and for comparing results in histories. */
   canonical(value: unknown, type: Type): string;
   /** Returns a copy of the value in which every node `n` is replaced by `names[n]`. */
@@ -95,6 +98,15 @@ export interface ValuePreview {
   readonly parts: unknown[];
   /** Whether the text shows all parts, rather than being truncated. */
   whole: boolean;
+}
+
+export interface ValueParts {
+  readonly kind: 'list' | 'set' | 'map';
+  /** The keys of a map. The items of a list or set are their own keys. */
+  readonly keys: readonly unknown[];
+  readonly items: readonly unknown[];
+  treeAt(index: number): ValueTree;
+  keyTextAt(index: number): string;
 }
 
 export type PayloadKind = 'message' | 'event' | 'operation';

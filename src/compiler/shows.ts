@@ -1,5 +1,5 @@
-import type { Expression } from '../language/model/code.ts';
-import { type ShowCode, shownMember } from '../language/model/show.ts';
+import type { Expression, ShowCode } from '../language/model/code.ts';
+import { shownMember } from '../language/model/show.ts';
 import type { Type } from '../language/model/types.ts';
 import type { Module } from './context.ts';
 import { emitObservation, WANTED } from './properties.ts';

@@ -128,6 +128,8 @@ export interface RunLimits {
   readonly statesMb: number;
   /** Rows that a trace keeps. */
   readonly traceEvents: number;
+  /** Whether a trace also keeps the whole values of variables, as the panel needs them. */
+  readonly keepsValues?: boolean;
 }
 
 export const defaultLimits: RunLimits = {

@@ -45,7 +45,6 @@ const long = [
   'test/execution/explorer/features.test.ts',
   'test/library/replication.test.ts',
   'test/execution/prover/prove.test.ts',
-  'test/apps/langium/services.test.ts',
   'test/apps/cli/stored-files.test.ts',
   'test/library/borders.test.ts',
   'test/library/consensus.test.ts',

@@ -136,9 +136,11 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, openin
   // The faults of an exploration's run are steps that it chose, not lines of a scenario.
   const pictures = runPictures(run, film, states, store, { ...host, goTo, showState, addLine: run.explored ? undefined : host.addLine });
   const outage = run.summary?.isInferred || run.summary?.explainsDelay ? run.summary.sentence : undefined;
-  const { sweep, sentence, details } = runSummaries(run, host);
-  const headline = cause ? [causeHead(cause, host.reveal, outage)] : sentence;
-  const compared = cause ? comparison(run, cause, states) : [];
+  const { sweep, sentence, details } = runSummaries(run, host, film?.wave ?? null);
+  const explained = cause && causeHead(cause, host.reveal, outage);
+  const headline = explained ? [explained.headline] : sentence;
+  // The stage opens the decisions of a fork where they differ.
+  const compared = explained ? [explained.rule, ...(film?.hasFork ? [] : comparison(run, cause, states))] : [];
   const saved = (): Element[] => [...sweep, ...headline, ...pictures.elements, ...compared, ...(story ? [story.picture] : details)];
   const head = headView(run, host, () => host.savePicture(saved()), pictures.tabs);
 

@@ -8,7 +8,7 @@ import type { Store } from './shared/store.ts';
 import { revealing } from './space-time/time-scale.ts';
 import type { Film } from './stage/film.ts';
 import { mountStage, type StageHost, unmountStage } from './stage/stage.tsx';
-import type { VariableState } from './stage/state/state-view.tsx';
+import { NodeHistory, type NodeState } from './stage/state/node-history.ts';
 
 export interface RunPictures {
   readonly elements: readonly HTMLElement[];
@@ -61,7 +61,7 @@ export function runPictures(run: RunView, film: Film | null, states: StateIndex,
   };
   const mount = (): void => {
     show();
-    const host: StageHost = { ...actions, moved, variablesAt: (node, timeMs) => listVariables(run, states, node, timeMs) };
+    const host: StageHost = { ...actions, moved, stateAt: readStates(run, states) };
     const stage = film && mountStage(holder, film, shownMs, host);
     seekStage = (timeMs) => stage?.seek(timeMs);
     if (hasServices && player && store.get().picture === undefined) moved(player.timeMs());
@@ -79,9 +79,24 @@ export function runPictures(run: RunView, film: Film | null, states: StateIndex,
   };
 }
 
-function listVariables(run: RunView, states: StateIndex, node: number, timeMs: number): VariableState[] {
-  return variablesAt(states, node, timeMs).map(({ variable, value, sinceMs }) => {
-    const earlier = variablesAt(states, node, sinceMs - 1e-7).find((each) => each.variable === variable);
-    return { name: run.variables[variable] ?? '', value: run.texts[value] ?? '–', before: run.texts[earlier?.value ?? -1], sinceMs };
+/** An exploration's run has no whole values, only the beginnings of their texts. */
+function readStates(run: RunView, states: StateIndex): (node: number, timeMs: number) => NodeState {
+  const table = run.scene?.values;
+  let history: NodeHistory | undefined;
+  return (node, timeMs) => {
+    if (!table) return readTexts(run, states, node, timeMs);
+    if (history?.node !== node) history = new NodeHistory(table, node);
+    return history.at(timeMs);
+  };
+}
+
+function readTexts(run: RunView, states: StateIndex, node: number, timeMs: number): NodeState {
+  const now = variablesAt(states, node, timeMs);
+  const changedMs = Math.max(0, ...now.map(({ sinceMs }) => sinceMs));
+  const earlier = variablesAt(states, node, changedMs - 1e-7);
+  const variables = now.map(({ variable, value }, at) => {
+    const text = run.texts[value] ?? '–';
+    return { name: run.variables[variable] ?? '', value: text, before: run.texts[earlier[at]?.value ?? -1] ?? text };
   });
+  return { variables, changedMs };
 }

@@ -5,7 +5,7 @@ import { qualifiedTypeName, typeText } from '../../language/model/text/type-text
 import { quantityText } from '../../language/model/text/value-text.ts';
 import type { FieldType, Type } from '../../language/model/types.ts';
 import { isIdentical, isPlain, layoutOf } from '../layout.ts';
-import type { CallHandle } from '../program.ts';
+import type { CallHandle, ValueParts } from '../program.ts';
 import { type CarriedType, dataOperations } from './data.ts';
 import { IntMap } from './int-map.ts';
 import type { List } from './list.ts';
@@ -14,7 +14,7 @@ import { type NodeSet, nodesOfMask, population } from './node-set.ts';
 import type { CoreOperations, ShapeOperations, TypeNames, TypeOperations } from './operations.ts';
 import { type AnySet, ascending, type Key, type Primitive } from './sets.ts';
 import { byCanonical, COMMA, nodeSet, optional, plainWriter, sequence, signed } from './type-parts.ts';
-import { buildTree } from './value-trees.ts';
+import { buildTree, listParts } from './value-trees.ts';
 import { FIRST_NODE_CALL, type Range } from './values.ts';
 import { Piece, StringWriter, type Writer } from './writer.ts';
 
@@ -66,6 +66,10 @@ export class TypeTable {
 
   treeOf(value: unknown, type: Type): ValueTree {
     return buildTree(value, type, this, this.names);
+  }
+
+  partsOf(value: unknown, type: Type): ValueParts | null {
+    return listParts(value, type, this, this.names);
   }
 
   private byText(type: Type): TypeOperations {

@@ -1,58 +1,59 @@
-import type { ValueBranch, ValueTree } from '../../base/value-tree.ts';
+import type { ValueTree } from '../../base/value-tree.ts';
 import type { Type } from '../../language/model/types.ts';
 import { isPlain, layoutOf } from '../layout.ts';
+import type { ValueParts } from '../program.ts';
 import type { List } from './list.ts';
 import type { AnyMap, DirectMap, KeyedMap } from './maps.ts';
 import type { TypeNames, TypeOperations } from './operations.ts';
 import type { AnySet, Primitive } from './sets.ts';
 import type { Signed } from './values.ts';
 
+interface Types {
+  of(type: Type): TypeOperations;
+}
+
 /** A run-time value as plain data. Sets of nodes and `Data` values have no parts, only their text. */
-export function buildTree(value: unknown, type: Type, types: { of(type: Type): TypeOperations }, names: TypeNames): ValueTree {
+export function buildTree(value: unknown, type: Type, types: Types, names: TypeNames): ValueTree {
   const build = (part: unknown, of: Type): ValueTree => buildTree(part, of, types, names);
-  const layout = isPlain(type) ? 'plain' : layoutOf(type, names.smallNodes);
   if (type.kind === 'Optional') return value === null ? 'none' : build(value, type.of);
-  if (type.kind === 'List')
-    return branch(
-      'list',
-      '',
-      [],
-      (value as List).items.map((item) => build(item, type.of)),
-    );
-  if (type.kind === 'Set' && (layout === 'set' || layout === 'keyed-set'))
-    return branch(
-      'set',
-      '',
-      [],
-      (value as AnySet).peek().map((item) => build(item, type.of)),
-    );
-  if (type.kind === 'Map') {
-    const key = types.of(type.key);
-    const keys = (value as AnyMap).peek();
-    const get = (each: unknown): unknown =>
-      isPlain(type.key) ? (value as DirectMap).get(each as Primitive) : (value as KeyedMap).get(key.key(each));
-    return branch(
-      'map',
-      '',
-      keys.map(key.format),
-      keys.map((each) => build(get(each), type.value)),
-    );
+  const parts = listParts(value, type, types, names);
+  if (parts) {
+    const keys = parts.kind === 'map' ? parts.keys.map((_, at) => parts.keyTextAt(at)) : [];
+    return { kind: parts.kind, name: '', keys, items: parts.items.map((_, at) => parts.treeAt(at)) };
   }
   if (type.kind === 'Signed') {
     const { value: content, signer } = value as Signed;
-    return branch('record', 'signed', ['value', 'signer'], [build(content, type.of), build(signer, { kind: 'Node' })]);
+    return { kind: 'record', name: 'signed', keys: ['value', 'signer'], items: [build(content, type.of), build(signer, { kind: 'Node' })] };
   }
   if (type.kind !== 'Record') return types.of(type).format(value);
-  const { name, fields, values } = names.shape('Record', type.name);
-  const items = values(value).map((field, at) => build(field, fields[at]?.type as Type));
-  return branch(
-    'record',
-    name,
-    fields.map((field) => field.name),
-    items,
-  );
+  const shape = names.shape('Record', type.name);
+  const items = shape.values(value).map((field, at) => build(field, shape.fields[at]?.type as Type));
+  return { kind: 'record', name: shape.name, keys: shape.fields.map(({ name }) => name), items };
 }
 
-function branch(kind: ValueBranch['kind'], name: string, keys: readonly string[], items: readonly ValueTree[]): ValueBranch {
-  return { kind, name, keys, items };
+/** A copy of the items of a collection, or null for any other value. */
+export function listParts(value: unknown, type: Type, types: Types, names: TypeNames): ValueParts | null {
+  const partsOf = (kind: ValueParts['kind'], keys: readonly unknown[], items: readonly unknown[], of: Type): ValueParts => ({
+    kind,
+    keys,
+    items,
+    treeAt: (index) => buildTree(items[index], of, types, names),
+    keyTextAt: (index) => (type.kind === 'Map' ? types.of(type.key).format(keys[index]) : ''),
+  });
+  if (type.kind === 'Optional') return value === null ? null : listParts(value, type.of, types, names);
+  if (type.kind === 'Map') {
+    const { key } = types.of(type.key);
+    const keys = (value as AnyMap).peek().slice();
+    const items = keys.map((each) =>
+      isPlain(type.key) ? (value as DirectMap).get(each as Primitive) : (value as KeyedMap).get(key(each)),
+    );
+    return partsOf('map', keys, items, type.value);
+  }
+  if (type.kind === 'List') {
+    const items = (value as List).items.slice();
+    return partsOf('list', items, items, type.of);
+  }
+  if (type.kind !== 'Set' || !['set', 'keyed-set'].includes(layoutOf(type, names.smallNodes))) return null;
+  const items = (value as AnySet).peek().slice();
+  return partsOf('set', items, items, type.of);
 }

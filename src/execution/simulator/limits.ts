@@ -15,6 +15,8 @@ export interface SimulatorLimits {
   readonly traceEvents: number;
   /** Total characters in the texts of a trace, so that it fits into the panel. Later rows are recorded without their text. */
   readonly traceText: number;
+  /** Whether a trace also keeps the whole values of variables, which takes time. */
+  readonly keepsValues?: boolean;
 }
 
 export const defaultSimulatorLimits: SimulatorLimits = {

@@ -11,7 +11,6 @@ import type { StoresAttribute } from './builtins/stores.ts';
 import type { Declared } from './declared.ts';
 import type { Metric } from './metric.ts';
 import type { ProblemName } from './problems.ts';
-import type { ShowCode } from './show.ts';
 import type { FieldType, Type } from './types.ts';
 import type { Value } from './values.ts';
 
@@ -76,6 +75,18 @@ export interface ProtocolCode extends Declared {
   /** Missing if the protocol has no `show` line. */
   readonly shows?: readonly ShowCode[];
 }
+
+/** An item of a `show` line. It affects only the picture of a run, so it is no part of any digest. */
+export type ShowCode = {
+  /** A label's name, or the event that spreads. */
+  readonly name: string;
+  /** Null if all members show it. */
+  readonly role: string | null;
+  readonly span: Span;
+} & (
+  | { readonly kind: 'spread'; readonly value?: undefined }
+  | { readonly kind: 'label' | 'leader' | 'decided'; readonly value: Expression }
+);
 
 /** `stores Write.v for m in members with (…)`: where the members keep the writes of an operation. */
 export interface StoresCode {

@@ -39,8 +39,9 @@ function describeSides(sides: readonly (readonly number[])[], topology: Topology
   const [first = [], second] = sides;
   if (sides.length > 2) return `the network is split ${sides.map(({ length }) => length).join(' | ')}`;
   const subject = nameNodes(first, topology);
-  const isSingular = first.length === 1 || /^`[^`]*`$/.test(subject);
-  return `${subject} ${isSingular ? 'is' : 'are'} cut off${second ? ` from ${nameNodes(second, topology)}` : ''}`;
+  const isSingular = listNames(first, topology)?.length === 1;
+  const isRest = second === undefined || (first.length + second.length === topology.nodes.length && listNames(second, topology) === null);
+  return `${subject} ${isSingular ? 'is' : 'are'} cut off${isRest ? '' : ` from ${nameNodes(second, topology)}`}`;
 }
 
 function describeLinks(action: string, { from, to, isOneWay }: FaultReach & { kind: 'links' }, topology: TopologyView): string {
@@ -54,20 +55,26 @@ function describeLinks(action: string, { from, to, isOneWay }: FaultReach & { ki
 /** A zone, ranges of groups, or else a count. */
 export function nameNodes(nodes: readonly number[], topology: TopologyView): string {
   if (nodes.length > 1 && nodes.length === topology.nodes.length) return 'all nodes';
+  const names = listNames(nodes, topology);
+  return names ? enumerated(names.map((name) => `\`${name}\``)) : counted(nodes.length, 'node');
+}
+
+/** Null if it would take too many names. */
+function listNames(nodes: readonly number[], topology: TopologyView): string[] | null {
   const zone = topology.nodes[nodes[0] ?? -1]?.zone ?? -1;
   const isInZone = nodes.length > 1 && zone >= 0 && nodes.every((node) => topology.nodes[node]?.zone === zone);
-  if (isInZone && topology.nodes.filter((node) => node.zone === zone).length === nodes.length) return `\`${topology.zones[zone]?.name}\``;
+  if (isInZone && topology.nodes.filter((node) => node.zone === zone).length === nodes.length) return [topology.zones[zone]?.name ?? ''];
   const byGroup = groupBy(
     nodes.toSorted((a, b) => a - b),
     (node) => topology.nodes[node]?.group ?? '',
   );
   const names = [...byGroup].flatMap(([group, members]) => {
-    if (members.length <= 2) return members.map((node) => topology.nodes[node]?.name);
+    if (members.length <= 2) return members.map((node) => topology.nodes[node]?.name ?? '');
     const first = topology.nodes.findIndex((node) => node.group === group);
     return integerRanges(
       members.map((node) => node - first),
       '..',
     ).map((range) => `${group}[${range}]`);
   });
-  return names.length > 3 ? counted(nodes.length, 'node') : enumerated(names.map((name) => `\`${name}\``));
+  return names.length > 3 ? null : names;
 }

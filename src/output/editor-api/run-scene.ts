@@ -20,6 +20,7 @@ export function buildScene(system: System, trace: Trace, durationMs: number): Sc
     sent: tally(trace, EventKind.send),
     lost: tally(trace, EventKind.lose),
     shown: trace.annex?.shown ?? null,
+    values: trace.annex?.values ?? null,
     memberCounts: isDeclared ? system.deployments.map(({ members }) => members.length) : [],
     bridges: isDeclared ? findBridges(system) : [],
     quorum: graph ? findVotes(graph) : null,

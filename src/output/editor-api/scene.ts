@@ -1,6 +1,6 @@
 // What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
 
-import type { ShownTable } from '../../execution/simulator/trace/annex.ts';
+import type { ShownTable, ValueTable } from '../../execution/simulator/trace/annex.ts';
 
 export interface Scene {
   /** The trace has no events after this time. It is the end of the run, unless the trace was cut short. */
@@ -10,8 +10,9 @@ export interface Scene {
   readonly keptShares: readonly number[];
   readonly sent: Tally;
   readonly lost: Tally;
-  /** Its times are in ns. */
+  /** The times of these two are in ns. */
   readonly shown: ShownTable | null;
+  readonly values: ValueTable | null;
   /** By deployment. */
   readonly memberCounts: readonly number[];
   /** The pairs of zones with declared links between them. */

@@ -37,7 +37,7 @@ it('so do explorations, verdicts, errors and the headline of a violation', () =>
   const root = element('div');
   showExplored(root as unknown as HTMLElement, run, { reveal: nothing, rerun: nothing, walk: nothing });
   const head = causeHead({ sentence: [], property: 'P', documentation: text } as unknown as CauseView, nothing, text);
-  const page = `${root}${problemView(run, nothing)}${head}`;
+  const page = `${root}${problemView(run, nothing)}${head.headline}${head.rule}`;
   expect(page.split(shown)).toHaveLength(8);
   expect(page).not.toContain('`');
 });

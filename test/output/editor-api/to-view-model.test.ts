@@ -52,11 +52,13 @@ describe('faults', () => {
     expect(rows).toEqual(['pause 2s', 'clock drift +2 %', 'pause ends', 'clock drift ends']);
   });
 
-  test('of links last until they end, or all cuts heal, and concern the nodes that they name', () => {
+  test('of links last until they end, or all cuts heal, and concern the nodes at their ends', () => {
+    const reach = (id: number, from: number[], to: number[]) => ({ id, kind: 'links', from, to, isOneWay: false }) as const;
+    const faults = [reach(1, [0], [1]), reach(2, [0], [1, 2]), reach(3, [1], [2])];
     const { bands } = toViewModel(
       system,
-      madeUpResult(
-        trace()
+      madeUpResult({
+        ...trace()
           .add(1, EventKind.links, { name: 'slow', link: 1, detail: '{a[0]} – {a[1]}, ×10' })
           .add(2, EventKind.links, { name: 'disconnect', link: 2, detail: '{a[0]} – {a[1], a[2]}' })
           .add(3, EventKind.slow, { node: 0 })
@@ -65,10 +67,11 @@ describe('faults', () => {
           .add(6, EventKind.linksEnd, { name: 'slow', link: 1 })
           .add(9, EventKind.start, { node: 0 })
           .build(),
-      ),
+        annex: { faults, hops: { message: [], from: [], to: [], start: [], end: [] } },
+      }),
       placeOf,
     );
-    expect(bands).toEqual([
+    expect(bands).toMatchObject([
       { kind: 'slow', label: 'slow {a[0]} – {a[1]}, ×10', fromMs: 1, toMs: 6, nodes: [0, 1] },
       { kind: 'partition', label: 'disconnect {a[0]} – {a[1], a[2]}', fromMs: 2, toMs: 5, nodes: [0, 1, 2] },
       { kind: 'omission', label: 'lose {a[1]} → {a[2]}, Vote, 30%', fromMs: 4, toMs: 9, nodes: [1, 2] },

@@ -8,9 +8,9 @@ export function causeHead(
   { sentence, step, property, place, documentation }: CauseView,
   reveal: (place: SourcePlace) => void,
   outage?: string,
-): HTMLElement {
+): { readonly headline: HTMLElement; readonly rule: HTMLElement } {
   const name = place ? button({ class: 'link', title: 'Go to this property', onclick: () => reveal(place) }, property) : property;
-  return h(
+  const headline = h(
     'div',
     { class: 'cause' },
     h(
@@ -21,15 +21,16 @@ export function causeHead(
         ? sentence.map(({ text, side }) => (side === undefined ? text : h('span', { class: `value side-${side}` }, text)))
         : withCode(outage)),
     ),
-    h(
-      'p',
-      { class: 'rule' },
-      'This breaks ',
-      name,
-      ...withCode(documentation === '' ? '.' : `: “${firstSentence(documentation)}”`),
-      step ? ` ${step}` : '',
-    ),
   );
+  const rule = h(
+    'p',
+    { class: 'rule' },
+    'This breaks ',
+    name,
+    ...withCode(documentation === '' ? '.' : `: “${firstSentence(documentation)}”`),
+    step ? ` ${step}` : '',
+  );
+  return { headline, rule };
 }
 
 /** Only the first sentence of a property's documentation is quoted, to keep the headline short. */

@@ -24,10 +24,12 @@ export function CutStatus({ film, moment: { faults }, timeMs }: Pick<PictureProp
   return (
     <>
       {first && votesOf(first)}
-      <span class="lost-count">
-        <Icon path={icons.cross} look="bad small" />
-        {`${lost.weight > 1 ? 'about ' : ''}${formatCount(count)} lost`}
-      </span>
+      {count > 0 && (
+        <span class="lost-count">
+          <Icon path={icons.cross} look="bad small" />
+          {`${lost.weight > 1 ? 'about ' : ''}${formatCount(count)} lost`}
+        </span>
+      )}
       {others.map(votesOf)}
     </>
   );

@@ -32,7 +32,7 @@ export class Film {
 
   constructor(readonly run: PlayedRun) {
     const { topology, scene, durationMs, bands, verdicts } = run;
-    this.topology = topology;
+    this.topology = isMesh(topology) ? { ...topology, complete: true, links: [] } : topology;
     this.flights = new Flights(scene, durationMs);
     this.shown = new Shown(scene.shown);
     this.wave = findWave(scene.shown, topology.nodes.length, scene.memberCounts, bands[0]?.fromMs ?? 0);
@@ -68,4 +68,10 @@ export class Film {
     const isSame = known?.bands.length === bands.length && bands.every((band, at) => known.bands[at] === band);
     return known && isSame ? known : new Faults(bands, this.topology.nodes.length);
   }
+}
+
+/** Whether the declared links join every two nodes, and are all alike. */
+function isMesh({ nodes, links }: TopologyView): boolean {
+  const isAlike = links.every(({ directed, label }) => !directed && label === links[0]?.label);
+  return nodes.length > 4 && isAlike && links.length === (nodes.length * (nodes.length - 1)) / 2;
 }

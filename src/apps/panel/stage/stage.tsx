@@ -13,7 +13,8 @@ import { Icon, icons } from './icons.tsx';
 import { Menu, type MenuItem } from './menu.tsx';
 import { Network } from './network/network.tsx';
 import type { Target } from './picture.ts';
-import { StateView, type VariableState } from './state/state-view.tsx';
+import type { NodeState } from './state/node-history.ts';
+import { StateView } from './state/state-view.tsx';
 import { Swarm } from './swarm/swarm.tsx';
 import { listMarks } from './timeline/marks.ts';
 import { type Player, usePlayer } from './timeline/player.ts';
@@ -26,7 +27,7 @@ const zoomStep = 1.4;
 
 /** What the page around the stage can do. A report can't run or debug. */
 export interface StageHost {
-  readonly variablesAt?: (node: number, timeMs: number) => readonly VariableState[];
+  readonly stateAt?: (node: number, timeMs: number) => NodeState;
   /** Runs the scenario again with one more line. */
   readonly addLine?: ((line: string, timeMs: number) => void) | undefined;
   readonly debug?: ((node: number, timeMs: number) => void) | undefined;
@@ -121,11 +122,11 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
           </div>
           {film.hasFork && <div class="stage-fork">{moment.fork && <ForkCards fork={moment.fork} topology={topology} />}</div>}
         </div>
-        {selected >= 0 && host.variablesAt && (
+        {selected >= 0 && host.stateAt && (
           <StateView
             nodes={topology.nodes}
             node={selected}
-            variables={host.variablesAt(selected, timeMs)}
+            state={host.stateAt(selected, timeMs)}
             select={select}
             debug={host.debug && (() => host.debug?.(selected, timeMs))}
           />
@@ -157,11 +158,11 @@ function listItems(
   target: Target,
   film: Film,
   timeMs: number,
-  { addLine, variablesAt }: StageHost,
+  { addLine, stateAt }: StageHost,
   select: (node: number) => void,
 ): MenuItem[] {
   const looks =
-    target.kind === 'node' && variablesAt
+    target.kind === 'node' && stateAt
       ? [{ title: `Show the state of ${film.topology.nodes[target.node]?.name}`, act: () => select(target.node) }]
       : [];
   if (!addLine || timeMs + 1 >= film.run.durationMs) return looks;

@@ -52,7 +52,9 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
           (node, row) => lies(byzantineChanges, node, row),
         )
       : null;
-  const onBothSides = forked ? null : commonVoter(trace, votes);
+  const members = system.deployments[violation.deployment]?.members ?? [];
+  const byzantine = members.filter((node) => lies(byzantineChanges, node, last));
+  const onBothSides = forked ? null : commonVoter(trace, votes, byzantine);
   const heardByOne =
     one && other && !forked && !onBothSides
       ? findNews(history, [one, other], values, (node, row) => lies(byzantineChanges, node, row))
@@ -76,8 +78,6 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
       ? null
       : forkAt(trace, byzantineChanges, Math.min(...onBothSides));
   const step = violation.event < 0 ? -1 : (history.stepOf[violation.event] as number);
-  const members = system.deployments[violation.deployment]?.members ?? [];
-  const byzantine = members.filter((node) => lies(byzantineChanges, node, last));
   const memberValues = (): readonly NodeValues[] =>
     members.filter((node) => !byzantine.includes(node)).map((node) => holdingOf(history, { node, variables: property.variables }));
   const facts = { byzantine, memberValues, history, violation, step, holdings, values, forked, votes, onBothSides, news, fork, ending };
@@ -174,14 +174,16 @@ function forkAt(trace: Trace, byzantineChanges: ByzantineBehaviors, row: number)
   return { node, time: trace.time[row] as number, lies: lies(byzantineChanges, node, row) };
 }
 
-/** The two messages of a node that voted for both sides, or null if no node did. */
-function commonVoter(trace: Trace, [one, other]: readonly (Votes | null)[]): readonly [number, number] | null {
+/** The two messages of a node that voted for both sides, or null if no node did. Beside liars, telling both sides the same is no fault. */
+function commonVoter(trace: Trace, [one, other]: readonly (Votes | null)[], liars: readonly number[]): readonly [number, number] | null {
   if (!one || !other || !isSameVote(one, other)) return null;
-  for (const first of one.sent) {
+  const pairs = one.sent.flatMap((first): (readonly [number, number])[] => {
     const second = other.sent.find((row) => trace.node[row] === trace.node[first]);
-    if (second !== undefined) return [first, second];
-  }
-  return null;
+    return second === undefined ? [] : [[first, second]];
+  });
+  const isToBlame = ([first, second]: readonly [number, number]): boolean =>
+    liars.length === 0 || trace.detail[first] !== trace.detail[second];
+  return pairs.find(([first]) => liars.includes(trace.node[first] as number)) ?? pairs.find(isToBlame) ?? null;
 }
 
 function votedFor(votes: Votes | null | undefined): readonly number[] {

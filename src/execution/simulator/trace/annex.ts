@@ -4,7 +4,8 @@ import type { ValueTree } from '../../../base/value-tree.ts';
 export interface TraceAnnex {
   readonly faults: readonly FaultReach[];
   readonly hops: HopTable;
-  readonly shown?: ShownTable;
+  readonly shown?: ShownTable | undefined;
+  readonly values?: ValueTable | undefined;
 }
 
 /** What the fault of a `partition` or `links` row affects. */
@@ -53,6 +54,25 @@ export interface ShownTable {
   readonly node: readonly number[];
   readonly line: readonly number[];
   readonly index: readonly number[];
+  readonly value: readonly number[];
+  /** The time from which changes are missing, because the table was full. */
+  readonly fullAt?: number;
+}
+
+/**
+ * One row for each change to a state variable. With an `index` of -1, `value` is its new value. Otherwise the variable is a
+ * collection, in which `removed` items from that index on give way to one item, or to none if `value` is -1.
+ */
+export interface ValueTable {
+  readonly variables: readonly string[];
+  readonly values: readonly ValueTree[];
+  readonly time: readonly number[];
+  readonly node: readonly number[];
+  readonly variable: readonly number[];
+  readonly index: readonly number[];
+  readonly removed: readonly number[];
+  /** In a map, the key of the new item. Like `value`, it is an index into `values`, or -1. */
+  readonly key: readonly number[];
   readonly value: readonly number[];
   /** The time from which changes are missing, because the table was full. */
   readonly fullAt?: number;

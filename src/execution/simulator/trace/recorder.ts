@@ -11,6 +11,7 @@ import { ShownRecorder } from './shown-recorder.ts';
 import { type StateObserver, StateRecorder } from './state-recorder.ts';
 import { EventKind, type EventKindValue, type Trace, type TraceSink } from './trace.ts';
 import { TraceBuilder } from './trace-builder.ts';
+import { ValueRecorder } from './value-recorder.ts';
 
 /** Records the trace of a run, with the names that the specification uses. A run has a recorder only if a trace was requested. */
 export class Recorder {
@@ -18,6 +19,7 @@ export class Recorder {
   private readonly names: readonly ProgramNames[];
   /** Null for a trace in parts, which nobody plays. */
   private readonly shown: ShownRecorder | null;
+  private readonly values: ValueRecorder | null;
   /** A broadcast's payload is one object: its text is made once. */
   private lastPayload: unknown = null;
   private lastDetail = -1;
@@ -32,12 +34,13 @@ export class Recorder {
   ) {
     this.builder = new TraceBuilder(kernel.system, limits, sink && ((part) => this.handOut(part, sink)), kernel);
     this.shown = sink ? null : new ShownRecorder(kernel);
+    this.values = limits.keepsValues && !sink ? new ValueRecorder(kernel, programs.length > 1) : null;
     this.names = programs.map((program, at) => new ProgramNames(program, this.builder, kernel.system.deployments[at] as Deployment));
   }
 
   /** The trace as it stands. */
   finish(): Trace {
-    return this.builder.finish(this.shown?.finish());
+    return this.builder.finish({ shown: this.shown?.finish(), values: this.values?.finish() });
   }
 
   /** Index of the last row, -1 before the first. */
@@ -138,12 +141,14 @@ export class Recorder {
 
   stateObserver(deployment: number): StateObserver {
     const { state } = this.of(deployment);
-    const { shown, kernel } = this;
+    const { shown, values, kernel } = this;
     if (shown === null) return state;
     return {
       changed(node, instance, dirty) {
         state.changed(node, instance, dirty);
-        shown.changed(kernel.hosts[deployment] as DeploymentHost, node, dirty);
+        const host = kernel.hosts[deployment] as DeploymentHost;
+        shown.changed(host, node, dirty);
+        values?.changed(host, node, instance, dirty);
       },
     };
   }

@@ -1,13 +1,15 @@
 // Records what the protocols `show` of their members. It only reads the state, so a run is the same with it and without.
 
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import type { ValueBranch, ValueTree } from '../../../base/value-tree.ts';
+import type { ValueBranch } from '../../../base/value-tree.ts';
 import { type CompiledShow, type Payload, RuntimeFailure } from '../../../compiler/program.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { ShownLine, ShownTable } from './annex.ts';
+import { InternedTrees } from './interned-trees.ts';
 
-/** Keeps the panel's data at a few megabytes. */
+/** These keep the panel's data at a few megabytes. */
 const maxRows = 150_000;
+const maxCharacters = 8_000_000;
 /** Only the first items that spread are followed. */
 const maxItems = 8;
 
@@ -16,14 +18,13 @@ interface Line {
   readonly index: number;
   /** By node: the values that the table has for it. */
   readonly known: Map<number, number[]>;
-  readonly items: Set<number>;
+  readonly items: Set<string>;
 }
 
 export class ShownRecorder {
   private readonly lines: ShownLine[] = [];
   private readonly byDeployment = new Map<number, readonly Line[]>();
-  private readonly values: ValueTree[] = [];
-  private readonly valueIndexes = new Map<string, number>();
+  private readonly trees = new InternedTrees();
   private readonly rows: Record<'time' | 'node' | 'line' | 'index' | 'value', number[]> = {
     time: [],
     node: [],
@@ -48,7 +49,7 @@ export class ShownRecorder {
       } catch (failure) {
         // A mistake in a picture must not end the run.
         if (!(failure instanceof RuntimeFailure)) throw failure;
-        if (show.kind === 'label') this.setValue(line, node, 0, this.intern('?'));
+        if (show.kind === 'label') this.setValue(line, node, 0, this.trees.indexOf('?'));
       }
     }
   }
@@ -59,10 +60,9 @@ export class ShownRecorder {
     const { program } = host;
     const [field] = program.events[event]?.fields ?? [];
     const text = field ? program.format(program.fieldsOfEvent(event, payload)[0], field.type) : '';
-    const isNew = !line.items.has(this.valueIndexes.get(JSON.stringify(text)) ?? -1);
-    if (isNew && line.items.size >= maxItems) return;
-    const item = this.intern(text);
-    line.items.add(item);
+    if (!line.items.has(text) && line.items.size >= maxItems) return;
+    line.items.add(text);
+    const item = this.trees.indexOf(text);
     const heard = getOrInsert(line.known, node, () => []);
     if (heard.includes(item)) return;
     heard.push(item);
@@ -70,7 +70,7 @@ export class ShownRecorder {
   }
 
   finish(): ShownTable {
-    return { lines: this.lines, values: this.values, ...this.rows, ...(this.fullAt !== undefined && { fullAt: this.fullAt }) };
+    return { lines: this.lines, values: this.trees.all, ...this.rows, ...(this.fullAt !== undefined && { fullAt: this.fullAt }) };
   }
 
   private linesOf({ index: deployment, program }: DeploymentHost): readonly Line[] {
@@ -88,7 +88,7 @@ export class ShownRecorder {
   private updateValue(line: Line, { instances, members }: DeploymentHost, node: number): void {
     const value = line.show.read(instances, members, node, 0);
     if (line.show.kind === 'leader') this.setValue(line, node, Number(value === 'true'), -1);
-    else this.setValue(line, node, 0, this.intern(value));
+    else this.setValue(line, node, 0, this.trees.indexOf(value));
   }
 
   private setValue(line: Line, node: number, index: number, value: number): void {
@@ -103,7 +103,7 @@ export class ShownRecorder {
     const known = getOrInsert(line.known, node, () => []);
     const length = show.count(instances, members, node);
     const readFrom = (first: number): number[] =>
-      first >= length ? [] : (show.read(instances, members, node, first) as ValueBranch).items.map((item) => this.intern(item));
+      first >= length ? [] : (show.read(instances, members, node, first) as ValueBranch).items.map((item) => this.trees.indexOf(item));
     let first = Math.max(0, Math.min(length, known.length) - 1);
     let tail = readFrom(first);
     for (let step = 1; first > 0 && tail[0] !== known[first]; step *= 2) {
@@ -119,13 +119,9 @@ export class ShownRecorder {
     }
   }
 
-  private intern(value: ValueTree): number {
-    return getOrInsert(this.valueIndexes, JSON.stringify(value), () => this.values.push(value) - 1);
-  }
-
   private add(line: Line, node: number, index: number, value: number): void {
     const { rows } = this;
-    if (rows.time.length >= maxRows) {
+    if (rows.time.length >= maxRows || this.trees.characters > maxCharacters) {
       this.fullAt ??= this.clock.now;
       return;
     }

@@ -1,6 +1,6 @@
 import type { System } from '../../../language/model/system.ts';
 import type { SimulatorLimits } from '../limits.ts';
-import type { ShownTable } from './annex.ts';
+import type { TraceAnnex } from './annex.ts';
 import { AnnexBuilder } from './annex-builder.ts';
 import { LazyTrace } from './lazy-trace.ts';
 import { Bits, Entry } from './packed-trace.ts';
@@ -14,6 +14,8 @@ const firstWords = 2_048;
 const maxBlockWords = 262_144;
 /** No entry starts in this many words at the end of a block, which is enough for any two entries with their times. */
 const spareWords = 16;
+
+type StateTables = Pick<TraceAnnex, 'shown' | 'values'>;
 
 /** The time of a run, ns. */
 interface Clock {
@@ -143,10 +145,10 @@ export class TraceBuilder {
   }
 
   /** Returns the trace. With a sink, the remaining rows go to the sink and the result is empty. */
-  finish(shown?: ShownTable): Trace {
+  finish(tables: StateTables = {}): Trace {
     // Even an empty trace is passed on, because it lists the nodes.
     if (this.sink !== null && (this.length > 0 || this.part === 0)) this.handOut(this.sink);
-    return this.asTrace(shown);
+    return this.asTrace(tables);
   }
 
   private countSends(firstNumber: number, count: number): void {
@@ -208,7 +210,7 @@ export class TraceBuilder {
     this.messages = 0;
   }
 
-  private asTrace(shown?: ShownTable): Trace {
+  private asTrace(tables: StateTables = {}): Trace {
     const { system, length, truncated, names, moments, subjects, subjectBits } = this;
     return new LazyTrace({
       nodes: system.nodes.map((node) => node.name),
@@ -217,7 +219,7 @@ export class TraceBuilder {
       truncated,
       names,
       texts: this.texts.packed(),
-      annex: { ...this.annex.finish(), ...(shown && { shown }) },
+      annex: { ...this.annex.finish(), ...tables },
       blocks: [...this.blocks, this.words.slice(0, this.filled)],
       moments,
       subjects,

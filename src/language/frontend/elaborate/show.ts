@@ -1,4 +1,5 @@
-import { type ShowCode, shownMember } from '../../model/show.ts';
+import type { ShowCode } from '../../model/code.ts';
+import { shownMember } from '../../model/show.ts';
 import type { Argument, Show } from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { nameSpanOf, spanOf } from '../syntax.ts';

@@ -10,7 +10,7 @@ import type { Shape } from './shape.ts';
 export const lineHeight = 16;
 const usualRadius = 27;
 /** A node grows up to this radius if its name then fits into it. */
-const maxRadius = 35;
+const maxRadius = 37;
 /** Smaller nodes have no captions until the user zooms in. */
 const minCaptionedRadius = 9;
 /** How much more a picture may be stretched in one direction than in the other. */
@@ -41,27 +41,27 @@ export interface NodeCaption extends Caption {
 export class NetworkLayout {
   readonly points: readonly Point[];
   readonly radius: number;
-  readonly hasNamesInside: boolean;
   readonly nodeCaptions: readonly (NodeCaption | null)[];
   /** The zones whose nodes are next to each other on the ring. */
   readonly arcs: readonly { readonly zone: number; readonly nodes: readonly number[]; readonly name: PlacedText | null }[];
   /** The label that most links have, and those of the others. */
   readonly usualLabel: string;
   readonly linkLabels: readonly PlacedText[];
+  /** By node: the radius in which the names of its group fit. */
+  private readonly nameRadii: readonly number[];
   private readonly center: Point;
   private readonly placeOnRing: ReadonlyMap<number, number>;
 
   constructor(private readonly input: LayoutInput) {
     const { topology, shape, room, measure } = input;
     this.placeOnRing = new Map(shape.ring?.map((node, at) => [node, at]));
-    const nameRadius = Math.max(...topology.nodes.map(({ name }) => measure(name, '600 13px'))) / 2 + 5;
+    this.nameRadii = measureNames(topology, measure);
     const roughRadius = radiusAmong(fitShape(shape, room, { width: 50, height: 50 }).points);
-    const wanted = nameRadius <= maxRadius ? Math.max(usualRadius, nameRadius) : usualRadius;
-    const fitted = fitShape(shape, room, this.chooseMargin(Math.min(roughRadius, wanted), nameRadius));
+    const wanted = Math.max(usualRadius, ...this.nameRadii.filter((radius) => radius <= maxRadius));
+    const fitted = fitShape(shape, room, this.chooseMargin(Math.min(roughRadius, wanted)));
     this.points = fitted.points;
     this.center = fitted.center;
     this.radius = Math.min(radiusAmong(this.points), wanted);
-    this.hasNamesInside = nameRadius <= this.radius;
     this.usualLabel = [...groupBy(topology.links, ({ label }) => label)].sort((a, b) => b[1].length - a[1].length)[0]?.[0] ?? '';
 
     const isCaptioned = this.radius >= minCaptionedRadius;
@@ -87,6 +87,10 @@ export class NetworkLayout {
     this.linkLabels = unusual.flatMap(({ label }) => placed(label, captions.shift()) ?? []);
   }
 
+  hasNameInside(node: number, radius = this.radius): boolean {
+    return (this.nameRadii[node] as number) <= radius;
+  }
+
   /** Declared links between neighbors on a ring follow it, and short chords bend inward, away from the nodes in between. */
   curveOf(a: number, b: number): Curve {
     const line = straight(this.points[a] as Point, this.points[b] as Point);
@@ -106,10 +110,10 @@ export class NetworkLayout {
     return Math.min(0.4, (this.radius + more) / distance(from, to));
   }
 
-  private chooseMargin(radius: number, nameRadius: number): Size {
+  private chooseMargin(radius: number): Size {
     const { topology, room } = this.input;
     if (radius < minCaptionedRadius) return { width: radius + 14, height: radius + 14 };
-    const sizes = topology.nodes.flatMap((_, node) => this.sizesOf(node, nameRadius <= radius).slice(0, 1));
+    const sizes = topology.nodes.flatMap((_, node) => this.sizesOf(node, this.hasNameInside(node, radius)).slice(0, 1));
     const most = (side: keyof Size): number => Math.max(8, ...sizes.map((size) => size[side]));
     return {
       width: Math.min(room.width / 4, radius + 12 + most('width')),
@@ -136,11 +140,11 @@ export class NetworkLayout {
   private completeCaption(node: number, caption: Caption | null | undefined): NodeCaption | null {
     if (!caption) return null;
     const labels = this.input.widestLabelsOf(node).length - caption.version;
-    return { ...caption, title: this.titleOf(node, this.hasNamesInside), labels };
+    return { ...caption, title: this.titleOf(node, this.hasNameInside(node)), labels };
   }
 
   private requestForNode(node: number): CaptionRequest {
-    return { beside: this.discOf(node, 3), direction: this.freeDirection(node), sizes: this.sizesOf(node, this.hasNamesInside) };
+    return { beside: this.discOf(node, 3), direction: this.freeDirection(node), sizes: this.sizesOf(node, this.hasNameInside(node)) };
   }
 
   private requestForZone(zone: number, members: readonly number[]): CaptionRequest {
@@ -173,6 +177,11 @@ export class NetworkLayout {
     const widest = gaps.findIndex((each) => each > Math.max(...gaps) - 0.15);
     return (angles[widest] as number) + (gaps[widest] as number) / 2;
   }
+}
+
+function measureNames({ nodes }: TopologyView, measure: Measure): number[] {
+  const longest = new Map(nodes.map(({ group, name }) => [group, name]));
+  return nodes.map(({ group }) => measure(longest.get(group) ?? '', '600 12px') / 2 + 4);
 }
 
 function angleOf(from: Point, to: Point): number {

@@ -53,8 +53,8 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
           {...asButton(describe(name, state), { kind: 'node', node }, choose)}
           tabindex={nodes.length <= maxTabStops || node === Math.max(0, selected) ? 0 : -1}
         >
-          {drawBody(layout.hasNamesInside ? name : '', state, layout.radius)}
-          {!layout.hasNamesInside && <title>{describe(name, state)}</title>}
+          {drawBody(layout.hasNameInside(node) ? name : '', state, layout.radius)}
+          {!layout.hasNameInside(node) && <title>{describe(name, state)}</title>}
         </g>
         {caption && drawCaption(caption, state.labels)}
       </g>

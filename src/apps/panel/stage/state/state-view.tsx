@@ -7,32 +7,24 @@ import type { NodeView } from '../../../../output/editor-api/view-model.ts';
 import { momentText } from '../../shared/moment-text.ts';
 import { Icon, icons } from '../icons.tsx';
 import { classes } from '../page.ts';
+import type { NodeState } from './node-history.ts';
 import { isSame, partsOf, summarize } from './value-words.ts';
 
 /** A long collection shows its changes, and this many of its other items at a time. */
 const pageSize = 50;
 const maxLength = 70;
 
-export interface VariableState {
-  readonly name: string;
-  readonly value: ValueTree;
-  /** Its value before its latest change. Undefined if it has always had this one. */
-  readonly before: ValueTree | undefined;
-  readonly sinceMs: number;
-}
-
 interface StateViewProps {
   readonly nodes: readonly NodeView[];
   readonly node: number;
-  readonly variables: readonly VariableState[];
+  readonly state: NodeState;
   readonly select: (node: number) => void;
   readonly debug: (() => void) | undefined;
 }
 
-export function StateView({ nodes, node, variables, select, debug }: StateViewProps): VNode {
-  const latestMs = Math.max(...variables.map(({ sinceMs, before }) => (before === undefined ? -1 : sinceMs)));
-  const isLatest = ({ sinceMs, before }: VariableState): boolean => before !== undefined && sinceMs === latestMs;
-  const changed = variables.filter(isLatest).length;
+export function StateView({ nodes, node, state, select, debug }: StateViewProps): VNode {
+  const { variables, changedMs, endedMs } = state;
+  const changed = variables.filter(changeOf).length;
   return (
     <aside class="stage-state" aria-label="State of the node">
       <p class="bar">
@@ -43,7 +35,7 @@ export function StateView({ nodes, node, variables, select, debug }: StateViewPr
             </option>
           ))}
         </select>
-        <span>{changed > 0 && `${changed} changed at ${momentText(latestMs, 1)}`}</span>
+        <span>{changed > 0 && changedMs !== null && `${changed} changed at ${momentText(changedMs, 1)}`}</span>
         {debug && (
           <button type="button" class="link" onClick={debug}>
             Debug from here
@@ -54,15 +46,10 @@ export function StateView({ nodes, node, variables, select, debug }: StateViewPr
         </button>
       </p>
       <div class="tree" role="group" aria-label="Variables" tabindex={0}>
-        {variables.length === 0 && <p class="note">This node has no variables.</p>}
+        {endedMs !== undefined && <p class="note">{`This run has too many changes to keep those after ${momentText(endedMs, 1)}.`}</p>}
+        {endedMs === undefined && variables.length === 0 && <p class="note">This node has no variables.</p>}
         {variables.map((variable) => (
-          <Row
-            key={variable.name}
-            name={variable.name}
-            value={variable.value}
-            before={isLatest(variable) ? variable.before : variable.value}
-            depth={0}
-          />
+          <Row key={variable.name} {...variable} depth={0} />
         ))}
       </div>
     </aside>

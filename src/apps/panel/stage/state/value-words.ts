@@ -5,7 +5,6 @@ import type { ValueBranch, ValueTree } from '../../../../base/value-tree.ts';
 
 const brackets: Readonly<Record<ValueBranch['kind'], readonly [string, string]>> = {
   record: ['(', ')'],
-  tuple: ['(', ')'],
   list: ['[', ']'],
   set: ['{', '}'],
   map: ['{', '}'],
@@ -16,16 +15,12 @@ export function summarize(value: ValueTree, maxLength: number): string {
   const whole = writeOut(value, maxLength);
   if (whole.length <= maxLength) return whole;
   if (typeof value === 'string') return `${value.slice(0, maxLength - 1)}…`;
-  if (!hasFields(value)) return counted(value.items.length, 'item');
+  if (value.kind !== 'record') return counted(value.items.length, 'item');
   const brief = enclose(
     value,
     value.items.map((item) => summarize(item, 12)),
   );
   return summarize(brief, maxLength);
-}
-
-function hasFields({ kind }: ValueBranch): boolean {
-  return kind === 'record' || kind === 'tuple';
 }
 
 /** Stops once the text is longer than `enough`. */
