@@ -16,10 +16,10 @@ import { isForeign } from './foreign-program.ts';
 import { Kernel } from './kernel.ts';
 import { defaultSimulatorLimits, type SimulatorLimits } from './limits.ts';
 import type { EarlyViolation } from './monitors/property-monitor.ts';
+import type { StuckObligations } from './monitors/temporal-monitors.ts';
 import { isOpenEnded } from './network/scripted-order.ts';
 import type { Draws } from './random/draws.ts';
 import type { RunResult } from './result.ts';
-
 import { errorOf } from './run-error.ts';
 import { waivesLiveness } from './services/waived-liveness.ts';
 import { faultPeriods } from './summary/fault-periods.ts';
@@ -58,12 +58,19 @@ export interface RunOptions {
   readonly draws?: Draws;
 }
 
+export interface StuckProperty extends StuckObligations {
+  readonly deployment: number;
+  readonly property: string;
+}
+
 /** The result of a run, with the additional data that a report over many runs needs. */
 export interface RunOutcome {
   readonly result: RunResult;
   readonly sample: RunSample;
   /** Properties that the run was too short to judge. */
   readonly open: readonly { readonly deployment: number; readonly property: string }[];
+  /** The open `leads_to` properties that have answered other requests. Undefined if there is none. */
+  readonly stuck?: readonly StuckProperty[] | undefined;
   /** Properties that held vacuously. */
   readonly unexercised: RunOutcome['open'];
   /** The first violation of each property that a later fault kept from counting. Undefined if there is none. */
@@ -130,7 +137,7 @@ export function runWithSample(
   else if (!foreign.supervise(kernel, repeats > 0)) return runWithSample(system, programs, scenario, seed, options, repeats - 1);
   // After the last event, time simply advances to the end of the run.
   if (!kernel.error) kernel.now = kernel.end;
-  const { open, unexercised } = kernel.error ? { open: [], unexercised: [] } : judgeTemporal(kernel);
+  const { open, stuck, unexercised } = kernel.error ? { open: [], stuck: undefined, unexercised: [] } : judgeTemporal(kernel);
   digestFinalState(kernel);
   const idle = idleFaults(kernel, faults.applied);
   const firstFault = faults.applied[0]?.at ?? Number.POSITIVE_INFINITY;
@@ -155,6 +162,7 @@ export function runWithSample(
     },
     sample,
     open,
+    stuck,
     unexercised,
     early: earlyViolations(kernel, faults.applied),
     unmet: [
@@ -215,7 +223,8 @@ function watchExpected(kernel: Kernel, reached: Map<Expectation['expect'], Reach
   }
 }
 
-function judgeTemporal(kernel: Kernel): Pick<RunOutcome, 'open' | 'unexercised'> {
+function judgeTemporal(kernel: Kernel): Pick<RunOutcome, 'open' | 'stuck' | 'unexercised'> {
+  const stuck: StuckProperty[] = [];
   const open: { deployment: number; property: string }[] = [];
   const unexercised: { deployment: number; property: string }[] = [];
   for (const host of kernel.hosts) {
@@ -231,11 +240,12 @@ function judgeTemporal(kernel: Kernel): Pick<RunOutcome, 'open' | 'unexercised'>
       if (mayStillCome && !isExpected(kernel.scenario, named.property, host.index)) open.push(named);
       else if (judged.outcome === 'missed') kernel.violations.missed(host, judged);
       else if (judged.outcome === 'open') open.push(named);
+      if (judged.stuck && !mayStillCome) stuck.push({ ...named, ...judged.stuck });
       const isStale = judged.isCarriedOver && OutageLog.isHalted(kernel, host.deployment);
       if (!judged.exercised || isStale) unexercised.push(named);
     }
   }
-  return { open, unexercised };
+  return { open, stuck: stuck.length > 0 ? stuck : undefined, unexercised };
 }
 
 /** A temporary fault excuses a violation while it lasts. A permanent fault doesn't, because properties must hold in spite of it. */

@@ -28,6 +28,7 @@ export interface ScenarioSetup {
 export interface SeedOutcome {
   readonly result: RunResult;
   readonly open: RunOutcome['open'];
+  readonly stuck?: RunOutcome['stuck'];
   readonly unexercised: RunOutcome['unexercised'];
   readonly early?: RunOutcome['early'];
   readonly unmet: RunOutcome['unmet'];

@@ -121,6 +121,29 @@ it('merge --out replaces results of other code only by those of the current code
   expect([renewed.code, renewed.stderr]).toEqual([0, expect.stringContaining('held the results of earlier code')]);
 });
 
+it('a campaign is not continued if its first seed gets another verdict today', async () => {
+  writeFileSync(
+    join(folder, 'flood.dsys'),
+    `import Flooding from "dsys/broadcast/flooding"
+    system Search {
+      node peer[8]
+      link line(peer)
+      run Flooding(ttl: 3) on peer
+      expect finding DS3005
+      scenario Once (duration: 5s, seeds: 1) { at 0s call Flood() from peer[0] to peer[0] }
+    }`,
+  );
+  const again = ['run', 'flood.dsys', '--strict', '--campaign', 'flood.campaign'];
+  await run(...again);
+  expect(await run(...again)).toMatchObject({ code: 1, stdout: expect.stringContaining('b = peer[4] has waited for 5s') });
+  editCampaign(join(folder, 'flood.campaign'), { tool: '0.0.9' }, (outcome) => ({
+    ...outcome,
+    kind: JSON.stringify({ ...JSON.parse(outcome.kind), open: [], stuck: undefined }),
+    rest: JSON.stringify({ ...JSON.parse(outcome.rest), stuck: undefined }),
+  }));
+  expect(await run(...again)).toMatchObject({ code: 3, stderr: expect.stringContaining('runs the seeds of dsys 0.0.9 differently') });
+});
+
 describe('a campaign of version 2', () => {
   const again = ['run', 'cache.dsys', 'Crash', '--campaign', 'version-2.campaign'];
 

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { counted } from '../../../base/units.ts';
 import { contentOf, releaseText } from '../../../execution/campaign/campaign-file.ts';
+import { CampaignRecord } from '../../../execution/campaign/campaign-record.ts';
 import { openBlock } from '../../../execution/campaign/campaign-store.ts';
 import { programIds, type UserProgram } from '../../../execution/programs/user-program.ts';
 import { answersOf } from '../../../language/model/answers.ts';
@@ -180,17 +181,23 @@ function campaignOf(
   });
 }
 
-/** If another version of dsys ran the stored seeds, repeats the first and compares digests. Returns a message if they differ. */
+/** If another version of dsys ran the stored seeds, repeats the first and compares its run and verdict. Returns a message if they differ. */
 async function versionMismatch(pool: SimulationPool, { record, tool }: CampaignTarget, request: RunRequest): Promise<string | null> {
   if (tool === toolVersion()) return null;
   const blocks = [...record.parts.values()].flatMap((part) => part.closed());
   if (blocks.length === 0) return null;
   const seed = Math.min(...blocks.map(({ first }) => first));
-  const before = blocks.flatMap((block) => (block.first === seed ? [openBlock(block).digestAt(0)] : []));
-  const { results } = await pool.run({ ...request, seed, runs: 1 });
-  const digests = results.flatMap(({ runs }) => runs.map(({ digest }) => digest));
-  const isSame = digests.length === 0 || before.every((digest) => digests.includes(digest));
+  const repeated = new CampaignRecord();
+  await pool.run({ ...request, seed, runs: 1 }, { record: repeated });
+  const today = fingerprintsOf(repeated, seed);
+  const isSame = today.length === 0 || fingerprintsOf(record, seed).every((each) => today.includes(each));
   return isSame ? null : `dsys ${toolVersion()} runs the seeds of dsys ${releaseText(tool)} differently`;
+}
+
+/** The digest and verdict of a first seed in each variant. */
+function fingerprintsOf({ parts }: CampaignRecord, seed: number): string[] {
+  const blocks = [...parts.values()].flatMap((part) => part.closed()).filter(({ first }) => first === seed);
+  return blocks.map(openBlock).map((block) => `${block.digestAt(0)} ${block.kindAt(0).fails} ${block.kindAt(0).isStuck}`);
 }
 
 function resumeHint(path: string | undefined, campaign: CampaignTarget | null): string {

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { Random } from '../../../base/random.ts';
 import type { CallHandle, Payload } from '../../../compiler/program.ts';
 import { callBytes } from '../../../language/model/network/message-size.ts';
@@ -9,6 +10,7 @@ import { Category, type Task } from '../events/event-store.ts';
 import { awaitMoment } from '../faults/conditional-faults.ts';
 import type { Kernel } from '../kernel.ts';
 import { EventKind } from '../trace/trace.ts';
+import { type ExpectedWait, expectedWait, graceOf } from '../waits.ts';
 import { Admission } from './admission.ts';
 import { ArgumentSource, interval } from './call-streams.ts';
 import { Refusal } from './refusal.ts';
@@ -59,6 +61,8 @@ export class Calls {
   readonly admission: Admission;
   private probes = 0;
   private orders = 0;
+  /** By deployment and operation. It is filled once the run has ended. */
+  private readonly expectedWaits = new Map<string, ExpectedWait>();
 
   constructor(
     readonly kernel: Kernel,
@@ -204,19 +208,37 @@ export class Calls {
 
   /**
    * Whether a call counts for the metrics. It doesn't if its client crashed, or if the run ended before its timeouts
-   * expired. A call without a timeout is given `grace`.
+   * expired. A call without a timeout only counts as failed if it is stuck.
    */
   counts(call: Call): boolean {
     if (this.isForgotten(call)) return false;
     if (call.state !== 'open') return true;
     const { timeout, retries } = call.caller.call;
-    const patience = timeout === null ? this.grace : timeout * (retries + 1);
+    const patience = timeout === null ? Math.max(this.grace, this.expectedWaitOf(call).limit) : timeout * (retries + 1);
     return call.invokedAt + patience <= this.kernel.end;
   }
 
-  /** How long a call may wait at the end of the run and still be in flight: one second, or a tenth of a short run. */
+  /** Whether an open call has no timeout, and has waited no longer at the end of the run than other calls did for their answers. */
+  isOnSchedule(call: Call): boolean {
+    if (call.caller.call.timeout !== null || this.counts(call)) return false;
+    return this.kernel.end - call.invokedAt <= this.expectedWaitOf(call).usual;
+  }
+
+  /** A fault changes what to expect, so only the answers since the last one count. */
+  private expectedWaitOf({ deployment, operation }: Call): ExpectedWait {
+    return getOrInsert(this.expectedWaits, `${deployment} ${operation}`, () => {
+      const since = Math.max(0, (this.kernel.hosts[deployment] as DeploymentHost).monitor.calmSince);
+      const answered = this.records.filter(
+        (call) => call.deployment === deployment && call.operation === operation && call.answeredAt >= since,
+      );
+      const waits = Float64Array.from(answered, ({ invokedAt, answeredAt }) => answeredAt - invokedAt);
+      return expectedWait(waits, this.grace);
+    });
+  }
+
+  /** How long any call may wait at the end of the run and still be in flight. */
   get grace(): number {
-    return Math.min(1e9, this.kernel.end / 10);
+    return graceOf(this.kernel.end);
   }
 
   /** Whether the client crashed while it was waiting for the answer. */

@@ -113,6 +113,11 @@ export class PropertyMonitor {
     this.evaluateWatches(-1, -1);
   }
 
+  /** GST or the last start or end of a fault, whichever is later, in ns. It is -1 before GST. */
+  get calmSince(): number {
+    return this.base;
+  }
+
   /** The spans of the watched conditions that haven't held yet. */
   get awaited(): readonly Span[] {
     return this.watches.map(({ condition }) => condition.span);

@@ -1,3 +1,4 @@
+import { NumberList } from '../../../base/number-list.ts';
 import {
   type CompiledProperty,
   type CompiledResponse,
@@ -6,6 +7,7 @@ import {
   RuntimeFailure,
 } from '../../../compiler/program.ts';
 import type { Kernel } from '../kernel.ts';
+import { expectedWait, graceOf } from '../waits.ts';
 import type { CachedCounterexample } from './counterexample.ts';
 import { type Obligation, Obligations } from './obligations.ts';
 import { TouchedKeys } from './touched-keys.ts';
@@ -34,6 +36,17 @@ export interface TemporalOutcome {
   readonly isCarriedOver?: boolean;
   /** Set if an expected violation is really an error in the property. */
   readonly failure?: RuntimeFailure | null;
+  /** Set if a `leads_to` is open although it has fulfilled obligations. */
+  readonly stuck?: StuckObligations;
+}
+
+/** Obligations that are open at the end of a run, and not merely in flight. All times are in ns. */
+export interface StuckObligations {
+  readonly count: number;
+  /** The variables of the oldest one with their values, when it arose, and its deadline. */
+  readonly binding: string;
+  readonly since: number;
+  readonly deadline: number;
 }
 
 interface Break {
@@ -54,7 +67,10 @@ export class ResponseMonitor implements PendingBindings {
   readonly dropped = new Map<number | string, Obligation & { readonly restart: number }>();
   private broken: Break | null = null;
   private exercised = false;
-  private answered = false;
+  /** How long each fulfilled obligation has waited, when the first of them arose, and when the last was fulfilled, in ns. */
+  private waits = new NumberList();
+  private firstFulfilled = Number.POSITIVE_INFINITY;
+  private lastAnswer = 0;
   readonly touched: TouchedKeys<CompiledResponse['scan']> | null;
 
   constructor(
@@ -77,7 +93,8 @@ export class ResponseMonitor implements PendingBindings {
     this.touched?.forget();
     this.broken = null;
     this.exercised = false;
-    this.answered = false;
+    this.waits = new NumberList();
+    this.firstFulfilled = Number.POSITIVE_INFINITY;
   }
 
   /** Returns whether the property is now violated. If `changed` is -1, all bindings are evaluated. */
@@ -93,11 +110,13 @@ export class ResponseMonitor implements PendingBindings {
     const { instances, members, correct } = observed;
     try {
       const keys = changed < 0 ? null : this.touched?.after(instances[changed] as Instance, dirty);
-      for (const [key, { values }] of keys ? waiting.about(keys) : waiting) {
+      for (const [key, { values, since }] of keys ? waiting.about(keys) : waiting) {
         if (changed >= 0 && property.local && !values.includes(changed)) continue;
         if (!property.met(instances, members, correct, values)) continue;
         waiting.delete(key);
-        this.answered = true;
+        this.waits.add(this.kernel.now - since);
+        this.firstFulfilled = Math.min(this.firstFulfilled, since);
+        this.lastAnswer = this.kernel.now;
       }
       const narrowed = keys && property.pointwise?.about(keys);
       (narrowed ?? property.scan)(instances, members, correct, changed, this);
@@ -138,10 +157,24 @@ export class ResponseMonitor implements PendingBindings {
     // An obligation that is due exactly at the end has had its full time.
     if (!this.broken && this.base >= 0) this.isOverdue(end + 1);
     if (this.broken) return { ...made, outcome: 'missed', ...this.broken };
-    // If some obligations were fulfilled, those that are open but not overdue at the end don't count against the
-    // property.
-    const open = this.base < 0 || (this.waiting.size > 0 && !this.answered);
-    return { ...made, outcome: open ? 'open' : 'held', time: end, detail: '', event: -1 };
+    const ended = { ...made, time: end, detail: '', event: -1 };
+    if (this.base < 0) return { ...ended, outcome: 'open' };
+    if (this.waiting.size === 0) return { ...ended, outcome: 'held' };
+    if (this.waits.values.length === 0) return { ...ended, outcome: 'open' };
+    const stuck = this.stuckAt(end);
+    return stuck ? { ...ended, outcome: 'open', stuck } : { ...ended, outcome: 'held' };
+  }
+
+  /** An obligation is merely in flight if an earlier one was fulfilled, and it has waited no longer than expected. */
+  private stuckAt(end: number): StuckObligations | null {
+    const grace = graceOf(end);
+    const { usual, limit } = expectedWait(this.waits.values, grace);
+    const patience = end - this.lastAnswer > grace ? Math.min(usual, limit) : limit;
+    const stuck = [...this.waiting.values()].filter(({ since }) => since <= this.firstFulfilled || end - since > patience);
+    const [oldest] = stuck;
+    if (!oldest) return null;
+    const { since } = oldest;
+    return { count: stuck.length, binding: oldest.text(), since, deadline: since + (this.property.within ?? 0) };
   }
 
   /** Whether the oldest obligation has missed its deadline at the time `now`. */

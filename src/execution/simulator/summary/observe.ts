@@ -9,6 +9,7 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import { longestOutage } from '../verdicts/downtime.ts';
 import { lostWritesOf } from '../verdicts/failover-metrics.ts';
 import { estimateKey, type RunSample, sampleKey, statistic } from '../verdicts/metrics.ts';
+import { outageFactor } from '../waits.ts';
 import { faultsBehind } from './bystanders.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
 import type { Conflict } from './history.ts';
@@ -63,9 +64,8 @@ export interface ObservedService {
   readonly faults: readonly InjectedFault[];
 }
 
-/** A wait is an outage if it lasts this long, in ns, and this many times as long as the median call. */
+/** A wait is an outage if it lasts this long, in ns, and `outageFactor` times as long as the median call. */
 const shortestOutage = 100e6;
-const outageFactor = 10;
 
 export function observe(
   calls: Calls,
@@ -139,7 +139,9 @@ function observedOperation(
     counting.flatMap(({ invokedAt, answeredAt }) => (answeredAt < 0 ? [] : [answeredAt - invokedAt])),
   ).sort();
   const awaited = made.filter((call) => !calls.isForgotten(call));
-  const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.now, firstFault, calls.grace);
+  const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.now, firstFault, calls.grace, (call) =>
+    calls.isOnSchedule(call),
+  );
   const slowest = latencies.at(-1) ?? 0;
   const due = awaited.filter((call) => calls.counts(call) || kernel.now - call.invokedAt > slowest);
   const wait = { from: endedAt - longest, to: endedAt, isUnfinished: isUnfinished || endedAt === kernel.now };

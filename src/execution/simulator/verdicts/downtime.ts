@@ -22,10 +22,16 @@ export interface Downtime {
  * An outage starts with a call, or with the previous answer if a call was already waiting, and ends with the next
  * answer to any call. A call stops counting once a later call has been answered, because a single lost request is no
  * outage. The cold start, which lasts until the first answer or the first fault, doesn't count unless no call is ever
- * answered. At the end of the run, a call that has waited for less than `grace` is taken to be in flight. If single
- * calls kept timing out after the longest outage, for example at a crashed server, it takes two more to start a new one.
+ * answered. At the end of the run, a call that has waited for less than `grace`, or is on schedule, is taken to be in flight.
+ * If single calls kept timing out after the longest outage, for example at a crashed server, it takes two more to start a new one.
  */
-export function longestOutage(calls: readonly TimedCall[], end: number, firstFault: number, grace: number): Downtime {
+export function longestOutage<Call extends TimedCall>(
+  calls: readonly Call[],
+  end: number,
+  firstFault: number,
+  grace: number,
+  isOnSchedule: (call: Call) => boolean = () => false,
+): Downtime {
   const answers = calls.flatMap(({ answeredAt }, index) => (answeredAt < 0 ? [] : [{ answeredAt, index }]));
   answers.sort((a, b) => a.answeredAt - b.answeredAt);
   let since = answers[0] ? Math.min(answers[0].answeredAt, firstFault) : 0;
@@ -50,6 +56,6 @@ export function longestOutage(calls: readonly TimedCall[], end: number, firstFau
   const isUnfinished =
     timeout > 0
       ? failed.length > 1 || failed.some(({ gaveUpAt }) => gaveUpAt < 0)
-      : last >= grace || unanswered.some(({ gaveUpAt }) => gaveUpAt >= 0);
+      : (last >= grace && !unanswered.every(isOnSchedule)) || unanswered.some(({ gaveUpAt }) => gaveUpAt >= 0);
   return { longest: Math.max(longest, last), endedAt: last > longest ? until : recovered, isUnfinished };
 }

@@ -76,11 +76,19 @@ function firstRepeated({ metric, value }: Measured, run: RunSample): string | un
 /** Why calls are missing from a metric, and the value that it would have if none of them were ever answered. */
 function gapIn(metric: Metric, run: RunSample): { readonly text: string; readonly worst: number } | undefined {
   if ('service' in metric || (metric.kind !== 'success' && metric.kind !== 'latency')) return undefined;
-  const { calls = 0, succeeded = 0, pending, isStuck } = run.operations.get(sampleKey(metric.deployment, metric.operation)) ?? {};
+  const {
+    calls = 0,
+    succeeded = 0,
+    pending,
+    awaitsTimeout,
+    isStuck,
+  } = run.operations.get(sampleKey(metric.deployment, metric.operation)) ?? {};
   if (isStuck) return { text: `${stuckText(metric.operation)}; ${stuckAdvice}`, worst: metric.kind === 'success' ? 0 : aeon };
   if (!pending || metric.kind === 'latency') return undefined;
-  const text = "the run ended during an outage, whose calls don't count until they time out; raise `duration`";
-  return { text, worst: succeeded / (calls + pending) };
+  const cause = awaitsTimeout
+    ? "the run ended during an outage, whose calls don't count until they time out"
+    : 'the run ended while calls had waited longer than any answered one';
+  return { text: `${cause}; raise \`duration\``, worst: succeeded / (calls + pending) };
 }
 
 export function stuckText(operation: string): string {

@@ -87,7 +87,9 @@ function estimate(
     };
   const awaited = made.filter((call) => !calls.isForgotten(call));
   if (awaited.length === 0) return { value: null, doubt: 'the clients crashed before any call had ended' };
-  const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.end, firstFault, calls.grace);
+  const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.end, firstFault, calls.grace, (call) =>
+    calls.isOnSchedule(call),
+  );
   const doubt = isUnfinished ? 'an outage is unfinished at the end of the run' : null;
   const period = { from: endedAt - longest, to: endedAt };
   const declared = kernel.services?.declaredPartOf(host, period);

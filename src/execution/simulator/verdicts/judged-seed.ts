@@ -16,6 +16,8 @@ export interface SeedKind {
   /** Whether the run reached a limit, in which case later seeds are ignored. */
   readonly limit: boolean;
   readonly isError: boolean;
+  /** Whether stuck requests leave a `leads_to` open. */
+  readonly isStuck: boolean;
 }
 
 /** The compact view of a seed that the verdicts use. Only the few seeds that a report mentions are fully decoded. */
@@ -55,6 +57,7 @@ export function kindText(scenario: Scenario, outcome: SeedOutcome, placeOf: (spa
     gaps: expectations.some(({ gap }) => gap) ? expectations.map(({ gap }) => gap) : undefined,
     undecided,
     open,
+    stuck: outcome.stuck?.map(({ deployment, property }) => `${deployment} ${property}`),
     unexercised,
     early: outcome.early?.map(({ deployment, property }) => `${deployment} ${property}`).sort(),
     unmet: unmet.map((key) => placeOf(spanOfKey(key))),
@@ -63,8 +66,12 @@ export function kindText(scenario: Scenario, outcome: SeedOutcome, placeOf: (spa
 }
 
 export function seedKind(text: string): SeedKind {
-  const { fails, error } = JSON.parse(text) as { readonly fails: boolean; readonly error: { readonly kind: string } | null };
-  return { text, fails, limit: error?.kind === 'limit', isError: error !== null };
+  const { fails, error, stuck } = JSON.parse(text) as {
+    readonly fails: boolean;
+    readonly stuck?: unknown;
+    readonly error: { readonly kind: string } | null;
+  };
+  return { text, fails, limit: error?.kind === 'limit', isError: error !== null, isStuck: stuck !== undefined };
 }
 
 export function numbersOf({ result, spread }: SeedOutcome): number[] {

@@ -28,8 +28,10 @@ export interface OperationSample {
   rounds: Float64Array;
   /** The canonical text of each result. It is computed on demand, because results can be large. */
   results?: () => string[];
-  /** The number of calls that are left out because the run ended during an outage, before their timeouts had expired. */
+  /** The number of calls that are left out because the run ended during an outage, before they could count as failed. */
   pending?: number;
+  /** Whether one of those has a timeout. */
+  awaitsTimeout?: boolean;
   /** Whether a closed-loop client was stuck in a call, so that the calls which it would have made next are missing. */
   isStuck?: boolean;
 }
@@ -171,11 +173,16 @@ function operationsOf(kernel: Kernel, calls: Calls): Map<string, OperationSample
   }
   for (const [sample, call] of open) {
     // A call that has waited no longer than calls usually do is merely in flight, unless an earlier call has shown an outage.
-    const isOverdue = kernel.end - call.invokedAt >= Math.max(calls.grace, 2 * (statistic(sample.latencies, 'p90') ?? 0));
+    const hasTimeout = call.caller.call.timeout !== null;
+    const usualWait = Math.max(calls.grace, 2 * (statistic(sample.latencies, 'p90') ?? 0));
+    const isOverdue = hasTimeout ? kernel.end - call.invokedAt >= usualWait : !calls.isOnSchedule(call);
     const isLeftOut = !answering.has(sample) && !calls.counts(call);
-    if (isLeftOut && (isOverdue || sample.pending)) sample.pending = (sample.pending ?? 0) + 1;
+    if (isLeftOut && (isOverdue || sample.pending)) {
+      sample.pending = (sample.pending ?? 0) + 1;
+      sample.awaitsTimeout ||= hasTimeout;
+    }
     // A timeout frees the client, unless it is so long that no call has failed by the end of the run.
-    const isEndless = call.caller.call.timeout === null || (isLeftOut && sample.calls === sample.succeeded);
+    const isEndless = !hasTimeout || (isLeftOut && sample.calls === sample.succeeded);
     sample.isStuck ||= isOverdue && isEndless && calls.blocksClient(call);
   }
   return samples;

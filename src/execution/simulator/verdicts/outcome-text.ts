@@ -42,6 +42,7 @@ interface Rest {
   readonly expectations: readonly (readonly [string, number?])[];
   readonly metrics: RunMetrics;
   readonly early: SeedOutcome['early'];
+  readonly stuck?: SeedOutcome['stuck'];
 }
 
 export function encodeOutcome(scenario: Scenario, outcome: SeedOutcome, code: RunningCode): EncodedOutcome {
@@ -52,6 +53,7 @@ export function encodeOutcome(scenario: Scenario, outcome: SeedOutcome, code: Ru
     expectations: expectations.map(({ detail, at }) => (at === undefined ? [detail] : [detail, at])),
     metrics,
     early: outcome.early,
+    stuck: outcome.stuck,
   };
   const kind = kindText(scenario, outcome, (span) => code.numberOf(span));
   return { seed, digest, kind, numbers: numbersOf(outcome), rest: JSON.stringify(rest) };
@@ -80,7 +82,8 @@ export function decodeOutcome({ seed, digest, kind, numbers, rest }: EncodedOutc
   };
   const spread = others.slice(held.length);
   const keyOf = (place: number): string => spanKey(code.placeOf(place));
-  return { result, open, unexercised, early: details.early, unmet: unmet.map(keyOf), idle: idle?.map(keyOf), undecided, spread };
+  const { early, stuck } = details;
+  return { result, open, stuck, unexercised, early, unmet: unmet.map(keyOf), idle: idle?.map(keyOf), undecided, spread };
 }
 
 /** Campaigns of 0.3 stored a gap only in these words. They belong to that format, and don't follow today's wording. */

@@ -20,7 +20,16 @@ export function safetyOutcome<Outcome extends Pick<SeedOutcome, 'result' | 'open
   const { result } = outcome;
   const violations = result.violations.filter(({ kind }) => kind === 'invariant' || kind === 'assert');
   const error = result.error?.kind === 'limit' && result.error.fault !== 'loops' ? null : result.error;
-  return { ...outcome, result: { ...result, violations, error }, open: [], unexercised: [], early: undefined, unmet: [], idle: undefined };
+  return {
+    ...outcome,
+    result: { ...result, violations, error },
+    open: [],
+    stuck: undefined,
+    unexercised: [],
+    early: undefined,
+    unmet: [],
+    idle: undefined,
+  };
 }
 
 export function isAboutSafety({ kind }: Verdict): boolean {

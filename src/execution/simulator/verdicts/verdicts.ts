@@ -24,6 +24,7 @@ import { noUpdate } from './histories.ts';
 import { idleFaultVerdicts } from './idle-fault-verdicts.ts';
 import { neverTriggered } from './not-checked.ts';
 import { withProductLimits } from './product-limits.ts';
+import { stuckRequestsText } from './stuck-requests.ts';
 import { seedsOf, type Tallied, type TalliedOutcome } from './tally.ts';
 
 export interface ScenarioVerdicts {
@@ -144,10 +145,11 @@ function expectationVerdict(
     const violating = outcomes.filter((outcome) => of(outcome).held);
     const first = violating[0];
     const early = !first && expect.kind === 'violated' ? earlyText(outcomes, expect.deployment, expect.property) : undefined;
+    const stuck = expect.kind === 'violated' ? stuckRequestsText(outcomes, expect.deployment, expect.property) : undefined;
     const detail = first
       ? `${shown} in ${seedsOf(violating)} of ${counted(seeds, 'seed')}, first in seed ${first.result.seed} ${of(first).detail}`
       : expect.kind === 'violated'
-        ? `${open > 0 ? 'was ' : ''}${heldDetail(open, false, seeds, scenario, early)}`
+        ? `${open > 0 ? 'was ' : ''}${heldDetail(open, false, seeds, stuck ?? whyOpen(scenario), early)}`
         : (outcomes.map(of).find(({ gap }) => gap === 'condition-error')?.detail ??
           `was not reached in ${seeds === 1 ? 'the only seed' : `any of ${seeds} seeds`}`);
     const rate = frequency('witnesses', seedsOf(violating), seeds);
@@ -300,19 +302,17 @@ function propertyVerdicts(system: System, scenario: Scenario, outcomes: readonly
         const errors = seedsOf(outcomes.filter(({ result }) => result.error));
         const cutShort = errors > 0 ? ` (${counted(errors, 'seed')} ended early with an error)` : '';
         const whyIdle = kind === 'eventually' ? haltedSince : neverTriggered;
-        const held = isAborted ? `not judged: ${aborted}` : heldDetail(open, idle && whyIdle, seeds, scenario, early) + cutShort;
+        const stuck = stuckRequestsText(outcomes, deployment.index, property.name);
+        const why = stuck ?? whyOpen(scenario);
+        const held = isAborted ? `not judged: ${aborted}` : heldDetail(open, idle && whyIdle, seeds, why, early) + cutShort;
+        const gap = isAborted ? aborted : (stuck ?? unexercised(open, idle && whyIdle + ownersOf(system, property), seeds, scenario));
         verdicts.push({
           text: `${kind} ${nameIn(system, deployment, property.name)}`,
           span: property.nameSpan,
           kind,
           deployment: deployment.index,
           passed: violated.length === 0,
-          notChecked:
-            violated.length > 0
-              ? undefined
-              : isAborted
-                ? aborted
-                : unexercised(open, idle && whyIdle + ownersOf(system, property), seeds, scenario),
+          notChecked: violated.length > 0 ? undefined : gap,
           ...(idle && !isAborted && open < seeds && { isUntriggered: true }),
           early,
           detail: violation ? brokenDetail(violation, violated, outcomes) : held,
@@ -356,11 +356,11 @@ function earlyText(outcomes: readonly TalliedOutcome[], deployment: number, prop
   return `it ${how} at ${formatDuration(first.time)} in seed ${affected[0]?.result.seed} (${share}), but that doesn't count because a fault followed at ${formatDuration(first.restart)}`;
 }
 
-function heldDetail(open: number, whyIdle: string | false, seeds: number, scenario: Scenario, early: string | undefined): string {
+function heldDetail(open: number, whyIdle: string | false, seeds: number, whyOpen: string, early: string | undefined): string {
   // A property that holds only because its premise never came true is vacuous (Beer et al. 1997).
   if (whyIdle && open < seeds) return `never exercised: ${whyIdle}`;
   if (open === 0) return `held in ${seeds === 1 ? 'the only seed' : `all ${seeds} seeds`}${early ? ', but only after the last fault' : ''}`;
-  return `${open === seeds ? 'not judged' : `not judged in ${open} of ${seeds} seeds`}: ${whyOpen(scenario)}`;
+  return `${open === seeds ? 'not judged' : `not judged in ${open} of ${seeds} seeds`}: ${whyOpen}`;
 }
 
 /** `accept unchecked` lines quote the text before the semicolon, so it must not change. */
