@@ -41,7 +41,7 @@ export function simulationActions(session: Session, uri: string, range: Range): 
   });
   return all.map(({ finding, params }) => {
     const under = finding.faultModel ? ` under \`${finding.faultModel}\`` : '';
-    const title = `Simulate this failure${all.length > 1 ? `: ${predictionText(finding.replay.measure)}${under}` : ''}`;
+    const title = `Simulate this failure${all.length > 1 ? `: ${predictionText(finding.replay)}${under}` : ''}`;
     const diagnostic = toDiagnostic(finding, session.linesOf, session.pages);
     const command = { title, command: simulateCommand, arguments: [params] };
     return { title, kind: CodeActionKind.QuickFix, command, diagnostics: diagnostic && [diagnostic] };

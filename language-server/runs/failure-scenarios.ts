@@ -49,7 +49,7 @@ export class FailureScenarios {
     });
     const ofModels = systems.flatMap(({ code, system, runnable }) =>
       (system && runnable ? worstCases(system) : []).map((replay) => ({
-        title: `The worst case of \`${replay.faultModel}\`: ${predictionText(replay.measure)}.`,
+        title: `The worst case of \`${replay.faultModel}\`: ${predictionText(replay)}.`,
         params: { uri, system: code.name, failure: noFailure, row: null, replay, isWorstCase: true },
       })),
     );
@@ -132,7 +132,7 @@ function choose(
 function withPrediction(system: System, replay: Replay, scenario: WrittenScenario, result: RunResult): RunResult {
   const { measure } = replay;
   const replayed = judgeReplay(system, replay, scenario, result.verdicts, ({ isOpen }) => isOpen);
-  const predicted = predictionText(measure);
+  const predicted = predictionText(replay);
   const isMissed = replayed.outcome !== 'harm' && predictsHarm(measure);
   return {
     ...result,

@@ -8,6 +8,10 @@ export interface Replay {
   readonly faultModel: string | null;
   /** The nodes of the partition that is harmed, if a deployment has many. */
   readonly replicas?: readonly string[];
+  /** For a worst case: the `loss` and `duplicate` budgets of the fault model, which apply during the whole run without an action. */
+  readonly linkFaults?: readonly ReplayFault[];
+  /** Set for a worst case if the checks find no harm, but don't rule it out. */
+  readonly isOpen?: true;
 }
 
 export type ReplayFault = FaultKind & {
@@ -78,6 +82,10 @@ export interface BacklogMeasure {
   readonly utilization: number;
   /** How long a client waits for an answer, over all attempts. */
   readonly patience: number;
+}
+
+export function injectedFaults({ faults, linkFaults = [] }: Replay): ReplayFault[] {
+  return [...faults, ...linkFaults];
 }
 
 /** Whether the checks expect a run to show a harm. A run that doesn't has then only failed to reproduce it. */

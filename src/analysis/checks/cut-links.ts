@@ -52,6 +52,6 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
   );
 }
 
-function isAboutCuts(gap: Gap): boolean {
+export function isAboutCuts(gap: Gap): boolean {
   return gap.kind === 'cut-links' || gap.kind === 'cut-calls' || (gap.kind === 'work-limit' && gap.search === 'cuts');
 }

@@ -1,5 +1,5 @@
 import type { Finding } from '../../base/finding.ts';
-import { predictsHarm, type Replay } from '../../base/replay.ts';
+import { injectedFaults, predictsHarm, type Replay } from '../../base/replay.ts';
 import { counted } from '../../base/units.ts';
 import { faultText } from '../../pipeline/replay/fault-text.ts';
 import type { Replayed } from '../../pipeline/replay/replays.ts';
@@ -34,7 +34,7 @@ export function renderReplay(report: ReplayReport, places: SourceLocator, style:
     `${headOf(report, style)}${style.bold(subject)}`,
     ...(location ? [`  --> ${location.path}:${location.line}:${location.column}`] : []),
     ...(scenario
-      ? [row('faults', replay.faults.map(faultText).join(', ') || 'none'), row('predicted', predictionText(replay.measure))]
+      ? [row('faults', injectedFaults(replay).map(faultText).join(', ') || 'none'), row('predicted', predictionText(replay))]
       : []),
     row(outcome === 'not-checked' ? 'reason' : 'measured', detail),
     ...(scenario ? [row('scenario', verbose ? ['', ...scenario.lines].join('\n       ') : scenario.name)] : []),
@@ -45,6 +45,7 @@ export function renderReplay(report: ReplayReport, places: SourceLocator, style:
 function headOf({ outcome, finding, replay }: ReplayReport, { bold, red, green, yellow }: Style): string {
   if (outcome === 'not-checked') return bold(yellow('not replayed'));
   if (outcome === 'harm') return bold(red(finding ? 'reproduced' : 'harm'));
+  if (replay.isOpen) return bold(yellow('no harm seen'));
   return bold(predictsHarm(replay.measure) ? yellow('not reproduced') : green('no harm'));
 }
 
@@ -59,7 +60,8 @@ export function renderReplaySummary(reports: readonly ReplayReport[], hasWorstCa
   };
   const parts = [
     ...count(({ outcome }) => outcome === 'harm', 'with harm'),
-    ...count(({ outcome, replay }) => outcome === 'no-harm' && !predictsHarm(replay.measure), 'without harm'),
+    ...count(({ outcome, replay }) => outcome === 'no-harm' && !predictsHarm(replay.measure) && !replay.isOpen, 'without harm'),
+    ...count(({ outcome, replay }) => outcome === 'no-harm' && replay.isOpen === true, "with no harm seen, which doesn't rule it out"),
     ...count(
       ({ outcome, replay }) => outcome === 'no-harm' && predictsHarm(replay.measure),
       "not reproduced, which doesn't rule out the harm",

@@ -1,14 +1,23 @@
 import { goalName, limitText, shareText } from '../../analysis/wording/load-words.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
-import { type LoadMeasure, type Measure, predictsHarm } from '../../base/replay.ts';
+import { type LoadMeasure, type Measure, predictsHarm, type Replay } from '../../base/replay.ts';
 import type { Replayed } from '../../pipeline/replay/replays.ts';
 
 /* The sentences about a replay, without their full stops. */
 
 /** What the checks predict: "Checkout is down for 10 min, and its goal is 6 min". */
-export function predictionText(measure: Measure): string {
+export function predictionText({ measure, isOpen }: Replay): string {
   if (measure.kind === 'none') return 'nothing that a run measures';
   const name = measure.subject.kind === 'service' ? measure.subject.name : `\`${measure.subject.name}\``;
+  if (!isOpen) return claimText(name, measure);
+  if (measure.kind !== 'downtime' && measure.kind !== 'lost_data')
+    return `nothing, because the checks leave open whether ${name} keeps its invariants`;
+  if (measure.predicted !== null) return `${claimText(name, measure)}, but the checks don't rule out worse`;
+  const ending = measure.goal === null ? '' : `; its goal is ${hoursText(measure.goal)}`;
+  return `nothing, because the checks leave open whether ${name} ${measure.kind === 'downtime' ? 'stays up' : 'loses writes'}${ending}`;
+}
+
+function claimText(name: string, measure: Exclude<Measure, { readonly kind: 'none' }>): string {
   if (measure.kind === 'load') return loadText(name, measure);
   if (measure.kind === 'backlog')
     return `${name} gets ${shareText(measure.utilization)} of the work that it can do, and calls go unanswered`;
@@ -32,10 +41,12 @@ function loadText(name: string, { metric, predicted, goal }: LoadMeasure): strin
 }
 
 /** What the runs have measured, or why they couldn't. */
-export function measurementText(measure: Measure, { verdict, outcome }: Replayed): string {
+export function measurementText(measure: Measure, { verdict, outcome, isFaultless }: Replayed): string {
+  if (isFaultless) return 'the fault model allows no fault that a run can inject';
   if (verdict === null && measure.kind === 'lost_writes')
     return 'no write can be followed, because the protocol has no `stores` line with plain values, or the check names no member that fails';
   if (verdict === null) return 'the protocol has no invariant that could show it';
+  if (verdict.kind === 'when') return `no fault had an effect; as for \`${verdict.text}\`, ${verdict.detail}`;
   if (verdict.kind !== 'invariant') return verdict.detail;
   return outcome === 'no-harm' ? `every invariant ${verdict.detail}` : `${verdict.text} ${verdict.detail}`;
 }

@@ -1,7 +1,7 @@
 import { Engine } from '../../analysis/assess/index.ts';
 import { worstCasesOf } from '../../analysis/checks/replay/worst-case.ts';
 import type { Finding } from '../../base/finding.ts';
-import type { Replay } from '../../base/replay.ts';
+import { injectedFaults, predictsHarm, type Replay } from '../../base/replay.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { Verdict } from '../../execution/simulator/result.ts';
 import type { System } from '../../language/model/system.ts';
@@ -41,16 +41,19 @@ export interface Replayed<Shown extends Judged = Judged> {
   readonly outcome: 'harm' | 'no-harm' | 'not-checked';
   /** The verdict that says so. Null if the runs have none that could show the harm. */
   readonly verdict: Shown | null;
+  /** Set if a worst case is not checked because it has no faults. */
+  readonly isFaultless?: true;
 }
 
 /** @param isOpen whether the runs neither confirm nor refute a verdict. */
 export function judgeReplay<Shown extends Judged>(
   system: System,
-  { measure }: Replay,
+  replay: Replay,
   { checksInvariants }: WrittenScenario,
   verdicts: readonly Shown[],
   isOpen: (verdict: Shown) => boolean,
 ): Replayed<Shown> {
+  const { measure } = replay;
   const isOwn = ({ kind, deployment = -1 }: Judged): boolean =>
     kind === 'invariant' && measure.kind !== 'none' && system.deployments[deployment]?.called === measure.subject.name;
   const telling = verdicts.filter((each) => (checksInvariants ? isOwn(each) : each.kind === 'expectation'));
@@ -61,5 +64,11 @@ export function judgeReplay<Shown extends Judged>(
   if (error) return { outcome: 'not-checked', verdict: error };
   const [first] = telling;
   if (first === undefined || (checksInvariants && measure.kind === 'lost_writes')) return { outcome: 'not-checked', verdict: null };
-  return { outcome: isOpen(first) ? 'not-checked' : 'no-harm', verdict: first };
+  if (isOpen(first)) return { outcome: 'not-checked', verdict: first };
+  if (predictsHarm(measure)) return { outcome: 'no-harm', verdict: first };
+  // A worst case says nothing unless one of its faults has acted.
+  const idle = verdicts.filter((each) => each.kind === 'when' && isOpen(each));
+  const { length } = injectedFaults(replay);
+  if (length === 0) return { outcome: 'not-checked', verdict: null, isFaultless: true };
+  return idle.length < length ? { outcome: 'no-harm', verdict: first } : { outcome: 'not-checked', verdict: idle[0] as Shown };
 }

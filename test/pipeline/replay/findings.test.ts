@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
+import { predictionText } from '../../../src/output/report/replay-words.ts';
 import { worstCases } from '../../../src/pipeline/replay/replays.ts';
 import { fileWith, replaysOf, resultsOf } from '../../support/replays.ts';
 
@@ -90,5 +91,35 @@ test("probes that don't need the missing members don't vouch for a deployment", 
   const { findings, run } = replaysOf(bridge(4, 'crash'));
   expect(findings.map(({ replay }) => run(replay))).toMatchObject([
     { outcome: 'not-checked', detail: expect.stringContaining('answered `Lock` calls while it lacked members') },
+  ]);
+});
+
+const ledger = (budgets: string) => `import Etcd, Postgres from "dsys/products"
+  system Ledger {
+    node etcd[3]
+    node pg[2]
+    node web[2]
+    faults Faults { ${budgets} }
+    run Etcd on etcd
+    run Postgres(synchronous_mode: true, synchronous_mode_strict: true) as db on postgres: pg, etcd: etcd
+    service Pages { needs atleast(1, web) }
+    service Writes { needs db  requires downtime <= 1min }
+  }`;
+
+test.each(['cut 1 of pg', 'cut 1 of nodes', 'cut 1 of pg  crash 1 of web'])('the worst case of `%s` cuts a link', (budgets) => {
+  const { system, run } = replaysOf(ledger(budgets));
+  const replay = worstCases(system).find(({ measure }) => measure.kind === 'downtime' && measure.subject.name === 'Writes')!;
+  expect(replay.faults).toContainEqual(expect.objectContaining({ kind: 'disconnect', nodes: ['pg[0]', 'pg[1]'] }));
+  expect(predictionText(replay)).toBe('nothing, because the checks leave open whether Writes stays up; its goal is 1 min');
+  expect(run(replay, true).outcome).toBe('harm');
+});
+
+test.each([
+  ['crash 0 of web', 'the fault model allows no fault that a run can inject'],
+  ['cut 1 of web', 'no fault had an effect'],
+])('the worst case of `%s` is not checked', (budgets, reason) => {
+  const { system, run } = replaysOf(ledger(budgets));
+  expect(worstCases(system).map((replay) => run(replay, true))).toMatchObject([
+    { outcome: 'not-checked', detail: expect.stringContaining(reason) },
   ]);
 });

@@ -1,8 +1,10 @@
-import { type DurationMeasure, predictsHarm, type Replay } from '../../../base/replay.ts';
+import { type DurationMeasure, predictsHarm, type Replay, type ReplayFault } from '../../../base/replay.ts';
+import type { NodePair } from '../../../language/model/cut-links.ts';
 import { goalUnder } from '../../../language/model/service.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
 import { type FaultSet, hasFaults, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import {
+  type Assessment,
   acceptanceOf,
   componentOf,
   type Engine,
@@ -14,10 +16,12 @@ import {
   sizeOfLoss,
   witnessOf,
 } from '../../assess/index.ts';
-import { componentAt } from '../../services/graph.ts';
+import { componentAt, deploymentsNeededBy } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
+import { isAboutCuts } from '../cut-links.ts';
 import { harmReplay, lossMeasure, subjectAt } from './replays.ts';
 import { WitnessFaults } from './witness-faults.ts';
+import { linksToCut } from './worst-cuts.ts';
 
 /** The longest outage that a fault model allows, its largest loss of data, and its attacks. Throws OutOfWork. */
 export function worstCasesOf(engine: Engine, model: FaultModel): Replay[] {
@@ -26,12 +30,26 @@ export function worstCasesOf(engine: Engine, model: FaultModel): Replay[] {
   const deployments = system.deployments.map((deployment) => componentOf(system, deployment));
   const outages = (services.length > 0 ? services : deployments).map((component) => caseOf(engine, component, model));
   const losses = services.flatMap((service) => lossOf(engine, service, model) ?? []);
-  return [...worstAmong(outages), ...worstAmong(losses), ...deployments.flatMap((each) => unsafeCaseOf(engine, each, model) ?? [])];
+  const attacks = deployments.flatMap((each) => unsafeCaseOf(engine, each, model) ?? []);
+  const linkFaults = linkFaultsOf(model);
+  return [...worstAmong(outages), ...worstAmong(losses), ...attacks].map((replay) => ({
+    ...replay,
+    ...(linkFaults.length > 0 && { linkFaults }),
+  }));
 }
 
-/** A missed goal is worse than a longer time that meets its own. */
+function linkFaultsOf({ budgets }: FaultModel): ReplayFault[] {
+  return budgets.flatMap((budget): ReplayFault[] => {
+    if (!('probability' in budget) || budget.probability === 0) return [];
+    return [{ kind: budget.kind === 'loss' ? 'lose' : 'duplicate', probability: budget.probability, at: 0, lasts: null }];
+  });
+}
+
+/** A missed goal is worse than a longer time that meets its own. The checks can't rank the cases that depend on cut links, so all of them run. */
 function worstAmong(cases: readonly Case[]): Replay[] {
   const harmful = cases.filter(({ replay }) => predictsHarm(replay.measure));
+  const unranked = cases.filter(({ dependsOnCuts }) => dependsOnCuts);
+  if (harmful.length === 0 && unranked.length > 0) return unranked.map(({ replay }) => replay);
   const [first, ...others] = harmful.length > 0 ? harmful : cases;
   return first ? [others.reduce((worst, each) => (worst.time >= each.time ? worst : each), first).replay] : [];
 }
@@ -39,13 +57,18 @@ function worstAmong(cases: readonly Case[]): Replay[] {
 /** Null unless the service has a goal, and can lose writes that no line accepts. */
 function lossOf(engine: Engine, service: number, model: FaultModel): Case | null {
   const { system } = engine;
-  const { goal, lossiest } = engine.assess(service, model).recovery ?? {};
+  const { goal, lossiest, loss: verdict } = engine.assess(service, model).recovery ?? {};
   const loss = lossiest?.losses.find(({ isAccepted }) => !isAccepted);
   if (!goal || !lossiest || !loss || (typeof loss.amount !== 'number' && !exceeds(loss, goal))) return null;
   const measure = { ...lossMeasure(system, subjectAt(system, service), loss, goal.rpo, lossiest.time), isHarm: exceeds(loss, goal) };
   return {
     time: sizeOfLoss(loss),
-    replay: { faults: new WitnessFaults(system, model).ofCourse(lossiest), measure, faultModel: model.name },
+    replay: {
+      faults: new WitnessFaults(system, model).ofCourse(lossiest),
+      measure,
+      faultModel: model.name,
+      ...(!measure.isHarm && verdict?.kind !== 'holds' && { isOpen: true }),
+    },
   };
 }
 
@@ -63,12 +86,15 @@ function unsafeCaseOf(engine: Engine, component: number, model: FaultModel): Rep
   const witness = anyFaults(system, model);
   if (unsafe.length > 0 || !witness.faults.byzantine.some((node) => members.includes(node))) return null;
   const faults = new WitnessFaults(system, model).of(witness, 'late', 'lie');
-  return { faults, measure: { kind: 'invariants', subject, isHarm: false }, faultModel: model.name };
+  const isUndecided = engine.assess(component, model).gaps.length > 0;
+  return { faults, measure: { kind: 'invariants', subject, isHarm: false }, faultModel: model.name, ...(isUndecided && { isOpen: true }) };
 }
 
 interface Case {
   readonly time: number;
   readonly replay: Replay;
+  /** Whether only a run shows what the cut links do to it. */
+  readonly dependsOnCuts?: boolean;
 }
 
 function caseOf(engine: Engine, component: number, model: FaultModel): Case {
@@ -83,18 +109,40 @@ function caseOf(engine: Engine, component: number, model: FaultModel): Case {
   const time = course?.time ?? (stop ? Infinity : assessment.pause.least);
   const isKnown = recovery ? recovery.untimed.length === 0 : assessment.pause.time !== 'unknown';
   const goal = stated?.rto ?? service?.goals.downtime?.limit ?? null;
+  const isHarm = goal === null ? (course?.stops ?? stop !== null) : time > goal;
+  const isOpen = !isHarm && isLeftOpen(assessment, goal);
+  const hasFigure = isKnown && !(isOpen && time === 0);
+  const figure = hasFigure ? time : null;
   const measure: DurationMeasure = {
     kind: 'downtime',
     subject: subjectAt(system, component),
-    predicted: time >= openEnded ? 'unbounded' : isKnown ? time : null,
+    predicted: time >= openEnded ? 'unbounded' : figure,
     goal,
     hasTakeovers: course !== null,
-    isHarm: goal === null ? (course?.stops ?? stop !== null) : time > goal,
+    isHarm,
   };
-  const list = course
-    ? faults.ofCourse(course)
-    : faults.of(witness && isFaulty(witness) ? witness : anyFaults(system, model), 'late', 'silence');
-  return { time, replay: { faults: list, measure, faultModel: model.name } };
+  const found = course ? faults.ofCourse(course) : faults.of(witness ?? { faults: noFaults }, 'late', 'silence');
+  const list = found.length > 0 ? found : faults.of(anyFaults(system, model), 'late', 'silence');
+  // The checks find the cuts that stop a quorum, but not what the others do to a protocol.
+  const needsCuts = !isHarm && !list.some(({ kind }) => kind === 'disconnect') && (isOpen || found.length === 0);
+  const cuts = needsCuts ? faults.of({ faults: noFaults, cut: cutsBehind(engine, assessment, model) }, 'late', 'silence') : [];
+  const replay: Replay = { faults: [...list, ...cuts], measure, faultModel: model.name, ...(isOpen && { isOpen }) };
+  return { time, replay, dependsOnCuts: cuts.length > 0 && assessment.gaps.some(isAboutCuts) };
+}
+
+function isLeftOpen(assessment: Assessment, goal: number | null): boolean {
+  const { gaps, recovery } = assessment;
+  if (gaps.length > 0) return true;
+  if (recovery === null) return false;
+  if (goal === null) return recovery.goal !== null && recovery.downtime.kind === 'open';
+  return (recovery.goal ? recovery : assessment.outagesWithin(goal)).downtime.kind !== 'holds';
+}
+
+/** The links to cut, preferably within the deployments that the checks are unsure about. */
+function cutsBehind({ system, graph }: Engine, { component, gaps }: Assessment, model: FaultModel): NodePair[] {
+  const doubted = gaps.flatMap((gap) => (gap.kind === 'cut-links' ? [gap.origin] : []));
+  const groups = [...doubted, ...deploymentsNeededBy(graph, component)].map((each) => componentAt(graph, each).members);
+  return linksToCut(system, model, groups);
 }
 
 function isFaulty({ faults, sides }: FaultWitness): boolean {

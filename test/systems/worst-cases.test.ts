@@ -1,0 +1,41 @@
+/* The worst cases of generated systems: they inject what their fault model allows, and predict no more than `check` does. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { predictsHarm } from '../../src/base/replay.ts';
+import { predictionText } from '../../src/output/report/replay-words.ts';
+import { worstCases } from '../../src/pipeline/replay/replays.ts';
+import { replaysOf } from '../support/replays.ts';
+import { casesOf } from '../support/tries.ts';
+import type { Design } from './design.ts';
+import { runnableTextOf } from './runnable.ts';
+import { isValid, systems } from './systems.ts';
+
+/** Adds a fault model for each kind of budget that takes no node down, because few generated models have nothing else. */
+function withQuietModels(design: Design): Design {
+  const plain = { count: 1, isOfPlaces: false, targets: [], recovers: null, loses: null, length: null, extras: [] };
+  const kinds = ['cut', 'loss', 'duplicate', 'timing'] as const;
+  const models = kinds.map((kind) => ({ name: `Only_${kind}`, budgets: [{ ...plain, kind }] }));
+  return { ...design, models: [...design.models, ...models] };
+}
+
+test('a worst case has faults, and leaves open what `check` leaves open', { timeout: 3_600_000 }, () => {
+  const seen = { cuts: 0, open: 0 };
+  const agrees = fc.property(systems.map(withQuietModels).filter(isValid), (design) => {
+    const { system, checked, run } = replaysOf(runnableTextOf(design));
+    for (const replay of worstCases(system).filter(({ measure }) => !predictsHarm(measure))) {
+      const { faults, linkFaults = [], measure, faultModel } = replay;
+      if (faults.length + linkFaults.length === 0) expect(run(replay, true).outcome, `${faultModel}`).not.toBe('no-harm');
+      if (measure.kind !== 'downtime') continue;
+      if (faultModel === 'Only_cut' && system.network.complete && system.nodes.length > 1) {
+        expect(faults.map(({ kind }) => kind)).toEqual(['disconnect']);
+        seen.cuts++;
+      }
+      const service = checked.services.find(({ name }) => name === measure.subject.name);
+      if (service?.faultModels.find(({ name }) => name === faultModel)?.survives !== 'undecided') continue;
+      expect(predictionText(replay), `${faultModel}`).toMatch(/leave open|don't rule out/);
+      seen.open++;
+    }
+  });
+  fc.assert(agrees, casesOf(200));
+  expect(Math.min(seen.cuts, seen.open)).toBeGreaterThan(0);
+});
