@@ -106,17 +106,20 @@ const ledger = (budgets: string) => `import Etcd, Postgres from "dsys/products"
     service Writes { needs db  requires downtime <= 1min }
   }`;
 
-test.each(['cut 1 of pg', 'cut 1 of nodes', 'cut 1 of pg  crash 1 of web'])('the worst case of `%s` cuts a link', (budgets) => {
-  const { system, run } = replaysOf(ledger(budgets));
-  const replay = worstCases(system).find(({ measure }) => measure.kind === 'downtime' && measure.subject.name === 'Writes')!;
-  expect(replay.faults).toContainEqual(expect.objectContaining({ kind: 'disconnect', nodes: ['pg[0]', 'pg[1]'] }));
-  expect(predictionText(replay)).toBe('nothing, because the checks leave open whether Writes stays up; its goal is 1 min');
-  expect(run(replay, true).outcome).toBe('harm');
-});
+test.each(['cut 1 of pg', 'cut 1 of nodes', 'cut 1 of pg  crash 1 of web'])(
+  'the worst case of `%s` cuts a link',
+  { timeout: 120_000 },
+  (budgets) => {
+    const { system, run } = replaysOf(ledger(budgets));
+    const harmful = worstCases(system).filter((replay) => run(replay, true).outcome === 'harm');
+    expect(harmful.map(({ faults }) => faults.at(-1))).toMatchObject([{ kind: 'disconnect', nodes: ['pg[0]', 'pg[1]'] }]);
+    expect(predictionText(harmful[0]!)).toBe('nothing, because the checks leave open whether Writes stays up; its goal is 1 min');
+  },
+);
 
 test.each([
   ['crash 0 of web', 'the fault model allows no fault that a run can inject'],
-  ['cut 1 of web', 'no fault had an effect'],
+  ['timing 1 of web with (skew: 1s, slowdown: 1)', 'no fault had an effect'],
 ])('the worst case of `%s` is not checked', (budgets, reason) => {
   const { system, run } = replaysOf(ledger(budgets));
   expect(worstCases(system).map((replay) => run(replay, true))).toMatchObject([

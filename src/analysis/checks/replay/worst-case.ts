@@ -1,5 +1,6 @@
+import { uniqueBy } from '../../../base/group-by.ts';
 import { type DurationMeasure, predictsHarm, type Replay, type ReplayFault } from '../../../base/replay.ts';
-import type { NodePair } from '../../../language/model/cut-links.ts';
+import { canCutBetween, type NodePair } from '../../../language/model/cut-links.ts';
 import { goalUnder } from '../../../language/model/service.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
 import { type FaultSet, hasFaults, noFaults } from '../../../theory/quorums/fault-sets.ts';
@@ -48,8 +49,8 @@ function linkFaultsOf({ budgets }: FaultModel): ReplayFault[] {
 /** A missed goal is worse than a longer time that meets its own. The checks can't rank the cases that depend on cut links, so all of them run. */
 function worstAmong(cases: readonly Case[]): Replay[] {
   const harmful = cases.filter(({ replay }) => predictsHarm(replay.measure));
-  const unranked = cases.filter(({ dependsOnCuts }) => dependsOnCuts);
-  if (harmful.length === 0 && unranked.length > 0) return unranked.map(({ replay }) => replay);
+  const unranked = cases.flatMap((each) => each.unranked ?? []);
+  if (harmful.length === 0 && unranked.length > 0) return unranked;
   const [first, ...others] = harmful.length > 0 ? harmful : cases;
   return first ? [others.reduce((worst, each) => (worst.time >= each.time ? worst : each), first).replay] : [];
 }
@@ -93,8 +94,8 @@ function unsafeCaseOf(engine: Engine, component: number, model: FaultModel): Rep
 interface Case {
   readonly time: number;
   readonly replay: Replay;
-  /** Whether only a run shows what the cut links do to it. */
-  readonly dependsOnCuts?: boolean;
+  /** The replay with each choice of links, if only runs show what cutting them does. */
+  readonly unranked?: readonly Replay[];
 }
 
 function caseOf(engine: Engine, component: number, model: FaultModel): Case {
@@ -123,11 +124,17 @@ function caseOf(engine: Engine, component: number, model: FaultModel): Case {
   };
   const found = course ? faults.ofCourse(course) : faults.of(witness ?? { faults: noFaults }, 'late', 'silence');
   const list = found.length > 0 ? found : faults.of(anyFaults(system, model), 'late', 'silence');
+  const replayWith = (cut: readonly NodePair[]): Replay => ({
+    faults: [...list, ...faults.of({ faults: noFaults, cut }, 'late', 'silence')],
+    measure,
+    faultModel: model.name,
+    ...(isOpen && { isOpen }),
+  });
   // The checks find the cuts that stop a quorum, but not what the others do to a protocol.
   const needsCuts = !isHarm && !list.some(({ kind }) => kind === 'disconnect') && (isOpen || found.length === 0);
-  const cuts = needsCuts ? faults.of({ faults: noFaults, cut: cutsBehind(engine, assessment, model) }, 'late', 'silence') : [];
-  const replay: Replay = { faults: [...list, ...cuts], measure, faultModel: model.name, ...(isOpen && { isOpen }) };
-  return { time, replay, dependsOnCuts: cuts.length > 0 && assessment.gaps.some(isAboutCuts) };
+  const [first, ...others] = needsCuts ? cutsBehind(engine, component, model).map(replayWith) : [];
+  if (!first) return { time, replay: replayWith([]) };
+  return { time, replay: first, ...(assessment.gaps.some(isAboutCuts) && { unranked: [first, ...others] }) };
 }
 
 function isLeftOpen(assessment: Assessment, goal: number | null): boolean {
@@ -138,11 +145,16 @@ function isLeftOpen(assessment: Assessment, goal: number | null): boolean {
   return (recovery.goal ? recovery : assessment.outagesWithin(goal)).downtime.kind !== 'holds';
 }
 
-/** The links to cut, preferably within the deployments that the checks are unsure about. */
-function cutsBehind({ system, graph }: Engine, { component, gaps }: Assessment, model: FaultModel): NodePair[] {
-  const doubted = gaps.flatMap((gap) => (gap.kind === 'cut-links' ? [gap.origin] : []));
-  const groups = [...doubted, ...deploymentsNeededBy(graph, component)].map((each) => componentAt(graph, each).members);
-  return linksToCut(system, model, groups);
+/** A set of links to cut for each deployment that the component needs and whose links can be cut, or else any one set. */
+function cutsBehind({ system, graph }: Engine, component: number, model: FaultModel): NodePair[][] {
+  const needed = deploymentsNeededBy(graph, component).map((each) => componentAt(graph, each).members);
+  const exposed = needed.filter((members) => canCutBetween(system, model, members));
+  const sets = (exposed.length > 0 ? exposed : [[]]).map((members) => {
+    // The members of a deployment include those of the ones that it uses, which get their own turn.
+    const used = new Set(needed.filter(({ length }) => length < members.length).flat());
+    return linksToCut(system, model, [members.filter((node) => !used.has(node)), members]);
+  });
+  return uniqueBy(sets, String).filter(({ length }) => length > 0);
 }
 
 function isFaulty({ faults, sides }: FaultWitness): boolean {
