@@ -8,8 +8,15 @@ const leaderNames: readonly string[] = ['leader', 'leading', 'leads', 'is_leader
 /** These words have other meanings too, as in a primary component, so they only count beside a `pauses … when one of` line. */
 const primaryNames: readonly string[] = ['primary', 'is_primary', 'master', 'writable'];
 
+const spreadNames: readonly string[] = ['Heard', 'Learned', 'Informed', 'Infected'];
+
 export function listShows(protocol: ProtocolCode): readonly ShowCode[] {
-  return protocol.shows ?? [...chooseLabels(protocol), ...guessLeader(protocol)];
+  return protocol.shows ?? [...chooseLabels(protocol), ...guessLeader(protocol), ...guessSpread(protocol)];
+}
+
+function guessSpread({ events }: ProtocolCode): ShowCode[] {
+  const event = events.find(({ name }) => spreadNames.includes(name));
+  return event ? [{ kind: 'spread', name: event.name, role: null, span: event.span }] : [];
 }
 
 /** Two numbers, enums or sizes for each role. Those that are durable or that a property reads come first. */

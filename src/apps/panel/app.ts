@@ -25,6 +25,7 @@ import { Overview } from './space-time/overview.ts';
 import { SpaceTime } from './space-time/space-time.ts';
 import { revealing, type TimeView } from './space-time/time-scale.ts';
 import { Film } from './stage/film.ts';
+import { describeWave } from './stage/wave-words.ts';
 import { headView, heldText, idleView, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
 
 export interface Host {
@@ -135,9 +136,8 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, openin
   };
   // The faults of an exploration's run are steps that it chose, not lines of a scenario.
   const pictures = runPictures(run, film, states, store, { ...host, goTo, showState, addLine: run.explored ? undefined : host.addLine });
-  const outage = run.summary?.isInferred || run.summary?.explainsDelay ? run.summary.sentence : undefined;
-  const { sweep, sentence, details } = runSummaries(run, host, film?.wave ?? null);
-  const explained = cause && causeHead(cause, host.reveal, outage);
+  const { sweep, sentence, details } = runSummaries(run, host, film);
+  const explained = cause && causeHead(cause, host.reveal, describeDelay(run, film));
   const headline = explained ? [explained.headline] : sentence;
   // The stage opens the decisions of a fork where they differ.
   const compared = explained ? [explained.rule, ...(film?.hasFork ? [] : comparison(run, cause, states))] : [];
@@ -179,6 +179,13 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, openin
       goTo(timeMs);
     },
   };
+}
+
+/** What users saw while a liveness property broke, if that says more than the property does. */
+function describeDelay({ summary, verdicts }: RunView, film: Film | null): string | undefined {
+  const isLate = verdicts.filter(({ timeMs }) => timeMs !== null).every(({ kind }) => kind === 'eventually' || kind === 'leads_to');
+  if (isLate && film?.wave && film.wave.timesMs.length < film.wave.audience) return describeWave(film.wave, film);
+  return summary?.isInferred || summary?.explainsDelay ? summary.sentence : undefined;
 }
 
 function openingChoices(run: RunView, index: MessageIndex, story: TimeView | undefined, openingMs: number): Choices {

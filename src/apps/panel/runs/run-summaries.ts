@@ -1,6 +1,7 @@
 import type { RunSummary } from '../../../execution/simulator/summary/summary.ts';
 import type { RunView, SourcePlace } from '../../../output/editor-api/view-model.ts';
 import { h } from '../shared/dom.ts';
+import type { Film } from '../stage/film.ts';
 import type { Wave } from '../stage/wave.ts';
 import { describeWave } from '../stage/wave-words.ts';
 import { summaryView } from './summary-view.ts';
@@ -14,7 +15,7 @@ interface Actions {
 export function runSummaries(
   { sweep: all, summary, summaryPlaces, cause, variant, seed }: RunView,
   actions: Actions,
-  wave: Wave | null,
+  film: Film | null,
 ): Readonly<Record<'sweep' | 'sentence' | 'details', readonly HTMLElement[]>> {
   const sweep = all ? [summaryView(all, { current: variant, open: (row) => actions.rerun(row.seed ?? seed, row.variant) })] : [];
   if (cause || !summary) return { sweep, sentence: [], details: [] };
@@ -24,7 +25,7 @@ export function runSummaries(
   };
   // The stage and the metrics tell what a report needs a timeline for.
   const plain = summary.picture?.kind === 'timeline' ? { ...summary, picture: null } : summary;
-  const told = wave && summary.result === 'holds' && !summary.isWarning ? leadWithWave(plain, wave) : plain;
+  const told = film?.wave && summary.result === 'holds' && !summary.isWarning ? leadWithWave(plain, film.wave, film) : plain;
   const view = summaryView(told, { heading: all ? 'h2' : 'h1', reveal });
   // The calls that contradict each other are the picture of their run.
   if (told.picture) return { sweep, sentence: [view], details: [] };
@@ -33,7 +34,7 @@ export function runSummaries(
 }
 
 /** How far something has spread says more than the call that started it. */
-function leadWithWave(summary: RunSummary, wave: Wave): RunSummary {
+function leadWithWave(summary: RunSummary, wave: Wave, film: Film): RunSummary {
   const isWarning = wave.timesMs.length < wave.audience;
-  return { ...summary, sentence: describeWave(wave), isWarning, detail: `${summary.sentence} ${summary.detail}`.trim() };
+  return { ...summary, sentence: describeWave(wave, film), isWarning, detail: `${summary.sentence} ${summary.detail}`.trim() };
 }

@@ -29,7 +29,7 @@ export function ForkCards({ fork, topology }: { readonly fork: Fork; readonly to
           <div key={letter} class={`fork-card ${hue}`}>
             <p>
               <Icon path={shape} look="fill" />
-              <b>{`${letter}: ${fork.name} ${fork.position + 1}`}</b>
+              <b>{`${letter}: decision ${fork.position + 1}`}</b>
               <span>{nameNodes(nodes, topology).replaceAll('`', '')}</span>
             </p>
             {path && <p class="path">{path}</p>}

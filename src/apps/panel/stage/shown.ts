@@ -17,7 +17,6 @@ export interface Label {
 
 /** The first position at which members have decided differently. */
 export interface Fork {
-  readonly name: string;
   readonly position: number;
   readonly camps: readonly { readonly value: ValueTree; readonly nodes: readonly number[] }[];
 }
@@ -71,7 +70,7 @@ export class Shown {
   }
 
   findFork(isHonest: (node: number) => boolean): Fork | null {
-    for (const [line, { kind, name }] of this.table.lines.entries()) {
+    for (const [line, { kind }] of this.table.lines.entries()) {
       if (kind !== 'decided') continue;
       const logs = [...(this.states[line] ?? [])].filter(([node]) => isHonest(node)).sort((a, b) => a[0] - b[0]);
       const position = firstDisagreement(logs.map(([, log]) => log));
@@ -80,7 +79,7 @@ export class Shown {
       const camps = [...groupBy(decided, ([, log]) => log[position] as number)]
         .sort((a, b) => a[0] - b[0])
         .map(([value, members]) => ({ value: this.table.values[value] as ValueTree, nodes: members.map(([node]) => node) }));
-      return { name, position, camps };
+      return { position, camps };
     }
     return null;
   }

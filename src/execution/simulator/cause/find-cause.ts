@@ -174,7 +174,7 @@ function forkAt(trace: Trace, byzantineChanges: ByzantineBehaviors, row: number)
   return { node, time: trace.time[row] as number, lies: lies(byzantineChanges, node, row) };
 }
 
-/** The two messages of a node that voted for both sides, or null if no node did. Beside liars, telling both sides the same is no fault. */
+/** The two messages of a node that voted for both sides, or null if no node did. Beside liars, telling both sides the same explains nothing. */
 function commonVoter(trace: Trace, [one, other]: readonly (Votes | null)[], liars: readonly number[]): readonly [number, number] | null {
   if (!one || !other || !isSameVote(one, other)) return null;
   const pairs = one.sent.flatMap((first): (readonly [number, number])[] => {
@@ -183,7 +183,8 @@ function commonVoter(trace: Trace, [one, other]: readonly (Votes | null)[], liar
   });
   const isToBlame = ([first, second]: readonly [number, number]): boolean =>
     liars.length === 0 || trace.detail[first] !== trace.detail[second];
-  return pairs.find(([first]) => liars.includes(trace.node[first] as number)) ?? pairs.find(isToBlame) ?? null;
+  const blamed = pairs.filter(isToBlame);
+  return blamed.find(([first]) => liars.includes(trace.node[first] as number)) ?? blamed[0] ?? null;
 }
 
 function votedFor(votes: Votes | null | undefined): readonly number[] {

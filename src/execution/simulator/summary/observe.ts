@@ -156,23 +156,26 @@ function observedOperation(
     overdue: due.length - counting.length,
     isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
     longestWait: wait,
-    hasOutage: longest >= Math.max(shortestOutage, outageFactor * (statistic(latencies, 'p50') ?? 0)) && !isChance(due, wait),
+    hasOutage: longest >= Math.max(shortestOutage, outageFactor * (statistic(latencies, 'p50') ?? 0)) && !isChance(due, wait, statistic(latencies, 'p99') ?? 0),
     lostWrites: lost,
   };
 }
 
 /**
  * Whether a wait is explained by single calls that happened to fail in a row. While one of three servers is down, a third of the calls
- * may fail, and some of those follow each other although the other servers would have answered.
+ * may fail, and some of those follow each other although the other servers would have answered. The calls that were under
+ * way as the wait began, for up to `usualLatency`, are its victims too.
  */
-function isChance(calls: readonly Call[], { from, to }: Period): boolean {
+function isChance(calls: readonly Call[], { from, to }: Period, usualLatency: number): boolean {
   const isWithin = ({ invokedAt }: Call): boolean => invokedAt >= from && invokedAt < to;
   const isFailed = ({ answeredAt }: Call): boolean => answeredAt < 0;
   const waiting = calls.filter(isWithin);
   // A call that was answered only after most of the wait shows that the system did stall.
   if (waiting.some(({ invokedAt, answeredAt }) => answeredAt - invokedAt > (to - from) / 2)) return false;
   const inARow = waiting.filter(isFailed).length;
-  const others = calls.slice(calls.findIndex(isFailed), calls.findLastIndex(isFailed) + 1).filter((call) => !isWithin(call));
+  const wasUnderWay = ({ invokedAt }: Call): boolean => invokedAt >= from - usualLatency && invokedAt < from;
+  const rest = calls.filter((call) => !wasUnderWay(call));
+  const others = rest.slice(rest.findIndex(isFailed), rest.findLastIndex(isFailed) + 1).filter((call) => !isWithin(call));
   const failures = others.filter(isFailed).length;
   return inARow < 2 || (failures > 0 && others.length * (failures / others.length) ** inARow > 0.01);
 }

@@ -16,6 +16,9 @@ const minCaptionedRadius = 9;
 /** How much more a picture may be stretched in one direction than in the other. */
 const maxStretch = 1.45;
 
+/** In a lower picture, captions go to the sides, and a ring is flatter. */
+const minTallRoom = 420;
+
 export type Measure = (text: string, font?: string) => number;
 
 export interface LayoutInput {
@@ -117,7 +120,7 @@ export class NetworkLayout {
     const most = (side: keyof Size): number => Math.max(8, ...sizes.map((size) => size[side]));
     return {
       width: Math.min(room.width / 4, radius + 12 + most('width')),
-      height: Math.min(room.height / 4, radius + 12 + most('height')),
+      height: radius + 12 + (room.height < minTallRoom ? 0 : most('height')),
     };
   }
 
@@ -194,7 +197,8 @@ function fitShape({ points: given, ring }: Shape, room: Size, margin: Size): { r
   const bounds = boundsOf(points);
   const across = Math.max(20, room.width - 2 * margin.width) / Math.max(bounds.width, 1e-3);
   const down = Math.max(20, room.height - 2 * margin.height) / Math.max(bounds.height, 1e-3);
-  const stretch = ring ? 1.3 : maxStretch;
+  const ringStretch = room.height < minTallRoom ? 1.9 : 1.3;
+  const stretch = ring ? ringStretch : maxStretch;
   // A few nodes shouldn't be a panel's width apart.
   const most = ring ? 110 + 25 * points.length : 200;
   const scaleX = Math.min(across, down * stretch, most * stretch);
