@@ -1,12 +1,14 @@
 /* The files in test/released/stored still open. test/apps/cli has more tests for those of the first two releases. */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { readCampaignFile } from '../../src/execution/campaign/campaign-store.ts';
 import { parseConfig } from '../../src/language/project/config.ts';
 import type { Report } from '../../src/output/report/json-report.ts';
 import { TraceReader } from '../../src/output/report/trace-reader.ts';
 import { type Outcome, Package } from '../apps/cli/dsys.ts';
+import { outcomesIn } from '../support/campaigns.ts';
 
 let dsys: Package;
 let folder = '';
@@ -38,6 +40,7 @@ it.each([
   'shop.dsys Outage --coverage --shard 1/2 --campaign b52c062c-shard1.campaign',
   'old-tangle.dsys Calm --campaign b52c062c-tangle.campaign',
   'const-downtime.dsys Calm --campaign 5fc7739b-const-downtime.campaign',
+  'standby.dsys Outage --campaign 995135c7-standby.campaign',
 ])('continues %s', async (campaign) => {
   expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
 });
@@ -57,10 +60,67 @@ it('resumes the exploration of b52c062c with the result of an uninterrupted sear
   expect(resultsIn(resumed.stdout)).toEqual(resultsIn(whole.stdout));
 });
 
-it('reads all rows of the trace of b52c062c', () => {
+it.each([
+  ['b52c062c.trace', 82],
+  ['995135c7-partition.trace', 125],
+  ['995135c7-requests.trace', 10],
+])('reads all rows of %s', (name, length) => {
   const reader = new TraceReader();
-  reader.push(read('b52c062c.trace'));
-  expect(reader.finish()).toMatchObject({ whole: true, trace: { length: 82 } });
+  reader.push(read(name));
+  expect(reader.finish()).toMatchObject({ whole: true, trace: { length } });
+});
+
+it('exports the partition and the shortened values of a trace of 995135c7', async () => {
+  const { code, stdout } = await run('export csv 995135c7-partition.trace');
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/partition.*\{writer\[0\], writer\[1\]\} \| \{writer\[2\]\}/);
+  expect(stdout.match(/,state,.*an entry that is long enough.*…/g)).toHaveLength(read('995135c7-partition.trace').split('…').length - 1);
+});
+
+it.each([
+  ['995135c7-partition.trace', 'journal.dsys Split'],
+  ['995135c7-requests.trace', 'requests.dsys Outage'],
+])('repeats the run of %s', async (name, scenario) => {
+  await run(`run ${scenario} --seed 1 --runs 1 --search 0 --jobs 1 --trace now-${name}`);
+  const digestIn = (trace: string): string => JSON.parse(read(trace).split('\n')[0] ?? '').digest;
+  const rowsIn = async (trace: string): Promise<string> => (await run(`export csv ${trace}`)).stdout;
+  expect(digestIn(`now-${name}`)).toBe(digestIn(name));
+  expect(await rowsIn(`now-${name}`)).toBe(await rowsIn(name));
+});
+
+it('resumes an interrupted campaign of 995135c7 with requests to a service, and keeps its seeds', async () => {
+  const campaign = join(folder, '995135c7-requests.campaign');
+  const before = outcomesIn(campaign);
+  expect(before.map(({ seed }) => seed)).toEqual([1, 2]);
+  const { code, stdout } = await run('run requests.dsys Outage --runs 200 --jobs 1 --campaign 995135c7-requests.campaign');
+  expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining('200 seeds') });
+  expect(outcomesIn(campaign).slice(0, 2)).toEqual(before);
+});
+
+it('reads the mark of corrected runs in a campaign of 995135c7', () => {
+  expect(readCampaignFile(join(folder, '995135c7-standby.campaign')).header.correctedRuns).toBe(true);
+});
+
+it("shows the campaign of a program of 3e75416b, but doesn't add seeds with today's clients", async () => {
+  const campaign = '3e75416b-program.campaign';
+  expect(readCampaignFile(join(folder, campaign)).header.programs).toEqual([expect.stringMatching(/^[0-9a-f]{64}$/)]);
+  const { scenarios }: Report = JSON.parse((await run(`merge ${campaign} --format json`)).stdout);
+  expect(scenarios).toMatchObject([{ result: 'not-checked', runs: [{ seed: 1, digest: '5b6b0d7efb9bc62d' }, { seed: 2 }] }]);
+  const continued = await run(`run office.dsys Asks --program echo.js --jobs 1 --campaign ${campaign}`);
+  expect(continued).toMatchObject({ code: 3, stderr: expect.stringContaining("didn't behave as Maelstrom's do") });
+});
+
+it('measures the same in the scenario of a replay report of 995135c7', async () => {
+  const [{ scenario, measured }] = JSON.parse(read('995135c7-replays.json')).replays;
+  writeFileSync(join(folder, 'replayed.dsys'), read('slow-standby.dsys').replace(/\}\s*$/, `${scenario.text}\n}`));
+  const { stdout } = await run(`run replayed.dsys ${scenario.name} --no-shrink --jobs 1 --format json`);
+  expect(JSON.parse(stdout).scenarios).toMatchObject([{ verdicts: [{ result: 'breaks', measured: [{ value: measured }] }] }]);
+});
+
+it('gives the replay report of 995135c7 again, apart from its sentences', async () => {
+  const [{ finding, scenario: _scenario, detail: _detail, ...replay }] = JSON.parse(read('995135c7-replays.json')).replays;
+  const { stdout } = await run('run slow-standby.dsys --findings --format json');
+  expect(JSON.parse(stdout)).toMatchObject({ version: 1, replays: [{ ...replay, finding: { code: finding.code } }] });
 });
 
 it('reads the settings that b52c062c added', () => {
