@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import { folderWith, Package } from '../apps/cli/dsys.ts';
 import type { Recorder } from './record.ts';
 
+type Commands = readonly (readonly [format: string, command: string])[];
+
 /** Commands that print JSON, by the format that they print. Later ones read the files that earlier ones write. */
-const commands: readonly (readonly [format: string, command: string])[] = [
+const commands: Commands = [
   ['check', 'check check analyze --format json'],
   ['analyze', 'analyze analyze --effort 1 --format json'],
   ['run', 'run store.dsys --coverage --format json'],
@@ -28,6 +30,28 @@ const commands: readonly (readonly [format: string, command: string])[] = [
   ['export otlp', 'export otlp run.trace'],
 ];
 
+/**
+ * The commands for the keys that later releases added. Each release has items of its own, because another input can give a
+ * key another type, which would look like a change to earlier records.
+ */
+const laterCommands: Readonly<Record<string, Commands>> = {
+  '0.4': [
+    ['check', 'check 0.4 --format json'],
+    ['analyze', 'analyze 0.4 --effort 1 --format json'],
+    ['explore', 'explore idle.dsys --format json'],
+    ['run', 'run program.dsys --program throws.js --no-shrink --campaign program.campaign --format json'],
+    ['audit', 'audit compose.yaml --format json'],
+  ],
+  '0.5': [
+    ['check', 'check 0.5 --format json'],
+    ['analyze', 'analyze 0.5 --effort 1 --format json'],
+    ['run', 'run 0.5/load.dsys --search 0 --no-shrink --format json'],
+    ['replays', 'run 0.4/recovery.dsys --findings --format json'],
+    ['replays', 'run 0.4/restore.dsys --worst-cases --format json'],
+    ['audit', 'audit sources.dsys compose.yaml --format json'],
+  ],
+};
+
 /** The files in a text of test/released, in which each follows a line `-- PATH --`. */
 export function filesIn(archive: string): Record<string, string> {
   const [, ...parts] = readFileSync(new URL(`../released/${archive}`, import.meta.url), 'utf8').split(/^-- (\S+) --\r?\n/m);
@@ -47,12 +71,15 @@ export async function recordFormats(recorder: Recorder): Promise<void> {
   const documents: [format: string, json: string][] = [];
   try {
     for (const [format, command] of commands) documents.push([format, await output(command)]);
+    for (const [version, added] of Object.entries(laterCommands))
+      for (const [format, command] of added) documents.push([`${format}, inputs of ${version}`, await output(command)]);
     const trace = written('run.trace').trim().split('\n');
     documents.push(
       ['SARIF', written('run.sarif')],
       ['trace file, first line', trace[0] as string],
       ['trace file, last line', trace.at(-1) as string],
       ['campaign file, first line', written('1.campaign').split('\n')[0] as string],
+      ['campaign file, first line, inputs of 0.4', written('program.campaign').split('\n')[0] as string],
     );
     for (const format of new Set(documents.map(([name]) => name))) {
       const keys = new Map<string, Set<string>>();

@@ -3,14 +3,15 @@
  * records what each release offered; CONTRIBUTING.md tells how to record the next one.
  */
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { library, libraryFile } from '../support/library.ts';
+import { fullyRecordedReleases, releasedSurface } from '../upgrade/releases.ts';
 import { recordFormats } from './formats.ts';
 import { recordApi, recordCommands, recordConfiguration, recordEditor, recordMcpTools } from './interfaces.ts';
 import { recordLanguage } from './language.ts';
 import { recordModule } from './library.ts';
-import { brokenPromises, type Exception, parseSurface, Recorder, surfaceText } from './record.ts';
+import { brokenPromises, type Exception, Recorder, surfaceText } from './record.ts';
 
 const exceptions: readonly Exception[] = [
   {
@@ -44,11 +45,6 @@ function writeRecord(commit: string): void {
 }
 
 it('keeps everything that the releases offered', () => {
-  const releases = readdirSync(folder).flatMap((name) => /^surface-([0-9a-f]+)\.txt$/.exec(name)?.[1] ?? []);
-  expect(releases).toEqual(expect.arrayContaining(['5fc7739b', 'b52c062c']));
-  const broken = releases.flatMap((release) => {
-    const released = parseSurface(readFileSync(new URL(`surface-${release}.txt`, folder), 'utf8'));
-    return brokenPromises(release, released, today.surface, exceptions);
-  });
+  const broken = fullyRecordedReleases.flatMap(({ commit }) => brokenPromises(commit, releasedSurface(commit), today.surface, exceptions));
   expect(broken, `${broken.join('\n')}\nUndo the change, or if it corrects a wrong result, add it to \`exceptions\``).toEqual([]);
 });

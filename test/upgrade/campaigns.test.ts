@@ -1,6 +1,5 @@
 /* The upgrade guide lists the protocols whose stored campaigns can't be continued. UPDATE=1 rewrites the list. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { brotliDecompressSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { changedProtocols } from '../../src/apps/cli/campaign-specification.ts';
 import { type Library, libraryUri } from '../../src/language/frontend/library.ts';
@@ -8,8 +7,7 @@ import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { displayName } from '../../src/language/model/product.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { library } from '../support/library.ts';
-
-const versions = { '0.4': '3e75416b', '0.3': 'b52c062c', '0.2': '5fc7739b' };
+import { fullyRecordedReleases, releasedLibrary } from './releases.ts';
 
 /** A system with all protocols and products of a library. */
 function everythingIn(files: Library): SystemCode {
@@ -18,16 +16,11 @@ function everythingIn(files: Library): SystemCode {
   return { protocols: exports.flatMap((each) => (each.kind === 'protocol' ? [each.value.code] : [])) } as unknown as SystemCode;
 }
 
-function releasedLibrary(commit: string): Library {
-  const archive = readFileSync(new URL(`../released/${commit}-library.json.br`, import.meta.url));
-  const texts: Record<string, string> = JSON.parse(brotliDecompressSync(archive).toString());
-  return { list: () => Object.keys(texts), read: (path) => texts[path] };
-}
-
 test('the upgrade guide lists the protocols and products whose code has changed', { timeout: 60_000 }, () => {
   const today = everythingIn(library);
-  const items = Object.entries(versions).map(([version, commit]) => {
+  const items = fullyRecordedReleases.toReversed().flatMap(({ version, commit }) => {
     const names = changedProtocols(everythingIn(releasedLibrary(commit)), today).map((code) => `\`${displayName(code)}\``);
+    if (names.length === 0) return [];
     return `- **Stored by ${version}:** ${[...new Set(names)].sort().join(', ')}.`.replace(/(.{1,116})(?: |$)/g, '$1\n  ').trimEnd();
   });
   const page = new URL('../../docs/guides/upgrading.md', import.meta.url);

@@ -1,5 +1,4 @@
 /* Any name of the language or the library may be newer than a user's file that declares the same name. */
-import { readFileSync } from 'node:fs';
 import { assert, describe, expect, it } from 'vitest';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import { expectationWords } from '../../src/language/frontend/elaborate/metrics.ts';
@@ -10,7 +9,8 @@ import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { library } from '../support/library.ts';
 import { problemsOf } from '../support/scenario-problems.ts';
 import { recordModule } from '../surface/library.ts';
-import { parseSurface, Recorder, type Surface } from '../surface/record.ts';
+import { Recorder } from '../surface/record.ts';
+import { releasedSurface, releases } from './releases.ts';
 
 const grown = `protocol Grown(
   old: Int = 1,
@@ -41,10 +41,6 @@ const workspace = new Workspace({
   library: { list: () => [...library.list(), 'grown'], read: (path) => (path === 'grown' ? grown : library.read(path)) },
 });
 
-function surfaceOf(release: string): Surface {
-  return parseSurface(readFileSync(new URL(`../released/surface-${release}.txt`, import.meta.url), 'utf8'));
-}
-
 function checked(text: string): CheckedFile {
   workspace.setText('file:///own.dsys', text);
   const file = workspace.check('file:///own.dsys');
@@ -71,7 +67,7 @@ function expectToPass(parts: Parts): void {
 }
 
 describe("a system's constant", () => {
-  const released = surfaceOf('5fc7739b');
+  const released = releasedSurface('5fc7739b');
   const laterKeywords = [...keywords.keys()].filter((name) => /^\w+$/.test(name) && !released.has(`language > keyword ${name}`));
   const builtins = [...baseScope('system').visible(), ...expectationWords()].map(({ declaration }) => declaration.name);
   const dominant = ['n', 'members', 'correct', 'messages', 'bytes'];
@@ -129,7 +125,8 @@ it('a renamed function keeps its former name', () => {
 });
 
 describe('the library', () => {
-  const released = surfaceOf('b52c062c');
+  // Additions have been marked since 0.3.
+  const surfaces = releases.slice(2).map(({ commit }) => releasedSurface(commit));
   const paths = [...library.list()].filter((path) => !path.startsWith('products/'));
 
   it.each(paths)('lets users declare every name of %s', (path) => {
@@ -152,7 +149,8 @@ describe('the library', () => {
     for (const item of today.surface.keys()) {
       const [, protocol = '', name] =
         /^(.* > protocol \w+) > (?:parameter|constant|quorum|uses|type|operation|event|property) (?:\w+\.)?(\w+)$/.exec(item) ?? [];
-      if (released.has(item) || !released.has(protocol)) continue;
+      const isAddition = surfaces.some((released) => released.has(protocol) && !released.has(item));
+      if (!isAddition) continue;
       const comments = file.declarations.filter((each) => each.name === name).map(({ documentation }) => documentation);
       expect(comments.join('\n'), item).toMatch(/Since \d+\.\d+\./);
     }

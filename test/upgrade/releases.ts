@@ -1,14 +1,22 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { posix } from 'node:path';
+/* The table of releases, and the records that test/released has of them. CONTRIBUTING.md tells how to add one. */
+import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
-import type { AstNode } from 'langium';
-import { maxSyntaxErrors } from '../../src/language/frontend/limits.ts';
-import { parseText } from '../../src/language/frontend/parser.ts';
-import { tokenize } from '../../src/language/frontend/syntax/lexer.ts';
-import { textOf } from '../../src/language/frontend/syntax.ts';
+import type { Library } from '../../src/language/frontend/library.ts';
+import { parseSurface, type Surface } from '../surface/record.ts';
 
-export const releases = ['c14a328', '5fc7739b', 'b52c062c'] as const;
-export type Release = (typeof releases)[number];
+/** The commit of each version in the changelog, oldest first. */
+export const releases = [
+  { version: '0.1', commit: 'c14a328' },
+  { version: '0.2', commit: '5fc7739b' },
+  { version: '0.3', commit: 'b52c062c' },
+  { version: '0.4', commit: '3e75416b' },
+  { version: '0.5', commit: '995135c7' },
+] as const;
+
+export type Release = (typeof releases)[number]['commit'];
+
+/** 0.1 has no surface, because 0.2 changed defaults, and no library, because its campaigns can't be continued. */
+export const fullyRecordedReleases = releases.slice(1);
 
 /** An example or a library test, as `scripts/archive-release.mjs` keeps it. Its release reported no error and passed its scenarios. */
 export interface ReleasedFile {
@@ -19,82 +27,23 @@ export interface ReleasedFile {
   readonly numbers: readonly { system: string; protocol: string; faultModel: string | null; keys: readonly string[] }[];
 }
 
-export const releasedFiles: readonly ReleasedFile[] = releases.flatMap((release) => {
-  const archive = readFileSync(new URL(`../released/${release}-specifications.json.br`, import.meta.url));
-  const files = JSON.parse(brotliDecompressSync(archive).toString()) as Omit<ReleasedFile, 'release'>[];
-  return files.map((file) => ({ ...file, release }));
+const readRecord = (name: string): Buffer => readFileSync(new URL(`../released/${name}`, import.meta.url));
+const readArchive = <Content>(name: string): Content => JSON.parse(brotliDecompressSync(readRecord(name)).toString());
+
+export const releasedFiles: readonly ReleasedFile[] = releases.flatMap(({ commit }) => {
+  const files = readArchive<Omit<ReleasedFile, 'release'>[]>(`${commit}-specifications.json.br`);
+  return files.map((file) => ({ ...file, release: commit }));
 });
 
 export function releasedText(release: string, path: string): string | undefined {
   return releasedFiles.find((file) => file.release === release && file.path === path)?.text;
 }
 
-/** Today's version of a released file. Releases up to 0.3 kept the library's tests in other folders. */
-export function currentText(path: string): string | undefined {
-  const url = new URL(`../../${path.replace(/^(test\/library|docs\/systems)\//, 'library-tests/')}`, import.meta.url);
-  return existsSync(url) ? readFileSync(url, 'utf8') : undefined;
+export function releasedSurface(release: Release): Surface {
+  return parseSurface(readRecord(`surface-${release}.txt`).toString());
 }
 
-/** Whether a later release or today's tree has a file with the same tokens, which is checked in its place. */
-export function isRepeatedLater({ release, path, text }: ReleasedFile): boolean {
-  if (/from "\./.test(text)) return false;
-  const later = releasedFiles.filter((file) => releases.indexOf(file.release) > releases.indexOf(release));
-  const versions = later.filter((file) => posix.basename(file.path) === posix.basename(path)).map((file) => file.text);
-  const tokens = tokensOf(text);
-  return [currentText(path) ?? '', ...versions].some((version) => tokensOf(version) === tokens);
-}
-
-/**
- * The scenarios and explorations of a file, as `System.Name`, that the soak already runs: today's file at the same path has
- * them, and everything that they can depend on, with the same tokens. So a reworded comment doesn't make a scenario run twice.
- */
-export function alreadyCovered({ release, path }: ReleasedFile): Set<string> {
-  const then = partsOf(path, (each) => releasedText(release, each));
-  const now = partsOf(path, currentText);
-  if (!then.shared.every((part) => now.shared.includes(part))) return new Set();
-  return new Set([...then.scenarios].flatMap(([name, tokens]) => (now.scenarios.get(withCurrentNames(name)) === tokens ? [name] : [])));
-}
-
-/** Applies the renamings of systems, fault models, scenarios, adversaries and nodes since the releases, which change no run. */
-function withCurrentNames(text: string): string {
-  return text
-    .replaceAll('ChaosOfLiars', 'ByzantineChaos')
-    .replace(/Liars?(?![a-z])|\bReplayer\b/g, 'Byzantine')
-    .replace(/\bliar(?=s?\b)/g, 'attacker');
-}
-
-interface Parts {
-  /** Imported names, and declarations other than systems. */
-  readonly shared: string[];
-  /** Each scenario and exploration, together with the system around it. */
-  readonly scenarios: Map<string, string>;
-}
-
-function partsOf(path: string, read: (path: string) => string | undefined): Parts {
-  const { ast } = parseText(path, read(path) ?? '');
-  const tokensOfNode = (node: AstNode): string => tokensOf(textOf(node));
-  const shared = ast.imports.flatMap(({ names, path: from }) => {
-    const imported = from.startsWith('.') ? tokensOf(read(posix.join(posix.dirname(path), from)) ?? '') : from;
-    return names.map((name) => `${tokensOfNode(name)} from ${imported}`);
-  });
-  const scenarios = new Map<string, string>();
-  for (const declaration of ast.declarations) {
-    if (declaration.$type !== 'System') {
-      shared.push(tokensOfNode(declaration));
-      continue;
-    }
-    const setting = declaration.members.filter(
-      ({ $type }) => !['Scenario', 'Exploration', 'ExpectFinding', 'Accept', 'AcceptUnchecked'].includes($type),
-    );
-    for (const member of declaration.members) {
-      if (member.$type !== 'Scenario' && member.$type !== 'Exploration') continue;
-      scenarios.set(`${declaration.name}.${member.name}`, [...setting, member].map(tokensOfNode).join('\n'));
-    }
-  }
-  return { shared, scenarios };
-}
-
-function tokensOf(text: string): string {
-  const { count, start, end } = tokenize('', text, maxSyntaxErrors);
-  return withCurrentNames(Array.from({ length: count }, (_, at) => text.slice(start[at], end[at])).join(' '));
+export function releasedLibrary(release: Release): Library {
+  const texts = readArchive<Record<string, string>>(`${release}-library.json.br`);
+  return { list: () => Object.keys(texts), read: (path) => texts[path] };
 }

@@ -7,7 +7,7 @@ import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { searchSchedules } from '../../src/language/model/search-schedules.ts';
 import type { ScenarioCode, SystemCode } from '../../src/language/model/system-code.ts';
 import { type CheckReport, defaultLimits } from '../../src/pipeline/api.ts';
-import { checkFile } from '../../src/pipeline/check.ts';
+import { checkSystem, ownFindings, reportOf, soundSystems, unchecked } from '../../src/pipeline/check.ts';
 import { runExplorations } from '../../src/pipeline/explore.ts';
 import { foundBreak, isSearchable } from '../../src/pipeline/search.ts';
 import { library } from '../support/library.ts';
@@ -16,7 +16,8 @@ import { problemsOf } from '../support/scenario-problems.ts';
 import { isSoak } from '../support/tries.ts';
 import { type Difference, differences } from './differences.ts';
 import { formerDefaults, withFormerDefaults } from './former-defaults.ts';
-import { alreadyCovered, currentText, isRepeatedLater, type ReleasedFile, releasedFiles, releasedText } from './releases.ts';
+import { type ReleasedFile, releasedFiles, releasedText, releases } from './releases.ts';
+import { alreadyCovered, currentText, isRepeatedLater, repeatedSystems } from './repetitions.ts';
 
 const workspace = new Workspace({
   readText(uri) {
@@ -26,10 +27,14 @@ const workspace = new Workspace({
   library,
 });
 
-function check({ release, path }: ReleasedFile, text: string): CheckReport {
+/** Quick fixes change no answer, so only the soak searches for them. */
+function check({ release, path }: ReleasedFile, text: string, skipped: ReadonlySet<string> = new Set()): CheckReport {
   const uri = `file:///${release}/${path}`;
   workspace.setText(uri, text);
-  return checkFile(workspace, uri);
+  const file = workspace.check(uri);
+  const wanted = soundSystems(file).filter(({ name }) => !skipped.has(name));
+  const systems = file.systems.map((code) => (wanted.includes(code) ? checkSystem(code, { fixes: isSoak }) : unchecked(code)));
+  return reportOf(uri, text, ownFindings(file), systems);
 }
 
 /** What went wrong, by the name that differences.ts has for it: `System DS3006` for an error, `System.Scenario` for a scenario. */
@@ -83,7 +88,7 @@ function explorationProblems(code: SystemCode, name: string): string[] {
   return results.length > 0 && results.every(({ passed }) => passed) ? [] : ['not passed', ...messages];
 }
 
-function vanishedNumbers({ numbers }: ReleasedFile, { systems }: CheckReport): string[] {
+function vanishedNumbers(numbers: ReleasedFile['numbers'], { systems }: CheckReport): string[] {
   const cards = systems.flatMap(({ code, cards }) => cards.map((card) => ({ system: code.name, card })));
   return numbers.flatMap(({ system, protocol, faultModel, keys }) => {
     const at = cards.findIndex((each) => each.system === system && each.card.protocol === protocol && each.card.faultModel === faultModel);
@@ -105,16 +110,45 @@ function withAdvice(file: ReleasedFile): string {
   return withFormerDefaults(differencesOf(file).reduce((text, { edit }) => (edit ? text.replace(edit.from, edit.to) : text), file.text));
 }
 
+/**
+ * Other tests check today's files, but don't know which numbers a release reported. So for each key of each protocol, the
+ * latest system that has it is checked here, even if it is repeated.
+ */
+function sampleNumbers(): Map<ReleasedFile, Set<string>> {
+  const seen = new Set<string>();
+  const samples = new Map<ReleasedFile, Set<string>>();
+  for (const file of releasedFiles.toReversed()) {
+    const systems = new Set<string>();
+    for (const { system, protocol, keys } of file.numbers) {
+      const unseen = keys.map((key) => `${protocol} ${key}`).filter((each) => !seen.has(each));
+      for (const each of unseen) seen.add(each);
+      if (unseen.length > 0) systems.add(system);
+    }
+    if (systems.size > 0) samples.set(file, systems);
+  }
+  return samples;
+}
+
+const numberSamples = sampleNumbers();
+
+function skippedSystems(file: ReleasedFile): Set<string> {
+  if (isSoak) return new Set();
+  const listed = listedFor(file).map((name) => name.split(/[ .]/)[0]);
+  const needed = [...listed, ...(numberSamples.get(file) ?? [])];
+  return new Set([...repeatedSystems(file)].filter((name) => !needed.includes(name)));
+}
+
 describe('the specifications of earlier releases give the same answers, or a listed difference', () => {
-  // The soak also checks repeated files, for the keys of their numbers.
-  const files = releasedFiles.filter((file) => isSoak || listedFor(file).length > 0 || !isRepeatedLater(file));
+  const files = releasedFiles.filter((file) => isSoak || listedFor(file).length > 0 || numberSamples.has(file) || !isRepeatedLater(file));
   for (const file of files) {
     test(`${file.release} ${file.path}`, () => {
       const listed = listedFor(file);
-      const report = check(file, file.text);
+      const skipped = skippedSystems(file);
+      const report = check(file, file.text, skipped);
       const covered = alreadyCovered(file);
-      // The quick suite checks its files, but of their scenarios it only runs the listed ones.
-      const isWanted = (name: string): boolean => !covered.has(name) && (isSoak || listed.includes(name));
+      // A scenario of the latest release runs here as soon as today's file changes it. Older ones run if listed, or in the soak.
+      const runsAll = isSoak || file.release === releases.at(-1)?.commit;
+      const isWanted = (name: string): boolean => !covered.has(name) && (runsAll || listed.includes(name));
       const found = new Map([...errorsOf(report), ...failuresOf(file, report, isWanted)]);
       expect(
         [...found].filter(([name]) => !listed.includes(name)),
@@ -124,7 +158,8 @@ describe('the specifications of earlier releases give the same answers, or a lis
         listed.filter((name) => !found.has(name)),
         'listed differences that no longer occur',
       ).toEqual([]);
-      expect(vanishedNumbers(file, report), 'keys of `deployments[].numbers` that are gone').toEqual([]);
+      const numbers = file.numbers.filter(({ system }) => !skipped.has(system));
+      expect(vanishedNumbers(numbers, report), 'keys of `deployments[].numbers` that are gone').toEqual([]);
 
       if (file.text === currentText(file.path)) {
         const all = report.systems.flatMap(({ code }) =>
