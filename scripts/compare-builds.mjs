@@ -43,9 +43,7 @@ async function main() {
   pruneOutputs(options.cache, builds);
 
   const seconds = Math.round((Date.now() - started) / 1000);
-  console.log(
-    `${comparisons.length} commands in ${seconds} s: ${counts.same} same, ${counts.different} different, ${counts.failed} failed`,
-  );
+  console.log(`Commands: ${counts.same} same, ${counts.different} different, ${counts.failed} failed, in ${seconds} s`);
   return counts.same === comparisons.length ? 0 : 1;
 }
 

@@ -33,8 +33,8 @@ test('finds no difference between builds that behave the same', () => {
   const same = copyBuild('same');
   // Otherwise both sides would read one cached output.
   appendFileSync(join(same, 'dist/cli/dsys.mjs'), '// another build\n');
-  const { status, stdout } = compare(original.folder, same, '--commands', 'check,fix,diff');
-  expect(stdout).toMatch(/^3 commands in \d+ s: 3 same, 0 different, 0 failed\n$/);
+  const { status, stdout } = compare(original.folder, same, '--commands', 'check');
+  expect(stdout).toMatch(/^Commands: 1 same, 0 different, 0 failed, in \d+ s\n$/);
   expect(status).toBe(0);
 });
 

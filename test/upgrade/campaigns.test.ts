@@ -16,7 +16,7 @@ function everythingIn(files: Library): SystemCode {
   return { protocols: exports.flatMap((each) => (each.kind === 'protocol' ? [each.value.code] : [])) } as unknown as SystemCode;
 }
 
-test('the upgrade guide lists the protocols and products whose code has changed', { timeout: 60_000 }, () => {
+test('the upgrade guide lists the protocols and products whose code has changed', () => {
   const today = everythingIn(library);
   const items = fullyRecordedReleases.toReversed().flatMap(({ version, commit }) => {
     const names = changedProtocols(everythingIn(releasedLibrary(commit)), today).map((code) => `\`${displayName(code)}\``);

@@ -15,17 +15,17 @@ export function currentText(path: string): string | undefined {
 }
 
 /** Whether a later release or today's tree has the whole file, and the files that it imports. */
-export function isRepeatedLater(file: ReleasedFile): boolean {
+export function isRepeatedLater(file: ReleasedFile, readToday = currentText): boolean {
   const then = releasedParts(file);
-  return laterVersions(file).some((later) => later.tokens === then.tokens && hasAllShared(later, then));
+  return laterVersions(file, readToday).some((later) => later.tokens === then.tokens && hasAllShared(later, then));
 }
 
 /** The systems of a file that a later release or today's tree has, with everything that they can depend on. */
-export function repeatedSystems(file: ReleasedFile): Set<string> {
+export function repeatedSystems(file: ReleasedFile, readToday = currentText): Set<string> {
   // Such a comment is judged on the findings of the whole file.
   if (/\/[/*].*expect finding/.test(file.text)) return new Set();
   const then = releasedParts(file);
-  const versions = laterVersions(file).filter((later) => hasAllShared(later, then));
+  const versions = laterVersions(file, readToday).filter((later) => hasAllShared(later, then));
   const repeated = new Set(versions.flatMap(({ systems }) => [...systems.values()]));
   return new Set([...then.systems].flatMap(([name, tokens]) => (repeated.has(tokens) ? [name] : [])));
 }
@@ -34,18 +34,18 @@ export function repeatedSystems(file: ReleasedFile): Set<string> {
  * The scenarios and explorations of a file, as `System.Name`, that other tests already run: today's file at the same path has
  * them, and everything that they can depend on, with the same tokens. So a reworded comment doesn't make a scenario run twice.
  */
-export function alreadyCovered(file: ReleasedFile): Set<string> {
+export function alreadyCovered(file: ReleasedFile, readToday = currentText): Set<string> {
   const then = releasedParts(file);
-  const now = partsOf(file.path, currentText);
+  const now = partsOf(file.path, readToday);
   if (!hasAllShared(now, then)) return new Set();
   return new Set([...then.scenarios].flatMap(([name, tokens]) => (now.scenarios.get(withCurrentNames(name)) === tokens ? [name] : [])));
 }
 
-function laterVersions(file: ReleasedFile): Parts[] {
+function laterVersions(file: ReleasedFile, readToday: typeof currentText): Parts[] {
   const name = posix.basename(file.path);
   const following = releasedFiles.slice(releasedFiles.indexOf(file));
   const later = following.filter(({ release, path }) => release !== file.release && posix.basename(path) === name);
-  return [...later.map(releasedParts), partsOf(file.path, currentText)];
+  return [...later.map(releasedParts), partsOf(file.path, readToday)];
 }
 
 /** Applies the renamings of systems, fault models, scenarios, adversaries and nodes since the releases, which change no run. */

@@ -7,6 +7,7 @@ import { readCampaignFile } from '../../src/execution/campaign/campaign-store.ts
 import { parseConfig } from '../../src/language/project/config.ts';
 import type { Report } from '../../src/output/report/json-report.ts';
 import { TraceReader } from '../../src/output/report/trace-reader.ts';
+import { kindName, nodeName } from '../../src/output/report/trace-text.ts';
 import { type Outcome, Package } from '../apps/cli/dsys.ts';
 import { outcomesIn } from '../support/campaigns.ts';
 
@@ -24,6 +25,24 @@ afterAll(() => {
 
 const run = (command: string): Promise<Outcome> => dsys.runNext(command.split(' '), folder);
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+
+function readTrace(name: string) {
+  const reader = new TraceReader();
+  reader.push(read(name));
+  return reader.finish();
+}
+
+function rowsOf(name: string) {
+  const { trace } = readTrace(name);
+  return Array.from({ length: trace.length }, (_, row) => ({
+    time: trace.time[row],
+    kind: kindName(trace.kind[row]!),
+    node: nodeName(trace, trace.node[row]!),
+    peer: nodeName(trace, trace.peer[row]!),
+    name: trace.names[trace.name[row]!],
+    detail: trace.details[trace.detail[row]!],
+  }));
+}
 
 function resultsIn(json: string): unknown {
   const { version, scenarios }: Report = JSON.parse(json);
@@ -65,16 +84,14 @@ it.each([
   ['995135c7-partition.trace', 125],
   ['995135c7-requests.trace', 10],
 ])('reads all rows of %s', (name, length) => {
-  const reader = new TraceReader();
-  reader.push(read(name));
-  expect(reader.finish()).toMatchObject({ whole: true, trace: { length } });
+  expect(readTrace(name)).toMatchObject({ whole: true, trace: { length } });
 });
 
-it('exports the partition and the shortened values of a trace of 995135c7', async () => {
-  const { code, stdout } = await run('export csv 995135c7-partition.trace');
-  expect(code).toBe(0);
-  expect(stdout).toMatch(/partition.*\{writer\[0\], writer\[1\]\} \| \{writer\[2\]\}/);
-  expect(stdout.match(/,state,.*an entry that is long enough.*…/g)).toHaveLength(read('995135c7-partition.trace').split('…').length - 1);
+it('reads the partition and the shortened values in a trace of 995135c7', () => {
+  const rows = rowsOf('995135c7-partition.trace');
+  expect(rows.filter(({ kind }) => kind === 'partition')).toMatchObject([{ time: 500e6, detail: '{writer[0], writer[1]} | {writer[2]}' }]);
+  const shortened = rows.filter(({ detail }) => detail?.endsWith('…'));
+  expect(shortened.map(({ kind, detail }) => [kind, detail?.length])).toEqual(Array(3).fill(['state', 200]));
 });
 
 it.each([
@@ -82,10 +99,8 @@ it.each([
   ['995135c7-requests.trace', 'requests.dsys Outage'],
 ])('repeats the run of %s', async (name, scenario) => {
   await run(`run ${scenario} --seed 1 --runs 1 --search 0 --jobs 1 --trace now-${name}`);
-  const digestIn = (trace: string): string => JSON.parse(read(trace).split('\n')[0] ?? '').digest;
-  const rowsIn = async (trace: string): Promise<string> => (await run(`export csv ${trace}`)).stdout;
-  expect(digestIn(`now-${name}`)).toBe(digestIn(name));
-  expect(await rowsIn(`now-${name}`)).toBe(await rowsIn(name));
+  expect(readTrace(`now-${name}`).header.digest).toBe(readTrace(name).header.digest);
+  expect(rowsOf(`now-${name}`)).toEqual(rowsOf(name));
 });
 
 it('resumes an interrupted campaign of 995135c7 with requests to a service, and keeps its seeds', async () => {
