@@ -110,6 +110,7 @@ const needingPrograms = [
   'test/output/editor-api/run-story.test.ts',
   'test/apps/cli/mcp.test.ts',
   'test/pipeline/diff/revisions.test.ts',
+  'test/compare-builds.test.ts',
   'test/servers/servers.test.ts',
 ];
 
