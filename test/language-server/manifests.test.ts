@@ -51,7 +51,8 @@ test('a fix applies to a document with CRLF, whose workload is in the next file'
   await client.connection.sendNotification('textDocument/didClose', { textDocument: { uri } });
 });
 
-test('only text changes and code actions are registered for YAML', () => {
+test('only text changes and code actions are registered for YAML', async () => {
+  await opened(folder({})('empty.yaml'), '');
   const methods = client.registered.filter(({ registerOptions }) => JSON.stringify(registerOptions).includes('"language":"yaml"'));
   expect(methods.map(({ method }) => method.replace('textDocument/', '')).sort()).toEqual([
     'codeAction',

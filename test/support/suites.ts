@@ -107,6 +107,7 @@ const needingPrograms = [
   'test/apps/cli/queue-server.test.ts',
   'test/apps/cli/html-report.test.ts',
   'test/apps/panel/playback.test.ts',
+  'test/apps/panel/stage/stage.test.ts',
   'test/output/editor-api/run-story.test.ts',
   'test/apps/cli/mcp.test.ts',
   'test/pipeline/diff/revisions.test.ts',

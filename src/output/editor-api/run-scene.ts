@@ -56,7 +56,9 @@ function findBridges({ network, nodes }: System): Bridge[] {
 
 function findVotes({ components }: ServiceGraph): Votes | null {
   const deployments = components.filter(({ kind }) => kind === 'deployment');
-  const [need, ...others] = deployments.flatMap(({ needs }) => needs);
+  // Several requirements may need the same quorum. One that no node can meet, such as a missing `timing`, isn't about votes.
+  const needs = deployments.flatMap(({ needs }) => needs).filter((each) => each.kind !== 'atleast' || each.of.length > 0);
+  const [need, ...others] = new Map(needs.map((each) => [JSON.stringify(each), each])).values();
   if (deployments.length !== 1 || others.length > 0 || need?.kind !== 'atleast') return null;
   const voters = need.of.flatMap((part) => (part.kind === 'node' ? part.node : []));
   const isPlain = voters.length === need.of.length && need.weights === undefined && need.rate === undefined;

@@ -1,23 +1,16 @@
-// The diagram in Chromium, 600 pixels wide, with the data of the real server. DSYS_PICTURES names a folder for screenshots.
+// The diagram in Chromium, 600 pixels wide, with the data of the real server.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
 import { type FailureScenarioResult, type ReplaysResult, requests } from '../../../src/output/editor-api/messages.ts';
-import { type PanelSubject, protocolVersion } from '../../../src/output/editor-api/panel-messages.ts';
 import type { SystemsView } from '../../../src/output/editor-api/system-view.ts';
 import type { RunView } from '../../../src/output/editor-api/view-model.ts';
-import { LspClient } from '../../support/lsp-client.ts';
-
-// These modules are JavaScript without types.
-const tool = (name: string) => import(new URL(`../../vscode/${name}.mjs`, import.meta.url).href);
-const { findChromium, launchBrowser, openPage } = await tool('browser');
+import { hasBrowser, openPanel, type Panel, tool, uri } from './browser-panel.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const reported = (name: string) => readFileSync(join(root, `test/pipeline/replay/reported/${name}.dsys`), 'utf8');
-const uri = 'file:///playback/system.dsys';
 const screen = { width: 600, height: 800 };
 
 const storm = readFileSync(join(root, 'examples/outage-dynamodb-2015-retries.dsys'), 'utf8').replace(/^ *expect finding.*/gm, '');
@@ -38,40 +31,17 @@ const untidyLabels = `(() => {
   });
 })()`;
 
-describe.runIf(await findChromium())('in a browser', { timeout: 180_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsys-playback-'));
-  let client: LspClient;
-  let browser: Awaited<ReturnType<typeof launchBrowser>>;
-  let page: Awaited<ReturnType<typeof openPage>>['page'];
-  const errors: string[] = [];
+describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
+  let panel: Panel;
+  let client: Panel['client'];
+  let page: Panel['page'];
+  let show: Panel['show'];
 
   beforeAll(async () => {
-    client = await LspClient.start(undefined, undefined, true);
-    await client.open(uri, '');
-    browser = await launchBrowser({ playwright: (await (await tool('install')).ensureInstalled()).playwright, folder });
-    ({ page } = await openPage(browser, screen));
-    page.setDefaultTimeout(30_000);
-    page.on('pageerror', (error: Error) => errors.push(`${error.stack}`));
-    await page.setContent('<!doctype html><html lang="en"><title>dsys</title><body class="vscode-light"><main id="app"></main>');
-    await page.evaluate(
-      'window.acquireVsCodeApi = () => ({ postMessage: (sent) => posted.push(sent), getState() {}, setState() {} }); posted = []',
-    );
-    await page.addStyleTag({ path: join(root, 'dist/panel/panel.css') });
-    await page.addScriptTag({ path: join(root, 'dist/panel/panel.js') });
+    panel = await openPanel(screen);
+    ({ client, page, show } = panel);
   }, 600_000);
-  afterAll(async () => {
-    await browser.close();
-    await client.stop();
-    rmSync(folder, { recursive: true });
-  });
-
-  async function show(name: string, subject: PanelSubject) {
-    const message = { version: protocolVersion, type: 'show', origin: { uri, scenario: name, isUnsaved: true }, subject };
-    await page.evaluate(`posted = []; postMessage(${JSON.stringify(message)}, '*')`);
-    await page.waitForFunction("posted.some(({ type }) => type === 'drawn' || type === 'problem')");
-    if (process.env.DSYS_PICTURES) await page.screenshot({ path: join(process.env.DSYS_PICTURES, `${name}.png`) });
-    expect(errors).toEqual([]);
-  }
+  afterAll(() => panel.close());
 
   async function showSystem(name: string, text: string) {
     await client.change(uri, text);
@@ -149,6 +119,7 @@ describe.runIf(await findChromium())('in a browser', { timeout: 180_000 }, () =>
     expect(await page.locator('.diagram').textContent()).toContain('2 of 5 votes Byzantine');
     await expectTidy();
     await showReplay('web3-run', reported('web3'), 0);
+    await page.getByRole('button', { name: 'Components' }).click();
     expect(await page.locator('.diagram').textContent()).toContain('38% of the stake Byzantine');
     expect(await box('ledger').getAttribute('aria-label')).toMatch(/one ledger: validator\[\d\].*another ledger: validator\[\d\]/);
     await expectTidy();

@@ -16,14 +16,16 @@ export default async function runAndLook(workbench) {
   let panel = await workbench.webview();
   await panel.locator('.badge').waitFor();
   await panel.getByRole('heading', { name: /answered|took no writes|calls failed/ }).waitFor();
+  await panel.getByRole('button', { name: /^etcd.*: down/ }).waitFor();
+  await workbench.picture('summary-light');
+  await panel.getByRole('button', { name: 'Components' }).click();
   await panel.locator('.walkthrough li', { hasText: /zone \w fails/ }).waitFor();
-  // The sentence is about the worst seed, in which the zone has the leader.
-  await panel.getByRole('button', { name: /^Play seed/ }).click();
+  // The panel plays the worst seed, in which the zone has the leader.
   await panel
     .locator('.walkthrough li', { hasText: /\] leads/ })
     .first()
     .waitFor();
-  await workbench.picture('summary-light');
+  await panel.getByRole('button', { name: 'Network' }).click();
   // The message diagram is folded below the picture, and opens by keyboard.
   // VS Code can take the focus back while it reveals the panel, and the key is then lost.
   const diagram = panel.locator('canvas.space-time-canvas');

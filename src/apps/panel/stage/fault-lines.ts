@@ -2,7 +2,11 @@
 
 import type { TopologyView } from '../../../output/editor-api/view-model.ts';
 import type { Faults } from './faults.ts';
-import type { Target } from './picture.ts';
+
+export type Target =
+  | { readonly kind: 'node'; readonly node: number }
+  | { readonly kind: 'link'; readonly from: number; readonly to: number }
+  | { readonly kind: 'zone'; readonly zone: number };
 
 export interface Offer {
   readonly title: string;

@@ -1,12 +1,8 @@
 // What the stage gives to each kind of picture.
 
+import type { Target } from './fault-lines.ts';
 import type { Film, Moment } from './film.ts';
 import type { Point, Size } from './geometry.ts';
-
-export type Target =
-  | { readonly kind: 'node'; readonly node: number }
-  | { readonly kind: 'link'; readonly from: number; readonly to: number }
-  | { readonly kind: 'zone'; readonly zone: number };
 
 export interface PictureProps {
   readonly film: Film;

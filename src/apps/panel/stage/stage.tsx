@@ -5,14 +5,13 @@ import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/
 import type { TopologyView } from '../../../output/editor-api/view-model.ts';
 import { onThemeChange } from '../shared/theme.ts';
 import { CutStatus } from './cut-status.tsx';
-import { offerFaults } from './fault-lines.ts';
+import { offerFaults, type Target } from './fault-lines.ts';
 import type { Film } from './film.ts';
 import { ForkCards } from './fork-cards.tsx';
 import type { Point } from './geometry.ts';
 import { Icon, icons } from './icons.tsx';
 import { Menu, type MenuItem } from './menu.tsx';
 import { Network } from './network/network.tsx';
-import type { Target } from './picture.ts';
 import type { NodeState } from './state/node-history.ts';
 import { StateView } from './state/state-view.tsx';
 import { Swarm } from './swarm/swarm.tsx';

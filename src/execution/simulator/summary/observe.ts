@@ -156,7 +156,9 @@ function observedOperation(
     overdue: due.length - counting.length,
     isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
     longestWait: wait,
-    hasOutage: longest >= Math.max(shortestOutage, outageFactor * (statistic(latencies, 'p50') ?? 0)) && !isChance(due, wait, statistic(latencies, 'p99') ?? 0),
+    hasOutage:
+      longest >= Math.max(shortestOutage, outageFactor * (statistic(latencies, 'p50') ?? 0)) &&
+      !isChance(due, wait, statistic(latencies, 'p99') ?? 0),
     lostWrites: lost,
   };
 }
