@@ -16,6 +16,7 @@ import {
   worstFirst,
 } from '../../output/editor-api/system-view.ts';
 import { topologyView } from '../../output/editor-api/topology-view.ts';
+import type { PlayedRun } from '../../output/editor-api/view-model.ts';
 import { renderHtml } from '../../output/report/html.ts';
 import { withFailure } from '../../output/report/overview-parts.ts';
 import { type Report, type ScenarioReport, scenarioName } from '../../output/report/report.ts';
@@ -31,6 +32,7 @@ import { installed, toolVersion } from '../api/installation.ts';
 export interface ReportedSystem extends MappedOverview {
   readonly system: System | null;
   readonly scenarios?: readonly ScenarioReport[];
+  readonly played?: ReadonlyMap<ScenarioReport, PlayedRun>;
 }
 
 export function htmlOf(systems: readonly ReportedSystem[], places: SourceLocator, command: string, failure: CommandFailure | null): string {
@@ -45,7 +47,7 @@ export function htmlOf(systems: readonly ReportedSystem[], places: SourceLocator
       each.system && topologyView(each.system),
       rangeOf,
     ),
-    runs: runsOf(each.scenarios ?? []),
+    runs: runsOf(each),
   }));
   const incomplete = failure?.kind !== 'stopped' ? undefined : 'This report is incomplete, because dsys was stopped or reached a limit.';
   const notice = incomplete ?? (views.length === 0 ? 'Nothing was checked, because these files have no `system`.' : undefined);
@@ -138,17 +140,23 @@ export function withoutSystem({ uri, findings }: Pick<CheckReport, 'uri' | 'find
 }
 
 /** The values of a sweep share one entry. */
-function runsOf(scenarios: readonly ScenarioReport[]): NamedRun[] {
+function runsOf({ scenarios = [], played }: ReportedSystem): NamedRun[] {
   // The links of a summary have absolute paths.
   const unlinked = (summary: RunSummary): RunSummary => ({ ...summary, links: [] });
   return [...groupBy(scenarios, ({ result }) => `${result.scenario} ${result.schedule}`).values()].flatMap((same): NamedRun[] => {
     const sweep = sweepSummary(same.map(({ result }) => result));
     if (sweep) return [{ title: same[0]?.result.scenario ?? '', summary: unlinked(sweep) }];
-    return same.map(({ result, repeat }) => {
+    return same.map((scenario) => {
+      const { result, repeat } = scenario;
       const kind = resultOfScenario(result);
       const sentence = { holds: 'It passes.', breaks: 'It fails.', 'not-checked': 'It is not fully checked.' }[kind];
       const summary = result.summary ?? { result: kind, sentence, detail: '', scope: '', links: [], picture: null };
-      return { title: scenarioName(result).slice(result.system.length + 1), summary: unlinked(summary), repeat };
+      return {
+        title: scenarioName(result).slice(result.system.length + 1),
+        summary: unlinked(summary),
+        repeat,
+        played: played?.get(scenario),
+      };
     });
   });
 }

@@ -3,9 +3,6 @@
 import 'uplot/dist/uPlot.min.css';
 import './report-main.ts';
 import './proof/proof.css';
-import './stage/stage.css';
-import './stage/pictures.css';
-import './stage/timeline/timeline.css';
 import './steps.css';
 import './violation.css';
 

@@ -4,6 +4,9 @@ import './panel.css';
 import './runs/runs.css';
 import './system/system.css';
 import './playback/playback.css';
+import './stage/stage.css';
+import './stage/pictures.css';
+import './stage/timeline/timeline.css';
 import './report.css';
 import { showReport } from './report.ts';
 

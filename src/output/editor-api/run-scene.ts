@@ -9,16 +9,14 @@ import type { Bridge, Scene, Tally, Votes } from './scene.ts';
 import { linkLabel } from './topology-view.ts';
 import { collectFlights } from './trace-flights.ts';
 
-const maxTallied = 20_000;
-
-export function buildScene(system: System, trace: Trace, durationMs: number): Scene {
+export function buildScene(system: System, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
   const isDeclared = trace.nodes.length === system.nodes.length;
   const graph = isDeclared ? partsOf(system)?.graph : undefined;
   return {
     knownMs: trace.truncated ? (trace.time[trace.length - 1] ?? 0) / 1e6 : durationMs,
-    ...collectFlights(trace, durationMs),
-    sent: tally(trace, EventKind.send),
-    lost: tally(trace, EventKind.lose),
+    ...collectFlights(trace, durationMs, maxMessages),
+    sent: tally(trace, EventKind.send, maxMessages),
+    lost: tally(trace, EventKind.lose, maxMessages),
     shown: trace.annex?.shown ?? null,
     values: trace.annex?.values ?? null,
     memberCounts: isDeclared ? system.deployments.map(({ members }) => members.length) : [],
@@ -27,7 +25,7 @@ export function buildScene(system: System, trace: Trace, durationMs: number): Sc
   };
 }
 
-function tally({ kind: kinds, time, length }: Trace, kind: EventKindValue): Tally {
+function tally({ kind: kinds, time, length }: Trace, kind: EventKindValue, maxTallied: number): Tally {
   let total = 0;
   for (let row = 0; row < length; row++) if (kinds[row] === kind) total++;
   const weight = Math.max(1, Math.ceil(total / maxTallied));

@@ -5,7 +5,7 @@ import type { Tone } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
-import type { SourcePlace, TopologyView } from './view-model.ts';
+import type { PlayedRun, SourcePlace, TopologyView } from './view-model.ts';
 
 export type { ConcreteFailure };
 
@@ -65,6 +65,7 @@ export interface NamedRun {
   readonly summary: RunSummary;
   /** The command that repeats it. */
   readonly repeat?: string;
+  readonly played?: PlayedRun;
 }
 
 const verdicts: readonly Headline['verdict'][] = ['breaks', 'at-risk', 'accepted', 'not-checked', 'holds'];

@@ -19,7 +19,7 @@ import { topologyOfRun } from './topology-view.ts';
 import { bandsOf } from './trace-bands.ts';
 import { messagesOf } from './trace-messages.ts';
 import { plotsOf } from './trace-plots.ts';
-import type { CauseView, EventTable, ExploredView, RunView, SourcePlace, StateTable, VerdictView } from './view-model.ts';
+import type { CauseView, EventTable, ExploredView, PlayedRun, RunView, SourcePlace, StateTable, VerdictView } from './view-model.ts';
 import { viewVersion } from './view-model.ts';
 
 /** The maximum number of rows in each table of the view. */
@@ -39,7 +39,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
   const trace = shown?.trace ?? emptyTrace;
   const texts = new Texts();
   const topology = topologyOfRun(system, trace);
-  const durationMs = Math.max(toMs(shown?.end ?? 0), trace.length > 0 ? toMs(trace.time[trace.length - 1] as number) : 0);
+  const durationMs = measureRun(result, trace);
   const { messages, omitted, rowOf } = messagesOf(trace, durationMs, texts, maxRows);
   const events = eventsOf(trace, texts);
   const states = statesOf(trace, texts);
@@ -80,6 +80,27 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     omitted: { messages: omitted, events: events.omitted, states: states.omitted },
     texts: texts.all,
   };
+}
+
+/** What the stage needs of a result, without any path of a file. Null if its shown run has no trace. */
+export function toPlayedRun(system: System, result: ScenarioResult, maxMessages: number): PlayedRun | null {
+  const trace = result.shown?.trace;
+  if (!trace || trace.nodes.length === 0) return null;
+  const topology = topologyOfRun(system, trace);
+  const durationMs = measureRun(result, trace) || 1;
+  return {
+    topology,
+    durationMs,
+    bands: bandsOf(trace, topology, durationMs),
+    messageTypes: trace.names,
+    summary: result.summary && { ...result.summary, links: [] },
+    verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),
+    scene: buildScene(system, trace, durationMs, maxMessages),
+  };
+}
+
+function measureRun({ shown }: ScenarioResult, trace: Trace): number {
+  return toMs(Math.max(shown?.end ?? 0, trace.time[trace.length - 1] ?? 0));
 }
 
 function verdictView(system: System, result: ScenarioResult, verdict: Verdict, placeOf: PlaceOf): VerdictView {

@@ -4,7 +4,6 @@ import type { HopTable } from '../../execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { type FlightTable, lossType, type Scene } from './scene.ts';
 
-const maxMessages = 30_000;
 const parts = 500;
 const ranks = 4_096;
 
@@ -16,9 +15,9 @@ interface Journey {
   hasEnded: boolean;
 }
 
-export function collectFlights(trace: Trace, durationMs: number): Pick<Scene, 'flights' | 'keptShares'> {
+export function collectFlights(trace: Trace, durationMs: number, maxMessages: number): Pick<Scene, 'flights' | 'keptShares'> {
   const partOf = (row: number): number => Math.min(parts - 1, Math.floor((timeOf(trace, row) / durationMs) * parts));
-  const keptShares = shareOutSample(trace, partOf);
+  const keptShares = shareOutSample(trace, partOf, maxMessages);
   const journeys = new Map<number, Journey>();
   const { kind, link, node, peer, name } = trace;
   for (let row = 0; row < trace.length; row++) {
@@ -33,7 +32,7 @@ export function collectFlights(trace: Trace, durationMs: number): Pick<Scene, 'f
 }
 
 /** Quiet parts keep all their messages, and the busy ones share what is left equally. */
-function shareOutSample(trace: Trace, partOf: (row: number) => number): number[] {
+function shareOutSample(trace: Trace, partOf: (row: number) => number, maxMessages: number): number[] {
   const counts = new Array<number>(parts).fill(0);
   const { kind } = trace;
   for (let row = 0; row < trace.length; row++) {

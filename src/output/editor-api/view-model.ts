@@ -298,3 +298,8 @@ export interface RunView {
   /** Rows the trace had but this view left out, so that the panel can say so. */
   readonly omitted: { readonly messages: number; readonly events: number; readonly states: number };
 }
+
+/** The part of a run's view that the stage plays. */
+export interface PlayedRun extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts'> {
+  readonly scene: Scene;
+}

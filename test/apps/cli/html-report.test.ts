@@ -36,6 +36,20 @@ system Fine {
   scenario Misses (duration: 1s, seeds: 1) { expect count(Started) == 4 }
 }
 `,
+  'busy.dsys': `protocol Beat {
+  var beats = 0
+  message Ping
+  timer tick every 10ms
+  on timeout tick { beats += 1  broadcast Ping }
+  on m: Ping { }
+  invariant Few { forall m in members: m.beats < 900 }
+}
+system Busy {
+  node n[5]
+  run Beat on n
+  scenario Long (duration: 10s, seeds: 2) { at 2s crash(n[0]) }
+}
+`,
   '<b>broken.dsys': 'system Broken { node n[3 }\n',
   'open.dsys': 'import Etcd from "dsys/products"\nsystem Open { node e[3]  run Etcd on e }\n',
   'mixed/bad.yaml': 'apiVersion: v1\nkind: [\n',
@@ -77,6 +91,17 @@ test('a failing scenario comes before what the checks have found to hold', async
   expect([code, ...headlines]).toEqual([1, 'breaks: Started happened 3 times']);
   expect(view.systems[0]?.overview.headline.cause).toContain('count(Started)');
   expect(view.systems[0]?.runs?.map(({ title, summary }) => `${title} ${summary.result}`)).toEqual(['Starts holds', 'Misses breaks']);
+});
+
+test('a report has the run that its sentence is about, with a sample of the messages and no absolute path', async () => {
+  const { html, view } = await report('test', 'busy.dsys', '--jobs', '1');
+  const { summary, played } = view.systems[0]?.runs?.[0] ?? {};
+  expect(summary?.result).toBe('breaks');
+  expect(played?.bands).toMatchObject([{ kind: 'crash', fromMs: 2000 }]);
+  expect(played?.verdicts.flatMap(({ timeMs }) => timeMs ?? [])).toEqual([9000]);
+  expect(played?.scene.flights.type.length).toBeGreaterThan(4_000);
+  expect(played?.scene.flights.type.length).toBeLessThan(7_000);
+  expect(html).not.toContain(folder);
 });
 
 test.each(['analyze', 'test'])('%s shows the errors of files that it cannot check', async (command) => {
@@ -148,6 +173,9 @@ describe.runIf(await findChromium())('in a browser', () => {
       expect(await answer()).toMatch(/^◔ pauses/);
       for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
       expect(await answer()).toBe('✗ down (needs config)');
+      await page.getByRole('navigation').getByRole('button', { name: 'Fine' }).click();
+      await page.getByRole('button', { name: 'Watch the run' }).first().press('Enter');
+      await page.getByRole('button', { name: /^n\[2\]: up/ }).waitFor();
       expect(events).toEqual([]);
 
       for (const colorScheme of ['light', 'dark']) {

@@ -31,7 +31,7 @@ export default async function stage(workbench) {
   await panel.getByRole('button', { name: /^v\[4\]: up/ }).click();
   await workbench.picture('stage-menu');
   await panel.getByRole('menuitem', { name: /^Crash it/ }).click();
-  await panel.getByRole('button', { name: /^v\[4\]: down/ }).waitFor();
+  await panel.getByRole('button', { name: /^v\[4\]: crashed/ }).waitFor();
   assert.equal(await panel.getByText('2 of 3 votes').count(), 2);
   await workbench.picture('stage-added');
   await panel.getByRole('button', { name: 'Save in the scenario' }).click();

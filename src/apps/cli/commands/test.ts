@@ -37,7 +37,10 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
   const checks: CheckReport[] = [];
   const output = new Output(terminal, 'test', checker.sources, options, async (report, places) => {
     const { htmlOf, testedSystems } = await import('../html-report.ts');
-    return htmlOf(testedSystems(report, checks), places, 'test', failureOf(report));
+    const { recordRuns } = await import('../played-runs.ts');
+    const played = await recordRuns(terminal, await openPool(), report.scenarios, checks, { constants, programs });
+    const systems = testedSystems(report, checks).map((system) => ({ ...system, played }));
+    return htmlOf(systems, places, 'test', failureOf(report));
   });
   const jobs: Job[] = [];
   for (const uri of checker.uris) {

@@ -1,16 +1,10 @@
 // A run, indexed so that any moment of it can be drawn at once.
 
-import type { Scene } from '../../../output/editor-api/scene.ts';
-import type { RunView, TopologyView } from '../../../output/editor-api/view-model.ts';
+import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
 import { bandsAt, Faults } from './faults.ts';
 import { Flights } from './flights.ts';
 import { type Fork, Shown } from './shown.ts';
 import { findWave, type Wave } from './wave.ts';
-
-/** The part of a run's view that the stage plays. */
-export interface PlayedRun extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts'> {
-  readonly scene: Scene;
-}
 
 /** The state of a run at some time. It stays the same object until something other than a message changes. */
 export interface Moment {

@@ -14,6 +14,7 @@ import { type CellActions, failureTable } from './failure-table.ts';
 import { goalTables } from './goals.ts';
 import type { SystemChoices, SystemHost } from './host.ts';
 import { fold, heading, mark, rich, toneOfVerdict } from './parts.ts';
+import { playerView } from './player.ts';
 import { premisesView } from './premises.ts';
 import { changesView, othersView, verdictView } from './verdict.ts';
 import { WhatIf } from './what-if.ts';
@@ -92,7 +93,7 @@ function networkView(
 /** The first `opened` runs show their picture. The others are folded, with their sentence beside the name. */
 function runsView(name: string, runs: readonly NamedRun[], choices: SystemChoices, opened: number): HTMLElement[] {
   if (runs.length === 0) return [];
-  const folds = runs.map(({ title, summary, repeat }, at) =>
+  const folds = runs.map(({ title, summary, repeat, played }, at) =>
     fold(
       choices,
       `run ${title}`,
@@ -109,6 +110,7 @@ function runsView(name: string, runs: readonly NamedRun[], choices: SystemChoice
       ],
       () => [
         summaryView(summary, { heading: 'h3' }),
+        ...(played ? [playerView(played)] : []),
         ...(repeat === undefined ? [] : [h('p', { class: 'note' }, 'To repeat it, run ', h('code', {}, repeat), '.')]),
       ],
       at < opened,
