@@ -19,8 +19,8 @@ const shared = {
   server: { deps: { external: [/(?<!\/test)\/(src|language-server)\/.*\.ts$/, /\/native\.mjs$/] } },
   runner: 'test/support/suite-runner.ts',
   pool: 'forks',
-  // Most code runs briefly here, so Node 20 should spend less time on optimizing it.
-  execArgv: process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [],
+  // Most code runs briefly here, so Node 20 should spend less time on optimizing it. Most objects die young.
+  execArgv: ['--max-semi-space-size=64', ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [])],
   // The files of a project share their processes, and thus the product's caches.
   isolate: false,
   // These only catch tests that hang, even on a busy machine.

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import digests from './execution/simulator/determinism/digests.json' with { type: 'json' };
 import { checkedFile } from './support/library.ts';
 import { headlineProblems, wronglyHidden } from './support/outcomes.ts';
 import { scenarioProblems } from './support/scenario-problems.ts';
@@ -7,6 +8,7 @@ import { allOf } from './support/tries.ts';
 
 const folder = new URL('../examples/', import.meta.url);
 const examples = readdirSync(folder).filter((name) => name.endsWith('.dsys'));
+const golden: Record<string, Record<string, string[]>> = digests;
 
 test.each(allOf(examples))('%s has no errors that it does not expect, and passes its scenarios', (name) => {
   const { findings, systems } = checkedFile(`examples/${name}`);
@@ -16,7 +18,10 @@ test.each(allOf(examples))('%s has no errors that it does not expect, and passes
   expect([...findings.flatMap(headlineProblems), ...systems.flatMap(wronglyHidden)]).toEqual([]);
   for (const { code, system } of systems) {
     for (const scenario of system?.scenarios ?? []) {
-      expect(scenarioProblems(code, scenario), `${code.name}.${scenario.name}`).toEqual([]);
+      const title = `${code.name}.${scenario.name}`;
+      // The digest of a scenario with `vary` is that of the file's own constants, which the test of determinism runs.
+      const digest = scenario.vary ? undefined : (golden[`examples/${name}`]?.[title]?.[0] ?? 'the one in digests.json');
+      expect(scenarioProblems(code, scenario, digest), title).toEqual([]);
     }
   }
 });

@@ -168,7 +168,8 @@ export interface Traffic {
 }
 
 export function linkBetween({ traffic }: ServiceGraph, from: number, to: number): Distribution | 'relayed' | null {
-  return traffic?.links[traffic.kinds[from] ?? -1]?.[traffic.kinds[to] ?? -1] ?? null;
+  if (!traffic || from < 0 || to < 0) return null;
+  return traffic.links[traffic.kinds[from] ?? -1]?.[traffic.kinds[to] ?? -1] ?? null;
 }
 
 /** What is down at one time, by index into the lists of the graph. */

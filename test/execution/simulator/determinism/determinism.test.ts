@@ -16,6 +16,7 @@ import { runOnce } from '../../../../src/execution/simulator/run-once.ts';
 import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../../src/language/model/expand/expand.ts';
+import type { Scenario } from '../../../../src/language/model/scenario.ts';
 import { Package } from '../../../apps/cli/dsys.ts';
 import { isSoak, someOf, tries } from '../../../support/tries.ts';
 
@@ -36,15 +37,16 @@ const seeds = [1, 2];
 /** What CI runs from the command line: some examples, and everything.dsys. */
 const some = [...someOf(files.slice(0, -1), 4).filter((_, at) => at % 4 === 0), ...files.slice(-1)];
 
-function inThisProcess(file: string, trace: boolean, of = seeds): Digests {
+function inThisProcess(file: string, trace: boolean, of = seeds, isWanted = (_: Scenario) => true): Digests {
   const workspace = new Workspace({ readText: (uri) => readFileSync(fileURLToPath(uri), 'utf8'), library: nodeLibrary(import.meta.url) });
   const { systems } = workspace.check(pathToFileURL(join(root, file)).href);
   const digests: Record<string, string[]> = {};
   for (const code of systems) {
     const { system } = expand(code, { isForRuns: true });
     if (!system) continue;
-    const programs = system.deployments.map(({ index }) => compileDeployment(system, index));
-    for (const scenario of system.scenarios)
+    const wanted = system.scenarios.filter(isWanted);
+    const programs = wanted.length > 0 ? system.deployments.map(({ index }) => compileDeployment(system, index)) : [];
+    for (const scenario of wanted)
       digests[`${system.name}.${scenario.name}`] = of.map((seed) => runOnce(system, programs, scenario, seed, { trace }).digest);
   }
   return digests;
@@ -102,7 +104,9 @@ describe.skipIf(process.env.UPDATE)('the same digests come', () => {
     const expected = Object.fromEntries(
       Object.entries(golden[file] ?? {}).map(([name, digests]) => [name, digests.slice(0, first.length)]),
     );
-    expect(inThisProcess(file, false, first)).toEqual(expected);
+    // examples.test.ts compares the other runs without a trace.
+    const isLeft = ({ vary }: Scenario): boolean => isSoak || Boolean(vary) || !file.startsWith('examples/');
+    expect(expected).toMatchObject(inThisProcess(file, false, first, isLeft));
     expect(inThisProcess(file, true, first)).toEqual(expected);
   });
 
