@@ -36,11 +36,16 @@ function list(formula: Formula): number[][] {
   if (formula.count <= 0) return [[]];
   // `chosen[k]` holds the unions of quorums of k of the subformulas so far.
   let chosen: number[][][] = [[[]], ...Array.from({ length: formula.count }, () => [])];
-  for (const part of formula.of) {
+  const parts = formula.of.filter((part) => countQuorums(part) > 0);
+  if (parts.length < formula.count) return [];
+  for (const [at, part] of parts.entries()) {
     const own = list(part);
-    chosen = chosen.map((sets, k) =>
-      k === 0 ? sets : [...sets, ...(chosen[k - 1] as number[][]).flatMap((set) => own.map((more) => [...set, ...more]))],
-    );
+    // The remaining parts can't complete fewer, and there may be exponentially many of those.
+    const fewest = formula.count - (parts.length - 1 - at);
+    chosen = chosen.map((sets, k) => {
+      if (k < fewest) return [];
+      return [...sets, ...(chosen[k - 1] ?? []).flatMap((set) => own.map((more) => [...set, ...more]))];
+    });
   }
   return chosen[formula.count] as number[][];
 }
