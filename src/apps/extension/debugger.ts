@@ -13,8 +13,12 @@ const debugType = 'dsys';
 /** Steps through a run in the editor's debugger, with the panel beside it. */
 export function registerDebugger(server: Server, panel: RunPanel): vscode.Disposable {
   panel.onDebug = ({ uri, system, scenario, seed }, timeMs, node) => {
-    const configuration = { ...configurationFor(vscode.Uri.parse(uri)), system, scenario, seed, startAt: { timeMs, node } };
-    void vscode.debug.startDebugging(undefined, configuration);
+    const file = vscode.Uri.parse(uri);
+    const configuration = { ...configurationFor(file), system, scenario, seed, startAt: { timeMs, node } };
+    // The debugger opens code in the active group, which would otherwise be the panel's.
+    const editor = vscode.window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri);
+    const focused = vscode.window.showTextDocument(file, { viewColumn: editor?.viewColumn ?? vscode.ViewColumn.One });
+    void focused.then(() => vscode.debug.startDebugging(undefined, configuration));
   };
   return vscode.Disposable.from(
     vscode.commands.registerCommand('dsys.debug', (file?: unknown, choice?: RunChoice) => {

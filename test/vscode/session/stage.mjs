@@ -11,6 +11,7 @@ const text = `import Raft from "dsys/consensus/raft"
 system Cluster {
   node v[5]
   link mesh(v) with (latency: 20ms)
+  timing partially_synchronous(delay: 50ms, gst: 0s)
   run Raft on v
   scenario Halves (duration: 12s, seeds: 1) {
     at 3s partition({v[0], v[1]}, {v[2], v[3], v[4]}, for: 6s)
@@ -44,9 +45,7 @@ export default async function stage(workbench) {
   await page.locator('.debug-toolbar').waitFor();
   await page.locator('.debug-call-stack', { hasText: 'v[2]' }).waitFor();
   await workbench.picture('stage-debugger');
-  await workbench.command('Debug: Stop');
+  assert.ok(await panel.locator('.stage').isVisible(), 'the code opens beside the panel');
+  await page.locator('.debug-toolbar [aria-label^="Stop"]').click();
   await page.locator('.debug-toolbar').waitFor({ state: 'hidden' });
-  await workbench.command('View: Show Explorer');
-  await workbench.tab('cluster.dsys').click();
-  await workbench.command('File: Revert File');
 }
