@@ -5,7 +5,7 @@ import { button, h } from './shared/dom.ts';
 
 const reasons: Readonly<Record<Staleness, string>> = {
   edited: 'The file has changed since this run.',
-  running: 'This is the previous run. The next one is under way…',
+  running: 'This is the previous run. Simulating again…',
 };
 
 /** Marks the page's run as out of date, or with null as current. */

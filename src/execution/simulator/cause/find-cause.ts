@@ -174,17 +174,24 @@ function forkAt(trace: Trace, byzantineChanges: ByzantineBehaviors, row: number)
   return { node, time: trace.time[row] as number, lies: lies(byzantineChanges, node, row) };
 }
 
-/** The two messages of a node that voted for both sides, or null if no node did. Beside liars, telling both sides the same explains nothing. */
-function commonVoter(trace: Trace, [one, other]: readonly (Votes | null)[], liars: readonly number[]): readonly [number, number] | null {
+/**
+ * The two messages of a node that voted for both sides, or null if no node did. If there are Byzantine nodes, one that told both
+ * sides the same explains nothing.
+ */
+function commonVoter(
+  trace: Trace,
+  [one, other]: readonly (Votes | null)[],
+  byzantine: readonly number[],
+): readonly [number, number] | null {
   if (!one || !other || !isSameVote(one, other)) return null;
   const pairs = one.sent.flatMap((first): (readonly [number, number])[] => {
     const second = other.sent.find((row) => trace.node[row] === trace.node[first]);
     return second === undefined ? [] : [[first, second]];
   });
   const isToBlame = ([first, second]: readonly [number, number]): boolean =>
-    liars.length === 0 || trace.detail[first] !== trace.detail[second];
+    byzantine.length === 0 || trace.detail[first] !== trace.detail[second];
   const blamed = pairs.filter(isToBlame);
-  return blamed.find(([first]) => liars.includes(trace.node[first] as number)) ?? blamed[0] ?? null;
+  return blamed.find(([first]) => byzantine.includes(trace.node[first] as number)) ?? blamed[0] ?? null;
 }
 
 function votedFor(votes: Votes | null | undefined): readonly number[] {

@@ -142,7 +142,7 @@ describe.runIf(hasBrowser)('the stage', () => {
     expect(await page.evaluate("posted.findLast(({ type }) => type === 'rerun').origin")).toMatchObject({ seed, lines: [line] });
   });
 
-  test('opens at a fork, with the liars and what the others decided', async () => {
+  test('opens at a fork, with the Byzantine nodes and what the others decided', async () => {
     await play('fork', fork);
     const labels = await nodes();
     expect(labels.map((label) => label.includes('Byzantine'))).toEqual([true, true, true, false, false, false, false]);

@@ -48,7 +48,7 @@ export function Network(props: PictureProps): VNode {
   );
 }
 
-/** Liars who begin together are one fault. */
+/** Byzantine nodes that begin together are one fault. */
 function firstFaultOf({ run: { bands } }: Film): Film['run']['bands'][number] | undefined {
   const [first] = bands;
   if (first?.kind !== 'byzantine') return first;

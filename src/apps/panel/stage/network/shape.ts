@@ -39,7 +39,7 @@ function suitsRing(neighbors: readonly ReadonlySet<number>[]): boolean {
   return count <= maxRingNodes && (shareLinked(1) === 1 || (shareLinked(1) >= 0.6 && shareLinked(2) >= 0.6));
 }
 
-/** Clusters are a little apart. The first cut is upright, and otherwise the first liars or the first node are on top. */
+/** Clusters are a little apart. The first cut is upright, and otherwise the first Byzantine nodes or the first node are on top. */
 function onRing(order: readonly number[], clusterOf: (node: number) => number, fault: BandView | undefined): Shape {
   const steps = order.map((node, at) => (clusterOf(node) === clusterOf(order.at(at - 1) as number) ? 1 : 1.4));
   const total = steps.reduce((sum, step) => sum + step, 0);
