@@ -101,19 +101,16 @@ describe('the npm package', () => {
     expect(installed(file)).toContain('1 scenario passed, 0 failed');
   });
 
-  // npm installs all that dsys is built with for this, which takes it a minute.
-  it('is built by npm when it is installed from a git repository', () => {
-    expect(installed(`git+file://${root}`)).toContain('1 scenario passed, 0 failed');
-  });
-
   it("is built by the README's command, in a clone with spaces in its path and Git's Windows setting", () => {
     const clone = join(folder, 'my clone');
     execFileSync('git', ['clone', '--quiet', '--config', 'core.autocrlf=true', root, clone]);
     expect(installed(clone, true)).toContain('1 scenario passed, 0 failed');
-    npm(['run', 'lint'], clone);
+    const endings = execFileSync('git', ['ls-files', '--eol'], { cwd: clone, encoding: 'utf8' }).split('\n');
+    expect(endings.filter((line) => /^i\/lf +w\/(crlf|mixed)/.test(line))).toEqual([]);
   });
 
-  it('is built by npm when pre-commit installs it for itself', () => {
+  // npm installs all that dsys is built with for this, which takes it a minute.
+  it('is built by npm when it is installed from a git repository, as pre-commit does', () => {
     expect(installed(`git+file://${root}`, true)).toContain('1 scenario passed, 0 failed');
   });
 });
