@@ -92,8 +92,10 @@ export class Shown {
     return (this.table.lines[line] as ShownLine).name;
   }
 
+  /** A member of an enum needs no type beside the label's name. */
   private textOf(value: number): string {
-    return summarize(this.table.values[value] ?? '', maxLabelLength);
+    const tree = this.table.values[value] ?? '';
+    return summarize(typeof tree === 'string' ? tree.replace(/^[A-Z]\w*\.(?=\w+$)/, '') : tree, maxLabelLength);
   }
 
   private reset(): void {

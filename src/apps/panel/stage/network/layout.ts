@@ -16,6 +16,8 @@ const minCaptionedRadius = 9;
 /** How much more a picture may be stretched in one direction than in the other. */
 const maxStretch = 1.45;
 
+const maxLinkLabels = 60;
+
 /** In a lower picture, captions go to the sides, and a ring is flatter. */
 const minTallRoom = 420;
 
@@ -65,14 +67,15 @@ export class NetworkLayout {
     this.points = fitted.points;
     this.center = fitted.center;
     this.radius = Math.min(radiusAmong(this.points), wanted);
-    this.usualLabel = [...groupBy(topology.links, ({ label }) => label)].sort((a, b) => b[1].length - a[1].length)[0]?.[0] ?? '';
+    const { usual, others } = chooseLinkLabels(topology);
+    this.usualLabel = usual;
 
     const isCaptioned = this.radius >= minCaptionedRadius;
     const nodes = isCaptioned ? [...topology.nodes.keys()] : [];
     const zones = topology.complete
       ? [...groupBy(shape.ring ?? [], (node) => topology.nodes[node]?.zone ?? -1)].filter(([zone]) => zone >= 0)
       : [];
-    const unusual = isCaptioned ? topology.links.filter(({ label }) => label !== this.usualLabel).slice(0, 60) : [];
+    const unusual = isCaptioned ? others : [];
     const requests = [
       ...zones.map(([zone, members]) => this.requestForZone(zone, members)),
       ...nodes.map((node) => this.requestForNode(node)),
@@ -180,6 +183,18 @@ export class NetworkLayout {
     const widest = gaps.findIndex((each) => each > Math.max(...gaps) - 0.15);
     return (angles[widest] as number) + (gaps[widest] as number) / 2;
   }
+}
+
+/** Where links cross a lot, their labels would too, so each link only has its tooltip. */
+function chooseLinkLabels(topology: TopologyView): { readonly usual: string; readonly others: readonly LinkView[] } {
+  const { links } = topology;
+  const usual = [...groupBy(links, ({ label }) => label)].sort((a, b) => b[1].length - a[1].length)[0]?.[0] ?? '';
+  const others = links.filter(({ label }) => label !== usual);
+  return others.length > (isDense(topology) ? 0 : maxLinkLabels) ? { usual: '', others: [] } : { usual, others };
+}
+
+export function isDense({ nodes, links }: TopologyView): boolean {
+  return links.length > 2 * nodes.length;
 }
 
 function measureNames({ nodes }: TopologyView, measure: Measure): number[] {

@@ -9,7 +9,7 @@ import { along, boundsOf, centroid, coordinates, distance, type Point, pathOf, t
 import { icons } from '../icons.tsx';
 import { classes } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
-import type { NetworkLayout } from './layout.ts';
+import { isDense, type NetworkLayout } from './layout.ts';
 
 /** More links are too close to click on, and are drawn as a few paths. */
 const maxSingleLinks = 300;
@@ -53,7 +53,7 @@ export function drawLinks(
 ): VNode {
   const byState = groupBy(links, ({ from, to }) => faults.stateOfLink(from, to) ?? 'whole');
   const cut = byState.get('cut') ?? [];
-  const isFaint = topology.complete || links.length > 2 * Math.max(30, topology.nodes.length);
+  const isFaint = topology.complete || isDense(topology);
   const pathOfLink = (link: LinkView): string =>
     pathOf(layout.curveOf(link.from, link.to)) + (link.directed ? arrowHead(link, layout) : '');
   const single = (link: LinkView): VNode => {
