@@ -375,7 +375,7 @@ describe('structure', () => {
   });
 
   test('workspace symbols find by letters in order', async () => {
-    await client.open(pathToFileURL(join(examples, 'imports.dsys')).href, 'import Etcd from "dsys/products"');
+    await client.open(pathToFileURL(join(examples, 'symbols.dsys')).href, 'system Etcd { node e }');
     const found = await client.request<WorkspaceSymbol[]>('workspace/symbol', { query: 'etcd' });
     expect(found.map(({ name }) => name)).toEqual(expect.arrayContaining(['Etcd', 'EtcdInTwoZones']));
   });

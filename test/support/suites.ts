@@ -43,6 +43,7 @@ const long = [
   'test/apps/cli/run-reports.test.ts',
   'test/execution/recorded/simulated-logs.test.ts',
   'test/execution/explorer/features.test.ts',
+  'test/apps/langium/services.test.ts',
   'test/library/replication.test.ts',
   'test/execution/prover/prove.test.ts',
   'test/apps/cli/stored-files.test.ts',
@@ -93,9 +94,9 @@ const long = [
 
 /** These need the packed package, the network, git, ps, Redis, Chromium, Helm, Kustomize, Compose, Terraform or Go. */
 const needingPrograms = [
+  'test/package.test.ts',
   'test/execution/programs/examples.test.ts',
   'test/execution/programs/workloads.test.ts',
-  'test/package.test.ts',
   'test/apps/api/installed.test.ts',
   'test/deploy.test.ts',
   'test/platforms/audit/compose-oracle.test.ts',
@@ -122,8 +123,13 @@ export function suiteOf(file: string, test: string): Suite {
   return slowFiles.includes(file) || slowTests[file]?.includes(test) ? 'slow' : 'quick';
 }
 
-/** These must start with empty caches. `vi.resetModules` doesn't empty them, because Node itself loads the product's modules. */
-const isolated = ['test/pipeline/caches.test.ts'];
+const isolated = [
+  // It must start with empty caches. `vi.resetModules` doesn't empty them, because Node itself loads the product's modules.
+  'test/pipeline/caches.test.ts',
+  // These limit their CPU time, which would include collecting the garbage of other files.
+  'test/analysis/checks/timing/questions.test.ts',
+  'test/language/frontend/parser.test.ts',
+];
 
 /** Vitest's projects, with the files that have tests of a suite. */
 export function projectsOf(suite: Suite | undefined) {
