@@ -43,7 +43,7 @@ const long = [
   'test/apps/cli/run-reports.test.ts',
   'test/execution/recorded/simulated-logs.test.ts',
   'test/execution/explorer/features.test.ts',
-  'test/apps/langium/services.test.ts',
+  'test/apps/langium/parser.test.ts',
   'test/library/replication.test.ts',
   'test/execution/prover/prove.test.ts',
   'test/apps/cli/stored-files.test.ts',
