@@ -175,7 +175,8 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
       await sees(panel, '.run-sentence', 'zone b');
       assert.match(await panel.locator('.run-head').textContent(), /Failed.*10 seeds/);
 
-      await replaceText(page, outage('b').replace('500ms', '9s'));
+      // The panel shows the seed with the longest downtime, so only a lower limit links to another one.
+      await replaceText(page, outage('b').replace('500ms', '9s  expect downtime(Api) >= 0s'));
       await panel.getByRole('button', { name: 'Run again' }).click();
       await sees(panel, '.badge', '✓ Passed');
       await panel
