@@ -163,6 +163,16 @@ async function buildReport() {
   write(`report/${noticesFile}`, noticesOf(bundledPackages(result)));
 }
 
+/** ELK is copied unchanged. The panel loads it on first use, and a report contains it only if it draws many services. */
+function copyElk() {
+  const folder = 'node_modules/elkjs';
+  const script = readFileSync(join(root, folder, 'lib/elk.bundled.js'));
+  write('panel/elk.js', script);
+  write('report/elk.js', script);
+  write('report/elk-notice.txt', noticesOf([folder]));
+  packages.push(folder);
+}
+
 /** The HCL parser has files of its own, which only commands that meet Terraform's source load. */
 async function buildHclParser() {
   const grammar = 'node_modules/@tree-sitter-grammars/tree-sitter-hcl';
@@ -200,6 +210,7 @@ await Promise.all([
   buildHclParser(),
   isStandalone ? buildWebExtension(shared) : buildForLangium(shared),
 ]);
+copyElk();
 write(noticesFile, noticesOf(packages));
 if (!isStandalone) writeDeclarations(root, join(into, 'types'));
 

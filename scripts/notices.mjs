@@ -31,9 +31,11 @@ export function noticesOf(folders) {
 }
 
 function noticeOf(folder) {
-  const { name, version, license, author } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const { name, version, license, author, repository } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const texts = licenseTexts(folder);
   if (texts.length === 0) texts.push(declaredLicense(name, license, author));
+  // Section 3.1 of the Eclipse Public License asks for this statement.
+  if (license?.includes('EPL')) texts.unshift(`Its source code is available under the following license at ${repository.url}.`);
   return `===== ${name} ${version} (${license}) =====\n\n${texts.join('\n\n')}\n\n`;
 }
 

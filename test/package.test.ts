@@ -81,7 +81,7 @@ function installed(source: string, isGlobal = false): string {
   expect(dsys('check', 'etcd.dsys')).toContain('1 file checked');
   const html = dsys('analyze', 'etcd.dsys', '--format', 'html');
   expect(html).toContain('<script');
-  expect(html.replaceAll('\n// ', '\n')).toContain(licenseOf('d3-force'));
+  expect(html.replaceAll('\n// ', '\n')).toContain(licenseOf('d3-zoom'));
   writeFileSync(join(empty, 'proof.dsys'), proof);
   expect(JSON.parse(dsys('prove', 'proof.dsys', '--format', 'json')).proofs).toMatchObject([{ verdict: 'proved' }]);
   followReadme(join(empty, command), empty);

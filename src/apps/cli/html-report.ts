@@ -7,6 +7,8 @@ import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import { sweepSummary } from '../../execution/simulator/summary/sweep.ts';
 import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { System } from '../../language/model/system.ts';
+import { diagramOf } from '../../output/diagram/boxes.ts';
+import { listComponentPictures } from '../../output/diagram/pictures.ts';
 import {
   type NamedRun,
   rangeIn,
@@ -56,10 +58,16 @@ export function htmlOf(systems: readonly ReportedSystem[], places: SourceLocator
 
 export function pageOf(view: SystemsView, command: string): string {
   const read = (name: string): string => readFileSync(installed(`dist/report/${name}`), 'utf8');
-  const notices = read('THIRD-PARTY-NOTICES.txt').replace(/^/gm, '// ');
-  const script = `${read('report.js')}\n${notices}\n`;
+  const withNotices = (code: string, notices: string): string => `${read(code)}\n${read(notices).replace(/^/gm, '// ')}\n`;
+  const elk = view.systems.some(drawsServices) ? withNotices('elk.js', 'elk-notice.txt') : '';
+  const script = `${elk}${withNotices('report.js', 'THIRD-PARTY-NOTICES.txt')}`;
   const style = read('report.css');
   return renderHtml({ ...view, footer: `Written by dsys ${command}, version ${toolVersion()}.` }, { script, style });
+}
+
+function drawsServices({ map, runs = [] }: SystemsView['systems'][number]): boolean {
+  const diagrams = [map && diagramOf(map), ...runs.map(({ played }) => played?.playback?.diagram)];
+  return diagrams.some((diagram) => diagram && listComponentPictures(diagram).includes('Services'));
 }
 
 /** The systems of checked files, with the results of their scenarios. */

@@ -7,14 +7,16 @@ import { causeHead } from './cause/cause-head.ts';
 import { comparison } from './cause/compare.ts';
 import { StoryFigure } from './cause/story-figure.ts';
 import { wholeRun } from './cause/whole-run.ts';
+import { buildDrawer } from './drawer.ts';
 import { showExplored } from './explored.ts';
+import { faultChooser } from './further-faults.ts';
 import { Metrics } from './metrics.ts';
-import { runPictures } from './run-pictures.ts';
+import { mountRunStage, readStates } from './run-stage.ts';
 import { runSummaries } from './runs/run-summaries.ts';
 import { indexStates, statusesAt } from './shared/at-cursor.ts';
 import { h } from './shared/dom.ts';
-import { section } from './shared/section.ts';
 import { type Choices, Store } from './shared/store.ts';
+import { listSteps } from './shared/story-steps.ts';
 import { onThemeChange, readTheme } from './shared/theme.ts';
 import { EventLog } from './space-time/event-log.ts';
 import { hiddenAtFirst } from './space-time/lanes.ts';
@@ -25,6 +27,7 @@ import { Overview } from './space-time/overview.ts';
 import { SpaceTime } from './space-time/space-time.ts';
 import { revealing, type TimeView } from './space-time/time-scale.ts';
 import { Film } from './stage/film.ts';
+import { unmountStage } from './stage/stage.tsx';
 import { describeWave } from './stage/wave-words.ts';
 import { headView, heldText, idleView, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
 
@@ -46,10 +49,11 @@ export interface Host {
 /** Messages in the first view of a run: few enough to follow single arrows. */
 const openingMessages = 220;
 
-const sections = {
+const tabs = {
+  why: 'What happened',
   verdicts: 'Expectations',
-  messages: 'All messages',
-  cursor: 'State and events',
+  messages: 'Messages',
+  cursor: 'Events',
   metrics: 'Metrics',
 } as const;
 
@@ -63,13 +67,15 @@ export interface ShownRun {
 export interface Opening {
   /** What the user chose when this run was last shown. */
   readonly choices: Choices | undefined;
+  /** What the user chose for an earlier run of the same scenario. */
+  readonly carried: Pick<Choices, 'picture' | 'drawer'>;
   readonly openingMs: number | undefined;
   /** What to show above the run. */
   readonly bars: readonly HTMLElement[];
 }
 
 /** Replaces the page with the view of a run. */
-export function showRun(root: HTMLElement, run: RunView, { choices: kept, openingMs, bars }: Opening, host: Host): ShownRun {
+export function showRun(root: HTMLElement, run: RunView, { choices: kept, carried, openingMs, bars }: Opening, host: Host): ShownRun {
   if (run.explored && run.digest === '') {
     themed(undefined);
     showExplored(root, run, host);
@@ -89,7 +95,7 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, openin
   };
   const story = cause && new StoryFigure(run, cause, index, selectMessage);
   const film = run.scene ? new Film({ ...run, scene: run.scene }) : null;
-  const store = new Store(kept ?? openingChoices(run, index, story?.scale, openingMs ?? film?.findOpeningTime() ?? 0));
+  const store = new Store(kept ?? { ...openingChoices(run, index, story?.scale, openingMs ?? film?.findOpeningTime() ?? 0), ...carried });
   const theme = readTheme();
   const seriesOf = new Map(typesInUse(run).map(({ type }, series) => [type, series]));
 
@@ -112,68 +118,45 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, openin
     host.cursorMoved(cursorMs, selectedNode);
   });
 
-  const messages = section(
-    store,
-    sections.messages,
-    `${run.messages.type.length.toLocaleString('en')} · digest ${run.digest}`,
-    diagram.element,
-    legend.element,
-  );
-  if (!story) diagram.element.before(overview.element);
-  const goTo = (timeMs: number): void => {
-    store.set({ cursorMs: timeMs, view: revealing(store.get().view, timeMs, run.durationMs) });
-    messages.open = true;
-  };
+  const goTo = (timeMs: number): void => store.set({ cursorMs: timeMs, view: revealing(store.get().view, timeMs, run.durationMs) });
   // A user who drags the overview wants to see the messages in that range.
-  overview.element.addEventListener('pointerup', () => {
-    messages.open = true;
-  });
-  const state = section(store, sections.cursor, '', h('div', { class: 'at-cursor' }, nodeState.element, log.element));
-  const showState = (node: number, timeMs: number): void => {
-    store.set({ selectedNode: node, cursorMs: timeMs, view: revealing(store.get().view, timeMs, run.durationMs) });
-    state.open = true;
-    nodeState.focus();
-  };
-  // The faults of an exploration's run are steps that it chose, not lines of a scenario.
-  const pictures = runPictures(run, film, states, store, { ...host, goTo, showState, addLine: run.explored ? undefined : host.addLine });
+  overview.element.addEventListener('pointerup', () => store.set({ drawer: tabs.messages }));
+  const stage = h('div', { class: 'stage-holder', hidden: !film });
   const { sweep, sentence, details } = runSummaries(run, host, film);
   const explained = cause && causeHead(cause, host.reveal, describeDelay(run, film));
   const headline = explained ? [explained.headline] : sentence;
   // The stage opens the decisions of a fork where they differ.
   const compared = explained ? [explained.rule, ...(film?.hasFork ? [] : comparison(run, cause, states))] : [];
-  const saved = (): Element[] => [...sweep, ...headline, ...pictures.elements, ...compared, ...(story ? [story.picture] : details)];
-  const head = headView(run, host, () => host.savePicture(saved()), pictures.tabs);
-
-  root.replaceChildren(
-    h(
-      'div',
-      { class: 'first-screen' },
-      ...bars,
-      head,
-      ...problemView(run, host.reveal),
-      ...sweep,
-      ...headline,
-      ...idleView(run),
-      ...pictures.elements,
-    ),
+  const saved = (): Element[] => [...sweep, ...headline, stage, ...compared, ...(story ? [story.picture] : details)];
+  const head = headView(run, host, () => host.savePicture(saved()));
+  const why = [
     ...details,
     ...notesView(run),
     ...(story ? [...compared, story.element, wholeRun(story.scale, run.durationMs, overview.element)] : []),
-    ...notCheckedView(run),
-    section(store, sections.verdicts, heldText(run), verdictsView(run, { ...host, goTo })),
-    messages,
-    state,
-    ...(run.plots.length > 0 ? [section(store, sections.metrics, '', metrics.element)] : []),
-  );
+    ...(run.playback ? listSteps(run.playback.story, (time) => goTo(time / 1e6)) : []),
+    ...(run.further?.offers.length ? [faultChooser(run.further, () => Math.round(store.get().cursorMs * 1e6), host.addFault)] : []),
+  ];
+  const digest = h('p', { class: 'note' }, `${run.messages.type.length.toLocaleString('en')} messages · digest ${run.digest}`);
+  const drawer = buildDrawer(store, [
+    { title: tabs.why, content: why },
+    { title: tabs.verdicts, note: heldText(run), content: [verdictsView(run, { ...host, goTo }), ...notCheckedView(run)] },
+    { title: tabs.messages, content: [...(story ? [] : [overview.element]), diagram.element, legend.element, digest] },
+    { title: tabs.cursor, content: [h('div', { class: 'at-cursor' }, nodeState.element, log.element)] },
+    { title: tabs.metrics, content: run.plots.length > 0 ? [metrics.element] : [] },
+  ]);
+  const top = [...bars, head, ...problemView(run, host.reveal), ...sweep, ...headline, ...idleView(run)];
+  root.replaceChildren(h('div', { class: 'first-screen' }, ...top, stage), drawer);
   themed(() => {
     const changed = readTheme();
     for (const view of [diagram, overview, legend, metrics]) view.setTheme(changed);
   });
-  pictures.mount();
+  // The faults of an exploration's run are steps that it chose, not lines of a scenario.
+  const addLine = run.explored ? undefined : host.addLine;
+  if (film) mountRunStage(stage, film, store, { ...host, addLine, stateAt: readStates(run, states) });
   store.flush();
   return {
     arrows: diagram.arrows,
-    dispose: pictures.unmount,
+    dispose: () => unmountStage(stage),
     follow(timeMs, node, message) {
       store.set({ selectedNode: node, selectedMessage: message });
       goTo(timeMs);
@@ -204,15 +187,8 @@ function openingChoices(run: RunView, index: MessageIndex, story: TimeView | und
     selectedNode: side?.node ?? (run.bands[0]?.kind === 'crash' ? (run.bands[0].nodes[0] ?? 0) : 0),
     selectedMessage: -1,
     logOfNodeOnly: false,
-    open: openingSections(run),
+    drawer: run.scene ? undefined : tabs.verdicts,
   };
-}
-
-/** If the run is explained, its picture is enough. */
-function openingSections({ cause, verdicts, summary, playback }: RunView): string[] {
-  if (cause) return verdicts.some(({ passed, text }) => !passed && !text.includes(cause.property)) ? [sections.verdicts] : [];
-  if (summary?.picture?.kind === 'history') return [sections.verdicts];
-  return summary?.picture && playback ? [sections.verdicts, sections.metrics] : Object.values(sections);
 }
 
 /** The choices that select a message and move to the time and node of its arrival. */

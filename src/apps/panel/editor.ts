@@ -116,6 +116,8 @@ function show(subject: PanelSubject, given: Origin): void {
   const key = [origin.uri, run.topology.system, run.scenario, run.variant, run.seed, run.digest].join('\n');
   const kept = keptState();
   const choices = kept?.run === key ? kept.choices : undefined;
+  const isRerun = kept?.origin.uri === origin.uri && kept.origin.scenario === origin.scenario;
+  const carried = isRerun && kept.choices ? { picture: kept.choices.picture, drawer: kept.choices.drawer } : {};
   keep(origin, key, choices);
   const saved = (): void => {
     origin = { ...origin, isUnsaved: false, lines: undefined };
@@ -124,7 +126,7 @@ function show(subject: PanelSubject, given: Origin): void {
   const shown = showRun(
     root,
     run,
-    { choices, bars, openingMs: origin.lines?.length ? clickedMs : undefined },
+    { choices, carried, bars, openingMs: origin.lines?.length ? clickedMs : undefined },
     {
       addLine: (line, timeMs) => {
         clickedMs = timeMs;

@@ -3,9 +3,10 @@
 import './panel.css';
 import './runs/runs.css';
 import './system/system.css';
-import './playback/playback.css';
+import './shared/story-steps.css';
 import './stage/stage.css';
 import './stage/pictures.css';
+import './stage/components/components.css';
 import './stage/timeline/timeline.css';
 import './report.css';
 import { showReport } from './report.ts';

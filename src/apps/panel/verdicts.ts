@@ -1,5 +1,6 @@
 // The header and the list of verdicts, which show whether the system behaved as expected.
 
+import { counted } from '../../base/units.ts';
 import type { RunView, SourcePlace, VerdictView } from '../../output/editor-api/view-model.ts';
 import { button, h, withCode } from './shared/dom.ts';
 import { momentText } from './shared/moment-text.ts';
@@ -29,7 +30,6 @@ export function headView(
   run: RunView,
   actions: Pick<VerdictActions, 'rerun' | 'walk' | 'exportRun'>,
   savePicture: () => void,
-  tabs: readonly HTMLElement[] = [],
 ): HTMLElement {
   const facts = [
     run.topology.system,
@@ -53,7 +53,6 @@ export function headView(
     h(
       'span',
       { class: 'run-actions' },
-      ...(tabs.length > 0 ? [h('span', { class: 'picture-tabs' }, ...tabs)] : []),
       button({ class: 'action', onclick: () => actions.rerun(undefined) }, run.skipsSeeds ? 'Run all seeds' : 'Run again'),
       ...stepButton(run, actions.walk),
       saveButton(savePicture),
@@ -112,10 +111,11 @@ export function verdictsView(run: RunView, actions: VerdictActions): HTMLElement
   return h('ul', { class: 'verdict-list', 'aria-label': 'Expectations' }, ...run.verdicts.map((verdict) => line(run, verdict, actions)));
 }
 
-/** `2 of 3 hold` */
-export function heldText({ verdicts }: RunView): string {
+/** `2 of 3 hold, 1 gap` */
+export function heldText({ verdicts, notChecked = [] }: RunView): string {
   const claims = verdicts.filter(({ isNote }) => !isNote);
-  return `${claims.filter(({ passed, isOpen }) => passed && !isOpen).length} of ${claims.length} hold`;
+  const gaps = notChecked.length > 0 ? `, ${counted(notChecked.length, 'gap')}` : '';
+  return `${claims.filter(({ passed, isOpen }) => passed && !isOpen).length} of ${claims.length} hold${gaps}`;
 }
 
 function markOf({ isNote, isOpen, passed }: VerdictView): readonly [state: string, mark: string] {

@@ -1,4 +1,5 @@
 import {
+  allConditions,
   type Condition,
   type Copy,
   componentAt,
@@ -85,13 +86,14 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
     return { id, name, note: '', isService: false, component: -1, nodes, zones, place, replaces, detail, readings };
   };
   const boxes = rows.map(({ component, name, note, nodes: listed }): Box => {
-    const { kind, sites } = componentAt(graph, component);
+    const { kind, sites, needs } = componentAt(graph, component);
     const id = boxIdOf(component);
     const isService = kind === 'service';
     const nodes = isService ? takeOwnNodes(id) : listed;
     const copy = graph.copies?.find((each) => each.kind === 'standby' && each.component === component);
     const stake = kind === 'deployment' ? stakeOf(graph, component, nodes) : undefined;
-    return { ...boxOf(id, name, nodes, sites, copy), note: isService ? '' : note, isService, component, stake };
+    const own = isService ? { note: '', needs: needs.filter(isPlainDependency) } : { note };
+    return { ...boxOf(id, name, nodes, sites, copy), ...own, isService, component, stake, needed: countNeeded(needs, nodes) };
   });
   for (const [id, { name, nodes }] of plain) boxes.push(boxOf(id, name, nodes));
   for (const copy of graph.copies ?? []) {
@@ -99,6 +101,21 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
   }
   const names = { nodeNames: graph.nodes.map(({ name }) => name), domainNames: graph.domains.map(({ name }) => name) };
   return among({ boxes, arrows, ...names, omitted: 0 }, new Set(boxes.map(({ id }) => id)));
+}
+
+function isPlainDependency(need: Condition): boolean {
+  return leavesOf([need]).components.length > 0 && !allConditions([need]).some((part) => part.kind === 'atleast' && part.failover);
+}
+
+/** Undefined unless each need that names one of these nodes just counts all of them. */
+function countNeeded(needs: readonly Condition[], nodes: readonly number[]): number | undefined {
+  const own = new Set(nodes);
+  const relevant = needs.filter((need) => leavesOf([need]).nodes.some((node) => own.has(node)));
+  const counts = relevant.flatMap((need) => {
+    if (need.kind !== 'atleast' || need.weights || need.rate || need.of.length !== own.size) return [];
+    return need.of.every((part) => part.kind === 'node' && own.has(part.node)) ? need.count : [];
+  });
+  return counts.length > 0 && counts.length === relevant.length ? Math.max(...counts) : undefined;
 }
 
 const [maxZones, maxLabel] = [9, 11];

@@ -1,3 +1,4 @@
+import type { Condition } from '../../analysis/services/graph.ts';
 import { groupBy } from '../../base/group-by.ts';
 
 /* What the diagram of a system shows, as data that survives JSON. Nodes, domains and components have the indices of the service graph. */
@@ -19,6 +20,10 @@ export interface Box {
   /** -1 for plain nodes and for a backup. */
   readonly component: number;
   readonly nodes: readonly number[];
+  /** How many of them must be up, if a plain count decides that. */
+  readonly needed?: number | undefined;
+  /** Of a service: its needs that name components, unless they fail over. */
+  readonly needs?: readonly Condition[] | undefined;
   /** The same nodes by zone. */
   readonly zones: readonly NodeGroup[];
   /** The outermost zone that holds all of it, or -1. */
@@ -63,11 +68,6 @@ export const boxIdOf = (component: number): string => `component ${component}`;
 const maxWhole = 10;
 /** More boxes than this can't be read beside an editor. */
 const maxFocused = 22;
-
-/** Whether it tells more than a list of nodes does. */
-export function isTelling({ arrows, boxes }: Diagram): boolean {
-  return arrows.length > 0 || boxes.some(({ stake, readings }) => stake || readings.length > 0);
-}
 
 /** The box that the diagram is about at first, or null for the whole system. */
 export function openingFocus({ boxes }: Diagram, component: number): string | null {

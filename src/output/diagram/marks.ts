@@ -6,7 +6,6 @@ import { type Palette, type Shape, shape } from './shapes.ts';
 
 const circle = (radius: number): string =>
   `m${-radius} 0a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0z`;
-const star = 'm0 -7l2 4.6l4.7 .2l-3.7 3.2l1.1 4.7l-4.1 -2.6l-4.1 2.6l1.1 -4.7l-3.7 -3.2l4.7 -.2z';
 
 /** Each outline is relative to the middle of the node. */
 const looks = {
@@ -14,17 +13,13 @@ const looks = {
   down: { outline: 'm-4 -4l8 8m0 -8l-8 8', color: 'bad', isFilled: false },
   byzantine: { outline: 'm0 -6l6 11h-12z', color: 'bad', isFilled: true },
   impaired: { outline: circle(4), color: 'warn', isFilled: false },
-  leader: { outline: star, color: 'text', isFilled: true },
-  'impaired leader': { outline: star, color: 'warn', isFilled: true },
-  'first side': { outline: 'm-4.5 -4.5h9v9h-9z', color: 'first side', isFilled: true },
-  'second side': { outline: 'm0 -6l6 6l-6 6l-6 -6z', color: 'second side', isFilled: true },
 } as const satisfies Record<string, { outline: string; color: keyof Palette; isFilled: boolean }>;
 
 export interface Mark extends Point {
   readonly look: keyof typeof looks;
 }
 
-/** One path for all marks of a kind, because a browser restyles an element for each of a thousand nodes too slowly for a slider. */
+/** One path for all marks of a kind, which keeps the file small. */
 export function marksShape(marks: readonly Mark[], palette: Palette): Shape {
   const byLook = groupBy(marks, ({ look }) => look);
   const paths = Object.entries(looks).map(([look, { outline, color, isFilled }]) => {

@@ -1,18 +1,11 @@
 import { groupBy } from '../../base/group-by.ts';
-import { WeakMemo } from '../../base/memo.ts';
 import { type Tone, toneSigns } from '../../base/tone.ts';
-import { type ReadingKind, sideKinds } from './diagram.ts';
 import { type Layout, type NodeRun, type PlacedBox, sizes } from './layout.ts';
 import { type Mark, marksShape } from './marks.ts';
 import type { RoutedArrow } from './routes.ts';
-import { type ClickTarget, fittedLines, fontSize, type Palette, type Shape, shape } from './shapes.ts';
+import { fittedLines, fontSize, type Palette, type Shape, shape } from './shapes.ts';
 import { stakeBar } from './stake-bar.ts';
-import type { Fault, Frame, Reading } from './story.ts';
-
-type Dot = NodeRun['dots'][number];
-
-/** A page skips a shape that is the same object as before, and most shapes of a large system are these. */
-const dotAreas = new WeakMemo<Dot, readonly [working: Shape, broken: Shape]>();
+import type { Frame, Reading } from './story.ts';
 
 /** Draws a layout at one moment. */
 export class Picture {
@@ -52,8 +45,7 @@ export class Picture {
       { x: x + 22, y: y + 16, 'font-weight': 700, fill: isFailed ? bad : text },
       `${isFailed ? '✗ ' : ''}${title}`,
     );
-    const label = `place ${this.layout.diagram.domainNames[domain]}`;
-    return { ...shape('g', {}, outline, name), target: { kind: 'domains', indices: [domain], label, isFailed } };
+    return shape('g', {}, outline, name);
   }
 
   /** An arrow has the color of its end if it passes a failure on. Those that look alike share their paths, with the plain ones below. */
@@ -113,21 +105,19 @@ export class Picture {
     return shape(
       'g',
       { transform: `translate(${x} ${y})` },
-      { ...body, target: this.targetOf(box, label) },
+      body,
       caption,
       ...runs.flatMap((run) => this.run(run)),
-      ...(stake ? [stakeBar(box, stake, this.frame, this.palette, (node) => this.roleOf(box, node))] : []),
+      ...(stake ? [stakeBar(box, stake, this.frame, this.palette)] : []),
     );
   }
 
-  /** A line of text above its bar. Those about nodes leave room for the mark that these nodes have. */
+  /** A line of text above its bar. */
   private reading(reading: Reading | undefined, y: number, width: number): Shape {
     if (!reading?.text) return shape('g', {});
     const { palette } = this;
-    const { kind, tone, text, bar, nodes = [] } = reading;
-    const side = sideKinds.find((each) => each === kind);
-    const color = side ? palette[side] : this.colorsOf(tone).line;
-    const indent = nodes.length > 0 ? sizes.dot + 2 : 0;
+    const { tone, text, bar } = reading;
+    const color = this.colorsOf(tone).line;
     const [plain = 0, toned = 0] = (bar ?? []).map((share) => share * width);
     const strip = { y: 4, height: sizes.bar - 3 };
     const bars = [
@@ -138,57 +128,23 @@ export class Picture {
     return shape(
       'g',
       { transform: `translate(${sizes.padding} ${y})` },
-      shape('text', { x: indent, fill: color }, ...fittedLines(text, width - indent, 1)),
+      shape('text', { x: 0, fill: color }, ...fittedLines(text, width, 1)),
       ...(bar ? bars : []),
     );
   }
 
-  private targetOf({ id, component, nodes }: PlacedBox, label: string): ClickTarget | undefined {
-    const { frame } = this;
-    if (nodes.length > 0) return { kind: 'nodes', indices: nodes, label, box: id, isFailed: nodes.every((node) => frame.nodes.has(node)) };
-    return component < 0
-      ? undefined
-      : { kind: 'components', indices: [component], label, box: id, isFailed: frame.components.has(component) };
-  }
-
-  /** A dot is only the area to click. `marksOf` has its sign. */
+  /** A dot is only the area of a tooltip. `marksOf` has its sign. */
   private run({ label, nodes, dots, x, y }: NodeRun): Shape[] {
     const failed = this.frame.nodes;
     const count = dots.length > 0 ? '' : ` ${nodes.filter((node) => !failed.has(node)).length}/${nodes.length}`;
-    const areas = dots.map((dot) => {
-      const [working, broken] = dotAreas.get(dot, () => [this.areaOf(dot, false), this.areaOf(dot, true)]);
-      return failed.has(dot.node) ? broken : working;
-    });
+    const areas = dots.map(({ node, x: cx, y: cy }) =>
+      shape('circle', { cx, cy, r: sizes.dot / 2, 'fill-opacity': 0 }, shape('title', {}, this.layout.diagram.nodeNames[node] ?? '')),
+    );
     if (label === '' && count === '') return areas;
     return [shape('text', { x, y, fill: this.palette.muted, 'pointer-events': 'none' }, `${label}${count}`), ...areas];
   }
 
-  private areaOf({ node, x: cx, y: cy }: Dot, isFailed: boolean): Shape {
-    const label = this.layout.diagram.nodeNames[node] ?? '';
-    const area = shape('circle', { cx, cy, r: sizes.dot / 2, 'fill-opacity': 0 }, shape('title', {}, label));
-    return { ...area, target: { kind: 'nodes', indices: [node], label, isFailed } };
+  private marksOf({ x, y, runs }: PlacedBox): Mark[] {
+    return runs.flatMap(({ dots }) => dots).map((dot) => ({ x: x + dot.x, y: y + dot.y, look: this.frame.nodes.get(dot.node) ?? 'up' }));
   }
-
-  private roleOf({ id, readings }: PlacedBox, node: number): ReadingKind | undefined {
-    return readings.findLast((kind) => this.frame.readingOf(id, kind)?.nodes?.includes(node));
-  }
-
-  /** Those of its nodes, and those that begin its readings. */
-  private marksOf(box: PlacedBox): Mark[] {
-    const { id, x, y, runs, readings, readingYs } = box;
-    const ofNodes = runs
-      .flatMap(({ dots }) => dots)
-      .map((dot): Mark => ({ x: x + dot.x, y: y + dot.y, look: lookOf(this.frame.nodes.get(dot.node), this.roleOf(box, dot.node)) }));
-    const ofReadings = readings.flatMap((kind, at): Mark | [] => {
-      if (!this.frame.readingOf(id, kind)?.nodes?.length) return [];
-      return { x: x + sizes.padding + 6, y: y + (readingYs[at] ?? 0) - 4, look: lookOf(undefined, kind) };
-    });
-    return [...ofNodes, ...ofReadings];
-  }
-}
-
-function lookOf(fault: Fault['kind'] | undefined, role: ReadingKind | undefined): Mark['look'] {
-  if (fault === 'down' || fault === 'byzantine') return fault;
-  if (role === 'leader') return fault ? 'impaired leader' : role;
-  return sideKinds.find((side) => side === role) ?? fault ?? 'up';
 }

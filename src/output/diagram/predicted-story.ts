@@ -122,9 +122,10 @@ class Prediction {
     const answer = this.answers.get(component);
     // A node group counts as up while its own needs are.
     if (!answer || (componentAt(graph, component).kind === 'group' && answer.tone === 'ok')) return nodesStatus(nodes, this.failed);
-    if (time < this.returnOf(component)) return answer;
+    const returns = this.returnOf(component);
+    if (time < returns) return returns < Infinity ? { ...answer, isOut: true } : answer;
     const back = `back after ${hoursText(downtimeOf(this.result.timeline, component))}`;
-    if (this.result.goalOf(component)?.verdict === 'breaks') return { tone: 'stops', text: `${back}, missed its goal` };
+    if (this.result.goalOf(component)?.verdict === 'breaks') return { tone: 'stops', text: `${back}, missed its goal`, isOut: false };
     return answer.tone === 'pause' ? { tone: 'ok', text: back } : answer;
   }
 

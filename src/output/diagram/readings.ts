@@ -61,7 +61,7 @@ export function statedLoadGauge(graph: ServiceGraph, nodes: readonly number[], f
   const working = demand.nodes.filter((node) => failed.get(node) !== 'down');
   const capacity = working.reduce((sum, node) => sum + (graph.nodes[node]?.capacity ?? 0), 0);
   if (capacity === 0) return loadGauge(Infinity, 'no capacity');
-  return loadGauge(demand.rate / capacity, `needs ${formatRate(demand.rate)} of ${formatRate(capacity)}`);
+  return loadGauge(demand.rate / capacity, `can serve ${formatRate(capacity)}, needs ${formatRate(demand.rate)}`);
 }
 
 interface Demand {

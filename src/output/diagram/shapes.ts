@@ -1,24 +1,13 @@
-/** An SVG element as data. A page builds elements from it, and the command line writes it as text. */
+/** An SVG element as data. */
 export interface Shape {
   readonly tag: 'svg' | 'g' | 'rect' | 'circle' | 'path' | 'text' | 'tspan' | 'title';
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly children: readonly (Shape | string)[];
-  /** What a click on it fails. */
-  readonly target?: ClickTarget;
-}
-
-export interface ClickTarget {
-  readonly kind: 'nodes' | 'domains' | 'components';
-  readonly indices: readonly number[];
-  readonly label: string;
-  readonly isFailed: boolean;
-  /** Set if it is a whole box. */
-  readonly box?: string;
 }
 
 type ToneColor = 'good' | 'warn' | 'warnTint' | 'bad' | 'badTint' | 'pause' | 'pauseTint';
 
-export type Palette = Readonly<Record<'text' | 'muted' | 'paper' | 'soft' | 'dot' | 'first side' | 'second side' | ToneColor, string>>;
+export type Palette = Readonly<Record<'text' | 'muted' | 'paper' | 'soft' | 'dot' | ToneColor, string>>;
 
 export function shape(tag: Shape['tag'], attributes: Shape['attributes'], ...children: readonly (Shape | string)[]): Shape {
   return { tag, attributes, children };

@@ -81,10 +81,12 @@ export function nodesStatus(nodes: readonly number[], failed: ReadonlyMap<number
 /** The statuses at these times, without repetitions. */
 export function trackOf(times: readonly number[], statusAt: (time: number) => Status): Change[] {
   const changes = times.map((time): Change => {
-    const { tone, text } = statusAt(time);
-    return { time, tone, text };
+    const { tone, text, isOut } = statusAt(time);
+    return { time, tone, text, isOut };
   });
-  return changes.filter(({ tone, text }, at) => tone !== changes[at - 1]?.tone || text !== changes[at - 1]?.text);
+  return changes.filter(
+    ({ tone, text, isOut }, at) => tone !== changes[at - 1]?.tone || text !== changes[at - 1]?.text || isOut !== changes[at - 1]?.isOut,
+  );
 }
 
 const [maxSteps, maxClauses, maxEndings] = [6, 3, 3];

@@ -22,6 +22,12 @@ export interface Status {
   readonly tone: Tone;
   /** With names in backticks. */
   readonly text: string;
+  /** Whether it is out of service, if the tone doesn't tell: a risk hides a pause, and a missed goal outlasts its outage. */
+  readonly isOut?: boolean | undefined;
+}
+
+export function isOut(status: Status): boolean {
+  return status.isOut ?? (status.tone === 'stops' || status.tone === 'pause');
 }
 
 export interface Change extends Status {
@@ -81,7 +87,7 @@ export function frameAt({ tracks, readings, faults }: Pick<Story, 'tracks' | 're
   };
 }
 
-/** The times at which something changes, with the start and the end. A slider gives the same room to each gap between them. */
+/** The times at which something changes, with the start and the end. */
 export function momentsOf({ start, steps, tracks, readings = {}, faults, end }: Story): number[] {
   const changes = [...steps, ...Object.values(tracks).flat(), ...Object.values(readings).flat()].map(({ time }) => time);
   const times = [start, end, ...changes, ...faults.flatMap(({ from, to }) => [from, to ?? end])];

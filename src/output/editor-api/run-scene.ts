@@ -1,12 +1,10 @@
 // Builds the scene of a run from its trace.
 
 import type { ServiceGraph } from '../../analysis/services/graph.ts';
-import { getOrInsert } from '../../base/get-or-insert.ts';
 import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
-import type { Bridge, Scene, Tally, Votes } from './scene.ts';
-import { linkLabel } from './topology-view.ts';
+import type { Scene, Tally, Votes } from './scene.ts';
 import { collectFlights } from './trace-flights.ts';
 
 export function buildScene(system: System, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
@@ -20,7 +18,6 @@ export function buildScene(system: System, trace: Trace, durationMs: number, max
     shown: trace.annex?.shown ?? null,
     values: trace.annex?.values ?? null,
     memberCounts: isDeclared ? system.deployments.map(({ members }) => members.length) : [],
-    bridges: isDeclared ? findBridges(system) : [],
     quorum: graph ? findVotes(graph) : null,
   };
 }
@@ -35,21 +32,6 @@ function tally({ kind: kinds, time, length }: Trace, kind: EventKindValue, maxTa
     if (kinds[row] === kind && ++seen % weight === 0) timesMs.push((time[row] as number) / 1e6);
   }
   return { timesMs, weight };
-}
-
-function findBridges({ network, nodes }: System): Bridge[] {
-  const found = new Map<string, { readonly zones: Bridge['zones']; readonly classes: Set<number> }>();
-  for (const [link, from] of network.from.entries()) {
-    const a = nodes[from]?.zone ?? -1;
-    const b = nodes[network.to[link] as number]?.zone ?? -1;
-    if (a === b || a < 0 || b < 0) continue;
-    const zones: Bridge['zones'] = [Math.min(a, b), Math.max(a, b)];
-    getOrInsert(found, zones.join(), () => ({ zones, classes: new Set<number>() })).classes.add(network.linkClass[link] as number);
-  }
-  return [...found.values()].map(({ zones, classes }) => {
-    const labels = new Set([...classes].map((index) => linkLabel(network.classes[index]!)));
-    return { zones, label: labels.size === 1 ? [...labels].join() : '' };
-  });
 }
 
 function findVotes({ components }: ServiceGraph): Votes | null {

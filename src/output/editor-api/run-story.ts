@@ -1,12 +1,13 @@
 // The diagram of a run, and what happens on it.
 
-import { componentAt, hasWorkingSite, type ServiceGraph } from '../../analysis/services/graph.ts';
+import { type Condition, componentAt, componentsIn, hasWorkingSite, isMet, type ServiceGraph } from '../../analysis/services/graph.ts';
+import { down } from '../../analysis/services/status-words.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Span } from '../../base/source.ts';
 import { counted, formatQuantity } from '../../base/units.ts';
-import type { RunResult, ScenarioResult } from '../../execution/simulator/result.ts';
+import type { RunResult, ScenarioResult, Violation } from '../../execution/simulator/result.ts';
 import { leftOutDeployments } from '../../execution/simulator/services/simulated-deployments.ts';
 import { limitOf, limitText } from '../../execution/simulator/summary/limit.ts';
 import type { Period, Strip } from '../../execution/simulator/summary/summary.ts';
@@ -153,23 +154,42 @@ class RunStory {
     if (backup?.kind === 'backup') return hasWorkingSite(backup.sites, [...frame.domains]) ? up : { tone: 'stops', text: 'down' };
     if (component < 0) return nodesStatus(nodes, frame.nodes);
     const { kind, index } = componentAt(graph, component);
-    const broken = shown.violations.find((each) => kind === 'deployment' && each.deployment === index && each.time <= time);
-    if (broken) return { tone: 'unsafe', text: `violates \`${broken.property}\`` };
+    const violated = shown.violations.filter((each) => kind === 'deployment' && each.deployment === index && each.time <= time);
+    const broken = violated.find(isOfSafety) ?? violated[0];
+    if (broken && isOfSafety(broken)) return { tone: 'unsafe', text: `violates \`${broken.property}\`` };
     const wait = kind === 'deployment' && this.waitsOf(name).find(({ from, to }) => from <= time && (time < to || to >= shown.end));
     const isAtRisk = kind === 'deployment' && !this.usual.isUp(component) && this.waitsOf(name).length > 0;
     if (isAtRisk && !wait) return { tone: 'risk', text: 'answers, but can stop' };
-    if (isDown(component)) return { tone: 'stops', text: 'down' };
+    if (isDown(component)) return { tone: 'stops', text: down(this.findReason(component, nodes, frame, isDown)) };
     if (paused.includes(component)) return { tone: 'pause', text: time === 0 ? 'starts' : 'pauses' };
     const strip = this.strips.find((each) => isService && each.shows === 'service' && each.name === name);
     if (strip?.outages.some(({ from, to }) => from <= time && (time < to || to >= shown.end)))
       return { tone: 'stops', text: shown.course ? 'down (requests pile up)' : 'down' };
     if (wait) return { tone: wait.to >= shown.end ? 'stops' : 'pause', text: 'calls get no answer' };
+    if (broken) return { tone: 'risk', text: `violates \`${broken.property}\`` };
     if (isOpen) return { tone: 'unknown', text: 'not measured' };
     if (kind === 'group') return nodesStatus(nodes, frame.nodes);
     const left = nodes.filter((node) => frame.nodes.get(node) !== 'down').length;
     const isAffected = nodes.some((node) => frame.nodes.has(node));
     if (left < nodes.length) return { tone: 'ok', text: `up (${left} of ${nodes.length} left)` };
     return isAffected ? { tone: 'degraded', text: 'has faulty nodes' } : up;
+  }
+
+  /** The first of its needs that isn't met, with its own nodes before other components. */
+  private findReason(component: number, nodes: readonly number[], frame: Frame, isDown: Moment['isDown']): string | null {
+    const { needs } = componentAt(this.graph, component);
+    const isNodeUp = (node: number): boolean => frame.nodes.get(node) !== 'down';
+    const own = new Set(nodes.filter((node) => !isNodeUp(node)));
+    const isEnough = (need: Condition): boolean =>
+      isMet(
+        need,
+        (node) => !own.has(node),
+        () => true,
+      );
+    if (own.size > 0 && !needs.every(isEnough)) return `${nodes.length - own.size} of ${nodes.length} left`;
+    const unmet = needs.filter((need) => !isMet(need, isNodeUp, (other) => !isDown(other)));
+    const lacking = componentsIn(this.graph, unmet).find(isDown);
+    return lacking === undefined ? null : `needs \`${componentAt(this.graph, lacking).name}\``;
   }
 
   /** The times in which an operation of a deployment got no answers. Its strip names the deployment only if there are several. */
@@ -288,6 +308,10 @@ const onsetWords: Readonly<Partial<Record<BandKind, readonly [one: string, sever
   slow: ['slows down', 'slow down'],
   omission: ['loses messages', 'lose messages'],
 };
+
+function isOfSafety({ kind }: Violation): boolean {
+  return kind !== 'eventually' && kind !== 'leads_to';
+}
 
 function endOf(kind: BandKind): string {
   return kind === 'partition' ? 'the links are back' : 'the fault ends';

@@ -15,8 +15,6 @@ export interface Scene {
   readonly values: ValueTable | null;
   /** By deployment. */
   readonly memberCounts: readonly number[];
-  /** The pairs of zones with declared links between them. */
-  readonly bridges: readonly Bridge[];
   /** What the only deployment needs to make progress, if that is a plain count of votes. */
   readonly quorum: Votes | null;
 }
@@ -40,12 +38,6 @@ export const lossType = -1;
 export interface Tally {
   readonly timesMs: readonly number[];
   readonly weight: number;
-}
-
-export interface Bridge {
-  readonly zones: readonly [number, number];
-  /** The latency, if all its links have the same. */
-  readonly label: string;
 }
 
 export interface Votes {

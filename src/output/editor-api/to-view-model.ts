@@ -88,10 +88,12 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
   if (!trace || trace.nodes.length === 0) return null;
   const topology = topologyOfRun(system, trace);
   const durationMs = measureRun(result, trace) || 1;
+  const bands = bandsOf(trace, topology, durationMs);
   return {
     topology,
     durationMs,
-    bands: bandsOf(trace, topology, durationMs),
+    bands,
+    playback: playbackOf(system, result, bands, () => null),
     messageTypes: trace.names,
     summary: result.summary && { ...result.summary, links: [] },
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),

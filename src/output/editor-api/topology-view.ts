@@ -1,11 +1,12 @@
 // The nodes, zones and links of a system as the panel draws them.
 
+import { getOrInsert } from '../../base/get-or-insert.ts';
 import { formatMoment } from '../../base/units.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import type { LinkAttributes, System } from '../../language/model/system.ts';
 import type { Distribution } from '../../language/model/values.ts';
-import type { LinkView, TopologyView } from './view-model.ts';
+import type { Bridge, LinkView, TopologyView } from './view-model.ts';
 
 /** More links would be unreadable, so the view keeps only the first ones. */
 const maxLinks = 4_000;
@@ -24,6 +25,7 @@ export function topologyView(system: System): TopologyView {
       });
     }
   }
+  const bridges = findBridges(system);
   return {
     system: system.name,
     nodes: system.nodes.map((node) => ({
@@ -35,6 +37,7 @@ export function topologyView(system: System): TopologyView {
     ...(system.zones.some(isDomain) && { domains: system.zones.filter(isDomain).map(({ name, nodes }) => ({ name, nodes })) }),
     links,
     complete: network.complete,
+    ...(bridges.length > 0 && { bridges }),
     ...(!network.complete && network.from.length > maxLinks && { omitsLinks: true }),
   };
 }
@@ -89,4 +92,19 @@ function latencyText(latency: Distribution): string {
 
 function percent(share: number): string {
   return `${Number((share * 100).toPrecision(3))} %`;
+}
+
+function findBridges({ network, nodes }: System): Bridge[] {
+  const found = new Map<string, { readonly zones: Bridge['zones']; readonly classes: Set<number> }>();
+  for (const [link, from] of network.from.entries()) {
+    const a = nodes[from]?.zone ?? -1;
+    const b = nodes[network.to[link] as number]?.zone ?? -1;
+    if (a === b || a < 0 || b < 0) continue;
+    const zones: Bridge['zones'] = [Math.min(a, b), Math.max(a, b)];
+    getOrInsert(found, zones.join(), () => ({ zones, classes: new Set<number>() })).classes.add(network.linkClass[link] as number);
+  }
+  return [...found.values()].map(({ zones, classes }) => {
+    const labels = new Set([...classes].map((index) => linkLabel(network.classes[index]!)));
+    return { zones, label: labels.size === 1 ? [...labels].join() : '' };
+  });
 }

@@ -43,6 +43,12 @@ export interface LinkView {
   readonly label: string;
 }
 
+export interface Bridge {
+  readonly zones: readonly [number, number];
+  /** The latency, if all its links have the same. */
+  readonly label: string;
+}
+
 export interface TopologyView {
   readonly system: string;
   readonly nodes: readonly NodeView[];
@@ -52,6 +58,8 @@ export interface TopologyView {
   readonly links: readonly LinkView[];
   /** Whether `links` was left empty because every two nodes are linked. */
   readonly complete: boolean;
+  /** The pairs of zones with declared links between them. Omitted if there are none. */
+  readonly bridges?: readonly Bridge[];
   /** Set if there are more links than `links` has. */
   readonly omitsLinks?: true;
   /** The faults that the first deployment survives and the first that breaks it. Omitted if unknown, and in the view of a run. */
@@ -300,6 +308,8 @@ export interface RunView {
 }
 
 /** The part of a run's view that the stage plays. */
-export interface PlayedRun extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts'> {
+export interface PlayedRun
+  extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback'> {
   readonly scene: Scene;
+  readonly cause?: Pick<CauseView, 'sides'> | null;
 }

@@ -19,8 +19,6 @@ const palette: Palette = {
   paper: '#ffffff',
   soft: '#f6f6f6',
   dot: '#4f739b',
-  'first side': '#0a5fc4',
-  'second side': '#a84b00',
   good: '#276e23',
   warn: '#7d5100',
   warnTint: '#fff3d6',

@@ -30,12 +30,19 @@ export async function openPanel(screen: { width: number; height: number }) {
   await page.evaluate('window.acquireVsCodeApi = () => ({ postMessage: (sent) => posted.push(sent), getState() {}, setState() {} })');
   await page.evaluate('posted = []');
   await page.addStyleTag({ path: join(bundles, 'panel.css') });
-  await page.addScriptTag({ path: join(bundles, 'panel.js') });
+  for (const name of ['elk.js', 'panel.js']) await page.addScriptTag({ path: join(bundles, name) });
+
+  /** Waits until the picture has its layout, and is drawn. */
+  async function settle() {
+    await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve))))');
+    await page.waitForFunction("!document.querySelector('[aria-busy=true]')");
+  }
 
   async function show(name: string, subject: PanelSubject, isUnsaved = true) {
     const message = { version: protocolVersion, type: 'show', origin: { uri, scenario: name, isUnsaved }, subject };
     await page.evaluate(`posted = []; postMessage(JSON.parse(${JSON.stringify(JSON.stringify(message))}), '*')`);
     await page.waitForFunction("posted.some(({ type }) => type === 'drawn' || type === 'problem')");
+    await settle();
     if (process.env.DSYS_PICTURES) await page.screenshot({ path: join(process.env.DSYS_PICTURES, `${name}.png`) });
     expect(errors).toEqual([]);
   }
@@ -47,5 +54,5 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(errors).toEqual([]);
   }
 
-  return { client, page, show, close };
+  return { client, page, show, settle, close };
 }

@@ -111,7 +111,7 @@ test('a prediction draws the load of workloads, and the rate that a need states'
   expect(called.textsOf('load')).toEqual(['load 75%', 'load 150%']);
   expect(called.textsOf('backlog')).toEqual(['no backlog', 'requests pile up']);
   const stated = zoneFailure(`${nodes}  service Api { needs serving(300/s, app) }`);
-  expect(stated.textsOf('load')).toEqual(['needs 300/s of 400/s', 'needs 300/s of 200/s']);
+  expect(stated.textsOf('load')).toEqual(['can serve 400/s, needs 300/s', 'can serve 200/s, needs 300/s']);
 });
 
 test('an ending names the fault model that a service must survive, unless its stop is accepted', () => {

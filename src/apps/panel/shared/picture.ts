@@ -8,7 +8,8 @@ const margin = 12;
 /** The style properties that are copied for each SVG element. */
 const drawn = [
   ...['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'opacity', 'visibility', 'marker-end'],
-  ...['font-family', 'font-size', 'font-weight', 'text-anchor', 'paint-order'],
+  ...['font-family', 'font-size', 'font-weight', 'text-anchor', 'paint-order', 'dominant-baseline'],
+  ...['stroke-linecap', 'stroke-linejoin', 'stroke-opacity', 'fill-rule'],
 ];
 
 /** Renders elements to SVG in their positions on the page, omitting hidden ones. */
@@ -33,6 +34,11 @@ function copy(element: Element, picture: SVGElement, dx: number, dy: number): vo
   const place = { x: box.left + dx, y: box.top + dy, width: box.width, height: box.height };
   if (element instanceof SVGSVGElement) {
     picture.append(drawing(element, place));
+    return;
+  }
+  // A drawing that scrolls is saved whole, in the room of its frame.
+  if (element.matches('.sheet') && (element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight)) {
+    picture.append(drawing(element.firstElementChild as SVGSVGElement, place));
     return;
   }
   if (element instanceof HTMLCanvasElement) {

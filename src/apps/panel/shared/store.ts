@@ -1,5 +1,6 @@
 // What the user has chosen in the panel: serialisable, kept by the editor while the panel is hidden.
 
+import type { PictureName } from '../../../output/diagram/pictures.ts';
 import type { TimeView } from '../space-time/time-scale.ts';
 
 export interface Choices {
@@ -12,10 +13,10 @@ export interface Choices {
   /** Row of the message table, or -1. */
   readonly selectedMessage: number;
   readonly logOfNodeOnly: boolean;
-  /** The title of the picture that the user has switched to. */
-  readonly picture?: string;
-  /** Titles of the sections that are open. */
-  readonly open: readonly string[];
+  /** The picture that the user has switched to. */
+  readonly picture?: PictureName | undefined;
+  /** The title of the drawer's open tab. */
+  readonly drawer?: string | undefined;
 }
 
 /** Holds the user's choices and notifies the views of changes, at most once per frame. */

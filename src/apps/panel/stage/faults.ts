@@ -45,6 +45,12 @@ export class Faults {
     return this.worst.get(node);
   }
 
+  /** Whether a partition leaves it outside the largest side. */
+  isCutOff(node: number): boolean {
+    const largest = this.sides.reduce((best, side) => (side.length >= best.length ? side : best), []);
+    return this.sideOfNode[node] !== this.sideOfNode[largest[0] ?? node];
+  }
+
   /** The worst that happens to the link between two nodes, in either direction. */
   stateOfLink(a: number, b: number): 'cut' | 'impaired' | undefined {
     if (this.sideOfNode[a] !== this.sideOfNode[b]) return 'cut';

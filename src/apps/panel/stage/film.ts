@@ -1,6 +1,9 @@
-// A run, indexed so that any moment of it can be drawn at once.
+// A run or a prediction, indexed so that any moment of it can be drawn at once.
 
+import { sideKinds } from '../../../output/diagram/diagram.ts';
+import { listComponentPictures, type PictureName } from '../../../output/diagram/pictures.ts';
 import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
+import { Playback, type Situation } from './components/playback.ts';
 import { bandsAt, Faults } from './faults.ts';
 import { Flights } from './flights.ts';
 import { type Fork, Shown } from './shown.ts';
@@ -11,9 +14,20 @@ export interface Moment {
   readonly faults: Faults;
   readonly shown: Shown;
   readonly fork: Fork | null;
+  /** The side of each member in a disagreement. */
+  readonly camps: ReadonlyMap<number, number>;
 }
 
+const maxMeshNodes = 24;
+const maxNetworkNodes = 500;
+
 export class Film {
+  readonly playback: Playback | null;
+  /** Those that suit it, the best first. */
+  readonly pictures: readonly PictureName[];
+  readonly isPredicted: boolean;
+  /** Whether it needs a timeline. */
+  readonly hasTime: boolean;
   readonly topology: TopologyView;
   readonly flights: Flights;
   readonly wave: Wave | null;
@@ -22,11 +36,19 @@ export class Film {
   readonly violationMs: number | null;
   /** Whether honest members have decided differently at that time. */
   readonly hasFork: boolean;
-  private last: (Moment & { readonly applied: number }) | undefined;
+  private last: (Moment & { readonly applied: number; readonly situation: Situation | undefined }) | undefined;
 
-  constructor(readonly run: PlayedRun) {
+  /** @param zeroMs of a prediction: when its failure begins, and its clock shows 0. */
+  constructor(
+    readonly run: PlayedRun,
+    readonly zeroMs: number = 0,
+  ) {
     const { topology, scene, durationMs, bands, verdicts } = run;
     this.topology = isMesh(topology) ? { ...topology, complete: true, links: [] } : topology;
+    this.playback = run.playback ? new Playback(run.playback, zeroMs) : null;
+    this.pictures = listPictures(this.topology, this.playback);
+    this.isPredicted = zeroMs > 0;
+    this.hasTime = !this.isPredicted || (run.playback?.story.end ?? 0) > 0;
     this.flights = new Flights(scene, durationMs);
     this.shown = new Shown(scene.shown);
     this.wave = findWave(scene.shown, topology.nodes.length, scene.memberCounts, bands[0]?.fromMs ?? 0);
@@ -39,21 +61,39 @@ export class Film {
     const { last, shown } = this;
     const faults = this.faultsAt(timeMs);
     shown.seek(timeMs);
-    if (last?.faults === faults && last.applied === shown.applied) return last;
-    const fork = shown.findFork((node) => faults.conditionOf(node) !== 'byzantine');
-    this.last = { faults, shown, fork, applied: shown.applied };
+    const situation = this.playback?.situationAt(timeMs);
+    if (last?.faults === faults && last.applied === shown.applied && last.situation === situation) return last;
+    const found = shown.findFork((node) => faults.conditionOf(node) !== 'byzantine');
+    const fork = found && { ...found, camps: this.orderCamps(found.camps) };
+    const sides = fork?.camps ?? this.orderCamps(this.findSides(situation));
+    const camps = new Map(sides.flatMap(({ nodes }, camp) => nodes.map((node) => [node, camp])));
+    this.last = { faults, shown, fork, camps, situation, applied: shown.applied };
     return this.last;
   }
 
-  /** The violation, or else the middle of a wave, or else a busy moment of the first fault or of the run. */
+  /** The violation, the worst time of the services, the middle of a wave, or else a busy moment of the first fault or of the run. */
   findOpeningTime(): number {
     const { wave, flights, violationMs } = this;
     if (violationMs !== null) return violationMs;
+    const worstMs = this.playback?.hasServices ? this.playback.findOpeningTime(this.run.durationMs) : null;
+    if (worstMs !== null) return worstMs;
     if (wave) return wave.timesMs[Math.floor(wave.timesMs.length * 0.55)] as number;
     const { bands, scene } = this.run;
     const { fromMs, toMs } = bands[0] ?? { fromMs: 0, toMs: scene.knownMs };
     const early = fromMs + (toMs - fromMs) / (bands.length > 0 ? 20 : 3);
     return flights.findBusyTime(early, (fromMs + toMs) / 2) ?? (bands.length > 0 ? early : (flights.findBusyTime(-1, toMs) ?? 0));
+  }
+
+  /** If a protocol doesn't show its decisions, the violated invariant tells who disagrees. */
+  private findSides(situation: Situation | undefined): { readonly nodes: readonly number[] }[] {
+    const box = this.playback?.diagram.boxes.find(({ id }) => situation?.readingOf(id, sideKinds[0]));
+    return box ? sideKinds.map((kind) => ({ nodes: situation?.readingOf(box.id, kind)?.nodes ?? [] })) : [];
+  }
+
+  /** The sides have the colors that the headline gives them. */
+  private orderCamps<Camp extends { readonly nodes: readonly number[] }>(camps: readonly Camp[]): Camp[] {
+    const first = this.run.cause?.sides[0]?.node ?? -1;
+    return camps.toSorted((a, b) => Number(b.nodes.includes(first)) - Number(a.nodes.includes(first)));
   }
 
   private faultsAt(timeMs: number): Faults {
@@ -62,6 +102,14 @@ export class Film {
     const isSame = known?.bands.length === bands.length && bands.every((band, at) => known.bands[at] === band);
     return known && isSame ? known : new Faults(bands, this.topology.nodes.length);
   }
+}
+
+function listPictures({ nodes, complete, omitsLinks }: TopologyView, playback: Playback | null): PictureName[] {
+  const ofComponents = playback ? listComponentPictures(playback.diagram) : [];
+  const ofNodes: PictureName[] = [];
+  if (nodes.length > 0 && nodes.length <= (complete ? maxMeshNodes : maxNetworkNodes) && !omitsLinks) ofNodes.push('Network');
+  if (nodes.length > maxMeshNodes) ofNodes.push('Swarm');
+  return playback?.hasServices ? [...ofComponents, ...ofNodes] : [...ofNodes, ...ofComponents];
 }
 
 /** Whether the declared links join every two nodes, and are all alike. */

@@ -16,6 +16,12 @@ export interface Flight {
   readonly rank: number;
 }
 
+export interface Talk {
+  /** The lower node first. */
+  readonly ends: readonly [number, number];
+  readonly isLost: boolean;
+}
+
 export class Flights {
   /** The median time on a link. */
   readonly typicalMs: number;
@@ -82,15 +88,18 @@ export class Flights {
     return times[scores.indexOf(Math.max(...scores))] ?? null;
   }
 
-  /** The pairs of nodes between which anything moves, each with the lower node first. */
-  listPairs(): [number, number][] {
-    const { from, to, type } = this.table;
-    const pairs = new Map<string, [number, number]>();
-    for (const [row, sender] of from.entries()) {
-      const pair: [number, number] = [Math.min(sender, to[row] as number), Math.max(sender, to[row] as number)];
-      if (type[row] !== lossType) pairs.set(pair.join(), pair);
+  /** The pairs of nodes between which a message sets out or is lost in a period, with what happened last. */
+  listTalks(fromMs: number, toMs: number): Talk[] {
+    const { from, to, type, startMs } = this.table;
+    const talks = new Map<number, Talk>();
+    const first = countUpTo(startMs, fromMs);
+    for (let row = countUpTo(startMs, toMs) - 1; row >= first; row--) {
+      const low = Math.min(from[row] as number, to[row] as number);
+      const high = Math.max(from[row] as number, to[row] as number);
+      const key = (high * (high + 1)) / 2 + low;
+      if (low !== high && !talks.has(key)) talks.set(key, { ends: [low, high], isLost: type[row] === lossType });
     }
-    return [...pairs.values()];
+    return [...talks].sort(([a], [b]) => a - b).map(([, talk]) => talk);
   }
 
   private endOf(row: number): number {

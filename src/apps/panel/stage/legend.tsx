@@ -1,6 +1,7 @@
 // Names the signs that a picture shows at this moment.
 
 import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { formatCount } from '../../../base/units.ts';
 import { lossType } from '../../../output/editor-api/scene.ts';
 import { bandWords } from '../shared/fault-words.ts';
@@ -20,9 +21,7 @@ interface LegendProps extends PictureProps {
 }
 
 export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps): VNode {
-  const { faults, shown } = moment;
-  const nodes = [...film.topology.nodes.keys()];
-  const conditions = new Set(nodes.flatMap((node) => faults.conditionOf(node) ?? []));
+  const nodeKeys = useMemo(() => listNodeKeys({ film, moment }), [moment]);
   const drawn = new Set(flying.slice(0, maxDrawn).map(({ type }) => type));
   const kinds = film.flights.types.flatMap((type, kind) =>
     drawn.has(type) ? { name: film.run.messageTypes[type] ?? '', ...lookOfKind(kind) } : [],
@@ -30,10 +29,7 @@ export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps
   const share = film.flights.keptShareAt(timeMs) * Math.min(1, maxDrawn / flying.length);
   return (
     <div class="stage-legend">
-      {nodes.some((node) => shown.leads(node) && faults.conditionOf(node) !== 'crash') && (
-        <Key path={icons.crown} look="fill crown" text="leader" />
-      )}
-      {[...conditions].map(keyOfCondition)}
+      {nodeKeys}
       {film.wave && [
         <Key path={icons.dot} look="fill fresh" text="just heard" />,
         <Key path={icons.dot} look="fill hue-0 small" text="heard" />,
@@ -49,6 +45,13 @@ export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps
       )}
     </div>
   );
+}
+
+export function listNodeKeys({ film, moment: { faults, shown } }: Pick<PictureProps, 'film' | 'moment'>): VNode[] {
+  const nodes = [...film.topology.nodes.keys()];
+  const conditions = new Set(nodes.flatMap((node) => faults.conditionOf(node) ?? []));
+  const hasLeader = nodes.some((node) => shown.leads(node) && faults.conditionOf(node) !== 'crash');
+  return [...(hasLeader ? [<Key path={icons.crown} look="fill crown" text="leader" />] : []), ...[...conditions].map(keyOfCondition)];
 }
 
 function keyOfCondition(condition: Condition): VNode {

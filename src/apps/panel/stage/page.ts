@@ -15,6 +15,31 @@ export function measure(text: string, font = '12px'): number {
   return context.measureText(text.replace(/\d/g, '0')).width;
 }
 
+/** Breaks a text into lines of a width, between words if it can. It drops the backticks around names. */
+export function wrap(text: string, width: number, font = '12px'): string[] {
+  const plain = text.replaceAll('`', '').replace(/(?<=\d) (?=(?:ms|s|min|h)\b)/g, '\u00a0');
+  const fits = (line: string): boolean => measure(line.trimEnd(), font) <= width;
+  if (fits(plain)) return [plain];
+  const lines = [''];
+  const words = plain.split(/(?<= )/).flatMap((word) => (fits(word) ? word : word.split(/(?<=[_./-])|(?<=[a-z])(?=[A-Z])/)));
+  for (const piece of words.flatMap((word) => (fits(word) ? word : [...word]))) {
+    if (fits(lines.at(-1) + piece)) lines[lines.length - 1] += piece;
+    else lines.push(piece);
+  }
+  return lines.map((line) => line.trim());
+}
+
+/** Runs a script that lies beside the panel's own, under the same nonce. */
+export function loadScript(name: string): Promise<void> {
+  const { src, nonce } = document.querySelector('script[src*="panel.js"]') as HTMLScriptElement;
+  return new Promise((resolve, reject) => {
+    const onerror = (): void => reject(new Error(`${name} could not be loaded`));
+    document.head.append(
+      Object.assign(document.createElement('script'), { nonce, src: new URL(name, src).href, onload: () => resolve(), onerror }),
+    );
+  });
+}
+
 export function prefersStillness(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches || document.body.classList.contains('vscode-reduce-motion');
 }

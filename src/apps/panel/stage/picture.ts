@@ -9,10 +9,11 @@ export interface PictureProps {
   readonly timeMs: number;
   readonly moment: Moment;
   readonly size: Size;
-  /** Zooming spreads the picture over `k` times its size, while texts keep theirs. */
+  /** Zooming spreads nodes over `k` times the room, while texts keep their size. Cards grow as a whole. */
   readonly view: Point & { readonly k: number };
   /** A node, or -1. */
   readonly selected: number;
+  readonly seek: (timeMs: number) => void;
   /** The user has clicked on something, or pressed Enter on it. `place` is in the coordinates of the window. */
   readonly choose: (target: Target, place: Point) => void;
 }

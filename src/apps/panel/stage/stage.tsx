@@ -1,38 +1,33 @@
-// The stage of a run: one picture, one timeline, and the state of a node beside them.
+// The stage of a run or a prediction: one picture, one timeline, and the state of a node beside them.
 
 import { render, type VNode } from 'preact';
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { TopologyView } from '../../../output/editor-api/view-model.ts';
+import type { Stake } from '../../../output/diagram/diagram.ts';
+import type { PictureName } from '../../../output/diagram/pictures.ts';
 import { onThemeChange } from '../shared/theme.ts';
-import { CutStatus } from './cut-status.tsx';
-import { offerFaults, type Target } from './fault-lines.ts';
+import { StakeBar } from './components/stake.tsx';
+import type { Target } from './fault-lines.ts';
 import type { Film } from './film.ts';
 import { ForkCards } from './fork-cards.tsx';
 import type { Point } from './geometry.ts';
+import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
-import { Menu, type MenuItem } from './menu.tsx';
+import { Menu } from './menu.tsx';
 import { Network } from './network/network.tsx';
-import type { NodeState } from './state/node-history.ts';
+import type { PictureProps } from './picture.ts';
+import { Places } from './places/places.tsx';
+import { Services } from './services/services.tsx';
 import { StateView } from './state/state-view.tsx';
+import { Status } from './status.tsx';
 import { Swarm } from './swarm/swarm.tsx';
 import { listMarks } from './timeline/marks.ts';
 import { type Player, usePlayer } from './timeline/player.ts';
 import { Timeline } from './timeline/timeline.tsx';
 import { useSize, useZoom } from './viewport.ts';
 
-const maxMeshNodes = 24;
-const maxNetworkNodes = 500;
 const zoomStep = 1.4;
 
-/** What the page around the stage can do. A report can't run or debug. */
-export interface StageHost {
-  readonly stateAt?: (node: number, timeMs: number) => NodeState;
-  /** Runs the scenario again with one more line. */
-  readonly addLine?: ((line: string, timeMs: number) => void) | undefined;
-  readonly debug?: ((node: number, timeMs: number) => void) | undefined;
-  /** The user has moved the time or chosen a node. While it plays, this is called only now and then. */
-  readonly moved?: (timeMs: number, node: number) => void;
-}
+const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm };
 
 export interface MountedStage {
   /** Follows another view to a time. */
@@ -46,6 +41,7 @@ interface StageProps {
   readonly handle: MountedStage;
 }
 
+/** If the element has a stage already, that keeps its picture, zoom and layout. */
 export function mountStage(element: HTMLElement, film: Film, openingMs: number, host: StageHost): MountedStage {
   const handle: MountedStage = { seek: () => undefined };
   render(<Stage film={film} openingMs={openingMs} host={host} handle={handle} />, element);
@@ -58,28 +54,34 @@ export function unmountStage(element: HTMLElement): void {
 
 function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   const { topology } = film;
-  const [timeMs, setTimeMs] = useState(openingMs);
+  const [cursor, setCursor] = useState({ film, timeMs: openingMs });
+  const timeMs = cursor.film === film ? cursor.timeMs : openingMs;
+  handle.seek = (time) => setCursor({ film, timeMs: time });
   const [selected, setSelected] = useState(-1);
   const [menu, setMenu] = useState<{ readonly target: Target; readonly place: Point } | null>(null);
-  const [isSwarm, setSwarm] = useState(!fitsNetwork(topology));
+  const [wanted, setWanted] = useState(host.picture);
+  const picture = film.pictures.find((name) => name === wanted) ?? (film.pictures[0] as PictureName);
+  const hasCards = picture === 'Places' || picture === 'Services';
   const frame = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const footerSize = useSize(footer);
-  const [view, zoomBy] = useZoom(frame, size);
+  const [view, zoomBy] = useZoom(frame, size, hasCards);
   const marks = useMemo(() => listMarks(film), [film]);
   const told = useRef(0);
-  const player = usePlayer(film, marks, timeMs, (time, isPlaying) => {
-    setTimeMs(time);
+  const player = usePlayer(film, marks, !hasCards, timeMs, (time, isPlaying) => {
+    handle.seek(time);
     if (isPlaying && performance.now() - told.current < 250) return;
     told.current = performance.now();
     host.moved?.(time, -1);
   });
-  handle.seek = setTimeMs;
   useRepaintOnTheme();
 
   const moment = film.momentAt(timeMs);
-  const choose = useCallback((target: Target, place: Point) => setMenu({ target, place }), []);
+  const choose = useCallback(
+    (target: Target, place: Point) => (host.flip && target.kind !== 'link' ? host.flip(target) : setMenu({ target, place })),
+    [host],
+  );
   useLayoutEffect(() => {
     if (menu && player.isPlaying) player.toggle();
   }, [menu]);
@@ -87,38 +89,39 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
     setSelected(node);
     host.moved?.(timeMs, node);
   };
-  const items = menu ? listItems(menu.target, film, timeMs, host, select) : [];
-  const Picture = isSwarm ? Swarm : Network;
+  const switchTo = (name: PictureName): void => {
+    setWanted(name);
+    zoomBy(0);
+    host.switched?.(name);
+  };
+  const items = menu ? listMenuItems(menu.target, film, timeMs, host, select) : [];
+  const Picture = pictures[picture];
   const closeState = (): void => setSelected(-1);
   return (
     <div
       class="stage"
       role="group"
-      aria-label="The run"
+      aria-label="The stage"
       onClick={() => setMenu(null)}
       onKeyDown={(event) => handleKey(event, film, player, zoomBy, closeState)}
     >
       <div class="stage-middle">
         <div class="stage-view">
-          <p class="stage-status">
-            <CutStatus film={film} moment={moment} timeMs={timeMs} />
-          </p>
+          <div class="stage-top">
+            <Status {...{ film, moment, timeMs, hasCards }} />
+            {drawSwitch(film.pictures, picture, switchTo)}
+          </div>
           <div class="stage-frame" ref={frame}>
             {size && (
               <Picture
                 {...{ film, timeMs, moment, size, view, choose }}
+                seek={player.seek}
                 selected={menu?.target.kind === 'node' ? menu.target.node : selected}
               />
             )}
           </div>
-          <div class="stage-tools">
-            {canSwitch(topology) && (
-              <button type="button" class="link" onClick={() => setSwarm(!isSwarm)}>
-                {isSwarm ? 'Show links' : 'Show discs'}
-              </button>
-            )}
-            {drawZoomButtons(zoomBy)}
-          </div>
+          <div class="stage-tools">{drawZoomButtons(zoomBy)}</div>
+          {size && <div class="stage-stakes">{drawStakes({ film, timeMs, moment, size, choose })}</div>}
           {film.hasFork && <div class="stage-fork">{moment.fork && <ForkCards fork={moment.fork} topology={topology} />}</div>}
         </div>
         {selected >= 0 && host.stateAt && (
@@ -132,19 +135,11 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
         )}
       </div>
       <div ref={footer}>
-        {footerSize && <Timeline film={film} marks={marks} timeMs={timeMs} width={footerSize.width} player={player} />}
+        {footerSize && film.hasTime && <Timeline film={film} marks={marks} timeMs={timeMs} width={footerSize.width} player={player} />}
       </div>
       {menu && items.length > 0 && <Menu items={items} place={menu.place} close={() => setMenu(null)} />}
     </div>
   );
-}
-
-function fitsNetwork({ nodes, complete, omitsLinks }: TopologyView): boolean {
-  return nodes.length <= (complete ? maxMeshNodes : maxNetworkNodes) && !omitsLinks;
-}
-
-function canSwitch(topology: TopologyView): boolean {
-  return topology.nodes.length > maxMeshNodes && fitsNetwork(topology);
 }
 
 /** A canvas doesn't follow the style sheet by itself. */
@@ -153,20 +148,25 @@ function useRepaintOnTheme(): void {
   useLayoutEffect(() => onThemeChange(() => setThemes((count) => count + 1)), []);
 }
 
-function listItems(
-  target: Target,
-  film: Film,
-  timeMs: number,
-  { addLine, stateAt }: StageHost,
-  select: (node: number) => void,
-): MenuItem[] {
-  const looks =
-    target.kind === 'node' && stateAt
-      ? [{ title: `Show the state of ${film.topology.nodes[target.node]?.name}`, act: () => select(target.node) }]
-      : [];
-  if (!addLine || timeMs + 1 >= film.run.durationMs) return looks;
-  const offers = offerFaults(target, timeMs, film.topology, film.momentAt(timeMs).faults);
-  return [...looks, ...offers.map((offer) => ({ ...offer, act: () => addLine(offer.line, Math.floor(timeMs) + 1) }))];
+function drawSwitch(names: readonly PictureName[], current: PictureName, switchTo: (name: PictureName) => void): VNode[] {
+  if (names.length < 2) return [];
+  return names.map((name) => (
+    <button key={name} type="button" class="tab" aria-pressed={name === current} onClick={() => switchTo(name)}>
+      {name}
+    </button>
+  ));
+}
+
+/** A run has the votes of the deployments that its faults touch. */
+function drawStakes({ film, timeMs, moment, size, choose }: Omit<PictureProps, 'view' | 'seek' | 'selected'>): VNode[] {
+  const { playback, isPredicted, run } = film;
+  if (!playback) return [];
+  const width = Math.min(size.width - 12, 900);
+  const staked = playback.diagram.boxes.filter(({ stake }) => stake);
+  const touched = staked.filter(({ nodes }) => isPredicted || run.bands.some((band) => band.nodes.some((node) => nodes.includes(node))));
+  return (touched.length > 0 ? touched : staked).map((box) => (
+    <StakeBar key={box.id} {...{ box, width, moment, choose }} stake={box.stake as Stake} situation={playback.situationAt(timeMs)} />
+  ));
 }
 
 function drawZoomButtons(zoomBy: (factor: number) => void): VNode[] {

@@ -19,22 +19,28 @@ export function useSize(element: RefObject<HTMLElement | null>): Size | null {
     const observer = new ResizeObserver(update);
     observer.observe(observed);
     update();
+    // The system view builds its stage before it is in the page.
+    queueMicrotask(update);
     return () => observer.disconnect();
   }, []);
   return size;
 }
 
-/** The wheel zooms only with Ctrl or Cmd, because the page scrolls. A factor of 0 fits the whole picture. */
-export function useZoom(element: RefObject<HTMLElement | null>, size: Size | null): [PictureProps['view'], (factor: number) => void] {
+/**
+ * The wheel zooms only with Ctrl or Cmd, because the page scrolls. A factor of 0 goes back to the first view.
+ * @param isSheet whether the picture may be larger than its frame, and scrolls by itself.
+ */
+export function useZoom(
+  element: RefObject<HTMLElement | null>,
+  size: Size | null,
+  isSheet: boolean,
+): [PictureProps['view'], (factor: number) => void] {
   const [view, setView] = useState<PictureProps['view']>(zoomIdentity);
   const behavior = useMemo(
     () =>
       zoom<HTMLElement, unknown>()
-        .scaleExtent([1, 12])
         .clickDistance(4)
-        .filter((event: MouseEvent) =>
-          event.type === 'wheel' ? event.ctrlKey || event.metaKey : event.type !== 'dblclick' && !event.button,
-        )
+        .filter(isGesture)
         .wheelDelta((event: WheelEvent) => -event.deltaY / 300)
         .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => setView(transform)),
     [],
@@ -42,11 +48,17 @@ export function useZoom(element: RefObject<HTMLElement | null>, size: Size | nul
   const selection = (): ReturnType<typeof select<HTMLElement, unknown>> => select(element.current as HTMLElement);
   useLayoutEffect(() => {
     if (!size) return;
-    behavior.translateExtent([
-      [0, 0],
-      [size.width, size.height],
+    const beyond = isSheet ? Infinity : 0;
+    behavior.scaleExtent(isSheet ? [0.25, 3] : [1, 12]).translateExtent([
+      [-beyond, -beyond],
+      [size.width + beyond, size.height + beyond],
     ]);
     selection().call(behavior);
-  }, [size]);
+  }, [size, isSheet]);
   return [view, (factor) => (factor === 0 ? behavior.transform(selection(), zoomIdentity) : behavior.scaleBy(selection(), factor))];
+}
+
+function isGesture(event: MouseEvent): boolean {
+  if (event.type === 'wheel') return event.ctrlKey || event.metaKey;
+  return event.type !== 'dblclick' && !event.button && (event.target as Element).closest('svg, canvas') !== null;
 }

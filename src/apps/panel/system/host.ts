@@ -16,8 +16,8 @@ export interface SystemHost {
 export interface SystemChoices {
   /** Null until the first click. The map then shows the failure of the headline. */
   failed: NamedFailures | null;
-  /** The service on which the diagram focuses, or null for the whole system. */
-  service?: string | null;
+  /** Each version of the view reuses this element, so that the stage keeps its picture and layout. */
+  stage?: HTMLElement;
   /** The folds and lists that the user has opened or closed. */
   open: Record<string, boolean>;
 }

@@ -26,7 +26,7 @@ export function mountSystems(root: HTMLElement, view: SystemsView, options: Moun
   const choicesOf = (system: SystemView): SystemChoices => getOrInsert(choices.bySystem, keyOf(system), () => ({ failed: null, open: {} }));
   const draw = (system: SystemView): HTMLElement[] => [
     ...(systems.length > 1 && !isComplete ? [] : [h('p', { class: 'system-name note' }, system.overview.system)]),
-    systemView(system, host, isComplete ? { ...choicesOf(system), open: {} } : choicesOf(system), isComplete),
+    systemView(system, host, isComplete ? { failed: choicesOf(system).failed, open: {} } : choicesOf(system), isComplete),
   ];
   const tabs = systems.map((system) => {
     const { headline, system: name, span } = system.overview;
@@ -39,6 +39,8 @@ export function mountSystems(root: HTMLElement, view: SystemsView, options: Moun
     const attributes = { class: 'toggle', 'aria-current': system === chosen && 'page', title: headline.text.replaceAll('`', ''), onclick };
     return button(attributes, mark(toneOfVerdict[headline.verdict]), ` ${name}${isShared ? ` (${span.uri.split('/').at(-1)})` : ''}`);
   });
+  // An element that leaves the page forgets how far it was scrolled.
+  const sheets = [...root.querySelectorAll('.sheet')].map((sheet) => ({ sheet, left: sheet.scrollLeft, top: sheet.scrollTop }));
   root.replaceChildren(
     h(
       'div',
@@ -50,4 +52,5 @@ export function mountSystems(root: HTMLElement, view: SystemsView, options: Moun
       ...(footer === undefined ? [] : [h('footer', { class: 'note' }, footer)]),
     ),
   );
+  for (const { sheet, left, top } of sheets) sheet.scrollTo(left, top);
 }

@@ -70,26 +70,6 @@ export function fold(
   return element;
 }
 
-/** Buttons that show one of some pages at a time, followed by the pages. On paper, all pages are shown. */
-export function tabs(choices: SystemChoices, pages: Readonly<Record<string, HTMLElement>>, isComplete: boolean): HTMLElement[] {
-  if (isComplete) return Object.values(pages);
-  const entries = Object.entries(pages).map(([name, page]) => ({
-    name,
-    page,
-    tab: button({ class: 'toggle', onclick: () => choose(name) }, name),
-  }));
-  const choose = (chosen: string | undefined): void => {
-    for (const { name, page, tab } of entries) {
-      choices.open[name] = name === chosen;
-      page.hidden = name !== chosen;
-      if (name === chosen) tab.setAttribute('aria-current', 'page');
-      else tab.removeAttribute('aria-current');
-    }
-  };
-  choose((entries.find(({ name }) => choices.open[name]) ?? entries[0])?.name);
-  return [h('p', { class: 'chips views' }, ...entries.map(({ tab }) => tab)), ...Object.values(pages)];
-}
-
 /** A list of which only the first items are shown at first. */
 export function shortList(
   choices: SystemChoices,

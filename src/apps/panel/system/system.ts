@@ -1,20 +1,20 @@
-// One system: the verdict, the what-if map, the table of failures, the yearly downtime, and what all this rests on.
+// One system: the verdict, the stage, the table of failures, the yearly downtime, and what all this rests on.
 
 import { type ConcreteFailure, noFailure } from '../../../analysis/overview/system-overview.ts';
 import { failedIn } from '../../../output/diagram/opening.ts';
 import type { NamedRun, SystemView } from '../../../output/editor-api/system-view.ts';
-import type { TopologyView } from '../../../output/editor-api/view-model.ts';
 import { summaryView } from '../runs/summary-view.ts';
 import { h } from '../shared/dom.ts';
-import { TopologyChart } from '../topology/topology-chart.ts';
 import { saveButton } from '../verdicts.ts';
 import { coalitionViews } from './coalitions.ts';
 import { downtimeView } from './downtime.ts';
 import { type CellActions, failureTable } from './failure-table.ts';
 import { goalTables } from './goals.ts';
 import type { SystemChoices, SystemHost } from './host.ts';
+import { buildNodeTable } from './node-table.ts';
 import { fold, heading, mark, rich, toneOfVerdict } from './parts.ts';
 import { playerView } from './player.ts';
+import { drawTopology } from './prediction.ts';
 import { premisesView } from './premises.ts';
 import { changesView, othersView, verdictView } from './verdict.ts';
 import { WhatIf } from './what-if.ts';
@@ -37,21 +37,21 @@ export function systemView(view: SystemView, host: SystemHost, choices: SystemCh
     hint: simulate ? 'Click a cell to simulate it.' : whatIf ? 'Click a cell to see it on the map.' : '',
     actionOf: (failure, row) => (simulate ? () => simulate(overview.system, failure, row) : showOnMap(failure)),
   };
-  const isShaped = !whatIf || map?.network !== null;
-  const network = topology && topology.nodes.length > 0 ? [networkView(topology, whatIf, host, choices, isShaped)] : [];
+  const hasNodes = topology !== null && topology.nodes.length > 0;
+  const picture = whatIf?.element ?? (hasNodes ? drawTopology(view, topology, choices) : null);
+  const save = saveButton(() => host.savePicture?.([...element.querySelectorAll('h1, .stage-view')]));
   const failed = runs.filter(({ summary }) => summary.result === 'breaks');
   const warned = runs.filter(({ summary }) => summary.isWarning);
   const others = runs.filter(({ summary }) => summary.result !== 'breaks' && !summary.isWarning);
-  const element = h(
+  const element: HTMLElement = h(
     'article',
-    { class: 'system' },
+    { class: isComplete ? 'system on-paper' : 'system' },
     verdictView(view, host),
-    ...changesView(view),
     ...runsView('Scenarios that fail', failed, choices, isComplete ? failed.length : 1),
     ...runsView('Scenarios with warnings', warned, choices, isComplete ? warned.length : Number(failed.length === 0)),
-    ...(whatIf ? [whatIf.element] : []),
+    ...(picture ? [picture] : []),
+    ...changesView(view),
     ...goalTables(view, showOnMap),
-    ...(isShaped ? network : []),
     ...othersView(view, host, choices, isComplete),
     ...failureTable(view, choices, actions, isComplete),
     ...runsView(
@@ -63,31 +63,11 @@ export function systemView(view: SystemView, host: SystemHost, choices: SystemCh
     ...coalitionViews(overview),
     ...overview.downtime.map(downtimeView),
     premisesView(view, host, choices, isComplete),
-    ...(isShaped || isComplete ? [] : network),
+    ...(hasNodes && !isComplete ? [buildNodeTable(topology)] : []),
+    ...(picture && host.savePicture ? [save] : []),
   );
   whatIf?.update();
   return element;
-}
-
-/** The graph of nodes and links. It is open from the start if its shape matters. A click on a node fails it, as in the map. */
-function networkView(
-  topology: TopologyView,
-  whatIf: WhatIf | null,
-  { savePicture }: SystemHost,
-  choices: SystemChoices,
-  isShaped: boolean,
-): HTMLElement {
-  const draw = (): Node[] => {
-    const chart = new TopologyChart(topology, (node) => whatIf?.flip('nodes', node));
-    if (whatIf) {
-      whatIf.onChange = (failed, isByzantine) =>
-        chart.update(topology.nodes.map((_, node) => (failed.has(node) ? (isByzantine ? 'byzantine' : 'crash') : 'up')));
-      whatIf.update();
-    }
-    const save = savePicture ? [saveButton(() => savePicture([chart.picture]))] : [];
-    return [chart.element, ...save];
-  };
-  return h('section', {}, fold(choices, 'network', [h('b', {}, 'Network')], draw, isShaped));
 }
 
 /** The first `opened` runs show their picture. The others are folded, with their sentence beside the name. */

@@ -5,15 +5,14 @@ import type { FailureDomain } from '../../../analysis/services/graph.ts';
 import { type Answer, failedNodesOf, resultOf, type Selection, type Tone, tones } from '../../../analysis/services/what-if-answers.ts';
 import type { MapRow, WhatIfMap } from '../../../analysis/services/what-if-map.ts';
 import { counted } from '../../../base/units.ts';
-import { diagramOf } from '../../../output/diagram/boxes.ts';
-import { isTelling } from '../../../output/diagram/diagram.ts';
+import type { Box } from '../../../output/diagram/diagram.ts';
 import { failedIn, headlineFailure, openingFailure, selectionOf } from '../../../output/diagram/opening.ts';
-import type { ClickTarget } from '../../../output/diagram/shapes.ts';
 import type { ConcreteFailure, SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';
-import { DiagramView } from './diagram.ts';
+import type { Target } from '../stage/fault-lines.ts';
 import type { SystemChoices, SystemHost } from './host.ts';
-import { fold, heading, mark, navigable, RowChooser, rich, rowHead, sentence, tabs } from './parts.ts';
+import { fold, mark, navigable, RowChooser, rich, rowHead, sentence } from './parts.ts';
+import { Prediction } from './prediction.ts';
 
 type Failed = NonNullable<SystemChoices['failed']>;
 type Kind = 'nodes' | 'domains' | 'components';
@@ -25,8 +24,6 @@ const maxDomainButtons = 16;
 
 export class WhatIf {
   readonly element: HTMLElement;
-  /** Called with the failed nodes after each change. */
-  onChange: (failed: ReadonlySet<number>, isByzantine: boolean) => void = () => undefined;
   private failed: Failed;
   private readonly body = h('tbody');
   private readonly outcome = h('span', { role: 'status' });
@@ -45,8 +42,7 @@ export class WhatIf {
   private readonly columnOf: ReadonlyMap<number, number>;
   private readonly otherNodes: HTMLElement[];
   private readonly heaviest: number;
-  /** Null without dependencies and stakes, so that the grid says it all. */
-  private readonly diagram: DiagramView | null;
+  private readonly prediction: Prediction;
   private shownRows = '';
 
   constructor(
@@ -81,19 +77,26 @@ export class WhatIf {
     this.modes = (map.hasByzantine ? ['crash', 'turn Byzantine'] : []).map((name, at) =>
       button({ class: 'toggle mode', onclick: () => this.show({ ...this.failed, isByzantine: at === 1 }) }, name),
     );
-    const whole = diagramOf(map);
-    this.diagram = isTelling(whole)
-      ? new DiagramView(view.overview, map, whole, choices, (target) => this.flipAll(target), [this.placeChips()])
-      : null;
-    const grid = h('div', {}, ...this.otherDomains(isComplete), this.table.element, this.chooser.element);
+    // Paper can't wait for a layout, and an audit has no network.
+    const isPlain = view.topology === null && graph.components.every(({ kind }) => kind !== 'service');
+    const picture = isComplete || isPlain ? 'Places' : undefined;
+    this.prediction = new Prediction(view, map, choices, { picture, simulate: host.simulate, flip: (target) => this.flipTarget(target) });
+    const hint = h('span', { class: 'note hint' }, graph.domains.length > 0 ? 'Click to fail:' : 'Click a node to fail it.');
     this.element = h(
       'section',
-      {},
-      heading('What if it fails?', graph.domains.length > 0 ? 'Click a zone or a node.' : 'Click a node.'),
-      ...this.beyondMap(),
-      ...(map.hasByzantine ? [h('p', { class: 'chips' }, 'Selected nodes ', ...this.modes)] : []),
-      ...(this.diagram ? tabs(choices, { Diagram: h('div', {}, this.diagram.element), Grid: grid }, isComplete) : [grid]),
-      h('p', { class: 'outcome' }, this.outcome, ' ', this.actions),
+      { class: 'prediction' },
+      h(
+        'div',
+        { class: 'chips' },
+        hint,
+        ...this.placeChips(),
+        ...(map.hasByzantine ? [h('span', { class: 'note' }, 'Nodes'), ...this.modes] : []),
+        this.actions,
+      ),
+      this.prediction.stage,
+      h('p', { class: 'outcome' }, this.outcome),
+      this.prediction.steps,
+      fold(choices, 'grid', ['Each part in each zone'], () => [this.table.element, this.chooser.element], isComplete),
     );
   }
 
@@ -103,7 +106,7 @@ export class WhatIf {
     this.update();
   }
 
-  flip(kind: Kind, index: number): void {
+  private flip(kind: Kind, index: number): void {
     const name = this.nameOf(kind, index);
     const names = this.failed[kind];
     const { graph } = this.map;
@@ -119,38 +122,71 @@ export class WhatIf {
     this.show({ ...this.failed, domains, nodes: [...new Set([...names, ...rest])].filter((other) => other !== name) });
   }
 
-  private flipAll({ kind, indices, isFailed }: ClickTarget): void {
-    const [only, ...others] = indices;
-    const names = indices.map((index) => this.nameOf(kind, index));
-    const rest = this.failed[kind].filter((name) => !names.includes(name));
-    if (only !== undefined && others.length === 0) this.flip(kind, only);
-    else this.show({ ...this.failed, [kind]: isFailed ? rest : [...rest, ...names] });
+  private flipTarget(target: Exclude<Target, { kind: 'link' }>): void {
+    if (target.kind === 'node') this.flip('nodes', target.node);
+    else if (target.kind === 'box') this.flipBox(target.box);
+    else {
+      const name = target.kind === 'domain' ? target.name : this.prediction.topology.zones[target.zone]?.name;
+      const domain = this.map.graph.domains.findIndex((each) => each.name === name);
+      this.flip('domains', domain);
+    }
   }
 
-  /** Without this note, a map on which nothing has failed would seem to contradict the headline. */
-  private beyondMap(): HTMLElement[] {
+  private flipBox({ nodes, component }: Box): void {
+    if (nodes.length === 0) {
+      if (component >= 0) this.flip('components', component);
+      return;
+    }
+    const names = nodes.map((node) => this.nameOf('nodes', node));
+    const rest = this.failed.nodes.filter((name) => !names.includes(name));
+    const isFailed = names.every((name) => this.failed.nodes.includes(name));
+    this.show({ ...this.failed, nodes: isFailed ? rest : [...rest, ...names] });
+  }
+
+  /** Until the first click: the headline's failure, if clicks can't make it. */
+  private findFailureBeyondMap(): ConcreteFailure | null {
+    const failure = this.choices.failed === null ? headlineFailure(this.view.overview) : null;
+    return failure && failedIn(failure, this.map) === null ? failure : null;
+  }
+
+  private showBeyondMap(failure: ConcreteFailure): void {
     const { overview } = this.view;
     const { simulate } = this.host;
-    const failure = headlineFailure(overview);
-    if (failure === null || failedIn(failure, this.map) !== null) return [];
     const row = overview.rows.find(({ id }) => id === overview.headline.row)?.name ?? null;
-    const link = simulate ? [button({ class: 'link', onclick: () => simulate(overview.system, failure, row) }, 'Play it in a run')] : [];
-    return [h('p', {}, mark('risk'), " The map can't show the kind of failure that is described above. ", ...link)];
+    this.prediction.showHeadline(failure);
+    this.outcome.replaceChildren('This is the failure that is described above.');
+    this.actions.replaceChildren(
+      ...(simulate ? [button({ class: 'link', onclick: () => simulate(overview.system, failure, row) }, 'Play it in a run')] : []),
+      this.clearButton(),
+    );
+  }
+
+  private clearButton(disabled = false): HTMLElement {
+    const onclick = (): void => {
+      this.show({ ...this.failed, nodes: [], domains: [], components: [] });
+      this.element.querySelector<HTMLElement>('.toggle, [tabindex="0"]')?.focus();
+    };
+    return button({ class: 'link', 'aria-label': 'Clear the failures', disabled, onclick }, 'Clear');
+  }
+
+  private toFailure(selection: Required<Selection>): ConcreteFailure {
+    const named = (kind: Kind, indices: Iterable<number>): string[] => Array.from(indices, (index) => this.nameOf(kind, index));
+    if (selection.isByzantine) return { ...noFailure, byzantine: named('nodes', failedNodesOf(this.map, selection)) };
+    return { ...noFailure, zones: named('domains', selection.domains), crashed: named('nodes', selection.nodes) };
   }
 
   /** Each zone with the zones in it, and then the other domains. */
-  private placeChips(): HTMLElement {
+  private placeChips(): HTMLElement[] {
     const { domains } = this.map.graph;
     const within = (outer: number | undefined): HTMLElement[] =>
       domains.flatMap(({ name, parent, fault }, domain) => {
         if (parent !== outer) return [];
         const [chip, inner] = [this.toggle('domains', domain, 'domain', name, fault ? undefined : this.domainName(domain)), within(domain)];
-        return inner.length === 0 ? chip : h('span', { class: 'chips region' }, chip, ...inner);
+        return inner.length === 0 ? chip : h('span', { class: 'chips' }, chip, ...inner);
       });
-    const line = h('p', { class: 'chips' }, ...within(undefined));
-    return domains.length <= maxDomainButtons
-      ? line
-      : fold(this.choices, 'places', [counted(domains.length, 'failure domain')], () => [line]);
+    const chips = within(undefined);
+    if (domains.length <= maxDomainButtons) return chips;
+    return [fold(this.choices, 'places', [counted(domains.length, 'failure domain')], () => [h('p', { class: 'chips' }, ...chips)])];
   }
 
   update(): void {
@@ -158,7 +194,6 @@ export class WhatIf {
     const selection = selectionOf(map, this.failed);
     const result = resultOf(map, selection);
     const { answers } = result;
-    this.diagram?.update(selection, result);
     const failed = failedNodesOf(map, selection);
     const { rows: named, headline } = this.view.overview;
     const isUrgent = (row: number): boolean => isBadCause(answers[row] as Answer);
@@ -186,8 +221,13 @@ export class WhatIf {
     }
     for (const [at, mode] of this.modes.entries()) setPressed(mode, Number(selection.isByzantine) === at);
     this.element.classList.toggle('is-byzantine', selection.isByzantine);
+    const beyond = this.findFailureBeyondMap();
+    if (beyond) {
+      this.showBeyondMap(beyond);
+      return;
+    }
+    this.prediction.showAnswers(this.toFailure(selection), selection, result);
     this.describe(selection, answers);
-    this.onChange(failed, selection.isByzantine);
   }
 
   private nameOf(kind: Kind, index: number): string {
@@ -204,17 +244,6 @@ export class WhatIf {
     const element = button({ ...attributes, onclick: () => this.flip(kind, index) }, text);
     this.toggles.push({ element, kind, index });
     return element;
-  }
-
-  private otherDomains(isComplete: boolean): HTMLElement[] {
-    const { graph, columns } = this.map;
-    const chips = [...graph.domains.entries()]
-      .filter(([domain, { nodes, fault }]) => (nodes.length > 0 || fault) && !columns.includes(domain))
-      .map(([domain]) => this.toggle('domains', domain, 'domain', this.domainName(domain)));
-    if (chips.length === 0) return [];
-    const line = h('p', { class: 'chips' }, ...chips);
-    if (chips.length <= maxDomainButtons || isComplete) return [line];
-    return [fold(this.choices, 'domains', [counted(chips.length, 'failure domain')], () => [line])];
   }
 
   private zoneCell(tag: 'th' | 'td', domain: number, content: readonly (Node | string)[]): HTMLElement {
@@ -300,19 +329,15 @@ export class WhatIf {
     const parts = [...harms.slice(0, 2), ...more, ...effects.slice(0, 3)];
     const condition = names.length === 0 ? 'If nothing fails' : `If ${inWords(names)} ${verb}`;
     this.outcome.replaceChildren(h('b', {}, `${condition}, `), `${parts.join('; ') || 'everything stays up'}.`);
-    const failure: ConcreteFailure = isByzantine
-      ? { ...noFailure, byzantine: named('nodes', [...failedNodesOf(this.map, selection)]) }
-      : { ...noFailure, zones: named('domains', domains), crashed: named('nodes', nodes) };
+    const failure = this.toFailure(selection);
     const { simulate } = this.host;
-    const repair = (): void => {
-      this.show({ nodes: [], domains: [], components: [], isByzantine });
-      [...this.element.querySelectorAll<HTMLElement>('[tabindex="0"]')].find((each) => !each.closest('[hidden]'))?.focus();
-    };
     // No fault action takes a whole service down.
-    const canRun = simulate && names.length > 0 && components.length === 0;
+    const disabled = names.length === 0 || components.length > 0;
+    const onclick = (): void => simulate?.(this.view.overview.system, failure, null);
+    // Both keep their room, so that a click doesn't move the picture.
     this.actions.replaceChildren(
-      ...(canRun ? [button({ class: 'link', onclick: () => simulate(this.view.overview.system, failure, null) }, 'Simulate this')] : []),
-      ...(names.length > 0 ? [button({ class: 'link', onclick: repair }, 'Clear the failures')] : []),
+      ...(simulate ? [button({ class: 'link', disabled, onclick }, 'Simulate this')] : []),
+      this.clearButton(names.length === 0),
     );
   }
 }

@@ -5,7 +5,7 @@ import type { LinkView, TopologyView } from '../../../../output/editor-api/view-
 import { type Caption, type CaptionRequest, type Disc, placeCaptions } from '../captions.ts';
 import { along, between, boundsOf, type Curve, centroid, distance, type Point, type Size, straight } from '../geometry.ts';
 import type { Label } from '../shown.ts';
-import type { Shape } from './shape.ts';
+import { isGroupedByZone, type Shape } from './shape.ts';
 
 export const lineHeight = 16;
 const usualRadius = 27;
@@ -54,11 +54,13 @@ export class NetworkLayout {
   readonly linkLabels: readonly PlacedText[];
   /** By node: the radius in which the names of its group fit. */
   private readonly nameRadii: readonly number[];
+  private readonly hasArcs: boolean;
   private readonly center: Point;
   private readonly placeOnRing: ReadonlyMap<number, number>;
 
   constructor(private readonly input: LayoutInput) {
     const { topology, shape, room, measure } = input;
+    this.hasArcs = isGroupedByZone(topology);
     this.placeOnRing = new Map(shape.ring?.map((node, at) => [node, at]));
     this.nameRadii = measureNames(topology, measure);
     const roughRadius = radiusAmong(fitShape(shape, room, { width: 50, height: 50 }).points);
@@ -72,7 +74,7 @@ export class NetworkLayout {
 
     const isCaptioned = this.radius >= minCaptionedRadius;
     const nodes = isCaptioned ? [...topology.nodes.keys()] : [];
-    const zones = topology.complete
+    const zones = this.hasArcs
       ? [...groupBy(shape.ring ?? [], (node) => topology.nodes[node]?.zone ?? -1)].filter(([zone]) => zone >= 0)
       : [];
     const unusual = isCaptioned ? others : [];
@@ -104,7 +106,7 @@ export class NetworkLayout {
     if (count < 3) return line;
     const apart = Math.abs((this.placeOnRing.get(a) as number) - (this.placeOnRing.get(b) as number));
     const steps = Math.min(apart, count - apart);
-    if (steps === 1 && !this.input.topology.complete && count > 4)
+    if (steps === 1 && !this.hasArcs && count > 4)
       return { ...line, control: between(this.center, line.control, 2 / Math.cos(Math.PI / count) - 1) };
     if (steps === 1 || count <= 10 || steps > count / 4) return line;
     const depth = (0.45 * distance(line.from, line.to) + this.radius) / distance(line.control, this.center);
@@ -129,8 +131,8 @@ export class NetworkLayout {
 
   /** Without arcs, a node's zone is part of its caption. */
   private titleOf(node: number, hasNameInside: boolean): string {
-    const { nodes, zones, complete } = this.input.topology;
-    const zone = complete ? undefined : zones[nodes[node]?.zone ?? -1];
+    const { nodes, zones } = this.input.topology;
+    const zone = this.hasArcs ? undefined : zones[nodes[node]?.zone ?? -1];
     return [hasNameInside ? '' : nodes[node]?.name, zone && `in ${zone.name}`].filter(Boolean).join(' ');
   }
 

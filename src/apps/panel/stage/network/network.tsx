@@ -14,11 +14,16 @@ import { drawMessages, mergeFlights } from './messages.tsx';
 import { drawNodes } from './nodes.tsx';
 import { chooseShape } from './shape.ts';
 
+/** The links of a larger mesh would only be a gray area. */
+const maxMeshDrawn = 12;
+
 export function Network(props: PictureProps): VNode {
   const { film, timeMs, moment, size, view, selected, choose } = props;
   const { topology, shown, flights } = film;
   const { faults } = moment;
-  const shape = useMemo(() => chooseShape(topology, firstFaultOf(film)), [film]);
+  // Each edit and each click brings a new film, mostly of the same network.
+  const key = useMemo(() => JSON.stringify(topology), [film]);
+  const shape = useMemo(() => chooseShape(topology, film.isPredicted ? undefined : firstFaultOf(film)), [key]);
   const links = useMemo(() => listLinks(film), [film]);
   const layout = useMemo(() => {
     const room = { width: size.width * view.k, height: size.height * view.k };
@@ -43,7 +48,7 @@ export function Network(props: PictureProps): VNode {
           <g>{nodes}</g>
         </g>
       </svg>
-      <Legend {...props} flying={flying} usualLabel={layout.usualLabel} />
+      <Legend {...props} flying={flying} usualLabel={topology.complete ? describeMesh(film) : layout.usualLabel} />
     </>
   );
 }
@@ -58,7 +63,19 @@ function firstFaultOf({ run: { bands } }: Film): Film['run']['bands'][number] | 
   };
 }
 
-/** Where every two nodes are linked, only the links that the run uses are drawn. */
-function listLinks({ topology, flights }: Film): readonly LinkView[] {
-  return topology.complete ? flights.listPairs().map(([from, to]) => ({ from, to, directed: false, label: '' })) : topology.links;
+/** Where every two nodes are linked, a run has only the links that it uses. */
+function listLinks({ topology, flights, isPredicted, run }: Film): readonly LinkView[] {
+  if (!topology.complete) return topology.links;
+  const nodes = [...topology.nodes.keys()];
+  const cuts = run.bands.filter(({ reach }) => reach?.kind === 'links');
+  const isTelling = (ends: readonly number[]): boolean =>
+    nodes.length <= maxMeshDrawn || cuts.some((cut) => ends.every((end) => cut.nodes.includes(end)));
+  const pairs = isPredicted
+    ? nodes.flatMap((to) => nodes.slice(0, to).map((from) => [from, to] as const)).filter(isTelling)
+    : flights.listTalks(-1, Infinity).map(({ ends }) => ends);
+  return pairs.map(([from, to]) => ({ from, to, directed: false, label: '' }));
+}
+
+function describeMesh({ run: { topology } }: Film): string {
+  return topology.nodes.length < 3 ? '' : ['all linked', topology.links[0]?.label].filter(Boolean).join(', ');
 }

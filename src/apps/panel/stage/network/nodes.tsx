@@ -13,7 +13,7 @@ import { hearingOf } from '../wave.ts';
 import { lineHeight, type NetworkLayout, type NodeCaption } from './layout.ts';
 
 /** With more nodes, the Tab key would be trapped. The list in the state view reaches them all. */
-const maxTabStops = 30;
+export const maxTabStops = 30;
 
 export const conditionIcons: Readonly<Record<Exclude<Condition, 'byzantine'>, string>> = {
   crash: icons.cross,
@@ -31,9 +31,8 @@ interface NodeState {
 }
 
 export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout): VNode[] {
-  const { faults, shown, fork } = moment;
+  const { faults, shown, camps } = moment;
   const { nodes } = film.topology;
-  const camps = new Map(fork?.camps.flatMap((camp, at) => camp.nodes.map((node) => [node, at] as const)));
   return nodes.map(({ name }, node) => {
     const condition = faults.conditionOf(node);
     const isSilent = condition === 'crash' || condition === 'byzantine';
@@ -50,11 +49,11 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
       <g key={name} class={classes(look, node === selected && 'selected')}>
         <g
           transform={translate(layout.points[node] as Point)}
-          {...asButton(describe(name, state), { kind: 'node', node }, choose)}
+          {...asButton(describeNode(name, state), { kind: 'node', node }, choose)}
           tabindex={nodes.length <= maxTabStops || node === Math.max(0, selected) ? 0 : -1}
         >
           {drawBody(layout.hasNameInside(node) ? name : '', state, layout.radius)}
-          {!layout.hasNameInside(node) && <title>{describe(name, state)}</title>}
+          {!layout.hasNameInside(node) && <title>{describeNode(name, state)}</title>}
         </g>
         {caption && drawCaption(caption, state.labels)}
       </g>
@@ -62,7 +61,7 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
   });
 }
 
-function describe(name: string, { condition, leads, camp, labels }: NodeState): string {
+export function describeNode(name: string, { condition, leads, camp, labels }: NodeState): string {
   const parts = [
     statusText(condition ?? 'up'),
     leads && 'leader',
@@ -92,7 +91,7 @@ function drawBody(name: string, state: NodeState, radius: number): VNode {
   );
 }
 
-function drawBadges({ condition, leads, camp }: NodeState, radius: number): VNode {
+export function drawBadges({ condition, leads, camp }: NodeState, radius: number): VNode {
   const isSmall = radius < 14;
   const size = Math.max(0.55, Math.min(1, radius / 22));
   const corner = (x: number, y: number): string => `${translate({ x: x * (radius + 4), y: y * (radius + 4) })} scale(${size})`;

@@ -15,8 +15,8 @@ export interface Shape {
 }
 
 export function chooseShape(topology: TopologyView, firstFault: BandView | undefined): Shape {
-  const { nodes, complete } = topology;
-  if (complete) return onRing(orderByZone(topology), (node) => nodes[node]?.zone ?? -1, firstFault);
+  const { nodes } = topology;
+  if (isGroupedByZone(topology)) return onRing(orderByZone(topology), (node) => nodes[node]?.zone ?? -1, firstFault);
   const neighbors = nodes.map(() => new Set<number>());
   for (const { from, to } of topology.links) {
     neighbors[from]?.add(to);
@@ -26,16 +26,21 @@ export function chooseShape(topology: TopologyView, firstFault: BandView | undef
   return { points: straighten(layOutByStress(neighbors.map((each) => [...each]))), ring: null };
 }
 
+/** A graph this dense has no shape of its own. */
+export function isGroupedByZone({ nodes: { length }, links, complete }: TopologyView): boolean {
+  const ends = links.reduce((sum, { directed }) => sum + (directed ? 1 : 2), 0);
+  return complete || (length > 4 && ends > 0.6 * length * (length - 1));
+}
+
 function orderByZone({ nodes }: TopologyView): number[] {
   return [...nodes.keys()].sort((a, b) => (nodes[a]?.zone ?? 0) - (nodes[b]?.zone ?? 0));
 }
 
-/** Rings with or without chords, small worlds, and graphs so dense that they have no other shape. */
+/** Rings with or without chords, and small worlds. */
 function suitsRing(neighbors: readonly ReadonlySet<number>[]): boolean {
   const count = neighbors.length;
   const shareLinked = (step: number): number => neighbors.filter((own, node) => own.has((node + step) % count)).length / count;
-  const density = neighbors.reduce((sum, { size }) => sum + size, 0) / (count * (count - 1));
-  if (count < 2 || (count > 4 && density > 0.6)) return true;
+  if (count < 2) return true;
   return count <= maxRingNodes && (shareLinked(1) === 1 || (shareLinked(1) >= 0.6 && shareLinked(2) >= 0.6));
 }
 

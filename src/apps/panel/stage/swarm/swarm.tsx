@@ -30,7 +30,7 @@ export function Swarm(props: PictureProps): VNode {
   const { film, timeMs, moment, size, view, selected, choose } = props;
   const canvas = useRef<HTMLCanvasElement>(null);
   const clusters = useMemo(() => {
-    const links = film.run.scene.bridges.map(({ zones }) => zones);
+    const links = (film.topology.bridges ?? []).map(({ zones }) => zones);
     return orderByLinks(findClusters(film.topology, film.wave?.heardMs), links);
   }, [film]);
   const { layout, bridges, captions } = useMemo(() => {
@@ -80,7 +80,7 @@ function arrange(
   room: Size,
 ): { readonly layout: SwarmLayout; readonly bridges: readonly PlacedBridge[]; readonly captions: readonly (Caption | null)[] } {
   const { discs } = layout;
-  const bridges = film.run.scene.bridges.flatMap(({ zones, label }): PlacedBridge | [] => {
+  const bridges = (film.topology.bridges ?? []).flatMap(({ zones, label }): PlacedBridge | [] => {
     const [a, b] = zones.map((zone) => discs.find((disc) => disc.zone === zone));
     return a && b ? { ends: [a, b], curve: curveBetween(a, b), label } : [];
   });

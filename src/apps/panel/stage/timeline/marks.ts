@@ -1,5 +1,7 @@
 // The moments of a run that the timeline names.
 
+import { uniqueBy } from '../../../../base/group-by.ts';
+import { isOut } from '../../../../output/diagram/story.ts';
 import { describeBands, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';
 
@@ -29,8 +31,9 @@ export function listMarks(film: Film): Mark[] {
     ...violations.sort((a, b) => a.timeMs - b.timeMs),
     ...onsets,
     ...listRecoveries(film),
+    ...listReturns(film),
     ...listWaveEnd(film),
-    ...listNewLeaders(film),
+    ...(film.playback?.hasServices ? [] : listNewLeaders(film)),
     ...ends,
   ];
 }
@@ -41,6 +44,22 @@ function listRecoveries({ run: { summary, durationMs } }: Film): Mark[] {
     if (!longest || longest.to / 1e6 >= durationMs) return [];
     return { timeMs: longest.to / 1e6, kind: 'event', text: shows === 'service' ? `${name} is back` : 'answers again' };
   });
+}
+
+/** When a copy has taken over, or something that was out works again. */
+function listReturns({ playback, isPredicted }: Film): Mark[] {
+  if (!playback || !(playback.hasServices || isPredicted)) return [];
+  const { diagram, story } = playback;
+  const first = story.steps[0]?.time ?? Infinity;
+  const storesFirst = diagram.boxes.toSorted((a, b) => Number(a.isService) - Number(b.isService));
+  const marks = storesFirst.flatMap(({ id, name, replaces }) =>
+    (story.tracks[id] ?? []).flatMap((change, at, track): Mark | [] => {
+      const before = track[at - 1];
+      if (change.time <= first || !before || !isOut(before) || isOut(change) || change.tone === 'degraded') return [];
+      return { timeMs: playback.toMs(change.time), kind: 'event', text: `${name} ${replaces ? 'is ready' : 'is back'}` };
+    }),
+  );
+  return uniqueBy(marks, ({ timeMs }) => `${timeMs}`).slice(0, maxMarks);
 }
 
 function listWaveEnd({ wave }: Film): Mark[] {

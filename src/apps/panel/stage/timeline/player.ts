@@ -6,10 +6,12 @@ import { prefersStillness } from '../page.ts';
 import { countUpTo } from '../sorted.ts';
 import type { Mark } from './marks.ts';
 
-export const speeds: readonly number[] = [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 1000];
+export const speeds: readonly number[] = [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 10_000];
 
 /** While no message is on its way, the whole run would take this long to play. */
 const lullRunMs = 30_000;
+/** A picture without messages takes about this long. */
+const storyMs = 12_000;
 const stillFrameMs = 500;
 
 export interface Player {
@@ -23,15 +25,19 @@ export interface Player {
   step(direction: 1 | -1, byMarks: boolean): void;
 }
 
+/** @param showsMessages whether the picture has single messages, which then set the pace. */
 export function usePlayer(
   film: Film,
   marks: readonly Mark[],
+  showsMessages: boolean,
   timeMs: number,
   setTime: (timeMs: number, isPlaying: boolean) => void,
 ): Player {
   const { durationMs, scene } = film.run;
   const [isPlaying, setPlaying] = useState(false);
-  const [speed, setSpeed] = useState(() => chooseSpeed(film));
+  const [chosenSpeed, setSpeed] = useState<number | null>(null);
+  const isPaced = showsMessages && scene.flights.type.length > 0;
+  const speed = chosenSpeed ?? chooseSpeed(film, isPaced);
   const now = useRef(timeMs);
   now.current = timeMs;
   const markTimes = useMemo(() => Float64Array.from(marks, (mark) => mark.timeMs).sort(), [marks]);
@@ -45,14 +51,14 @@ export function usePlayer(
       const elapsed = Math.max(0, clock - last);
       if (prefersStillness() && elapsed < stillFrameMs) return;
       last = clock;
-      const lullEnd = film.flights.endOfLull(now.current) ?? 0;
+      const lullEnd = (isPaced && film.flights.endOfLull(now.current)) || 0;
       const skipped = Math.min(lullEnd, now.current + (elapsed * durationMs) / lullRunMs);
       now.current = Math.min(durationMs, Math.max(skipped, now.current + elapsed * speed));
       setTime(now.current, now.current < durationMs);
       if (now.current >= durationMs) setPlaying(false);
     });
     return () => cancelAnimationFrame(frame);
-  }, [isPlaying, speed]);
+  }, [isPlaying, speed, isPaced, film]);
 
   const seek = (time: number): void => {
     setPlaying(false);
@@ -63,15 +69,16 @@ export function usePlayer(
     setPlaying(!isPlaying);
   };
   const step = (direction: 1 | -1, byMarks: boolean): void => {
-    const times = byMarks ? markTimes : allTimes;
+    const times = byMarks || !isPaced ? markTimes : allTimes;
     seek(direction > 0 ? (times[countUpTo(times, timeMs)] ?? durationMs) : (times[countUpTo(times, timeMs - 1e-7) - 1] ?? 0));
   };
   return { isPlaying, speed, setSpeed, toggle, seek, step };
 }
 
 /** A wave takes some seconds to watch, and a message most of one. */
-function chooseSpeed({ wave, flights }: Film): number {
-  const wanted = Math.max(flights.typicalMs, wave ? 2 * wave.freshMs : 0) / 700;
+function chooseSpeed({ wave, flights, run }: Film, isPaced: boolean): number {
+  const ofMessages = Math.max(flights.typicalMs, wave ? 2 * wave.freshMs : 0) / 700;
+  const wanted = isPaced ? ofMessages : run.durationMs / storyMs;
   const error = (speed: number): number => Math.abs(Math.log(speed / wanted));
   return speeds.reduce((best, speed) => (error(speed) < error(best) ? speed : best));
 }

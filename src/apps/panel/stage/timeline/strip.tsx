@@ -1,7 +1,9 @@
-// The strip of the timeline answers the question of the run: the share reached, or else the calls, or else the messages.
+// The strip of the timeline answers the question of the run: the share reached, the calls, the outages, or else the messages.
 
 import type { VNode } from 'preact';
 import type { Strip } from '../../../../execution/simulator/summary/summary.ts';
+import { isOut, type Status } from '../../../../output/diagram/story.ts';
+import type { Playback } from '../components/playback.ts';
 import type { Film } from '../film.ts';
 import type { Size } from '../geometry.ts';
 import { icons, Key } from '../icons.tsx';
@@ -16,14 +18,14 @@ export interface DrawnStrip {
 const minCalls = 20;
 
 export function drawStrip(film: Film, size: Size): DrawnStrip {
-  const { wave, run } = film;
+  const { wave, run, playback } = film;
+  if (playback && film.isPredicted) return drawOutages(playback, run.durationMs, size);
   if (wave) return drawWave(wave, run.durationMs, size);
   const strips = run.summary?.picture?.kind === 'timeline' ? run.summary.picture.strips : [];
   const calls = strips.filter(({ shows }) => shows === 'calls');
   if (calls.flatMap(({ answered, failed }) => [...answered, ...failed]).reduce((sum, count) => sum + count, 0) >= minCalls)
     return drawCalls(calls, size);
-  const services = strips.filter(({ shows }) => shows === 'service');
-  if (services.length > 0) return drawOutages(services, run.durationMs, size);
+  if (playback?.hasServices) return drawOutages(playback, run.durationMs, size);
   const counts = new Array<number>(Math.ceil(size.width / 6)).fill(0);
   for (const time of run.scene.sent.timesMs) counts[Math.min(counts.length - 1, Math.floor((time / run.durationMs) * counts.length))]!++;
   const path = barsOf(counts, Math.max(...counts), size.width, size.height, 4 - size.height);
@@ -77,15 +79,38 @@ function drawCalls(strips: readonly Strip[], { width, height }: Size): DrawnStri
   };
 }
 
-function drawOutages(services: readonly Strip[], durationMs: number, { width, height }: Size): DrawnStrip {
+function drawOutages(playback: Playback, durationMs: number, { width, height }: Size): DrawnStrip {
+  const { diagram, story, hasServices } = playback;
+  const boxes = diagram.boxes.filter(({ isService }) => isService === hasServices);
   const bins = Math.ceil(width / 6);
-  const binNs = (durationMs * 1e6) / bins;
-  const counts = Array.from(
-    { length: bins },
-    (_, at) => services.filter(({ outages }) => outages.some(({ from, to }) => from < (at + 1) * binNs && to > at * binNs)).length,
-  );
-  const path = barsOf(counts, services.length, width, height, 4 - height);
-  return { shapes: <path class="bars bad" d={path} />, keys: <Key path={icons.bar} look="fill bad" text="services down" /> };
+  const binOf = (time: number): number => Math.min(bins, Math.max(0, (playback.toMs(time) / durationMs) * bins));
+  const draw = (counts: (status: Status) => boolean): string => {
+    const sums = new Array<number>(bins).fill(0);
+    for (const track of boxes.map(({ id }) => story.tracks[id] ?? [])) {
+      const isCounted = new Array<boolean>(bins).fill(false);
+      for (const [at, change] of track.entries())
+        if (counts(change)) isCounted.fill(true, Math.floor(binOf(change.time)), Math.ceil(binOf(track[at + 1]?.time ?? Infinity)));
+      for (const [bin, each] of isCounted.entries()) sums[bin]! += Number(each);
+    }
+    return barsOf(sums, boxes.length, width, height, 4 - height);
+  };
+  const out = draw(isOut);
+  const down = draw((status) => isOut(status) && status.tone === 'stops');
+  const noun = hasServices ? 'services ' : '';
+  return {
+    shapes: (
+      <>
+        {out !== down && <path class="bars plain" d={out} />}
+        <path class="bars bad" d={down} />
+      </>
+    ),
+    keys: (
+      <>
+        {down && <Key path={icons.bar} look="fill bad" text={`${noun}down`} />}
+        {out !== down && <Key path={icons.bar} look="fill plain" text={`${noun}paused`} />}
+      </>
+    ),
+  };
 }
 
 /** Heights grow with the square root, so that one burst doesn't flatten the rest. `reach` is the height for `most`. */

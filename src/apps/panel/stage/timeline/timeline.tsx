@@ -2,6 +2,7 @@
 
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { clockText } from '../../../../output/diagram/story.ts';
 import { groupBands } from '../../../../output/editor-api/band-words.ts';
 import { momentText } from '../../shared/moment-text.ts';
 import type { Film } from '../film.ts';
@@ -45,7 +46,7 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
           {strip.shapes}
         </g>
         {placeMarks(marks, xOf, width, (text) => measure(text, '600 12px')).map(drawMark)}
-        {drawTicks(durationMs, width)}
+        {drawTicks(film, width)}
       </>
     ),
     [strip, marks],
@@ -56,7 +57,7 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
     slider.setPointerCapture(event.pointerId);
     player.seek(((event.clientX - slider.getBoundingClientRect().left) / width) * durationMs);
   };
-  const clock = momentText(timeMs, 1);
+  const clock = timeMs < film.zeroMs ? 'before' : writeTime(timeMs - film.zeroMs, 1, durationMs);
   return (
     <div class="stage-timeline">
       <div
@@ -104,6 +105,7 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
         <span class="keys">
           {wave && <b>{`${Math.floor((100 * countUpTo(wave.timesMs, timeMs)) / wave.audience)}%`}</b>}
           {strip.keys}
+          {film.isPredicted && 'predicted'}
         </span>
       </div>
     </div>
@@ -131,13 +133,18 @@ function drawMark({ kind, text, x, textX }: PlacedMark): VNode {
   );
 }
 
-function drawTicks(durationMs: number, width: number): VNode[] {
+/** Minutes and hours read best as on a clock. */
+function writeTime(timeMs: number, stepMs: number, durationMs: number): string {
+  return durationMs > 120_000 ? clockText(timeMs * 1e6) : momentText(timeMs, stepMs);
+}
+
+function drawTicks({ run: { durationMs }, zeroMs }: Film, width: number): VNode[] {
   const step = tickSteps.find((each) => (each / durationMs) * width > 80) ?? durationMs;
-  return Array.from({ length: Math.floor(durationMs / step + 1e-9) + 1 }, (_, at) => {
-    const text = momentText(at * step, Math.min(step, 1000));
+  return Array.from({ length: Math.floor((durationMs - zeroMs) / step + 1e-9) + 1 }, (_, at) => {
+    const text = writeTime(at * step, Math.min(step, 1000), durationMs);
     const half = measure(text) / 2;
     return (
-      <text class="tick" x={Math.max(half, Math.min(width - half, ((at * step) / durationMs) * width))} y={top + height + 13}>
+      <text class="tick" x={Math.max(half, Math.min(width - half, ((zeroMs + at * step) / durationMs) * width))} y={top + height + 13}>
         {text}
       </text>
     );

@@ -1,5 +1,5 @@
 import type { Ending } from '../../../output/diagram/story.ts';
-import { svg } from '../shared/dom.ts';
+import { svg } from './dom.ts';
 
 const [half, height] = [40, 14];
 

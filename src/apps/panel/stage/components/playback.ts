@@ -1,0 +1,75 @@
+// The services and deployments of a run or a prediction, indexed so that any moment can be drawn at once.
+
+import { once } from '../../../../base/once.ts';
+import { type Cause, findCauses, findHarmfulArrows, listCauses, type TimedCause } from '../../../../output/diagram/causes.ts';
+import { type Arrow, boxIdOf, type Diagram } from '../../../../output/diagram/diagram.ts';
+import { type Frame, frameAt, momentsOf, openingTimeOf, type Story } from '../../../../output/diagram/story.ts';
+import type { PlaybackView } from '../../../../output/editor-api/view-model.ts';
+import { countUpTo } from '../sorted.ts';
+
+/** It stays the same object until a status, a reading or a fault changes. */
+export interface Situation extends Frame {
+  readonly harmfulArrows: ReadonlySet<Arrow>;
+  readonly causes: readonly Cause[];
+}
+
+export class Playback {
+  readonly diagram: Diagram;
+  readonly story: Story;
+  /** The component that the headline is about. */
+  readonly subject: number;
+  readonly hasServices: boolean;
+  /** Those of the whole story, the worst first. */
+  readonly listCauses: () => readonly TimedCause[] = once(() => listCauses(this.diagram, this.story, boxIdOf(this.subject)));
+  private readonly moments: readonly number[];
+  private last: (Situation & { readonly moment: number }) | undefined;
+
+  /** @param zeroMs the time of the stage at which the story's clock shows 0. */
+  constructor(
+    { diagram, story, subject }: PlaybackView,
+    readonly zeroMs: number,
+  ) {
+    // A run and a prediction list the same boxes in different orders.
+    const boxes = diagram.boxes.toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+    const order = new Map(boxes.map(({ id }, at) => [id, at]));
+    const arrows = diagram.arrows.toSorted((a, b) => (order.get(a.from) as number) - (order.get(b.from) as number));
+    this.diagram = { ...diagram, boxes, arrows };
+    this.story = story;
+    this.subject = subject;
+    this.hasServices = boxes.some(({ isService }) => isService);
+    this.moments = momentsOf(story);
+  }
+
+  toMs(time: number): number {
+    return time / 1e6 + this.zeroMs;
+  }
+
+  situationAt(timeMs: number): Situation {
+    const moment = this.momentAt(timeMs);
+    if (this.last?.moment === moment) return this.last;
+    const frame = frameAt(this.story, moment);
+    const arrows = findHarmfulArrows(this.diagram, frame);
+    this.last = { ...frame, moment, harmfulArrows: new Set(arrows), causes: findCauses(this.diagram, frame, arrows) };
+    return this.last;
+  }
+
+  /** When the worst cause does the most harm, or null if nothing happens. */
+  findOpeningTime(durationMs: number): number | null {
+    if (this.story.steps.length === 0) return null;
+    return this.findTimeSoonAfter(Math.max(this.listCauses()[0]?.time ?? 0, openingTimeOf(this.story)), durationMs);
+  }
+
+  /** A round time at which the same situation still holds, so that messages have had time to get lost. */
+  findTimeSoonAfter(time: number, durationMs: number): number {
+    const fromMs = this.toMs(time);
+    const next = this.moments[countUpTo(this.moments, time)];
+    const roomMs = Math.min(durationMs / 10, ((next === undefined ? durationMs : this.toMs(next)) - fromMs) / 2);
+    if (roomMs <= 0) return fromMs;
+    const unit = 10 ** Math.min(4, Math.floor(Math.log10(roomMs)));
+    return this.zeroMs + unit * Math.floor((time / 1e6 + roomMs) / unit);
+  }
+
+  private momentAt(timeMs: number): number {
+    return this.moments[countUpTo(this.moments, Math.round((timeMs - this.zeroMs) * 1e6)) - 1] ?? this.story.start;
+  }
+}

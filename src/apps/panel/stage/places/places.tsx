@@ -1,0 +1,91 @@
+// The picture of a few components in their zones.
+
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { drawArrow, listArrowKeys, lookOfArrow, type Route } from '../components/arrows.tsx';
+import { CardView } from '../components/card.tsx';
+import type { Playback } from '../components/playback.ts';
+import { Sheet } from '../components/sheet.tsx';
+import { translate } from '../geometry.ts';
+import { icons, Key } from '../icons.tsx';
+import { listNodeKeys } from '../legend.tsx';
+import { classes, measure } from '../page.ts';
+import { asButton, type PictureProps } from '../picture.ts';
+import { type Column, listEnclosing, titleHeight } from './columns.ts';
+import { layOutPlaces, type PlacesLayout } from './layout.ts';
+import { drawTalks } from './talks.tsx';
+import { drawSite, drawTiles } from './tiles.tsx';
+
+/** Messages between zones take a millisecond of a run of minutes, so the picture shows who has talked in this time. */
+const talkMs = 5_000;
+const scrollbarSize = 12;
+
+export function Places(props: PictureProps): VNode {
+  const { film, timeMs, moment, size, view, selected, choose } = props;
+  const playback = film.playback as Playback;
+  const { diagram } = playback;
+  const situation = playback.situationAt(timeMs);
+  const layout = useMemo(() => layOutPlaces(playback, film.topology, { ...size, width: size.width - scrollbarSize }), [film, size]);
+  const ground = useMemo(
+    () => [
+      layout.columns.map((column) => drawColumn(column, layout, props)),
+      layout.rows.map(({ x, y, height }) => <rect class="row-band" x={x} y={y} width={layout.width - x} height={height} rx="12" />),
+      diagram.arrows.map((arrow, at) => drawArrow(arrow, layout.routes[at] as Route, lookOfArrow(arrow, situation))),
+      layout.rows.map((card) => (
+        <CardView key={card.box.id} {...{ card, situation, choose }} isCause={situation.causes.some(({ box }) => box === card.box)} />
+      )),
+      layout.rows.map((row) => drawSite(row, layout, props, situation)),
+    ],
+    [layout, situation, moment.faults, choose],
+  );
+  const tiles = useMemo(() => layout.rows.map((row) => drawTiles(row, props)), [layout, moment, selected, choose]);
+  const sinceMs = Math.max(timeMs - talkMs, ...moment.faults.bands.map(({ fromMs }) => fromMs));
+  const isDown = (node: number): boolean => moment.faults.conditionOf(node) === 'crash';
+  const talks = film.flights.listTalks(sinceMs, timeMs).map(({ ends, isLost }) => ({ ends, isLost: isLost || ends.some(isDown) }));
+  const focus = layout.rows.find(({ box }) => box === playback.listCauses()[0]?.box);
+  return (
+    <>
+      <Sheet label={`The places of ${film.topology.system}`} content={layout} focus={focus} view={view}>
+        <g>{ground}</g>
+        <g>{drawTalks(talks, layout)}</g>
+        <g>{tiles}</g>
+      </Sheet>
+      <div class="stage-legend">
+        {listArrowKeys(diagram)}
+        {listNodeKeys(props)}
+        {talks.some(({ isLost }) => !isLost) && <Key path={icons.line} look="hue-0" text="messages" />}
+        {talks.some(({ isLost }) => isLost) && <Key path={icons.line} look="bad dashed" text="lost" />}
+      </div>
+    </>
+  );
+}
+
+function drawColumn({ zone, title, isInner, x, width }: Column, { height }: PlacesLayout, props: PictureProps): VNode | null {
+  if (title === '') return null;
+  const y = isInner ? titleHeight + 1 : 1;
+  const state = findZoneState(zone, props);
+  const texts = [...(state === 'cut off' ? [`${title}: cut off`] : []), ...(isInner ? [] : [`zone ${title}`])];
+  const text = texts.find((each) => measure(each, '600 12px') + 40 <= width) ?? title;
+  const pill = measure(text, '600 12px') + (state === 'up' ? 16 : 30);
+  const label = `${props.film.topology.zones[zone]?.name}, a zone: ${state}`;
+  return (
+    <g class={classes('place', state === 'down' && 'down', state === 'cut off' && 'cut', isInner && 'inner')}>
+      <rect class="frame" x={x} y={y} width={width} height={height - y - (isInner ? 5 : 1)} rx="12" />
+      <g transform={translate({ x: x + (width - pill) / 2, y: y + 5 })} {...asButton(label, { kind: 'zone', zone }, props.choose)}>
+        <rect width={pill} height="21" rx="10.5" />
+        {state !== 'up' && <path class="stroke" d={icons.cross} transform="translate(12 10.5) scale(.8)" />}
+        <text x={pill - 8} y="10.5">
+          {text}
+        </text>
+      </g>
+    </g>
+  );
+}
+
+function findZoneState(zone: number, { film: { topology }, moment: { faults } }: PictureProps): 'up' | 'down' | 'cut off' {
+  const names = listEnclosing(topology, zone).map((each) => topology.zones[each]?.name);
+  if (faults.bands.some(({ kind, domain }) => kind === 'outage' && names.includes(domain))) return 'down';
+  if (faults.sides.length === 0) return 'up';
+  const own = topology.nodes.flatMap((node, at) => (listEnclosing(topology, node.zone).includes(zone) ? at : []));
+  return own.length > 0 && own.every((node) => faults.isCutOff(node)) ? 'cut off' : 'up';
+}

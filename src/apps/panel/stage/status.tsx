@@ -1,0 +1,41 @@
+// The line above the picture says what the picture can't: the faults behind cards, and what nodes achieve together.
+
+import type { VNode } from 'preact';
+import { tones } from '../../../base/tone.ts';
+import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
+import { toneLooks } from './components/card.tsx';
+import { CutStatus } from './cut-status.tsx';
+import { icons, Key } from './icons.tsx';
+import type { PictureProps } from './picture.ts';
+
+interface StatusProps extends Pick<PictureProps, 'film' | 'moment' | 'timeMs'> {
+  readonly hasCards: boolean;
+}
+
+/** The line has no room for more. */
+const maxKeys = 3;
+
+export function Status(props: StatusProps): VNode {
+  const { film, moment, timeMs, hasCards } = props;
+  return <p class="stage-status">{hasCards ? listFaults(props) : [<CutStatus {...{ film, moment, timeMs }} />, listComponents(props)]}</p>;
+}
+
+function listFaults({ film, moment }: StatusProps): VNode[] {
+  const groups = groupBands(moment.faults.bands).slice(-maxKeys);
+  return groups.map((same) => <Key path={icons.bolt} look="fill bad" text={describeBands(same, film.topology).replaceAll('`', '')} />);
+}
+
+/** The worst first. A run leaves out what it hasn't measured. */
+function listComponents({ film: { playback, isPredicted }, timeMs }: StatusProps): VNode[] {
+  if (!playback) return [];
+  const { statusOf } = playback.situationAt(timeMs);
+  return playback.diagram.boxes
+    .filter(({ component }) => component >= 0)
+    .map(({ id, name }) => ({ name, ...statusOf(id) }))
+    .filter(({ tone }) => isPredicted || (tone !== 'unknown' && tone !== 'ok'))
+    .sort((a, b) => tones.indexOf(a.tone) - tones.indexOf(b.tone))
+    .slice(0, maxKeys)
+    .map(({ name, tone, text }) => (
+      <Key path={toneLooks[tone].icon} look={toneLooks[tone].look} text={`${name}: ${text.replaceAll('`', '')}`} />
+    ));
+}

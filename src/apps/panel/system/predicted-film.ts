@@ -1,0 +1,74 @@
+// A system with some failure, in the form in which the stage plays a run.
+
+import type { ConcreteFailure } from '../../../analysis/overview/system-overview.ts';
+import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
+import type { Scene } from '../../../output/editor-api/scene.ts';
+import type { BandKind, BandView, PlaybackView, TopologyView } from '../../../output/editor-api/view-model.ts';
+import { Film } from '../stage/film.ts';
+
+const silence: Scene = {
+  knownMs: Infinity,
+  flights: { type: [], from: [], to: [], startMs: [], endMs: [], rank: [] },
+  keptShares: [],
+  sent: { timesMs: [], weight: 1 },
+  lost: { timesMs: [], weight: 1 },
+  shown: null,
+  values: null,
+  memberCounts: [],
+  quorum: null,
+};
+
+/** The length of a story in which nothing changes after the fault. */
+const stillMs = 60_000;
+
+/** The timeline begins a little before the failure, and ends a little after the last change. */
+export function predictFilm(topology: TopologyView, map: WhatIfMap | null, failure: ConcreteFailure, playback?: PlaybackView): Film {
+  const lengthMs = Math.ceil((1.2 * (playback?.story.end ?? 0)) / 1e6) || stillMs;
+  const zeroMs = Math.ceil(lengthMs / 12);
+  const durationMs = zeroMs + lengthMs;
+  const period = { label: '', fromMs: zeroMs, toMs: durationMs };
+  const before: BandView[] = map?.alreadyDown.length ? [{ ...period, kind: 'crash', fromMs: 0, nodes: map.alreadyDown }] : [];
+  const bands = [...before, ...listFaults(failure, topology, map).map((fault) => ({ ...period, ...fault }))];
+  return new Film({ topology, durationMs, bands, playback, messageTypes: [], verdicts: [], scene: silence }, zeroMs);
+}
+
+/** An audit knows where its members are, but no links. */
+export function deriveTopology(system: string, { graph, columns }: WhatIfMap): TopologyView {
+  const domains = columns.flatMap((domain) => graph.domains[domain] ?? []);
+  const zoneOf = new Map(domains.flatMap(({ nodes }, zone) => nodes.map((node) => [node, zone])));
+  return {
+    system,
+    nodes: graph.nodes.map(({ name, group }, node) => ({ name, group, zone: zoneOf.get(node) ?? -1 })),
+    zones: domains.map(({ name }) => ({ name, parent: -1 })),
+    links: [],
+    complete: true,
+  };
+}
+
+type Fault = Omit<BandView, 'label' | 'fromMs' | 'toMs'>;
+
+function listFaults(failure: ConcreteFailure, { nodes }: TopologyView, map: WhatIfMap | null): Fault[] {
+  const indices = new Map(nodes.map(({ name }, node) => [name, node]));
+  const find = (names: readonly string[]): number[] => names.flatMap((name) => indices.get(name) ?? []);
+  const ofNodes = (kind: BandKind, names: readonly string[]): Fault[] => (names.length > 0 ? [{ kind, nodes: find(names) }] : []);
+  const domains = map?.graph.domains.filter(({ name, fault }) => failure.zones.includes(name) && !fault) ?? [];
+  const sides = failure.sides.map(find);
+  const split: Fault[] = sides.length > 0 ? [{ kind: 'partition', nodes: sides.flat(), reach: { id: -1, kind: 'sides', sides } }] : [];
+  const cuts = failure.cut.map(find).map(
+    (ends, id): Fault => ({
+      kind: 'partition',
+      action: 'disconnect',
+      nodes: ends,
+      reach: { id, kind: 'links', from: ends.slice(0, 1), to: ends.slice(1), isOneWay: false },
+    }),
+  );
+  return [
+    ...domains.map((domain): Fault => ({ kind: 'outage', domain: domain.name, nodes: domain.nodes })),
+    ...ofNodes('crash', failure.crashed),
+    ...ofNodes('byzantine', failure.byzantine),
+    ...ofNodes('omission', failure.omitting),
+    ...ofNodes('slow', failure.slow),
+    ...split,
+    ...cuts,
+  ];
+}

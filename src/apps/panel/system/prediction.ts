@@ -1,0 +1,77 @@
+// The stage of the system view, which plays what the checks predict for the user's clicks.
+
+import { type ConcreteFailure, noFailure } from '../../../analysis/overview/system-overview.ts';
+import type { Selection, WhatIfResult } from '../../../analysis/services/what-if-answers.ts';
+import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
+import { diagramOf } from '../../../output/diagram/boxes.ts';
+import type { Diagram } from '../../../output/diagram/diagram.ts';
+import { headlineFailure } from '../../../output/diagram/opening.ts';
+import { predictedStory } from '../../../output/diagram/predicted-story.ts';
+import type { Story } from '../../../output/diagram/story.ts';
+import type { SystemView } from '../../../output/editor-api/system-view.ts';
+import type { TopologyView } from '../../../output/editor-api/view-model.ts';
+import { h } from '../shared/dom.ts';
+import { listSteps } from '../shared/story-steps.ts';
+import type { StageHost } from '../stage/host.ts';
+import { mountStage } from '../stage/stage.tsx';
+import type { SystemChoices, SystemHost } from './host.ts';
+import { deriveTopology, predictFilm } from './predicted-film.ts';
+
+export class Prediction {
+  readonly stage: HTMLElement;
+  readonly steps: HTMLElement = h('div');
+  readonly topology: TopologyView;
+  private readonly diagram: Diagram;
+
+  constructor(
+    private readonly view: SystemView,
+    private readonly map: WhatIfMap,
+    choices: SystemChoices,
+    private readonly host: Pick<StageHost, 'flip' | 'picture'> & Pick<SystemHost, 'simulate'>,
+  ) {
+    this.stage = keepStage(choices);
+    this.topology = view.topology ?? deriveTopology(view.overview.system, map);
+    this.diagram = diagramOf(map);
+  }
+
+  showAnswers(failure: ConcreteFailure, selection: Required<Selection>, result: WhatIfResult): void {
+    this.play(failure, predictedStory(this.view.overview, this.map, this.diagram, selection, result));
+  }
+
+  /** For a failure that clicks can't make, such as a partition. Only the headline knows what it does, and only to its own row. */
+  showHeadline(failure: ConcreteFailure): void {
+    const { headline, rows, columns } = this.view.overview;
+    const row = rows.find(({ id }) => id === headline.row);
+    const text = row?.cells[columns.findIndex(({ id }) => id === headline.column)]?.text ?? '';
+    const own = { time: 0, tone: headline.verdict === 'breaks' ? 'stops' : 'risk', text } as const;
+    const open = { time: 0, tone: 'unknown', text: 'a run can tell' } as const;
+    const tracks = Object.fromEntries(this.diagram.boxes.map(({ id, component }) => [id, [component === row?.component ? own : open]]));
+    this.play(failure, { start: -1, steps: [], endings: [], tracks, faults: [], end: 0 });
+  }
+
+  private play(failure: ConcreteFailure, story: Story): void {
+    const { view, topology, diagram, host } = this;
+    const { rows, headline } = view.overview;
+    const subject = (rows.find(({ id }) => id === headline.row) ?? rows[0])?.component ?? 0;
+    const film = predictFilm(topology, this.map, failure, { diagram, story, subject, places: [] });
+    const simulateCut = (...ends: number[]): void => {
+      const cut = [...failure.cut, ends.map((node) => topology.nodes[node]?.name ?? '')];
+      host.simulate?.(view.overview.system, { ...failure, cut }, null);
+    };
+    const stage = mountStage(this.stage, film, film.zeroMs, { ...host, simulateCut: host.simulate && simulateCut });
+    this.steps.replaceChildren(...listSteps(story, (time) => stage.seek(film.zeroMs + time / 1e6)));
+  }
+}
+
+/** The nodes and links of a system in which nothing can be judged. */
+export function drawTopology({ overview, map }: SystemView, topology: TopologyView, choices: SystemChoices): HTMLElement {
+  const film = predictFilm(topology, map, headlineFailure(overview) ?? noFailure);
+  const stage = keepStage(choices);
+  mountStage(stage, film, film.zeroMs, {});
+  return stage;
+}
+
+function keepStage(choices: SystemChoices): HTMLElement {
+  choices.stage ??= h('div', { class: 'stage-holder' });
+  return choices.stage;
+}
