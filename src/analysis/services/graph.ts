@@ -168,7 +168,7 @@ export interface Traffic {
 }
 
 export function linkBetween({ traffic }: ServiceGraph, from: number, to: number): Distribution | 'relayed' | null {
-  if (!traffic || from < 0 || to < 0) return null;
+  if (!traffic?.kinds.length || from < 0 || to < 0) return null;
   return traffic.links[traffic.kinds[from] ?? -1]?.[traffic.kinds[to] ?? -1] ?? null;
 }
 

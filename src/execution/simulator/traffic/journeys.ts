@@ -109,8 +109,8 @@ export class Journeys {
       attempt.isLost = wait > timeoutsInQueue * (attempt.timeout ?? Infinity);
       if (!attempt.isLost) attempt.now += wait + queue.serve(attempt.now + wait, station.pool.rate === undefined);
     }
-    const hops = station.behind[at] ?? [];
-    if (hops.length > 0) yield* this.along(hops, attempt, node);
+    const hops = station.behind[at];
+    if (hops?.length) yield* this.along(hops, attempt, node);
     attempt.now += this.trip(node, caller, attempt.now);
     return node;
   }
@@ -133,7 +133,8 @@ export class Journeys {
   }
 
   private trip(from: number, to: number, now: number): number {
-    return this.draw(linkBetween(this.graph, from, to)) * this.slowdowns.factorAt(from, now);
+    const link = linkBetween(this.graph, from, to);
+    return link === null ? 0 : this.draw(link) * this.slowdowns.factorAt(from, now);
   }
 
   private draw(delay: Distribution | 'relayed' | null | undefined): number {

@@ -101,24 +101,28 @@ export class Requests {
   /** The requests that are in flight at the end of the run are finished. */
   private run(): boolean {
     const { steps } = this;
-    for (let step = steps.pop(); step; step = steps.pop()) {
+    for (let step = steps.peek(); step; step = steps.peek()) {
       if (this.scheduled > 10 * mostRequests) return false;
       this.now = step.at;
-      this.resume(step);
+      // It stays on top, because whatever it starts comes later.
+      if (this.resume(step)) steps.replaceTop(step);
+      else steps.pop();
     }
     return true;
   }
 
   private start(process: Process): void {
-    this.resume({ at: this.now, order: 0, process });
+    const step: Step = { at: this.now, order: 0, process };
+    if (this.resume(step)) this.steps.push(step);
   }
 
-  private resume(step: Step): void {
+  /** Returns whether the process goes on. */
+  private resume(step: Step): boolean {
     const next = step.process.next();
-    if (next.done) return;
+    if (next.done) return false;
     step.at = next.value;
     step.order = this.scheduled++;
-    this.steps.push(step);
+    return true;
   }
 
   /** Failovers take the times that the protocols state. */

@@ -26,6 +26,7 @@ export class Slowdowns {
 
   /** When a node finishes work that would take this long at full speed. */
   endOf(node: number, start: number, work: number): number {
+    if (this.all.length === 0) return start + work;
     const factor = this.factorAt(node, start);
     const change = this.all.reduce((first, { from, to }) => (to > start ? Math.min(first, from > start ? from : to) : first), Infinity);
     return start + work * factor <= change ? start + work * factor : this.endOf(node, change, work - (change - start) / factor);
