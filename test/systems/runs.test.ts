@@ -3,10 +3,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Finding } from '../../src/base/finding.ts';
 import type { Replay } from '../../src/base/replay.ts';
-import { fileWith, type ReplayRun, replaysOf, resultsOf } from '../support/replays.ts';
+import { fileWith, type ReplayRun, replaysOf } from '../support/replays.ts';
 import { casesOf } from '../support/tries.ts';
 import { type Design, type Model, named } from './design.ts';
 import { isProduct } from './protocols.ts';
+import { checkRequests, runRecorded } from './recorded-requests.ts';
 import { type Disaster, disastersOf, type Fault, long } from './reference/disasters.ts';
 import { runnableTextOf } from './runnable.ts';
 import { systems } from './systems.ts';
@@ -93,6 +94,7 @@ function claimsUnder(design: Design, checked: ReturnType<typeof replaysOf>['chec
 
 test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_600_000 }, async ({ annotate }) => {
   let claims = 0;
+  let requests = 0;
   const holds = fc.property(systems, fc.noShrink(fc.array(fc.nat(), { minLength: 2, maxLength: 2 })), (design, picks) => {
     const text = runnableTextOf(design);
     const { checked } = replaysOf(text);
@@ -109,9 +111,10 @@ test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_60
     if (scenarios.length === 0) return;
     const file = fileWith(text.replace(/\}$/, `${scenarios.join('\n')}\n}`));
     expect(file.findings.filter(({ severity }) => severity === 'error').map(({ message }) => message)).toEqual([]);
-    const results = resultsOf(file.systems[0]!);
+    const results = runRecorded(file.systems[0]!);
     expect(results).toHaveLength(scenarios.length);
-    results.forEach(({ verdicts }, at) => {
+    results.forEach(({ verdicts, shown }, at) => {
+      requests += checkRequests(shown!);
       const expectations = verdicts.filter(({ kind }) => kind === 'expectation');
       claims += expectations.length;
       const broken = expectations.find(({ passed }) => !passed);
@@ -121,4 +124,5 @@ test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_60
   fc.assert(holds, casesOf(1500));
   await annotate(`Goals that were tried: ${claims}`);
   expect(claims).toBeGreaterThan(100);
+  expect(requests).toBeGreaterThan(0);
 });

@@ -9,7 +9,7 @@ import type { Report } from '../../src/output/report/json-report.ts';
 import { TraceReader } from '../../src/output/report/trace-reader.ts';
 import { kindName, nodeName } from '../../src/output/report/trace-text.ts';
 import { type Outcome, Package } from '../apps/cli/dsys.ts';
-import { outcomesIn } from '../support/campaigns.ts';
+import { editCampaign, outcomesIn } from '../support/campaigns.ts';
 
 let dsys: Package;
 let folder = '';
@@ -95,11 +95,11 @@ it('reads the partition and the shortened values in a trace of 995135c7', () => 
 });
 
 it.each([
-  ['995135c7-partition.trace', 'journal.dsys Split'],
-  ['995135c7-requests.trace', 'requests.dsys Outage'],
-])('repeats the run of %s', async (name, scenario) => {
+  ['995135c7-partition.trace', 'journal.dsys Split', true],
+  ['995135c7-requests.trace', 'requests.dsys Outage', false],
+])('repeats the run of %s', async (name, scenario, keepsDigest) => {
   await run(`run ${scenario} --seed 1 --runs 1 --search 0 --jobs 1 --trace now-${name}`);
-  expect(readTrace(`now-${name}`).header.digest).toBe(readTrace(name).header.digest);
+  expect(readTrace(`now-${name}`).header.digest === readTrace(name).header.digest).toBe(keepsDigest);
   expect(rowsOf(`now-${name}`)).toEqual(rowsOf(name));
 });
 
@@ -107,9 +107,31 @@ it('resumes an interrupted campaign of 995135c7 with requests to a service, and 
   const campaign = join(folder, '995135c7-requests.campaign');
   const before = outcomesIn(campaign);
   expect(before.map(({ seed }) => seed)).toEqual([1, 2]);
-  const { code, stdout } = await run('run requests.dsys Outage --runs 200 --jobs 1 --campaign 995135c7-requests.campaign');
+  const { code, stdout, stderr } = await run('run requests.dsys Outage --runs 200 --jobs 1 --campaign 995135c7-requests.campaign');
   expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining('200 seeds') });
   expect(outcomesIn(campaign).slice(0, 2)).toEqual(before);
+  expect(stderr).toContain('all its digests leave out the requests');
+  expect(new Set(outcomesIn(campaign).map(({ digest }) => digest))).toEqual(new Set([readTrace('995135c7-requests.trace').header.digest]));
+  expect(readCampaignFile(campaign).header.digestsRequests).toBeUndefined();
+  const merged = await run('merge 995135c7-requests.campaign');
+  expect(merged).toMatchObject({ code: 0, stdout: expect.stringContaining('requests to Checkout were answered') });
+});
+
+it("doesn't merge that campaign with one whose digests cover the requests", async () => {
+  await run('run requests.dsys Outage --runs 200 --jobs 1 --campaign new.campaign');
+  expect(new Set(outcomesIn(join(folder, 'new.campaign')).map(({ digest }) => digest)).size).toBe(200);
+  const merged = await run('merge new.campaign 995135c7-requests.campaign');
+  expect(merged).toMatchObject({ code: 2, stderr: expect.stringContaining('an earlier dsys started `995135c7-requests.campaign`') });
+});
+
+it("doesn't resume that campaign if its requests fare differently, although its digests are the same", async () => {
+  const campaign = join(folder, 'slower.campaign');
+  const text = read('requests.dsys').replace('10ms', '12ms');
+  cpSync(join(import.meta.dirname, '../released/stored/995135c7-requests.campaign'), campaign);
+  writeFileSync(join(folder, 'slower.dsys'), text);
+  editCampaign(campaign, { file: 'slower.dsys', sources: [{ path: 'slower.dsys', text }] });
+  const resumed = await run('run slower.dsys Outage --runs 200 --jobs 1 --campaign slower.campaign');
+  expect(resumed).toMatchObject({ code: 3, stderr: expect.stringContaining('differently, so no seed is added') });
 });
 
 it('reads the mark of corrected runs in a campaign of 995135c7', () => {

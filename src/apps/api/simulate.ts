@@ -22,6 +22,7 @@ export interface SimulateOptions {
   readonly constants: Readonly<Record<string, Value>>;
   readonly trace: RunRequest['trace'];
   readonly programs?: RunRequest['programs'];
+  readonly limits?: Partial<RunRequest['limits']>;
   readonly coverage?: boolean;
   /** False leaves out the summary, for which a run is repeated. */
   readonly summary?: boolean;
@@ -123,7 +124,7 @@ export function requestOf(code: SystemCode, scenario: string, options: SimulateO
     programs,
     schedule,
     safetyOnly,
-    limits: defaultLimits,
+    limits: { ...defaultLimits, ...options.limits },
     shrink,
     runsListed,
   };

@@ -18,7 +18,7 @@ import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { reason } from '../api/reason.ts';
 import { hasSameMeaning, pathFrom, sourcesOf, specificationOf } from './campaign-specification.ts';
-import { correctionOfRuns } from './corrected-runs.ts';
+import { correctionOfRuns, sendsRequests } from './corrected-runs.ts';
 import { FileLock } from './file-lock.ts';
 import { misreadConstants } from './misread-constants.ts';
 
@@ -52,7 +52,9 @@ export class CampaignTarget {
   readonly tool: string;
   /** The reason why no more seeds may be added, as a sentence without a full stop. Null if the campaign can continue. */
   readonly closed: string | null;
-  private readonly header: CampaignHeader;
+  /** Whether its runs send requests that its digests don't cover. */
+  readonly omitsRequests: boolean;
+  readonly header: CampaignHeader;
   private readonly lock: FileLock;
   /** Null if the file is not being written. */
   private writer: CampaignWriter | null = null;
@@ -81,7 +83,8 @@ export class CampaignTarget {
     this.record = found?.record ?? new CampaignRecord();
     this.tool = found?.header.tool ?? header.tool;
     this.closed = found ? closedBecause(path, found.header, options.code) : null;
-    this.header = { ...header, tool: this.tool };
+    this.header = { ...header, tool: this.tool, digestsRequests: (found?.header ?? header).digestsRequests };
+    this.omitsRequests = header.digestsRequests === true && !this.header.digestsRequests;
     if (this.closed !== null) {
       this.lock.release();
       return;
@@ -221,6 +224,7 @@ function headerOf(
     settings: settings.map((setting) => setting.replace(/^\s*(\S+?)\s*=\s*/, '$1=').trim()),
     ...(misreadConstants(code, checker.override([]), scenario) ? { correctedConstants: true } : {}),
     ...(correctionOfRuns(code, scenario) ? { correctedRuns: true } : {}),
+    ...(sendsRequests(code, scenario) ? { digestsRequests: true } : {}),
     ...(programs.length > 0 ? { programs } : {}),
     ...(schedule ? { schedule: scheduleText(schedule) } : {}),
     coverage,

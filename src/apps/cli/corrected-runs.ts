@@ -1,7 +1,10 @@
+import { serviceGraphOf } from '../../analysis/assess/index.ts';
+import { ifDecided } from '../../base/work.ts';
 import { sendsSignatures } from '../../execution/simulator/faults/alteration.ts';
 import { hasSurroundings } from '../../execution/simulator/services/call-routes.ts';
 import { mayBecomeQuiet } from '../../execution/simulator/services/key-probes.ts';
 import { isUndisturbed } from '../../execution/simulator/services/simulated-deployments.ts';
+import { needsRequests } from '../../execution/simulator/traffic/requests.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
 import type { BuiltInBehavior } from '../../language/model/builtins/behaviors.ts';
 import { mayExceedRating } from '../../language/model/capacity.ts';
@@ -15,15 +18,28 @@ const alteringBehaviors: readonly BuiltInBehavior[] = ['equivocate', 'corrupt', 
 
 /** A clause that says what the runs of a scenario got wrong in 0.4. Null if they are the same today. */
 export function correctionOfRuns(code: SystemCode, scenarioName: string): string | null {
-  if (!code.scenarios.some(({ name }) => name === scenarioName)) return null;
-  const { system } = expand(code, { isForRuns: true });
-  const scenario = system?.scenarios.find(({ name }) => name === scenarioName);
+  const { system, scenario } = expandScenario(code, scenarioName);
   if (!system || !scenario) return null;
   if (system.protocols.some(({ isExternal }) => isExternal)) return "its clients didn't behave as Maelstrom's do";
   if (attacksHarder(system, scenario)) return 'its Byzantine nodes neither signed their lies nor ran as twins';
   if (followsMore(system, scenario)) return "its runs didn't follow all dependencies, switches and copies";
   if (scenario.workloads === 'all' && mayExceedRating(system)) return 'its nodes served calls beyond their `capacity`';
   return skipsProbes(system, scenario) ? 'its runs sent more probes to deployments that no fault reaches' : null;
+}
+
+/** Whether the runs of a scenario may send requests to services. */
+export function sendsRequests(code: SystemCode, scenarioName: string): boolean {
+  const { system, scenario } = expandScenario(code, scenarioName);
+  if (!system || scenario?.workloads !== 'all' || !measuresService(scenario)) return false;
+  const graph = ifDecided(() => serviceGraphOf(system));
+  const metrics = scenario.expectations.flatMap(({ expect }) => (expect.kind === 'metric' ? metricsOf(expect.condition) : []));
+  return graph !== null && metrics.some((metric) => 'service' in metric && needsRequests(graph, metric));
+}
+
+function expandScenario(code: SystemCode, scenarioName: string): { readonly system?: System | null; readonly scenario?: Scenario } {
+  if (!code.scenarios.some(({ name }) => name === scenarioName)) return {};
+  const { system } = expand(code, { isForRuns: true });
+  return { system, scenario: system?.scenarios.find(({ name }) => name === scenarioName) };
 }
 
 function measuresService({ expectations }: Scenario): boolean {

@@ -144,7 +144,7 @@ async function writeRun(
   };
   const kept = result.shown?.seed === run.seed ? result.shown.trace : null;
   let end: TraceEnd = { kind: 'whole', digest: run.digest };
-  if (kept && !kept.truncated) add(kept);
+  if (kept && !kept.truncated && kept.annex?.values?.fullAt === undefined) add(kept);
   else {
     // The complete trace is not in memory, so the run is repeated and streamed to the file.
     end = await again(result.variant, run.seed, add);

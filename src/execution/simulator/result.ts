@@ -78,6 +78,8 @@ export interface Violation {
 export interface RunMetrics {
   readonly counts: Readonly<Record<string, number>>;
   readonly operations: readonly OperationMetrics[];
+  /** Missing if no workload has sent requests to a service. */
+  readonly requests?: readonly ServiceRequests[];
   readonly messages: {
     readonly sent: number;
     readonly delivered: number;
@@ -93,6 +95,10 @@ export interface OperationMetrics {
   readonly succeeded: number;
   /** In ns. Null if no call succeeded. */
   readonly latency: Readonly<Record<Statistic, number>> | null;
+}
+
+export interface ServiceRequests extends Omit<OperationMetrics, 'operation'> {
+  readonly service: string;
 }
 
 /** A scenario over all its seeds (and, under `vary`, one of its values). */

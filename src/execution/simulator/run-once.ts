@@ -142,6 +142,8 @@ export function runWithSample(
   const idle = idleFaults(kernel, faults.applied);
   const firstFault = faults.applied[0]?.at ?? Number.POSITIVE_INFINITY;
   const sample = { ...measure(kernel), estimates: measureFailover(kernel, kernel.calls, firstFault) };
+  const sent = kernel.services?.sent;
+  if (!limits.hasOldDigests) sent?.addTo(kernel.digest);
   const { expectations, undecided, conflicts } = judgeExpectations(kernel, sample, reached, options);
   const course = trace === true && !kernel.error ? ifDecided(() => kernel.services?.course()) : null;
   const forks = trace === true && !kernel.error ? kernel.hosts.flatMap(({ monitor }) => monitor.forks()) : [];
@@ -156,7 +158,7 @@ export function runWithSample(
       violations: kernel.violations.all.toSorted((a, b) => a.time - b.time),
       expectations,
       metrics: runMetrics(kernel, sample),
-      trace: kernel.recorder?.finish() ?? null,
+      trace: kernel.recorder?.finish(sent?.requests.log.finishTable()) ?? null,
       ...(course && { course }),
       ...(forks.length > 0 && { forks }),
     },

@@ -214,6 +214,12 @@ export interface ShownRun extends Run {
       readonly succeeded: number;
       readonly latency: Numbers<'mean' | 'p50' | 'p90' | 'p99' | 'p999' | 'max'> | null;
     }[];
+    readonly requests?: readonly {
+      readonly service: string;
+      readonly calls: number;
+      readonly succeeded: number;
+      readonly latency: Numbers<'mean' | 'p50' | 'p90' | 'p99' | 'p999' | 'max'> | null;
+    }[];
     readonly messages: Numbers<'sent' | 'delivered' | 'lost' | 'duplicated' | 'bytes'>;
   };
 }

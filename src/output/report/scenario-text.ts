@@ -130,9 +130,11 @@ function seedsOf({ seeds: { count, first, last } }: ScenarioResult): string {
 }
 
 function shownRun(run: RunResult, cause: Cause | undefined, style: Style): string[] {
+  const requests = run.metrics.requests?.reduce((sum, { calls }) => sum + calls, 0);
+  const sent = requests ? `, ${counted(requests, 'request')} sent` : '';
   const lines = [
     style.dim(
-      `  seed ${run.seed}: digest ${run.digest}, ${counted(run.steps, 'event')}, ${counted(run.delivered, 'message')} delivered, ended at ${formatDuration(run.end)}`,
+      `  seed ${run.seed}: digest ${run.digest}, ${counted(run.steps, 'event')}, ${counted(run.delivered, 'message')} delivered${sent}, ended at ${formatDuration(run.end)}`,
     ),
   ];
   if (cause) lines.push(`  ${style.bold(printable(sentenceText(cause.sentence)))}`);

@@ -2,6 +2,7 @@ import { Digest } from '../../execution/simulator/digest.ts';
 import type { RunResult, ScenarioResult } from '../../execution/simulator/result.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import type { OperationAnswers } from '../../language/model/answers.ts';
+import { listTables } from './trace-tables.ts';
 import { kindName, nodeName } from './trace-text.ts';
 
 /** Columns of a row, in their order in the file. */
@@ -12,6 +13,8 @@ export const traceVersion = 2;
 
 /** The number of rows between two checksums. Rows are also written in chunks of this size, because single writes would be too slow. */
 const chunkRows = 2_000;
+/** A line of a table ends once it has this many characters. */
+const tableLineLength = 100_000;
 
 /** Describes the code and options that produced a trace. */
 export interface TraceOrigin {
@@ -71,8 +74,14 @@ export function traceHeader(
  * Streams a trace file as JSON lines: a header, an array for each row, a running checksum after each chunk of rows, and
  * a trailer that marks the file as complete. Rows can be added in any number of batches, so a trace need not fit in
  * memory. Times are in nanoseconds, and unused cells are null. See docs/reference/formats.md.
+ *
+ * Tables are further keys of checksum lines, with a checksum of their own, so that readers which don't know them skip them.
  */
 export class TraceWriter {
+  /** The time from which the changes of whole values are missing, because they were too large. */
+  private valuesUntil: number | undefined;
+  private sample = 1;
+  private tableChecksum: Digest | undefined;
   private rows = 0;
   private sinceChecksum = 0;
   private readonly checksum = new Digest();
@@ -80,10 +89,11 @@ export class TraceWriter {
   constructor(private readonly put: (text: string) => void) {}
 
   header(header: TraceHeader): void {
+    this.sample = header.sample;
     this.line(JSON.stringify(header));
   }
 
-  /** Writes the rows of a trace for which `kept` holds. */
+  /** Writes the rows of a trace for which `kept` holds, and its tables. */
   add(trace: Trace, kept: (row: number) => boolean = () => true): void {
     let chunk = '';
     for (let row = 0; row < trace.length; row += 1) {
@@ -98,16 +108,38 @@ export class TraceWriter {
       chunk = '';
     }
     if (chunk !== '') this.put(chunk);
+    for (const [table, records] of Object.entries(listTables(trace, this.sample))) this.addTable(table, records);
+    this.valuesUntil ??= trace.annex?.values?.fullAt;
   }
 
   /** @param truncated whether the run had more events than were written, sampling aside */
   finish(truncated: boolean): void {
-    this.put(`${JSON.stringify({ whole: true, truncated, rows: this.rows, checksum: this.checksumOf(String(truncated)) })}\n`);
+    const { rows, valuesUntil } = this;
+    const checksums = { checksum: this.checksumOf(String(truncated)), tableChecksum: this.tableChecksum?.toString() };
+    this.put(`${JSON.stringify({ whole: true, truncated, rows, ...checksums, valuesUntil })}\n`);
   }
 
   /** Ends an incomplete file with a checksum, so that all rows written so far can be read. */
   cut(): void {
     if (this.sinceChecksum > 0) this.put(`${this.seal()}\n`);
+  }
+
+  private addTable(table: string, records: Iterable<unknown>): void {
+    let text = '';
+    for (const record of records) {
+      text += `${text && ','}${JSON.stringify(record)}`;
+      if (text.length < tableLineLength) continue;
+      this.putRecords(table, text);
+      text = '';
+    }
+    if (text !== '') this.putRecords(table, text);
+  }
+
+  private putRecords(table: string, records: string): void {
+    const line = `{"rows":${this.rows},"checksum":"${this.checksum}","table":"${table}","records":[${records}]}`;
+    this.tableChecksum ??= new Digest();
+    this.tableChecksum.addText(line);
+    this.put(`${line}\n`);
   }
 
   private line(text: string): void {

@@ -1,5 +1,8 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { Digest } from '../../execution/simulator/digest.ts';
+import { type RequestSource, requestOutcomes, type TraceAnnex } from '../../execution/simulator/trace/annex.ts';
+import { AnnexBuilder } from '../../execution/simulator/trace/annex-builder.ts';
+import { RequestTableBuilder } from '../../execution/simulator/trace/request-table-builder.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import { type TraceHeader, traceColumns, traceFormat, traceVersion } from './trace-file.ts';
 import { kindNumber } from './trace-text.ts';
@@ -32,6 +35,10 @@ export class TraceReader {
   private readonly names = new Texts();
   private readonly details = new Texts();
   private readonly rows: Row[] = [];
+  private tableChecksum: Digest | undefined;
+  private readonly requests = new RequestTableBuilder();
+  private readonly sources: RequestSource[] = [];
+  private readonly sourceIndices = new Map<string, number>();
   /** Rows that a checksum has confirmed. */
   private confirmed = 0;
 
@@ -68,7 +75,7 @@ export class TraceReader {
       }
       this.rows.push(this.readRow(value));
       this.checksum.addText(line);
-    } else this.readSeal(value);
+    } else this.readSeal(value, line);
   }
 
   private readHeader(value: unknown): TraceHeader {
@@ -123,15 +130,41 @@ export class TraceReader {
     return index;
   }
 
-  private readSeal(value: unknown): void {
-    const seal = value as { rows?: unknown; checksum?: unknown; whole?: unknown; truncated?: unknown } | null;
+  private readSeal(value: unknown, line: string): void {
+    const seal = value as Readonly<Record<string, unknown>> | null;
     if (typeof seal !== 'object' || seal === null || seal.rows !== this.rows.length) throw this.changed();
+    if (Array.isArray(seal.records)) this.readTable(seal.table, seal.records, line);
     if (seal.whole === true) {
+      if (seal.tableChecksum !== this.tableChecksum?.toString()) throw this.changed();
       this.checksum.addText(String(seal.truncated));
       this.ended = { truncated: seal.truncated === true };
     }
     if (seal.checksum !== this.checksum.toString()) throw this.changed();
     this.confirmed = this.rows.length;
+  }
+
+  /** Exports need no other table than the requests, so the others are only checked. */
+  private readTable(table: unknown, records: readonly unknown[], line: string): void {
+    this.tableChecksum ??= new Digest();
+    this.tableChecksum.addText(line);
+    if (table !== 'requests') return;
+    for (const record of records) this.readRequest(record);
+  }
+
+  private readRequest(record: unknown): void {
+    if (!Array.isArray(record) || this.requests.length >= maxTraceRows) throw this.changed();
+    const [start, end, client, workload, service, outcome] = record;
+    const hasTimes = Number.isFinite(start) && Number.isFinite(end) && start >= 0 && start <= end;
+    const hasNames = typeof workload === 'string' && typeof service === 'string';
+    if (!hasTimes || !hasNames || !requestOutcomes.includes(outcome)) throw this.changed();
+    const source = getOrInsert(this.sourceIndices, `${workload} ${service}`, () => this.sources.push({ workload, service }) - 1);
+    this.requests.add(source, this.nodeOf(client), start, end, outcome);
+  }
+
+  /** Only the last line confirms the tables. */
+  private finishAnnex(): TraceAnnex | undefined {
+    const requests = this.ended && this.requests.finish(this.sources);
+    return requests ? { ...new AnnexBuilder().finish(), requests } : undefined;
   }
 
   private noTrace(): TraceFileError {
@@ -160,6 +193,7 @@ export class TraceReader {
       detail: column(6),
       names: this.names.texts,
       details: this.details.texts,
+      annex: this.finishAnnex(),
     };
   }
 }

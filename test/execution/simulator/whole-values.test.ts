@@ -3,12 +3,10 @@ import { expect, test } from 'vitest';
 import { NodeHistory } from '../../../src/apps/panel/stage/state/node-history.ts';
 import { summarize } from '../../../src/apps/panel/stage/state/value-words.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
-import { defaultLimits } from '../../../src/pipeline/api.ts';
-import { uncheckedSystems } from '../../support/library.ts';
-import { runScenarios } from '../../support/run-scenarios.ts';
+import { readRecords, rebuildValues, runToSave } from '../../output/report/saved-runs.ts';
 import { casesOf } from '../../support/tries.ts';
 
-function run(steps: readonly string[], seconds: number, keepsValues = true) {
+function run(steps: readonly string[], seconds: number, keepsValues = true, show = '') {
   const text = `protocol P {
     record Entry(id: Int, items: List<Int>)
     var list: List<Int> = []
@@ -17,13 +15,12 @@ function run(steps: readonly string[], seconds: number, keepsValues = true) {
     var table: Map<Int, List<Int>> = {}
     var maybe: List<Int>? = none
     var t = 0
+    ${show}
     timer tick every 1s
     on timeout tick { t += 1  ${steps.map((step, at) => `if t mod ${steps.length} == ${at} { ${step} }`).join('\n')} }
   }
   system S { node a  run P on a  scenario R (duration: ${seconds}s, seeds: 1) { } }`;
-  const [code] = uncheckedSystems('whole-values.dsys', text);
-  const limits = { ...defaultLimits, keepsValues };
-  return runScenarios({ code: code!, scenarios: [], seed: 1, runs: 1, trace: true, constants: {}, limits }).results[0]!.shown!;
+  return runToSave(text, keepsValues);
 }
 
 const edits = [
@@ -42,11 +39,17 @@ const edits = [
   'maybe = if t mod 3 == 0 then none else list',
 ];
 
+const shownValues = ['list', 'entries', 'entries.map(e => e.items)', 'numbers', 'table', 'table[1]', 'maybe', 'list[t]', '[list, list]'];
+const shown = fc.constantFrom(...shownValues);
+const showLine = fc.tuple(shown, shown).map(([label, decided]) => `show label: ${label}, decided: ${decided}, leader: t in numbers`);
+
 test('the changes give the values that the rows of the trace have, at any time, and change no digest', () => {
   const step = fc.array(fc.constantFrom(...edits), { minLength: 1, maxLength: 4 }).map((some) => some.join('\n'));
   fc.assert(
-    fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), (steps) => {
-      const { trace, digest } = run(steps, 9);
+    fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), showLine, (steps, show) => {
+      const { trace, digest, save } = run(steps, 9, true, show);
+      const file = save();
+      expect(trace!.annex!.shown!.lines).toHaveLength(3);
       expect(digest).toBe(run(steps, 9, false).digest);
       const history = new NodeHistory(trace!.annex!.values!, 0);
       for (const second of [8, 3, 4, 9, 0, 1, 6]) {
@@ -55,7 +58,9 @@ test('the changes give the values that the rows of the trace have, at any time, 
           if (kind === EventKind.state && trace!.time[row]! <= second * 1e9)
             written.set(trace!.names[trace!.name[row]!]!, trace!.details[trace!.detail[row]!]!);
         });
+        const saved = rebuildValues(file, second * 1e9);
         for (const { name, value } of history.at(second * 1000).variables) {
+          expect(saved.get(name), name).toEqual(value);
           if (!written.get(name)!.endsWith('…')) expect(summarize(value, Infinity), name).toBe(written.get(name));
         }
         expect(history.at(second * 1000).variables).toHaveLength(6);
@@ -71,4 +76,12 @@ test('a long log is kept whole, with one row for each new item', () => {
   expect(changedMs).toBe(900_000);
   expect(variables[0]).toMatchObject({ value: { items: { length: 900, 899: '900' } }, before: { items: { length: 899 } } });
   expect(table.time.length).toBeLessThan(2020);
+});
+
+test('a trace that is saved in parts has the same changes', () => {
+  const { trace, save, stream } = run(['if t mod 50 == 0 { list += [t] }  maybe = none  table[t mod 2] = [t]'], 6000);
+  const file = stream();
+  expect(trace!.length).toBeGreaterThan(16_384);
+  expect(JSON.stringify(readRecords(file, 'values'))).toBe(JSON.stringify(readRecords(save(), 'values')));
+  expect(rebuildValues(file, Infinity).get('list')).toMatchObject({ items: { 0: '50', 118: '5950' } });
 });

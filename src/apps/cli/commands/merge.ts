@@ -54,6 +54,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
     schedule,
     coverage,
     trace: true,
+    limits: { hasOldDigests: !header.digestsRequests },
     runsListed: output.runsListed,
     campaign: { record, concludeOnly: true },
   };
@@ -153,6 +154,11 @@ function mergedOf(paths: readonly string[]): CampaignContent {
       const mismatch = !first.header.sources === !header.sources ? 'different code' : 'only one of them records the code that it ran';
       const other = difference(first.header, header) ?? (isSameCode(first, { header, path }) ? null : mismatch);
       if (other) throw new UsageError(`\`${first.path}\` and \`${path}\` do not belong to the same campaign (${other})`);
+      if (first.header.digestsRequests === header.digestsRequests) return;
+      const older = header.digestsRequests ? first.path : path;
+      throw new UsageError(
+        `an earlier dsys started \`${older}\`, so its digests leave out the requests to services; run its seeds again in a new file`,
+      );
     };
     try {
       if (!readCampaign(path, { record, check })) throw new UsageError(`cannot read \`${path}\`: there is no such file`);

@@ -75,6 +75,7 @@ async function runChosen(
   let hasShrunk = false;
   const pool = await openPool();
   const [first] = chosen;
+  const limits = { keepsValues: options.trace !== undefined, hasOldDigests: campaign !== null && !campaign.header.digestsRequests };
   const closed =
     campaign &&
     first &&
@@ -82,13 +83,16 @@ async function runChosen(
       (await versionMismatch(
         pool,
         campaign,
-        requestOf(first.code, first.name, { ...options, campaign: undefined, constants, programs, trace: false, shrink: false }),
+        requestOf(first.code, first.name, { ...options, campaign: undefined, constants, programs, limits, trace: false, shrink: false }),
       )));
   if (closed) {
     terminal.complain(`dsys: ${closed}, so no seed is added to them; to test the current code, name another file\n`);
     if (options.trace !== undefined || options.export.length > 0) terminal.complain('dsys: nothing ran, so no trace is written\n');
     await merge(terminal, [options.campaign as string], { ...options, spec: file }, true);
     return;
+  }
+  if (campaign?.omitsRequests) {
+    terminal.complain(`dsys: an earlier dsys started \`${options.campaign}\`, so all its digests leave out the requests to services\n`);
   }
   try {
     const traces = new RunTraces(terminal, options, new Set(chosen.map(({ code }) => code)).size);
@@ -98,6 +102,7 @@ async function runChosen(
         ...options,
         constants,
         programs,
+        limits,
         trace: options.trace !== undefined || options.export.length > 0 || 'broken',
         runsListed: output.runsListed,
         campaign: campaign ? { record: campaign.record, shard: options.shard ?? null } : undefined,
@@ -112,7 +117,15 @@ async function runChosen(
       for (const result of report.results) {
         const shown = checker.sources.pathOf(uri);
         const origin = { tool: toolVersion(), file: shown, content: contentOf(code), constants: options.set, operations: answersOf(code) };
-        const request = requestOf(code, name, { ...options, campaign: undefined, constants, programs, trace: true, coverage: false });
+        const request = requestOf(code, name, {
+          ...options,
+          constants,
+          programs,
+          limits,
+          campaign: undefined,
+          trace: true,
+          coverage: false,
+        });
         const again = retracing(terminal, pool, request, name);
         output.stop(await traces.take({ result, origin, again }));
       }
@@ -182,22 +195,26 @@ function campaignOf(
 }
 
 /** If another version of dsys ran the stored seeds, repeats the first and compares its run and verdict. Returns a message if they differ. */
-async function versionMismatch(pool: SimulationPool, { record, tool }: CampaignTarget, request: RunRequest): Promise<string | null> {
-  if (tool === toolVersion()) return null;
+async function versionMismatch(pool: SimulationPool, campaign: CampaignTarget, request: RunRequest): Promise<string | null> {
+  const { record, tool, omitsRequests } = campaign;
+  if (tool === toolVersion() && !omitsRequests) return null;
   const blocks = [...record.parts.values()].flatMap((part) => part.closed());
   if (blocks.length === 0) return null;
   const seed = Math.min(...blocks.map(({ first }) => first));
   const repeated = new CampaignRecord();
   await pool.run({ ...request, seed, runs: 1 }, { record: repeated });
-  const today = fingerprintsOf(repeated, seed);
-  const isSame = today.length === 0 || fingerprintsOf(record, seed).every((each) => today.includes(each));
+  const today = fingerprintsOf(repeated, seed, omitsRequests);
+  const isSame = today.length === 0 || fingerprintsOf(record, seed, omitsRequests).every((each) => today.includes(each));
   return isSame ? null : `dsys ${toolVersion()} runs the seeds of dsys ${releaseText(tool)} differently`;
 }
 
-/** The digest and verdict of a first seed in each variant. */
-function fingerprintsOf({ parts }: CampaignRecord, seed: number): string[] {
+/** The digest and verdict of a first seed in each variant. Its measured values stand in for requests that the digest omits. */
+function fingerprintsOf({ parts }: CampaignRecord, seed: number, omitsRequests: boolean): string[] {
   const blocks = [...parts.values()].flatMap((part) => part.closed()).filter(({ first }) => first === seed);
-  return blocks.map(openBlock).map((block) => `${block.digestAt(0)} ${block.kindAt(0).fails} ${block.kindAt(0).isStuck}`);
+  return blocks.map(openBlock).map((block) => {
+    const { fails, isStuck } = block.kindAt(0);
+    return `${block.digestAt(0)} ${fails} ${isStuck} ${omitsRequests ? block.numbersAt(0) : ''}`;
+  });
 }
 
 function resumeHint(path: string | undefined, campaign: CampaignTarget | null): string {

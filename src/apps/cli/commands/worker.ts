@@ -126,7 +126,7 @@ class Batches {
       ...system,
       ...{ scenarios: [scenario], seed: null, runs: null, trace: false, coverage, safetyOnly, programs },
       schedule: schedule === null ? undefined : (parseSchedule(schedule) ?? undefined),
-      limits: defaultLimits,
+      limits: { ...defaultLimits, hasOldDigests: batch.hasOldDigests },
     };
     const stop = new AbortController();
     const asking = setInterval(async () => {

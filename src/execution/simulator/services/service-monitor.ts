@@ -1,7 +1,6 @@
 import { componentOf, Operators } from '../../../analysis/assess/index.ts';
 import { componentAt, neededBy } from '../../../analysis/services/graph.ts';
 import { copiesOf } from '../../../analysis/services/stores.ts';
-import { poolsBehind } from '../../../analysis/services/traffic/pools.ts';
 import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { once } from '../../../base/once.ts';
 import { formatCount } from '../../../base/units.ts';
@@ -12,8 +11,10 @@ import type { CallRecord, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Task } from '../events/event-store.ts';
 import type { Period } from '../summary/summary.ts';
+import { Recorder } from '../trace/recorder.ts';
+import { RequestLog } from '../traffic/request-log.ts';
 import { RequestMetrics } from '../traffic/request-metrics.ts';
-import { mostRequests, Requests, requestRateOf } from '../traffic/requests.ts';
+import { mostRequests, needsRequests, Requests, requestRateOf } from '../traffic/requests.ts';
 import { Slowdowns } from '../traffic/slowdowns.ts';
 import type { Declared, Estimate } from '../verdicts/metrics.ts';
 import { CallRoutes, hasSurroundings } from './call-routes.ts';
@@ -39,7 +40,7 @@ export class ServiceMonitor {
   /** By component. The probes are listed by key. A string says why there are none. */
   private readonly probed = new Map<number, readonly KeyProbes[] | string>();
   /** Set once a metric has needed the requests. A diagram alone isn't worth the time that they take. */
-  private sent: RequestMetrics | undefined;
+  sent: RequestMetrics | undefined;
 
   /** Throws OutOfWork if the service graph is too large. */
   constructor(
@@ -102,8 +103,7 @@ export class ServiceMonitor {
   downtimeOf(service: number, firstFault: number): Estimate {
     const { graph } = this.operators.scope;
     const ofNeeds = this.timeline().downtimeOf(service, firstFault);
-    if (!graph.traffic?.sources.length || this.calls.kernel.scenario.workloads !== 'all' || poolsBehind(graph, service).length === 0)
-      return ofNeeds;
+    if (this.calls.kernel.scenario.workloads !== 'all' || !needsRequests(graph, { kind: 'downtime', service })) return ofNeeds;
     const requests = this.requests();
     return typeof requests === 'string' ? { ...ofNeeds, doubt: ofNeeds.doubt ?? requests } : requests.withQueues(service, ofNeeds);
   }
@@ -116,7 +116,7 @@ export class ServiceMonitor {
   /** Requests change no fault and no protocol, so they are sent after the run. A string says why there are none. */
   private readonly requests = once((): RequestMetrics | string => {
     const { operators, situations } = this;
-    const { scenario, seed, now: end } = this.calls.kernel;
+    const { scenario, seed, recorder, now: end } = this.calls.kernel;
     const { graph } = operators.scope;
     if (!graph.traffic || scenario.workloads !== 'all') return 'no workload calls a service in this run';
     const unknown = this.applied.find(({ action }) =>
@@ -124,7 +124,8 @@ export class ServiceMonitor {
     );
     if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults of links`;
     const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
-    const requests = isFew ? new Requests(operators, situations.all, new Slowdowns(this.applied), seed, end) : null;
+    const log = new RequestLog(graph, recorder instanceof Recorder);
+    const requests = isFew ? new Requests(operators, situations.all, new Slowdowns(this.applied), seed, end, log) : null;
     if (requests?.isComplete) this.sent = new RequestMetrics(graph, requests, end);
     return this.sent ?? `a run sends at most ${formatCount(mostRequests)} requests, with ten calls each, so shorten it`;
   });

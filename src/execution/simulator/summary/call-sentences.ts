@@ -10,7 +10,7 @@ import { statistic } from '../verdicts/metrics.ts';
 import type { InjectedFault } from './fault-periods.ts';
 import { type InferredOutage, periodOfOutage } from './inferred-outages.ts';
 import { roundedText } from './limit.ts';
-import type { Observations, ObservedOperation, ObservedService } from './observe.ts';
+import type { Observations, ObservedOperation, ObservedRequests, ObservedService } from './observe.ts';
 import type { Period, RunSummary } from './summary.ts';
 
 export interface Sentences {
@@ -66,12 +66,17 @@ export function serviceSentences(run: ObservedRun, service: ObservedService, lim
   const { name, outages, cause, doubt } = service;
   const [longest] = outages;
   const doubts = doubt === null ? [] : [`This is a lower bound: ${doubt}.`];
+  const requests = run.requests.find((each) => each.service === name && each.failures);
+  const hurt = requests ? [`${formatCount(requests.calls - requests.succeeded)} of its ${counted(requests.calls, 'request')} failed.`] : [];
   if (!longest)
-    return { sentence: `${name} ${doubt === null ? 'stayed up' : 'had no measured outage'}${despiteFaults(run)}.`, details: doubts };
+    return {
+      sentence: `${name} ${doubt === null ? 'stayed up' : 'had no measured outage'}${despiteFaults(run)}.`,
+      details: [...doubts, ...hurt],
+    };
   const length = `${doubt === null ? '' : 'at least '}${timeText(longest.to - longest.from, limit)}`;
   return {
     sentence: `${name} was down for ${length}${afterFault(service, longest)}.`,
-    details: [...(cause ? [`It went down ${cause.replace(/^from ([^,]+)/, '$1 into the run')}.`] : []), ...doubts],
+    details: [...(cause ? [`It went down ${cause.replace(/^from ([^,]+)/, '$1 into the run')}.`] : []), ...doubts, ...hurt],
   };
 }
 
@@ -114,7 +119,7 @@ export function latencySentences(run: ObservedRun, operation: ObservedOperation,
   const { calls, latencies, name } = operation;
   const value = statistic(latencies, kind);
   if (value === null) return failureSentences(run, operation);
-  const measured = `The ${kind === 'max' ? 'highest' : kind === 'p50' ? 'median' : kind} latency of ${name} was ${timeText(value, limit)}`;
+  const measured = describeLatency(name, kind, value, limit);
   const slow = calls.filter(({ invokedAt, answeredAt }) => answeredAt >= 0 && answeredAt - invokedAt > limit);
   if (slow.length === 0) return { sentence: `${measured}.`, details: [] };
   const period = periodOf(slow);
@@ -123,6 +128,28 @@ export function latencySentences(run: ObservedRun, operation: ObservedOperation,
     sentence: `${measured}${afterFault(operation, period, '', '')}.`,
     details: [`${share} took longer than ${formatDuration(limit)}, ${periodText(period)}.`],
   };
+}
+
+const statisticWords: Readonly<Partial<Record<Statistic, string>>> = { max: 'highest', p50: 'median' };
+
+function describeLatency(name: string, kind: Statistic, value: number, limit: number): string {
+  return `The ${statisticWords[kind] ?? kind} latency of ${name} was ${timeText(value, limit)}`;
+}
+
+/** `120 of 2,003 requests to Checkout failed between 1s and 2s, after zone a failed.` */
+export function describeRequests(requests: ObservedRequests): Sentences {
+  const { service, calls, succeeded, latency, failures } = requests;
+  const share = failures && succeeded > 0 ? `${formatCount(calls - succeeded)} of` : 'All';
+  const subject = calls === 1 ? `The only request to ${service}` : `${share} ${formatCount(calls)} requests to ${service}`;
+  if (failures) return { sentence: `${subject} failed ${periodText(failures)}${afterFault(requests, failures, ',')}.`, details: [] };
+  const answered = calls === 1 ? 'was answered' : 'were answered, the slowest';
+  return { sentence: `${subject} ${answered} in ${timeText(latency?.max ?? 0)}${despiteFaults(requests)}.`, details: [] };
+}
+
+export function describeSlowRequests(requests: ObservedRequests, kind: Statistic, value: number, limit: number): Sentences {
+  const faults = requests.faults.length === 0 ? '' : ` in a run in which ${faultsText(requests)}`;
+  const details = requests.failures ? [describeRequests(requests).sentence] : [];
+  return { sentence: `${describeLatency(requests.service, kind, value, limit)}${faults}.`, details };
 }
 
 /** @param amount in ns, and infinite for everything. */
@@ -159,7 +186,7 @@ export function answeredSentences(run: ObservedRun, operations: readonly Observe
   };
 }
 
-export function despiteFaults(run: ObservedRun): string {
+export function despiteFaults(run: Pick<Observations, 'faults'>): string {
   return run.faults.length === 0 ? '' : `, although ${faultsText(run)}`;
 }
 

@@ -6,6 +6,7 @@ import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
+import type { ServiceRequests } from '../result.ts';
 import { longestOutage } from '../verdicts/downtime.ts';
 import { lostWritesOf } from '../verdicts/failover-metrics.ts';
 import { estimateKey, type RunSample, sampleKey, statistic } from '../verdicts/metrics.ts';
@@ -19,6 +20,7 @@ import type { Period } from './summary.ts';
 export interface Observations {
   readonly operations: readonly ObservedOperation[];
   readonly services: readonly ObservedService[];
+  readonly requests: readonly ObservedRequests[];
   readonly faults: readonly InjectedFault[];
   /** The longest first. Empty if the members change, because the declared quorums no longer apply then. */
   readonly outages: readonly InferredOutage[];
@@ -64,6 +66,13 @@ export interface ObservedService {
   readonly faults: readonly InjectedFault[];
 }
 
+export interface ObservedRequests extends ServiceRequests {
+  /** When the first and the last request without an answer arrived. */
+  readonly failures: Period | undefined;
+  /** The faults of the run that can have affected the service. */
+  readonly faults: readonly InjectedFault[];
+}
+
 /** A wait is an outage if it lasts this long, in ns, and `outageFactor` times as long as the median call. */
 const shortestOutage = 100e6;
 
@@ -85,6 +94,7 @@ export function observe(
     const component = graph?.components.findIndex(({ kind, index }) => kind === 'deployment' && index === made[0]?.deployment) ?? -1;
     return faultsBehind(system, graph, component, faults, new Set(made.map(({ client }) => client)));
   };
+  const sent = kernel.services?.sent;
   return {
     outages: changesMembers(calls, applied) ? [] : (kernel.outageLog?.outages(faults) ?? []),
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
@@ -95,6 +105,10 @@ export function observe(
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
       const service = system.services.findIndex((each) => each.name === name);
       return outages ? [{ name, outages, cause, doubt, faults: faultsBehind(system, graph, service, faults) }] : [];
+    }),
+    requests: (sent?.listServices() ?? []).map((requests) => {
+      const service = system.services.findIndex(({ name }) => name === requests.service);
+      return { ...requests, failures: sent?.requests.log.failures.get(service), faults: faultsBehind(system, graph, service, faults) };
     }),
     faults,
     events: kernel.hosts

@@ -11,6 +11,8 @@ import { metricsOf, spansRuns, stuckAdvice, stuckText } from '../verdicts/expect
 import { resultOfScenario } from '../verdicts/not-checked.ts';
 import {
   answeredSentences,
+  describeRequests,
+  describeSlowRequests,
   despiteFaults,
   failureSentences,
   faultAt,
@@ -43,7 +45,16 @@ interface Judged {
   readonly fails: boolean;
 }
 
-const unobserved: Observations = { operations: [], services: [], faults: [], outages: [], exceedsModels: false, events: [], conflicts: [] };
+const unobserved: Observations = {
+  operations: [],
+  services: [],
+  requests: [],
+  faults: [],
+  outages: [],
+  exceedsModels: false,
+  events: [],
+  conflicts: [],
+};
 
 /** `expectations` are those that the shown run was judged by. Without `observations`, the summary has no picture. */
 export function summarize(
@@ -175,6 +186,10 @@ function mayStop({ system }: ObservedRun, { faultModel }: ScenarioResult, { name
   return faultModel !== null && service?.survives !== undefined && goalUnder(service, faultModel) === null;
 }
 
+function isSuccessOf(metric: Watched['metric'], service: string): boolean {
+  return metric.kind === 'success' && 'service' in metric && metric.name === service;
+}
+
 /** A pass says nothing about what no expectation covers. Such harm leads the summary, and makes it a warning. */
 function withUnjudgedHarm(
   run: ObservedRun,
@@ -191,6 +206,7 @@ function withUnjudgedHarm(
   if (lossy && !isDeliberate) return { ...lossSentences(run, lossy), details: ['No `expect` line limits `lost_writes`.'], isWarning: true };
   const isMeasured = ({ name, deployments, from, to }: InferredOutage): boolean =>
     run.services.some((service) => service.name === name) ||
+    run.requests.some(({ service }) => service === name && watched.some(({ metric }) => isSuccessOf(metric, name))) ||
     run.operations.some(
       ({ deployment, calls }) => deployments.includes(deployment) && calls.some(({ invokedAt }) => invokedAt >= from && invokedAt < to),
     );
@@ -319,6 +335,10 @@ function failureTold(run: ObservedRun, { expectation, verdict, outcome }: Judged
   if (operation && isUpper && metric.kind === 'lost_writes') return expecting(lossSentences(run, operation));
   if (operation && !isUpper && metric.kind === 'success')
     return expecting(failureSentences(run, operation), ` to succeed, but ${measured} did`);
+  const requests = run.requests.find((each) => 'service' in metric && metric.name === each.service);
+  if (requests && isUpper && metric.kind === 'latency')
+    return expecting(describeSlowRequests(requests, metric.statistic, value, limit.value));
+  if (requests && !isUpper && metric.kind === 'success') return expecting(describeRequests(requests), ` to succeed, but ${measured} did`);
   if (metric.kind === 'lost_data' && isUpper) return expecting(lostDataSentences(run, metric.name, value, limit.value));
   if (metric.kind === 'count') return expecting({ sentence: `${metric.event} happened ${counted(value, 'time')}.`, details: [] });
   if (metric.kind === 'messages_per')
@@ -362,6 +382,8 @@ function passTold(run: ObservedRun, shown: RunResult, judged: readonly Judged[],
       ),
     );
   if (failing) return failureSentences(run, failing);
+  const [requests] = run.requests.toSorted((a, b) => a.succeeded / a.calls - b.succeeded / b.calls);
+  if (requests) return describeRequests(requests);
   if (operations.length > 0) return answeredSentences(run, operations);
   const total = (of: 'calls' | 'succeeded'): number => shown.metrics.operations.reduce((sum, each) => sum + each[of], 0);
   const answered = `${counted(total('succeeded'), 'call')} of ${total('calls')} ${total('succeeded') === 1 ? 'was' : 'were'} answered`;

@@ -6,6 +6,28 @@ export interface TraceAnnex {
   readonly hops: HopTable;
   readonly shown?: ShownTable | undefined;
   readonly values?: ValueTable | undefined;
+  readonly requests?: RequestTable | undefined;
+}
+
+/** A request is `open` if it has no timeout, and still waits for its service at the end of the run. */
+export const requestOutcomes = ['answered', 'timeout', 'open'] as const;
+export type RequestOutcome = (typeof requestOutcomes)[number];
+
+export interface RequestSource {
+  readonly workload: string;
+  readonly service: string;
+}
+
+/** One row for each request of a workload to a service, including its retries. The rows aren't sorted, and may end after the run. */
+export interface RequestTable {
+  readonly sources: readonly RequestSource[];
+  readonly source: Int32Array;
+  /** A node, or -1 for a client that is nowhere. */
+  readonly client: Int32Array;
+  readonly start: Float64Array;
+  readonly end: Float64Array;
+  /** An index into `requestOutcomes`. */
+  readonly outcome: Uint8Array;
 }
 
 /** What the fault of a `partition` or `links` row affects. */

@@ -8,8 +8,7 @@ export class InternedTrees {
   characters = 0;
   private readonly indexes = new Map<string, number>();
 
-  indexOf(tree: ValueTree): number {
-    const text = JSON.stringify(tree);
+  indexOf(tree: ValueTree, text: string = JSON.stringify(tree)): number {
     return getOrInsert(this.indexes, text, () => {
       this.characters += text.length;
       return this.all.push(tree) - 1;

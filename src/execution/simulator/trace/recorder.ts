@@ -7,6 +7,7 @@ import { Category } from '../events/event-store.ts';
 import { isForeign } from '../foreign-program.ts';
 import type { Kernel } from '../kernel.ts';
 import type { SimulatorLimits } from '../limits.ts';
+import type { RequestTable } from './annex.ts';
 import { ShownRecorder } from './shown-recorder.ts';
 import { type StateObserver, StateRecorder } from './state-recorder.ts';
 import { EventKind, type EventKindValue, type Trace, type TraceSink } from './trace.ts';
@@ -32,15 +33,15 @@ export class Recorder {
     limits: SimulatorLimits,
     sink: TraceSink | null = null,
   ) {
-    this.builder = new TraceBuilder(kernel.system, limits, sink && ((part) => this.handOut(part, sink)), kernel);
     this.shown = sink ? null : new ShownRecorder(kernel);
-    this.values = limits.keepsValues && !sink ? new ValueRecorder(kernel, programs.length > 1) : null;
+    this.values = limits.keepsValues ? new ValueRecorder(kernel, programs.length > 1) : null;
+    this.builder = new TraceBuilder(kernel.system, limits, sink && ((part) => this.handOut(part, sink)), kernel, this.values);
     this.names = programs.map((program, at) => new ProgramNames(program, this.builder, kernel.system.deployments[at] as Deployment));
   }
 
   /** The trace as it stands. */
-  finish(): Trace {
-    return this.builder.finish({ shown: this.shown?.finish(), values: this.values?.finish() });
+  finish(requests?: RequestTable): Trace {
+    return this.builder.finish({ shown: this.shown?.finish(), requests });
   }
 
   /** Index of the last row, -1 before the first. */
@@ -142,12 +143,12 @@ export class Recorder {
   stateObserver(deployment: number): StateObserver {
     const { state } = this.of(deployment);
     const { shown, values, kernel } = this;
-    if (shown === null) return state;
+    if (shown === null && values === null) return state;
     return {
       changed(node, instance, dirty) {
         state.changed(node, instance, dirty);
         const host = kernel.hosts[deployment] as DeploymentHost;
-        shown.changed(host, node, dirty);
+        shown?.changed(host, node, dirty);
         values?.changed(host, node, instance, dirty);
       },
     };

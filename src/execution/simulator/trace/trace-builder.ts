@@ -6,6 +6,7 @@ import { LazyTrace } from './lazy-trace.ts';
 import { Bits, Entry } from './packed-trace.ts';
 import { EventKind, type EventKindValue, type Trace, type TraceSink } from './trace.ts';
 import { TraceTexts } from './trace-texts.ts';
+import type { ValueRecorder } from './value-recorder.ts';
 
 /** Rows of a part that is handed to a sink. */
 const partRows = 16_384;
@@ -15,7 +16,8 @@ const maxBlockWords = 262_144;
 /** No entry starts in this many words at the end of a block, which is enough for any two entries with their times. */
 const spareWords = 16;
 
-type StateTables = Pick<TraceAnnex, 'shown' | 'values'>;
+/** The tables that only the last part has. */
+type FinalTables = Pick<TraceAnnex, 'shown' | 'requests'>;
 
 /** The time of a run, ns. */
 interface Clock {
@@ -32,8 +34,6 @@ export class TraceBuilder {
   /** Whether a row was left out. */
   truncated = false;
   private readonly maxLength: number;
-  /** The number of parts passed to the sink so far. */
-  private part = 0;
 
   /** Entries go here, from `filled` on. */
   private words = new Int32Array(firstWords);
@@ -60,6 +60,7 @@ export class TraceBuilder {
     private readonly limits: SimulatorLimits,
     private readonly sink: TraceSink | null,
     private readonly clock: Clock,
+    private readonly values: ValueRecorder | null = null,
   ) {
     this.maxLength = sink ? partRows : limits.traceEvents;
   }
@@ -145,10 +146,11 @@ export class TraceBuilder {
   }
 
   /** Returns the trace. With a sink, the remaining rows go to the sink and the result is empty. */
-  finish(tables: StateTables = {}): Trace {
-    // Even an empty trace is passed on, because it lists the nodes.
-    if (this.sink !== null && (this.length > 0 || this.part === 0)) this.handOut(this.sink);
-    return this.asTrace(tables);
+  finish(tables: FinalTables = {}): Trace {
+    if (this.sink === null) return this.asTrace(tables);
+    // Even a part without rows is passed on, because it has the nodes and the annex.
+    this.handOut(this.sink, tables);
+    return this.asTrace();
   }
 
   private countSends(firstNumber: number, count: number): void {
@@ -197,9 +199,8 @@ export class TraceBuilder {
     this.stop = Math.min(this.words.length - spareWords, this.filled + this.maxLength - this.length - 1) | 0;
   }
 
-  private handOut(sink: TraceSink): void {
-    sink(this.asTrace());
-    this.part += 1;
+  private handOut(sink: TraceSink, tables: FinalTables = {}): void {
+    sink(this.asTrace(tables));
     this.length = 0;
     this.texts = new TraceTexts();
     this.annex = new AnnexBuilder();
@@ -210,7 +211,7 @@ export class TraceBuilder {
     this.messages = 0;
   }
 
-  private asTrace(tables: StateTables = {}): Trace {
+  private asTrace(tables: FinalTables = {}): Trace {
     const { system, length, truncated, names, moments, subjects, subjectBits } = this;
     return new LazyTrace({
       nodes: system.nodes.map((node) => node.name),
@@ -219,7 +220,7 @@ export class TraceBuilder {
       truncated,
       names,
       texts: this.texts.packed(),
-      annex: { ...this.annex.finish(), ...tables },
+      annex: { ...this.annex.finish(), values: this.values?.take(), ...tables },
       blocks: [...this.blocks, this.words.slice(0, this.filled)],
       moments,
       subjects,

@@ -28,7 +28,7 @@ export interface Trace {
   readonly detail: IntColumn;
   readonly names: readonly string[];
   readonly details: readonly string[];
-  /** Missing in the traces that 0.5 and earlier releases wrote. */
+  /** Of a trace that was read from a file, it has only the requests. */
   readonly annex?: TraceAnnex | undefined;
 }
 

@@ -7,7 +7,7 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { ValueTable } from './annex.ts';
 import { InternedTrees } from './interned-trees.ts';
 
-/** Together, these keep the panel's data at a few megabytes, and the recording below some seconds. */
+/** Together, these keep the panel's data at a few megabytes, and the recording below some seconds. The first two are for each part. */
 const maxRows = 150_000;
 const maxCharacters = 12_000_000;
 const maxComparisons = 200_000_000;
@@ -20,16 +20,16 @@ interface Slot {
   readonly variable: number;
   /** The items that the table has, if it is a collection. */
   parts: ValueParts | null;
-  /** Otherwise, its value. */
-  whole: number;
+  /** Otherwise, its value as JSON. */
+  whole: string;
 }
 
 export class ValueRecorder {
   private readonly variables: string[] = [];
   private readonly firstVariables = new Map<number, number>();
   private readonly slots = new Map<number, Slot>();
-  private readonly trees = new InternedTrees();
-  private readonly rows: Record<Column, number[]> = { time: [], node: [], variable: [], index: [], removed: [], key: [], value: [] };
+  private trees = new InternedTrees();
+  private rows = createColumns();
   private comparisons = 0;
   private fullAt: number | undefined;
 
@@ -50,7 +50,7 @@ export class ValueRecorder {
       // The variables of other roles have no value.
       if (value === undefined || (value === null && type.kind !== 'Optional')) continue;
       const variable = first + at;
-      const slot = getOrInsert(this.slots, variable * instances.length + node, () => ({ node, variable, parts: null, whole: -1 }));
+      const slot = getOrInsert(this.slots, variable * instances.length + node, () => ({ node, variable, parts: null, whole: '' }));
       const parts = program.partsOf(value, type);
       if (parts) this.recordParts(slot, parts);
       else this.recordWhole(slot, program.treeOf(value, type));
@@ -59,8 +59,11 @@ export class ValueRecorder {
     if (isFull) this.fullAt = this.clock.now;
   }
 
-  finish(): ValueTable {
+  /** The changes since the last call. */
+  take(): ValueTable {
     const { variables, trees, rows, fullAt } = this;
+    this.trees = new InternedTrees();
+    this.rows = createColumns();
     return { variables, values: trees.all, ...rows, ...(fullAt !== undefined && { fullAt }) };
   }
 
@@ -72,9 +75,9 @@ export class ValueRecorder {
   }
 
   private recordWhole(slot: Slot, tree: ValueTree): void {
-    const value = this.trees.indexOf(tree);
-    if (value !== slot.whole) this.add(slot, -1, 0, -1, value);
-    slot.whole = value;
+    const text = JSON.stringify(tree);
+    if (text !== slot.whole) this.add(slot, -1, 0, -1, this.trees.indexOf(tree, text));
+    slot.whole = text;
     slot.parts = null;
   }
 
@@ -104,7 +107,7 @@ export class ValueRecorder {
     }
     this.comparisons += now.items.length * (now.kind === 'map' ? 8 : 1);
     slot.parts = now;
-    slot.whole = -1;
+    slot.whole = '';
   }
 
   private keyAt(parts: ValueParts, at: number): number {
@@ -112,6 +115,7 @@ export class ValueRecorder {
   }
 
   private add({ node, variable }: Slot, index: number, removed: number, key: number, value: number): void {
+    if (this.trees.characters > maxCharacters) return;
     const { rows } = this;
     rows.time.push(this.clock.now);
     rows.node.push(node);
@@ -121,4 +125,8 @@ export class ValueRecorder {
     rows.key.push(key);
     rows.value.push(value);
   }
+}
+
+function createColumns(): Record<Column, number[]> {
+  return { time: [], node: [], variable: [], index: [], removed: [], key: [], value: [] };
 }

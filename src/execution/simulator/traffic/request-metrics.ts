@@ -2,19 +2,24 @@ import { componentAt, type ServiceGraph } from '../../../analysis/services/graph
 import { latencyOf } from '../../../analysis/services/traffic/latency.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
 import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
+import type { Digest } from '../digest.ts';
+import type { ServiceRequests } from '../result.ts';
 import type { RunCourse } from '../services/course.ts';
 import type { Period } from '../summary/summary.ts';
-import { type Estimate, statistic } from '../verdicts/metrics.ts';
+import { type Estimate, measureLatency, statistic } from '../verdicts/metrics.ts';
 import type { NodeQueue } from './node-queue.ts';
 import type { Requests } from './requests.ts';
 
 /** What the requests of a finished run show about its services. */
 export class RequestMetrics {
+  private readonly sorted = new Map<number, Float64Array>();
+
   constructor(
     private readonly graph: ServiceGraph,
-    private readonly requests: Requests,
+    readonly requests: Requests,
     private readonly end: number,
   ) {}
 
@@ -28,14 +33,32 @@ export class RequestMetrics {
         ? known(Math.max(...shares))
         : { value: null, doubt: `no request reached a node of \`${name}\` that has a \`capacity\`` };
     }
-    const { latencies = [], inRun = 0, failed = 0 } = requests.answers.get(service) ?? {};
-    const count = latencies.length + failed + requests.waitingFor(service);
+    const { latencies = [], inRun = 0 } = requests.answers.get(service) ?? {};
+    const count = this.count(service);
     if (count === 0) return { value: null, doubt: `no request to \`${name}\` has ended` };
     if (kind === 'success') return known(latencies.length / count);
     if (kind !== 'latency') return known(inRun / (this.end / 1e9));
     if (latencies.length === 0) return { value: null, doubt: `no request to \`${name}\` was answered in time` };
     const [part] = requests.epochs.flatMap(({ hops }) => latencyOf(graph, hops.get(service) ?? [], []).untimed);
-    return { value: statistic(Float64Array.from(latencies).sort(), metric.statistic), doubt: part ? untimedText(graph, part) : null };
+    return { value: statistic(this.sortLatencies(service), metric.statistic), doubt: part ? untimedText(graph, part) : null };
+  }
+
+  /** The figures of each service that workloads have called. */
+  listServices(): ServiceRequests[] {
+    const called = new Set(this.requests.log.sources.map(({ component }) => component));
+    return [...called].flatMap((component) => {
+      const calls = this.count(component);
+      if (calls === 0) return [];
+      const latencies = this.sortLatencies(component);
+      return { service: componentAt(this.graph, component).name, calls, succeeded: latencies.length, latency: measureLatency(latencies) };
+    });
+  }
+
+  /** The work of the nodes covers the load that needs state as a rate, which has no answers. */
+  addTo(digest: Digest): void {
+    const { log, journeys, answers } = this.requests;
+    if (answers.size + log.failures.size > 0) digest.addText(log.digest.toString());
+    for (const [node, { utilization }] of journeys.queues) digest.add(utilization * this.end, node, 0);
   }
 
   queues(): NonNullable<RunCourse['queues']> {
@@ -64,6 +87,15 @@ export class RequestMetrics {
       doubt: ofNeeds.doubt ?? (outages.some(({ to }) => to === this.end) ? 'an outage is unfinished at the end of the run' : null),
       cause: isAfterOutage && ofNeeds.cause ? `${ofNeeds.cause}; then ${jam}` : `from ${formatDuration(longest.from)}, ${jam}`,
     };
+  }
+
+  private count(service: number): number {
+    const { latencies = [], failed = 0 } = this.requests.answers.get(service) ?? {};
+    return latencies.length + failed + this.requests.waitingFor(service);
+  }
+
+  private sortLatencies(service: number): Float64Array {
+    return getOrInsert(this.sorted, service, () => new Float64Array(this.requests.answers.get(service)?.latencies ?? []).sort());
   }
 
   /** The queues on the way of a service's requests, each with a time during which they went there. */

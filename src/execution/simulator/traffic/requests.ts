@@ -2,15 +2,17 @@ import type { Operators } from '../../../analysis/assess/index.ts';
 import type { ServiceGraph, Source } from '../../../analysis/services/graph.ts';
 import { timeoutsInQueue } from '../../../analysis/services/traffic/congestion.ts';
 import { type Hop, Hops, type Station } from '../../../analysis/services/traffic/hops.ts';
-import { statedPools } from '../../../analysis/services/traffic/pools.ts';
+import { poolsBehind, statedPools } from '../../../analysis/services/traffic/pools.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { Heap } from '../../../base/heap.ts';
 import { Random } from '../../../base/random.ts';
 import type { Pool } from '../../../base/traffic.ts';
+import type { ServiceMetric } from '../../../language/model/metric.ts';
 import { interval } from '../clients/call-streams.ts';
 import { Playback, unobserved } from '../services/playback.ts';
 import type { Situation } from '../services/situations.ts';
 import { type Attempt, Journeys } from './journeys.ts';
+import type { RequestLog, SentRequest } from './request-log.ts';
 import type { Slowdowns } from './slowdowns.ts';
 
 /*
@@ -32,10 +34,7 @@ export interface Epoch {
   readonly hops: ReadonlyMap<number, readonly Hop[] | null>;
 }
 
-interface Request {
-  readonly source: Source;
-  readonly arrival: number;
-  readonly client: number;
+interface Request extends SentRequest {
   readonly choices: number[];
   isAnswered: boolean;
 }
@@ -56,6 +55,12 @@ export const mostRequests: number = 3_000_000;
 export function requestRateOf(graph: ServiceGraph): number {
   const stated = statedPools(graph).map(({ rate = 0 }) => rate);
   return [...(graph.traffic?.sources ?? []).map(({ rate }) => rate), ...stated].reduce((sum, rate) => sum + rate, 0);
+}
+
+/** Whether a run has to send requests to measure this. */
+export function needsRequests(graph: ServiceGraph, { kind, service }: Pick<ServiceMetric, 'kind' | 'service'>): boolean {
+  if (!graph.traffic || kind === 'lost_data') return false;
+  return kind !== 'downtime' || (graph.traffic.sources.length > 0 && poolsBehind(graph, service).length > 0);
 }
 
 export class Requests {
@@ -79,6 +84,7 @@ export class Requests {
     slowdowns: Slowdowns,
     seed: number,
     private readonly end: number,
+    readonly log: RequestLog,
   ) {
     const { graph } = operators.scope;
     const sources = graph.traffic?.sources ?? [];
@@ -96,6 +102,7 @@ export class Requests {
     const longest = Math.max(0, ...timeouts);
     for (const pool of statedPools(graph)) this.start(this.load(pool, longest > 0 && longest < Infinity ? longest : null));
     this.isComplete = this.run();
+    for (const { request } of this.held) if (request.source.timeout === null) log.add(request, end, 'open');
   }
 
   /** The requests that are in flight at the end of the run are finished. */
@@ -180,6 +187,7 @@ export class Requests {
       if (request.isAnswered) return;
     }
     this.answersOf(request.source.component).failed++;
+    this.log.add(request, this.now, 'timeout');
   }
 
   private *attempt(request: Request, start: number): Process {
@@ -194,6 +202,7 @@ export class Requests {
     if (attempt.isLost || attempt.now - start > (timeout ?? Infinity)) return;
     request.isAnswered = true;
     this.answer(component, request.arrival, attempt.now);
+    this.log.add(request, attempt.now, 'answered');
   }
 
   private answer(component: number, start: number, end: number): void {

@@ -274,11 +274,16 @@ export function runMetrics(kernel: Kernel, sample: RunSample): RunMetrics {
     }
   }
   const { sent, delivered, lost, duplicated, bytes } = kernel.network;
-  return { counts, operations, messages: { sent, delivered, lost, duplicated, bytes } };
+  const requests = kernel.services?.sent?.listServices() ?? [];
+  return { counts, operations, messages: { sent, delivered, lost, duplicated, bytes }, ...(requests.length > 0 && { requests }) };
 }
 
 function operationMetrics(operation: string, { calls, succeeded, latencies }: OperationSample): OperationMetrics {
+  return { operation, calls, succeeded, latency: measureLatency(latencies) };
+}
+
+/** @param latencies ascending. */
+export function measureLatency(latencies: Float64Array): OperationMetrics['latency'] {
   const values = Object.keys(statistics).map((kind) => [kind, statistic(latencies, kind as Statistic)]);
-  const latency = latencies.length === 0 ? null : (Object.fromEntries(values) as Readonly<Record<Statistic, number>>);
-  return { operation, calls, succeeded, latency };
+  return latencies.length === 0 ? null : (Object.fromEntries(values) as Readonly<Record<Statistic, number>>);
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { jsonText } from '../../../base/printable.ts';
 import { EventKind, type Trace } from '../../../execution/simulator/trace/trace.ts';
 import { detailAt, nameAt, stepsOf } from '../../../execution/simulator/trace/trace-steps.ts';
@@ -25,7 +26,7 @@ export function* renderEdn({ trace, header }: TraceFile): Generator<string> {
     return `{:index ${index++}, :type ${type}, :process ${processes.get(call)}, :f ${keyword(nameAt(trace, call))}, :value ${value}, :time ${time}, :node ${node}${more}}\n`;
   };
   const release = (client: number, call: number): void => {
-    free.set(client, [...(free.get(client) ?? []), processes.get(call) as number]);
+    getOrInsert(free, client, () => []).push(processes.get(call) as number);
   };
   for (let row = 0; row < trace.length; row += 1) {
     const kind = trace.kind[row];
@@ -55,7 +56,7 @@ export function* renderEdn({ trace, header }: TraceFile): Generator<string> {
       yield line(':info', call, time, null, ', :error :value-cut');
       continue;
     }
-    const wasTriedOnce = header.sample === 1 && attemptsOf(trace, call, row) === 1;
+    const wasTriedOnce = isRefused && header.sample === 1 && attemptsOf(trace, call, row) === 1;
     if (!isRefused) yield line(':ok', call, time, answer === '' ? null : literal(answer));
     else yield line(wasTriedOnce ? ':fail' : ':info', call, time, null, ', :error :refused');
     if (isRefused && !wasTriedOnce) continue;

@@ -6,6 +6,7 @@ import type { ExportFormat } from './formats.ts';
 import { renderMermaid } from './mermaid.ts';
 import { renderSeriesCsv, renderSummaryCsv } from './metrics-csv.ts';
 import { renderOtlp } from './otlp.ts';
+import { addRequestRows } from './request-rows.ts';
 import { renderShiviz } from './shiviz.ts';
 
 /** The default event limit for formats whose viewers draw every event. */
@@ -26,7 +27,7 @@ export const everything: ExportWindow = { from: 0, to: Number.POSITIVE_INFINITY,
 
 /** Streams a trace in another tool's format. */
 export function renderExport(format: ExportFormat, file: TraceFile, window: ExportWindow = everything): Iterable<string> {
-  const shown = { ...file, trace: selected(file.trace, window) };
+  const shown = { ...file, trace: selected(addRequestRows(file.trace), window) };
   const limit = window.limit ?? maxDrawnEvents[format] ?? Number.POSITIVE_INFINITY;
   switch (format) {
     case 'chrome':
