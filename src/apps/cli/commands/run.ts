@@ -75,7 +75,8 @@ async function runChosen(
   let hasShrunk = false;
   const pool = await openPool();
   const [first] = chosen;
-  const limits = { keepsValues: options.trace !== undefined, hasOldDigests: campaign !== null && !campaign.header.digestsRequests };
+  const keepsValues = options.trace !== undefined && options.traceSample === 1;
+  const limits = { keepsValues, hasOldDigests: campaign !== null && !campaign.header.digestsRequests };
   const closed =
     campaign &&
     first &&
