@@ -62,6 +62,8 @@ export interface DurationMeasure {
   readonly needsLoad?: true;
   /** How long the recovery that loses the data takes. */
   readonly takes?: number;
+  /** The name of the store that loses everything. */
+  readonly store?: string;
 }
 
 /** What the requests to a service show. For `downtime`, it stays down although the faults end. */

@@ -19,6 +19,8 @@ export interface EventTally {
   count: number;
   /** The time of its first occurrence in ns, or -1. */
   firstAt: number;
+  /** When it last occurred at a new node, in ns, or -1. */
+  reachedAt: number;
   /** 1 for each node that emitted it. */
   readonly nodes: Uint8Array;
   /** Its first occurrences, up to `maxKeptEvents`. */
@@ -85,7 +87,7 @@ export class DeploymentHost implements Host {
     this.causes = new Int32Array(timers);
     this.randoms = new Array<Random | undefined>(nodes);
     this.instances = kernel.system.nodes.map(() => undefined);
-    this.tallies = program.events.map(() => ({ count: 0, firstAt: -1, nodes: new Uint8Array(nodes), first: [] }));
+    this.tallies = program.events.map(() => ({ count: 0, firstAt: -1, reachedAt: -1, nodes: new Uint8Array(nodes), first: [] }));
     this.monitor = new PropertyMonitor(kernel, this);
   }
 
@@ -150,6 +152,7 @@ export class DeploymentHost implements Host {
     tally.count += 1;
     if (tally.firstAt < 0) tally.firstAt = kernel.now;
     if (tally.count <= maxKeptEvents) tally.first.push({ time: kernel.now, node });
+    if (tally.nodes[node] === 0) tally.reachedAt = kernel.now;
     tally.nodes[node] = 1;
   }
 

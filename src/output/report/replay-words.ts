@@ -27,7 +27,8 @@ function claimText(name: string, measure: Exclude<Measure, { readonly kind: 'non
   const { kind, predicted, goal, isHarm } = measure;
   const ending = goal === null ? '' : `, and its goal is ${hoursText(goal)}`;
   if (typeof predicted === 'number' && kind === 'lost_data') return `${name} loses ${hoursText(predicted)} of writes${ending}`;
-  if (kind === 'lost_data') return `${name} loses ${predicted === null ? 'writes' : 'all data of a store'}${ending}`;
+  const store = measure.store === undefined ? 'a store' : `\`${measure.store}\``;
+  if (kind === 'lost_data') return `${name} loses ${predicted === null ? 'writes' : `all data of ${store}`}${ending}`;
   if (predicted === 0) return `${name} stays up${ending}`;
   if (typeof predicted === 'number') return `${name} is down for ${hoursText(predicted)}${ending}`;
   if (predicted === 'unbounded') return `${name} stays down${ending}`;

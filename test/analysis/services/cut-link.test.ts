@@ -22,7 +22,7 @@ test.each([true, false])(
 
 test.each([
   ['at 1s disconnect(n[0], n[1])', /n\[0\] still has waits = true, and the link n\[0\] – n\[1\] is still cut.*end the fault with `for:`/],
-  ['at 1s partition(n[0], n[1..2])', /still partitioned into \{n\[0\]\} \| \{n\[1\], n\[2\]\}/],
+  ['at 1s partition(n[0], n[1..2])', /n\[0\] is still cut off from n\[1\] and n\[2\]/],
   ['at 1s disconnect(n[1], n[2])', /could not identify the cause/],
   ['at 1s disconnect(n[0], n[1], for: 1s)', /could not identify the cause/],
   ['at 1s disconnect(n[0], n[1])  at 2s heal()', /could not identify the cause/],

@@ -21,7 +21,9 @@ test('a lost quorum below a deployment is the cause, rather than a timeout or a 
 });
 
 test('a crash is only named if the service relies on that node', () => {
-  expect(summaryOf('bystander').sentence).toBe('Api was down for at least 20s after etcd[0] crashed and etcd[1] crashed.');
+  expect(summaryOf('bystander').sentence).toBe(
+    'Api was down for at least 20s after etcd[0] crashed and etcd[1] crashed: config had no quorum.',
+  );
   expect(summaryOf('bystander', (text) => text.replace('needs config', 'needs config, reports')).sentence).toContain('3 faults');
 });
 

@@ -22,12 +22,13 @@ import {
   type RequirementFailure,
   restrictedTo,
   type Stranded,
+  serviceGraphOf,
   type Violation,
   witnessOf,
 } from '../../assess/index.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
-import { deploymentsNeededBy } from '../../services/graph.ts';
+import { componentAt, deploymentsNeededBy } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { type SearchedWitness, WitnessFaults } from './witness-faults.ts';
 
@@ -221,5 +222,6 @@ export function lossMeasure(
   if (loss && typeof loss.amount !== 'number') return { kind: 'lost_writes', subject: subjectAt(system, loss.store) };
   const amount = (loss?.amount ?? null) as number | null;
   const predicted = amount === Infinity ? 'unbounded' : amount;
-  return { kind: 'lost_data', subject, predicted, goal, isHarm: true, hasTakeovers: true, ...(takes < openEnded && { takes }) };
+  const store = loss?.amount === Infinity && { store: componentAt(serviceGraphOf(system), loss.store).name };
+  return { kind: 'lost_data', subject, predicted, goal, isHarm: true, hasTakeovers: true, ...store, ...(takes < openEnded && { takes }) };
 }

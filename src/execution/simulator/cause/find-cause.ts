@@ -8,6 +8,7 @@ import type { RunResult, Violation } from '../result.ts';
 import { EventKind, type Trace } from '../trace/trace.ts';
 import { isFault, nameAt } from '../trace/trace-steps.ts';
 import type { Cause, CauseSide, Fork } from './cause.ts';
+import { findRivalDecisions } from './decisions.ts';
 import { type ForkStep, findFork } from './fork.ts';
 import { findNews } from './news.ts';
 import { type CausalHistory, historyOf } from './past.ts';
@@ -80,9 +81,11 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
   const step = violation.event < 0 ? -1 : (history.stepOf[violation.event] as number);
   const memberValues = (): readonly NodeValues[] =>
     members.filter((node) => !byzantine.includes(node)).map((node) => holdingOf(history, { node, variables: property.variables }));
+  const shown = run.forks?.some((each) => each.property === violation.property) && trace.annex?.shown;
+  const rivals = shown && one && other ? findRivalDecisions(shown, violation, [one.node, other.node]) : null;
   const facts = { byzantine, memberValues, history, violation, step, holdings, values, forked, votes, onBothSides, news, fork, ending };
   return {
-    ...explanationOf({ ...facts, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
+    ...explanationOf({ ...facts, rivals, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
     property: violation.property,
     span: property.span,
     documentation: property.documentation,

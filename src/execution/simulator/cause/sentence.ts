@@ -6,6 +6,8 @@ import type { Violation } from '../result.ts';
 import { EventKind } from '../trace/trace.ts';
 import { detailAt, nameAt } from '../trace/trace-steps.ts';
 import { type Cause, type Fork, type SentencePart, sentenceText } from './cause.ts';
+import { hasDropped, listCuts, separates } from './cuts.ts';
+import type { RivalDecisions } from './decisions.ts';
 import { differingWords, wordsOf } from './differing-words.ts';
 import type { ForkStep } from './fork.ts';
 import type { OneSidedMessage } from './news.ts';
@@ -40,6 +42,7 @@ export interface ViolationFacts {
   readonly onBothSides: readonly [number, number] | null;
   readonly news: OneSidedMessage | null;
   readonly fork: Fork | null;
+  readonly rivals: RivalDecisions | null;
   /** For a run of an untimed exploration, whose times mean nothing: a sentence on why a liveness property stays unmet. */
   readonly ending: string | undefined;
   /** See `missedGuarantee`. */
@@ -73,12 +76,16 @@ function keyWord(stretches: ReturnType<typeof differingWords>[0]): string {
   return '';
 }
 
-/** A missed guarantee comes first, with the faults that still last, and the state of the nodes follows it. */
+/** A missed guarantee comes first, with the faults behind it, and the state of the nodes follows it. */
 export function explanationOf(facts: ViolationFacts, hasDeadline: boolean): Pick<Cause, 'sentence' | 'step'> {
   const [sentence, step] = [sentenceOf(facts), stepSentence(facts, hasDeadline)];
   if (!facts.guarantee) return { sentence, step };
   const faults = isLate(facts)
-    ? clausesOf(nodesWere(facts, downAt(facts.history), 'down'), nodesWere(facts, facts.byzantine, 'Byzantine'), cutText(facts))
+    ? clausesOf(
+        nodesWere(facts, downAt(facts.history), 'down'),
+        nodesWere(facts, facts.byzantine, 'Byzantine'),
+        cutText(facts) ?? describeHealedCut(facts),
+      )
     : '';
   return { sentence: [{ text: `${facts.guarantee}${faults}.` }], step: `${sentenceText(sentence)} ${step}`.trim() };
 }
@@ -93,15 +100,8 @@ function sentenceOf(facts: ViolationFacts): readonly SentencePart[] {
 /** What `sentenceOf` leaves unsaid about the step that broke the property, or ''. */
 function stepSentence(facts: ViolationFacts, hasDeadline: boolean): string {
   const { history, step, forked, holdings, violation } = facts;
-  if (isLate(facts)) {
-    const hint =
-      cutText(facts) === null
-        ? !forked && facts.byzantine.length + downAt(history).length > 0
-          ? ', possibly because of the faulty nodes.'
-          : ', and dsys could not identify the cause.'
-        : '. The other members may still keep the service up. To test the recovery instead, end the fault with `for:`.';
-    return facts.ending ?? `${hasDeadline ? 'Its deadline passed' : 'It was still unmet when the run ended'}${hint}`;
-  }
+  if (isLate(facts))
+    return facts.ending ?? `${hasDeadline ? 'Its deadline passed' : 'It was still unmet when the run ended'}${guessReason(facts)}`;
   if (violation.kind === 'always' && violation.event < 0 && violation.time > 0)
     return `Its condition was already false at ${formatDuration(violation.time)}, when the \`always\` began to apply.`;
   const crash = crashText(facts);
@@ -111,6 +111,15 @@ function stepSentence(facts: ViolationFacts, hasDeadline: boolean): string {
   const node = history.trace.node[step] as number;
   const isNamed = !forked && (holdings.length < 2 || holdings.some((holding) => holding.node === node));
   return isNamed ? '' : `It broke at ${formatDuration(violation.time)} on ${nameOf(facts, node)}, after ${triggerText(history, step)}.`;
+}
+
+/** The end of the sentence about a missed deadline. */
+function guessReason(facts: ViolationFacts): string {
+  if (cutText(facts) !== null)
+    return '. The other members may still keep the service up. To test the recovery instead, end the fault with `for:`.';
+  if (!facts.forked && facts.byzantine.length + downAt(facts.history).length > 0) return ', possibly because of the faulty nodes.';
+  if (describeHealedCut(facts) !== null) return ', possibly because messages were lost in the partition.';
+  return ', and dsys could not identify the cause.';
 }
 
 /** The crash that broke the property without any step of a node, as a clause. */
@@ -167,7 +176,7 @@ function apart(facts: ViolationFacts): readonly SentencePart[] {
   if (shared.length === 0) return [{ text: `${first} has ${heldText(one.values)}, but ${second} has ${heldText(other.values)}${reason}.` }];
   if (differing === undefined) {
     const [cut] = shared.filter((variable) => one.values.get(variable)?.endsWith('…'));
-    if (cut) return [{ text: `${first} and ${second} disagree on ${cut}${reason}.` }];
+    if (cut) return describeDisagreement(facts, cut, reason);
     return [{ text: `${first} and ${second} both have ${heldText(one.values)}${reason}.` }];
   }
   const whole = holdings.map((holding) => holding.values.get(differing) ?? '');
@@ -181,9 +190,19 @@ function apart(facts: ViolationFacts): readonly SentencePart[] {
   // Showing only one node's extra element would read as if that were its whole value.
   const more = values.findIndex((value) => value !== '');
   const isNew = more >= 0 && !wordsOf(whole[1 - more] ?? '').includes(values[more] ?? '');
-  if (!isNew) return [{ text: `${first} and ${second} disagree on ${differing}${reason}.` }];
+  if (!isNew) return describeDisagreement(facts, differing, reason);
   const [has, lacks] = more === 0 ? [first, second] : [second, first];
   return [{ text: `In ${differing}, ${has} has ` }, side(values, more), { text: ` and ${lacks} doesn't${reason}.` }];
+}
+
+/** For a variable whose text in the trace doesn't show the difference. */
+function describeDisagreement(facts: ViolationFacts, variable: string, reason: string): readonly SentencePart[] {
+  const [first, second] = facts.holdings.map(({ node }) => actorOf(facts, node));
+  if (!facts.rivals) return [{ text: `${first} and ${second} disagree on ${variable}${reason}.` }];
+  const { position, field } = facts.rivals;
+  const values = facts.rivals.values.map(short);
+  const opening = `In decision ${position}, ${first} has ${field && `${field} = `}`;
+  return [{ text: opening }, side(values, 0), { text: `, but ${second} has ` }, side(values, 1), { text: `${reason}.` }];
 }
 
 /** The variables that the property reads on only one of the nodes. They say why the two must agree, such as that one has committed. */
@@ -252,7 +271,7 @@ function restartedBetween({ trace }: CausalHistory, first: number, second: numbe
 function missing(facts: ViolationFacts): readonly SentencePart[] {
   const { holdings, history, violation } = facts;
   const at = facts.ending ? 'the end of the run' : formatDuration(violation.time);
-  const cut = cutText(facts);
+  const cut = cutText(facts) ?? describeHealedCut(facts);
   const down = nodesWere(facts, downAt(history), 'down');
   const lost = down ? '' : lossText(facts);
   const why = facts.guarantee
@@ -295,23 +314,29 @@ function lossText(facts: ViolationFacts): string {
 
 /** A disconnection or partition that involves the property's nodes and hasn't ended, as a clause. */
 function cutText(facts: ViolationFacts): string | null {
-  const { trace, last } = facts.history;
+  const { history, holdings } = facts;
+  const { trace } = history;
   if (trace.truncated || facts.ending) return null;
-  const cuts = new Map<number, number>();
-  for (let row = 0; row <= last; row += 1) {
-    const [kind, id] = [trace.kind[row], trace.link[row] as number];
-    if (kind === EventKind.partition || (kind === EventKind.links && nameAt(trace, row) === 'disconnect')) cuts.set(id, row);
-    else if (kind === EventKind.heal && id < 0) cuts.clear();
-    else if (kind === EventKind.heal || (kind === EventKind.linksEnd && nameAt(trace, row) === 'disconnect')) cuts.delete(id);
-  }
-  for (const row of cuts.values()) {
-    const sides = detailAt(trace, row);
-    if (!facts.holdings.some(({ node }) => sides.split(/[{}, ]/).includes(nameOf(facts, node)))) continue;
-    return trace.kind[row] === EventKind.partition
-      ? `the network is still partitioned into ${sides}`
-      : `the link ${sides.replace(/\{([^,}]*)\}/g, '$1')} is still cut`;
+  for (const cut of listCuts(history).filter(({ end }) => end === null)) {
+    for (const { node } of holdings) {
+      const others = trace.nodes.filter((_, other) => separates(cut, node, other));
+      if (others.length === 0) continue;
+      if (cut.reach.kind === 'sides') return `${nameOf(facts, node)} is still cut off from ${names(others)}`;
+      return `the link ${detailAt(trace, cut.start).replace(/\{([^,}]*)\}/g, '$1')} is still cut`;
+    }
   }
   return null;
+}
+
+/** The last partition that kept the property's two nodes apart, lost messages and has ended, as a clause. */
+function describeHealedCut(facts: ViolationFacts): string | null {
+  const { history, holdings } = facts;
+  const [one, other] = holdings.toSorted((a, b) => a.decision - b.decision);
+  if (!one || !other || facts.ending) return null;
+  const cut = listCuts(history).findLast((each) => separates(each, one.node, other.node) && hasDropped(history, each));
+  if (!cut?.end || cut.reach.kind !== 'sides') return null;
+  const until = formatDuration(history.trace.time[cut.end] as number);
+  return `${nameOf(facts, one.node)} was cut off from ${nameOf(facts, other.node)} until ${until}`;
 }
 
 /** Nodes that had crashed and not recovered by the end of the history. */

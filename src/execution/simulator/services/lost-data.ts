@@ -22,7 +22,8 @@ export function lostDataOf(graph: ServiceGraph, service: number, situations: rea
   const besides = accepted.length > 0 && { cause: `besides accepted losses of ${enumerated(accepted)}` };
   if (worst === undefined) return { value: 0, doubt, ...besides };
   const value = sizeOfLoss(worst);
-  if (value === Infinity) return { value, doubt: null, cause: `because no copy of ${nameOf(graph, worst.store)} is left` };
+  const lostStore = nameOf(graph, worst.store);
+  if (value === Infinity) return { value, doubt: null, lostStore, cause: `because no copy of ${lostStore} is left` };
   return { value, doubt, ...besides, declared: { amount: value, reasons: reasonsOf(graph, worst) } };
 }
 

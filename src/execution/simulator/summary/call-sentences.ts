@@ -4,13 +4,14 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { counted, enumerated, formatCount, formatDuration, formatRatio } from '../../../base/units.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
+import type { ServiceMetric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
 import { statistic } from '../verdicts/metrics.ts';
 import type { InjectedFault } from './fault-periods.ts';
 import { type InferredOutage, periodOfOutage } from './inferred-outages.ts';
 import { roundedText } from './limit.ts';
-import type { Observations, ObservedOperation, ObservedRequests, ObservedService } from './observe.ts';
+import type { Observations, ObservedOperation, ObservedRequests, ObservedService, ObservedSpread } from './observe.ts';
 import type { Period, RunSummary } from './summary.ts';
 
 export interface Sentences {
@@ -57,9 +58,12 @@ export function outageSentences(run: ObservedRun, operation: ObservedOperation, 
 
 /** `Etcd had no quorum from 40s to 100s.`, if that was so for most of the operation's longest wait. */
 function lackingMembers({ outages }: ObservedRun, { deployment, longestWait: wait }: ObservedOperation): string[] {
-  const overlap = ({ from, to }: Period): number => Math.min(to, wait.to) - Math.max(from, wait.from);
-  const outage = outages.find((each) => !each.isService && each.deployments[0] === deployment && 2 * overlap(each) > wait.to - wait.from);
+  const outage = outages.find((each) => !each.isService && each.deployments[0] === deployment && coversMost(each, wait));
   return outage?.origin ? [`${outage.origin.name} ${outage.origin.lack} ${periodOfOutage(outage)}.`] : [];
+}
+
+function coversMost(period: Period, { from, to }: Period): boolean {
+  return 2 * (Math.min(period.to, to) - Math.max(period.from, from)) > to - from;
 }
 
 export function serviceSentences(run: ObservedRun, service: ObservedService, limit: number | null): Sentences {
@@ -74,8 +78,10 @@ export function serviceSentences(run: ObservedRun, service: ObservedService, lim
       details: [...doubts, ...hurt],
     };
   const length = `${doubt === null ? '' : 'at least '}${timeText(longest.to - longest.from, limit)}`;
+  const origin = run.outages.find((each) => each.isService && each.name === name && coversMost(each, longest))?.origin;
+  const why = origin ? `: ${origin.name} ${origin.lack}` : '';
   return {
-    sentence: `${name} was down for ${length}${afterFault(service, longest)}.`,
+    sentence: `${name} was down for ${length}${afterFault(service, longest)}${why}.`,
     details: [...(cause ? [`It went down ${cause.replace(/^from ([^,]+)/, '$1 into the run')}.`] : []), ...doubts, ...hurt],
   };
 }
@@ -147,21 +153,30 @@ export function describeRequests(requests: ObservedRequests): Sentences {
 }
 
 export function describeSlowRequests(requests: ObservedRequests, kind: Statistic, value: number, limit: number): Sentences {
-  const faults = requests.faults.length === 0 ? '' : ` in a run in which ${faultsText(requests)}`;
   const details = requests.failures ? [describeRequests(requests).sentence] : [];
-  return { sentence: `${describeLatency(requests.service, kind, value, limit)}${faults}.`, details };
+  return { sentence: `${describeLatency(requests.service, kind, value, limit)}${amidFaults(requests)}.`, details };
+}
+
+/** `Heard reached all 2,000 members by 2.9s, although zone sydney was cut off.` */
+export function describeSpread(run: ObservedRun, { event, members, reached, reachedAt }: ObservedSpread): Sentences {
+  if (reached === members)
+    return {
+      sentence: `${event} reached all ${counted(members, 'member')} by ${momentText(reachedAt)}${despiteFaults(run)}.`,
+      details: [],
+    };
+  return { sentence: `${event} reached ${formatCount(reached)} of ${counted(members, 'member')}${amidFaults(run)}.`, details: [] };
 }
 
 /** @param amount in ns, and infinite for everything. */
-export function lostDataSentences(run: ObservedRun, service: string, amount: number, limit: number): Sentences {
-  const lost = amount === Infinity ? 'all data of a store' : `the last ${timeText(amount, limit)} of its writes`;
-  return { sentence: `${service} lost ${lost}${run.faults.length === 0 ? '' : ` after ${faultsText(run)}`}.`, details: [] };
+export function lostDataSentences(run: ObservedRun, { service, name }: ServiceMetric, amount: number, limit: number): Sentences {
+  const lost =
+    amount === Infinity ? `all data of ${run.lostStores[service] ?? 'a store'}` : `the last ${timeText(amount, limit)} of its writes`;
+  return { sentence: `${name} lost ${lost}${run.faults.length === 0 ? '' : ` after ${faultsText(run)}`}.`, details: [] };
 }
 
 export function lossSentences(run: ObservedRun, operation: ObservedOperation): Sentences {
-  const faults = operation.faults.length === 0 ? '' : ` in a run in which ${faultsText(operation)}`;
   return {
-    sentence: `${calledOf(run, operation)} lost ${counted(operation.lostWrites ?? 0, 'acknowledged write')}${faults}.`,
+    sentence: `${calledOf(run, operation)} lost ${counted(operation.lostWrites ?? 0, 'acknowledged write')}${amidFaults(operation)}.`,
     countsLostWrites: true,
     details: [],
   };
@@ -188,6 +203,10 @@ export function answeredSentences(run: ObservedRun, operations: readonly Observe
 
 export function despiteFaults(run: Pick<Observations, 'faults'>): string {
   return run.faults.length === 0 ? '' : `, although ${faultsText(run)}`;
+}
+
+function amidFaults(run: Pick<Observations, 'faults'>): string {
+  return run.faults.length === 0 ? '' : ` in a run in which ${faultsText(run)}`;
 }
 
 function faultsText({ faults }: Pick<Observations, 'faults'>): string {

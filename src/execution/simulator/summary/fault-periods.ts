@@ -77,7 +77,10 @@ function wordsOf(system: System, action: PlainAction, left: number): Omit<Inject
       return of(action.nodes, 'cut off');
     case 'partition': {
       const [side = [], ...rest] = action.sides;
-      return rest.length > 0 ? other('the network is split', 'the network split') : of(side, 'cut off', undefined, zoneOf(side));
+      if (rest.length === 0) return of(side, 'cut off', undefined, zoneOf(side));
+      const isInTwo = rest.length === 1 && action.sides.flat().length === system.nodes.length;
+      const zone = isInTwo && action.sides.toSorted((a, b) => a.length - b.length).map(zoneOf)[0];
+      return other('the network is split', zone ? `${zone} was cut off` : 'the network split');
     }
     case 'disconnect':
       return other(

@@ -9,7 +9,7 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { ServiceRequests } from '../result.ts';
 import { longestOutage } from '../verdicts/downtime.ts';
 import { lostWritesOf } from '../verdicts/failover-metrics.ts';
-import { estimateKey, type RunSample, sampleKey, statistic } from '../verdicts/metrics.ts';
+import { estimateIn, estimateKey, type RunSample, sampleKey, statistic } from '../verdicts/metrics.ts';
 import { outageFactor } from '../waits.ts';
 import { faultsBehind } from './bystanders.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
@@ -21,6 +21,10 @@ export interface Observations {
   readonly operations: readonly ObservedOperation[];
   readonly services: readonly ObservedService[];
   readonly requests: readonly ObservedRequests[];
+  /** By service, the store of which nothing is left, if `lost_data` has found one. */
+  readonly lostStores: readonly (string | undefined)[];
+  /** How far each event has got. */
+  readonly spreads: readonly ObservedSpread[];
   readonly faults: readonly InjectedFault[];
   /** The longest first. Empty if the members change, because the declared quorums no longer apply then. */
   readonly outages: readonly InferredOutage[];
@@ -73,6 +77,15 @@ export interface ObservedRequests extends ServiceRequests {
   readonly faults: readonly InjectedFault[];
 }
 
+export interface ObservedSpread {
+  readonly deployment: number;
+  readonly event: string;
+  readonly members: number;
+  /** How many of them have emitted it, and when the last of those first did. */
+  readonly reached: number;
+  readonly reachedAt: number;
+}
+
 /** A wait is an outage if it lasts this long, in ns, and `outageFactor` times as long as the median call. */
 const shortestOutage = 100e6;
 
@@ -110,6 +123,8 @@ export function observe(
       const service = system.services.findIndex(({ name }) => name === requests.service);
       return { ...requests, failures: sent?.requests.log.failures.get(service), faults: faultsBehind(system, graph, service, faults) };
     }),
+    lostStores: system.services.map(({ name }, service) => estimateIn({ kind: 'lost_data', service, name }, sample)?.lostStore),
+    spreads: observeSpreads(calls),
     faults,
     events: kernel.hosts
       .flatMap(({ index: deployment, tallies, program }) =>
@@ -124,6 +139,15 @@ export function observe(
       .sort((a, b) => a.time - b.time),
     conflicts,
   };
+}
+
+function observeSpreads({ kernel }: Calls): ObservedSpread[] {
+  return kernel.hosts.flatMap(({ index: deployment, tallies, program, members }) =>
+    tallies.map(({ nodes, reachedAt }, at) => {
+      const reached = members.filter((node) => nodes[node] === 1).length;
+      return { deployment, event: program.events[at]?.name ?? '', members: members.length, reached, reachedAt };
+    }),
+  );
 }
 
 /** Whether nodes join or leave, or a call names a node, as one that adds a member does. */

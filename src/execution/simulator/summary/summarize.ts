@@ -13,6 +13,7 @@ import {
   answeredSentences,
   describeRequests,
   describeSlowRequests,
+  describeSpread,
   despiteFaults,
   failureSentences,
   faultAt,
@@ -28,7 +29,7 @@ import {
 import { type Conflict, explainConflict, historyScope } from './history.ts';
 import type { InferredOutage } from './inferred-outages.ts';
 import { limitOf, limitText, roundedText } from './limit.ts';
-import type { Observations, ObservedOperation } from './observe.ts';
+import type { Observations, ObservedOperation, ObservedSpread } from './observe.ts';
 import type { RunSummary } from './summary.ts';
 import { isAbout, timelineOf, type Watched } from './timeline.ts';
 import type { worstSeed } from './worst-seed.ts';
@@ -49,6 +50,8 @@ const unobserved: Observations = {
   operations: [],
   services: [],
   requests: [],
+  lostStores: [],
+  spreads: [],
   faults: [],
   outages: [],
   exceedsModels: false,
@@ -339,11 +342,18 @@ function failureTold(run: ObservedRun, { expectation, verdict, outcome }: Judged
   if (requests && isUpper && metric.kind === 'latency')
     return expecting(describeSlowRequests(requests, metric.statistic, value, limit.value));
   if (requests && !isUpper && metric.kind === 'success') return expecting(describeRequests(requests), ` to succeed, but ${measured} did`);
-  if (metric.kind === 'lost_data' && isUpper) return expecting(lostDataSentences(run, metric.name, value, limit.value));
+  if (metric.kind === 'lost_data' && isUpper) return expecting(lostDataSentences(run, metric, value, limit.value));
+  const spread = findSpread(run, metric);
+  if (spread) return expecting(describeSpread(run, spread));
   if (metric.kind === 'count') return expecting({ sentence: `${metric.event} happened ${counted(value, 'time')}.`, details: [] });
   if (metric.kind === 'messages_per')
     return expecting({ sentence: `Each ${metric.operation} call took ${measured} messages on average.`, details: [] });
   return expecting({ sentence: `dsys measured ${metricText(metric)} = ${measured}.`, details: [] });
+}
+
+function findSpread({ spreads }: ObservedRun, metric: Watched['metric']): ObservedSpread | undefined {
+  if (metric.kind !== 'reach') return undefined;
+  return spreads.find(({ deployment, event, members }) => deployment === metric.deployment && event === metric.event && members > 1);
 }
 
 /** Names the worst seed for an expectation, unless that is the shown one. */
@@ -384,6 +394,8 @@ function passTold(run: ObservedRun, shown: RunResult, judged: readonly Judged[],
   if (failing) return failureSentences(run, failing);
   const [requests] = run.requests.toSorted((a, b) => a.succeeded / a.calls - b.succeeded / b.calls);
   if (requests) return describeRequests(requests);
+  const [spread] = watched.flatMap(({ metric }) => findSpread(run, metric) ?? []);
+  if (spread && operations.every(({ overdue }) => overdue === 0)) return describeSpread(run, spread);
   if (operations.length > 0) return answeredSentences(run, operations);
   const total = (of: 'calls' | 'succeeded'): number => shown.metrics.operations.reduce((sum, each) => sum + each[of], 0);
   const answered = `${counted(total('succeeded'), 'call')} of ${total('calls')} ${total('succeeded') === 1 ? 'was' : 'were'} answered`;

@@ -73,6 +73,8 @@ export interface Estimate {
   /** The longest outage of an operation. */
   readonly longest?: Period;
   readonly declared?: Declared;
+  /** The name of the store of which nothing is left. */
+  readonly lostStore?: string;
   /** The calls that show an anomaly. */
   readonly conflict?: Conflict;
 }

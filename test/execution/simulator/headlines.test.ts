@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { predictionText } from '../../../src/output/report/replay-words.ts';
+import { runToSave } from '../../output/report/saved-runs.ts';
+import { replaysOf } from '../../support/replays.ts';
+
+const tell = (text: string) => runToSave(text).summary.sentence;
+
+const tellOfNews = (lines: string, property = '') =>
+  tell(`protocol P {
+    message News
+    event Heard
+    timer tick
+    var knows = false
+    on start { if self == members.min { set tick after 1s } }
+    on timeout tick { knows = true  emit Heard  broadcast News }
+    on m: News { knows = true  emit Heard }
+    ${property}
+  }
+  system S { zone near, far  node a[40] in near  node b[30] in far  run P on nodes  scenario R (duration: 4s) { ${lines} } }`);
+
+test.each([
+  ['at 2s partition(a, b)', 'Heard reached all 70 members by 1s, although zone far was cut off.'],
+  ['at 0s partition(a, b)', 'Heard reached 40 of 70 members in a run in which zone far was cut off.'],
+])('how far an event spreads with %s', (fault, sentence) => {
+  expect(tellOfNews(`${fault}  expect reach(Heard) >= 99%`)).toBe(sentence);
+});
+
+test.each([
+  ['at 0s partition(a, b)', /, and a\[0\] is still cut off from 30 nodes\.$/],
+  ['at 0s partition(a, b, for: 2s)', /, and b\[0\] was cut off from a\[0\] until 2s\.$/],
+  ['at 0s partition(a, b, for: 2s)  at 2500ms partition(a, b, for: 1s)', / until 2s\.$/],
+])('a missed deadline names the partition that mattered: %s', (faults, ending) => {
+  expect(tellOfNews(faults, 'eventually Spread { forall x, y in members: x.knows and y.knows }')).toMatch(ending);
+});
+
+test('a fork names the decisions that differ, also beyond the end of the values in the rows', () => {
+  const text = `protocol P {
+    record Block(maker: Node?, command: String)
+    var log: List<Block> = (1..20).map(i => Block(none, "same"))
+    timer tick every 1s
+    show decided: log
+    on timeout tick { log += [Block(self, if self == members.min then "buy" else "sell")] }
+    invariant Agreement { forall x, y in members: x.log.size != y.log.size or x.log == y.log }
+  }
+  system S { node n[2]  run P on n  scenario R (duration: 1500ms) { } }`;
+  expect(tell(text)).toMatch(/^In decision 21, n\[0\] has command = "buy", but n\[1\] .*has "sell"\.$/);
+});
+
+test('the store that is lost has a name, in the run and in the prediction', () => {
+  const text = `system S {
+    zone a
+    node files in a
+    node spare in a
+    standby spare of files (lag: 1s, failover: 1s)
+    faults Fire { outage any zone }
+    service Shop { needs files  survives Fire with (rto: 1h, rpo: 1min) }
+    scenario R under Fire (duration: 9s) { at 1s outage(a)  expect lost_data(Shop) <= 1min }
+  }`;
+  expect(tell(text)).toBe('Shop lost all data of `files` after zone a failed.');
+  expect(replaysOf(text).findings.map(({ replay }) => predictionText(replay))).toContain(
+    'Shop loses all data of `files`, and its goal is 1 min',
+  );
+});
