@@ -11,6 +11,9 @@ import { metricsOf, spansRuns, stuckAdvice, stuckText } from '../verdicts/expect
 import { resultOfScenario } from '../verdicts/not-checked.ts';
 import {
   answeredSentences,
+  describeRequests,
+  describeSlowRequests,
+  describeSpread,
   despiteFaults,
   failureSentences,
   faultAt,
@@ -26,7 +29,7 @@ import {
 import { type Conflict, explainConflict, historyScope } from './history.ts';
 import type { InferredOutage } from './inferred-outages.ts';
 import { limitOf, limitText, roundedText } from './limit.ts';
-import type { Observations, ObservedOperation } from './observe.ts';
+import type { Observations, ObservedOperation, ObservedSpread } from './observe.ts';
 import type { RunSummary } from './summary.ts';
 import { isAbout, timelineOf, type Watched } from './timeline.ts';
 import type { worstSeed } from './worst-seed.ts';
@@ -43,7 +46,18 @@ interface Judged {
   readonly fails: boolean;
 }
 
-const unobserved: Observations = { operations: [], services: [], faults: [], outages: [], exceedsModels: false, events: [], conflicts: [] };
+const unobserved: Observations = {
+  operations: [],
+  services: [],
+  requests: [],
+  lostStores: [],
+  spreads: [],
+  faults: [],
+  outages: [],
+  exceedsModels: false,
+  events: [],
+  conflicts: [],
+};
 
 /** `expectations` are those that the shown run was judged by. Without `observations`, the summary has no picture. */
 export function summarize(
@@ -175,6 +189,10 @@ function mayStop({ system }: ObservedRun, { faultModel }: ScenarioResult, { name
   return faultModel !== null && service?.survives !== undefined && goalUnder(service, faultModel) === null;
 }
 
+function isSuccessOf(metric: Watched['metric'], service: string): boolean {
+  return metric.kind === 'success' && 'service' in metric && metric.name === service;
+}
+
 /** A pass says nothing about what no expectation covers. Such harm leads the summary, and makes it a warning. */
 function withUnjudgedHarm(
   run: ObservedRun,
@@ -191,6 +209,7 @@ function withUnjudgedHarm(
   if (lossy && !isDeliberate) return { ...lossSentences(run, lossy), details: ['No `expect` line limits `lost_writes`.'], isWarning: true };
   const isMeasured = ({ name, deployments, from, to }: InferredOutage): boolean =>
     run.services.some((service) => service.name === name) ||
+    run.requests.some(({ service }) => service === name && watched.some(({ metric }) => isSuccessOf(metric, name))) ||
     run.operations.some(
       ({ deployment, calls }) => deployments.includes(deployment) && calls.some(({ invokedAt }) => invokedAt >= from && invokedAt < to),
     );
@@ -319,11 +338,22 @@ function failureTold(run: ObservedRun, { expectation, verdict, outcome }: Judged
   if (operation && isUpper && metric.kind === 'lost_writes') return expecting(lossSentences(run, operation));
   if (operation && !isUpper && metric.kind === 'success')
     return expecting(failureSentences(run, operation), ` to succeed, but ${measured} did`);
-  if (metric.kind === 'lost_data' && isUpper) return expecting(lostDataSentences(run, metric.name, value, limit.value));
+  const requests = run.requests.find((each) => 'service' in metric && metric.name === each.service);
+  if (requests && isUpper && metric.kind === 'latency')
+    return expecting(describeSlowRequests(requests, metric.statistic, value, limit.value));
+  if (requests && !isUpper && metric.kind === 'success') return expecting(describeRequests(requests), ` to succeed, but ${measured} did`);
+  if (metric.kind === 'lost_data' && isUpper) return expecting(lostDataSentences(run, metric, value, limit.value));
+  const spread = findSpread(run, metric);
+  if (spread) return expecting(describeSpread(run, spread));
   if (metric.kind === 'count') return expecting({ sentence: `${metric.event} happened ${counted(value, 'time')}.`, details: [] });
   if (metric.kind === 'messages_per')
     return expecting({ sentence: `Each ${metric.operation} call took ${measured} messages on average.`, details: [] });
   return expecting({ sentence: `dsys measured ${metricText(metric)} = ${measured}.`, details: [] });
+}
+
+function findSpread({ spreads }: ObservedRun, metric: Watched['metric']): ObservedSpread | undefined {
+  if (metric.kind !== 'reach') return undefined;
+  return spreads.find(({ deployment, event, members }) => deployment === metric.deployment && event === metric.event && members > 1);
 }
 
 /** Names the worst seed for an expectation, unless that is the shown one. */
@@ -362,6 +392,10 @@ function passTold(run: ObservedRun, shown: RunResult, judged: readonly Judged[],
       ),
     );
   if (failing) return failureSentences(run, failing);
+  const [requests] = run.requests.toSorted((a, b) => a.succeeded / a.calls - b.succeeded / b.calls);
+  if (requests) return describeRequests(requests);
+  const [spread] = watched.flatMap(({ metric }) => findSpread(run, metric) ?? []);
+  if (spread && operations.every(({ overdue }) => overdue === 0)) return describeSpread(run, spread);
   if (operations.length > 0) return answeredSentences(run, operations);
   const total = (of: 'calls' | 'succeeded'): number => shown.metrics.operations.reduce((sum, each) => sum + each[of], 0);
   const answered = `${counted(total('succeeded'), 'call')} of ${total('calls')} ${total('succeeded') === 1 ? 'was' : 'were'} answered`;
