@@ -27,6 +27,7 @@ import { Overview } from './space-time/overview.ts';
 import { SpaceTime } from './space-time/space-time.ts';
 import { revealing, type TimeView } from './space-time/time-scale.ts';
 import { Film } from './stage/film.ts';
+import { findOpeningTime } from './stage/opening.ts';
 import { unmountStage } from './stage/stage.tsx';
 import { describeWave } from './stage/wave-words.ts';
 import { headView, heldText, idleView, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
@@ -37,7 +38,7 @@ export interface Host {
   readonly rerun: (seed: number | undefined, variant?: string) => void;
   readonly walk: (path: readonly string[]) => void;
   readonly addFault: (fault: ReplayFault) => void;
-  readonly addLine: (line: string, timeMs: number) => void;
+  readonly addLines: (lines: readonly string[], timeMs?: number) => void;
   readonly debug: ((node: number, timeMs: number) => void) | undefined;
   readonly exportRun: () => void;
   /** Saves these parts of the page as a picture. */
@@ -95,7 +96,9 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
   };
   const story = cause && new StoryFigure(run, cause, index, selectMessage);
   const film = run.scene ? new Film({ ...run, scene: run.scene }) : null;
-  const store = new Store(kept ?? { ...openingChoices(run, index, story?.scale, openingMs ?? film?.findOpeningTime() ?? 0), ...carried });
+  const store = new Store(
+    kept ?? { ...openingChoices(run, index, story?.scale, openingMs ?? (film ? findOpeningTime(film) : 0)), ...carried },
+  );
   const theme = readTheme();
   const seriesOf = new Map(typesInUse(run).map(({ type }, series) => [type, series]));
 
@@ -144,15 +147,15 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
     { title: tabs.cursor, content: [h('div', { class: 'at-cursor' }, nodeState.element, log.element)] },
     { title: tabs.metrics, content: run.plots.length > 0 ? [metrics.element] : [] },
   ]);
-  const top = [...bars, head, ...problemView(run, host.reveal), ...sweep, ...headline, ...idleView(run)];
+  const top = [...bars, head, ...problemView(run, host.reveal), ...sweep, ...headline, ...idleView(run, host.addLines)];
   root.replaceChildren(h('div', { class: 'first-screen' }, ...top, stage), drawer);
   themed(() => {
     const changed = readTheme();
     for (const view of [diagram, overview, legend, metrics]) view.setTheme(changed);
   });
   // The faults of an exploration's run are steps that it chose, not lines of a scenario.
-  const addLine = run.explored ? undefined : host.addLine;
-  if (film) mountRunStage(stage, film, store, { ...host, addLine, stateAt: readStates(run, states) });
+  const addLines = run.explored ? undefined : host.addLines;
+  if (film) mountRunStage(stage, film, store, { ...host, addLines, stateAt: readStates(run, states) });
   store.flush();
   return {
     arrows: diagram.arrows,

@@ -128,9 +128,9 @@ function show(subject: PanelSubject, given: Origin): void {
     run,
     { choices, carried, bars, openingMs: origin.lines?.length ? clickedMs : undefined },
     {
-      addLine: (line, timeMs) => {
+      addLines: (lines, timeMs) => {
         clickedMs = timeMs;
-        rerun({ ...origin, lines: [...(origin.lines ?? []), line] }, run.seed, origin.variant);
+        rerun({ ...origin, lines: [...(origin.lines ?? []), ...lines] }, run.seed, origin.variant);
       },
       debug: hasDebugger ? (node, timeMs) => post({ type: 'debug', origin, timeMs, node }) : undefined,
       reveal: (place, keepsFocus = false) => post({ type: 'reveal', place, keepsFocus }),

@@ -1,6 +1,6 @@
 // The header and the list of verdicts, which show whether the system behaved as expected.
 
-import { counted } from '../../base/units.ts';
+import { formatDuration } from '../../base/units.ts';
 import type { RunView, SourcePlace, VerdictView } from '../../output/editor-api/view-model.ts';
 import { button, h, withCode } from './shared/dom.ts';
 import { momentText } from './shared/moment-text.ts';
@@ -35,7 +35,7 @@ export function headView(
     run.topology.system,
     run.faultModel ? `under ${run.faultModel}` : '',
     run.variant ?? '',
-    momentText(run.durationMs, 10),
+    formatDuration(run.durationMs * 1e6),
     run.explored
       ? (run.explored.claims[0] ?? '')
       : run.seeds === 1
@@ -80,10 +80,12 @@ export function problemView({ problem, problemPlace: place }: RunView, reveal: V
 }
 
 /** A run in which nothing happens passes without showing anything. */
-export function idleView(run: RunView): readonly HTMLElement[] {
+export function idleView(run: RunView, addLines: (lines: readonly string[]) => void): readonly HTMLElement[] {
   if (!isIdle(run)) return [];
   const advice = 'No node sent a message or changed its state. Add a `workload`, or a `call` line in the scenario.';
-  return [h('p', { class: 'note' }, ...withCode(advice))];
+  const { offeredCalls = [] } = run;
+  const offer = offeredCalls.length > 0 ? [' ', button({ class: 'action', onclick: () => addLines(offeredCalls) }, 'Add some calls')] : [];
+  return [h('p', { class: 'note' }, ...withCode(advice), ...offer)];
 }
 
 function isIdle({ scene, states, playback, passed, explored }: RunView): boolean {
@@ -111,10 +113,11 @@ export function verdictsView(run: RunView, actions: VerdictActions): HTMLElement
   return h('ul', { class: 'verdict-list', 'aria-label': 'Expectations' }, ...run.verdicts.map((verdict) => line(run, verdict, actions)));
 }
 
-/** `2 of 3 hold, 1 gap` */
+/** `2 of 3 hold, 1 not checked` */
 export function heldText({ verdicts, notChecked = [] }: RunView): string {
   const claims = verdicts.filter(({ isNote }) => !isNote);
-  const gaps = notChecked.length > 0 ? `, ${counted(notChecked.length, 'gap')}` : '';
+  const open = Math.max(notChecked.length, claims.filter(({ isOpen }) => isOpen).length);
+  const gaps = open > 0 ? `, ${open} not checked` : '';
   return `${claims.filter(({ passed, isOpen }) => passed && !isOpen).length} of ${claims.length} hold${gaps}`;
 }
 

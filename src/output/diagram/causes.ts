@@ -31,7 +31,7 @@ export function listCauses(diagram: Diagram, story: Story, subject: string): Tim
   const stride = Math.ceil(times.length / maxTimes);
   const worst = new Map<Box, TimedCause>();
   for (const time of times.filter((_, at) => at % stride === 0)) {
-    const frame = frameAt(story, time);
+    const frame = markOverloads(diagram, frameAt(story, time));
     for (const cause of findCauses(diagram, frame, findHarmfulArrows(diagram, frame))) {
       const known = worst.get(cause.box);
       if (!known || compareHarm(cause, known) < 0) worst.set(cause.box, { ...cause, time });
@@ -58,6 +58,14 @@ export function listCauses(diagram: Diagram, story: Story, subject: string): Tim
   return keyed.map(({ cause }) => cause);
 }
 
+/** Nodes that run, but can't carry the load of a service that is down, aren't shown as up. */
+export function markOverloads({ arrows }: Diagram, frame: Frame): Frame {
+  const { statusOf, readingOf } = frame;
+  const short = arrows.filter(({ from, to }) => readingOf(to, 'load')?.tone === 'stops' && statusOf(from).tone === 'stops');
+  const overloaded = new Set(short.map(({ to }) => to).filter((id) => statusOf(id).tone === 'ok' || statusOf(id).tone === 'degraded'));
+  return { ...frame, statusOf: (id) => (overloaded.has(id) ? { tone: 'stops', text: 'overloaded' } : statusOf(id)) };
+}
+
 /** The arrows between two boxes that are both hurt, unless the target has an alternative, or a store is down anyway. */
 export function findHarmfulArrows({ boxes, arrows }: Diagram, frame: Frame): Arrow[] {
   const { statusOf, nodes } = frame;
@@ -73,6 +81,7 @@ export function findHarmfulArrows({ boxes, arrows }: Diagram, frame: Frame): Arr
   return arrows.filter((arrow) => {
     const { tone } = statusOf(arrow.from);
     if (arrow.kind === 'copy' || tone === 'ok' || statusOf(arrow.to).tone === 'ok') return false;
+    if (statusOf(arrow.to).tone === 'degraded' && tone !== 'degraded') return false;
     const source = byId.get(arrow.from) as Box;
     if (!source.isService && lacksNodes(source, frame)) return false;
     return arrow.kind === 'prefers' ? tone !== 'stops' : !isMadeUpFor(arrow);

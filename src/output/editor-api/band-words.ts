@@ -27,12 +27,18 @@ export function groupBands(bands: readonly BandView[]): BandView[][] {
 /** The state while a group of bands lasts: "`peer[0..49]` is cut off from `peer[50..99]`". */
 export function describeBands(same: readonly BandView[], topology: TopologyView): string {
   const { kind, domain, reach, label, action = '' } = same[0] as BandView;
-  if (domain !== undefined) return `\`${domain}\` is down`;
+  if (domain !== undefined) return describeOutage(domain, topology);
   if (reach?.kind === 'sides') return describeSides(reach.sides, topology);
   if (reach?.kind === 'links') return describeLinks(action, reach, topology);
   const nodes = same.flatMap((band) => band.nodes);
   if (kind === 'partition' || nodes.length === 0) return label;
   return `${nameNodes(nodes, topology)} ${nodes.length === 1 ? 'is' : 'are'} ${conditions[kind]}`;
+}
+
+function describeOutage(domain: string, { zones, domains }: TopologyView): string {
+  const { corrupts } = domains?.find(({ name }) => name === domain) ?? {};
+  if (corrupts !== undefined) return `\`${corrupts}\` is corrupted`;
+  return `${zones.some(({ name }) => name === domain) ? 'zone ' : ''}\`${domain}\` is down`;
 }
 
 function describeSides(sides: readonly (readonly number[])[], topology: TopologyView): string {

@@ -4,8 +4,10 @@ import type { ServiceGraph } from '../../analysis/services/graph.ts';
 import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
+import { countRequests } from './call-counts.ts';
 import type { Scene, Tally, Votes } from './scene.ts';
 import { collectFlights } from './trace-flights.ts';
+import { measureInboxes } from './trace-inboxes.ts';
 
 export function buildScene(system: System, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
   const isDeclared = trace.nodes.length === system.nodes.length;
@@ -15,6 +17,8 @@ export function buildScene(system: System, trace: Trace, durationMs: number, max
     ...collectFlights(trace, durationMs, maxMessages),
     sent: tally(trace, EventKind.send, maxMessages),
     lost: tally(trace, EventKind.lose, maxMessages),
+    inboxes: measureInboxes(trace, durationMs),
+    requests: countRequests(trace.annex?.requests, durationMs * 1e6),
     shown: trace.annex?.shown ?? null,
     values: trace.annex?.values ?? null,
     memberCounts: isDeclared ? system.deployments.map(({ members }) => members.length) : [],
@@ -42,5 +46,5 @@ function findVotes({ components }: ServiceGraph): Votes | null {
   if (deployments.length !== 1 || others.length > 0 || need?.kind !== 'atleast') return null;
   const voters = need.of.flatMap((part) => (part.kind === 'node' ? part.node : []));
   const isPlain = voters.length === need.of.length && need.weights === undefined && need.rate === undefined;
-  return isPlain && need.count > 1 ? { voters, needed: need.count } : null;
+  return isPlain && need.count > 1 && need.count < voters.length ? { voters, needed: need.count } : null;
 }

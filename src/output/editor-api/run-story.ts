@@ -3,6 +3,7 @@
 import { type Condition, componentAt, componentsIn, hasWorkingSite, isMet, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { down } from '../../analysis/services/status-words.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
+import { shareText } from '../../analysis/wording/load-words.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Span } from '../../base/source.ts';
@@ -15,7 +16,18 @@ import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
 import { diagramOf } from '../diagram/boxes.ts';
 import type { Box, Diagram } from '../diagram/diagram.ts';
-import { type Ending, type Fault, type Frame, frameAt, type Reading, type Status, type Step, type Story, up } from '../diagram/story.ts';
+import {
+  type Ending,
+  type Fault,
+  type Frame,
+  frameAt,
+  isOut,
+  type Reading,
+  type Status,
+  type Step,
+  type Story,
+  up,
+} from '../diagram/story.ts';
 import {
   actionStep,
   boxOfCopy,
@@ -28,12 +40,16 @@ import {
   trackOf,
 } from '../diagram/story-words.ts';
 import { describeBands, groupBands } from './band-words.ts';
+import { type CallCounts, countRequests, findFailures, sumCalls } from './call-counts.ts';
 import { RunReadings } from './run-readings.ts';
 import { topologyView } from './topology-view.ts';
 import type { BandKind, BandView, PlaybackView, SourcePlace } from './view-model.ts';
 
 /** A run with more changes than this, times its boxes, has no diagram, because its data would be larger than its messages. */
 const maxStatuses = 100_000;
+
+/** A smaller share of failed calls doesn't change a status. */
+const leastFailing = 0.02;
 
 const faultKinds: Readonly<Record<BandKind, Fault['kind'] | null>> = {
   crash: 'down',
@@ -69,6 +85,7 @@ class RunStory {
   private readonly faults: readonly Fault[];
   /** Empty if the summary describes another seed. */
   private readonly strips: readonly Strip[];
+  private readonly requests: readonly CallCounts[];
   /** When the first fault begins. */
   private readonly first: number;
   /** What the graph counts as down without any fault, because a requirement isn't met. */
@@ -88,6 +105,7 @@ class RunStory {
     this.strips = (picture?.kind === 'timeline' && seed === undefined ? picture.strips : []).map((strip) =>
       strip.shows === 'calls' ? { ...strip, outages: strip.outages.map(fromFault) } : strip,
     );
+    this.requests = countRequests(shown.trace?.annex?.requests, shown.end);
     this.usual = new Outage(graph, {});
     this.faults = bands.flatMap((band): Fault | [] => {
       const kind = faultKinds[band.kind];
@@ -111,12 +129,15 @@ class RunStory {
       ...actions.flatMap(({ start, end }) => [start, end]),
       ...phases.map(({ from }) => from),
       ...this.strips.flatMap(({ outages }) => outages.flatMap(({ from, to }) => [from, to])),
+      ...[...this.strips, ...this.requests].flatMap((calls) => findFailures(calls, shown.end) ?? []).flatMap(({ from, to }) => [from, to]),
       ...shown.violations.map(({ time }) => time),
     ];
     const times = [...new Set([0, ...changes])].filter((time) => time <= shown.end).sort((a, b) => a - b);
     if (times.length * (boxes.length + graph.nodes.length) > maxStatuses) return null;
     const moments = new Map(times.map((time) => [time, this.momentAt(time)]));
-    const statusOf = (box: Box, time: number): Status => this.statusOf(box, moments.get(time) as Moment);
+    const nextTimes = new Map(times.map((time, at) => [time, times[at + 1] ?? shown.end]));
+    const statusOf = (box: Box, from: number): Status =>
+      this.compareWithCalls(box, this.statusOf(box, moments.get(from) as Moment), { from, to: nextTimes.get(from) as number });
     const tracks = Object.fromEntries(boxes.map((box) => [box.id, trackOf(times, (time) => statusOf(box, time))]));
     const scenario = this.system.scenarios.find(({ name }) => name === this.result.scenario);
     const leftOut = scenario ? leftOutDeployments(this.system, scenario) : new Set<number>();
@@ -175,9 +196,24 @@ class RunStory {
     return isAffected ? { tone: 'degraded', text: 'has faulty nodes' } : up;
   }
 
+  /** What its callers saw overrules what its needs suggest. */
+  private compareWithCalls({ name, isService }: Box, status: Status, period: Period): Status {
+    const own = isService ? this.requests.filter((each) => each.name === name) : this.stripsOf(name);
+    const { answered, failed } = sumCalls(own, period, this.shown.end);
+    const share = failed / (answered + failed);
+    const failing = `${shareText(Number(share.toFixed(2)))} of calls fail`;
+    if (isOut(status) && answered > 0) return { ...status, text: share >= leastFailing ? failing : 'answers some calls' };
+    // A call counts where it begins, which can be just before the fault that makes it fail.
+    const isEarly = period.to === this.first && period.from > 0;
+    if (isOut(status) || status.tone === 'unsafe' || isEarly || failed < 2 || share < leastFailing) return status;
+    return { tone: share > 0.5 ? 'stops' : 'degraded', text: failing, isOut: answered === 0 };
+  }
+
   /** The first of its needs that isn't met, with its own nodes before other components. */
   private findReason(component: number, nodes: readonly number[], frame: Frame, isDown: Moment['isDown']): string | null {
-    const { needs } = componentAt(this.graph, component);
+    const { needs, sites } = componentAt(this.graph, component);
+    const corruptions = [...frame.domains].filter((domain) => this.graph.domains[domain]?.fault?.kind === 'corruption');
+    if (!hasWorkingSite(sites, corruptions)) return 'corrupted';
     const isNodeUp = (node: number): boolean => frame.nodes.get(node) !== 'down';
     const own = new Set(nodes.filter((node) => !isNodeUp(node)));
     const isEnough = (need: Condition): boolean =>
@@ -192,11 +228,17 @@ class RunStory {
     return lacking === undefined ? null : `needs \`${componentAt(this.graph, lacking).name}\``;
   }
 
-  /** The times in which an operation of a deployment got no answers. Its strip names the deployment only if there are several. */
+  /** The times in which an operation of a deployment got no answers. */
   private waitsOf(deployment: string): Period[] {
-    const isOwn = ({ name, shows }: Strip): boolean =>
-      shows === 'calls' && (this.system.deployments.length === 1 || name.startsWith(`${deployment}.`));
-    return this.strips.filter(isOwn).flatMap(({ outages }) => outages);
+    return this.stripsOf(deployment).flatMap(({ outages }) => outages);
+  }
+
+  /** A strip names its deployment only if there are several. */
+  private stripsOf(deployment: string): Strip[] {
+    if (this.strips.length === 0) return [];
+    const names = this.graph.components.filter(({ kind }) => kind === 'deployment').map(({ name }) => name);
+    const isOnly = names.length === 1 && names[0] === deployment;
+    return this.strips.filter(({ name, shows }) => shows === 'calls' && (isOnly || name.startsWith(`${deployment}.`)));
   }
 
   /** Beside services, elections would crowd out the steps that users notice. */
@@ -228,12 +270,11 @@ class RunStory {
   /** When services stop and return, or else deployments, and when calls get no answers. */
   private outageSteps(boxes: readonly Box[], tracks: Story['tracks']): Step[] {
     const services = boxes.filter(({ isService }) => isService);
-    const isOut = (status: Status | undefined): boolean => status?.tone === 'stops' || status?.tone === 'pause';
     // The calls of a deployment tell its outage better than its quorum does.
     const unmeasured = boxes.filter(({ name }) => this.waitsOf(name).length === 0);
     const turns = (services.length > 0 ? services : unmeasured).flatMap(({ id, name, isService }) =>
       (tracks[id] ?? []).flatMap((change, at, track) => {
-        const isTurn = at > 0 && change.tone !== 'unsafe' && change.tone !== 'unknown' && isOut(change) !== isOut(track[at - 1]);
+        const isTurn = at > 0 && change.tone !== 'unsafe' && change.tone !== 'unknown' && isOut(change) !== isOut(track[at - 1] ?? up);
         return isTurn ? { time: change.time, stops: isOut(change), name: isService ? name : `\`${name}\`` } : [];
       }),
     );

@@ -1,6 +1,7 @@
 // What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
 
 import type { ShownTable, ValueTable } from '../../execution/simulator/trace/annex.ts';
+import type { CallCounts } from './call-counts.ts';
 
 export interface Scene {
   /** The trace has no events after this time. It is the end of the run, unless the trace was cut short. */
@@ -10,6 +11,9 @@ export interface Scene {
   readonly keptShares: readonly number[];
   readonly sent: Tally;
   readonly lost: Tally;
+  readonly inboxes: readonly Inbox[];
+  /** By service. */
+  readonly requests: readonly CallCounts[];
   /** The times of these two are in ns. */
   readonly shown: ShownTable | null;
   readonly values: ValueTable | null;
@@ -38,6 +42,13 @@ export const lossType = -1;
 export interface Tally {
   readonly timesMs: readonly number[];
   readonly weight: number;
+}
+
+/** How many messages wait at a node, at equal steps from the start of the run to its end. */
+export interface Inbox {
+  readonly node: number;
+  readonly lengths: readonly number[];
+  readonly longest: number;
 }
 
 export interface Votes {

@@ -10,6 +10,7 @@ import { isOpen, type ScenarioResult, type Verdict } from '../../execution/simul
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { notCheckedIn } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { System } from '../../language/model/system.ts';
+import { writesOfAll } from '../../pipeline/replay/write-calls.ts';
 import { handlersOf } from './handlers.ts';
 import { buildScene } from './run-scene.ts';
 import { playbackOf } from './run-story.ts';
@@ -73,6 +74,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     bands,
     playback: playbackOf(system, result, bands, placeOf),
     scene: trace.nodes.length > 0 ? buildScene(system, trace, durationMs || 1) : undefined,
+    ...(messages.type.length === 0 && { offeredCalls: writeCalls(system, durationMs) }),
     events: events.table,
     states: states.table,
     steps: trace.length === 0 ? noSteps : stepTableOf(trace, rowOf, maxRows),
@@ -101,12 +103,18 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
   };
 }
 
+/** A few calls, spread over the run. */
+function writeCalls(system: System, durationMs: number): string[] {
+  const times = [0.1, 0.3, 0.6].map((share) => Math.floor(share * durationMs) * 1e6);
+  return system.deployments.flatMap((deployment) => writesOfAll(system, deployment, times));
+}
+
 function measureRun({ shown }: ScenarioResult, trace: Trace): number {
   return toMs(Math.max(shown?.end ?? 0, trace.time[trace.length - 1] ?? 0));
 }
 
 function verdictView(system: System, result: ScenarioResult, verdict: Verdict, placeOf: PlaceOf): VerdictView {
-  const time = momentOf(system, result, verdict);
+  const broken = findViolation(system, result, verdict);
   return {
     text: verdict.text,
     kind: verdict.kind,
@@ -117,7 +125,8 @@ function verdictView(system: System, result: ScenarioResult, verdict: Verdict, p
     detail: verdict.detail,
     seed: verdict.seed,
     place: placeOf(verdict.span),
-    timeMs: time === undefined ? null : toMs(time),
+    timeMs: broken ? toMs(broken.time) : null,
+    ...(broken && { broken: broken.property }),
   };
 }
 
@@ -150,18 +159,23 @@ function causeView(cause: Cause, rowOf: ReadonlyMap<number, number>, placeOf: Pl
 }
 
 /** The time in nanoseconds at which the shown run violated a verdict's property, its expected property or its consistency criterion. */
-function momentOf(system: System, { scenario, shown }: ScenarioResult, { span, kind, deployment }: Verdict): number | undefined {
+function findViolation(
+  system: System,
+  { scenario, shown }: ScenarioResult,
+  { span, kind, deployment }: Verdict,
+): { readonly time: number; readonly property: string } | undefined {
   const expectations = [...system.scenarios, ...system.explorations].find(({ name }) => name === scenario)?.expectations ?? [];
   const index = expectations.findIndex((candidate) => candidate.span.uri === span.uri && candidate.span.start === span.start);
   const expect = expectations[index]?.expect;
-  if (expect?.kind === 'history') return shown?.expectations[index]?.at;
+  const time = shown?.expectations[index]?.at;
+  if (expect?.kind === 'history') return time === undefined ? undefined : { time, property: 'consistency' };
   // A verdict's span covers the property's name, whereas a violation's span covers the whole property.
 
   return shown?.violations.find((violation) =>
     expect?.kind === 'violated'
       ? violation.property === expect.property && violation.deployment === expect.deployment
       : violation.kind === kind && contains(violation.span, span) && (deployment === undefined || violation.deployment === deployment),
-  )?.time;
+  );
 }
 
 function problemOf({ shown, stopped, explored }: ScenarioResult): string | null {

@@ -4,9 +4,9 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import { formatMoment } from '../../base/units.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import { isDomain } from '../../language/model/domains.ts';
-import type { LinkAttributes, System } from '../../language/model/system.ts';
+import type { LinkAttributes, System, Zone } from '../../language/model/system.ts';
 import type { Distribution } from '../../language/model/values.ts';
-import type { Bridge, LinkView, TopologyView } from './view-model.ts';
+import type { Bridge, DomainView, LinkView, TopologyView } from './view-model.ts';
 
 /** More links would be unreadable, so the view keeps only the first ones. */
 const maxLinks = 4_000;
@@ -34,12 +34,16 @@ export function topologyView(system: System): TopologyView {
       zone: node.zone,
     })),
     zones: system.zones.filter((zone) => !isDomain(zone)).map(({ name, parent }) => ({ name, parent })),
-    ...(system.zones.some(isDomain) && { domains: system.zones.filter(isDomain).map(({ name, nodes }) => ({ name, nodes })) }),
+    ...(system.zones.some(isDomain) && { domains: system.zones.filter(isDomain).map(domainView) }),
     links,
     complete: network.complete,
     ...(bridges.length > 0 && { bridges }),
     ...(!network.complete && network.from.length > maxLinks && { omitsLinks: true }),
   };
+}
+
+function domainView({ name, nodes, fault }: Zone): DomainView {
+  return fault?.kind === 'corruption' ? { name, nodes, corrupts: fault.name } : { name, nodes };
 }
 
 /**

@@ -1,6 +1,6 @@
 // The movements of a trace's messages. A busy part of a run keeps a sample, chosen by a hash of the messages' ids.
 
-import type { HopTable } from '../../execution/simulator/trace/annex.ts';
+import type { HopTable, WaitTable } from '../../execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { type FlightTable, lossType, type Scene } from './scene.ts';
 
@@ -12,6 +12,8 @@ type Flight = Record<keyof FlightTable, number>;
 interface Journey {
   readonly sent: Omit<Flight, 'endMs'>;
   readonly hops: Flight[];
+  /** Set if it had to wait at its receiver. */
+  arrivedMs?: number;
   hasEnded: boolean;
 }
 
@@ -28,6 +30,7 @@ export function collectFlights(trace: Trace, durationMs: number, maxMessages: nu
     journeys.set(link[row] as number, { sent, hops: [], hasEnded: false });
   }
   if (trace.annex) addHops(journeys, trace.annex.hops);
+  if (trace.annex?.waits) addArrivals(journeys, trace.annex.waits);
   return { flights: tabulate(endJourneys(trace, journeys, durationMs)), keptShares };
 }
 
@@ -65,6 +68,13 @@ function addHops(journeys: ReadonlyMap<number, Journey>, { message, from, to, st
   }
 }
 
+function addArrivals(journeys: ReadonlyMap<number, Journey>, { message, time }: WaitTable): void {
+  for (const [row, id] of message.entries()) {
+    const journey = journeys.get(id);
+    if (journey) journey.arrivedMs ??= (time[row] as number) / 1e6;
+  }
+}
+
 function endJourneys(trace: Trace, journeys: ReadonlyMap<number, Journey>, durationMs: number): Flight[] {
   const flights: Flight[] = [];
   const { kind, link } = trace;
@@ -74,12 +84,12 @@ function endJourneys(trace: Trace, journeys: ReadonlyMap<number, Journey>, durat
     if (!journey) continue;
     const endMs = timeOf(trace, row);
     journey.hasEnded = true;
-    if (journey.hops.length === 0 && endMs > journey.sent.startMs) flights.push({ ...journey.sent, endMs });
+    if (journey.hops.length === 0 && endMs > journey.sent.startMs) flights.push({ ...journey.sent, endMs: journey.arrivedMs ?? endMs });
     if (kind[row] === EventKind.lose) flights.push(placeLoss(journey, endMs));
   }
-  for (const { sent, hops, hasEnded } of journeys.values()) {
+  for (const { sent, hops, hasEnded, arrivedMs = durationMs } of journeys.values()) {
     flights.push(...hops);
-    if (!hasEnded && hops.length === 0 && !trace.truncated) flights.push({ ...sent, endMs: durationMs });
+    if (!hasEnded && hops.length === 0 && !trace.truncated) flights.push({ ...sent, endMs: arrivedMs });
   }
   return flights;
 }

@@ -35,6 +35,13 @@ export interface ZoneView {
   readonly parent: number;
 }
 
+export interface DomainView {
+  readonly name: string;
+  readonly nodes: readonly number[];
+  /** Set if it stands for the corruption of this store. */
+  readonly corrupts?: string;
+}
+
 export interface LinkView {
   readonly from: number;
   readonly to: number;
@@ -54,7 +61,7 @@ export interface TopologyView {
   readonly nodes: readonly NodeView[];
   readonly zones: readonly ZoneView[];
   /** Omitted if the system has no `domain`. */
-  readonly domains?: readonly { readonly name: string; readonly nodes: readonly number[] }[];
+  readonly domains?: readonly DomainView[];
   readonly links: readonly LinkView[];
   /** Whether `links` was left empty because every two nodes are linked. */
   readonly complete: boolean;
@@ -85,6 +92,8 @@ export interface VerdictView {
   readonly place: SourcePlace | null;
   /** Moment in the shown run at which it was violated; null when it was not, or not in this run. */
   readonly timeMs: number | null;
+  /** The property or criterion that broke then. */
+  readonly broken?: string;
 }
 
 /** How a message ended. */
@@ -290,6 +299,8 @@ export interface RunView {
   readonly playback?: PlaybackView | undefined;
   /** Missing if the run has no trace. */
   readonly scene?: Scene | undefined;
+  /** If the run has no message: lines of a scenario that call its protocols. */
+  readonly offeredCalls?: readonly string[];
   readonly further?: FurtherFaults | undefined;
   readonly handlers: readonly HandlerView[];
   readonly messageTypes: readonly string[];

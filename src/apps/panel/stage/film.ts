@@ -6,7 +6,7 @@ import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-mo
 import { Playback, type Situation } from './components/playback.ts';
 import { bandsAt, Faults } from './faults.ts';
 import { Flights } from './flights.ts';
-import { type Fork, Shown } from './shown.ts';
+import { type Fork, type Label, Shown } from './shown.ts';
 import { findWave, type Wave } from './wave.ts';
 
 /** The state of a run at some time. It stays the same object until something other than a message changes. */
@@ -18,7 +18,8 @@ export interface Moment {
   readonly camps: ReadonlyMap<number, number>;
 }
 
-const maxMeshNodes = 24;
+const maxMeshNodes = 48;
+const minSwarmNodes = 25;
 const maxNetworkNodes = 500;
 
 export class Film {
@@ -71,17 +72,19 @@ export class Film {
     return this.last;
   }
 
-  /** The violation, the worst time of the services, the middle of a wave, or else a busy moment of the first fault or of the run. */
-  findOpeningTime(): number {
-    const { wave, flights, violationMs } = this;
-    if (violationMs !== null) return violationMs;
-    const worstMs = this.playback?.hasServices ? this.playback.findOpeningTime(this.run.durationMs) : null;
-    if (worstMs !== null) return worstMs;
-    if (wave) return wave.timesMs[Math.floor(wave.timesMs.length * 0.55)] as number;
-    const { bands, scene } = this.run;
-    const { fromMs, toMs } = bands[0] ?? { fromMs: 0, toMs: scene.knownMs };
-    const early = fromMs + (toMs - fromMs) / (bands.length > 0 ? 20 : 3);
-    return flights.findBusyTime(early, (fromMs + toMs) / 2) ?? (bands.length > 0 ? early : (flights.findBusyTime(-1, toMs) ?? 0));
+  /** What a node shows, after its inbox if that ever fills. Without a time, these are the longest texts. */
+  listLabels(node: number, timeMs?: number): Label[] {
+    const own = timeMs === undefined ? this.shown.widestLabelsOf(node) : this.momentAt(timeMs).shown.labelsOf(node);
+    const inbox = this.run.scene.inboxes.find((each) => each.node === node);
+    if (!inbox) return own;
+    const length = timeMs === undefined ? inbox.longest : inbox.lengths[this.sampleAt(timeMs)];
+    return [{ name: 'inbox', text: `${length}` }, ...own];
+  }
+
+  /** Which of an inbox's lengths applies. */
+  sampleAt(timeMs: number): number {
+    const { scene, durationMs } = this.run;
+    return Math.floor((timeMs / durationMs) * ((scene.inboxes[0]?.lengths.length ?? 1) - 1));
   }
 
   /** If a protocol doesn't show its decisions, the violated invariant tells who disagrees. */
@@ -108,8 +111,10 @@ function listPictures({ nodes, complete, omitsLinks }: TopologyView, playback: P
   const ofComponents = playback ? listComponentPictures(playback.diagram) : [];
   const ofNodes: PictureName[] = [];
   if (nodes.length > 0 && nodes.length <= (complete ? maxMeshNodes : maxNetworkNodes) && !omitsLinks) ofNodes.push('Network');
-  if (nodes.length > maxMeshNodes) ofNodes.push('Swarm');
-  return playback?.hasServices ? [...ofComponents, ...ofNodes] : [...ofNodes, ...ofComponents];
+  if (nodes.length >= minSwarmNodes) ofNodes.push('Swarm');
+  // A service that only stands for one protocol, as the probe of a replay does, adds nothing to its network.
+  const isThin = playback?.diagram.boxes.length === 2 && playback.diagram.boxes.some((box) => box.isService && box.nodes.length === 0);
+  return playback?.hasServices && !isThin ? [...ofComponents, ...ofNodes] : [...ofNodes, ...ofComponents];
 }
 
 /** Whether the declared links join every two nodes, and are all alike. */

@@ -13,8 +13,8 @@ export interface StageHost {
   readonly switched?: (picture: PictureName) => void;
   readonly stateAt?: (node: number, timeMs: number) => NodeState;
   readonly reveal?: (place: SourcePlace) => void;
-  /** Runs the scenario again with one more line. */
-  readonly addLine?: ((line: string, timeMs: number) => void) | undefined;
+  /** Runs the scenario again with more lines. */
+  readonly addLines?: ((lines: readonly string[], timeMs: number) => void) | undefined;
   readonly debug?: ((node: number, timeMs: number) => void) | undefined;
   /** The user has moved the time or chosen a node. While it plays, this is called only now and then. */
   readonly moved?: (timeMs: number, node: number) => void;
@@ -25,11 +25,11 @@ export interface StageHost {
 }
 
 export function listMenuItems(target: Target, film: Film, timeMs: number, host: StageHost, select: (node: number) => void): MenuItem[] {
-  const { addLine } = host;
+  const { addLines } = host;
   const looks = listLooks(target, film, host, select);
-  if (!addLine || timeMs + 1 >= film.run.durationMs) return looks;
+  if (!addLines || timeMs + 1 >= film.run.durationMs) return looks;
   const offers = offerFaults(target, timeMs, film.topology, film.momentAt(timeMs).faults);
-  return [...looks, ...offers.map((offer) => ({ ...offer, act: () => addLine(offer.line, Math.floor(timeMs) + 1) }))];
+  return [...looks, ...offers.map((offer) => ({ ...offer, act: () => addLines([offer.line], Math.floor(timeMs) + 1) }))];
 }
 
 function listLooks(target: Target, { run }: Film, { stateAt, reveal, simulateCut }: StageHost, select: (node: number) => void): MenuItem[] {

@@ -1,5 +1,5 @@
-import { formatCount } from '../../../base/units.ts';
-import { describeBands } from '../../../output/editor-api/band-words.ts';
+import { enumerated, formatCount } from '../../../base/units.ts';
+import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
 import { momentText } from '../shared/moment-text.ts';
 import type { Film } from './film.ts';
 import type { Wave } from './wave.ts';
@@ -13,7 +13,7 @@ export function describeWave(wave: Wave, film: Film): string {
   return `Half of the ${all} nodes had heard after ${after(Math.ceil(audience / 2))}, and all after ${after(audience)}.`;
 }
 
-/** The partition that the wave stopped at, as a clause, or ''. */
+/** The partition that the wave stopped at, or else the faults of its time, as a clause. It is '' if there are none. */
 function describeBarrier({ heardMs, timesMs }: Wave, { run, topology }: Film): string {
   const lastMs = timesMs.at(-1) as number;
   const barrier = run.bands.find(({ reach, fromMs, toMs }) => {
@@ -22,5 +22,12 @@ function describeBarrier({ heardMs, timesMs }: Wave, { run, topology }: Film): s
     const reached = new Set(heardMs.flatMap((time, node) => (time < Infinity ? (sideOf.get(node) ?? -1) : [])));
     return reached.size === 1 && heardMs.some((time, node) => time === Infinity && !reached.has(sideOf.get(node) ?? -1));
   });
-  return barrier ? `: the news stops spreading while ${describeBands([barrier], topology)}` : '';
+  if (barrier) return `: the news stops spreading while ${describeBands([barrier], topology)}`;
+  const during = groupBands(run.bands.filter(({ fromMs, toMs }) => fromMs <= lastMs && toMs >= (timesMs[0] as number)));
+  return during.length === 0
+    ? ''
+    : `: the news spreads while ${enumerated(
+        during.map((same) => describeBands(same, topology)),
+        2,
+      )}`;
 }

@@ -12,6 +12,8 @@ const silence: Scene = {
   keptShares: [],
   sent: { timesMs: [], weight: 1 },
   lost: { timesMs: [], weight: 1 },
+  inboxes: [],
+  requests: [],
   shown: null,
   values: null,
   memberCounts: [],
@@ -51,7 +53,7 @@ function listFaults(failure: ConcreteFailure, { nodes }: TopologyView, map: What
   const indices = new Map(nodes.map(({ name }, node) => [name, node]));
   const find = (names: readonly string[]): number[] => names.flatMap((name) => indices.get(name) ?? []);
   const ofNodes = (kind: BandKind, names: readonly string[]): Fault[] => (names.length > 0 ? [{ kind, nodes: find(names) }] : []);
-  const domains = map?.graph.domains.filter(({ name, fault }) => failure.zones.includes(name) && !fault) ?? [];
+  const domains = map?.graph.domains.filter(({ name }) => failure.zones.includes(name)) ?? [];
   const sides = failure.sides.map(find);
   const split: Fault[] = sides.length > 0 ? [{ kind: 'partition', nodes: sides.flat(), reach: { id: -1, kind: 'sides', sides } }] : [];
   const cuts = failure.cut.map(find).map(

@@ -28,12 +28,18 @@ export class Arrivals {
     else if (status.has(node, Flag.catchesUp)) held.hold(slot, node);
     else if (status.isDown(node)) this.miss(slot, node);
     else if (status.has(node, Flag.omitsReceive) && this.omissionDraws.chance(status.omitsReceipts[node] as number)) this.lose(slot);
-    else if (status.has(node, Flag.paused)) held.hold(slot, node);
+    else if (status.has(node, Flag.paused)) this.hold(slot, node);
     else if (status.has(node, Flag.queues) || this.exceedsCapacity(slot, node)) this.enqueue(slot, node);
     else {
       this.admit(slot, node);
       this.kernel.handle(slot, null);
     }
+  }
+
+  private hold(slot: number, node: number): void {
+    const { recorder, store, held } = this.kernel;
+    recorder?.queued(store.cells[(slot << 3) + Cell.number] as number, node);
+    held.hold(slot, node);
   }
 
   private exceedsCapacity(slot: number, node: number): boolean {
@@ -59,6 +65,7 @@ export class Arrivals {
       this.serve(slot, node);
       return;
     }
+    this.kernel.recorder?.queued(store.cells[(slot << 3) + Cell.number] as number, node);
     store.waiting[slot] = -1;
     if ((status.queueHead[node] as number) < 0) status.queueHead[node] = slot;
     else store.waiting[status.queueTail[node] as number] = slot;

@@ -71,6 +71,7 @@ function wordsOf(system: System, action: PlainAction, left: number): Omit<Inject
       return of(action.nodes, 'gone', 'left');
     case 'outage': {
       const zone = system.zones[action.zone];
+      if (zone?.fault?.kind === 'corruption') return { ...of([], 'corrupted', undefined, zone.fault.name), isOutage: true };
       return { ...of(zone?.nodes ?? [], 'down', 'failed', `${zoneNoun(zone)} ${zone?.name}`), isOutage: true };
     }
     case 'isolate':

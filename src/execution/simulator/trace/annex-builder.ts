@@ -1,11 +1,12 @@
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { targetedLinks } from '../../../language/model/fault-targets.ts';
-import type { FaultReach, HopTable, TraceAnnex } from './annex.ts';
+import type { FaultReach, HopTable, TraceAnnex, WaitTable } from './annex.ts';
 
 /** Collects the annex of a trace, or of one of its parts. */
 export class AnnexBuilder {
   private readonly faults: FaultReach[] = [];
   private readonly hops: Record<keyof HopTable, number[]> = { message: [], from: [], to: [], start: [], end: [] };
+  private readonly waits: Record<keyof WaitTable, number[]> = { message: [], node: [], time: [] };
 
   addSides(id: number, sides: readonly (readonly number[])[]): void {
     this.faults.push({ id, kind: 'sides', sides });
@@ -30,7 +31,14 @@ export class AnnexBuilder {
     hops.end.push(end);
   }
 
+  addWait(message: number, node: number, time: number): void {
+    const { waits } = this;
+    waits.message.push(message);
+    waits.node.push(node);
+    waits.time.push(time);
+  }
+
   finish(): TraceAnnex {
-    return { faults: this.faults, hops: this.hops };
+    return { faults: this.faults, hops: this.hops, waits: this.waits };
   }
 }

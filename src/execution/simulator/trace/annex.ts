@@ -4,9 +4,17 @@ import type { ValueTree } from '../../../base/value-tree.ts';
 export interface TraceAnnex {
   readonly faults: readonly FaultReach[];
   readonly hops: HopTable;
+  readonly waits?: WaitTable | undefined;
   readonly shown?: ShownTable | undefined;
   readonly values?: ValueTable | undefined;
   readonly requests?: RequestTable | undefined;
+}
+
+/** One row for each message that reaches its node while that is busy or paused. */
+export interface WaitTable {
+  readonly message: readonly number[];
+  readonly node: readonly number[];
+  readonly time: readonly number[];
 }
 
 /** A request is `open` if it has no timeout, and still waits for its service at the end of the run. */

@@ -84,6 +84,11 @@ export class Recorder {
     if (!this.builder.truncated) this.builder.annex.addHop(number, from, to, start, end);
   }
 
+  /** Records that a message has arrived, but must wait. */
+  queued(number: number, node: number): void {
+    if (!this.builder.truncated) this.builder.annex.addWait(number, node, this.kernel.now);
+  }
+
   /** Records the sides of a partition, before its row. */
   noteSides(id: number, sides: readonly (readonly number[])[]): void {
     if (!this.builder.truncated) this.builder.annex.addSides(id, sides);

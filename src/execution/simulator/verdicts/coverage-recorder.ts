@@ -44,6 +44,7 @@ export class CoverageRecorder implements RunObserver {
   }
 
   hopped(): void {}
+  queued(): void {}
 
   noteSides(): void {}
 

@@ -1,7 +1,14 @@
 // The services and deployments of a run or a prediction, indexed so that any moment can be drawn at once.
 
 import { once } from '../../../../base/once.ts';
-import { type Cause, findCauses, findHarmfulArrows, listCauses, type TimedCause } from '../../../../output/diagram/causes.ts';
+import {
+  type Cause,
+  findCauses,
+  findHarmfulArrows,
+  listCauses,
+  markOverloads,
+  type TimedCause,
+} from '../../../../output/diagram/causes.ts';
 import { type Arrow, boxIdOf, type Diagram } from '../../../../output/diagram/diagram.ts';
 import { type Frame, frameAt, momentsOf, openingTimeOf, type Story } from '../../../../output/diagram/story.ts';
 import type { PlaybackView } from '../../../../output/editor-api/view-model.ts';
@@ -47,7 +54,7 @@ export class Playback {
   situationAt(timeMs: number): Situation {
     const moment = this.momentAt(timeMs);
     if (this.last?.moment === moment) return this.last;
-    const frame = frameAt(this.story, moment);
+    const frame = markOverloads(this.diagram, frameAt(this.story, moment));
     const arrows = findHarmfulArrows(this.diagram, frame);
     this.last = { ...frame, moment, harmfulArrows: new Set(arrows), causes: findCauses(this.diagram, frame, arrows) };
     return this.last;
@@ -59,11 +66,12 @@ export class Playback {
     return this.findTimeSoonAfter(Math.max(this.listCauses()[0]?.time ?? 0, openingTimeOf(this.story)), durationMs);
   }
 
-  /** A round time at which the same situation still holds, so that messages have had time to get lost. */
+  /** A round time at which the same statuses still hold, so that messages have had time to get lost. */
   findTimeSoonAfter(time: number, durationMs: number): number {
     const fromMs = this.toMs(time);
-    const next = this.moments[countUpTo(this.moments, time)];
-    const roomMs = Math.min(durationMs / 10, ((next === undefined ? durationMs : this.toMs(next)) - fromMs) / 2);
+    const changes = Object.values(this.story.tracks).flatMap((track) => track.find((change) => change.time > time) ?? []);
+    const nextMs = Math.min(durationMs, ...changes.map((change) => this.toMs(change.time)));
+    const roomMs = Math.min(durationMs / 10, (nextMs - fromMs) / 2);
     if (roomMs <= 0) return fromMs;
     const unit = 10 ** Math.min(4, Math.floor(Math.log10(roomMs)));
     return this.zeroMs + unit * Math.floor((time / 1e6 + roomMs) / unit);

@@ -16,6 +16,8 @@ const minCaptionedRadius = 9;
 /** How much more a picture may be stretched in one direction than in the other. */
 const maxStretch = 1.45;
 
+/** The square pixels of the picture that each node needs for its name, and for one, two and three labels below it. */
+const captionAreas: readonly number[] = [8_500, 13_000, 19_000, 34_000];
 const maxLinkLabels = 60;
 
 /** In a lower picture, captions go to the sides, and a ring is flatter. */
@@ -54,12 +56,15 @@ export class NetworkLayout {
   readonly linkLabels: readonly PlacedText[];
   /** By node: the radius in which the names of its group fit. */
   private readonly nameRadii: readonly number[];
+  /** How many lines a caption may have, including the name. */
+  private readonly lines: number;
   private readonly hasArcs: boolean;
   private readonly center: Point;
   private readonly placeOnRing: ReadonlyMap<number, number>;
 
   constructor(private readonly input: LayoutInput) {
     const { topology, shape, room, measure } = input;
+    this.lines = captionAreas.filter((area) => area * topology.nodes.length <= room.width * room.height).length;
     this.hasArcs = isGroupedByZone(topology);
     this.placeOnRing = new Map(shape.ring?.map((node, at) => [node, at]));
     this.nameRadii = measureNames(topology, measure);
@@ -72,7 +77,7 @@ export class NetworkLayout {
     const { usual, others } = chooseLinkLabels(topology);
     this.usualLabel = usual;
 
-    const isCaptioned = this.radius >= minCaptionedRadius;
+    const isCaptioned = this.radius >= minCaptionedRadius && this.lines > 0;
     const nodes = isCaptioned ? [...topology.nodes.keys()] : [];
     const zones = this.hasArcs
       ? [...groupBy(shape.ring ?? [], (node) => topology.nodes[node]?.zone ?? -1)].filter(([zone]) => zone >= 0)
@@ -120,7 +125,7 @@ export class NetworkLayout {
 
   private chooseMargin(radius: number): Size {
     const { topology, room } = this.input;
-    if (radius < minCaptionedRadius) return { width: radius + 14, height: radius + 14 };
+    if (radius < minCaptionedRadius || this.lines === 0) return { width: radius + 14, height: radius + 14 };
     const sizes = topology.nodes.flatMap((_, node) => this.sizesOf(node, this.hasNameInside(node, radius)).slice(0, 1));
     const most = (side: keyof Size): number => Math.max(8, ...sizes.map((size) => size[side]));
     return {
@@ -136,18 +141,22 @@ export class NetworkLayout {
     return [hasNameInside ? '' : nodes[node]?.name, zone && `in ${zone.name}`].filter(Boolean).join(' ');
   }
 
+  private labelsOf(node: number): Label[] {
+    return this.input.widestLabelsOf(node).slice(0, this.lines - 1);
+  }
+
   /** The sizes with all labels, with one fewer, and so on. */
   private sizesOf(node: number, hasNameInside: boolean): Size[] {
-    const { widestLabelsOf, measure } = this.input;
+    const { measure } = this.input;
     const title = this.titleOf(node, hasNameInside);
-    const labels = widestLabelsOf(node).map(({ name, text }) => measure(`${name} `) + measure(text, '600 12px'));
+    const labels = this.labelsOf(node).map(({ name, text }) => measure(`${name} `) + measure(text, '600 12px'));
     const widths = [...(title ? [measure(title, '600 12px')] : []), ...labels];
     return widths.map((_, at) => ({ width: Math.max(...widths.slice(0, at + 1)) + 2, height: (at + 1) * lineHeight })).reverse();
   }
 
   private completeCaption(node: number, caption: Caption | null | undefined): NodeCaption | null {
     if (!caption) return null;
-    const labels = this.input.widestLabelsOf(node).length - caption.version;
+    const labels = this.labelsOf(node).length - caption.version;
     return { ...caption, title: this.titleOf(node, this.hasNameInside(node)), labels };
   }
 

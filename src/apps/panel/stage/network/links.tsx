@@ -10,6 +10,7 @@ import { icons } from '../icons.tsx';
 import { classes } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
 import { isDense, type NetworkLayout } from './layout.ts';
+import { isGroupedByZone } from './shape.ts';
 
 /** More links are too close to click on, and are drawn as a few paths. */
 const maxSingleLinks = 300;
@@ -77,9 +78,9 @@ export function drawLinks(
       <path d={same.map(pathOfLink).join('')} />
     </g>
   );
-  const isCrossed = cut.length <= (topology.complete ? 3 : maxCrosses);
+  const isCrossed = cut.length <= (isGroupedByZone(topology) ? 3 : maxCrosses);
   return (
-    <g class={classes(isFaint && 'faint', layout.radius < 9 && 'thin')}>
+    <g class={classes(isFaint && 'faint', links.length > 5 * topology.nodes.length && 'crowded', layout.radius < 9 && 'thin')}>
       {links.length <= maxSingleLinks ? links.map(single) : [...byState].map(together)}
       {isCrossed && cut.map(({ from, to }) => drawCross(along(layout.curveOf(from, to), 0.5), Math.min(1, layout.radius / 14 + 0.3)))}
     </g>

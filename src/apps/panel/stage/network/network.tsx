@@ -19,7 +19,7 @@ const maxMeshDrawn = 12;
 
 export function Network(props: PictureProps): VNode {
   const { film, timeMs, moment, size, view, selected, choose } = props;
-  const { topology, shown, flights } = film;
+  const { topology, flights } = film;
   const { faults } = moment;
   // Each edit and each click brings a new film, mostly of the same network.
   const key = useMemo(() => JSON.stringify(topology), [film]);
@@ -27,7 +27,7 @@ export function Network(props: PictureProps): VNode {
   const links = useMemo(() => listLinks(film), [film]);
   const layout = useMemo(() => {
     const room = { width: size.width * view.k, height: size.height * view.k };
-    return new NetworkLayout({ topology, shape, room, widestLabelsOf: (node) => shown.widestLabelsOf(node), measure });
+    return new NetworkLayout({ topology, shape, room, widestLabelsOf: (node) => film.listLabels(node), measure });
   }, [shape, size, view.k]);
   const ground = useMemo(
     () => [drawZones(layout, faults), drawRift(layout, faults), drawLinks(topology, links, layout, faults, choose)],
@@ -35,7 +35,7 @@ export function Network(props: PictureProps): VNode {
   );
   const nodes = useMemo(
     () => [drawLinkLabels(layout), drawZoneNames(layout, choose), drawNodes(props, layout)],
-    [layout, moment, selected, choose, film.wave && timeMs],
+    [layout, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
   );
   const isStill = prefersStillness();
   const flying = mergeFlights(flights.at(timeMs), isStill);

@@ -40,7 +40,7 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
       condition,
       leads: condition !== 'crash' && shown.leads(node),
       camp: camps.get(node) ?? -1,
-      labels: isSilent ? [] : shown.labelsOf(node),
+      labels: isSilent ? [] : film.listLabels(node, timeMs),
     };
     const hearing = film.wave ? hearingOf(film.wave, node, timeMs) : undefined;
     const look = classes('stage-node', condition, hearing, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
@@ -53,9 +53,9 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
           tabindex={nodes.length <= maxTabStops || node === Math.max(0, selected) ? 0 : -1}
         >
           {drawBody(layout.hasNameInside(node) ? name : '', state, layout.radius)}
-          {!layout.hasNameInside(node) && <title>{describeNode(name, state)}</title>}
+          <title>{describeNode(name, state)}</title>
         </g>
-        {caption && drawCaption(caption, state.labels)}
+        {caption && drawCaption(caption, state.labels, layout.points[node] as Point)}
       </g>
     );
   });
@@ -121,9 +121,12 @@ export function drawBadges({ condition, leads, camp }: NodeState, radius: number
   );
 }
 
-function drawCaption(caption: NodeCaption, labels: readonly Label[]): VNode {
+function drawCaption(caption: NodeCaption, labels: readonly Label[], node: Point): VNode {
+  // With fewer lines than it has room for, it stays close to its node.
+  const spare = Math.max(0, caption.labels - labels.length) * lineHeight;
+  const top = caption.y + spare * Math.max(0, Math.min(1, (node.y - caption.y) / caption.height));
   const x = anchorX(caption);
-  const lineAt = (line: number): number => caption.y + (line + 0.5) * lineHeight;
+  const lineAt = (line: number): number => top + (line + 0.5) * lineHeight;
   return (
     <g class="caption" text-anchor={caption.anchor}>
       {caption.title && (

@@ -42,7 +42,8 @@ export function Swarm(props: PictureProps): VNode {
   });
   const { discs, discOf, points, spacing } = layout;
   const cutOff = useMemo(() => discs.map((disc) => isCutOff(disc, moment.faults)), [layout, moment.faults]);
-  const flying = film.flights.at(timeMs).filter(({ from, to, type }) => discOf[from] !== discOf[to] && type !== lossType);
+  // A wave shows what happens inside the discs better than its messages would.
+  const flying = film.flights.at(timeMs).filter(({ from, to, type }) => (!film.wave || discOf[from] !== discOf[to]) && type !== lossType);
   const onClick = (event: MouseEvent): void => {
     const point = { x: event.offsetX - view.x, y: event.offsetY - view.y };
     const node = points.findIndex((each) => distance(each, point) <= spacing);
@@ -121,10 +122,11 @@ function drawBridge({ ends: [a, b], curve }: PlacedBridge, faults: Faults): VNod
   );
 }
 
-function drawMessages(flying: readonly Flight[], film: Film, { discs, discOf }: SwarmLayout): VNode[] {
+function drawMessages(flying: readonly Flight[], film: Film, { discs, discOf, points }: SwarmLayout): VNode[] {
   const isStill = prefersStillness();
   return flying.slice(0, maxDrawn).map(({ from, to, type, progress, rank }) => {
-    const curve = curveBetween(discs[discOf[from] as number] as PlacedDisc, discs[discOf[to] as number] as PlacedDisc);
+    const [a, b] = [from, to].map((node) => discs[discOf[node] as number]) as [PlacedDisc, PlacedDisc];
+    const curve = a === b ? straight(points[from] as Point, points[to] as Point) : curveBetween(a, b);
     const { shape, hue } = lookOfKind(film.flights.types.indexOf(type));
     const point = along(curve, isStill ? 0.5 : progress, 2 + (rank % 5));
     return (

@@ -18,8 +18,8 @@ const maxMarks = 40;
 export function listMarks(film: Film): Mark[] {
   const { verdicts, bands, topology, durationMs } = film.run;
   const groups = groupBands(bands).slice(0, maxMarks);
-  const violations = verdicts.flatMap(({ timeMs, text }): Mark | [] =>
-    timeMs === null ? [] : { timeMs, kind: 'violation', text: `${text} broken` },
+  const violations = verdicts.flatMap(({ timeMs, broken }): Mark | [] =>
+    timeMs === null ? [] : { timeMs, kind: 'violation', text: `${broken} broken` },
   );
   const onsets = groups.map(
     (same): Mark => ({ timeMs: same[0]?.fromMs ?? 0, kind: 'fault', text: describeBands(same, topology).replaceAll('`', '') }),

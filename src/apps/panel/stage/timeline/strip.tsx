@@ -1,8 +1,8 @@
 // The strip of the timeline answers the question of the run: the share reached, the calls, the outages, or else the messages.
 
 import type { VNode } from 'preact';
-import type { Strip } from '../../../../execution/simulator/summary/summary.ts';
 import { isOut, type Status } from '../../../../output/diagram/story.ts';
+import type { CallCounts } from '../../../../output/editor-api/call-counts.ts';
 import type { Playback } from '../components/playback.ts';
 import type { Film } from '../film.ts';
 import type { Size } from '../geometry.ts';
@@ -17,12 +17,13 @@ export interface DrawnStrip {
 /** Fewer calls say less than the messages do. */
 const minCalls = 20;
 
-export function drawStrip(film: Film, size: Size): DrawnStrip {
+/** @param spanMs how much of the run it covers. Only a wave has less than all. */
+export function drawStrip(film: Film, spanMs: number, size: Size): DrawnStrip {
   const { wave, run, playback } = film;
   if (playback && film.isPredicted) return drawOutages(playback, run.durationMs, size);
-  if (wave) return drawWave(wave, run.durationMs, size);
+  if (wave) return drawWave(wave, spanMs, size);
   const strips = run.summary?.picture?.kind === 'timeline' ? run.summary.picture.strips : [];
-  const calls = strips.filter(({ shows }) => shows === 'calls');
+  const calls = run.scene.requests.length > 0 ? run.scene.requests : strips.filter(({ shows }) => shows === 'calls');
   if (calls.flatMap(({ answered, failed }) => [...answered, ...failed]).reduce((sum, count) => sum + count, 0) >= minCalls)
     return drawCalls(calls, size);
   if (playback?.hasServices) return drawOutages(playback, run.durationMs, size);
@@ -50,7 +51,7 @@ function drawWave({ timesMs, audience }: Wave, durationMs: number, { width, heig
   };
 }
 
-function drawCalls(strips: readonly Strip[], { width, height }: Size): DrawnStrip {
+function drawCalls(strips: readonly CallCounts[], { width, height }: Size): DrawnStrip {
   const bins = Math.min(Math.floor(width / 5), ...strips.map(({ answered }) => answered.length));
   const sumOf = (series: 'answered' | 'failed'): number[] => {
     const sums = new Array<number>(bins).fill(0);

@@ -1,7 +1,7 @@
 // The one timeline of a run, with its marks and controls.
 
 import type { VNode } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { clockText } from '../../../../output/diagram/story.ts';
 import { groupBands } from '../../../../output/editor-api/band-words.ts';
 import { momentText } from '../../shared/moment-text.ts';
@@ -35,8 +35,13 @@ interface TimelineProps {
 export function Timeline({ film, marks, timeMs, width, player }: TimelineProps): VNode {
   const { wave } = film;
   const { durationMs } = film.run;
-  const xOf = (time: number): number => (time / durationMs) * width;
-  const strip = useMemo(() => drawStrip(film, { width, height }), [film, width]);
+  const [wantsAll, setWantsAll] = useState(false);
+  // A wave that is soon over gets the whole width, until the time passes it.
+  const waveMs = 1.5 * (wave?.timesMs.at(-1) ?? 0);
+  const isBrief = waveMs > 0 && waveMs < durationMs / 3;
+  const spanMs = isBrief && !wantsAll && timeMs <= waveMs ? waveMs : durationMs;
+  const xOf = (time: number): number => Math.min(1, time / spanMs) * width;
+  const strip = useMemo(() => drawStrip(film, spanMs, { width, height }), [film, spanMs, width]);
   const still = useMemo(
     () => (
       <>
@@ -45,8 +50,13 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
           {drawBands(film, xOf)}
           {strip.shapes}
         </g>
-        {placeMarks(marks, xOf, width, (text) => measure(text, '600 12px')).map(drawMark)}
-        {drawTicks(film, width)}
+        {placeMarks(
+          marks.filter((mark) => mark.timeMs <= spanMs),
+          xOf,
+          width,
+          (text) => measure(text, '600 12px'),
+        ).map(drawMark)}
+        {drawTicks(film.zeroMs, spanMs, width)}
       </>
     ),
     [strip, marks],
@@ -54,8 +64,10 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
   const drag = (event: PointerEvent): void => {
     if (event.buttons !== 1) return;
     const slider = event.currentTarget as Element;
+    // The scale must not change under the pointer.
+    setWantsAll(spanMs === durationMs);
     slider.setPointerCapture(event.pointerId);
-    player.seek(((event.clientX - slider.getBoundingClientRect().left) / width) * durationMs);
+    player.seek(Math.min(1, (event.clientX - slider.getBoundingClientRect().left) / width) * spanMs);
   };
   const clock = timeMs < film.zeroMs ? 'before' : writeTime(timeMs - film.zeroMs, 1, durationMs);
   return (
@@ -103,6 +115,11 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
           ))}
         </select>
         <span class="keys">
+          {isBrief && timeMs <= waveMs && (
+            <button type="button" class="link" onClick={() => setWantsAll(!wantsAll)}>
+              {wantsAll ? 'Only the wave' : 'Whole run'}
+            </button>
+          )}
           {wave && <b>{`${Math.floor((100 * countUpTo(wave.timesMs, timeMs)) / wave.audience)}%`}</b>}
           {strip.keys}
           {film.isPredicted && 'predicted'}
@@ -138,7 +155,7 @@ function writeTime(timeMs: number, stepMs: number, durationMs: number): string {
   return durationMs > 120_000 ? clockText(timeMs * 1e6) : momentText(timeMs, stepMs);
 }
 
-function drawTicks({ run: { durationMs }, zeroMs }: Film, width: number): VNode[] {
+function drawTicks(zeroMs: number, durationMs: number, width: number): VNode[] {
   const step = tickSteps.find((each) => (each / durationMs) * width > 80) ?? durationMs;
   return Array.from({ length: Math.floor((durationMs - zeroMs) / step + 1e-9) + 1 }, (_, at) => {
     const text = writeTime(at * step, Math.min(step, 1000), durationMs);
