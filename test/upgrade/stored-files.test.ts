@@ -95,11 +95,11 @@ it('reads the partition and the shortened values in a trace of 995135c7', () => 
 });
 
 it.each([
-  ['995135c7-partition.trace', 'journal.dsys Split', true],
-  ['995135c7-requests.trace', 'requests.dsys Outage', false],
-])('repeats the run of %s', async (name, scenario, keepsDigest) => {
+  ['995135c7-partition.trace', 'journal.dsys Split', null],
+  ['995135c7-requests.trace', 'requests.dsys Outage', 'bcac5fb9264403d6'],
+])('repeats the run of %s', async (name, scenario, newDigest) => {
   await run(`run ${scenario} --seed 1 --runs 1 --search 0 --jobs 1 --trace now-${name}`);
-  expect(readTrace(`now-${name}`).header.digest === readTrace(name).header.digest).toBe(keepsDigest);
+  expect(readTrace(`now-${name}`).header.digest).toBe(newDigest ?? readTrace(name).header.digest);
   expect(rowsOf(`now-${name}`)).toEqual(rowsOf(name));
 });
 

@@ -392,10 +392,11 @@ function passTold(run: ObservedRun, shown: RunResult, judged: readonly Judged[],
       ),
     );
   if (failing) return failureSentences(run, failing);
+  const hasOverdue = operations.some(({ overdue }) => overdue > 0);
   const [requests] = run.requests.toSorted((a, b) => a.succeeded / a.calls - b.succeeded / b.calls);
-  if (requests) return describeRequests(requests);
+  if (requests && (requests.failures || !hasOverdue)) return describeRequests(requests);
   const [spread] = watched.flatMap(({ metric }) => findSpread(run, metric) ?? []);
-  if (spread && operations.every(({ overdue }) => overdue === 0)) return describeSpread(run, spread);
+  if (spread && !hasOverdue) return describeSpread(run, spread);
   if (operations.length > 0) return answeredSentences(run, operations);
   const total = (of: 'calls' | 'succeeded'): number => shown.metrics.operations.reduce((sum, each) => sum + each[of], 0);
   const answered = `${counted(total('succeeded'), 'call')} of ${total('calls')} ${total('succeeded') === 1 ? 'was' : 'were'} answered`;
