@@ -26,24 +26,25 @@ try {
     const { metrics }: { metrics: { name: string; value: number }[] } = await devtools.send('Performance.getMetrics');
     return 1e3 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN);
   };
-  await page.evaluate("document.querySelector('.player .toggle').click()");
+  await page.evaluate("document.querySelector('.prediction .toggle').click()");
   for (const focus of ['one service', 'the whole system']) {
-    if (focus === 'the whole system') await page.getByLabel('Focus on').selectOption(focus);
-    // The slider moves between the time before the fault and the fault, which changes the most.
+    if (focus === 'the whole system') await page.getByRole('button', { name: /^Show \d+ more/ }).click();
+    await page.locator('.sheet').waitFor();
+    // The slider moves between the time before the fault and the end, which changes the most.
     const best = [Infinity, Infinity];
     for (let move = 0; move < 10; move++) {
       const started = await threadMs();
-      await page.evaluate(`{
-        const slider = document.querySelector('.transport input');
-        slider.value = ${10 * (move % 2)};
-        slider.dispatchEvent(new Event('input'));
+      await page.evaluate(`(async () => {
+        document.querySelector('.stage').dispatchEvent(new KeyboardEvent('keydown', { key: '${move % 2 === 0 ? 'Home' : 'End'}' }));
+        await Promise.resolve();
         document.body.offsetHeight;
-      }`);
+      })()`);
       best[move % 2] = Math.min(best[move % 2] as number, (await threadMs()) - started);
     }
     report({ name: `move the time slider, 200 services, ${focus}, best of 5`, value: Math.max(...best), unit: 'ms', maxValue: 50 });
   }
   await page.reload();
+  await page.getByText('Each part in each zone').click();
   for (const rows of ['the first rows', 'all rows']) {
     if (rows === 'all rows') await page.getByRole('button', { name: 'Show all' }).first().click();
     for (const [name, selector] of Object.entries({ zone: '.what-if thead .toggle', node: '.what-if .dot' })) {

@@ -521,8 +521,8 @@ describe('one engine decides what faults do', () => {
   });
 });
 
-it('the player of the diagram gets plain data, and imports nothing of the engine', () => {
-  const reached = new Set(sources('src/apps/panel/playback'));
+it('the stage gets plain data, and imports nothing of the engine', () => {
+  const reached = new Set(sources('src/apps/panel/stage'));
   for (const file of reached) for (const target of importsOf(file)) if (/^src.(apps|output.diagram)/.test(target)) reached.add(target);
   expect([...reached].flatMap(importsOf).filter((target) => /^src.(analysis|execution|pipeline)/.test(target))).toEqual([]);
 });

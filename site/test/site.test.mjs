@@ -179,6 +179,7 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
       await replaceText(page, outage('b').replace('500ms', '9s  expect downtime(Api) >= 0s'));
       await panel.getByRole('button', { name: 'Run again' }).click();
       await sees(panel, '.badge', '✓ Passed');
+      await panel.getByRole('button', { name: /^Expectations/ }).click();
       await panel
         .getByRole('button', { name: /^show seed/ })
         .first()
@@ -199,6 +200,7 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
       await panel.getByRole('button', { name: 'zone pdx02' }).click();
       await sees(panel, '.outcome', 'ControlPlane and bus pause');
       await panel.locator('.failures .cell').first().click();
+      await panel.getByRole('button', { name: /^Expectations/ }).click();
       await sees(panel, '.not-checked', 'bus can lose writes');
     }));
 
@@ -255,7 +257,9 @@ system S {
       await sees(page, '#problem-count', /\d not checked/);
       await sees(panel, 'body', 'In S, kv survives');
       await panel.locator('.failures .cell').filter({ hasText: 'pauses' }).first().click();
+      await panel.getByRole('button', { name: /^Expectations/ }).click();
       await sees(panel, '.not-checked', 'what a zone outage does to click');
+      await panel.getByRole('button', { name: /^What happened/ }).click();
       await sees(panel, '.note', "limit of 1min is dsys's default");
       await replaceText(page, unplaced('requires downtime <= 10ms'));
       await panel.getByRole('button', { name: 'Run again' }).click();

@@ -18,6 +18,7 @@ system Ring {
   zone east, west
   node a[2] in east
   node b in west
+  domain acme = a
   link ring(nodes) with (latency: 10ms)
   run Beat on nodes
   scenario Trouble (duration: 2s, seeds: 1) {
@@ -43,6 +44,8 @@ test('each line that the stage offers runs, and changes the faults from just aft
   const { faults } = new Film({ ...before, scene: before.scene! }).momentAt(1000.5);
   const targets: Target[] = [
     { kind: 'zone', zone: 0 },
+    { kind: 'domain', name: 'acme' },
+    ...[[0, 1, 2], [1], [2]].map((nodes): Target => ({ kind: 'box', box: { ...before.playback!.diagram.boxes[0]!, nodes } })),
     { kind: 'node', node: 0 },
     { kind: 'node', node: 2 },
     { kind: 'link', from: 0, to: 1 },

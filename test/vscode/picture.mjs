@@ -50,7 +50,7 @@ async function readme() {
   await writeFile(path.join(folder, 'shop.dsys'), shop);
   const command = [path.join(root, 'dist/cli/dsys.cjs'), 'analyze', 'shop.dsys', '--format', 'html'];
   const { stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' });
-  const { page } = await openPage(browser, { width: 1000, height: 580 });
+  const { page } = await openPage(browser, { width: 1000, height: 640 });
   await page.setContent(stdout);
   await page.getByRole('button', { name: 'zone a', pressed: true }).waitFor();
   await page.screenshot({ path: path.join(images, 'system.png') });
@@ -77,9 +77,9 @@ async function animation() {
   const slider = (await workbench.webview()).getByRole('slider', { name: 'Time', exact: true });
   await slider.waitFor();
   await page.locator('.notification-toast').waitFor({ state: 'detached' });
-  // One frame for each moment of the run.
-  for (let notch = 0; notch <= Number(await slider.getAttribute('max')); notch += 10) {
-    await slider.fill(`${notch}`);
+  const { width } = await slider.boundingBox();
+  for (const share of [0.06, 0.2, 0.6, 0.95]) {
+    await slider.click({ position: { x: share * width, y: 40 } });
     await record(1_800);
   }
   await writeFile(path.join(images, 'playback.png'), animatedPng(frames));
@@ -115,7 +115,7 @@ async function walkthrough() {
   await page.keyboard.press('Escape');
 
   await workbench.command('dsys: Show System View');
-  await (await workbench.webview()).locator('.diagram').waitFor();
+  await (await workbench.webview()).locator('.sheet').waitFor();
   await showOnlyPanel(page, workbench);
   await workbench.screenshot('topology');
 

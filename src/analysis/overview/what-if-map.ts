@@ -191,9 +191,12 @@ function figuresOf({ goal, slowest, losses, missesTime, missesData }: Recovery, 
   const amounts = losses.flatMap(({ amount, isAccepted }) => (typeof amount === 'number' && !isAccepted ? amount : []));
   const figure = (kind: GoalFigure['kind'], value: number, limit: number | null, isMissed: boolean): GoalFigure[] =>
     limit === null || value > limit !== isMissed ? [] : [{ kind, value: value === Infinity ? 'unbounded' : value, limit, isMissed }];
+  const gone = losses.find(({ amount, isAccepted }) => amount === Infinity && !isAccepted);
   return [
     ...figure('downtime', slowest.time, rto, missesTime || (goal === null && slowest.time > (rto ?? Infinity))),
-    ...figure('lost_data', Math.max(0, ...amounts), goal?.rpo ?? null, missesData),
+    ...figure('lost_data', Math.max(0, ...amounts), goal?.rpo ?? null, missesData).map((each) =>
+      gone ? { ...each, store: gone.store } : each,
+    ),
   ];
 }
 

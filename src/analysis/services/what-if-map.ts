@@ -77,6 +77,8 @@ export interface GoalFigure {
   readonly value: number | 'unbounded';
   readonly limit: number;
   readonly isMissed: boolean;
+  /** The component of which nothing is left. */
+  readonly store?: number;
 }
 
 /** A requirement, bracketed by two conditions on the nodes that are up. If only the second is met, it was not checked. */

@@ -7,8 +7,6 @@ import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import { sweepSummary } from '../../execution/simulator/summary/sweep.ts';
 import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { System } from '../../language/model/system.ts';
-import { diagramOf } from '../../output/diagram/boxes.ts';
-import { listComponentPictures } from '../../output/diagram/pictures.ts';
 import {
   type NamedRun,
   rangeIn,
@@ -19,7 +17,7 @@ import {
 } from '../../output/editor-api/system-view.ts';
 import { topologyView } from '../../output/editor-api/topology-view.ts';
 import type { PlayedRun } from '../../output/editor-api/view-model.ts';
-import { renderHtml } from '../../output/report/html.ts';
+import { drawsServices, renderHtml } from '../../output/report/html.ts';
 import { withFailure } from '../../output/report/overview-parts.ts';
 import { type Report, type ScenarioReport, scenarioName } from '../../output/report/report.ts';
 import type { SourceLocator } from '../../output/report/sources.ts';
@@ -63,11 +61,6 @@ export function pageOf(view: SystemsView, command: string): string {
   const script = `${elk}${withNotices('report.js', 'THIRD-PARTY-NOTICES.txt')}`;
   const style = read('report.css');
   return renderHtml({ ...view, footer: `Written by dsys ${command}, version ${toolVersion()}.` }, { script, style });
-}
-
-function drawsServices({ map, runs = [] }: SystemsView['systems'][number]): boolean {
-  const diagrams = [map && diagramOf(map), ...runs.map(({ played }) => played?.playback?.diagram)];
-  return diagrams.some((diagram) => diagram && listComponentPictures(diagram).includes('Services'));
 }
 
 /** The systems of checked files, with the results of their scenarios. */

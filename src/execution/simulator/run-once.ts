@@ -25,7 +25,7 @@ import { waivesLiveness } from './services/waived-liveness.ts';
 import { faultPeriods } from './summary/fault-periods.ts';
 import type { Conflict } from './summary/history.ts';
 import { OutageLog } from './summary/inferred-outages.ts';
-import { type Observations, observe } from './summary/observe.ts';
+import { listLostStores, type Observations, observe } from './summary/observe.ts';
 import type { TraceSink } from './trace/trace.ts';
 import { delaysOf } from './typical-delays.ts';
 import type { CoverageRecorder } from './verdicts/coverage-recorder.ts';
@@ -159,7 +159,7 @@ export function runWithSample(
       expectations,
       metrics: runMetrics(kernel, sample),
       trace: kernel.recorder?.finish(sent?.requests.log.finishTable()) ?? null,
-      ...(course && { course }),
+      ...(course && { course: { ...course, lostStores: listLostStores(kernel.system, sample) } }),
       ...(forks.length > 0 && { forks }),
     },
     sample,

@@ -1,5 +1,4 @@
 import {
-  allConditions,
   type Condition,
   type Copy,
   componentAt,
@@ -44,8 +43,9 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
   const ofNeeds = rows.flatMap(({ component }) => {
     const { needs, prefers, startsAfter, members } = componentAt(graph, component);
     const id = boxIdOf(component);
+    const alternatives = findAlternatives(needs);
     return [
-      ...arrowsTo(id, 'needs', needs, new Set(members)),
+      ...arrowsTo(id, 'needs', needs, new Set(members)).map((arrow) => ({ ...arrow, among: alternatives.get(arrow.to) })),
       ...arrowsTo(id, 'prefers', prefers),
       ...arrowsTo(id, 'starts after', startsAfter),
     ];
@@ -92,8 +92,14 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
     const nodes = isService ? takeOwnNodes(id) : listed;
     const copy = graph.copies?.find((each) => each.kind === 'standby' && each.component === component);
     const stake = kind === 'deployment' ? stakeOf(graph, component, nodes) : undefined;
-    const own = isService ? { note: '', needs: needs.filter(isPlainDependency) } : { note };
-    return { ...boxOf(id, name, nodes, sites, copy), ...own, isService, component, stake, needed: countNeeded(needs, nodes) };
+    return {
+      ...boxOf(id, name, nodes, sites, copy),
+      note: isService ? '' : note,
+      isService,
+      component,
+      stake,
+      needed: countNeeded(needs, nodes),
+    };
   });
   for (const [id, { name, nodes }] of plain) boxes.push(boxOf(id, name, nodes));
   for (const copy of graph.copies ?? []) {
@@ -103,8 +109,16 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
   return among({ boxes, arrows, ...names, omitted: 0 }, new Set(boxes.map(({ id }) => id)));
 }
 
-function isPlainDependency(need: Condition): boolean {
-  return leavesOf([need]).components.length > 0 && !allConditions([need]).some((part) => part.kind === 'atleast' && part.failover);
+/** For each box that only one need names, as one of several components. A failover takes time, so it makes up for nothing at once. */
+function findAlternatives(needs: readonly Condition[]): Map<string, Arrow['among']> {
+  const found = new Map<string, Arrow['among']>();
+  for (const need of needs) {
+    const boxes = leavesOf([need]).components.map(boxIdOf);
+    const isPlain = need.kind === 'atleast' && !need.failover && !need.weights && need.of.every(({ kind }) => kind === 'component');
+    const among = isPlain && need.count < boxes.length ? { boxes, needed: need.count } : undefined;
+    for (const box of boxes) found.set(box, found.has(box) ? undefined : among);
+  }
+  return found;
 }
 
 /** Undefined unless each need that names one of these nodes just counts all of them. */

@@ -1,9 +1,8 @@
 // Follows the harms of a story back along the arrows, to the boxes in which they begin. It judges nothing itself.
 
-import { isMet, leavesOf } from '../../analysis/services/graph.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { type Tone, tones } from '../../base/tone.ts';
-import { type Arrow, type Box, boxIdOf, type Diagram } from './diagram.ts';
+import type { Arrow, Box, Diagram } from './diagram.ts';
 import { type Frame, frameAt, isOut, type Status, type Story } from './story.ts';
 
 export interface Cause {
@@ -68,16 +67,11 @@ export function markOverloads({ arrows }: Diagram, frame: Frame): Frame {
 
 /** The arrows between two boxes that are both hurt, unless the target has an alternative, or a store is down anyway. */
 export function findHarmfulArrows({ boxes, arrows }: Diagram, frame: Frame): Arrow[] {
-  const { statusOf, nodes } = frame;
+  const { statusOf } = frame;
   const byId = new Map(boxes.map((box) => [box.id, box]));
-  const isUp = (component: number): boolean => statusOf(boxIdOf(component)).tone !== 'stops';
-  const isNodeUp = (node: number): boolean => nodes.get(node) !== 'down';
-  const isMadeUpFor = ({ from, to }: Arrow): boolean => {
-    const { component = -1 } = byId.get(to) ?? {};
-    if (isUp(component) || statusOf(from).tone !== 'stops') return false;
-    const own = byId.get(from)?.needs?.filter((need) => leavesOf([need]).components.includes(component)) ?? [];
-    return own.length > 0 && own.every((need) => isMet(need, isNodeUp, isUp));
-  };
+  const isUp = (id: string): boolean => statusOf(id).tone !== 'stops';
+  const isMadeUpFor = ({ to, among }: Arrow): boolean =>
+    among !== undefined && !isUp(to) && among.boxes.filter(isUp).length >= among.needed;
   return arrows.filter((arrow) => {
     const { tone } = statusOf(arrow.from);
     if (arrow.kind === 'copy' || tone === 'ok' || statusOf(arrow.to).tone === 'ok') return false;

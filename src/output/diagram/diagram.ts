@@ -1,4 +1,3 @@
-import type { Condition } from '../../analysis/services/graph.ts';
 import { groupBy } from '../../base/group-by.ts';
 
 /* What the diagram of a system shows, as data that survives JSON. Nodes, domains and components have the indices of the service graph. */
@@ -22,8 +21,6 @@ export interface Box {
   readonly nodes: readonly number[];
   /** How many of them must be up, if a plain count decides that. */
   readonly needed?: number | undefined;
-  /** Of a service: its needs that name components, unless they fail over. */
-  readonly needs?: readonly Condition[] | undefined;
   /** The same nodes by zone. */
   readonly zones: readonly NodeGroup[];
   /** The outermost zone that holds all of it, or -1. */
@@ -60,6 +57,8 @@ export interface Arrow {
   readonly from: string;
   readonly to: string;
   readonly kind: 'needs' | 'prefers' | 'starts after' | 'copy';
+  /** Set if its target is one of these boxes, of which only some must be up. */
+  readonly among?: { readonly boxes: readonly string[]; readonly needed: number } | undefined;
 }
 
 export const boxIdOf = (component: number): string => `component ${component}`;

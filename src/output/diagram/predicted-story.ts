@@ -6,7 +6,7 @@ import { type Answer, failedNodesOf, type Selection, type WhatIfResult } from '.
 import type { MapRow, WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import { shareText } from '../../analysis/wording/load-words.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
-import { nodesText } from '../../analysis/wording/service-words.ts';
+import { nameOf, nodesText } from '../../analysis/wording/service-words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { counted } from '../../base/units.ts';
 import type { Box, Diagram } from './diagram.ts';
@@ -210,8 +210,9 @@ class Prediction {
     const name = this.nameOf(row);
     const answer = this.answers.get(row.component) as Answer;
     const goal = this.result.goalOf(row.component);
-    const figures = (goal?.figures ?? []).map(({ isMissed, value, ...rest }) =>
-      figureEnding({ ...rest, value: value === 'unbounded' ? Infinity : value, name, noun: 'goal' }, isMissed),
+    const nameStore = (store?: number): string | undefined => (store === undefined ? undefined : nameOf(this.map.graph, store));
+    const figures = (goal?.figures ?? []).map(({ isMissed, value, store, ...rest }) =>
+      figureEnding({ ...rest, value: value === 'unbounded' ? Infinity : value, name, noun: 'goal', store: nameStore(store) }, isMissed),
     );
     const missed = figures.filter(({ tone }) => tone === 'stops');
     const isShown = this.shown.boxes.some(({ component }) => component === row.component);

@@ -1,7 +1,7 @@
+import { Ballot } from './ballot.ts';
 import type { Stake } from './diagram.ts';
 import { type PlacedBox, sizes } from './layout.ts';
 import { fittedLines, type Palette, type Shape, shape, textWidth } from './shapes.ts';
-import { Ballot } from './stake.ts';
 import type { Frame } from './story.ts';
 
 const [partyHeight, meterY, meterHeight] = [22, 26, 8];

@@ -20,6 +20,8 @@ export interface Figure {
   readonly limit: number;
   /** A scenario's limit need not be a goal of the service. */
   readonly noun: 'goal' | 'limit';
+  /** The store of which nothing is left, in backticks. */
+  readonly store?: string | undefined;
 }
 
 export function figureEnding(figure: Figure, isMissed: boolean): Ending {
@@ -29,9 +31,9 @@ export function figureEnding(figure: Figure, isMissed: boolean): Ending {
 }
 
 /** "Checkout loses 2 min of writes, and misses its goal of 1 min by 1 min" */
-function figureText({ kind, name, value, limit, noun }: Figure, isMissed: boolean): string {
+function figureText({ kind, name, value, limit, noun, store = 'a store' }: Figure, isMissed: boolean): string {
   const isBounded = value < openEnded;
-  const lost = isBounded ? `loses ${value === 0 ? 'no' : `${hoursText(value)} of`} writes` : 'loses all data of a store';
+  const lost = isBounded ? `loses ${value === 0 ? 'no' : `${hoursText(value)} of`} writes` : `loses all data of ${store}`;
   const down = value === 0 ? 'stays up' : `is down ${downText(value)}`;
   const harm = `${name} ${kind === 'downtime' ? down : lost}`;
   if (!isMissed) return `${harm}, within its ${noun} of ${hoursText(limit)}`;

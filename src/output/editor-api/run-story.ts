@@ -322,7 +322,10 @@ class RunStory {
       const stated = kind === 'downtime' ? [goals?.downtime?.limit, ...survives.map(({ rto }) => rto)] : survives.map(({ rpo }) => rpo);
       const noun = stated.includes(limit.value) ? 'goal' : 'limit';
       const isUnfinished = this.strips.some((each) => each.name === name && (each.outages[0]?.to ?? 0) >= shown.end);
-      const ending = figureEnding({ kind, name, value: measured, limit: limit.value, noun }, !held);
+      const ending = figureEnding(
+        { kind, name, value: measured, limit: limit.value, noun, store: shown.course?.lostStores?.[service] },
+        !held,
+      );
       if (kind !== 'downtime' || !isUnfinished || held) return ending;
       return {
         ...ending,

@@ -1,7 +1,9 @@
 // What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
 
-import type { ShownTable, ValueTable } from '../../execution/simulator/trace/annex.ts';
+import type { ShownLine, ShownTable, ValueTable } from '../../execution/simulator/trace/annex.ts';
 import type { CallCounts } from './call-counts.ts';
+
+export type { ShownLine, ShownTable, ValueTable };
 
 export interface Scene {
   /** The trace has no events after this time. It is the end of the run, unless the trace was cut short. */

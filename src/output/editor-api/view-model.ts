@@ -322,5 +322,5 @@ export interface RunView {
 export interface PlayedRun
   extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback'> {
   readonly scene: Scene;
-  readonly cause?: Pick<CauseView, 'sides'> | null;
+  readonly cause?: Pick<CauseView, 'sides' | 'timeMs'> | null;
 }

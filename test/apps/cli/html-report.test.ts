@@ -50,6 +50,7 @@ system Busy {
   scenario Long (duration: 10s, seeds: 2) { at 2s crash(n[0]) }
 }
 `,
+  'chain.dsys': 'system Chain { node n  service Back { needs n }  service Front { needs Back } }\n',
   '<b>broken.dsys': 'system Broken { node n[3 }\n',
   'open.dsys': 'import Etcd from "dsys/products"\nsystem Open { node e[3]  run Etcd on e }\n',
   'mixed/bad.yaml': 'apiVersion: v1\nkind: [\n',
@@ -84,6 +85,7 @@ test('analyze writes one page whose policy allows only its own script and style'
   expect(html).toContain(`default-src 'none'; script-src 'sha256-${hashOf('script')}'; style-src 'sha256-${hashOf('style')}';`);
   expect(html.match(/<\/script|<!--|<img/gi)).toEqual(['</script', '</script']);
   expect(html).not.toContain(folder);
+  expect(html).not.toContain('org.eclipse.elk');
 });
 
 test('a failing scenario comes before what the checks have found to hold', async () => {
@@ -163,19 +165,23 @@ describe.runIf(await findChromium())('in a browser', () => {
       expect(await page.locator('img').count()).toBe(0);
 
       const answer = () => page.locator('.what-if td.answer').first().innerText();
+      await page.getByText('Each part in each zone').press('Enter');
       expect(await answer()).toBe('✗ down (needs config)');
       await page.getByRole('button', { name: 'Clear the failures' }).press('Enter');
-      for (const key of ['End', 'Home', 'Space']) await page.keyboard.press(key);
+      await page.getByRole('button', { name: /^Checkout: up/ }).press('Enter');
       expect(await answer()).toBe('✗ down');
-      await page.getByText('Grid', { exact: true }).first().press('Enter');
       await page.getByRole('button', { name: 'Clear the failures' }).press('Enter');
+      await page.locator('.what-if [tabindex="0"]').focus();
       for (const key of ['Home', 'ArrowDown', 'Space']) await page.keyboard.press(key);
       expect(await answer()).toMatch(/^◔ pauses/);
       for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
       expect(await answer()).toBe('✗ down (needs config)');
       await page.getByRole('navigation').getByRole('button', { name: 'Fine' }).click();
       await page.getByRole('button', { name: 'Watch the run' }).first().press('Enter');
-      await page.getByRole('button', { name: /^n\[2\]: up/ }).waitFor();
+      await page
+        .locator('.runs')
+        .getByRole('button', { name: /^n\[2\]: up/ })
+        .waitFor();
       expect(events).toEqual([]);
 
       for (const colorScheme of ['light', 'dark']) {
@@ -189,6 +195,14 @@ describe.runIf(await findChromium())('in a browser', () => {
       }
       await page.evaluate("dispatchEvent(new Event('beforeprint'))");
       expect(await page.locator('.system h1').count()).toBe(2);
+      expect(await page.locator('.on-paper .card').count()).toBe(4);
+
+      const { html } = await report('analyze', 'chain.dsys');
+      expect(html).toContain('Eclipse Public License');
+      writeFileSync(file, html);
+      await page.goto(pathToFileURL(file).href);
+      await page.getByRole('group', { name: 'The services of Chain' }).waitFor();
+      expect(events).toEqual([]);
     } finally {
       await browser.close();
     }

@@ -4,7 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { type FailureScenarioResult, type ReplaysResult, requests, type ScenariosResult } from '../../../src/output/editor-api/messages.ts';
 import { type PanelSubject, protocolVersion } from '../../../src/output/editor-api/panel-messages.ts';
+import type { SystemsView } from '../../../src/output/editor-api/system-view.ts';
+import type { RunView } from '../../../src/output/editor-api/view-model.ts';
 import { LspClient } from '../../support/lsp-client.ts';
 
 // These modules are JavaScript without types.
@@ -14,6 +17,24 @@ const { findChromium, launchBrowser, openPage } = await tool('browser');
 export const hasBrowser = Boolean(await findChromium());
 export const uri = 'file:///panel/system.dsys';
 const bundles = join(process.env.DSYS_TEST_BUNDLES ?? join(import.meta.dirname, '../../../dist'), 'panel');
+
+export const narrow = { width: 660, height: 800 };
+export const wide = { width: 1380, height: 800 };
+
+/** Runs in the page, and lists the stage's texts that are small, leave their picture or card, or overlap another. */
+const untidyLabels = `[...document.querySelectorAll('.stage svg')].flatMap((svg) => {
+  const labels = [...svg.querySelectorAll('text')].filter((text) => text.textContent.trim() !== '');
+  const boxes = labels.map((text) => text.getBoundingClientRect());
+  const isIn = (a, b) => a.left >= b.left - 1 && a.right <= b.right + 1 && a.top >= b.top - 1 && a.bottom <= b.bottom + 1;
+  const overlap = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 2 && b.top < a.bottom - 2;
+  return labels.flatMap((text, at) => {
+    const frames = [svg, text.closest('.card, .party, .place')?.querySelector('rect') ?? svg];
+    const isSmall = parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a < 11.99;
+    const isClipped = !frames.every((frame) => isIn(boxes[at], frame.getBoundingClientRect()));
+    const overlaps = boxes.some((other, index) => index !== at && overlap(boxes[at], other));
+    return [isSmall && 'small', isClipped && 'clipped', overlaps && 'overlaps'].filter(Boolean).map((why) => why + ': ' + text.textContent);
+  });
+})`;
 
 export type Panel = Awaited<ReturnType<typeof openPanel>>;
 
@@ -47,6 +68,43 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(errors).toEqual([]);
   }
 
+  async function showSystem(name: string, text: string, isUpdate = false) {
+    await client.change(uri, text);
+    await show(name, { kind: 'system', view: await client.request<SystemsView>(requests.systemView, { uri }), isUpdate });
+  }
+
+  /** The first scenario of the current text, if it has one. */
+  async function showScenario(name: string, runs?: number) {
+    const first = (await client.request<ScenariosResult>(requests.scenarios, { uri })).find(({ explores }) => !explores);
+    if (!first) return null;
+    const params = { uri, system: first.system, scenario: first.scenario, runs, keepsEvents: true, shrinks: false };
+    const run = await client.request<RunView>(requests.run, params);
+    await show(name, { kind: 'run', run }, false);
+    return run;
+  }
+
+  /** The first replay of the current text, if it has one. */
+  async function showReplay(name: string) {
+    const params = (await client.request<ReplaysResult>(requests.replays, { uri }))[0]?.params;
+    if (!params) return null;
+    const { scenario } = await client.request<FailureScenarioResult>(requests.failureScenario, params);
+    const run = await client.request<RunView>(requests.run, { uri, system: params.system, scenario, runs: 1 });
+    await show(name, { kind: 'run', run });
+    return run;
+  }
+
+  async function expectTidy() {
+    await settle();
+    expect(await page.evaluate(untidyLabels), `at ${page.viewportSize().width} pixels`).toEqual([]);
+  }
+
+  async function expectTidyAtBothWidths() {
+    for (const size of [wide, screen]) {
+      await page.setViewportSize(size);
+      await expectTidy();
+    }
+  }
+
   async function close() {
     await browser.close();
     await client.stop();
@@ -54,5 +112,5 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(errors).toEqual([]);
   }
 
-  return { client, page, show, settle, close };
+  return { client, page, showSystem, showScenario, showReplay, settle, expectTidy, expectTidyAtBothWidths, close };
 }

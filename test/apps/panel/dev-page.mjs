@@ -122,6 +122,7 @@ try {
         { theme, colours },
       );
       await page.addStyleTag({ content: panel.css });
+      await page.addScriptTag({ path: 'node_modules/elkjs/lib/elk.bundled.js' });
       await page.addScriptTag({ content: panel.js });
       await page.addScriptTag({ content: runs.js });
       const started = Date.now();
@@ -132,6 +133,7 @@ try {
       );
       await page.waitForFunction(() => window.posted.some((message) => message.type === 'drawn'));
       console.log(`${theme} ${subject}: drawn after ${Date.now() - started} ms`);
+      if (subject === 'busy' || subject === 'crash') await page.getByRole('button', { name: 'Messages', exact: true }).click();
       if (subject === 'busy') {
         await page.getByRole('button', { name: 'Show the whole run' }).click();
         await page.getByText('bars count them').waitFor();

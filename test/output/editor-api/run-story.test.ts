@@ -114,3 +114,38 @@ test('a deployment that misses a requirement is only down once its calls get no 
   ]);
   expect(story.steps[0]?.text).toBe('`service` freezes; `Request` gets no answer for 22 s');
 });
+
+test('a missed deadline leaves a deployment down, not unsafe, and its service says why', () => {
+  const { statusAt } = playbackOf('at 5s outage(a)  at 5s outage(b)');
+  expect([statusAt('config', 20).text, statusAt('Api', 20).text]).toEqual(['down (1 of 3 left)', 'down (needs `config`)']);
+});
+
+test("a service whose needs are met isn't up while its requests fail", () => {
+  const text = `system Crowd {
+  node app[2] (capacity: 50/s)
+  workload users { call Api with (rate: 80/s, timeout: 200ms) }
+  service Api { needs serving(app) }
+  scenario Drag (duration: 20s, seeds: 1) { at 10s slow(app, factor: 5)  expect success(Api) >= 99% }
+}`;
+  const { playback, scene } = viewOf('crowd.dsys', 1, text);
+  expect(frameAt(playback!.story, 15e9).statusOf(playback!.diagram.boxes[0]!.id).tone).toBe('stops');
+  expect(scene?.requests[0]?.failed.slice(70).every((count) => count > 0)).toBe(true);
+});
+
+test('messages wait in the inbox of a paused node, not on their link', () => {
+  const text = `protocol Beat {
+  message Ping
+  timer tick every 100ms
+  on timeout tick { send Ping to neighbors }
+  on m: Ping { }
+}
+system Pair {
+  node n[2]
+  link mesh(n) with (latency: 10ms)
+  run Beat on n
+  scenario Frozen (duration: 5s, seeds: 1) { at 1050ms pause(n[1], for: 2s) }
+}`;
+  const { inboxes, flights } = viewOf('pair.dsys', 1, text).scene!;
+  expect(inboxes.map(({ node, lengths }) => [node, lengths[100], lengths[205], lengths[304], lengths[306]])).toEqual([[1, 0, 10, 20, 0]]);
+  expect(Math.max(...flights.endMs.map((endMs, row) => endMs - flights.startMs[row]!))).toBeCloseTo(10);
+});

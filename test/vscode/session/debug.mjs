@@ -14,7 +14,7 @@ export default async function debug(workbench) {
   const line = page.locator('.debug-top-stack-frame-line, .debug-focused-stack-frame-line').first();
   await line.waitFor();
   const panel = await workbench.webview();
-  const cursor = panel.locator('.cursor-time');
+  const cursor = panel.locator('.stage .now');
   await cursor.filter({ hasText: '2.8s' }).waitFor();
   await workbench.picture('debug-at-violation');
   await toolbar.locator('[aria-label^="Step Back"]').click();

@@ -25,6 +25,7 @@ export default async function explore(workbench) {
   // A counterexample is a run like any other.
   await lens('Explore', 1).click();
   await panel.locator('.badge.failed').waitFor();
+  await panel.getByRole('button', { name: /^What happened/ }).click();
   await panel.locator('.story').waitFor();
   await workbench.picture('explore-violation');
   // The test view has the result too, and shows it in the margin.

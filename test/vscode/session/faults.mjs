@@ -14,20 +14,22 @@ export default async function faults(workbench) {
   await panel.locator('.badge.failed').waitFor();
   // It opens on the property that broke first; the rest is a click away.
   assert.match(await panel.locator('h1').textContent(), /monitor\[\d\]/);
+  await panel.getByRole('button', { name: /^What happened/ }).click();
   await panel.locator('.story .pill', { hasText: 'broken' }).waitFor();
   await workbench.picture('violation-light');
   await expectAccessible(panel, 'light, violation');
-  for (const section of ['Expectations', 'All messages', 'State and events']) await openSection(panel, section);
-  await panel.locator('canvas.space-time-canvas').waitFor();
+  await panel.getByRole('button', { name: /^Expectations/ }).click();
   const verdicts = await panel.locator('.verdict-list').textContent();
   for (const kind of ['invariant FewBeats', 'leads_to Heard', 'always Beating']) assert.ok(verdicts.includes(kind), `${kind}: ${verdicts}`);
   await panel.getByRole('button', { name: 'at 2.8s' }).click();
+  await panel.getByRole('button', { name: /^Messages/ }).click();
   await panel.getByRole('button', { name: 'Show the whole run' }).click();
   // The log stands at the violation: only what is near the cursor is in the document.
   await panel.locator('.lane-label', { hasText: 'monitor[1]' }).click();
-  await panel.locator('.log-head input').check();
   await panel.locator('canvas.space-time-canvas').focus();
   await page.keyboard.press('Home');
+  await panel.getByRole('button', { name: /^Events/ }).click();
+  await panel.locator('.log-head input').check();
   await panel.locator('.log-row', { hasText: 'pause' }).first().click();
   await panel.locator('.node-state .note', { hasText: /^paused at/ }).waitFor();
   const legend = await panel.locator('.legend').textContent();
@@ -42,9 +44,4 @@ export default async function faults(workbench) {
   await workbench.picture('faults-dark');
   await expectAccessible(panel, 'dark', { isSeen: true });
   await workbench.theme('Default Light Modern', 'vs');
-}
-
-async function openSection(panel, title) {
-  const section = panel.locator('details.fold', { has: panel.locator('summary b', { hasText: title }) });
-  if (!(await section.evaluate((element) => element.open))) await section.locator('summary').first().click();
 }

@@ -21,6 +21,7 @@ export default async function playback(workbench) {
 
   const panel = await workbench.webview();
   const step = (hasText) => panel.locator('.walkthrough li', { hasText });
+  await panel.getByRole('button', { name: /^What happened/ }).click();
   await step(/misses its goal of 1\smin by 1\smin/).waitFor();
   await workbench.picture('playback-light');
   await expectAccessible(panel, 'playback');

@@ -42,7 +42,7 @@ export default async function program(workbench) {
     await panel.locator('.badge.failed').waitFor();
     assert.match(await panel.locator('h1').textContent(), /relay\.js:6: Error: nobody to ask/);
     await workbench.picture('program');
-    await panel.locator('summary', { hasText: 'State and events' }).click();
+    await panel.getByRole('button', { name: 'Events', exact: true }).click();
     await panel.locator('.event-log').scrollIntoViewIfNeeded();
     await panel.locator('.log-row', { hasText: 'got pass_on' }).first().waitFor();
     await workbench.picture('program-log');

@@ -27,6 +27,8 @@ export default async function readme(workbench) {
   await checkout.click();
   await workbench.quickFix(/Simulate this failure/, 'readme-fixes');
   const panel = await workbench.webview();
+  await panel.locator('.card.origin', { hasText: 'Etcd' }).waitFor();
+  await panel.getByRole('button', { name: /^What happened/ }).click();
   await panel.locator('.walkthrough li', { hasText: /zone a fails/ }).waitFor();
   assert.match(await panel.locator('.badge').first().textContent(), /failed/i);
   await panel.locator('h1', { hasText: /Checkout/ }).waitFor();

@@ -18,19 +18,18 @@ export default async function runAndLook(workbench) {
   await panel.getByRole('heading', { name: /answered|took no writes|calls failed/ }).waitFor();
   await panel.getByRole('button', { name: /^etcd.*: crashed/ }).waitFor();
   await workbench.picture('summary-light');
-  await panel.getByRole('button', { name: 'Components' }).click();
+  await panel.getByRole('button', { name: /^What happened/ }).click();
   await panel.locator('.walkthrough li', { hasText: /zone \w fails/ }).waitFor();
   // The panel plays the worst seed, in which the zone has the leader.
   await panel
     .locator('.walkthrough li', { hasText: /\] leads/ })
     .first()
     .waitFor();
-  await panel.getByRole('button', { name: 'Network' }).click();
   // The message diagram is folded below the picture, and opens by keyboard.
   // VS Code can take the focus back while it reveals the panel, and the key is then lost.
   const diagram = panel.locator('canvas.space-time-canvas');
   for (let presses = 1; !(await diagram.isVisible()); presses++) {
-    await panel.locator('summary', { hasText: 'All messages' }).press('Enter');
+    await panel.getByRole('button', { name: 'Messages', exact: true }).press('Enter');
     await diagram.waitFor({ timeout: 5_000 }).catch((failure) => {
       if (presses === 10) throw failure;
     });
@@ -79,6 +78,7 @@ export default async function runAndLook(workbench) {
   await workbench.tab('etcd-three-zones.dsys').click();
   await workbench.command('dsys: Show System View');
   await panel.locator('.verdict-list').waitFor({ state: 'detached' });
+  await panel.getByText('Each part in each zone').click();
   await panel.getByRole('table', { name: 'What-if map' }).getByRole('button').first().click();
   await panel.locator('.what-if td.tone-pause').waitFor();
   await workbench.picture('system-high-contrast');

@@ -16,6 +16,8 @@ export interface Moment {
   readonly fork: Fork | null;
   /** The side of each member in a disagreement. */
   readonly camps: ReadonlyMap<number, number>;
+  /** The nodes at which a property has broken, unless they have camps. */
+  readonly culprits: readonly number[];
 }
 
 const maxMeshNodes = 48;
@@ -37,7 +39,7 @@ export class Film {
   readonly violationMs: number | null;
   /** Whether honest members have decided differently at that time. */
   readonly hasFork: boolean;
-  private last: (Moment & { readonly applied: number; readonly situation: Situation | undefined }) | undefined;
+  private last: (Moment & { readonly applied: number; readonly isBroken: boolean; readonly situation: Situation | undefined }) | undefined;
 
   /** @param zeroMs of a prediction: when its failure begins, and its clock shows 0. */
   constructor(
@@ -63,12 +65,16 @@ export class Film {
     const faults = this.faultsAt(timeMs);
     shown.seek(timeMs);
     const situation = this.playback?.situationAt(timeMs);
-    if (last?.faults === faults && last.applied === shown.applied && last.situation === situation) return last;
+    const { cause } = this.run;
+    const isBroken = timeMs >= (cause?.timeMs ?? Infinity);
+    if (last?.faults === faults && last.isBroken === isBroken && last.applied === shown.applied && last.situation === situation)
+      return last;
     const found = shown.findFork((node) => faults.conditionOf(node) !== 'byzantine');
     const fork = found && { ...found, camps: this.orderCamps(found.camps) };
     const sides = fork?.camps ?? this.orderCamps(this.findSides(situation));
     const camps = new Map(sides.flatMap(({ nodes }, camp) => nodes.map((node) => [node, camp])));
-    this.last = { faults, shown, fork, camps, situation, applied: shown.applied };
+    const culprits = isBroken && camps.size === 0 ? (cause?.sides.map(({ node }) => node) ?? []) : [];
+    this.last = { faults, shown, fork, camps, culprits, isBroken, situation, applied: shown.applied };
     return this.last;
   }
 
@@ -113,7 +119,8 @@ function listPictures({ nodes, complete, omitsLinks }: TopologyView, playback: P
   if (nodes.length > 0 && nodes.length <= (complete ? maxMeshNodes : maxNetworkNodes) && !omitsLinks) ofNodes.push('Network');
   if (nodes.length >= minSwarmNodes) ofNodes.push('Swarm');
   // A service that only stands for one protocol, as the probe of a replay does, adds nothing to its network.
-  const isThin = playback?.diagram.boxes.length === 2 && playback.diagram.boxes.some((box) => box.isService && box.nodes.length === 0);
+  const [first, second, ...others] = playback?.diagram.boxes ?? [];
+  const isThin = first?.nodes.length === 0 && second?.isService === false && second.nodes.length > 0 && others.length === 0;
   return playback?.hasServices && !isThin ? [...ofComponents, ...ofNodes] : [...ofNodes, ...ofComponents];
 }
 

@@ -30,6 +30,7 @@ export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps
   return (
     <div class="stage-legend">
       {nodeKeys}
+      {moment.culprits.length > 0 && <Key path={icons.dot} look="bad" text="broke here" />}
       {film.wave && [
         <Key path={icons.dot} look="fill fresh" text="just heard" />,
         <Key path={icons.dot} look="fill hue-0 small" text="heard" />,

@@ -5,6 +5,9 @@ import type { Film } from './film.ts';
 
 /** The violation, the worst time of the services, the middle of a wave, or else a busy moment of the harm or fault. */
 export function findOpeningTime({ wave, flights, violationMs, playback, run }: Film): number {
+  const isLate = run.verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
+  // What has stopped a wave may be gone by the deadline.
+  if (isLate && wave && wave.timesMs.length < wave.audience) return wave.timesMs.at(-1) as number;
   if (violationMs !== null) return violationMs;
   const worstMs = playback?.hasServices ? playback.findOpeningTime(run.durationMs) : null;
   if (worstMs !== null) return worstMs;

@@ -3,7 +3,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { ValueTree } from '../../../base/value-tree.ts';
-import type { ShownLine, ShownTable } from '../../../execution/simulator/trace/annex.ts';
+import type { ShownLine, ShownTable } from '../../../output/editor-api/scene.ts';
 import { countUpTo } from './sorted.ts';
 import { summarize } from './state/value-words.ts';
 

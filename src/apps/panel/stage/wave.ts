@@ -1,6 +1,6 @@
 // How one item spreads over the nodes.
 
-import type { ShownTable } from '../../../execution/simulator/trace/annex.ts';
+import type { ShownTable } from '../../../output/editor-api/scene.ts';
 
 export interface Wave {
   /** By node: when it first heard, or Infinity. */

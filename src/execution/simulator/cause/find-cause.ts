@@ -83,9 +83,10 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
     members.filter((node) => !byzantine.includes(node)).map((node) => holdingOf(history, { node, variables: property.variables }));
   const shown = run.forks?.some((each) => each.property === violation.property) && trace.annex?.shown;
   const rivals = shown && one && other ? findRivalDecisions(shown, violation, [one.node, other.node]) : null;
+  const liars = byzantine.filter((node) => hasSentAsByzantine(history, byzantineChanges, node));
   const facts = { byzantine, memberValues, history, violation, step, holdings, values, forked, votes, onBothSides, news, fork, ending };
   return {
-    ...explanationOf({ ...facts, rivals, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
+    ...explanationOf({ ...facts, liars, rivals, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
     property: violation.property,
     span: property.span,
     documentation: property.documentation,
@@ -170,6 +171,14 @@ function byzantineChangesOf(trace: Trace, last: number): ByzantineBehaviors {
 
 function lies(byzantineChanges: ByzantineBehaviors, node: number, row: number): boolean {
   return byzantineChanges.findLast((each) => each.node === node && each.row <= row)?.lies ?? false;
+}
+
+function hasSentAsByzantine({ trace, last }: CausalHistory, byzantineChanges: ByzantineBehaviors, node: number): boolean {
+  const { kind, node: nodes, peer } = trace;
+  for (let row = last; row >= 0; row -= 1) {
+    if (kind[row] === EventKind.send && nodes[row] === node && peer[row] !== node) return lies(byzantineChanges, node, row);
+  }
+  return false;
 }
 
 function forkAt(trace: Trace, byzantineChanges: ByzantineBehaviors, row: number): Fork {

@@ -6,6 +6,8 @@ export interface RunCourse {
   readonly phases: readonly { readonly from: number; readonly down: readonly number[]; readonly paused: readonly number[] }[];
   /** The takeovers, switches and failovers whose times the system declares. */
   readonly actions: readonly (RecoveryAction & { readonly start: number; readonly end: number })[];
+  /** See `listLostStores`. */
+  readonly lostStores?: readonly (string | undefined)[];
   /** Set if the run has sent requests through the queues of nodes. Each list divides the run into windows of equal length. */
   readonly queues?: readonly { readonly node: number; readonly loads: readonly number[]; readonly waits: readonly number[] }[];
 }

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { excessOf } from '../../../language/model/fault-budget.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
-import type { FaultModel } from '../../../language/model/system.ts';
+import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { ServiceRequests } from '../result.ts';
@@ -21,7 +21,6 @@ export interface Observations {
   readonly operations: readonly ObservedOperation[];
   readonly services: readonly ObservedService[];
   readonly requests: readonly ObservedRequests[];
-  /** By service, the store of which nothing is left, if `lost_data` has found one. */
   readonly lostStores: readonly (string | undefined)[];
   /** How far each event has got. */
   readonly spreads: readonly ObservedSpread[];
@@ -123,7 +122,7 @@ export function observe(
       const service = system.services.findIndex(({ name }) => name === requests.service);
       return { ...requests, failures: sent?.requests.log.failures.get(service), faults: faultsBehind(system, graph, service, faults) };
     }),
-    lostStores: system.services.map(({ name }, service) => estimateIn({ kind: 'lost_data', service, name }, sample)?.lostStore),
+    lostStores: listLostStores(system, sample),
     spreads: observeSpreads(calls),
     faults,
     events: kernel.hosts
@@ -139,6 +138,11 @@ export function observe(
       .sort((a, b) => a.time - b.time),
     conflicts,
   };
+}
+
+/** By service, the store of which nothing is left, if `lost_data` has found one. */
+export function listLostStores({ services }: System, sample: RunSample): (string | undefined)[] {
+  return services.map(({ name }, service) => estimateIn({ kind: 'lost_data', service, name }, sample)?.lostStore);
 }
 
 function observeSpreads({ kernel }: Calls): ObservedSpread[] {

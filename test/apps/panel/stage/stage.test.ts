@@ -1,17 +1,7 @@
 // The stage in Chromium, with the runs of the real server.
 
-import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { requests, type ScenariosResult } from '../../../../src/output/editor-api/messages.ts';
-import type { RunView } from '../../../../src/output/editor-api/view-model.ts';
-import { someOf } from '../../../support/tries.ts';
-import { hasBrowser, openPanel, type Panel, tool, uri } from '../browser-panel.ts';
-
-const folder = new URL('../../../../examples/', import.meta.url);
-const read = (name: string) => readFileSync(new URL(name, folder), 'utf8');
-const examples = readdirSync(folder).filter((name) => name.endsWith('.dsys') && /^\s*scenario /m.test(read(name)));
-const narrow = { width: 660, height: 800 };
-const wide = { width: 1380, height: 800 };
+import { hasBrowser, narrow, openPanel, type Panel, tool, uri } from '../browser-panel.ts';
 
 const split = `import Raft from "dsys/consensus/raft"
 system Split {
@@ -61,19 +51,6 @@ system Overlay {
   }
 }`;
 
-/** Runs in the page, and lists the stage's texts that leave their picture or overlap another. */
-const untidyLabels = `[...document.querySelectorAll('.stage svg')].flatMap((svg) => {
-  const labels = [...svg.querySelectorAll('text')].filter((text) => text.textContent.trim() !== '');
-  const boxes = labels.map((text) => text.getBoundingClientRect());
-  const frame = svg.getBoundingClientRect();
-  const isIn = (a) => a.left >= frame.left - 1 && a.right <= frame.right + 1 && a.top >= frame.top - 1 && a.bottom <= frame.bottom + 1;
-  const overlap = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 2 && b.top < a.bottom - 2;
-  return labels.flatMap((text, at) => [
-    ...(isIn(boxes[at]) ? [] : ['clipped: ' + text.textContent]),
-    ...(boxes.some((other, index) => index !== at && overlap(boxes[at], other)) ? ['overlaps: ' + text.textContent] : []),
-  ]);
-})`;
-
 describe.runIf(hasBrowser)('the stage', () => {
   let panel: Panel;
   let page: Panel['page'];
@@ -83,14 +60,9 @@ describe.runIf(hasBrowser)('the stage', () => {
   });
   afterAll(() => panel.close());
 
-  async function play(name: string, text: string, runs?: number) {
+  async function play(name: string, text: string) {
     await panel.client.change(uri, text);
-    const scenarios = await panel.client.request<ScenariosResult>(requests.scenarios, { uri });
-    const first = scenarios.find(({ explores }) => !explores);
-    const params = { uri, system: first?.system, scenario: first?.scenario, runs, keepsEvents: true, shrinks: false };
-    const run = await panel.client.request<RunView>(requests.run, params);
-    await panel.show(name, { kind: 'run', run }, false);
-    return run;
+    return (await panel.showScenario(name))!;
   }
 
   const nodes = (): Promise<string[]> =>
@@ -98,13 +70,7 @@ describe.runIf(hasBrowser)('the stage', () => {
   const slider = () => page.locator('.stage').getByRole('slider', { name: 'Time' });
   const timeMs = async () => Number(await slider().getAttribute('aria-valuenow'));
 
-  async function expectTidy() {
-    for (const size of [wide, narrow]) {
-      await page.setViewportSize(size);
-      await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve))))');
-      expect(await page.evaluate(untidyLabels), `at ${size.width} pixels`).toEqual([]);
-    }
-  }
+  const expectTidy = () => panel.expectTidyAtBothWidths();
 
   test('opens during a partition, with the votes of each side, until it heals', async () => {
     await play('split', split);
@@ -177,11 +143,41 @@ describe.runIf(hasBrowser)('the stage', () => {
     await expectTidy();
   });
 
-  test.each(someOf(examples, 8))('no label in the first run of %s is clipped or overlaps', async (name) => {
-    const { scene } = await play(name, read(name), 1);
-    const tab = page.getByRole('button', { name: 'Network', exact: true });
-    if (await tab.isVisible()) await tab.click();
-    expect(await page.locator('.stage').isVisible()).toBe(Boolean(scene));
-    await expectTidy();
+  test('the system view draws a topology that runs nothing', async () => {
+    await panel.showSystem('bare', 'system Bare { node n[9]  link grid(n, columns: 3) }');
+    expect(await nodes()).toHaveLength(9);
+    expect(await page.locator('.stage-link').count()).toBe(12);
+  });
+
+  test('in the system view, clicks fail nodes and move none', async () => {
+    await panel.showSystem('clicked', split.replace('run Raft', 'timing synchronous(delay: 50ms)  run Raft'));
+    const place = () => page.getByRole('button', { name: /^v\[4\]:/ }).boundingBox();
+    const before = await place();
+    for (const at of [0, 1, 2]) await page.getByRole('button', { name: `v[${at}]: up` }).click();
+    expect(await page.locator('.stage-status').innerText()).toMatch(/^Raft: down \(2 of 5/);
+    expect(await place()).toEqual(before);
+    await page.getByRole('button', { name: 'link v[3] to v[4]' }).press('Enter');
+    await page.getByRole('menuitem').click();
+    expect(await page.evaluate('posted.at(-1).failure')).toMatchObject({ crashed: ['v[0]', 'v[1]', 'v[2]'], cut: [['v[3]', 'v[4]']] });
+    await page.getByRole('button', { name: 'Clear the failures' }).click();
+  });
+
+  test('a run in which nothing happens offers calls, which make something happen', async () => {
+    const idle = flood(5, 'ring(peer)').replace(/at 100ms.*/, 'CALLS');
+    await play('idle', idle.replace('CALLS', ''));
+    await page.getByRole('button', { name: 'Add some calls' }).click();
+    const lines = await page.evaluate("posted.findLast(({ type }) => type === 'rerun').origin.lines");
+    expect((await play('called', idle.replace('CALLS', lines.join('\n')))).messages.type.length).toBeGreaterThan(0);
+  });
+
+  test('each tab of the drawer opens below the stage, at its time', async () => {
+    await play('drawer', split);
+    await slider().press('End');
+    for (const tab of await page.locator('.drawer-tabs button').all()) {
+      await tab.click();
+      await panel.settle();
+      expect((await page.locator('.drawer-page:visible').boundingBox()).y).toBeLessThan(0.8 * narrow.height);
+    }
+    expect(await page.locator('.cursor-time').textContent()).toContain('12s');
   });
 });

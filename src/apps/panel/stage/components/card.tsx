@@ -112,15 +112,18 @@ export function CardView({ card, situation, isCause, look, choose, point }: Card
   const enter = (): void => point?.(box.id);
   const leave = (): void => point?.(null);
   return (
-    <g
-      class={classes('card', toneLooks[tone].look, isCause && 'origin', look)}
-      transform={translate(card)}
-      {...asButton(label, { kind: 'box', box }, choose)}
-      {...{ onPointerEnter: enter, onPointerLeave: leave, onFocus: enter, onBlur: leave }}
-    >
-      <title>{label}</title>
-      <rect class="body" width={width} height={height} rx={box.isService ? 6 : 13} />
-      <g transform={translate({ x: 0, y: (height - card.textHeight) / 2 })}>
+    <g class={classes('card', toneLooks[tone].look, isCause && 'origin', look)} transform={translate(card)}>
+      <rect
+        class="body"
+        width={width}
+        height={height}
+        rx={box.isService ? 6 : 13}
+        {...asButton(label, { kind: 'box', box }, choose)}
+        {...{ onPointerEnter: enter, onPointerLeave: leave, onFocus: enter, onBlur: leave }}
+      >
+        <title>{label}</title>
+      </rect>
+      <g class="overlay" aria-hidden="true" transform={translate({ x: 0, y: (height - card.textHeight) / 2 })}>
         <path class="stroke" d={toneLooks[tone].icon} transform={translate({ x: 14, y: headHeight / 2 })} />
         {title.map((line, at) => (
           <text class="name" x={nameX} y={headHeight / 2 + at * lineHeight}>

@@ -1,8 +1,8 @@
 // Who holds the votes of a deployment, and below that the share that has failed, marked where it blocks a quorum and where it is one.
 
 import type { VNode } from 'preact';
+import { Ballot } from '../../../../output/diagram/ballot.ts';
 import type { Box, Stake } from '../../../../output/diagram/diagram.ts';
-import { Ballot } from '../../../../output/diagram/stake.ts';
 import type { Target } from '../fault-lines.ts';
 import { classes, measure } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
@@ -32,14 +32,17 @@ export function StakeBar({ box, stake, situation, moment, width, choose }: Stake
     const title = `${label}, ${ballot.format(weight)} of the votes in ${box.name}`;
     const [first = 0, second = 0] = [0, 1].map((camp) => xOf(ballot.sum(nodes.filter((node) => moment.camps.get(node) === camp))) - 1);
     return (
-      <g class={classes('party', isFailed && 'bad')} {...asButton(title, target, choose)} tabindex={at < maxTabStops ? 0 : -1}>
-        <title>{title}</title>
-        <rect class="body" x={x} y="1" width={length} height="20" />
-        <rect class="excess camp-0" x={x} y="18" width={first} height="4" />
-        <rect class="excess camp-1" x={x + first} y="18" width={second} height="4" />
-        <text x={x + length / 2} y="11">
-          {text}
-        </text>
+      <g class={classes('party', isFailed && 'bad')}>
+        <rect class="body" x={x} y="1" width={length} height="20" {...asButton(title, target, choose)} tabindex={at < maxTabStops ? 0 : -1}>
+          <title>{title}</title>
+        </rect>
+        <g class="overlay" aria-hidden="true">
+          <rect class="excess camp-0" x={x} y="18" width={first} height="4" />
+          <rect class="excess camp-1" x={x + first} y="18" width={second} height="4" />
+          <text x={x + length / 2} y="11">
+            {text}
+          </text>
+        </g>
       </g>
     );
   });

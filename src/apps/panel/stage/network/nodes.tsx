@@ -31,7 +31,7 @@ interface NodeState {
 }
 
 export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout): VNode[] {
-  const { faults, shown, camps } = moment;
+  const { faults, shown, camps, culprits } = moment;
   const { nodes } = film.topology;
   return nodes.map(({ name }, node) => {
     const condition = faults.conditionOf(node);
@@ -46,7 +46,7 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
     const look = classes('stage-node', condition, hearing, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
     const caption = layout.nodeCaptions[node];
     return (
-      <g key={name} class={classes(look, node === selected && 'selected')}>
+      <g key={name} class={classes(look, node === selected && 'selected', culprits.includes(node) && 'culprit')}>
         <g
           transform={translate(layout.points[node] as Point)}
           {...asButton(describeNode(name, state), { kind: 'node', node }, choose)}

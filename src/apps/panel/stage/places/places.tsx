@@ -71,12 +71,14 @@ function drawColumn({ zone, title, isInner, x, width }: Column, { height }: Plac
   return (
     <g class={classes('place', state === 'down' && 'down', state === 'cut off' && 'cut', isInner && 'inner')}>
       <rect class="frame" x={x} y={y} width={width} height={height - y - (isInner ? 5 : 1)} rx="12" />
-      <g transform={translate({ x: x + (width - pill) / 2, y: y + 5 })} {...asButton(label, { kind: 'zone', zone }, props.choose)}>
-        <rect width={pill} height="21" rx="10.5" />
-        {state !== 'up' && <path class="stroke" d={icons.cross} transform="translate(12 10.5) scale(.8)" />}
-        <text x={pill - 8} y="10.5">
-          {text}
-        </text>
+      <g transform={translate({ x: x + (width - pill) / 2, y: y + 5 })} class="title">
+        <rect width={pill} height="21" rx="10.5" {...asButton(label, { kind: 'zone', zone }, props.choose)} />
+        <g class="overlay" aria-hidden="true">
+          {state !== 'up' && <path class="stroke" d={icons.cross} transform="translate(12 10.5) scale(.8)" />}
+          <text x={pill - 8} y="10.5">
+            {text}
+          </text>
+        </g>
       </g>
     </g>
   );

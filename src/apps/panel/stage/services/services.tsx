@@ -41,8 +41,9 @@ export function Services({ film, timeMs, size, view, choose, seek }: PictureProp
     height: size.height - tabsHeight - scrollbarSize,
   });
   const situation = playback.situationAt(timeMs);
+  const current = [cause, ...causes].find((each) => situation.causes.some(({ box }) => box === each?.box));
   const drawing = useMemo(
-    () => layout && drawGraph({ diagram, layout, situation, cause: root ? undefined : cause, pointed, point: setPointed, choose }),
+    () => layout && drawGraph({ diagram, layout, situation, cause: root ? undefined : cause, current, pointed, point: setPointed, choose }),
     [layout, situation, cause, pointed, choose],
   );
   const open = ({ box, time }: TimedCause): void => {
@@ -85,13 +86,14 @@ interface Drawing extends Pick<PictureProps, 'choose'> {
   readonly layout: ServicesLayout;
   readonly situation: Situation;
   readonly cause: Cause | undefined;
+  /** The chosen cause, or the next one at a time at which that does no harm. */
+  readonly current: Cause | undefined;
   readonly pointed: string | null;
   readonly point: (id: string | null) => void;
 }
 
-function drawGraph({ diagram: { boxes, arrows, omitted }, layout, situation, cause, pointed, point, choose }: Drawing): VNode {
+function drawGraph({ diagram: { boxes, arrows, omitted }, layout, situation, cause, current, pointed, point, choose }: Drawing): VNode {
   const path = cause && boxes.length + omitted > maxWhole.narrow ? new Set([cause.box.id, ...cause.victims]) : null;
-  const current = situation.causes.find(({ box }) => box === cause?.box) ?? situation.causes[0];
   const isOnPath = (id: string): boolean => path?.has(id) ?? true;
   const lit = new Set(arrows.filter(({ from, to }) => from === pointed || to === pointed));
   const near = new Set([...lit].flatMap(({ from, to }) => [from, to]));

@@ -1,7 +1,7 @@
 // Rebuilds the variables of one node at any time from the changes to their items.
 
 import type { ValueBranch, ValueTree } from '../../../../base/value-tree.ts';
-import type { ValueTable } from '../../../../execution/simulator/trace/annex.ts';
+import type { ValueTable } from '../../../../output/editor-api/scene.ts';
 import { countUpTo } from '../sorted.ts';
 
 export interface NodeState {

@@ -1,0 +1,50 @@
+// Every shipped example in Chromium: its system view and its first run. With DSYS_PICTURES, this makes a contact sheet's pictures.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { frameAt } from '../../../../src/output/diagram/story.ts';
+import type { RunView } from '../../../../src/output/editor-api/view-model.ts';
+import { hasBrowser, narrow, openPanel, type Panel } from '../browser-panel.ts';
+
+const folder = new URL('../../../../examples/', import.meta.url);
+const examples = readdirSync(folder).filter((name) => name.endsWith('.dsys'));
+
+/** The times at which a deployment is "up" amid calls that all fail, or "down" amid calls that are all answered. */
+function listContradictions({ summary, playback, durationMs, bands }: RunView): string[] {
+  const strips = summary?.picture?.kind === 'timeline' ? summary.picture.strips.filter(({ shows }) => shows === 'calls') : [];
+  const boxes = playback?.diagram.boxes.filter(({ isService, component }) => !isService && component >= 0) ?? [];
+  const shares = Array.from({ length: 50 }, (_, at) => (at + 0.5) / 50).filter((share) => share * durationMs > (bands[0]?.fromMs ?? 0));
+  return boxes.flatMap(({ id, name }) => {
+    const own = strips.filter((strip) => boxes.length === 1 || strip.name.startsWith(`${name}.`));
+    return shares.flatMap((share) => {
+      const around = (series: 'answered' | 'failed') =>
+        own.flatMap((strip) => [-1, 0, 1].map((by) => strip[series][Math.floor(share * strip[series].length) + by] ?? 0));
+      const only = (some: number[], none: number[]) => own.length > 0 && some.every(Boolean) && !none.some(Boolean);
+      const { tone, text } = frameAt(playback!.story, share * durationMs * 1e6).statusOf(id);
+      const isWrongUp = tone === 'ok' && only(around('failed'), around('answered'));
+      const isWrongDown = text.startsWith('down') && only(around('answered'), around('failed'));
+      return isWrongUp || isWrongDown ? `${name} is ${text} at ${share * durationMs} ms` : [];
+    });
+  });
+}
+
+describe.runIf(hasBrowser)('is drawn tidily, and agrees with its calls:', () => {
+  let panel: Panel;
+  beforeAll(async () => {
+    panel = await openPanel(narrow);
+  });
+  afterAll(() => panel.close());
+
+  test.each(examples)('%s', async (name) => {
+    await panel.showSystem(`${name}-system`, readFileSync(new URL(name, folder), 'utf8'));
+    expect(await panel.page.locator('.stage-frame [role=group] :is(.stage-node, .card, .disc-name)').count()).toBeGreaterThan(0);
+    await panel.expectTidy();
+    const run = (await panel.showScenario(name, 1)) ?? (await panel.showReplay(name));
+    if (!run?.scene) return;
+    await panel.expectTidyAtBothWidths();
+    expect(listContradictions(run)).toEqual([]);
+    if (run.playback?.diagram.boxes.some(({ isService }) => isService)) return;
+    const isSwarm = (await panel.page.locator('canvas.picture').count()) > 0;
+    expect(await panel.page.locator('.stage-node').count()).toBe(isSwarm ? 0 : run.topology.nodes.length);
+  });
+});
