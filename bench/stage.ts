@@ -35,7 +35,7 @@ function writeWave(peers: number, rounds: number): string {
   event Heard()
   operation Publish()
   timer tick
-  show spread Heard
+  show spread: Heard
   fun hear() { if not has { has = true  emit Heard()  set tick after random(20ms..80ms) } }
   on op: Publish { hear()  reply }
   on m: Block { hear() }

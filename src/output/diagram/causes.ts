@@ -19,14 +19,16 @@ export interface TimedCause extends Cause {
   readonly time: number;
 }
 
-/** Of a story with more changes, a sample is searched. */
+/** Of a story with more setbacks, a sample is searched. */
 const maxTimes = 60;
 
 /** Each cause of the story at its worst, the worst for the subject first. The cold start of a run is none. */
 export function listCauses(diagram: Diagram, story: Story, subject: string): TimedCause[] {
   const first = story.steps[0]?.time ?? story.end;
-  const changes = Object.values(story.tracks).flatMap((track) => track.map(({ time }) => Math.max(first, time)));
-  const times = [...new Set(changes)].sort((a, b) => a - b);
+  const isSetback = ({ tone }: Status, at: number, track: readonly Status[]): boolean =>
+    tones.indexOf(tone) < tones.indexOf(track[at - 1]?.tone ?? 'ok');
+  const setbacks = Object.values(story.tracks).flatMap((track) => track.filter(isSetback).map(({ time }) => Math.max(first, time)));
+  const times = [...new Set([...setbacks, story.end])].sort((a, b) => a - b);
   const stride = Math.ceil(times.length / maxTimes);
   const worst = new Map<Box, TimedCause>();
   for (const time of times.filter((_, at) => at % stride === 0)) {
@@ -36,25 +38,21 @@ export function listCauses(diagram: Diagram, story: Story, subject: string): Tim
       if (!known || compareHarm(cause, known) < 0) worst.set(cause.box, { ...cause, time });
     }
   }
-  const copied = new Set(diagram.boxes.map(({ replaces }) => replaces));
-  const keysOf = ({ box, status, stopped, victims }: Cause): number[] => {
-    const track = story.tracks[box.id] ?? [];
-    const returns = track[track.findLastIndex(isOut) + 1]?.time ?? (copied.has(box.id) ? story.end : Number.MAX_VALUE);
-    const isBlamed = stopped.includes(subject) || (box.id === subject && !box.isService && rankOfTone(status.tone) <= rankOfTone('unsafe'));
-    const concerns = box.id === subject || victims.includes(subject);
-    return [
-      Number(isBlamed),
-      Number(victims.length > 0 || box.isService),
-      -rankOfTone(status.tone),
-      Number(concerns),
-      Number(stopped.length > 0),
-      returns,
-      victims.length,
-    ];
-  };
-  const keyed = [...worst.values()].map((cause) => ({ cause, keys: keysOf(cause) }));
+  const keyed = [...worst.values()].map((cause) => ({ cause, keys: rate(cause, diagram, story, subject) }));
   keyed.sort((a, b) => b.keys.map((key, at) => key - (a.keys[at] as number)).find(Boolean) ?? 0);
   return keyed.map(({ cause }) => cause);
+}
+
+/** The figures by which causes are ordered, the most important first. More is worse. */
+function rate({ box, status, stopped, victims }: Cause, { boxes }: Diagram, story: Story, subject: string): number[] {
+  const track = story.tracks[box.id] ?? [];
+  const hasCopy = boxes.some(({ replaces }) => replaces === box.id);
+  const returns = track[track.findLastIndex(isOut) + 1]?.time ?? (hasCopy ? story.end : Number.MAX_VALUE);
+  const isBroken = status.tone === 'stops' || status.tone === 'unsafe';
+  const breaksSubject = stopped.includes(subject) || (box.id === subject && !box.isService && isBroken);
+  const isNoticed = victims.length > 0 || box.isService;
+  const hurtsSubject = box.id === subject || victims.includes(subject);
+  return [breaksSubject, isNoticed, -rankOfTone(status.tone), hurtsSubject, stopped.length > 0, returns, victims.length].map(Number);
 }
 
 /** Nodes that run, but can't carry the load of a service that is down, aren't shown as up. */
@@ -89,20 +87,22 @@ export function findCauses({ boxes }: Diagram, frame: Frame, harmful: readonly A
   const explained = new Set(explaining.map(({ from }) => from));
   const hurt = boxes.filter(({ id }) => frame.statusOf(id).tone !== 'ok');
   const roots = hurt.filter((box) => !explained.has(box.id) || lacksNodes(box, frame));
-  const covered = reachBack(explaining, roots);
+  const findExplained = searchBack(explaining);
+  const covered = findExplained(roots);
   // What is left waits in a cycle, or for one. Members of a cycle have the most victims.
-  const rest = hurt.filter(({ id }) => !covered.has(id)).map((box) => ({ box, reached: reachBack(explaining, [box]) }));
+  const rest = hurt.filter(({ id }) => !covered.has(id)).map((box) => ({ box, reached: findExplained([box]) }));
   for (const { box, reached } of rest.sort((a, b) => b.reached.size - a.reached.size)) {
     if (!covered.has(box.id)) roots.push(box);
     for (const id of reached) covered.add(id);
   }
-  const stopping = explaining.filter(({ from }) => frame.statusOf(from).tone === 'stops');
+  const findStopped = searchBack(explaining.filter(({ from }) => frame.statusOf(from).tone === 'stops'));
+  const findHurt = searchBack(harmful);
   const causes = roots.map((box): Cause => {
-    const stopped = reachBack(stopping, [box]);
+    const stopped = findStopped([box]);
     return {
       box,
       status: frame.statusOf(box.id),
-      victims: [...reachBack(harmful, [box])].slice(1),
+      victims: [...findHurt([box])].slice(1),
       stopped: boxes.filter((other) => other.isService && other !== box && stopped.has(other.id)).map(({ id }) => id),
     };
   });
@@ -120,11 +120,14 @@ function lacksNodes(box: Box, frame: Frame): boolean {
   return frame.statusOf(box.id).tone === 'stops' && (isShort || isOverloaded);
 }
 
-function reachBack(arrows: readonly Arrow[], starts: readonly Box[]): Set<string> {
+/** A search for some boxes and all that lead to them, the nearest first. */
+function searchBack(arrows: readonly Arrow[]): (starts: readonly Box[]) => Set<string> {
   const incoming = groupBy(arrows, ({ to }) => to);
-  const reached = new Set(starts.map(({ id }) => id));
-  for (const id of reached) for (const { from } of incoming.get(id) ?? []) reached.add(from);
-  return reached;
+  return (starts) => {
+    const reached = new Set(starts.map(({ id }) => id));
+    for (const id of reached) for (const { from } of incoming.get(id) ?? []) reached.add(from);
+    return reached;
+  };
 }
 
 function compareHarm(a: Cause, b: Cause): number {

@@ -10,7 +10,7 @@ import { nameOf, nodesText } from '../../analysis/wording/service-words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { counted } from '../../base/units.ts';
 import type { Box, Diagram } from './diagram.ts';
-import { type Overview, unsurvivedModels } from './opening.ts';
+import { type Overview, openingComponent, unsurvivedModels } from './opening.ts';
 import { PredictedReadings } from './predicted-readings.ts';
 import { type Ending, type Fault, frameAt, type Status, type Step, type Story, up } from './story.ts';
 import {
@@ -27,6 +27,8 @@ import {
 } from './story-words.ts';
 
 const before = -1;
+/** Without copies, what boxes wait for only shows in the few steps that are told. */
+const maxTraced = 40;
 
 /** What the checks predict if the selected things fail and nothing is repaired. The steps are those that the shown boxes wait for. */
 export function predictedStory(
@@ -36,7 +38,7 @@ export function predictedStory(
   selection: Required<Selection>,
   result: WhatIfResult,
 ): Story {
-  return new Prediction(map, shown, selection, result, unsurvivedModels(overview, map, selection)).story();
+  return new Prediction(map, shown, selection, result, unsurvivedModels(overview, map, selection)).story(openingComponent(overview));
 }
 
 /** The components from this one to the cause of its stop. */
@@ -71,12 +73,14 @@ class Prediction {
     this.failed = frameAt({ tracks: {}, faults: this.faults }, 0).nodes;
     this.isTimed = !isByzantine && map.network === null;
     const waiting = this.isTimed ? shown.boxes.filter(({ component }) => component >= 0) : [];
-    this.actions = waiting.flatMap(({ component }) => waitOf(result.timeline, component).steps).filter(({ end }) => end < openEnded);
+    const traced = map.graph.copies?.length ? waiting : waiting.slice(0, maxTraced);
+    this.actions = traced.flatMap(({ component }) => waitOf(result.timeline, component).steps).filter(({ end }) => end < openEnded);
     const services = map.rows.filter(({ component }) => componentAt(map.graph, component).kind === 'service');
     this.subjects = services.length > 0 ? services : map.rows;
   }
 
-  story(): Story {
+  /** @param subject the component whose ending comes first. */
+  story(subject: number): Story {
     const { map, shown, actions, faults } = this;
     const onset = this.onset();
     const returns = shown.boxes.map(({ component }) => this.returnOf(component)).filter((time) => time < openEnded);
@@ -93,7 +97,8 @@ class Prediction {
     const recovery = actions.map((action) => actionStep(map.graph, action));
     const steps = joinedSteps([onset, ...this.harms(), ...this.jamSteps(), ...recovery, ...this.returns()]);
     const isFolded = ({ component }: MapRow): number => Number(!shown.boxes.some((box) => box.component === component));
-    const shownFirst = this.subjects.toSorted((a, b) => isFolded(a) - isFolded(b));
+    const isOther = ({ component }: MapRow): number => Number(component !== subject);
+    const shownFirst = this.subjects.toSorted((a, b) => isFolded(a) - isFolded(b) || isOther(a) - isOther(b));
     const endings = this.endings(shownFirst);
     return { start: before, steps, endings, tracks, readings, faults, end: times.at(-1) ?? 0 };
   }

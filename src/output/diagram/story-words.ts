@@ -65,7 +65,7 @@ const copyWords: Readonly<Record<Copy['kind'], readonly [during: string, after: 
 
 /** The status of a box that is a copy in use, or whose store has been replaced. Null for any other box. */
 export function copyStatus(box: string, actions: readonly TimedAction[], time: number): Status | null {
-  const begun = actions.flatMap((action) => (action.kind === 'copy' && action.start <= time ? action : []));
+  const begun = actions.filter((action) => action.kind === 'copy').filter(({ start }) => start <= time);
   const own = begun.findLast(({ copy }) => boxOfCopy(copy) === box);
   if (own && time < own.end) return { tone: 'pause', text: copyWords[own.copy.kind][0] };
   if (own) return { tone: 'ok', text: copyWords[own.copy.kind][1] };

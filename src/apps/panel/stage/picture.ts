@@ -32,3 +32,6 @@ export function asButton(label: string, target: Target, choose: PictureProps['ch
   };
   return { role: 'button', tabindex: 0, 'aria-label': label, onClick: open, onContextMenu: open, onKeyDown };
 }
+
+/** Texts that are wrapped or shortened lie above their button, whose label has them whole. */
+export const asOverlay = { 'pointer-events': 'none', 'aria-hidden': true } as const;

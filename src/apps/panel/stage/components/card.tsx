@@ -8,7 +8,7 @@ import type { Reading } from '../../../../output/diagram/story.ts';
 import { type Point, type Size, translate } from '../geometry.ts';
 import { icons } from '../icons.tsx';
 import { classes, measure, wrap } from '../page.ts';
-import { asButton, type PictureProps } from '../picture.ts';
+import { asButton, asOverlay, type PictureProps } from '../picture.ts';
 import type { Playback, Situation } from './playback.ts';
 
 const nameFont = '600 13px';
@@ -123,7 +123,7 @@ export function CardView({ card, situation, isCause, look, choose, point }: Card
       >
         <title>{label}</title>
       </rect>
-      <g class="overlay" aria-hidden="true" transform={translate({ x: 0, y: (height - card.textHeight) / 2 })}>
+      <g {...asOverlay} transform={translate({ x: 0, y: (height - card.textHeight) / 2 })}>
         <path class="stroke" d={toneLooks[tone].icon} transform={translate({ x: 14, y: headHeight / 2 })} />
         {title.map((line, at) => (
           <text class="name" x={nameX} y={headHeight / 2 + at * lineHeight}>

@@ -9,7 +9,7 @@ import {
   markOverloads,
   type TimedCause,
 } from '../../../../output/diagram/causes.ts';
-import { type Arrow, boxIdOf, type Diagram } from '../../../../output/diagram/diagram.ts';
+import { type Arrow, type Box, boxIdOf, type Diagram } from '../../../../output/diagram/diagram.ts';
 import { type Frame, frameAt, momentsOf, openingTimeOf, type Story } from '../../../../output/diagram/story.ts';
 import type { PlaybackView } from '../../../../output/editor-api/view-model.ts';
 import { countUpTo } from '../sorted.ts';
@@ -37,7 +37,8 @@ export class Playback {
     readonly zeroMs: number,
   ) {
     // A run and a prediction list the same boxes in different orders.
-    const boxes = diagram.boxes.toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+    const rankOf = ({ component }: Box): number => (component < 0 ? Number.MAX_VALUE : component);
+    const boxes = diagram.boxes.toSorted((a, b) => rankOf(a) - rankOf(b));
     const order = new Map(boxes.map(({ id }, at) => [id, at]));
     const arrows = diagram.arrows.toSorted((a, b) => (order.get(a.from) as number) - (order.get(b.from) as number));
     this.diagram = { ...diagram, boxes, arrows };

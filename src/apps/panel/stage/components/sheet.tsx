@@ -19,7 +19,8 @@ export function Sheet({ label, content: { width, height }, focus, view, children
   const self = useRef<HTMLDivElement>(null);
   const before = useRef(view);
   useLayoutEffect(() => {
-    if (view.k === before.current.k) self.current?.scrollBy(before.current.x - view.x, before.current.y - view.y);
+    if (view !== before.current && view.k === before.current.k)
+      self.current?.scrollBy(before.current.x - view.x, before.current.y - view.y);
     before.current = view;
   }, [view]);
   useLayoutEffect(() => {

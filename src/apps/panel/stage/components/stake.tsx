@@ -5,7 +5,7 @@ import { Ballot } from '../../../../output/diagram/ballot.ts';
 import type { Box, Stake } from '../../../../output/diagram/diagram.ts';
 import type { Target } from '../fault-lines.ts';
 import { classes, measure } from '../page.ts';
-import { asButton, type PictureProps } from '../picture.ts';
+import { asButton, asOverlay, type PictureProps } from '../picture.ts';
 import type { Situation } from './playback.ts';
 
 interface StakeProps extends Pick<PictureProps, 'choose' | 'moment'> {
@@ -36,7 +36,7 @@ export function StakeBar({ box, stake, situation, moment, width, choose }: Stake
         <rect class="body" x={x} y="1" width={length} height="20" {...asButton(title, target, choose)} tabindex={at < maxTabStops ? 0 : -1}>
           <title>{title}</title>
         </rect>
-        <g class="overlay" aria-hidden="true">
+        <g {...asOverlay}>
           <rect class="excess camp-0" x={x} y="18" width={first} height="4" />
           <rect class="excess camp-1" x={x + first} y="18" width={second} height="4" />
           <text x={x + length / 2} y="11">

@@ -10,7 +10,7 @@ import { translate } from '../geometry.ts';
 import { icons, Key } from '../icons.tsx';
 import { listNodeKeys } from '../legend.tsx';
 import { classes, measure } from '../page.ts';
-import { asButton, type PictureProps } from '../picture.ts';
+import { asButton, asOverlay, type PictureProps } from '../picture.ts';
 import { type Column, listEnclosing, titleHeight } from './columns.ts';
 import { layOutPlaces, type PlacesLayout } from './layout.ts';
 import { drawTalks } from './talks.tsx';
@@ -73,7 +73,7 @@ function drawColumn({ zone, title, isInner, x, width }: Column, { height }: Plac
       <rect class="frame" x={x} y={y} width={width} height={height - y - (isInner ? 5 : 1)} rx="12" />
       <g transform={translate({ x: x + (width - pill) / 2, y: y + 5 })} class="title">
         <rect width={pill} height="21" rx="10.5" {...asButton(label, { kind: 'zone', zone }, props.choose)} />
-        <g class="overlay" aria-hidden="true">
+        <g {...asOverlay}>
           {state !== 'up' && <path class="stroke" d={icons.cross} transform="translate(12 10.5) scale(.8)" />}
           <text x={pill - 8} y="10.5">
             {text}

@@ -17,6 +17,7 @@ import { type ServicesLayout, useServicesLayout } from './layout.ts';
 
 /** How many boxes are shown whole at first. */
 const maxWhole = { narrow: 10, wide: 45 } as const;
+const maxTabs = 12;
 const minWideWidth = 900;
 /** As in the style sheet. */
 const tabsHeight = 46;
@@ -60,7 +61,8 @@ export function Services({ film, timeMs, size, view, choose, seek }: PictureProp
   return (
     <>
       <div class="causes" role="group" aria-label="Causes" aria-busy={!layout}>
-        {causes.map((each) => drawTab(each, each === cause && !root, whole, () => open(each)))}
+        {causes.slice(0, maxTabs).map((each) => drawTab(each, each === cause && !root, whole, () => open(each)))}
+        {causes.length > maxTabs && <span class="key">{`and ${causes.length - maxTabs} more`}</span>}
       </div>
       {layout && (
         <Sheet label={`The services of ${film.topology.system}`} content={layout} focus={focus} view={view}>
