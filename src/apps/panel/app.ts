@@ -144,7 +144,7 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
     { title: tabs.why, content: why },
     { title: tabs.verdicts, note: heldText(run), content: [verdictsView(run, { ...host, goTo }), ...notCheckedView(run)] },
     { title: tabs.messages, content: [...(story ? [] : [overview.element]), diagram.element, legend.element, digest] },
-    { title: tabs.cursor, content: [h('div', { class: 'at-cursor' }, nodeState.element, log.element)] },
+    { title: tabs.cursor, content: [h('div', { class: 'at-cursor' }, log.element, nodeState.element)] },
     { title: tabs.metrics, content: run.plots.length > 0 ? [metrics.element] : [] },
   ]);
   const top = [...bars, head, ...problemView(run, host.reveal), ...sweep, ...headline, ...idleView(run, host.addLines)];

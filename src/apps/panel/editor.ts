@@ -81,7 +81,11 @@ function show(subject: PanelSubject, given: Origin): void {
     const isManifest = subject.view.systems.some(({ topology, map }) => topology === null && map !== null);
     const host: SystemHost = {
       reveal: (place) => post({ type: 'reveal', place, keepsFocus: false }),
-      applyFix: (fix) => post({ type: 'applyFix', fix }),
+      applyFix: (fix) => {
+        // The next view should show what the fix has done.
+        for (const choices of systemChoices.bySystem.values()) choices.failed = null;
+        post({ type: 'applyFix', fix });
+      },
       savePicture,
       ...(!isManifest && { simulate: (system, failure, row) => post({ type: 'simulate', system, failure, row }) }),
     };

@@ -1,8 +1,9 @@
 import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from '../../analysis/overview/system-overview.ts';
 import type { Failures } from '../../analysis/services/graph.ts';
-import type { Selection } from '../../analysis/services/what-if-answers.ts';
+import type { Answer, Selection, WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import type { Status } from './story.ts';
 
 /* What a picture of a system shows before the first click. */
 
@@ -49,8 +50,13 @@ export function headlineFailure({ headline, rows, columns }: Overview): Concrete
   return cell && headline.verdict !== 'holds' ? cell.failure : null;
 }
 
-/** For each component that the table shows to break under just these failures, the fault model that allows them. */
-export function unsurvivedModels({ rows, columns }: Overview, map: WhatIfMap, selection: Required<Selection>): Map<number, string> {
+export interface BrokenCell extends Status {
+  /** The fault model that allows its failure. */
+  readonly model: string;
+}
+
+/** For each component that the table shows to break under just these failures. */
+export function findBrokenCells({ rows, columns }: Overview, map: WhatIfMap, selection: Required<Selection>): Map<number, BrokenCell> {
   const isSelected = (failure: ConcreteFailure): boolean => {
     const failed = failedIn(failure, map);
     return failed !== null && JSON.stringify(selectionOf(map, failed)) === JSON.stringify(selection);
@@ -58,13 +64,26 @@ export function unsurvivedModels({ rows, columns }: Overview, map: WhatIfMap, se
   const known = new Map<string, boolean>();
   return new Map(
     rows.flatMap(({ component, cells }) =>
-      cells.flatMap(({ status, isAccepted, failure }, at): [number, string][] => {
+      cells.flatMap(({ status, isAccepted, failure, text, outcomes }, at): [number, BrokenCell][] => {
         const isBroken = (status === 'stops' || status === 'unsafe') && !isAccepted;
         if (!isBroken || failure.faultModel === null || !columns[at]?.faultModels.includes(failure.faultModel)) return [];
-        return getOrInsert(known, JSON.stringify(failure), () => isSelected(failure)) ? [[component, failure.faultModel]] : [];
+        return getOrInsert(known, JSON.stringify(failure), () => isSelected(failure))
+          ? [[component, { model: failure.faultModel, tone: outcomes.includes('stops') ? 'stops' : status, text }]]
+          : [];
       }),
     ),
   );
+}
+
+/** The map's rules leave some answers open that the table has decided for just this failure. */
+export function addVerdicts(overview: Overview, map: WhatIfMap, selection: Required<Selection>, result: WhatIfResult): WhatIfResult {
+  if (result.answers.every(({ tone }) => tone !== 'unknown')) return result;
+  const broken = findBrokenCells(overview, map, selection);
+  const answers = result.answers.map((answer, row): Answer => {
+    const cell = answer.tone === 'unknown' && broken.get(map.rows[row]?.component ?? -1);
+    return cell ? { ...answer, tone: cell.tone, text: cell.text } : answer;
+  });
+  return { ...result, answers };
 }
 
 /** The component of the headline if that is a service, and otherwise the first. */

@@ -10,7 +10,7 @@ import { nameOf, nodesText } from '../../analysis/wording/service-words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { counted } from '../../base/units.ts';
 import type { Box, Diagram } from './diagram.ts';
-import { type Overview, openingComponent, unsurvivedModels } from './opening.ts';
+import { type BrokenCell, findBrokenCells, type Overview, openingComponent } from './opening.ts';
 import { PredictedReadings } from './predicted-readings.ts';
 import { type Ending, type Fault, frameAt, type Status, type Step, type Story, up } from './story.ts';
 import {
@@ -38,7 +38,7 @@ export function predictedStory(
   selection: Required<Selection>,
   result: WhatIfResult,
 ): Story {
-  return new Prediction(map, shown, selection, result, unsurvivedModels(overview, map, selection)).story(openingComponent(overview));
+  return new Prediction(map, shown, selection, result, findBrokenCells(overview, map, selection)).story(openingComponent(overview));
 }
 
 /** The components from this one to the cause of its stop. */
@@ -62,7 +62,7 @@ class Prediction {
     private readonly shown: Diagram,
     private readonly selection: Required<Selection>,
     private readonly result: WhatIfResult,
-    private readonly unsurvived: ReadonlyMap<number, string>,
+    private readonly unsurvived: ReadonlyMap<number, BrokenCell>,
   ) {
     const { domains, components, isByzantine } = selection;
     this.answers = new Map(map.rows.map(({ component }, at) => [component, result.answers[at] as Answer]));
@@ -206,7 +206,7 @@ class Prediction {
 
   /** A risk that a protocol takes by design misses no goal. */
   private goalClause({ component }: MapRow): string {
-    const model = this.unsurvived.get(component);
+    const model = this.unsurvived.get(component)?.model;
     const tone = this.answers.get(component)?.tone;
     return model === undefined || (tone !== 'stops' && tone !== 'unsafe') ? '' : `, but must survive \`${model}\``;
   }

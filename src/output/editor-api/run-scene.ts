@@ -21,7 +21,7 @@ export function buildScene(system: System, trace: Trace, durationMs: number, max
     requests: countRequests(trace.annex?.requests, durationMs * 1e6),
     shown: trace.annex?.shown ?? null,
     values: trace.annex?.values ?? null,
-    memberCounts: isDeclared ? system.deployments.map(({ members }) => members.length) : [],
+    members: isDeclared ? system.deployments.map(({ members }) => members) : [],
     quorum: graph ? findVotes(graph) : null,
   };
 }
@@ -45,6 +45,7 @@ function findVotes({ components }: ServiceGraph): Votes | null {
   const [need, ...others] = new Map(needs.map((each) => [JSON.stringify(each), each])).values();
   if (deployments.length !== 1 || others.length > 0 || need?.kind !== 'atleast') return null;
   const voters = need.of.flatMap((part) => (part.kind === 'node' ? part.node : []));
-  const isPlain = voters.length === need.of.length && need.weights === undefined && need.rate === undefined;
-  return isPlain && need.count > 1 && need.count < voters.length ? { voters, needed: need.count } : null;
+  const isPlain = voters.length === need.of.length && new Set(need.weights).size <= 1 && need.rate === undefined;
+  const needed = Math.ceil(need.count / (need.weights?.[0] ?? 1));
+  return isPlain && needed > 1 && needed < voters.length ? { voters, needed } : null;
 }

@@ -1,6 +1,6 @@
 // The diagram of a run, and what happens on it.
 
-import { type Condition, componentAt, componentsIn, hasWorkingSite, isMet, type ServiceGraph } from '../../analysis/services/graph.ts';
+import { componentAt, hasWorkingSite, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { down } from '../../analysis/services/status-words.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
 import { shareText } from '../../analysis/wording/load-words.ts';
@@ -16,18 +16,7 @@ import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
 import { diagramOf } from '../diagram/boxes.ts';
 import type { Box, Diagram } from '../diagram/diagram.ts';
-import {
-  type Ending,
-  type Fault,
-  type Frame,
-  frameAt,
-  isOut,
-  type Reading,
-  type Status,
-  type Step,
-  type Story,
-  up,
-} from '../diagram/story.ts';
+import { type Ending, type Fault, frameAt, isOut, type Reading, type Status, type Step, type Story, up } from '../diagram/story.ts';
 import {
   actionStep,
   boxOfCopy,
@@ -42,6 +31,7 @@ import {
 import { describeBands, groupBands } from './band-words.ts';
 import { type CallCounts, countRequests, findFailures, sumCalls } from './call-counts.ts';
 import { RunReadings } from './run-readings.ts';
+import { type Failed, findDegraded, findReason } from './run-reasons.ts';
 import { topologyView } from './topology-view.ts';
 import type { BandKind, BandView, PlaybackView, SourcePlace } from './view-model.ts';
 
@@ -134,10 +124,17 @@ class RunStory {
     ];
     const times = [...new Set([0, ...changes])].filter((time) => time <= shown.end).sort((a, b) => a - b);
     if (times.length * (boxes.length + graph.nodes.length) > maxStatuses) return null;
-    const moments = new Map(times.map((time) => [time, this.momentAt(time)]));
-    const nextTimes = new Map(times.map((time, at) => [time, times[at + 1] ?? shown.end]));
-    const statusOf = (box: Box, from: number): Status =>
-      this.compareWithCalls(box, this.statusOf(box, moments.get(from) as Moment), { from, to: nextTimes.get(from) as number });
+    const moments = new Map(
+      times.map((time) => this.momentAt(time)).map((each) => [each.time, { ...each, degraded: findDegraded(graph, each) }]),
+    );
+    // The end of the run has no calls of its own.
+    const periodAt = (time: number, at: number): Period => ({
+      from: time < shown.end ? time : (times[at - 1] ?? 0),
+      to: times[at + 1] ?? shown.end,
+    });
+    const periods = new Map(times.map((time, at) => [time, periodAt(time, at)]));
+    const statusOf = (box: Box, time: number): Status =>
+      this.compareWithCalls(box, this.statusOf(box, moments.get(time) as Moment), periods.get(time) as Period);
     const tracks = Object.fromEntries(boxes.map((box) => [box.id, trackOf(times, (time) => statusOf(box, time))]));
     const scenario = this.system.scenarios.find(({ name }) => name === this.result.scenario);
     const leftOut = scenario ? leftOutDeployments(this.system, scenario) : new Set<number>();
@@ -154,7 +151,7 @@ class RunStory {
   }
 
   /** Without a record of the services, the nodes that are down tell which quorums are left. */
-  private momentAt(time: number): Moment {
+  private momentAt(time: number): Omit<Moment, 'degraded'> {
     const frame = frameAt({ tracks: {}, faults: this.faults }, time);
     const phase = this.shown.course?.phases.findLast(({ from }) => from <= time);
     if (phase) return { time, frame, isDown: (each) => phase.down.includes(each), paused: phase.paused, isOpen: false };
@@ -165,7 +162,7 @@ class RunStory {
     return { time, frame, isDown: (each) => !outage.isUp(each), paused: [], isOpen };
   }
 
-  private statusOf({ id, name, component, nodes, isService }: Box, { time, frame, isDown, paused, isOpen }: Moment): Status {
+  private statusOf({ id, name, component, nodes, isService }: Box, { time, frame, isDown, paused, degraded, isOpen }: Moment): Status {
     const { graph, shown } = this;
     const ofCopy = copyStatus(id, shown.course?.actions ?? [], time);
     // A later fault can take a standby away after it has taken over.
@@ -181,7 +178,7 @@ class RunStory {
     const wait = kind === 'deployment' && this.waitsOf(name).find(({ from, to }) => from <= time && (time < to || to >= shown.end));
     const isAtRisk = kind === 'deployment' && !this.usual.isUp(component) && this.waitsOf(name).length > 0;
     if (isAtRisk && !wait) return { tone: 'risk', text: 'answers, but can stop' };
-    if (isDown(component)) return { tone: 'stops', text: down(this.findReason(component, nodes, frame, isDown)) };
+    if (isDown(component)) return { tone: 'stops', text: down(findReason(graph, component, nodes, { frame, isDown })) };
     if (paused.includes(component)) return { tone: 'pause', text: time === 0 ? 'starts' : 'pauses' };
     const strip = this.strips.find((each) => isService && each.shows === 'service' && each.name === name);
     if (strip?.outages.some(({ from, to }) => from <= time && (time < to || to >= shown.end)))
@@ -189,6 +186,7 @@ class RunStory {
     if (wait) return { tone: wait.to >= shown.end ? 'stops' : 'pause', text: 'calls get no answer' };
     if (broken) return { tone: 'risk', text: `violates \`${broken.property}\`` };
     if (isOpen) return { tone: 'unknown', text: 'not measured' };
+    if (degraded.has(component)) return { tone: 'degraded', text: degraded.get(component) as string };
     if (kind === 'group') return nodesStatus(nodes, frame.nodes);
     const left = nodes.filter((node) => frame.nodes.get(node) !== 'down').length;
     const isAffected = nodes.some((node) => frame.nodes.has(node));
@@ -206,26 +204,7 @@ class RunStory {
     // A call counts where it begins, which can be just before the fault that makes it fail.
     const isEarly = period.to === this.first && period.from > 0;
     if (isOut(status) || status.tone === 'unsafe' || isEarly || failed < 2 || share < leastFailing) return status;
-    return { tone: share > 0.5 ? 'stops' : 'degraded', text: failing, isOut: answered === 0 };
-  }
-
-  /** The first of its needs that isn't met, with its own nodes before other components. */
-  private findReason(component: number, nodes: readonly number[], frame: Frame, isDown: Moment['isDown']): string | null {
-    const { needs, sites } = componentAt(this.graph, component);
-    const corruptions = [...frame.domains].filter((domain) => this.graph.domains[domain]?.fault?.kind === 'corruption');
-    if (!hasWorkingSite(sites, corruptions)) return 'corrupted';
-    const isNodeUp = (node: number): boolean => frame.nodes.get(node) !== 'down';
-    const own = new Set(nodes.filter((node) => !isNodeUp(node)));
-    const isEnough = (need: Condition): boolean =>
-      isMet(
-        need,
-        (node) => !own.has(node),
-        () => true,
-      );
-    if (own.size > 0 && !needs.every(isEnough)) return `${nodes.length - own.size} of ${nodes.length} left`;
-    const unmet = needs.filter((need) => !isMet(need, isNodeUp, (other) => !isDown(other)));
-    const lacking = componentsIn(this.graph, unmet).find(isDown);
-    return lacking === undefined ? null : `needs \`${componentAt(this.graph, lacking).name}\``;
+    return { tone: share > 0.5 ? 'stops' : 'degraded', text: failing };
   }
 
   /** The times in which an operation of a deployment got no answers. */
@@ -335,11 +314,10 @@ class RunStory {
   }
 }
 
-interface Moment {
+interface Moment extends Failed {
   readonly time: number;
-  readonly frame: Frame;
-  readonly isDown: (component: number) => boolean;
   readonly paused: readonly number[];
+  readonly degraded: ReadonlyMap<number, string>;
   /** Whether links are cut, and the run doesn't follow what that does. */
   readonly isOpen: boolean;
 }

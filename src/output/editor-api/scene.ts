@@ -20,7 +20,7 @@ export interface Scene {
   readonly shown: ShownTable | null;
   readonly values: ValueTable | null;
   /** By deployment. */
-  readonly memberCounts: readonly number[];
+  readonly members: readonly (readonly number[])[];
   /** What the only deployment needs to make progress, if that is a plain count of votes. */
   readonly quorum: Votes | null;
 }

@@ -43,7 +43,7 @@ test('a fork names the decisions that differ, also beyond the end of the values 
     invariant Agreement { forall x, y in members: x.log.size != y.log.size or x.log == y.log }
   }
   system S { node n[2]  run P on n  scenario R (duration: 1500ms) { } }`;
-  expect(tell(text)).toMatch(/^In decision 21, n\[0\] has command = "buy", but n\[1\] .*has "sell"\.$/);
+  expect(tell(text)).toMatch(/^Decision 21 forks: n\[0\] has command = "buy", but n\[1\] .*has "sell"\.$/);
 });
 
 test('the store that is lost has a name, in the run and in the prediction', () => {

@@ -129,6 +129,7 @@ test("a service whose needs are met isn't up while its requests fail", () => {
 }`;
   const { playback, scene } = viewOf('crowd.dsys', 1, text);
   expect(frameAt(playback!.story, 15e9).statusOf(playback!.diagram.boxes[0]!.id).tone).toBe('stops');
+  expect(playback!.story.steps.map(({ text }) => text).join()).not.toContain('back');
   expect(scene?.requests[0]?.failed.slice(70).every((count) => count > 0)).toBe(true);
 });
 
@@ -148,4 +149,20 @@ system Pair {
   const { inboxes, flights } = viewOf('pair.dsys', 1, text).scene!;
   expect(inboxes.map(({ node, lengths }) => [node, lengths[100], lengths[205], lengths[304], lengths[306]])).toEqual([[1, 0, 10, 20, 0]]);
   expect(Math.max(...flights.endMs.map((endMs, row) => endMs - flights.startMs[row]!))).toBeCloseTo(10);
+});
+
+test('a service is degraded without what it prefers, and so is one that needs it', () => {
+  const text = `system Site {
+  node n
+  service Front { needs Page }
+  service Page { prefers Ads }
+  service Ads { needs n }
+  scenario Gone (duration: 5s, seeds: 1) { at 1s crash(n) }
+}`;
+  const { diagram, story } = viewOf('site.dsys', 1, text).playback!;
+  expect(diagram.boxes.map(({ id }) => frameAt(story, 2e9).statusOf(id).text)).toEqual([
+    'degraded',
+    'degraded without `Ads`',
+    'down (0 of 1 left)',
+  ]);
 });

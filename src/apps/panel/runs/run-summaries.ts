@@ -1,6 +1,6 @@
 import type { RunSummary } from '../../../execution/simulator/summary/summary.ts';
 import type { RunView, SourcePlace } from '../../../output/editor-api/view-model.ts';
-import { h } from '../shared/dom.ts';
+import { h, withCode } from '../shared/dom.ts';
 import type { Film } from '../stage/film.ts';
 import type { Wave } from '../stage/wave.ts';
 import { describeWave } from '../stage/wave-words.ts';
@@ -30,6 +30,7 @@ export function runSummaries(
   // The calls that contradict each other are the picture of their run.
   if (told.picture) return { sweep, sentence: [view], details: [] };
   const details = h('div', { class: 'run-summary' }, ...[...view.children].slice(1));
+  if (told === plain && told.detail) view.append(h('p', { class: 'lead' }, ...withCode(told.detail)));
   return { sweep, sentence: [view], details: [details] };
 }
 

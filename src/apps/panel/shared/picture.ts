@@ -37,8 +37,12 @@ function copy(element: Element, picture: SVGElement, dx: number, dy: number): vo
     return;
   }
   // A drawing that scrolls is saved whole, in the room of its frame.
-  if (element.matches('.sheet') && (element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight)) {
-    picture.append(drawing(element.firstElementChild as SVGSVGElement, place));
+  if (element.matches('.sheet')) {
+    const content = (element.firstElementChild as Element).getBoundingClientRect();
+    const scale = Math.min(1, box.width / content.width, box.height / content.height);
+    const at = { x: Math.max(content.left, box.left) + dx, y: Math.max(content.top, box.top) + dy };
+    for (const layer of [...element.querySelectorAll('svg')].reverse())
+      picture.append(drawing(layer, { ...at, width: scale * layer.clientWidth, height: scale * layer.clientHeight }));
     return;
   }
   if (element instanceof HTMLCanvasElement) {

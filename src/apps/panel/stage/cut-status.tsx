@@ -1,10 +1,11 @@
 // What a cut does: how many messages it has lost so far, and the votes on each side of it.
 
 import type { VNode } from 'preact';
-import { formatCount } from '../../../base/units.ts';
+import { counted, formatCount } from '../../../base/units.ts';
 import { nameNodes } from '../../../output/editor-api/band-words.ts';
 import type { Votes } from '../../../output/editor-api/scene.ts';
 import { Icon, icons } from './icons.tsx';
+import { classes } from './page.ts';
 import type { PictureProps } from './picture.ts';
 import { countUpTo } from './sorted.ts';
 
@@ -19,15 +20,20 @@ export function CutStatus({ film, moment: { faults }, timeMs }: Pick<PictureProp
   const [first, ...others] = quorum && faults.sides.length === 2 ? orderSides(film.run.bands, faults.sides) : [];
   const votesOf = (side: readonly number[]): VNode => {
     const voters = side.filter((node) => quorum?.voters.includes(node) && faults.conditionOf(node) !== 'crash');
-    return drawVotes(voters.length, quorum as Votes, nameNodes(side, film.topology).replaceAll('`', ''));
+    return drawVotes(
+      voters.length,
+      quorum as Votes,
+      nameNodes(side, film.topology).replaceAll('`', ''),
+      faults.isCutOff(side[0] as number),
+    );
   };
   return (
     <>
       {first && votesOf(first)}
       {count > 0 && (
-        <span class="lost-count">
+        <span class="lost-count" title="Messages lost since the cut">
           <Icon path={icons.cross} look="bad small" />
-          {`${lost.weight > 1 ? 'about ' : ''}${formatCount(count)} lost`}
+          {`${lost.weight > 1 ? 'about ' : ''}${first ? formatCount(count) : counted(count, 'message')} lost`}
         </span>
       )}
       {others.map(votesOf)}
@@ -41,10 +47,10 @@ function orderSides([band]: PictureProps['film']['run']['bands'], sides: readonl
   return sides.toSorted((a, b) => Number(b.includes(left)) - Number(a.includes(left)));
 }
 
-function drawVotes(count: number, { needed }: Votes, side: string): VNode {
+function drawVotes(count: number, { needed }: Votes, side: string, isCutOff: boolean): VNode {
   const pips = needed <= maxPips ? Array.from({ length: needed }, (_, at) => <i class={at < count ? 'has' : 'lacks'} />) : [];
   return (
-    <span class="votes" title={side}>
+    <span class={classes('votes', isCutOff && 'stranded')} title={side}>
       {pips}
       {count < needed ? `${count} of ${needed} votes` : `${count} votes, enough`}
     </span>

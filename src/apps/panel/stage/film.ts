@@ -46,7 +46,7 @@ export class Film {
     readonly run: PlayedRun,
     readonly zeroMs: number = 0,
   ) {
-    const { topology, scene, durationMs, bands, verdicts } = run;
+    const { topology, scene, durationMs, verdicts } = run;
     this.topology = isMesh(topology) ? { ...topology, complete: true, links: [] } : topology;
     this.playback = run.playback ? new Playback(run.playback, zeroMs) : null;
     this.pictures = listPictures(this.topology, this.playback);
@@ -54,7 +54,7 @@ export class Film {
     this.hasTime = !this.isPredicted || (run.playback?.story.end ?? 0) > 0;
     this.flights = new Flights(scene, durationMs);
     this.shown = new Shown(scene.shown);
-    this.wave = findWave(scene.shown, topology.nodes.length, scene.memberCounts, bands[0]?.fromMs ?? 0);
+    this.wave = findWave(run);
     const violations = verdicts.flatMap(({ timeMs }) => timeMs ?? []);
     this.violationMs = violations.length > 0 ? Math.min(...violations) : null;
     this.hasFork = this.violationMs !== null && this.momentAt(this.violationMs).fork !== null;

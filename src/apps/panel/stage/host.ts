@@ -26,13 +26,20 @@ export interface StageHost {
 
 export function listMenuItems(target: Target, film: Film, timeMs: number, host: StageHost, select: (node: number) => void): MenuItem[] {
   const { addLines } = host;
-  const looks = listLooks(target, film, host, select);
+  const looks = listLooks(target, film, timeMs, host, select);
   if (!addLines || timeMs + 1 >= film.run.durationMs) return looks;
   const offers = offerFaults(target, timeMs, film.topology, film.momentAt(timeMs).faults);
   return [...looks, ...offers.map((offer) => ({ ...offer, act: () => addLines([offer.line], Math.floor(timeMs) + 1) }))];
 }
 
-function listLooks(target: Target, { run }: Film, { stateAt, reveal, simulateCut }: StageHost, select: (node: number) => void): MenuItem[] {
+function listLooks(
+  target: Target,
+  film: Film,
+  timeMs: number,
+  { stateAt, reveal, simulateCut }: StageHost,
+  select: (node: number) => void,
+): MenuItem[] {
+  const { run } = film;
   const showState = (node: number | undefined): MenuItem[] =>
     stateAt && node !== undefined ? [{ title: `Show the state of ${run.topology.nodes[node]?.name}`, act: () => select(node) }] : [];
   if (target.kind === 'node') return showState(target.node);
@@ -40,6 +47,11 @@ function listLooks(target: Target, { run }: Film, { stateAt, reveal, simulateCut
     return [{ title: 'Simulate a cut of this link', act: () => simulateCut(target.from, target.to) }];
   if (target.kind !== 'box') return [];
   const { name, component, nodes, isService } = target.box;
+  const { shown, faults } = film.momentAt(timeMs);
+  const working = nodes.filter((node) => faults.conditionOf(node) !== 'crash');
   const place = run.playback?.places[component];
-  return [...(reveal && place ? [{ title: `Go to ${name}`, act: () => reveal(place) }] : []), ...(isService ? [] : showState(nodes[0]))];
+  return [
+    ...(reveal && place ? [{ title: `Go to ${name}`, act: () => reveal(place) }] : []),
+    ...(isService ? [] : showState(working.find((node) => shown.leads(node)) ?? working[0] ?? nodes[0])),
+  ];
 }

@@ -18,9 +18,10 @@ interface LegendProps extends PictureProps {
   readonly flying: readonly Flight[];
   /** What most links are like. */
   readonly usualLabel?: string;
+  readonly hasStranded?: boolean;
 }
 
-export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps): VNode {
+export function Legend({ film, moment, timeMs, flying, usualLabel, hasStranded }: LegendProps): VNode {
   const nodeKeys = useMemo(() => listNodeKeys({ film, moment }), [moment]);
   const drawn = new Set(flying.slice(0, maxDrawn).map(({ type }) => type));
   const kinds = film.flights.types.flatMap((type, kind) =>
@@ -30,11 +31,12 @@ export function Legend({ film, moment, timeMs, flying, usualLabel }: LegendProps
   return (
     <div class="stage-legend">
       {nodeKeys}
+      {hasStranded && <Key path={icons.dot} look="bad dotted" text="cut off" />}
       {moment.culprits.length > 0 && <Key path={icons.dot} look="bad" text="broke here" />}
       {film.wave && [
         <Key path={icons.dot} look="fill fresh" text="just heard" />,
         <Key path={icons.dot} look="fill hue-0 small" text="heard" />,
-        <Key path={icons.dot} look="fill tiny" text="not yet" />,
+        <Key path={icons.dot} look="plain small" text="not yet" />,
       ]}
       {kinds.slice(0, maxKinds).map(({ name, shape, hue }) => (
         <Key key={name} path={shape} look={`fill ${hue}`} text={name} />

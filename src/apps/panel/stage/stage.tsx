@@ -60,7 +60,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   const [selected, setSelected] = useState(-1);
   const [menu, setMenu] = useState<{ readonly target: Target; readonly place: Point } | null>(null);
   const [wanted, setWanted] = useState(host.picture);
-  const picture = film.pictures.find((name) => name === wanted) ?? (film.pictures[0] as PictureName);
+  const picture = usePicture(film.pictures, wanted);
   const hasCards = picture === 'Places' || picture === 'Services';
   const frame = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
@@ -140,6 +140,14 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
       {menu && items.length > 0 && <Menu items={items} place={menu.place} close={() => setMenu(null)} />}
     </div>
   );
+}
+
+/** One more service doesn't take the picture of places away while the user types. */
+function usePicture(names: readonly PictureName[], wanted: PictureName | undefined): PictureName {
+  const last = useRef(names[0] as PictureName);
+  const kept = last.current === 'Places' && names[0] === 'Services' ? last.current : undefined;
+  last.current = names.find((name) => name === (wanted ?? kept)) ?? (names[0] as PictureName);
+  return last.current;
 }
 
 /** A canvas doesn't follow the style sheet by itself. */

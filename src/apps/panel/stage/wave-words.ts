@@ -1,5 +1,5 @@
 import { enumerated, formatCount } from '../../../base/units.ts';
-import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
+import { describeBands, groupBands, nameNodes } from '../../../output/editor-api/band-words.ts';
 import { momentText } from '../shared/moment-text.ts';
 import type { Film } from './film.ts';
 import type { Wave } from './wave.ts';
@@ -8,13 +8,15 @@ import type { Wave } from './wave.ts';
 export function describeWave(wave: Wave, film: Film): string {
   const { timesMs, audience } = wave;
   const after = (count: number): string => momentText((timesMs[count - 1] as number) - (timesMs[0] as number), 1);
+  const which = wave.isOneOfMany ? ` the news of ${momentText(timesMs[0] as number, 10)}` : '';
   const all = formatCount(audience);
-  if (timesMs.length < audience) return `Only ${formatCount(timesMs.length)} of ${all} nodes ever heard${describeBarrier(wave, film)}.`;
+  if (timesMs.length < audience)
+    return `Only ${formatCount(timesMs.length)} of ${all} nodes ever heard${which}${describeBarrier(wave, film)}.`;
   return `Half of the ${all} nodes had heard after ${after(Math.ceil(audience / 2))}, and all after ${after(audience)}.`;
 }
 
-/** The partition that the wave stopped at, or else the faults of its time, as a clause. It is '' if there are none. */
-function describeBarrier({ heardMs, timesMs }: Wave, { run, topology }: Film): string {
+/** The partition that the wave stopped at, or else the faults of its time and who missed it, as a clause. */
+function describeBarrier({ heardMs, timesMs, missed }: Wave, { run, topology }: Film): string {
   const lastMs = timesMs.at(-1) as number;
   const barrier = run.bands.find(({ reach, fromMs, toMs }) => {
     if (reach?.kind !== 'sides' || fromMs > lastMs || toMs < lastMs) return false;
@@ -23,11 +25,10 @@ function describeBarrier({ heardMs, timesMs }: Wave, { run, topology }: Film): s
     return reached.size === 1 && heardMs.some((time, node) => time === Infinity && !reached.has(sideOf.get(node) ?? -1));
   });
   if (barrier) return `: the news stops spreading while ${describeBands([barrier], topology)}`;
-  const during = groupBands(run.bands.filter(({ fromMs, toMs }) => fromMs <= lastMs && toMs >= (timesMs[0] as number)));
-  return during.length === 0
-    ? ''
-    : `: the news spreads while ${enumerated(
-        during.map((same) => describeBands(same, topology)),
-        2,
-      )}`;
+  const during = run.bands.filter(({ fromMs, toMs }) => fromMs <= lastMs && toMs >= (timesMs[0] as number));
+  const down = new Set(during.flatMap(({ kind, nodes }) => (kind === 'crash' || kind === 'outage' ? nodes : [])));
+  const working = missed.filter((node) => !down.has(node));
+  if (working.length === 0) return `: ${nameNodes(missed, topology)} ${missed.length === 1 ? 'was' : 'were'} down`;
+  const faults = groupBands(during).map((same) => describeBands(same, topology));
+  return `: it misses ${nameNodes(working, topology)}${faults.length > 0 ? ` while ${enumerated(faults, 2)}` : ''}`;
 }

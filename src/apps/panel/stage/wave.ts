@@ -1,6 +1,7 @@
 // How one item spreads over the nodes.
 
-import type { ShownTable } from '../../../output/editor-api/scene.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import type { PlayedRun } from '../../../output/editor-api/view-model.ts';
 
 export interface Wave {
   /** By node: when it first heard, or Infinity. */
@@ -9,25 +10,33 @@ export interface Wave {
   readonly timesMs: readonly number[];
   /** How many nodes could hear. */
   readonly audience: number;
+  /** Those of them that never do. */
+  readonly missed: readonly number[];
+  readonly isOneOfMany: boolean;
   /** For this long, a node counts as having just heard. */
   readonly freshMs: number;
 }
 
-/** The wave of the first item that begins to spread at or after `fromMs`, or else of the run's first. */
-export function findWave(table: ShownTable | null, nodes: number, audiences: readonly number[], fromMs: number): Wave | null {
+/** The item that reaches the fewest nodes although it has had time. Among equals, it is the first since the first fault. */
+export function findWave({ scene, bands, topology, durationMs }: PlayedRun): Wave | null {
+  const table = scene.shown;
   const line = table?.lines.findIndex(({ kind }) => kind === 'spread') ?? -1;
   if (!table || line < 0) return null;
+  const timeOf = (row = 0): number => (table.time[row] as number) / 1e6;
   const rows = [...table.line.keys()].filter((row) => table.line[row] === line);
-  const timeOf = (row: number): number => (table.time[row] as number) / 1e6;
-  const older = new Set(rows.filter((row) => timeOf(row) < fromMs).map((row) => table.value[row]));
-  const first = rows.find((row) => !older.has(table.value[row])) ?? rows[0];
-  if (first === undefined) return null;
-  const heardMs = new Array<number>(nodes).fill(Infinity);
-  for (const row of rows.filter((each) => table.value[each] === table.value[first]).reverse())
-    heardMs[table.node[row] as number] = timeOf(row);
+  const items = [...groupBy(rows, (row) => table.value[row]).values()];
+  const longestMs = items.reduce((most, own) => Math.max(most, timeOf(own.at(-1)) - timeOf(own[0])), 0);
+  const isEarly = ([first]: readonly number[]): number => Number(timeOf(first) < (bands[0]?.fromMs ?? 0));
+  const finished = items.filter(([first]) => timeOf(first) + 1.5 * longestMs <= durationMs);
+  const [chosen = items[0]] = finished.sort((a, b) => a.length - b.length || isEarly(a) - isEarly(b));
+  if (chosen === undefined) return null;
+  const heardMs = new Array<number>(topology.nodes.length).fill(Infinity);
+  for (const row of chosen.toReversed()) heardMs[table.node[row] as number] = timeOf(row);
   const timesMs = heardMs.filter(Number.isFinite).sort((a, b) => a - b);
   const halfMs = (timesMs[timesMs.length >> 1] as number) - (timesMs[0] as number);
-  return { heardMs, timesMs, audience: audiences[table.lines[line]?.deployment ?? -1] ?? nodes, freshMs: halfMs / 8 };
+  const members = scene.members[table.lines[line]?.deployment ?? -1] ?? [...heardMs.keys()];
+  const missed = members.filter((node) => heardMs[node] === Infinity);
+  return { heardMs, timesMs, audience: members.length, missed, isOneOfMany: items.length > 1, freshMs: halfMs / 8 };
 }
 
 export type Hearing = 'not-yet' | 'fresh' | 'heard';

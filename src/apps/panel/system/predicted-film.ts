@@ -16,7 +16,7 @@ const silence: Scene = {
   requests: [],
   shown: null,
   values: null,
-  memberCounts: [],
+  members: [],
   quorum: null,
 };
 

@@ -32,6 +32,8 @@ export class Prediction {
     this.stage = keepStage(choices);
     this.topology = view.topology ?? deriveTopology(view.overview.system, map);
     this.diagram = diagramOf(map);
+    // Paper doesn't scroll.
+    this.stage.style.setProperty('--cards', `${this.diagram.boxes.length}`);
   }
 
   showAnswers(failure: ConcreteFailure, selection: Required<Selection>, result: WhatIfResult): void {

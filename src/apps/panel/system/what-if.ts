@@ -6,7 +6,7 @@ import { type Answer, failedNodesOf, resultOf, type Selection, type Tone, tones 
 import type { MapRow, WhatIfMap } from '../../../analysis/services/what-if-map.ts';
 import { counted } from '../../../base/units.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
-import { failedIn, headlineFailure, openingFailure, selectionOf } from '../../../output/diagram/opening.ts';
+import { addVerdicts, failedIn, headlineFailure, openingFailure, selectionOf } from '../../../output/diagram/opening.ts';
 import type { ConcreteFailure, SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';
 import type { Target } from '../stage/fault-lines.ts';
@@ -27,6 +27,7 @@ export class WhatIf {
   private failed: Failed;
   private readonly body = h('tbody');
   private readonly outcome = h('span', { role: 'status' });
+  private readonly hint = h('span', { class: 'note hint' });
   private readonly actions = h('span', { class: 'actions' });
   private readonly modes: readonly HTMLButtonElement[];
   private readonly toggles: { readonly element: HTMLButtonElement; readonly kind: Kind; readonly index: number }[] = [];
@@ -81,14 +82,13 @@ export class WhatIf {
     const isPlain = view.topology === null && graph.components.every(({ kind }) => kind !== 'service');
     const picture = isComplete || isPlain ? 'Places' : undefined;
     this.prediction = new Prediction(view, map, choices, { picture, simulate: host.simulate, flip: (target) => this.flipTarget(target) });
-    const hint = h('span', { class: 'note hint' }, graph.domains.length > 0 ? 'Click to fail:' : 'Click a node to fail it.');
     this.element = h(
       'section',
       { class: 'prediction' },
       h(
         'div',
         { class: 'chips' },
-        hint,
+        this.hint,
         ...this.placeChips(),
         ...(map.hasByzantine ? [h('span', { class: 'note' }, 'Nodes'), ...this.modes] : []),
         this.actions,
@@ -192,7 +192,7 @@ export class WhatIf {
   update(): void {
     const { map } = this;
     const selection = selectionOf(map, this.failed);
-    const result = resultOf(map, selection);
+    const result = addVerdicts(this.view.overview, map, selection, resultOf(map, selection));
     const { answers } = result;
     const failed = failedNodesOf(map, selection);
     const { rows: named, headline } = this.view.overview;
@@ -221,6 +221,10 @@ export class WhatIf {
     }
     for (const [at, mode] of this.modes.entries()) setPressed(mode, Number(selection.isByzantine) === at);
     this.element.classList.toggle('is-byzantine', selection.isByzantine);
+    // The headline is about the fault models, which the user's clicks can exceed.
+    this.hint.replaceChildren(
+      this.choices.failed && failed.size + selection.domains.length > 0 ? h('b', {}, 'Your what-if') : 'Click to fail',
+    );
     const beyond = this.findFailureBeyondMap();
     if (beyond) {
       this.showBeyondMap(beyond);

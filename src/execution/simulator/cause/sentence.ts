@@ -203,7 +203,7 @@ function describeDisagreement(facts: ViolationFacts, variable: string, reason: s
   if (!facts.rivals) return [{ text: `${first} and ${second} disagree on ${variable}${reason}.` }];
   const { position, field } = facts.rivals;
   const values = facts.rivals.values.map(short);
-  const opening = `In decision ${position}, ${first} has ${field && `${field} = `}`;
+  const opening = `Decision ${position} forks: ${first} has ${field && `${field} = `}`;
   return [{ text: opening }, side(values, 0), { text: `, but ${second} has ` }, side(values, 1), { text: `${reason}.` }];
 }
 
@@ -235,7 +235,7 @@ function reasonOf(facts: ViolationFacts): string {
     const [some, others] = [one, other].map(({ sent }) => names(sent.map(sender)));
     return `: ${nameOf(facts, one.node)} received ${one.message} from ${some}, while ${nameOf(facts, other.node)} received ${other.sent.length === 1 ? `another ${one.message}` : `other ${one.message} messages`} from ${others}`;
   }
-  if (!news) return '';
+  if (!news) return describeSeparation(facts);
   const [told, unaware] = [holdings[news.side], holdings[1 - news.side]].map((holding) => nameOf(facts, holding?.node ?? -1));
   const teller = sender(news.row);
   switch (news.other) {
@@ -328,6 +328,13 @@ function cutText(facts: ViolationFacts): string | null {
     }
   }
   return null;
+}
+
+/** A clause if a partition keeps the property's two nodes apart and has lost messages, or else ''. */
+function describeSeparation({ history, holdings: [one, other] }: ViolationFacts): string {
+  if (!one || !other || history.trace.truncated) return '';
+  const cuts = listCuts(history).filter((cut) => cut.end === null && cut.reach.kind === 'sides' && separates(cut, one.node, other.node));
+  return cuts.some((cut) => hasDropped(history, cut)) ? ', while a partition keeps them apart' : '';
 }
 
 /** The last partition that kept the property's two nodes apart, lost messages and has ended, as a clause. */

@@ -10,8 +10,9 @@ import { InternedTrees } from './interned-trees.ts';
 /** These keep the panel's data at a few megabytes. */
 const maxRows = 150_000;
 const maxCharacters = 8_000_000;
-/** Only the first items that spread are followed. */
-const maxItems = 8;
+/** Items that spread have rows of their own: for the first few, and this many for a sample of the others over the whole run. */
+const maxSampleRows = 30_000;
+const maxFirstItems = 8;
 
 interface Line {
   readonly show: CompiledShow;
@@ -19,6 +20,7 @@ interface Line {
   /** By node: the values that the table has for it. */
   readonly known: Map<number, number[]>;
   readonly items: Set<string>;
+  readonly skipped: Set<string>;
 }
 
 export class ShownRecorder {
@@ -34,7 +36,7 @@ export class ShownRecorder {
   };
   private fullAt: number | undefined;
 
-  constructor(private readonly clock: { readonly now: number }) {}
+  constructor(private readonly clock: { readonly now: number; readonly end: number }) {}
 
   /** After a step that wrote the variables of the mask `dirty`. */
   changed(host: DeploymentHost, node: number, dirty: number): void {
@@ -60,8 +62,12 @@ export class ShownRecorder {
     const { program } = host;
     const [field] = program.events[event]?.fields ?? [];
     const text = field ? program.format(program.fieldsOfEvent(event, payload)[0], field.type) : '';
-    if (!line.items.has(text) && line.items.size >= maxItems) return;
-    line.items.add(text);
+    const { length } = host.members;
+    const room = Math.min(maxFirstItems, maxRows / length) + (maxSampleRows / length) * (this.clock.now / (this.clock.end || 1));
+    // An item that is taken up halfway would seem to have missed the nodes before.
+    if (!line.items.has(text) && line.skipped.size < maxRows && !line.skipped.has(text))
+      (line.items.size < room ? line.items : line.skipped).add(text);
+    if (!line.items.has(text)) return;
     const item = this.trees.indexOf(text);
     const heard = getOrInsert(line.known, node, () => []);
     if (heard.includes(item)) return;
@@ -80,7 +86,7 @@ export class ShownRecorder {
       return program.shows.map((show) => {
         const { kind, name } = show;
         const index = getOrInsert(indexes, `${kind} ${name}`, () => this.lines.push({ deployment, kind, name }) - 1);
-        return { show, index, known: new Map(), items: new Set() };
+        return { show, index, known: new Map(), items: new Set(), skipped: new Set() };
       });
     });
   }
@@ -121,7 +127,8 @@ export class ShownRecorder {
 
   private add(line: Line, node: number, index: number, value: number): void {
     const { rows } = this;
-    if (rows.time.length >= maxRows || this.trees.characters > maxCharacters) {
+    const isFull = rows.time.length >= maxRows || this.trees.characters > maxCharacters;
+    if (isFull && line.show.kind !== 'spread') {
       this.fullAt ??= this.clock.now;
       return;
     }

@@ -147,7 +147,7 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
   test('many services fold to the path from the cause, or dim the rest if there is room', async () => {
     await showSystem('market', market);
     const path = ['Front', 'Ledger', 'S0', 'S1', 'S2', 'S3'];
-    expect(await page.locator('.causes button').allTextContents()).toEqual(['Ledgerstops 5 services']);
+    expect(await page.locator('.causes button').allTextContents()).toEqual(['Ledgerdown (needs ledger), stops 5 services']);
     expect(await namesOf('.origin')).toEqual(['Ledger']);
     expect(await namesOf('.card:not(.aside)')).toEqual(path);
     expect(await namesOf('.card')).toHaveLength(7);

@@ -135,6 +135,25 @@ describe.runIf(hasBrowser)('the stage', () => {
     );
   });
 
+  test('of many floods, it plays one that misses a working node, and marks that node', async () => {
+    const text = `import Flooding from "dsys/broadcast/flooding"
+system Field {
+  node sensor[20]
+  link grid(sensor, columns: 5) with (latency: 10ms)
+  faults Two { crash 2 of sensor }
+  run Flooding(ttl: 14) as alarm on sensor
+  workload ops on sensor[0] { call Flood() to sensor[0] with (rate: 5/s, timeout: 1s) }
+  scenario Corner (duration: 10s, seeds: 1) { at 2s crash(sensor[14])  at 6s crash(sensor[18]) }
+}`;
+    const cutOff = async () => (await nodes()).filter((label) => label.includes('cut off')).map((label) => label.split(':')[0]);
+    await play('corner', text);
+    expect(await page.locator('h1').innerText()).toMatch(/Only 17 of 20 nodes .* it misses sensor\[19\] while/);
+    expect(await cutOff()).toEqual(['sensor[19]']);
+    await panel.showSystem('corner-system', text);
+    expect(await cutOff()).toEqual(['sensor[0]']);
+    expect(await page.locator('.outcome').innerText()).toContain('alarm is down');
+  });
+
   test('draws thousands of nodes on a canvas', async () => {
     await play('swarm', flood(2000, 'random(peer, degree: 4)'));
     await page.getByRole('group', { name: 'The 2,000 nodes of Overlay' }).waitFor();

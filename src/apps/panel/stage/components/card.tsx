@@ -69,7 +69,7 @@ export function layOutCard(box: Box, { story, diagram, zeroMs }: Playback, { wid
     return height - room;
   };
   // In a prediction, the next click brings other texts.
-  const leastLines = zeroMs > 0 ? 2 : 1;
+  const leastLines = zeroMs > 0 && box.component >= 0 ? 2 : 1;
   const statusY = hasStatus ? take(lineHeight * Math.max(leastLines, countLines(story.tracks[box.id]))) : null;
   const membersY = isBesideNodes && box.needed !== undefined ? take(lineHeight + 2) : null;
   const readingYs = box.readings.map((kind) => {

@@ -16,6 +16,8 @@ import { isGroupedByZone } from './shape.ts';
 const maxSingleLinks = 300;
 const maxTabStops = 30;
 const maxCrosses = 24;
+/** A little off the middle, where other links may cross. */
+const crossShare = 0.44;
 
 type Choose = PictureProps['choose'];
 
@@ -82,7 +84,8 @@ export function drawLinks(
   return (
     <g class={classes(isFaint && 'faint', links.length > 5 * topology.nodes.length && 'crowded', layout.radius < 9 && 'thin')}>
       {links.length <= maxSingleLinks ? links.map(single) : [...byState].map(together)}
-      {isCrossed && cut.map(({ from, to }) => drawCross(along(layout.curveOf(from, to), 0.5), Math.min(1, layout.radius / 14 + 0.3)))}
+      {isCrossed &&
+        cut.map(({ from, to }) => drawCross(along(layout.curveOf(from, to), crossShare), Math.min(1, layout.radius / 14 + 0.3)))}
     </g>
   );
 }

@@ -13,6 +13,7 @@ import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from '.
 import { drawMessages, mergeFlights } from './messages.tsx';
 import { drawNodes } from './nodes.tsx';
 import { chooseShape } from './shape.ts';
+import { findStranded } from './stranded.ts';
 
 /** The links of a larger mesh would only be a gray area. */
 const maxMeshDrawn = 12;
@@ -33,8 +34,9 @@ export function Network(props: PictureProps): VNode {
     () => [drawZones(layout, faults), drawRift(layout, faults), drawLinks(topology, links, layout, faults, choose)],
     [layout, faults, choose],
   );
+  const stranded = useMemo(() => findStranded(topology, faults), [faults]);
   const nodes = useMemo(
-    () => [drawLinkLabels(layout), drawZoneNames(layout, choose), drawNodes(props, layout)],
+    () => [drawLinkLabels(layout), drawZoneNames(layout, choose), drawNodes(props, layout, stranded)],
     [layout, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
   );
   const isStill = prefersStillness();
@@ -48,7 +50,12 @@ export function Network(props: PictureProps): VNode {
           <g>{nodes}</g>
         </g>
       </svg>
-      <Legend {...props} flying={flying} usualLabel={topology.complete ? describeMesh(film) : layout.usualLabel} />
+      <Legend
+        {...props}
+        flying={flying}
+        hasStranded={stranded.size > 0}
+        usualLabel={topology.complete ? describeMesh(film) : layout.usualLabel}
+      />
     </>
   );
 }

@@ -25,12 +25,17 @@ export const conditionIcons: Readonly<Record<Exclude<Condition, 'byzantine'>, st
 
 interface NodeState {
   readonly condition: Condition | undefined;
+  readonly isStranded: boolean;
   readonly leads: boolean;
   readonly camp: number;
   readonly labels: readonly Label[];
 }
 
-export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout): VNode[] {
+export function drawNodes(
+  { film, timeMs, moment, selected, choose }: PictureProps,
+  layout: NetworkLayout,
+  stranded: ReadonlySet<number>,
+): VNode[] {
   const { faults, shown, camps, culprits } = moment;
   const { nodes } = film.topology;
   return nodes.map(({ name }, node) => {
@@ -39,14 +44,18 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
     const state = {
       condition,
       leads: condition !== 'crash' && shown.leads(node),
+      isStranded: stranded.has(node),
       camp: camps.get(node) ?? -1,
       labels: isSilent ? [] : film.listLabels(node, timeMs),
     };
-    const hearing = film.wave ? hearingOf(film.wave, node, timeMs) : undefined;
+    const hearing = film.wave && condition !== 'crash' ? hearingOf(film.wave, node, timeMs) : undefined;
     const look = classes('stage-node', condition, hearing, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
     const caption = layout.nodeCaptions[node];
     return (
-      <g key={name} class={classes(look, node === selected && 'selected', culprits.includes(node) && 'culprit')}>
+      <g
+        key={name}
+        class={classes(look, node === selected && 'selected', culprits.includes(node) && 'culprit', state.isStranded && 'stranded')}
+      >
         <g
           transform={translate(layout.points[node] as Point)}
           {...asButton(describeNode(name, state), { kind: 'node', node }, choose)}
@@ -61,9 +70,10 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
   });
 }
 
-export function describeNode(name: string, { condition, leads, camp, labels }: NodeState): string {
+export function describeNode(name: string, { condition, isStranded, leads, camp, labels }: NodeState): string {
   const parts = [
     statusText(condition ?? 'up'),
+    isStranded && 'cut off',
     leads && 'leader',
     camp >= 0 && `decided ${lookOfCamp(camp).letter}`,
     ...labels.map((label) => `${label.name} ${label.text}`),
@@ -92,7 +102,7 @@ function drawBody(name: string, state: NodeState, radius: number): VNode {
 }
 
 export function drawBadges({ condition, leads, camp }: NodeState, radius: number): VNode {
-  const isSmall = radius < 14;
+  const isSmall = radius < 11;
   const size = Math.max(0.55, Math.min(1, radius / 22));
   const corner = (x: number, y: number): string => `${translate({ x: x * (radius + 4), y: y * (radius + 4) })} scale(${size})`;
   const { shape, letter } = lookOfCamp(Math.max(0, camp));

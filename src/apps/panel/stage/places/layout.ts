@@ -41,7 +41,7 @@ const maxGap = 40;
 const lanePitch = 8;
 const nameHeight = 18;
 /** The largest that fits is taken. */
-const tileSizes = { named: [42, 32, 24], plain: [30, 22, 16, 11, 7] } as const;
+const tileSizes = { named: [42, 32, 24, 19], plain: [30, 22, 16, 11, 7] } as const;
 
 export function layOutPlaces(playback: Playback, topology: TopologyView, room: Size): PlacesLayout {
   const { diagram } = playback;
@@ -121,7 +121,12 @@ function fillCells(cells: readonly Omit<Cell, 'tiles'>[], topology: TopologyView
   const names = cells.flatMap(({ nodes }) => nodes.slice(-12)).map((node) => topology.nodes[node]?.name ?? '');
   const nameWidth = Math.max(0, ...names.map((name) => measure(name)));
   const styles = [
-    ...tileSizes.named.map((size) => ({ size, isNamed: true, width: Math.max(size + 16, nameWidth + 6), height: size + nameHeight + 6 })),
+    ...tileSizes.named.map((size) => ({
+      size,
+      isNamed: true,
+      width: Math.max(size + 16, nameWidth + 6),
+      height: size + nameHeight + size / 8,
+    })),
     ...tileSizes.plain.map((size) => ({ size, isNamed: false, width: size * 1.35, height: size * 1.35 })),
   ];
   const countAcross = (cell: Size, slot: Size): number => Math.floor((cell.width - 4) / slot.width);

@@ -26,9 +26,11 @@ export function Places(props: PictureProps): VNode {
   const { diagram } = playback;
   const situation = playback.situationAt(timeMs);
   const layout = useMemo(() => layOutPlaces(playback, film.topology, { ...size, width: size.width - scrollbarSize }), [film, size]);
+  const columns = layout.columns.filter(({ title }) => title !== '');
+  const titles = useMemo(() => columns.map((column) => drawTitle(column, props)), [layout, moment.faults, choose]);
   const ground = useMemo(
     () => [
-      layout.columns.map((column) => drawColumn(column, layout, props)),
+      columns.map((column) => drawFrame(column, layout, props)),
       layout.rows.map(({ x, y, height }) => <rect class="row-band" x={x} y={y} width={layout.width - x} height={height} rx="12" />),
       diagram.arrows.map((arrow, at) => drawArrow(arrow, layout.routes[at] as Route, lookOfArrow(arrow, situation))),
       layout.rows.map((card) => (
@@ -45,7 +47,13 @@ export function Places(props: PictureProps): VNode {
   const focus = layout.rows.find(({ box }) => box === playback.listCauses()[0]?.box);
   return (
     <>
-      <Sheet label={`The places of ${film.topology.system}`} content={layout} focus={focus} view={view}>
+      <Sheet
+        label={`The places of ${film.topology.system}`}
+        content={layout}
+        focus={focus}
+        view={view}
+        head={{ height: layout.rows[0]?.y ?? 0, titles }}
+      >
         <g>{ground}</g>
         <g>{drawTalks(talks, layout)}</g>
         <g>{tiles}</g>
@@ -60,34 +68,38 @@ export function Places(props: PictureProps): VNode {
   );
 }
 
-function drawColumn({ zone, title, isInner, x, width }: Column, { height }: PlacesLayout, props: PictureProps): VNode | null {
-  if (title === '') return null;
+function drawFrame({ zone, isInner, x, width }: Column, { height }: PlacesLayout, props: PictureProps): VNode {
   const y = isInner ? titleHeight + 1 : 1;
+  return (
+    <g class={classes('place', findZoneState(zone, props))}>
+      <rect class="frame" x={x} y={y} width={width} height={height - y - (isInner ? 5 : 1)} rx="12" />
+    </g>
+  );
+}
+
+function drawTitle({ zone, title, isInner, x, width }: Column, props: PictureProps): VNode {
   const state = findZoneState(zone, props);
-  const texts = [...(state === 'cut off' ? [`${title}: cut off`] : []), ...(isInner ? [] : [`zone ${title}`])];
+  const texts = [...(state === 'cut' ? [`${title}: cut off`] : []), ...(isInner ? [] : [`zone ${title}`])];
   const text = texts.find((each) => measure(each, '600 12px') + 40 <= width) ?? title;
   const pill = measure(text, '600 12px') + (state === 'up' ? 16 : 30);
-  const label = `${props.film.topology.zones[zone]?.name}, a zone: ${state}`;
+  const label = `${props.film.topology.zones[zone]?.name}, a zone: ${state === 'cut' ? 'cut off' : state}`;
   return (
-    <g class={classes('place', state === 'down' && 'down', state === 'cut off' && 'cut', isInner && 'inner')}>
-      <rect class="frame" x={x} y={y} width={width} height={height - y - (isInner ? 5 : 1)} rx="12" />
-      <g transform={translate({ x: x + (width - pill) / 2, y: y + 5 })} class="title">
-        <rect width={pill} height="21" rx="10.5" {...asButton(label, { kind: 'zone', zone }, props.choose)} />
-        <g {...asOverlay}>
-          {state !== 'up' && <path class="stroke" d={icons.cross} transform="translate(12 10.5) scale(.8)" />}
-          <text x={pill - 8} y="10.5">
-            {text}
-          </text>
-        </g>
+    <g class={classes('place', 'title', state)} transform={translate({ x: x + (width - pill) / 2, y: 6 + (isInner ? titleHeight : 0) })}>
+      <rect width={pill} height="21" rx="10.5" {...asButton(label, { kind: 'zone', zone }, props.choose)} />
+      <g {...asOverlay}>
+        {state !== 'up' && <path class="stroke" d={icons.cross} transform="translate(12 10.5) scale(.8)" />}
+        <text x={pill - 8} y="10.5">
+          {text}
+        </text>
       </g>
     </g>
   );
 }
 
-function findZoneState(zone: number, { film: { topology }, moment: { faults } }: PictureProps): 'up' | 'down' | 'cut off' {
+function findZoneState(zone: number, { film: { topology }, moment: { faults } }: PictureProps): 'up' | 'down' | 'cut' {
   const names = listEnclosing(topology, zone).map((each) => topology.zones[each]?.name);
   if (faults.bands.some(({ kind, domain }) => kind === 'outage' && names.includes(domain))) return 'down';
   if (faults.sides.length === 0) return 'up';
   const own = topology.nodes.flatMap((node, at) => (listEnclosing(topology, node.zone).includes(zone) ? at : []));
-  return own.length > 0 && own.every((node) => faults.isCutOff(node)) ? 'cut off' : 'up';
+  return own.length > 0 && own.every((node) => faults.isCutOff(node)) ? 'cut' : 'up';
 }

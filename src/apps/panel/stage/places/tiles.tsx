@@ -10,7 +10,7 @@ import { classes } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
 import type { Cell, PlacesLayout, Row, Tile } from './layout.ts';
 
-const minIconSize = 22;
+const minIconSize = 19;
 
 export function drawTiles({ box, cells }: Row, { film, moment, selected, choose }: PictureProps): VNode[] {
   const { faults, shown, camps } = moment;
@@ -20,9 +20,9 @@ export function drawTiles({ box, cells }: Row, { film, moment, selected, choose 
     const name = nodes[node]?.name ?? '';
     const condition = faults.conditionOf(node);
     const camp = camps.get(node) ?? -1;
-    const state = { condition, camp, leads: condition !== 'crash' && shown.leads(node), labels: [] };
-    const label = `${describeNode(name, state)}${faults.isCutOff(node) ? ', cut off' : ''}`;
-    const look = classes('stage-node', condition, faults.isCutOff(node) && 'cut', camp >= 0 && lookOfCamp(camp).hue);
+    const state = { condition, camp, isStranded: faults.isCutOff(node), leads: condition !== 'crash' && shown.leads(node), labels: [] };
+    const label = describeNode(name, state);
+    const look = classes('stage-node', condition, state.isStranded && 'stranded', camp >= 0 && lookOfCamp(camp).hue);
     return (
       <g key={name} class={classes(look, node === selected && 'selected')} transform={translate(tile)}>
         <g {...asButton(label, { kind: 'node', node }, choose)} tabindex={nodes.length <= maxTabStops || node === box.nodes[0] ? 0 : -1}>

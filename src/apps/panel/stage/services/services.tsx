@@ -129,6 +129,7 @@ function drawTab({ box, status, victims, stopped }: Cause, isChosen: boolean, { 
         <Icon path={icon} />
         {box.name}
       </b>
+      {isChosen && box.isService && stopped.length > 0 && `${status.text.replaceAll('`', '')}, `}
       {stopped.length > 0 ? `stops ${counted(stopped.length, 'service')}` : milder}
     </button>
   );

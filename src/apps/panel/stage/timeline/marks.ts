@@ -30,12 +30,21 @@ export function listMarks(film: Film): Mark[] {
   return [
     ...violations.sort((a, b) => a.timeMs - b.timeMs),
     ...onsets,
+    ...listAftermath(film),
     ...listRecoveries(film),
     ...listReturns(film),
     ...listWaveEnd(film),
     ...(film.playback?.hasServices ? [] : listNewLeaders(film)),
     ...ends,
   ];
+}
+
+/** A harm that outlasts all faults, as a retry storm does. */
+function listAftermath({ playback, run: { bands, durationMs } }: Film): Mark[] {
+  const timeMs = bands.reduce((last, { toMs }) => Math.max(last, toMs), 0);
+  if (!playback || timeMs === 0 || timeMs > 0.8 * durationMs) return [];
+  const cause = playback.situationAt(durationMs).causes.find(({ status }) => status.tone === 'stops');
+  return cause ? [{ timeMs, kind: 'event', text: `over, but ${cause.box.name} doesn't recover` }] : [];
 }
 
 function listRecoveries({ run: { summary, durationMs } }: Film): Mark[] {

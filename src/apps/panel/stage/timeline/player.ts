@@ -12,6 +12,8 @@ export const speeds: readonly number[] = [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1,
 const lullRunMs = 30_000;
 /** A picture without messages takes about this long. */
 const storyMs = 12_000;
+/** A run that would take longer at the pace of its messages plays like one without them. */
+const longestPlayMs = 3_600_000;
 const stillFrameMs = 500;
 
 export interface Player {
@@ -78,7 +80,8 @@ export function usePlayer(
 /** A wave takes some seconds to watch, and a message most of one. */
 function chooseSpeed({ wave, flights, run }: Film, isPaced: boolean): number {
   const ofMessages = Math.max(flights.typicalMs, wave ? 2 * wave.freshMs : 0) / 700;
-  const wanted = isPaced ? ofMessages : run.durationMs / storyMs;
+  const isWatchable = wave !== null || run.durationMs / ofMessages <= longestPlayMs;
+  const wanted = isPaced && isWatchable ? ofMessages : run.durationMs / storyMs;
   const error = (speed: number): number => Math.abs(Math.log(speed / wanted));
   return speeds.reduce((best, speed) => (error(speed) < error(best) ? speed : best));
 }

@@ -38,7 +38,7 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
   const [wantsAll, setWantsAll] = useState(false);
   // A wave that is soon over gets the whole width, until the time passes it.
   const waveMs = 1.5 * (wave?.timesMs.at(-1) ?? 0);
-  const isBrief = waveMs > 0 && waveMs < durationMs / 3;
+  const isBrief = waveMs > 0 && waveMs < durationMs / 3 && marks.every((mark) => mark.kind === 'event' || mark.timeMs <= waveMs);
   const spanMs = isBrief && !wantsAll && timeMs <= waveMs ? waveMs : durationMs;
   const xOf = (time: number): number => Math.min(1, time / spanMs) * width;
   const strip = useMemo(() => drawStrip(film, spanMs, { width, height }), [film, spanMs, width]);
