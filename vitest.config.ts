@@ -15,7 +15,7 @@ class LongestFirst extends BaseSequencer {
 }
 
 const shared = {
-  setupFiles: ['test/support/native.mjs', 'test/support/seed.ts'],
+  setupFiles: ['test/support/native.mjs', 'test/support/seed.ts', 'test/support/thread-heaps.ts'],
   server: { deps: { external: [/(?<!\/test)\/(src|language-server)\/.*\.ts$/, /\/native\.mjs$/] } },
   runner: 'test/support/suite-runner.ts',
   pool: 'forks',
