@@ -32,8 +32,9 @@ export function build(...args) {
 /** A Vitest command, and functions that read its results after it has run. */
 export function vitest(...args) {
   const report = join(mkdtempSync(join(scratch, 'vitest-')), 'report.json');
+  const reporters = ['default', 'json', './scripts/failure-reporter.mjs'].map((name) => `--reporter=${name}`);
   return {
-    ...tool('vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...args),
+    ...tool('vitest', 'run', ...reporters, `--outputFile.json=${report}`, ...args),
     results: () => vitestResults(report),
     report: () => JSON.parse(readFileSync(report, 'utf8')),
   };

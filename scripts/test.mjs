@@ -43,9 +43,9 @@ const outcomes = [];
 await Promise.all((slow ? slowLanes : quickLanes).map(runLane));
 if (demote && !slow) demoteSlowTests(quickTests.report());
 console.log(`\n${outcomes.map(({ line }) => line).join('\n')}`);
-const broken = outcomes.filter(({ failed }) => failed > 0).map(({ name }) => name);
+const broken = outcomes.filter(({ failed }) => failed > 0);
 const sum = (key) => outcomes.reduce((total, outcome) => total + outcome[key], 0);
-if (broken.length > 0) console.log(`\nfailed: ${broken.join(', ')}`);
+if (broken.length > 0) console.log(`\n${broken.flatMap(failureLines).join('\n')}`);
 console.log(`\n${sum('passed')} passed, ${sum('failed')} failed`);
 process.exitCode = broken.length === 0 ? 0 : 1;
 
@@ -66,10 +66,24 @@ async function runStep(step) {
   const { code, output } = await run(step);
   const { passed, failed: reported = 0 } = step.results?.(output) ?? { passed: code === 0 ? 1 : 0 };
   // A step also fails if it crashes or runs no test.
-  const failed = code === 0 && passed > 0 ? reported : Math.max(1, reported);
+  const isGood = code === 0 && passed > 0 && reported === 0;
+  const failures = isGood ? [] : failuresIn(output);
+  const failed = isGood ? 0 : Math.max(1, reported, failures.length);
   const line = `── ${step.name}: ${passed} passed, ${failed} failed in ${Math.round((Date.now() - started) / 1000)} s`;
   if (!step.isLive && (failed > 0 || !step.isQuiet)) console.log(`\n${output}${line}\n`);
-  return { name: step.name, passed, failed, line };
+  return { name: step.name, passed, failed, line, failures };
+}
+
+/** `failure-reporter.mjs` and the tests of VS Code mark a failure with `FAIL`. Node's test runner marks it twice with `✖`. */
+function failuresIn(output) {
+  const names = [...output.matchAll(/^(?:FAIL|✖) (?!failing tests:)(.+)$/gm)].map(([, name]) => name);
+  return [...new Set(names)];
+}
+
+/** `.ci/run` repeats these lines, because a CI service may keep only the end of the output. */
+function failureLines({ name, failures }) {
+  if (failures.length === 0) return [`failed: ${name}`];
+  return failures.map((failure) => `failed: ${name}: ${failure}`);
 }
 
 function run({ command, args, env, isLive }) {

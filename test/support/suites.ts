@@ -90,6 +90,7 @@ const long = [
   'test/library/streaming.test.ts',
   'test/library/storage.test.ts',
   'test/library/consistency.test.ts',
+  'test/failure-reporter.test.ts',
 ];
 
 /** These need the packed package, the network, git, ps, Redis, Chromium, Helm, Kustomize, Compose, Terraform or Go. */
