@@ -406,6 +406,7 @@ describe('imports point down the architecture', () => {
     const allowed = [
       'src/pipeline/workers/threads-node.ts',
       'src/pipeline/workers/v8-flags.ts',
+      'src/pipeline/workers/z3-instance.ts',
       'src/pipeline/workers/z3.ts',
       'src/base/append-only-file.ts',
       'src/execution/campaign/campaign-entry.ts',

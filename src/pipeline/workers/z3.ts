@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import type { Solver } from '../../execution/prover/solver.ts';
+import { type Instantiate, z3Instantiator } from './z3-instance.ts';
 import { z3Version } from './z3-version.ts';
 
 export { z3Version };
@@ -8,7 +9,7 @@ const maxMemoryMb = 1024;
 
 /** The parts of the package that we use. They are declared here, so that type-checking doesn't need it to be installed. */
 interface Z3Package {
-  init(): Promise<{
+  init(hooks: { readonly instantiateWasm: Instantiate }): Promise<{
     readonly Z3: {
       mk_config(): number;
       del_config(config: number): void;
@@ -36,7 +37,8 @@ export async function loadZ3(searchFrom: readonly string[]): Promise<Solver> {
   if (!load) throw new MissingSolver(`proofs need the Z3 solver, which isn't installed: run ${install}`);
   const version = versionOf(load);
   if (version !== z3Version) throw new MissingSolver(`proofs need z3-solver ${z3Version}, but ${version} is installed: run ${install}`);
-  const { Z3, em } = await (load('z3-solver') as Z3Package).init();
+  const instantiateWasm = await z3Instantiator(load.resolve('z3-solver/build/z3-built.wasm'));
+  const { Z3, em } = await (load('z3-solver') as Z3Package).init({ instantiateWasm });
   Z3.global_param_set('memory_max_size', String(maxMemoryMb));
   const config = Z3.mk_config();
   let context = Z3.mk_context(config);
