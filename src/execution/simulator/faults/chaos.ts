@@ -157,7 +157,7 @@ export class Chaos {
       return fits ? [{ inject: () => this.partition(budget, index, room) }] : [];
     }
     if (budget.kind === 'outage') {
-      const zones = budget.zones.filter((zone) => this.mayFail(budget, index, zone, budget.recovers));
+      const zones = budget.zones.filter(this.mayFail(budget, index, budget.recovers));
       if (zones.length === 0) return [];
       const drawn = (): number => zones[this.random.nextInt(zones.length)] as number;
       return [{ inject: () => (budget.isRolling ? this.restart(budget, index, drawn()) : this.outage(budget, index, drawn())) }];
@@ -166,7 +166,8 @@ export class Chaos {
     // Crashing a node that is already down or Byzantine would change nothing.
     const isAlreadyFaulty = (node: number): boolean => budget.kind === 'crash' && (status.isDown(node) || status.has(node, Flag.byzantine));
     const ends = budget.kind !== 'crash' || budget.recovers;
-    const nodes = budget.nodes.filter((node) => !isAlreadyFaulty(node) && this.mayFail(budget, index, node, ends));
+    const mayFail = this.mayFail(budget, index, ends);
+    const nodes = budget.nodes.filter((node) => !isAlreadyFaulty(node) && mayFail(node));
     if (nodes.length === 0) return [];
     return [
       {
@@ -247,9 +248,11 @@ export class Chaos {
     this.faults.inject(action, this.cause, budget);
   }
 
-  private mayFail(budget: NodeBudget | OutageBudget, index: number, target: number, ends: boolean): boolean {
+  private mayFail(budget: NodeBudget | OutageBudget, index: number, ends: boolean): (target: number) => boolean {
     const { ledger } = this.faults;
-    return !ledger.isFailing(budget.kind, target, this.kernel.now) && this.fits(this.roomUntil(budget, index, target), ends);
+    const { now } = this.kernel;
+    const roomUntil = ledger.roomUntil(budget, index, now);
+    return (target) => this.fits(roomUntil(target), ends) && !ledger.isFailing(budget.kind, target, now);
   }
 
   /** Whether a fault fits if the budget has room until the time `room`. A permanent fault needs room until the end of the run. */
@@ -258,7 +261,7 @@ export class Chaos {
   }
 
   private roomUntil(budget: DrawnBudget, index: number, target: number): number {
-    return this.faults.ledger.roomUntil(budget, index, target, this.kernel.now);
+    return this.faults.ledger.roomUntil(budget, index, this.kernel.now)(target);
   }
 
   /** The duration of a fault in ns. It is log-uniform, and ends with the chaos or with the room in the budget at the latest. */

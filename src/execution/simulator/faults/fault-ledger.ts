@@ -1,3 +1,4 @@
+import { once } from '../../../base/once.ts';
 import { faultActionWords, type PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import { targetedLinks } from '../../../language/model/fault-targets.ts';
@@ -70,23 +71,27 @@ export class FaultLedger {
 
   /**
    * The last time until which a new fault of `target`, starting now, stays within the budget. It is Infinity if there
-   * is no limit, and -1 if the budget is already used up.
+   * is no limit, and -1 if the budget is already used up. The function serves all targets, until the ledger changes.
    */
-  roomUntil(budget: Limited, index: number, target: number, now: number): number {
+  roomUntil(budget: Limited, index: number, now: number): (target: number) => number {
     const others = this.entries.filter((entry) => entry.to >= now && this.concerns(entry, budget, index));
     const count = budget.kind === 'partition' ? 1 : budget.count;
     const moments = [now, ...others.filter(({ from }) => from > now).map(({ from }) => from)].sort((a, b) => a - b);
-    for (const moment of moments) {
-      const failing = new Set<number>();
-      for (const entry of others) {
-        if (entry.from > moment || entry.to < moment) continue;
-        for (const each of this.targetsIn(entry, budget)) failing.add(each);
+    const failingAt = moments.map((moment) => ({ moment, targets: once(() => this.failingAt(moment, others, budget)) }));
+    return (target) => {
+      for (const { moment, targets } of failingAt) {
+        const failing = targets();
+        // Each partition counts, but a node or zone that has already failed doesn't count twice.
+        const added = budget.kind !== 'partition' && failing.has(target) ? 0 : 1;
+        if (failing.size + added > count) return moment === now ? -1 : moment - 1;
       }
-      // Each partition counts, but a node or zone that has already failed doesn't count twice.
-      if (budget.kind !== 'partition') failing.delete(target);
-      if (failing.size + 1 > count) return moment === now ? -1 : moment - 1;
-    }
-    return Number.POSITIVE_INFINITY;
+      return Number.POSITIVE_INFINITY;
+    };
+  }
+
+  private failingAt(moment: number, entries: readonly Entry[], budget: Limited): ReadonlySet<number> {
+    const active = entries.filter(({ from, to }) => from <= moment && to >= moment);
+    return new Set(active.flatMap((entry) => this.targetsIn(entry, budget)));
   }
 
   /**
