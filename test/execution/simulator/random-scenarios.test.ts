@@ -1,5 +1,5 @@
 /** Random scenarios of everything at once, under every schedule: what must hold of a run whatever strikes it. */
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { compileDeployment } from '../../../src/compiler/compile.ts';
 import type { Program } from '../../../src/compiler/program.ts';
 import type { Kernel } from '../../../src/execution/simulator/kernel.ts';
@@ -52,11 +52,17 @@ function run({ system, programs, scenario }: Made, seed: number, options: Partia
 
 describe.each(seedsOf(240))('random scenario %i', (number) => {
   const { text } = randomScenario(number);
-  const made = make(text);
   const seed = 1 + (number % 3);
-  const plain = run(made, seed);
-  const traced = run(made, seed, { trace: true, logCalls: true });
-  const trace = traced.result.trace as Trace;
+  let made: Made;
+  let plain: RunOutcome;
+  let traced: RunOutcome;
+  let trace: Trace;
+  beforeAll(() => {
+    made = make(text);
+    plain = run(made, seed);
+    traced = run(made, seed, { trace: true, logCalls: true });
+    trace = traced.result.trace as Trace;
+  });
 
   it('has the same digest however it is looked at', () => {
     const { digest } = plain.result;

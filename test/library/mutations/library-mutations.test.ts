@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { analyzeSystem } from '../../../src/analysis/checks/analyze.ts';
 import type { Finding } from '../../../src/base/finding.ts';
 import { type Library, libraryUri } from '../../../src/language/frontend/library.ts';
@@ -100,7 +100,7 @@ describe.each(paths)('%s', (path) => {
   const original = library.read(path) as string;
   const own = readFileSync(new URL(`../../../library-tests/${path}.dsys`, import.meta.url), 'utf8');
   const matrix = deployments[name] as string;
-  const accepted = matrixOf(library).map(({ refused }) => refused === undefined);
+  let accepted: readonly boolean[];
 
   /** The deployments, each with the requirement that refuses it; other checks may have their say of both sides of a bound. */
   function matrixOf(from: Library): { readonly code: SystemCode; readonly refused: Finding | undefined }[] {
@@ -112,12 +112,15 @@ describe.each(paths)('%s', (path) => {
 
   // A violation that is expected need not show in so few seeds.
   const failsAnyway = new Set<string>();
-  for (const { code } of systemsOf('file:///own.dsys', own, library)) {
-    for (const { name: scenario } of code.scenarios) {
-      const others = new Set(code.scenarios.filter((other) => other.name !== scenario).map((other) => `${code.name} ${other.name}`));
-      if (failing(code, seeds, others)) failsAnyway.add(`${code.name} ${scenario}`);
+  beforeAll(() => {
+    accepted = matrixOf(library).map(({ refused }) => refused === undefined);
+    for (const { code } of systemsOf('file:///own.dsys', own, library)) {
+      for (const { name: scenario } of code.scenarios) {
+        const others = new Set(code.scenarios.filter((other) => other.name !== scenario).map((other) => `${code.name} ${other.name}`));
+        if (failing(code, seeds, others)) failsAnyway.add(`${code.name} ${scenario}`);
+      }
     }
-  }
+  });
 
   const workspace = new Workspace({ readText: () => undefined, library });
   workspace.setText('file:///matrix.dsys', matrix);
