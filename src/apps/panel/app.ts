@@ -168,9 +168,8 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
 }
 
 /** What users saw while a liveness property broke, if that says more than the property does. */
-function describeDelay({ summary, verdicts }: RunView, film: Film | null): string | undefined {
-  const isLate = verdicts.filter(({ timeMs }) => timeMs !== null).every(({ kind }) => kind === 'eventually' || kind === 'leads_to');
-  if (isLate && film?.wave && film.wave.timesMs.length < film.wave.audience) return describeWave(film.wave, film);
+function describeDelay({ summary }: RunView, film: Film | null): string | undefined {
+  if (film?.wave && film.isWaveStuck) return describeWave(film.wave, film);
   return summary?.isInferred || summary?.explainsDelay ? summary.sentence : undefined;
 }
 

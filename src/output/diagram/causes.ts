@@ -27,7 +27,8 @@ export function listCauses(diagram: Diagram, story: Story, subject: string): Tim
   const first = story.steps[0]?.time ?? story.end;
   const isSetback = ({ tone }: Status, at: number, track: readonly Status[]): boolean =>
     tones.indexOf(tone) < tones.indexOf(track[at - 1]?.tone ?? 'ok');
-  const setbacks = Object.values(story.tracks).flatMap((track) => track.filter(isSetback).map(({ time }) => Math.max(first, time)));
+  const tracks = [...Object.values(story.tracks), ...Object.values(story.readings ?? {})];
+  const setbacks = tracks.flatMap((track) => track.filter(isSetback).map(({ time }) => Math.max(first, time)));
   const times = [...new Set([...setbacks, story.end])].sort((a, b) => a - b);
   const stride = Math.ceil(times.length / maxTimes);
   const worst = new Map<Box, TimedCause>();

@@ -1,4 +1,4 @@
-import type { RunSummary } from '../../../execution/simulator/summary/summary.ts';
+import type { RunSummary, Timeline } from '../../../execution/simulator/summary/summary.ts';
 import type { RunView, SourcePlace } from '../../../output/editor-api/view-model.ts';
 import { h, withCode } from '../shared/dom.ts';
 import type { Film } from '../stage/film.ts';
@@ -24,14 +24,21 @@ export function runSummaries(
     if (place) actions.reveal(place);
   };
   // The stage and the metrics tell what a report needs a timeline for.
-  const plain = summary.picture?.kind === 'timeline' ? { ...summary, picture: null } : summary;
-  const told = film?.wave && summary.result === 'holds' && !summary.isWarning ? leadWithWave(plain, film.wave, film) : plain;
+  const { picture, result, isWarning } = summary;
+  const plain = picture?.kind === 'timeline' ? { ...summary, picture: null, isWarning: isWarning || hasUnjudgedOutage(picture) } : summary;
+  const isAboutWave = (result === 'holds' && !isWarning) || (film?.isWaveStuck && film.violationMs !== null);
+  const told = film?.wave && isAboutWave ? leadWithWave(plain, film.wave, film) : plain;
   const view = summaryView(told, { heading: all ? 'h2' : 'h1', reveal });
   // The calls that contradict each other are the picture of their run.
   if (told.picture) return { sweep, sentence: [view], details: [] };
   const details = h('div', { class: 'run-summary' }, ...[...view.children].slice(1));
   if (told === plain && told.detail) view.append(h('p', { class: 'lead' }, ...withCode(told.detail)));
   return { sweep, sentence: [view], details: [details] };
+}
+
+/** An outage gets a tick only if an expectation allows it. */
+function hasUnjudgedOutage({ strips }: Timeline): boolean {
+  return strips.some(({ outages }) => outages.length > 0) && strips.every(({ outageLimit }) => outageLimit === null);
 }
 
 /** How far something has spread says more than the call that started it. */

@@ -37,6 +37,8 @@ export class Film {
   readonly shown: Shown;
   /** The time of the first violation, or null. */
   readonly violationMs: number | null;
+  /** Whether only deadlines have passed, if anything, while some nodes never get the news. */
+  readonly isWaveStuck: boolean;
   /** Whether honest members have decided differently at that time. */
   readonly hasFork: boolean;
   private last: (Moment & { readonly applied: number; readonly isBroken: boolean; readonly situation: Situation | undefined }) | undefined;
@@ -57,6 +59,8 @@ export class Film {
     this.wave = findWave(run);
     const violations = verdicts.flatMap(({ timeMs }) => timeMs ?? []);
     this.violationMs = violations.length > 0 ? Math.min(...violations) : null;
+    const isLate = verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
+    this.isWaveStuck = isLate && Boolean(this.wave?.missed.length);
     this.hasFork = this.violationMs !== null && this.momentAt(this.violationMs).fork !== null;
   }
 

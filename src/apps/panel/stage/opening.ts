@@ -4,10 +4,9 @@ import { findFailures } from '../../../output/editor-api/call-counts.ts';
 import type { Film } from './film.ts';
 
 /** The violation, the worst time of the services, the middle of a wave, or else a busy moment of the harm or fault. */
-export function findOpeningTime({ wave, flights, violationMs, playback, run }: Film): number {
-  const isLate = run.verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
+export function findOpeningTime({ wave, isWaveStuck, flights, violationMs, playback, run }: Film): number {
   // What has stopped a wave may be gone by the deadline.
-  if (isLate && wave && wave.timesMs.length < wave.audience) return wave.timesMs.at(-1) as number;
+  if (wave && isWaveStuck) return wave.timesMs.at(-1) as number;
   if (violationMs !== null) return violationMs;
   const worstMs = playback?.hasServices ? playback.findOpeningTime(run.durationMs) : null;
   if (worstMs !== null) return worstMs;
