@@ -74,7 +74,7 @@ export function findHarmfulArrows({ boxes, arrows }: Diagram, frame: Frame): Arr
   return arrows.filter((arrow) => {
     const { tone } = statusOf(arrow.from);
     if (arrow.kind === 'copy' || tone === 'ok' || statusOf(arrow.to).tone === 'ok') return false;
-    if (statusOf(arrow.to).tone === 'degraded' && tone !== 'degraded') return false;
+    if (statusOf(arrow.to).tone === 'degraded' && !(tone === 'degraded' && byId.get(arrow.to)?.isService)) return false;
     const source = byId.get(arrow.from) as Box;
     if (!source.isService && lacksNodes(source, frame)) return false;
     return arrow.kind === 'prefers' ? tone !== 'stops' : !isMadeUpFor(arrow);

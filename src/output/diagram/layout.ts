@@ -39,17 +39,12 @@ export interface Layout {
 export const sizes = { column: 548, padding: 8, line: 16, dot: 14, baseline: 18, stake: 78, bar: 8 } as const;
 
 const [gutter, channel, regionGap, regionEdge, maxDots, maxAcross] = [22, 20, 8, 6, 6, 3];
-const leastRegion = 168;
 
-/**
- * @param isBrief whether statuses give no reasons, and so need fewer lines.
- * @param room the width that the page has for it. A diagram that needs more scrolls sideways.
- */
-export function layoutOf(diagram: Diagram, isBrief = false, room: number = sizes.column): Layout {
+export function layoutOf(diagram: Diagram): Layout {
   const depthOf = depthsOf(diagram);
   const regions = [...new Set(diagram.boxes.map(({ place }) => place))].filter((place) => place >= 0).sort((a, b) => a - b);
   const across = regions.length === 4 ? 2 : Math.min(maxAcross, regions.length);
-  const column = Math.min(sizes.column, Math.max(room, leastRegion * Math.max(2, across)));
+  const { column } = sizes;
   // A frame around a single region would separate it from its needs, so its boxes name it instead.
   const unframed = (box: Box): Box => ({
     ...box,
@@ -64,7 +59,7 @@ export function layoutOf(diagram: Diagram, isBrief = false, room: number = sizes
   const places: Layout['places'][number][] = [];
   let y = 2;
   const addRow = (slots: readonly Slot[]): void => {
-    const row = slots.map((slot) => sized(slot, isBrief));
+    const row = slots.map(sized);
     const height = Math.max(...row.map((box) => box.height));
     const placed = row.map((box) => ({ ...box, y, height }));
     boxes.push(...placed);
@@ -74,7 +69,7 @@ export function layoutOf(diagram: Diagram, isBrief = false, room: number = sizes
   const addTiers = (unplaced: readonly Box[]): void => {
     for (const tier of groupBy(unplaced, depthOf).values()) {
       const plain = tier.filter(({ stake }) => !stake);
-      for (const row of chunked(plain, column < leastRegion * maxAcross ? 2 : maxAcross)) addRow(spread(row, column));
+      for (const row of chunked(plain, maxAcross)) addRow(spread(row, column));
       for (const box of tier) if (box.stake) addRow([{ box, x: gutter, width: column - gutter - regionEdge }]);
     }
   };
@@ -154,7 +149,7 @@ function spread(row: readonly Box[], column: number): Slot[] {
   return row.map((box, at) => ({ box, x: left + at * (width + gutter), width }));
 }
 
-function sized({ box, x, width }: Slot, isBrief: boolean): PlacedBox {
+function sized({ box, x, width }: Slot): PlacedBox {
   const { padding, line, dot, baseline } = sizes;
   const inner = width - 2 * padding;
   const title = fittedLines(box.name, inner, 3, true);
@@ -186,8 +181,8 @@ function sized({ box, x, width }: Slot, isBrief: boolean): PlacedBox {
     return y + line - heightOf(kind);
   });
   const statusY = y + line;
-  const hasReason = !isBrief && !box.stake && box.component >= 0;
-  const statusLines = 1 + Number(hasReason) + Number(width < 200 && box.component >= 0 && box.isService !== isBrief);
+  const hasReason = !box.stake && box.component >= 0;
+  const statusLines = 1 + Number(hasReason) + Number(width < 200 && box.component >= 0 && box.isService);
   const height = statusY + (statusLines - 1) * line + padding;
   return { ...box, x, y: 0, width, height, title, remark, runs, detail, detailAt, readingYs, statusY, statusLines, stakeY };
 }

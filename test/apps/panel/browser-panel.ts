@@ -74,10 +74,10 @@ export async function openPanel(screen: { width: number; height: number }) {
   }
 
   /** The first scenario of the current text, if it has one. */
-  async function showScenario(name: string, runs?: number) {
+  async function showScenario(name: string, options = {}) {
     const first = (await client.request<ScenariosResult>(requests.scenarios, { uri })).find(({ explores }) => !explores);
     if (!first) return null;
-    const params = { uri, system: first.system, scenario: first.scenario, runs, keepsEvents: true, shrinks: false };
+    const params = { uri, system: first.system, scenario: first.scenario, keepsEvents: true, shrinks: false, ...options };
     const run = await client.request<RunView>(requests.run, params);
     await show(name, { kind: 'run', run }, false);
     return run;

@@ -61,3 +61,17 @@ test('the store that is lost has a name, in the run and in the prediction', () =
     'Shop loses all data of `files`, and its goal is 1 min',
   );
 });
+
+test.each([
+  ['silent', /^Exchange was down from 0s/],
+  ['twins', /^Exchange could have stopped from 0s .*: without its faulty nodes, chain had no quorum\.$/],
+])('an outage that nothing has measured is only certain if the Byzantine nodes are silent: %s', (behavior, sentence) => {
+  const text = `import CometBFT from "dsys/products"
+  system S {
+    node val[6]
+    run CometBFT as chain on val
+    service Exchange { needs chain }
+    scenario R (duration: 2s) { byzantine(val[0..1], ${behavior}) }
+  }`;
+  expect(tell(text)).toMatch(sentence);
+});

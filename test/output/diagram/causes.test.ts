@@ -66,6 +66,6 @@ test('in generated systems, whatever is down has a cause that is down, at every 
         expect(diagram.boxes.filter(({ id }) => frame.statusOf(id).tone === (explained.has(id) ? 'ok' : 'stops'))).toEqual([]);
       }
     }),
-    { numRuns: casesOf(200) },
+    casesOf(200),
   );
 });

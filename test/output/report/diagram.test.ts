@@ -29,7 +29,7 @@ const overlap = (a: Rectangle, b: Rectangle) => a.x < b.x + b.width && b.x < a.x
 
 function expectTidy(text: string) {
   const { layout, map } = viewOf(text);
-  for (const each of [layout, layoutOf(diagramOf(map)), layoutOf(diagramOf(map), true, 400)]) expectTidyLayout(each);
+  for (const each of [layout, layoutOf(diagramOf(map))]) expectTidyLayout(each);
 }
 
 function expectTidyLayout({ boxes, places, arrows }: ReturnType<typeof layoutOf>) {

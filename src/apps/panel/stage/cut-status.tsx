@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { counted, formatCount } from '../../../base/units.ts';
 import { nameNodes } from '../../../output/editor-api/band-words.ts';
 import type { Votes } from '../../../output/editor-api/scene.ts';
+import type { Faults } from './faults.ts';
 import { Icon, icons } from './icons.tsx';
 import { classes } from './page.ts';
 import type { PictureProps } from './picture.ts';
@@ -17,14 +18,14 @@ export function CutStatus({ film, moment: { faults }, timeMs }: Pick<PictureProp
   if (timeMs > knownMs) return <span>The trace was cut short, so nothing is known about this time.</span>;
   if (faults.cutSinceMs === null) return null;
   const count = lost.weight * (countUpTo(lost.timesMs, timeMs) - countUpTo(lost.timesMs, faults.cutSinceMs - 1e-7));
-  const [first, ...others] = quorum && faults.sides.length === 2 ? orderSides(film.run.bands, faults.sides) : [];
+  const [first, ...others] = quorum ? orderSides(film.run.bands, listTwoSides(faults, quorum)) : [];
   const votesOf = (side: readonly number[]): VNode => {
     const voters = side.filter((node) => quorum?.voters.includes(node) && faults.conditionOf(node) !== 'crash');
     return drawVotes(
       voters.length,
       quorum as Votes,
       nameNodes(side, film.topology).replaceAll('`', ''),
-      faults.isCutOff(side[0] as number),
+      faults.stranded.has(side[0] as number),
     );
   };
   return (
@@ -39,6 +40,13 @@ export function CutStatus({ film, moment: { faults }, timeMs }: Pick<PictureProp
       {others.map(votesOf)}
     </>
   );
+}
+
+/** Those of a partition, or of cut links. Nodes that are cut off may be apart from each other, so they never count as enough. */
+function listTwoSides({ sides, stranded }: Faults, { voters, needed }: Votes): Faults['sides'] {
+  if (sides.length > 0) return sides.length === 2 ? sides : [];
+  const cutOff = voters.filter((node) => stranded.has(node));
+  return cutOff.length > 0 && cutOff.length < needed ? [cutOff, voters.filter((node) => !stranded.has(node))] : [];
 }
 
 /** A ring has the first side of the run's first partition on the left. */

@@ -1,7 +1,8 @@
 // What the faults that are active at some time do to nodes and links.
 
 import { groupBy } from '../../../base/group-by.ts';
-import type { BandKind, BandView, RunView } from '../../../output/editor-api/view-model.ts';
+import type { BandKind, BandView, RunView, TopologyView } from '../../../output/editor-api/view-model.ts';
+import { findStranded } from './stranded.ts';
 
 export type Condition = Exclude<BandKind, 'outage' | 'partition'>;
 
@@ -17,19 +18,21 @@ export class Faults {
   readonly sides: readonly (readonly number[])[];
   /** When the earliest active cut began, or null. */
   readonly cutSinceMs: number | null;
+  /** The working nodes that can't reach most of the others. */
+  readonly stranded: ReadonlySet<number>;
   private readonly worst = new Map<number, Condition>();
   private readonly sideOfNode: readonly number[];
   private readonly ofLinks: readonly { readonly band: BandView; readonly from: ReadonlySet<number>; readonly to: ReadonlySet<number> }[];
 
   constructor(
     readonly bands: readonly BandView[],
-    nodes: number,
+    topology: TopologyView,
   ) {
     for (const condition of conditions) {
       const own = bands.filter(({ kind, reach }) => (kind === 'outage' ? 'crash' : kind) === condition && reach?.kind !== 'links');
       for (const node of own.flatMap((band) => band.nodes)) this.worst.set(node, condition);
     }
-    this.sideOfNode = numberSides(bands, nodes);
+    this.sideOfNode = numberSides(bands, topology.nodes.length);
     const sides = [...groupBy([...this.sideOfNode.keys()], (node) => this.sideOfNode[node]).values()];
     this.sides = sides.length > 1 ? sides : [];
     this.ofLinks = bands.flatMap((band) => {
@@ -39,16 +42,11 @@ export class Faults {
       return reach.isOneWay ? [forth] : [forth, { band, from: forth.to, to: forth.from }];
     });
     this.cutSinceMs = bands.find(({ kind }) => kind === 'partition')?.fromMs ?? null;
+    this.stranded = bands.length > 0 ? this.findStranded(topology) : new Set();
   }
 
   conditionOf(node: number): Condition | undefined {
     return this.worst.get(node);
-  }
-
-  /** Whether a partition leaves it outside the largest side. */
-  isCutOff(node: number): boolean {
-    const largest = this.sides.reduce((best, side) => (side.length >= best.length ? side : best), []);
-    return this.sideOfNode[node] !== this.sideOfNode[largest[0] ?? node];
   }
 
   /** The worst that happens to the link between two nodes, in either direction. */
@@ -57,6 +55,14 @@ export class Faults {
     const own = this.ofLinks.filter(({ from, to }) => (from.has(a) && to.has(b)) || (from.has(b) && to.has(a)));
     if (own.length === 0) return undefined;
     return own.some(({ band }) => band.kind === 'partition') ? 'cut' : 'impaired';
+  }
+
+  private findStranded(topology: TopologyView): Set<number> {
+    const isUp = (node: number): boolean => this.conditionOf(node) !== 'crash';
+    if (!topology.complete && !topology.omitsLinks)
+      return findStranded(topology, isUp, ({ from, to }) => this.stateOfLink(from, to) === 'cut');
+    const smallestFirst = this.sides.map((side) => side.filter(isUp)).sort((a, b) => a.length - b.length);
+    return new Set(smallestFirst.slice(0, -1).flat());
   }
 }
 

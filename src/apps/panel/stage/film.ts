@@ -37,7 +37,9 @@ export class Film {
   readonly shown: Shown;
   /** The time of the first violation, or null. */
   readonly violationMs: number | null;
-  /** Whether only deadlines have passed, if anything, while some nodes never get the news. */
+  /** Whether only deadlines have passed, if anything has broken. */
+  readonly isOnlyLate: boolean;
+  /** Whether, besides, some nodes never get the news. */
   readonly isWaveStuck: boolean;
   /** Whether honest members have decided differently at that time. */
   readonly hasFork: boolean;
@@ -59,8 +61,8 @@ export class Film {
     this.wave = findWave(run);
     const violations = verdicts.flatMap(({ timeMs }) => timeMs ?? []);
     this.violationMs = violations.length > 0 ? Math.min(...violations) : null;
-    const isLate = verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
-    this.isWaveStuck = isLate && Boolean(this.wave?.missed.length);
+    this.isOnlyLate = verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
+    this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
     this.hasFork = this.violationMs !== null && this.momentAt(this.violationMs).fork !== null;
   }
 
@@ -113,7 +115,7 @@ export class Film {
     const bands = bandsAt(this.run, timeMs);
     const known = this.last?.faults;
     const isSame = known?.bands.length === bands.length && bands.every((band, at) => known.bands[at] === band);
-    return known && isSame ? known : new Faults(bands, this.topology.nodes.length);
+    return known && isSame ? known : new Faults(bands, this.topology);
   }
 }
 

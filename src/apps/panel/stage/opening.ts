@@ -4,12 +4,15 @@ import { findFailures } from '../../../output/editor-api/call-counts.ts';
 import type { Film } from './film.ts';
 
 /** The violation, the worst time of the services, the middle of a wave, or else a busy moment of the harm or fault. */
-export function findOpeningTime({ wave, isWaveStuck, flights, violationMs, playback, run }: Film): number {
+export function findOpeningTime({ wave, isWaveStuck, isOnlyLate, flights, violationMs, playback, run }: Film): number {
   // What has stopped a wave may be gone by the deadline.
   if (wave && isWaveStuck) return wave.timesMs.at(-1) as number;
-  if (violationMs !== null) return violationMs;
+  if (violationMs !== null && !isOnlyLate) return violationMs;
+  const rivals = run.summary?.countsLostWrites && run.summary.result === 'breaks' ? playback?.findRivalLeaders() : undefined;
+  if (playback && rivals) return playback.toMs(rivals.time) + run.durationMs / 100;
   const worstMs = playback?.hasServices ? playback.findOpeningTime(run.durationMs) : null;
   if (worstMs !== null) return worstMs;
+  if (violationMs !== null) return violationMs;
   if (wave) return wave.timesMs[Math.floor(wave.timesMs.length * 0.55)] as number;
   const { bands, scene } = run;
   const { fromMs, toMs } = findHarm(run) ?? bands[0] ?? { fromMs: 0, toMs: scene.knownMs };

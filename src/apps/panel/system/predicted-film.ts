@@ -4,9 +4,10 @@ import type { ConcreteFailure } from '../../../analysis/overview/system-overview
 import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
 import type { Scene } from '../../../output/editor-api/scene.ts';
 import type { BandKind, BandView, PlaybackView, TopologyView } from '../../../output/editor-api/view-model.ts';
+import { findVotes } from '../../../output/editor-api/votes.ts';
 import { Film } from '../stage/film.ts';
 
-const silence: Scene = {
+const silence: Omit<Scene, 'quorum'> = {
   knownMs: Infinity,
   flights: { type: [], from: [], to: [], startMs: [], endMs: [], rank: [] },
   keptShares: [],
@@ -17,7 +18,6 @@ const silence: Scene = {
   shown: null,
   values: null,
   members: [],
-  quorum: null,
 };
 
 /** The length of a story in which nothing changes after the fault. */
@@ -31,7 +31,8 @@ export function predictFilm(topology: TopologyView, map: WhatIfMap | null, failu
   const period = { label: '', fromMs: zeroMs, toMs: durationMs };
   const before: BandView[] = map?.alreadyDown.length ? [{ ...period, kind: 'crash', fromMs: 0, nodes: map.alreadyDown }] : [];
   const bands = [...before, ...listFaults(failure, topology, map).map((fault) => ({ ...period, ...fault }))];
-  return new Film({ topology, durationMs, bands, playback, messageTypes: [], verdicts: [], scene: silence }, zeroMs);
+  const scene = { ...silence, quorum: map && findVotes(map.graph) };
+  return new Film({ topology, durationMs, bands, playback, messageTypes: [], verdicts: [], scene }, zeroMs);
 }
 
 /** An audit knows where its members are, but no links. */

@@ -7,7 +7,7 @@ import { diagramOf } from '../../../output/diagram/boxes.ts';
 import type { Diagram } from '../../../output/diagram/diagram.ts';
 import { headlineFailure } from '../../../output/diagram/opening.ts';
 import { predictedStory } from '../../../output/diagram/predicted-story.ts';
-import type { Story } from '../../../output/diagram/story.ts';
+import type { Status, Story } from '../../../output/diagram/story.ts';
 import type { SystemView } from '../../../output/editor-api/system-view.ts';
 import type { TopologyView } from '../../../output/editor-api/view-model.ts';
 import { h } from '../shared/dom.ts';
@@ -40,14 +40,18 @@ export class Prediction {
     this.play(failure, predictedStory(this.view.overview, this.map, this.diagram, selection, result));
   }
 
-  /** For a failure that clicks can't make, such as a partition. Only the headline knows what it does, and only to its own row. */
+  /** For a failure that clicks can't make, such as a partition. Only the cells with just this witness know what it does. */
   showHeadline(failure: ConcreteFailure): void {
     const { headline, rows, columns } = this.view.overview;
-    const row = rows.find(({ id }) => id === headline.row);
-    const text = row?.cells[columns.findIndex(({ id }) => id === headline.column)]?.text ?? '';
-    const own = { time: 0, tone: headline.verdict === 'breaks' ? 'stops' : 'risk', text } as const;
-    const open = { time: 0, tone: 'unknown', text: 'a run can tell' } as const;
-    const tracks = Object.fromEntries(this.diagram.boxes.map(({ id, component }) => [id, [component === row?.component ? own : open]]));
+    const column = columns.findIndex(({ id }) => id === headline.column);
+    const statusOf = (component: number): Status => {
+      const row = rows.find((each) => each.component === component);
+      const { status, text = '', failure: own } = row?.cells[column] ?? {};
+      if ((status === 'stops' || status === 'unsafe') && JSON.stringify(own) === JSON.stringify(failure)) return { tone: status, text };
+      if (row?.id !== headline.row) return { tone: 'unknown', text: 'a run can tell' };
+      return { tone: headline.verdict === 'breaks' ? 'stops' : 'risk', text };
+    };
+    const tracks = Object.fromEntries(this.diagram.boxes.map(({ id, component }) => [id, [{ time: 0, ...statusOf(component) }]]));
     this.play(failure, { start: -1, steps: [], endings: [], tracks, faults: [], end: 0 });
   }
 

@@ -83,10 +83,10 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
     members.filter((node) => !byzantine.includes(node)).map((node) => holdingOf(history, { node, variables: property.variables }));
   const shown = run.forks?.some((each) => each.property === violation.property) && trace.annex?.shown;
   const rivals = shown && one && other ? findRivalDecisions(shown, violation, [one.node, other.node]) : null;
-  const liars = byzantine.filter((node) => hasSentAsByzantine(history, byzantineChanges, node));
+  const byzantineSenders = byzantine.filter((node) => hasSentAsByzantine(history, byzantineChanges, node));
   const facts = { byzantine, memberValues, history, violation, step, holdings, values, forked, votes, onBothSides, news, fork, ending };
   return {
-    ...explanationOf({ ...facts, liars, rivals, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
+    ...explanationOf({ ...facts, byzantineSenders, rivals, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
     property: violation.property,
     span: property.span,
     documentation: property.documentation,

@@ -37,7 +37,7 @@ export interface ViolationFacts {
   /** The members that were Byzantine at the time of the violation. */
   readonly byzantine: readonly number[];
   /** Those of them that haven't been silent since. */
-  readonly liars: readonly number[];
+  readonly byzantineSenders: readonly number[];
   readonly values: readonly string[];
   readonly forked: ForkStep | null;
   readonly votes: readonly (Votes | null)[];
@@ -230,7 +230,7 @@ function reasonOf(facts: ViolationFacts): string {
     const different = short(first) === short(second) ? `them different ${one?.message} messages` : names(onBothSides.map(sent));
     return `: ${sender(onBothSides[0])} sent ${first === second ? `${one?.message} to both` : different}${restarted}`;
   }
-  if (facts.liars.length > 0 && !news?.lies) return `, while ${nodesWere(facts, facts.liars, 'Byzantine')}`;
+  if (facts.byzantineSenders.length > 0 && !news?.lies) return `, while ${nodesWere(facts, facts.byzantineSenders, 'Byzantine')}`;
   if (one && other && isSameVote(one, other) && one.sent.length > 0 && other.sent.length > 0) {
     const [some, others] = [one, other].map(({ sent }) => names(sent.map(sender)));
     return `: ${nameOf(facts, one.node)} received ${one.message} from ${some}, while ${nameOf(facts, other.node)} received ${other.sent.length === 1 ? `another ${one.message}` : `other ${one.message} messages`} from ${others}`;

@@ -142,6 +142,13 @@ function describeLatency(name: string, kind: Statistic, value: number, limit: nu
   return `The ${statisticWords[kind] ?? kind} latency of ${name} was ${timeText(value, limit)}`;
 }
 
+/** For an outage that only follows if Byzantine nodes withhold their work. */
+export function describePossibleOutage(outage: InferredOutage): string {
+  const { name, origin, from } = outage;
+  const why = origin ? `: without its faulty nodes, ${origin.name} ${origin.lack}` : '';
+  return `${name} could have stopped ${periodOfOutage(outage)}${afterFault(outage, { from, to: from }, ',', '')}${why}.`;
+}
+
 /** `120 of 2,003 requests to Checkout failed between 1s and 2s, after zone a failed.` */
 export function describeRequests(requests: ObservedRequests): Sentences {
   const { service, calls, succeeded, latency, failures } = requests;

@@ -14,6 +14,8 @@ export interface InjectedFault extends FaultPeriod {
   readonly condition: string;
   /** Whether it takes down a whole failure domain. */
   readonly isOutage?: boolean;
+  /** Whether its nodes count as failed, but may still do their work. */
+  readonly mayWork?: boolean;
 }
 
 /** The lasting faults among the injected actions of a run that ended at `end`, in order of time. */
@@ -93,7 +95,10 @@ function wordsOf(system: System, action: PlainAction, left: number): Omit<Inject
     case 'slow':
       return of(action.nodes, 'slow', 'slowed down');
     case 'byzantine':
-      return of(action.nodes, 'Byzantine', 'turned Byzantine');
+      return {
+        ...of(action.nodes, 'Byzantine', 'turned Byzantine'),
+        mayWork: action.behavior.kind !== 'built-in' || action.behavior.name !== 'silent',
+      };
     case 'omit':
       return of(action.nodes, 'dropping messages', 'began to drop messages');
     case 'drift':

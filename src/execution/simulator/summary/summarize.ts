@@ -11,6 +11,7 @@ import { metricsOf, spansRuns, stuckAdvice, stuckText } from '../verdicts/expect
 import { resultOfScenario } from '../verdicts/not-checked.ts';
 import {
   answeredSentences,
+  describePossibleOutage,
   describeRequests,
   describeSlowRequests,
   describeSpread,
@@ -225,7 +226,11 @@ function withUnjudgedHarm(
         ? 'no call to it began in that time'
         : 'add a workload and an `expect` line';
     const details = [...(hasCalls || !hasNoGoal ? [told.sentence] : []), ...beyond, `${unmeasured} of this outage: ${advice}.`];
-    return { sentence: inferredSentence(run, outage), details, outage, isWarning: true, countsLostWrites: told.countsLostWrites };
+    const warning = { details, isWarning: true, countsLostWrites: told.countsLostWrites };
+    const isDoubtful = outage.faults.some(({ mayWork, from, to }) => mayWork && from < outage.to && to > outage.from);
+    return isDoubtful
+      ? { ...warning, sentence: describePossibleOutage(outage) }
+      : { ...warning, sentence: inferredSentence(run, outage), outage };
   }
   const stuck = run.operations.find(({ isStuck }) => isStuck);
   if (stuck && !isDeliberate) {

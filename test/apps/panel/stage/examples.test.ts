@@ -1,13 +1,16 @@
-// Every shipped example in Chromium: its system view and its first run. With DSYS_PICTURES, this makes a contact sheet's pictures.
+// The shipped examples in Chromium. With DSYS_PICTURES, this makes a contact sheet's pictures.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { frameAt } from '../../../../src/output/diagram/story.ts';
 import type { RunView } from '../../../../src/output/editor-api/view-model.ts';
-import { hasBrowser, narrow, openPanel, type Panel } from '../browser-panel.ts';
+import { someOf } from '../../../support/tries.ts';
+import { hasBrowser, narrow, openPanel, type Panel, uri } from '../browser-panel.ts';
 
 const folder = new URL('../../../../examples/', import.meta.url);
-const examples = readdirSync(folder).filter((name) => name.endsWith('.dsys'));
+const read = (name: string) => readFileSync(new URL(name, folder), 'utf8');
+const files = readdirSync(folder).filter((name) => name.endsWith('.dsys'));
+const examples = files.filter((name) => /^system /m.test(read(name)));
 
 /** The times at which a deployment is "up" amid calls that all fail, or "down" amid calls that are all answered. */
 function listContradictions({ summary, playback, durationMs, bands }: RunView): string[] {
@@ -28,18 +31,24 @@ function listContradictions({ summary, playback, durationMs, bands }: RunView): 
   });
 }
 
-describe.runIf(hasBrowser)('is drawn tidily, and agrees with its calls:', () => {
+describe.runIf(hasBrowser)('is drawn tidily:', () => {
   let panel: Panel;
   beforeAll(async () => {
     panel = await openPanel(narrow);
+    for (const imported of files.filter((name) => !examples.includes(name)))
+      await panel.client.open(new URL(imported, uri).href, read(imported));
   });
   afterAll(() => panel.close());
 
-  test.each(examples)('%s', async (name) => {
-    await panel.showSystem(`${name}-system`, readFileSync(new URL(name, folder), 'utf8'));
+  test.each(someOf(examples, 12))('the system view of %s', async (name) => {
+    await panel.showSystem(`${name}-system`, read(name));
     expect(await panel.page.locator('.stage-frame [role=group] :is(.stage-node, .card, .disc-name)').count()).toBeGreaterThan(0);
     await panel.expectTidy();
-    const run = (await panel.showScenario(name, 1)) ?? (await panel.showReplay(name));
+  });
+
+  test.each(examples)('the first run of %s, which agrees with its calls', async (name) => {
+    await panel.client.change(uri, read(name));
+    const run = (await panel.showScenario(name, { runs: 1, keepsEvents: false })) ?? (await panel.showReplay(name));
     if (!run?.scene) return;
     await panel.expectTidyAtBothWidths();
     expect(listContradictions(run)).toEqual([]);

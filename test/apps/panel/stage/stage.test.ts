@@ -84,6 +84,28 @@ describe.runIf(hasBrowser)('the stage', () => {
     expect((await nodes()).filter((label) => label.includes('leader'))).toHaveLength(1);
   });
 
+  test('a cut link that splits the network has the votes of both sides', async () => {
+    const text = split.replace('link mesh(v)', 'link line(v)').replace(/partition\(.*/, 'disconnect(v[1], v[2])');
+    await play('bridge', text);
+    expect(await page.locator('.stage-status .votes').allInnerTexts()).toEqual(['2 of 3 votes', '3 votes, enough']);
+    expect(await page.locator('.stage-node.stranded').count()).toBe(2);
+  });
+
+  test('a run that loses writes opens while two members lead', async () => {
+    const text = `import Redis from "dsys/products"
+system Sessions {
+  zone a, b, c
+  node redis[3] in [a, b, c]
+  node app[2] in [a, b]
+  run Redis on redis
+  workload users on app { call Write(v: unique) with (rate: 2/s, timeout: 1s) }
+  scenario Island (duration: 90s, seeds: 1) { at 10s partition(a, b + c, for: 50s)  expect lost_writes(Write) == 0 }
+}`;
+    await play('rivals', text);
+    expect(await page.locator('.stage-node.leader').count()).toBe(2);
+    expect(await page.locator('.time-mark title').allTextContents()).toContain('two leaders');
+  });
+
   test('plays and steps by keyboard', async () => {
     await play('split', split);
     await slider().press('Home');

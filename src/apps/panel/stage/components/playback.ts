@@ -10,7 +10,7 @@ import {
   type TimedCause,
 } from '../../../../output/diagram/causes.ts';
 import { type Arrow, type Box, boxIdOf, type Diagram } from '../../../../output/diagram/diagram.ts';
-import { type Frame, frameAt, momentsOf, openingTimeOf, type Story } from '../../../../output/diagram/story.ts';
+import { type Frame, frameAt, momentsOf, openingTimeOf, type Reading, type Story } from '../../../../output/diagram/story.ts';
 import type { PlaybackView } from '../../../../output/editor-api/view-model.ts';
 import { countUpTo } from '../sorted.ts';
 
@@ -65,6 +65,14 @@ export class Playback {
   findOpeningTime(durationMs: number): number | null {
     if (this.story.steps.length === 0) return null;
     return this.findTimeSoonAfter(Math.max(this.listCauses()[0]?.time ?? 0, openingTimeOf(this.story)), durationMs);
+  }
+
+  /** The first time at which two members of a deployment take themselves for its leader, for more than a handover. */
+  findRivalLeaders(): Reading | undefined {
+    const { readings = {}, steps, end } = this.story;
+    const isRivalry = ({ time, nodes = [] }: Reading, at: number, all: readonly Reading[]): boolean =>
+      time > (steps[0]?.time ?? end) && nodes.length === 2 && (all[at + 1]?.time ?? end) - time > end / 50;
+    return Object.values(readings).flatMap((own) => own.filter(({ kind }) => kind === 'leader').filter(isRivalry))[0];
   }
 
   /** A round time at which the same statuses still hold, so that messages have had time to get lost. */

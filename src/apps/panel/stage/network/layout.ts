@@ -94,7 +94,7 @@ export class NetworkLayout {
     this.arcs = zones.map(([zone, members]) => ({
       zone,
       nodes: members,
-      name: placed(topology.zones[zone]?.name ?? '', captions.shift()),
+      name: placed(nameZone(topology, zone), captions.shift()),
     }));
     this.nodeCaptions = nodes.map((node) => this.completeCaption(node, captions.shift()));
     this.linkLabels = unusual.flatMap(({ label }) => placed(label, captions.shift()) ?? []);
@@ -169,7 +169,7 @@ export class NetworkLayout {
     const middle = centroid(
       [members[(members.length - 1) >> 1], members[members.length >> 1]].map((node) => this.points[node as number] as Point),
     );
-    const size = { width: measure(topology.zones[zone]?.name ?? '', '600 12px') + 16, height: 22 };
+    const size = { width: measure(nameZone(topology, zone), '600 12px') + 16, height: 22 };
     return { beside: { ...middle, radius: this.radius + 9 }, direction: angleOf(middle, this.center), sizes: [size] };
   }
 
@@ -202,6 +202,12 @@ function chooseLinkLabels(topology: TopologyView): { readonly usual: string; rea
   const usual = [...groupBy(links, ({ label }) => label)].sort((a, b) => b[1].length - a[1].length)[0]?.[0] ?? '';
   const others = links.filter(({ label }) => label !== usual);
   return others.length > (isDense(topology) ? 0 : maxLinkLabels) ? { usual: '', others: [] } : { usual, others };
+}
+
+/** A single letter would look like the label of a link. */
+function nameZone({ zones }: TopologyView, zone: number): string {
+  const name = zones[zone]?.name ?? '';
+  return name.length === 1 ? `zone ${name}` : name;
 }
 
 export function isDense({ nodes, links }: TopologyView): boolean {

@@ -37,7 +37,7 @@ export function drawZoneNames({ arcs }: NetworkLayout, choose: Choose): VNode[] 
     if (!name) return [];
     const { x, y, width, height } = name.caption;
     return (
-      <g key={zone} class="zone-name" {...asButton(`zone ${name.text}`, { kind: 'zone', zone }, choose)}>
+      <g key={zone} class="zone-name" {...asButton(`${name.text}, a zone`, { kind: 'zone', zone }, choose)}>
         <rect x={x} y={y} width={width} height={height} rx={height / 2} />
         <text x={x + width / 2} y={y + height / 2}>
           {name.text}

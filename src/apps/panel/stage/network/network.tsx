@@ -13,7 +13,6 @@ import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from '.
 import { drawMessages, mergeFlights } from './messages.tsx';
 import { drawNodes } from './nodes.tsx';
 import { chooseShape } from './shape.ts';
-import { findStranded } from './stranded.ts';
 
 /** The links of a larger mesh would only be a gray area. */
 const maxMeshDrawn = 12;
@@ -34,9 +33,8 @@ export function Network(props: PictureProps): VNode {
     () => [drawZones(layout, faults), drawRift(layout, faults), drawLinks(topology, links, layout, faults, choose)],
     [layout, faults, choose],
   );
-  const stranded = useMemo(() => findStranded(topology, faults), [faults]);
   const nodes = useMemo(
-    () => [drawLinkLabels(layout), drawZoneNames(layout, choose), drawNodes(props, layout, stranded)],
+    () => [drawLinkLabels(layout), drawZoneNames(layout, choose), drawNodes(props, layout)],
     [layout, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
   );
   const isStill = prefersStillness();
@@ -53,7 +51,7 @@ export function Network(props: PictureProps): VNode {
       <Legend
         {...props}
         flying={flying}
-        hasStranded={stranded.size > 0}
+        hasStranded={faults.stranded.size > 0}
         usualLabel={topology.complete ? describeMesh(film) : layout.usualLabel}
       />
     </>

@@ -31,11 +31,7 @@ interface NodeState {
   readonly labels: readonly Label[];
 }
 
-export function drawNodes(
-  { film, timeMs, moment, selected, choose }: PictureProps,
-  layout: NetworkLayout,
-  stranded: ReadonlySet<number>,
-): VNode[] {
+export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout): VNode[] {
   const { faults, shown, camps, culprits } = moment;
   const { nodes } = film.topology;
   return nodes.map(({ name }, node) => {
@@ -44,7 +40,7 @@ export function drawNodes(
     const state = {
       condition,
       leads: condition !== 'crash' && shown.leads(node),
-      isStranded: stranded.has(node),
+      isStranded: faults.stranded.has(node),
       camp: camps.get(node) ?? -1,
       labels: isSilent ? [] : film.listLabels(node, timeMs),
     };

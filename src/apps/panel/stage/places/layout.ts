@@ -13,7 +13,8 @@ import { type Column, layOutColumns } from './columns.ts';
 export interface Tile extends Point {
   readonly node: number;
   readonly size: number;
-  readonly isNamed: boolean;
+  /** The node's name, or only its index, or nothing. */
+  readonly label: string;
 }
 
 /** The nodes of one component in one zone. If there are too many to draw, it has no tiles. */
@@ -118,32 +119,28 @@ function route(from: Row, to: Row, lane: number | undefined): Route {
 
 /** All tiles of a row have one size. */
 function fillCells(cells: readonly Omit<Cell, 'tiles'>[], topology: TopologyView): Cell[] {
-  const names = cells.flatMap(({ nodes }) => nodes.slice(-12)).map((node) => topology.nodes[node]?.name ?? '');
-  const nameWidth = Math.max(0, ...names.map((name) => measure(name)));
-  const styles = [
-    ...tileSizes.named.map((size) => ({
-      size,
-      isNamed: true,
-      width: Math.max(size + 16, nameWidth + 6),
-      height: size + nameHeight + size / 8,
-    })),
-    ...tileSizes.plain.map((size) => ({ size, isNamed: false, width: size * 1.35, height: size * 1.35 })),
-  ];
+  const nameOf = (node: number): string => topology.nodes[node]?.name ?? '';
+  const indexOf = (node: number): string => nameOf(node).replace(/^.*(?=\[)/, '');
+  const named = [nameOf, indexOf].flatMap((labelOf) => {
+    const widest = Math.max(0, ...cells.flatMap(({ nodes }) => nodes.slice(-12)).map((node) => measure(labelOf(node))));
+    return tileSizes.named.map((size) => ({ size, labelOf, width: Math.max(size * 1.35, widest + 6), height: size * 1.125 + nameHeight }));
+  });
+  const styles = [...named, ...tileSizes.plain.map((size) => ({ size, labelOf: () => '', width: size * 1.35, height: size * 1.35 }))];
   const countAcross = (cell: Size, slot: Size): number => Math.floor((cell.width - 4) / slot.width);
   const style = styles.find((slot) =>
     cells.every((cell) => countAcross(cell, slot) * Math.floor(cell.height / slot.height) >= cell.nodes.length),
   );
   if (!style) return cells.map((cell) => ({ ...cell, tiles: [] }));
-  const { size, isNamed, width, height } = style;
+  const { size, labelOf, width, height } = style;
   return cells.map((cell) => {
     const down = Math.ceil(cell.nodes.length / countAcross(cell, style));
     const across = Math.ceil(cell.nodes.length / down);
     const tiles = cell.nodes.map((node, at) => ({
       node,
       size,
-      isNamed,
+      label: labelOf(node),
       x: cell.x + cell.width / 2 + ((at % across) - (across - 1) / 2) * width,
-      y: cell.y + cell.height / 2 + (Math.floor(at / across) - (down - 1) / 2) * height - (isNamed ? nameHeight / 2 - 2 : 0),
+      y: cell.y + cell.height / 2 + (Math.floor(at / across) - (down - 1) / 2) * height - (labelOf(node) ? nameHeight / 2 - 2 : 0),
     }));
     return { ...cell, tiles };
   });

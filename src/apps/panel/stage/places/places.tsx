@@ -99,7 +99,7 @@ function drawTitle({ zone, title, isInner, x, width }: Column, props: PicturePro
 function findZoneState(zone: number, { film: { topology }, moment: { faults } }: PictureProps): 'up' | 'down' | 'cut' {
   const names = listEnclosing(topology, zone).map((each) => topology.zones[each]?.name);
   if (faults.bands.some(({ kind, domain }) => kind === 'outage' && names.includes(domain))) return 'down';
-  if (faults.sides.length === 0) return 'up';
+  if (faults.stranded.size === 0) return 'up';
   const own = topology.nodes.flatMap((node, at) => (listEnclosing(topology, node.zone).includes(zone) ? at : []));
-  return own.length > 0 && own.every((node) => faults.isCutOff(node)) ? 'cut' : 'up';
+  return own.length > 0 && own.every((node) => faults.stranded.has(node)) ? 'cut' : 'up';
 }

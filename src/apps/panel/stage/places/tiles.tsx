@@ -16,11 +16,11 @@ export function drawTiles({ box, cells }: Row, { film, moment, selected, choose 
   const { faults, shown, camps } = moment;
   const { nodes } = film.topology;
   const drawTile = (tile: Tile): VNode => {
-    const { node, size, isNamed } = tile;
+    const { node, size } = tile;
     const name = nodes[node]?.name ?? '';
     const condition = faults.conditionOf(node);
     const camp = camps.get(node) ?? -1;
-    const state = { condition, camp, isStranded: faults.isCutOff(node), leads: condition !== 'crash' && shown.leads(node), labels: [] };
+    const state = { condition, camp, isStranded: faults.stranded.has(node), leads: condition !== 'crash' && shown.leads(node), labels: [] };
     const label = describeNode(name, state);
     const look = classes('stage-node', condition, state.isStranded && 'stranded', camp >= 0 && lookOfCamp(camp).hue);
     return (
@@ -32,9 +32,9 @@ export function drawTiles({ box, cells }: Row, { film, moment, selected, choose 
           {condition === 'byzantine' ? <path class="mask" d={icons.mask} transform={`scale(${size / 30})`} /> : drawIcon(box, size)}
           {drawBadges(state, size / 2)}
         </g>
-        {isNamed && (
+        {tile.label && (
           <text class="tile-name" y={size / 2 + 11}>
-            {name}
+            {tile.label}
           </text>
         )}
       </g>

@@ -13,6 +13,8 @@ export interface Mark {
 
 /** More marks of a kind would be a smear. */
 const maxMarks = 40;
+/** If there are no more faults and violations than this, no text hides the sign of one. */
+const maxReserved = 4;
 
 /** The most important first. */
 export function listMarks(film: Film): Mark[] {
@@ -30,6 +32,7 @@ export function listMarks(film: Film): Mark[] {
   return [
     ...violations.sort((a, b) => a.timeMs - b.timeMs),
     ...onsets,
+    ...listRivals(film),
     ...listAftermath(film),
     ...listRecoveries(film),
     ...listReturns(film),
@@ -37,6 +40,11 @@ export function listMarks(film: Film): Mark[] {
     ...(film.playback?.hasServices ? [] : listNewLeaders(film)),
     ...ends,
   ];
+}
+
+function listRivals({ playback }: Film): Mark[] {
+  const rivals = playback?.findRivalLeaders();
+  return playback && rivals ? [{ timeMs: playback.toMs(rivals.time), kind: 'fault', text: 'two leaders' }] : [];
 }
 
 /** A harm that outlasts all faults, as a retry storm does. */
@@ -111,9 +119,12 @@ export function placeMarks(
     if (isFree) taken.push([from, to]);
     return isFree;
   };
+  const grave = marks.filter(({ kind }) => kind !== 'event');
+  const takeSign = ({ timeMs }: Mark): boolean => take(xOf(timeMs) - 7, xOf(timeMs) + 7);
+  const reserved = new Set(grave.length <= maxReserved ? grave.filter(takeSign) : []);
   return marks.flatMap((mark) => {
     const x = xOf(mark.timeMs);
-    if (!take(x - 7, x + 7)) return [];
+    if (!reserved.has(mark) && !takeSign(mark)) return [];
     const length = measure(mark.text) + 6;
     const textX = [11, -5 - length].find((offset) => take(x + offset - 3, x + offset + length - 3)) ?? null;
     return { ...mark, x, textX };

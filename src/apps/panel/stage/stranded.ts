@@ -1,16 +1,15 @@
 // The working nodes that faults have separated from most of their network.
 
-import type { LinkView, TopologyView } from '../../../../output/editor-api/view-model.ts';
-import type { Faults } from '../faults.ts';
+import type { LinkView, TopologyView } from '../../../output/editor-api/view-model.ts';
 
 /** The direction of links doesn't count. */
-export function findStranded({ nodes, links, complete }: TopologyView, faults: Faults): Set<number> {
-  const isUp = (node: number): boolean => faults.conditionOf(node) !== 'crash';
-  const working = [...nodes.keys()].filter(isUp);
-  if (complete) return new Set(working.filter((node) => faults.isCutOff(node)));
-  const usual = findLargestPart([...nodes.keys()], links);
-  const members = working.filter((node) => usual.has(node));
-  const whole = links.filter(({ from, to }) => isUp(from) && isUp(to) && faults.stateOfLink(from, to) !== 'cut');
+export function findStranded(
+  { nodes, links }: TopologyView,
+  isUp: (node: number) => boolean,
+  isCut: (link: LinkView) => boolean,
+): Set<number> {
+  const members = [...findLargestPart([...nodes.keys()], links)].filter(isUp);
+  const whole = links.filter((link) => isUp(link.from) && isUp(link.to) && !isCut(link));
   const left = findLargestPart(members, whole);
   return new Set(members.filter((node) => !left.has(node)));
 }
