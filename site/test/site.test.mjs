@@ -268,6 +268,11 @@ system S {
       assert.doesNotMatch(await panel.locator('body').textContent(), /dsys's default/);
     }));
 
+  test('the panel loads ELK for the picture of services', () =>
+    visit(linkTo('system Chain { node n  service Back { needs n }  service Front { needs Back } }'), (_, panel) =>
+      panel.getByRole('group', { name: 'The services of Chain' }).waitFor(),
+    ));
+
   test('on a phone, the search box is usable and tables keep words whole', () =>
     visit(linkTo(risky), async (page, panel) => {
       await page.setViewportSize({ width: 375, height: 750 });

@@ -97,7 +97,7 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
   const story = cause && new StoryFigure(run, cause, index, selectMessage);
   const film = run.scene ? new Film({ ...run, scene: run.scene }) : null;
   const store = new Store(
-    kept ?? { ...openingChoices(run, index, story?.scale, openingMs ?? (film ? findOpeningTime(film) : 0)), ...carried },
+    kept ?? { ...openingChoices(run, index, story?.scale, openingMs ?? (film ? findOpeningTime(film) : (cause?.timeMs ?? 0))), ...carried },
   );
   const theme = readTheme();
   const seriesOf = new Map(typesInUse(run).map(({ type }, series) => [type, series]));
@@ -182,7 +182,7 @@ function openingChoices(run: RunView, index: MessageIndex, story: TimeView | und
   const faulty = run.bands.flatMap(({ kind, nodes }) => (kind === 'partition' || kind === 'outage' ? [] : nodes));
   const [side] = cause?.sides ?? [];
   return {
-    cursorMs: moment,
+    cursorMs: openingMs,
     view: revealing(view, moment, run.durationMs),
     hiddenNodes: hiddenAtFirst(run.topology.nodes.length, [...(side ? [side.node] : []), ...faulty], run.messages.from, run.messages.to),
     hiddenTypes: [],

@@ -21,7 +21,7 @@ import { stakeOf } from './stake.ts';
 /** A service graph with a row for each component. */
 export interface SystemParts {
   readonly graph: ServiceGraph;
-  readonly rows: readonly Pick<MapRow, 'component' | 'name' | 'note' | 'nodes'>[];
+  readonly rows: readonly (Pick<MapRow, 'component' | 'name' | 'note' | 'nodes'> & Partial<Pick<MapRow, 'doubt' | 'rules'>>)[];
 }
 
 export function diagramOf({ graph, rows }: SystemParts): Diagram {
@@ -85,12 +85,14 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
     const [zones, readings] = [zonesOf(graph, nodes, place), readingKindsOf(graph, { id, nodes })];
     return { id, name, note: '', isService: false, component: -1, nodes, zones, place, replaces, detail, readings };
   };
-  const boxes = rows.map(({ component, name, note, nodes: listed }): Box => {
-    const { kind, sites, needs } = componentAt(graph, component);
+  const boxes = rows.map(({ component, name, note, nodes: listed, doubt, rules = [] }): Box => {
+    const { kind, sites, needs, unmodelled } = componentAt(graph, component);
     const id = boxIdOf(component);
     const isService = kind === 'service';
     const nodes = isService ? takeOwnNodes(id) : listed;
     const copy = graph.copies?.find((each) => each.kind === 'standby' && each.component === component);
+    const hasOtherLimits = unmodelled || doubt || rules.some(({ outcomes, isRisk }) => !isRisk && outcomes.includes('stops'));
+    const needed = hasOtherLimits ? undefined : countNeeded(needs, nodes);
     const stake = kind === 'deployment' ? stakeOf(graph, component, nodes) : undefined;
     return {
       ...boxOf(id, name, nodes, sites, copy),
@@ -98,7 +100,7 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
       isService,
       component,
       stake,
-      needed: countNeeded(needs, nodes),
+      needed,
     };
   });
   for (const [id, { name, nodes }] of plain) boxes.push(boxOf(id, name, nodes));

@@ -1,4 +1,4 @@
-import { componentAt, type FailureDomain, hasWorkingSite } from '../../analysis/services/graph.ts';
+import { type Condition, componentAt, type FailureDomain, hasWorkingSite, isMet } from '../../analysis/services/graph.ts';
 import { openEnded } from '../../analysis/services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../analysis/services/timeline/steps.ts';
 import { downtimeOf, returnOf } from '../../analysis/services/timeline/timeline.ts';
@@ -128,10 +128,20 @@ class Prediction {
     // A node group counts as up while its own needs are.
     if (!answer || (componentAt(graph, component).kind === 'group' && answer.tone === 'ok')) return nodesStatus(nodes, this.failed);
     const returns = this.returnOf(component);
-    if (time < returns) return returns < Infinity ? { ...answer, isOut: true } : answer;
+    if (time < returns) return returns < Infinity ? { ...answer, isOut: true } : this.addGrace(component, answer);
     const back = `back after ${hoursText(downtimeOf(this.result.timeline, component))}`;
     if (this.result.goalOf(component)?.verdict === 'breaks') return { tone: 'stops', text: `${back}, missed its goal`, isOut: false };
     return answer.tone === 'pause' ? { tone: 'ok', text: back } : answer;
+  }
+
+  /** The timeline counts such an outage from its start, whereas a run shows the service up at first. */
+  private addGrace(component: number, answer: Answer): Status {
+    const { needs } = componentAt(this.map.graph, component);
+    const graceOf = (need: Condition): number => (need.kind === 'atleast' ? (need.grace ?? 0) : 0);
+    if (answer.tone !== 'stops' || !this.isTimed || !needs.some(graceOf)) return answer;
+    const isUp = (other: number): boolean => this.answers.get(other)?.tone !== 'stops';
+    const grace = Math.min(...needs.filter((need) => !isMet(need, (node) => !this.failed.has(node), isUp)).map(graceOf));
+    return grace > 0 && grace < Infinity ? { ...answer, text: `${answer.text} after ${hoursText(grace)} of grace` } : answer;
   }
 
   /** Null if nothing fails. */

@@ -38,7 +38,8 @@ export function describeBands(same: readonly BandView[], topology: TopologyView)
 function describeOutage(domain: string, { zones, domains }: TopologyView): string {
   const { corrupts } = domains?.find(({ name }) => name === domain) ?? {};
   if (corrupts !== undefined) return `\`${corrupts}\` is corrupted`;
-  return `${zones.some(({ name }) => name === domain) ? 'zone ' : ''}\`${domain}\` is down`;
+  const zone = zones.find(({ name }) => name === domain);
+  return `${zone ? `${zone.kind ?? 'zone'} ` : ''}\`${domain}\` is down`;
 }
 
 function describeSides(sides: readonly (readonly number[])[], topology: TopologyView): string {
@@ -46,7 +47,8 @@ function describeSides(sides: readonly (readonly number[])[], topology: Topology
   if (sides.length > 2) return `the network is split ${sides.map(({ length }) => length).join(' | ')}`;
   const subject = nameNodes(first, topology);
   const isSingular = listNames(first, topology)?.length === 1;
-  const isRest = second === undefined || (first.length + second.length === topology.nodes.length && listNames(second, topology) === null);
+  const isRest =
+    second === undefined || (first.length + second.length === topology.nodes.length && (listNames(second, topology)?.length ?? 3) > 2);
   return `${subject} ${isSingular ? 'is' : 'are'} cut off${isRest ? '' : ` from ${nameNodes(second, topology)}`}`;
 }
 

@@ -141,7 +141,9 @@ class RunStory {
     const measured = new RunReadings(graph, shown, this.result.cause, leftOut, faults);
     const readings = Object.fromEntries(boxes.map((box) => [box.id, measured.of(box)]));
     const recovery = actions.filter(({ end }) => end <= shown.end).map((action) => actionStep(graph, action));
-    const violations = shown.violations.map(({ time, property }): Step => ({ time, tone: 'unsafe', text: `\`${property}\` is violated` }));
+    const violations = shown.violations.map(
+      (each): Step => ({ time: each.time, tone: isOfSafety(each) ? 'unsafe' : 'stops', text: `\`${each.property}\` is violated` }),
+    );
     // The cold start is no part of the story.
     const effects = [...recovery, ...this.outageSteps(boxes, tracks), ...this.leaderSteps(boxes, readings)].filter(
       ({ time }) => time >= this.first || this.bands.length === 0,
@@ -166,7 +168,9 @@ class RunStory {
     const { graph, shown } = this;
     const ofCopy = copyStatus(id, shown.course?.actions ?? [], time);
     // A later fault can take a standby away after it has taken over.
-    const isLost = isDown(component) && graph.copies?.some((copy) => copy.kind === 'standby' && copy.component === component);
+    const begun = (shown.course?.actions ?? []).flatMap((action) => (action.kind === 'copy' && action.start <= time ? action.copy : []));
+    const used = begun.findLast((copy) => copy.original === component || boxOfCopy(copy) === id);
+    const isLost = isDown(component) && used?.kind === 'standby' && isDown(used.component);
     if (ofCopy && !isLost) return ofCopy;
     const backup = graph.copies?.find((copy) => copy.kind === 'backup' && boxOfCopy(copy) === id);
     if (backup?.kind === 'backup') return hasWorkingSite(backup.sites, [...frame.domains]) ? up : { tone: 'stops', text: 'down' };

@@ -31,6 +31,8 @@ export interface NodeView {
 
 export interface ZoneView {
   readonly name: string;
+  /** The word for it, if that may be another than `zone`. */
+  readonly kind?: string;
   /** Index of the enclosing zone, or -1. */
   readonly parent: number;
 }
@@ -323,4 +325,5 @@ export interface PlayedRun
   extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback'> {
   readonly scene: Scene;
   readonly cause?: Pick<CauseView, 'sides' | 'timeMs'> | null;
+  readonly messages?: Pick<MessageTable, 'from' | 'to'>;
 }

@@ -54,6 +54,13 @@ test('an ending names the store of which nothing is left', () => {
   expect(story.endings.map(({ text }) => text)).toContainEqual(expect.stringContaining('Top loses all data of `db`'));
 });
 
+test('a service that only lacks a need with a grace says so', () => {
+  const textsOf = (needs: string) =>
+    Object.values(shop(`${parts}  service Top { needs ${needs} }`).story.tracks).map((track) => track.at(-1)?.text);
+  expect(textsOf('Z, grace(X, for: 20s)')).toContain('down (needs `X`) after 20 s of grace');
+  expect(textsOf('Y, grace(X, for: 20s)').join()).not.toContain('grace');
+});
+
 test('in generated systems, whatever is down has a cause that is down, at every moment', () => {
   fc.assert(
     fc.property(systems, (design) => {

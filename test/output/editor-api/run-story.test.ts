@@ -155,7 +155,8 @@ test('a service is degraded without what it prefers, and so is one that needs it
   const text = `system Site {
   node n
   service Front { needs Page }
-  service Page { prefers Ads }
+  node web
+  service Page { needs web  prefers Ads }
   service Ads { needs n }
   scenario Gone (duration: 5s, seeds: 1) { at 1s crash(n) }
 }`;

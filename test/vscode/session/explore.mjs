@@ -54,6 +54,7 @@ export default async function explore(workbench) {
   await page.keyboard.press('Enter');
   await panel.getByRole('heading', { name: 'This breaks OneLeader' }).waitFor();
   await panel.getByRole('button', { name: '‹ Step back' }).click();
+  await panel.getByRole('heading', { name: /steps are possible, and one breaks OneLeader/ }).waitFor();
   await panel.locator('.step', { hasText: 'crashes' }).first().click();
   await panel.locator('.rule', { hasText: /Step \d+: replica\[\d\] crashes/ }).waitFor();
 

@@ -30,7 +30,8 @@ function copy(element: Element, picture: SVGElement, dx: number, dy: number): vo
   const style = getComputedStyle(element);
   const box = element.getBoundingClientRect();
   const isClosed = element instanceof HTMLDetailsElement && !element.open;
-  if (isClosed || style.display === 'none' || style.visibility === 'hidden' || box.width === 0) return;
+  const isControl = element.matches('.tab, .stage-tools');
+  if (isClosed || isControl || style.display === 'none' || style.visibility === 'hidden' || box.width === 0) return;
   const place = { x: box.left + dx, y: box.top + dy, width: box.width, height: box.height };
   if (element instanceof SVGSVGElement) {
     picture.append(drawing(element, place));

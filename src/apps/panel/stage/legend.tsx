@@ -18,10 +18,11 @@ interface LegendProps extends PictureProps {
   readonly flying: readonly Flight[];
   /** What most links are like. */
   readonly usualLabel?: string;
-  readonly hasStranded?: boolean;
+  /** For the signs that only this picture has. */
+  readonly keys?: readonly (VNode | false)[];
 }
 
-export function Legend({ film, moment, timeMs, flying, usualLabel, hasStranded }: LegendProps): VNode {
+export function Legend({ film, moment, timeMs, flying, usualLabel, keys }: LegendProps): VNode {
   const nodeKeys = useMemo(() => listNodeKeys({ film, moment }), [moment]);
   const drawn = new Set(flying.slice(0, maxDrawn).map(({ type }) => type));
   const kinds = film.flights.types.flatMap((type, kind) =>
@@ -31,8 +32,7 @@ export function Legend({ film, moment, timeMs, flying, usualLabel, hasStranded }
   return (
     <div class="stage-legend">
       {nodeKeys}
-      {hasStranded && <Key path={icons.dot} look="bad dotted" text="cut off" />}
-      {moment.culprits.length > 0 && <Key path={icons.dot} look="bad" text="broke here" />}
+      {keys}
       {film.wave && [
         <Key path={icons.dot} look="fill fresh" text="just heard" />,
         <Key path={icons.dot} look="fill hue-0 small" text="heard" />,

@@ -11,7 +11,8 @@ export function findStranded(
   const members = [...findLargestPart([...nodes.keys()], links)].filter(isUp);
   const whole = links.filter((link) => isUp(link.from) && isUp(link.to) && !isCut(link));
   const left = findLargestPart(members, whole);
-  return new Set(members.filter((node) => !left.has(node)));
+  const isShattered = left.size === 1 && members.length > 2;
+  return new Set(members.filter((node) => isShattered || !left.has(node)));
 }
 
 function findLargestPart(nodes: readonly number[], links: readonly LinkView[]): ReadonlySet<number> {

@@ -12,7 +12,16 @@ export function describeWave(wave: Wave, film: Film): string {
   const all = formatCount(audience);
   if (timesMs.length < audience)
     return `Only ${formatCount(timesMs.length)} of ${all} nodes ever heard${which}${describeBarrier(wave, film)}.`;
-  return `Half of the ${all} nodes had heard after ${after(Math.ceil(audience / 2))}, and all after ${after(audience)}.`;
+  return `Half of the ${all} nodes had heard after ${after(Math.ceil(audience / 2))}, and all after ${after(audience)}${describeDelay(wave, film)}.`;
+}
+
+/** A partition of which one side only heard after it had healed, as a clause, or ''. */
+function describeDelay({ heardMs, timesMs }: Wave, { run, topology }: Film): string {
+  const healed = run.bands.filter(({ toMs }) => toMs > (timesMs[0] as number) && toMs <= (timesMs.at(-1) as number));
+  const [late] = healed.flatMap(({ reach, toMs }) =>
+    reach?.kind === 'sides' ? reach.sides.filter((side) => side.every((node) => (heardMs[node] as number) >= toMs)) : [],
+  );
+  return late ? `, once ${nameNodes(late, topology)} could be reached` : '';
 }
 
 /** The partition that the wave stopped at, or else the faults of its time and who missed it, as a clause. */

@@ -42,9 +42,10 @@ export function deriveTopology(system: string, { graph, columns }: WhatIfMap): T
   return {
     system,
     nodes: graph.nodes.map(({ name, group }, node) => ({ name, group, zone: zoneOf.get(node) ?? -1 })),
-    zones: domains.map(({ name }) => ({ name, parent: -1 })),
+    zones: domains.map(({ name, kind }) => ({ name, kind, parent: -1 })),
     links: [],
-    complete: true,
+    complete: false,
+    omitsLinks: true,
   };
 }
 

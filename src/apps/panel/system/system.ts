@@ -39,7 +39,7 @@ export function systemView(view: SystemView, host: SystemHost, choices: SystemCh
   };
   const hasNodes = topology !== null && topology.nodes.length > 0;
   const picture = whatIf?.element ?? (hasNodes ? drawTopology(view, topology, choices) : null);
-  const save = saveButton(() => host.savePicture?.([...element.querySelectorAll('h1, .stage-view')]));
+  const save = saveButton(() => host.savePicture?.([...element.querySelectorAll('.system-verdict, .stage-view')]));
   const failed = runs.filter(({ summary }) => summary.result === 'breaks');
   const warned = runs.filter(({ summary }) => summary.isWarning);
   const others = runs.filter(({ summary }) => summary.result !== 'breaks' && !summary.isWarning);

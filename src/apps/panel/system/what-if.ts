@@ -221,10 +221,9 @@ export class WhatIf {
     }
     for (const [at, mode] of this.modes.entries()) setPressed(mode, Number(selection.isByzantine) === at);
     this.element.classList.toggle('is-byzantine', selection.isByzantine);
+    const invitation = map.graph.domains.length > 0 ? 'Click to fail' : 'Click a node';
     // The headline is about the fault models, which the user's clicks can exceed.
-    this.hint.replaceChildren(
-      this.choices.failed && failed.size + selection.domains.length > 0 ? h('b', {}, 'Your what-if') : 'Click to fail',
-    );
+    this.hint.replaceChildren(this.choices.failed && failed.size + selection.domains.length > 0 ? h('b', {}, 'Your what-if') : invitation);
     const beyond = this.findFailureBeyondMap();
     if (beyond) {
       this.showBeyondMap(beyond);

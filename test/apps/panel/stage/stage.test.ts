@@ -85,9 +85,11 @@ describe.runIf(hasBrowser)('the stage', () => {
   });
 
   test('a cut link that splits the network has the votes of both sides', async () => {
-    const text = split.replace('link mesh(v)', 'link line(v)').replace(/partition\(.*/, 'disconnect(v[1], v[2])');
-    await play('bridge', text);
-    expect(await page.locator('.stage-status .votes').allInnerTexts()).toEqual(['2 of 3 votes', '3 votes, enough']);
+    const text = split
+      .replace('link mesh(v)', 'link v[0] -- v[1]  link v[1] -- v[2]  link mesh(v[2..4])')
+      .replace(/partition\(.*/, 'disconnect(v[1], v[2])');
+    await play('bridge', text.replaceAll('Raft', 'Pbft').replace('/raft', '/pbft'));
+    expect(await page.locator('.stage-status .votes').allInnerTexts()).toEqual(['2 of 4 votes', '3 of 4 votes']);
     expect(await page.locator('.stage-node.stranded').count()).toBe(2);
   });
 

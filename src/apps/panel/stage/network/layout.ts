@@ -175,9 +175,11 @@ export class NetworkLayout {
 
   private requestForLink({ from, to, label }: LinkView): CaptionRequest {
     const curve = this.curveOf(from, to);
-    const middle = along(curve, 0.5);
+    // Crosses and resting messages are in the middle.
+    const share = 0.5 + Math.min(0.15, 24 / distance(curve.from, curve.to));
+    const middle = along(curve, share);
     const size = { width: this.input.measure(label) + 2, height: lineHeight };
-    return { beside: { ...middle, radius: 1 }, direction: angleOf(middle, along(curve, 0.5, -1)), sizes: [size] };
+    return { beside: { ...middle, radius: 1 }, direction: angleOf(middle, along(curve, share, -1)), sizes: [size] };
   }
 
   private discOf(node: number, more: number): Disc {

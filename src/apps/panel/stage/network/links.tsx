@@ -16,8 +16,6 @@ import { isGroupedByZone } from './shape.ts';
 const maxSingleLinks = 300;
 const maxTabStops = 30;
 const maxCrosses = 24;
-/** A little off the middle, where other links may cross. */
-const crossShare = 0.44;
 
 type Choose = PictureProps['choose'];
 
@@ -80,6 +78,8 @@ export function drawLinks(
       <path d={same.map(pathOfLink).join('')} />
     </g>
   );
+  // In a mesh, other links may cross in the middle.
+  const crossShare = links.length >= 1.5 * topology.nodes.length ? 0.44 : 0.5;
   const isCrossed = cut.length <= (isGroupedByZone(topology) ? 3 : maxCrosses);
   return (
     <g class={classes(isFaint && 'faint', links.length > 5 * topology.nodes.length && 'crowded', layout.radius < 9 && 'thin')}>

@@ -5,9 +5,11 @@ import { useMemo } from 'preact/hooks';
 import type { LinkView } from '../../../../output/editor-api/view-model.ts';
 import type { Film } from '../film.ts';
 import { translate } from '../geometry.ts';
+import { icons, Key } from '../icons.tsx';
 import { Legend } from '../legend.tsx';
 import { measure, prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
+import { drawBacking } from './backing.tsx';
 import { NetworkLayout } from './layout.ts';
 import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from './links.tsx';
 import { drawMessages, mergeFlights } from './messages.tsx';
@@ -33,10 +35,16 @@ export function Network(props: PictureProps): VNode {
     () => [drawZones(layout, faults), drawRift(layout, faults), drawLinks(topology, links, layout, faults, choose)],
     [layout, faults, choose],
   );
+  const backing = useMemo(() => drawBacking(props, layout), [layout, moment]);
   const nodes = useMemo(
     () => [drawLinkLabels(layout), drawZoneNames(layout, choose), drawNodes(props, layout)],
     [layout, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
   );
+  const keys = [
+    faults.stranded.size > 0 && <Key path={icons.dot} look="bad dotted" text="cut off" />,
+    moment.culprits.length > 0 && <Key path={icons.dot} look="bad" text="broke here" />,
+    backing.length > 0 && <Key path={icons.arrow} text="led to this decision" />,
+  ];
   const isStill = prefersStillness();
   const flying = mergeFlights(flights.at(timeMs), isStill);
   return (
@@ -44,16 +52,12 @@ export function Network(props: PictureProps): VNode {
       <svg class="picture" {...size} role="group" aria-label={`The network of ${topology.system}`}>
         <g transform={translate(view)}>
           <g>{ground}</g>
+          <g>{backing}</g>
           <g>{drawMessages(flying, flights.types, layout, isStill)}</g>
           <g>{nodes}</g>
         </g>
       </svg>
-      <Legend
-        {...props}
-        flying={flying}
-        hasStranded={faults.stranded.size > 0}
-        usualLabel={topology.complete ? describeMesh(film) : layout.usualLabel}
-      />
+      <Legend {...props} flying={flying} keys={keys} usualLabel={topology.complete ? describeMesh(film) : layout.usualLabel} />
     </>
   );
 }

@@ -52,7 +52,7 @@ function onRing(order: readonly number[], clusterOf: (node: number) => number, f
   let turn = 0;
   for (const [at, node] of order.entries()) {
     turn += (steps[at] as number) / total;
-    points[node] = rotate({ x: 1, y: 0 }, 2 * Math.PI * turn);
+    points[node] = rotate({ x: 1, y: 0 }, -2 * Math.PI * turn);
   }
   const side = fault?.reach?.kind === 'sides' ? fault.reach.sides[0] : undefined;
   const led = side ?? (fault?.kind === 'byzantine' ? fault.nodes : order.slice(0, 1));

@@ -79,10 +79,11 @@ function drawFrame({ zone, isInner, x, width }: Column, { height }: PlacesLayout
 
 function drawTitle({ zone, title, isInner, x, width }: Column, props: PictureProps): VNode {
   const state = findZoneState(zone, props);
-  const texts = [...(state === 'cut' ? [`${title}: cut off`] : []), ...(isInner ? [] : [`zone ${title}`])];
+  const { name, kind = 'zone' } = props.film.topology.zones[zone] ?? {};
+  const texts = [...(state === 'cut' ? [`${title}: cut off`] : []), ...(isInner ? [] : [`${kind} ${title}`])];
   const text = texts.find((each) => measure(each, '600 12px') + 40 <= width) ?? title;
   const pill = measure(text, '600 12px') + (state === 'up' ? 16 : 30);
-  const label = `${props.film.topology.zones[zone]?.name}, a zone: ${state === 'cut' ? 'cut off' : state}`;
+  const label = `${name}, a ${kind}: ${state === 'cut' ? 'cut off' : state}`;
   return (
     <g class={classes('place', 'title', state)} transform={translate({ x: x + (width - pill) / 2, y: 6 + (isInner ? titleHeight : 0) })}>
       <rect width={pill} height="21" rx="10.5" {...asButton(label, { kind: 'zone', zone }, props.choose)} />

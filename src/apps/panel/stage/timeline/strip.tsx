@@ -26,7 +26,8 @@ export function drawStrip(film: Film, spanMs: number, size: Size): DrawnStrip {
   const calls = run.scene.requests.length > 0 ? run.scene.requests : strips.filter(({ shows }) => shows === 'calls');
   if (calls.flatMap(({ answered, failed }) => [...answered, ...failed]).reduce((sum, count) => sum + count, 0) >= minCalls)
     return drawCalls(calls, size);
-  if (playback?.hasServices) return drawOutages(playback, run.durationMs, size);
+  const hasOutage = Object.values(playback?.story.tracks ?? {}).some((track) => track.some(isOut));
+  if (playback?.hasServices && hasOutage) return drawOutages(playback, run.durationMs, size);
   const counts = new Array<number>(Math.ceil(size.width / 6)).fill(0);
   for (const time of run.scene.sent.timesMs) counts[Math.min(counts.length - 1, Math.floor((time / run.durationMs) * counts.length))]!++;
   const path = barsOf(counts, Math.max(...counts), size.width, size.height, 4 - size.height);
