@@ -105,9 +105,11 @@ class RunStory {
     });
   }
 
-  /** The first service that the scenario measures, or else the first component. */
+  /** The first service that misses a limit, or that has one, or else the first component. */
   subject(): number {
-    const [service = 0] = this.limits().flatMap(({ metric }) => ('service' in metric ? metric.service : []));
+    const holds = ({ at }: { readonly at: number }): number => Number(this.shown.expectations[at]?.held !== false);
+    const missedFirst = this.limits().sort((a, b) => holds(a) - holds(b));
+    const [service = 0] = missedFirst.flatMap(({ metric }) => ('service' in metric ? metric.service : []));
     return service;
   }
 

@@ -46,6 +46,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
   const states = statesOf(trace, texts);
   const problem = problemOf(result);
   const bands = bandsOf(trace, topology, durationMs);
+  const playback = playbackOf(system, result, bands, placeOf);
   return {
     version: viewVersion,
     scenario: result.scenario,
@@ -72,8 +73,8 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     variables: trace.names,
     messages,
     bands,
-    playback: playbackOf(system, result, bands, placeOf),
-    scene: trace.nodes.length > 0 ? buildScene(system, trace, durationMs || 1) : undefined,
+    playback,
+    scene: trace.nodes.length > 0 || playback ? buildScene(system, trace, durationMs || 1) : undefined,
     ...(messages.type.length === 0 && { offeredCalls: writeCalls(system, durationMs) }),
     events: events.table,
     states: states.table,

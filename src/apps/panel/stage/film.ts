@@ -41,7 +41,7 @@ export class Film {
   readonly isOnlyLate: boolean;
   /** Whether, besides, some nodes never get the news. */
   readonly isWaveStuck: boolean;
-  /** Whether honest members have decided differently at that time. */
+  /** Whether honest members have decided differently by the first violation. */
   readonly hasFork: boolean;
   private last: (Moment & { readonly applied: number; readonly isBroken: boolean; readonly situation: Situation | undefined }) | undefined;
 

@@ -196,6 +196,25 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
     }
   });
 
+  test('a run without any node has its picture, which opens on the service that misses its limit', async () => {
+    const text = `system Hosted {
+  external Mail (availability: 99%)
+  external Cards (availability: 99%)
+  faults Vendors { outage 2 of [Mail, Cards] }
+  service Notify { needs Mail }
+  service Pay { needs Cards }
+  scenario Both (duration: 20s, seeds: 1) {
+    at 2s outage(Mail, for: 9s)
+    at 2s outage(Cards, for: 5s)
+    expect downtime(Notify) <= 10s
+    expect downtime(Pay) <= 1s
+  }
+}`;
+    await client.change(uri, text);
+    await panel.showScenario('hosted');
+    expect(await namesOf('.origin')).toEqual(['Cards']);
+  });
+
   test.each(realisticSystems(root))('no label of the broken twin of $name is clipped or overlaps', async ({ name, broken }) => {
     await showSystem(name, broken);
     const harm = page.locator('.card.origin, .stage-status .bad').first();

@@ -70,9 +70,13 @@ export class Playback {
   /** The first time at which two members of a deployment take themselves for its leader, for more than a handover. */
   findRivalLeaders(): Reading | undefined {
     const { readings = {}, steps, end } = this.story;
+    const first = steps[0]?.time ?? end;
+    // Shards have a leader each.
+    const hasOneLeader = (own: readonly Reading[]): boolean => own.every(({ time, nodes = [] }) => time > first || nodes.length < 2);
     const isRivalry = ({ time, nodes = [] }: Reading, at: number, all: readonly Reading[]): boolean =>
-      time > (steps[0]?.time ?? end) && nodes.length === 2 && (all[at + 1]?.time ?? end) - time > end / 50;
-    return Object.values(readings).flatMap((own) => own.filter(({ kind }) => kind === 'leader').filter(isRivalry))[0];
+      nodes.length === 2 && (all[at + 1]?.time ?? end) - time > end / 50;
+    const leaders = Object.values(readings).map((own) => own.filter(({ kind }) => kind === 'leader'));
+    return leaders.filter(hasOneLeader).flatMap((own) => own.filter(isRivalry))[0];
   }
 
   /** A round time at which the same statuses still hold, so that messages have had time to get lost. */
