@@ -126,7 +126,9 @@ export function placeMarks(
     const x = xOf(mark.timeMs);
     if (!reserved.has(mark) && !takeSign(mark)) return [];
     const length = measure(mark.text) + 6;
-    const textX = [11, -5 - length].find((offset) => take(x + offset - 3, x + offset + length - 3)) ?? null;
+    // A sign may reach into the margin, but a text may not.
+    const offsets = [11, -5 - length].filter((offset) => x + offset >= 0 && x + offset + length <= width);
+    const textX = offsets.find((offset) => take(x + offset - 3, x + offset + length - 3)) ?? null;
     return { ...mark, x, textX };
   });
 }
