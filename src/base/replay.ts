@@ -14,9 +14,9 @@ export interface Replay {
   readonly isOpen?: true;
   /** Set if the harm takes another leader than the one that a run starts with. */
   readonly leader?: Leader;
-  /** Set if the harm shows late: how long the run has to go on after the faults. */
+  /** Set if the harm shows late, or only briefly: how long the run has to go on after the faults. */
   readonly wait?: number;
-  /** Set if the harm depends on the hash function for keys, which differs from seed to seed. */
+  /** Set if the harm depends on the arrivals or on the hash function for keys, which differ from seed to seed. */
   readonly seeds?: number;
   /** The condition of the violated requirement, if it has a drill and no faults tell it apart from others. */
   readonly requirement?: string;
@@ -137,6 +137,8 @@ export interface DurationMeasure {
   readonly hasTakeovers: boolean;
   /** Set if only the calls of the workloads cause it. */
   readonly needsLoad?: true;
+  /** Set if `predicted` includes a backlog, which drains at random: what a run can measure. `most` is null if it may never end. */
+  readonly range?: { readonly least: number; readonly most: number | null };
   /** How long the recovery that loses the data takes. */
   readonly takes?: number;
   /** The name of the store that loses everything. */
@@ -152,6 +154,8 @@ export interface LoadMeasure {
   /** A latency, or a share. */
   readonly predicted: number | null;
   readonly goal: number | null;
+  /** Set if the figure holds only during a part of the recovery. */
+  readonly phase?: { readonly start: number; readonly end: number };
 }
 
 /** A deployment gets `utilization` times the work that it can do, so calls of the operation fail or stay unanswered. */

@@ -32,7 +32,8 @@ function disagreementOf(design: Design, { measure }: Replay, { outcome, measured
   if (outcome === 'no-harm') return 'it shows no harm';
   // A missed goal is reported without the elections that a freeze or partition only may cause.
   if (design.deployments.length > 0) return null;
-  const isOff = 'predicted' in measure && typeof measure.predicted === 'number' && (measured ?? Infinity) > measure.predicted + precision;
+  const most = 'range' in measure ? measure.range?.most : 'predicted' in measure && measure.predicted;
+  const isOff = typeof most === 'number' && (measured ?? Infinity) > most + precision;
   return isOff && 'goal' in measure && measure.goal !== null ? 'it measures more than predicted' : null;
 }
 

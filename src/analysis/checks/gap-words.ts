@@ -70,12 +70,14 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
       return `${name} ${loadDoubts[gap.overload.kind === 'unknown' ? gap.overload.reason : 'overloaded']}`;
     case 'traffic':
       return loadDoubtText(gap.doubt, nodesText(graph, gap.nodes));
+    case 'absent-calls':
+      return 'requests pile up only if services keep calling the nodes that they have left or have no use for; a run can decide';
     case 'onset':
       return 'the slowdown may heal before the queue is full; a run can decide';
     case 'surges':
       return `requests pile up at ${nodesText(graph, gap.nodes)} now and then; add nodes there, or let a run tell for how long`;
     case 'estimate':
-      return `it catches up after about ${timeText(gap.time)}, which is too close to the goal; a run can decide`;
+      return `it catches up after about ${timeText(gap.time)}, but chance decides whether that meets the goal; a run can decide`;
     case 'failover-time':
       return `nothing says how long ${name} takes to fail over`;
     case 'unpromoted':

@@ -17,6 +17,7 @@ import type { Disruption } from '../rules/disruptions.ts';
 import type { EvaluatedRequirement } from '../rules/evaluate.ts';
 import type { Condition, Copy, Source } from '../services/graph.ts';
 import type { FoundSequence, Sequence } from '../services/sequences.ts';
+import type { Period } from '../services/timeline/stepper.ts';
 import type { NeedLine, RecoveryStep } from '../services/timeline/steps.ts';
 import type { Timeline } from '../services/timeline/timeline.ts';
 import type { Hop, Station } from '../services/traffic/hops.ts';
@@ -117,6 +118,8 @@ export interface LoadSample extends FaultWitness {
   readonly isTooSlow?: boolean | 'undecided';
   /** Whether it lasts until a repair that has no stated time, or for good. */
   readonly isLasting: boolean;
+  /** Set if it passes even while the faults last: when it begins and ends, in ns since the disaster. */
+  readonly phase?: Period;
 }
 
 /** What one disaster does to a service. */
@@ -130,6 +133,8 @@ export interface Course extends FaultWitness {
   readonly losses: readonly LostData[];
   /** Set if the time and the steps are those of one need alone. */
   readonly line?: NeedLine;
+  /** Set if the system has traffic: the downtime that callers surely notice, and the one that bad luck with a backlog can make of it. */
+  readonly range?: () => { readonly least: number; readonly most: number };
   /** Null for a bound over many disasters. */
   readonly details: (() => CourseDetails) | null;
 }
@@ -258,6 +263,8 @@ export type Gap =
   | { readonly kind: 'traffic'; readonly doubt: LoadDoubt; readonly nodes: readonly number[] }
   /** A backlog takes about `time` ns to drain, which is too close to the goal. */
   | { readonly kind: 'estimate'; readonly time: number }
+  /** Nodes are only jammed for too long with the calls of services that are down, or of alternatives that may be idle. */
+  | { readonly kind: 'absent-calls' }
   /** A slowdown may heal before its queue is full. */
   | { readonly kind: 'onset' }
   /** These nodes keep up on average, but chance makes their queues outlast the timeout again and again. */
@@ -348,8 +355,8 @@ export type LoadRisk = {
   | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number }
   /** Empty caches overload it, so they may never refill. */
   | { readonly kind: 'cold'; readonly caches: readonly number[] }
-  /** This share of the attempts takes longer than their timeout. */
-  | { readonly kind: 'timeouts'; readonly source: Source; readonly late: number }
+  /** This share of the attempts takes longer than their timeout, and that of the requests fails. */
+  | { readonly kind: 'timeouts'; readonly source: Source; readonly late: number; readonly failures: number }
 );
 
 /** The queries about load on the timelines of one service under one fault model. */

@@ -100,4 +100,4 @@ function isTimed(cause: Cause): boolean {
 }
 
 /** The gaps of a timeline that no search has. */
-const ofTimelines: readonly Gap['kind'][] = ['condition', 'failover-time', 'election', 'recovery', 'estimate', 'surges'];
+const ofTimelines: readonly Gap['kind'][] = ['condition', 'failover-time', 'election', 'recovery', 'estimate', 'surges', 'absent-calls'];

@@ -125,7 +125,11 @@ export class Searches {
     // A grace period that is too short doesn't make a stop that ends by itself any worse.
     if (course && course.time < Infinity && cause?.kind === 'disruption') return stopped(service, { ...cause, breach: breachOf(course) });
     if (course) return stopped(service, { kind: 'timeline', course });
-    if (!cause) return { ...found, gaps: [...found.gaps, ...gaps.filter((gap) => isWorkLimit(gap) || gap.kind === 'surges')] };
+    if (!cause)
+      return {
+        ...found,
+        gaps: [...found.gaps, ...gaps.filter((gap) => isWorkLimit(gap) || gap.kind === 'surges' || gap.kind === 'absent-calls')],
+      };
     const mayAddUp = this.sequences.waitingParts(service, faults).length > 0;
     return { ...needsMet, gaps: [...gaps.filter(({ kind }) => !aboutGoals.includes(kind)), ...(mayAddUp ? [inSequence] : [])] };
   }

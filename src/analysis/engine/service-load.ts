@@ -16,11 +16,12 @@ import { type Calm, cachesOn, type Routes } from '../services/traffic/calm.ts';
 import { isRefillAwaited } from '../services/traffic/flows.ts';
 import type { Station } from '../services/traffic/hops.ts';
 import { latencyOf } from '../services/traffic/latency.ts';
-import { isLayered } from '../services/traffic/pools.ts';
+import { timeoutsInQueue } from '../services/traffic/node-waits.ts';
+import { isAtCapacity, isLayered } from '../services/traffic/pools.ts';
 import type { Moment } from '../services/traffic/queues.ts';
 import { isStorm, type Retries } from '../services/traffic/retries.ts';
 import { findSuccess, isRefined } from '../services/traffic/timeouts.ts';
-import { bottleneckOf, visitsOf } from '../services/traffic/visits.ts';
+import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
 import type { LoadGap, LoadMiss, LoadRisk, LoadSample, Recovery, ServiceLoad } from './assessment.ts';
 import { highest } from './recovery/goals.ts';
@@ -185,29 +186,38 @@ export class LoadQueries implements ServiceLoad {
     const { retries } = sample;
     const stormsIn = (each: Retries): boolean => each.canStorm() && isStorm(each.afterStall(), source);
     const isMetastable = source.retries > 0 && !isStorm(retries.calm(), source) && stormsIn(retries) && stormsIn(retries.arriving());
-    const attempts = isMetastable ? retries.afterStall() : retries.calm();
+    const attempts = isMetastable ? retries.afterStall() : retries.arriving().calm();
     // What a limit rejects is meant to fail.
     const rejected = isMetastable || !isLayered(this.graph) ? 0 : 1 - findSuccess(this.graph, sample.hops, { ...source, timeout: null });
     const late = attempts.lateShareOf(source) - rejected;
     const busiest = late < notableTimeouts ? null : attempts.bottleneckOf(source);
-    if (busiest === null) return null;
+    if (busiest === null || busiest.station.pool.doubt === 'stated') return null;
     if (isMetastable && this.isRelieved(stall(sample, busiest.station), (moment) => stormsIn(moment.retries.arriving()))) return null;
     const common = { sample, source, station: busiest.station, utilization: busiest.utilization };
     return isMetastable
       ? { ...common, kind: 'retries', recoversBelow: retries.recoveryRateOf(source) }
-      : { ...common, kind: 'timeouts', late };
+      : { ...common, kind: 'timeouts', ...this.countTimeouts(source, sample, busiest, late) };
+  }
+
+  /** Saturated nodes fail only the requests that call them, but all attempts of those. */
+  private countTimeouts(
+    { retries }: Source,
+    { hops }: LoadSample,
+    { station, utilization }: Visit,
+    late: number,
+  ): { late: number; failures: number } {
+    // The wait then wanders between none and the longest that a queue allows.
+    if (isAtCapacity(utilization)) return { late: 1 / timeoutsInQueue, failures: 1 / timeoutsInQueue };
+    if (late < 1 || isRefined(this.graph, hops)) return { late, failures: late ** (retries + 1) };
+    const failures = Math.min(1, countCalls(this.graph, hops).get(keyOfStation(station))?.mean ?? 1);
+    return { late: (failures * (retries + 1)) / (1 + failures * retries), failures };
   }
 
   /** Whether a `failover(…)` takes enough load away to end the overload that an incident starts. */
   private isRelieved(incident: Incident, persists: (moment: Moment) => boolean): boolean {
     const { graph, service } = this;
     if (switchesOf(graph).length === 0) return false;
-    const timeline = timelineOf(
-      wholeScopeOf(graph),
-      incident,
-      waiting,
-      fixedPauses(() => 0),
-    );
+    const timeline = timelineOf(wholeScopeOf(graph), incident, waiting, { ...fixedPauses(() => 0), skipsAbsentCalls: true });
     const last = timeline.moments.at(-1);
     if (timeline.state.active.size === 0 || !last?.hops.get(service)) return false;
     return returnOf(timeline, service) < Infinity || !persists(last);

@@ -7,7 +7,7 @@ import type { ServiceGraph } from '../services/graph.ts';
 import type { Hop } from '../services/traffic/hops.ts';
 import { latencyOf, type Untimed } from '../services/traffic/latency.ts';
 import { findSuccess } from '../services/traffic/timeouts.ts';
-import { bottleneckOf, visitsOf } from '../services/traffic/visits.ts';
+import { bottleneckOf, type Visit, visitsOf } from '../services/traffic/visits.ts';
 
 /** A utilization, a share of failures, or a latency in ns. */
 export interface LoadFigure {
@@ -72,10 +72,13 @@ export function figureOf(
 
 /** By how much an unlucky hash raises the utilization of the bottleneck. */
 export function unluckyFactorOf(graph: ServiceGraph, hops: readonly Hop[]): number {
-  const unlucky = [...visitsOf(graph, hops).values()].map(({ station: { pool, nodes }, utilization }) =>
-    pool.keys ? (utilization * unluckyShare(pool.keys, nodes.length)) / hottestShare(pool.keys, nodes.length) : 0,
-  );
+  const unlucky = [...visitsOf(graph, hops).values()].filter(({ station }) => station.pool.keys).map(findUnluckyUtilization);
   return Math.max(0, ...unlucky) * headroomOf(graph, hops);
+}
+
+/** With a hash that puts more keys on the busiest node. */
+export function findUnluckyUtilization({ station: { pool, nodes }, utilization }: Visit): number {
+  return pool.keys ? (utilization * unluckyShare(pool.keys, nodes.length)) / hottestShare(pool.keys, nodes.length) : utilization;
 }
 
 /** The factor on all traffic that saturates the first node. */

@@ -3,6 +3,7 @@ import { hoursText } from '../../analysis/wording/recovery-words.ts';
 import {
   type Attack,
   attackOf,
+  type DurationMeasure,
   type LoadMeasure,
   type Measure,
   type NetworkMeasure,
@@ -50,9 +51,14 @@ function claimText(name: string, measure: Exclude<Measure, { readonly kind: 'non
   const store = measure.store === undefined ? 'a store' : `\`${measure.store}\``;
   if (kind === 'lost_data') return `${name} loses ${predicted === null ? 'writes' : `all data of ${store}`}${ending}`;
   if (predicted === 0) return `${name} stays up${ending}`;
-  if (typeof predicted === 'number') return `${name} is down for ${hoursText(predicted)}${ending}`;
+  if (typeof predicted === 'number') return `${name} is down for ${hoursText(predicted)}${describeRange(measure)}${ending}`;
   if (predicted === 'unbounded') return `${name} stays down${ending}`;
   return `${name} ${isHarm ? 'stops' : 'stays up, apart from pauses of unknown length'}${ending}`;
+}
+
+function describeRange({ range }: DurationMeasure): string {
+  if (range === undefined) return '';
+  return ` (with bad luck ${range.most === null ? 'for good' : hoursText(Number(range.most.toPrecision(3)))})`;
 }
 
 function chanceText({ chance }: Attack, prefix: string): string {
@@ -70,6 +76,7 @@ const obstacles: Readonly<Record<NonNullable<Replayed['obstacle']>, string>> = {
   'no-invariant': 'the protocol has no invariant that could show it',
   'no-stores': 'no write can be followed, because the protocol has no `stores` line with plain values',
   'no-failing-server': 'no write can be followed, because the check names no failing member that takes writes',
+  'brief-phase': 'the figure holds only during a part of the recovery, and a run measures it from its start',
   'uncounted-copies': "a run lets standbys, backups and rebuilds take over, and this finding doesn't count on them",
 };
 

@@ -3,6 +3,7 @@ import { nodesHitBy } from '../../analysis/checks/replay/witness-faults.ts';
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { settlingTime } from '../../analysis/needs/settling-time.ts';
 import { componentAt } from '../../analysis/services/graph.ts';
+import { servingNodesOf } from '../../analysis/services/stores.ts';
 import { scopeOf } from '../../analysis/services/timeline/scope.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
 import type {
@@ -20,6 +21,7 @@ import { durationLiteral } from '../../base/units.ts';
 import { mostRequests, needsRequests, requestRateOf } from '../../execution/simulator/traffic/requests.ts';
 import { capacityOfNode } from '../../language/model/capacity.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import { nodeNames } from '../../language/model/text/node-names.ts';
 import { draftDrill } from './drill-scenario.ts';
 import { type Draft, linesOf, type WrittenScenario, wordsOf } from './scenario-text.ts';
 import { draftTrial } from './trial-scenario.ts';
@@ -203,7 +205,13 @@ class ReplayWriter {
       const lasts = replay.faults.at(-1)?.lasts;
       const limit = 35 * timeout + (typeof lasts === 'number' ? lasts : 0);
       const expectations = [`downtime(${subject.name}) <= ${durationLiteral(limit)}`];
-      return { ...common, start: 5 * timeout, duration: 2 * limit - 20 * timeout, expectations };
+      return {
+        ...common,
+        start: 5 * timeout,
+        duration: 2 * limit - 20 * timeout,
+        expectations,
+        hasUncountedCopies: this.isTriggerReplaced(),
+      };
     }
     const timeFor = (requests: number): number => Math.ceil(requests / requestRateOf(serviceGraphOf(system))) * second;
     const settled = Math.min(this.outlastTakeover(metric, timeout, component), timeFor(mostRequests));
@@ -221,9 +229,21 @@ class ReplayWriter {
       ...common,
       faults: replay.faults.map(held),
       start: 0,
-      duration: Math.min(duration, 86_400 * second),
+      duration: Math.min(duration, Math.ceil((replay.wait ?? Infinity) / 1e6) * 1e6, 86_400 * second),
       expectations: [expectation],
     };
+  }
+
+  /** Whether a cache that is emptied is also a store, which operators may replace meanwhile. */
+  private isTriggerReplaced(): boolean {
+    const { system, replay } = this;
+    const graph = serviceGraphOf(system);
+    const trigger = replay.faults.at(-1);
+    const stored = nodeNames(
+      system,
+      (graph.copies ?? []).flatMap(({ original }) => servingNodesOf(graph, original)),
+    );
+    return trigger?.kind === 'crash' && trigger.nodes.some((name) => stored.includes(name));
   }
 
   /** The requests that wait for a takeover are answered late. The run goes on until they are too few to decide a percentile. */
@@ -249,7 +269,7 @@ class ReplayWriter {
   }
 
   /** A harm has to exceed the limit even if a repair or a copy ends it, and a failover must not. */
-  private limitWithoutGoal({ predicted, isHarm, hasTakeovers }: DurationMeasure, component: number): number {
+  private limitWithoutGoal({ predicted, isHarm, hasTakeovers, range }: DurationMeasure, component: number): number {
     const { switches, components, graph } = this.scopeOf(component);
     const declared = [
       ...switches.map(({ failover }) => failover?.after ?? 0),
@@ -259,7 +279,7 @@ class ReplayWriter {
     const tolerated = Math.max(this.warmUp * 2, Math.ceil(failovers / second) * second);
     if (!isHarm) return Math.max(tolerated, typeof predicted === 'number' ? Math.ceil(predicted / second) * 2 * second : 0);
     const takeovers = hasTakeovers ? [] : this.listTakeovers(component);
-    const shortest = Math.min(typeof predicted === 'number' ? predicted : Infinity, ...takeovers);
+    const shortest = Math.min(range?.least || Infinity, typeof predicted === 'number' ? predicted : Infinity, ...takeovers);
     return Math.min(tolerated, Math.floor(shortest / 2e6) * 1e6);
   }
 

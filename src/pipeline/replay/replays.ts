@@ -60,7 +60,7 @@ export interface Replayed<Shown extends Judged = Judged> {
   /** Set if the runs, or the check of their history, haven't come to an end. */
   readonly isAborted?: boolean | undefined;
   /** Why it is not checked, if the verdict doesn't say. */
-  readonly obstacle?: 'no-faults' | 'no-invariant' | 'no-stores' | 'no-failing-server' | 'uncounted-copies';
+  readonly obstacle?: 'no-faults' | 'no-invariant' | 'no-stores' | 'no-failing-server' | 'uncounted-copies' | 'brief-phase';
 }
 
 /** @param isOpen whether the runs neither confirm nor refute a verdict. */
@@ -102,6 +102,7 @@ export function judgeReplay<Shown extends Judged>(
   if (first === undefined) return { outcome: 'not-checked', verdict: null, obstacle: 'no-invariant' };
   if (isUnjudged(first)) return { outcome: 'not-checked', verdict: first, isAborted: !first.passed };
   if (predictsHarm(measure) && hasUncountedCopies) return { outcome: 'not-checked', verdict: first, obstacle: 'uncounted-copies' };
+  if (measure.kind === 'load' && measure.phase?.start) return { outcome: 'not-checked', verdict: first, obstacle: 'brief-phase' };
   if (predictsHarm(measure)) return { outcome: 'no-harm', verdict: first };
   // A worst case says nothing unless one of its faults has acted.
   const idle = verdicts.filter((each) => each.kind === 'when' && isOpen(each));

@@ -1,5 +1,5 @@
 /* What the reference doesn't know. It can only make things worse, so the reference's lower bounds still hold. */
-import { allEdges, allLines, type Design, leavesOf, type Model, needsOf, reachable, targetsOf } from '../design.ts';
+import { allEdges, allLines, type Design, leavesOf, type Model, type Need, needsOf, reachable, targetsOf } from '../design.ts';
 import { isProduct } from '../protocols.ts';
 
 export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): string[] {
@@ -49,6 +49,10 @@ export function partOf(design: Design, service: string): Design {
     allLines(design).some(({ need }) => leavesOf(need).some((leaf) => 'rate' in leaf))
   )
     return design;
+  // The alternatives of others can move a stated load onto its nodes.
+  const isLoaded = (need: Need) => leavesOf(need).some((leaf) => 'rate' in leaf && relied.has(leaf.name));
+  const others = [...design.services, ...design.dependencies].filter(({ name }) => !relied.has(name));
+  if (others.some(({ lines }) => lines.some(({ need }) => 'of' in need && isLoaded(need)))) return design;
   const kept = <Part extends { name: string }>(parts: readonly Part[]) => parts.filter(({ name }) => relied.has(name));
   return {
     ...design,

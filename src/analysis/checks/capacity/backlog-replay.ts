@@ -7,7 +7,7 @@ import { WitnessFaults } from '../replay/witness-faults.ts';
 /** The replay of an overload, unless background messages cause it. */
 export function backlogReplay(
   system: System,
-  load: CallLoad | undefined,
+  load: Pick<CallLoad, 'call'> | undefined,
   utilization: number,
   after?: { readonly model: FaultModel; readonly faults: FaultSet },
 ): { readonly replay?: Replay } {

@@ -8,6 +8,7 @@ import { type FaultSet, hasFaults, noFaults } from '../../../theory/quorums/faul
 import { type Course, Engine, exceeds, type Harm, type LostData, type Violation, witnessOf } from '../../engine/index.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import type { Overload } from '../../facts/overload.ts';
 import { networkReplay } from '../../goals/network/replays.ts';
 import { componentOf, deploymentAt, hasOtherPartitions, serviceGraphOf } from '../../needs/service-graph.ts';
 import { lossOf, type RequirementFailure } from '../../rules/breaking-faults.ts';
@@ -16,6 +17,7 @@ import { restrictedTo } from '../../rules/needed-faults.ts';
 import { componentAt, deploymentsNeededBy } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { takesRequests } from '../../services/timeline/timeline.ts';
+import { backlogReplay } from '../capacity/backlog-replay.ts';
 import { hasPromise, withAttack } from './attacks.ts';
 import { type SearchedWitness, WitnessFaults } from './witness-faults.ts';
 
@@ -73,7 +75,7 @@ export function replayOfCause(system: System, component: number, model: FaultMod
     case 'disruption':
       return replay(faults.of(witness, 'late', 'silence'), measureDowntime(subject, cause.disruption.length ?? Infinity));
     case 'overloaded':
-      return replay(faults.of(witness, 'late', 'silence'), { ...measureDowntime(subject, null), needsLoad: true });
+      return replay(faults.of(witness, 'late', 'silence'), measureOverload(system, subject, cause));
     case 'requirement':
       return violationReplay(cause, outcomes, subject);
     case 'deception': {
@@ -163,14 +165,29 @@ function courseReplay(system: System, service: number, model: FaultModel | null,
   const measure = {
     ...measureDowntime(subjectAt(system, service), course.time, goal),
     hasTakeovers: true,
-    ...(isJammed(system, service, course) && { needsLoad: true as const }),
+    ...describeJams(system, service, course),
   };
   return { faults: new WitnessFaults(system, model).ofCourse(course), measure, faultModel: model?.name ?? null };
 }
 
-/** Whether requests that pile up are part of the downtime. */
-export function isJammed(system: System, service: number, course: Course | null): boolean {
-  return Boolean(system.traffic && course?.details && takesRequests(course.details().timeline, service));
+/** Empty unless requests that pile up are part of the downtime. */
+export function describeJams(system: System, service: number, course: Course | null): Pick<DurationMeasure, 'needsLoad' | 'range'> {
+  const timeline = system.traffic && course?.details?.().timeline;
+  if (!course || !timeline || !takesRequests(timeline, service)) return {};
+  const { least = 0, most = course.time } = course.range?.() ?? {};
+  if (most === course.time) return { needsLoad: true };
+  return { needsLoad: true, range: { least, most: most < Infinity ? most : null } };
+}
+
+/** Probes may get through to an overloaded deployment, so the calls of its workload show the harm. */
+export function measureOverload(
+  system: System,
+  subject: Subject,
+  { deployment, utilisation }: Extract<Overload, { kind: 'overloaded' }>,
+): Measure {
+  const call = system.workloads.flatMap(({ calls }) => calls).find((each) => each.deployment === deployment && each.rate !== null);
+  const backlog = call && backlogReplay(system, { call }, utilisation).replay?.measure;
+  return backlog || { ...measureDowntime(subject, null), needsLoad: true };
 }
 
 export function subjectAt(system: System, component: number): Subject {

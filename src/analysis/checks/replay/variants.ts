@@ -17,23 +17,41 @@ import { nodesHitBy } from './witness-faults.ts';
 
 const longestWait = 86_400e9;
 const hashesPerShard = 3;
+const fadingFactors: readonly number[] = [1.5, 1.2, 1.1];
+const seedsForJams = 12;
 const mostHashes = 30;
 
 /** Other ways to show the harm of a replay, the closest to it first. Throws OutOfWork. */
 export function listVariants(engine: Engine, replay: Replay): Replay[] {
-  return [...varyHashes(engine, replay), ...varyProtocols(engine, replay)];
+  return [...endWithPhase(replay), ...varySeeds(engine, replay), ...fadeStall(replay), ...varyProtocols(engine, replay)];
 }
 
-/** The checks give the hottest key to a slow shard, and a run does so in one of so many seeds as there are shards. */
-function varyHashes({ system, graph }: Engine, replay: Replay): Replay[] {
+/** A figure is measured over the whole run, so the run ends with the phase that has it. */
+function endWithPhase(replay: Replay): Replay[] {
+  const { measure } = replay;
+  return measure.kind === 'load' && measure.phase ? [{ ...replay, wait: measure.phase.end }] : [];
+}
+
+/** A `queue` rejects so much during a stall that little work is left when it ends at once. */
+function fadeStall(replay: Replay): Replay[] {
   const { measure, faults } = replay;
-  const slow = faults.flatMap((fault) => (fault.kind === 'slow' ? fault.nodes : []));
-  if (slow.length === 0 || !graph.traffic || measure.subject?.kind !== 'service' || !predictsHarm(measure)) return [];
-  const keyed = poolsBehind(graph, findComponent(system, measure.subject)).flatMap(({ pool }) =>
-    pool.keys ? [nodeNames(system, pool.nodes)] : [],
+  const stall = faults.at(-1);
+  if (measure.kind !== 'load' || measure.metric !== 'downtime' || stall?.kind !== 'slow' || typeof stall.lasts !== 'number') return [];
+  const { lasts } = stall;
+  return [{ ...replay, faults: [...faults, ...fadingFactors.map((amount, step) => ({ ...stall, amount, at: (step + 1) * lasts }))] }];
+}
+
+/** Queues fill and drain at random. The checks also give the hottest key to the worst shard, which a run does in one of so many seeds. */
+function varySeeds({ system, graph }: Engine, replay: Replay): Replay[] {
+  const { measure } = replay;
+  if (!graph.traffic || measure.subject?.kind !== 'service' || !predictsHarm(measure)) return [];
+  const isOfJam = measure.kind === 'load' ? measure.goal === null : 'needsLoad' in measure;
+  const shards = Math.max(
+    0,
+    ...poolsBehind(graph, findComponent(system, measure.subject)).map(({ pool }) => (pool.keys ? pool.nodes.length : 0)),
   );
-  const shards = keyed.find((names) => names.some((name) => slow.includes(name)) && !names.every((name) => slow.includes(name)));
-  return shards ? [{ ...replay, seeds: Math.min(mostHashes, hashesPerShard * shards.length) }] : [];
+  const seeds = Math.max(isOfJam ? seedsForJams : 0, shards > 1 && (isOfJam || measure.kind === 'load') ? hashesPerShard * shards : 0);
+  return seeds > 0 ? [{ ...replay, seeds: Math.min(mostHashes, seeds) }] : [];
 }
 
 function varyProtocols(engine: Engine, replay: Replay): Replay[] {

@@ -24,7 +24,7 @@ import { acceptanceOf } from '../../rules/accept.ts';
 import { componentAt, deploymentsNeededBy } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { isAboutCuts } from '../cut-links.ts';
-import { harmReplay, isJammed, lossMeasure, subjectAt } from './replays.ts';
+import { describeJams, harmReplay, lossMeasure, subjectAt } from './replays.ts';
 import { WitnessFaults } from './witness-faults.ts';
 import { linksToCut } from './worst-cuts.ts';
 
@@ -127,7 +127,7 @@ function caseOf(engine: Engine, component: number, model: FaultModel): Case {
     goal,
     hasTakeovers: course !== null,
     isHarm,
-    ...(isJammed(system, assessment.component, course) && { needsLoad: true }),
+    ...describeJams(system, assessment.component, course),
   };
   const found = course ? faults.ofCourse(course) : faults.of(witness ?? { faults: noFaults }, 'late', 'silence');
   const list = found.length > 0 ? found : faults.of(anyFaults(system, model), 'late', 'silence');

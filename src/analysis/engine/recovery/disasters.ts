@@ -77,7 +77,8 @@ export function* spendingsOf(
     for (const targets of draws(pools, count, 0)) {
       const left =
         budget.kind === 'outage' || others.length === 0 ? classes : classes.map((nodes) => nodes.filter((node) => !targets.includes(node)));
-      for (const rest of spendingsOf(others, left, size - count, zones)) yield count === 0 ? rest : [{ budget, targets }, ...rest];
+      const zonesLeft = budget.kind === 'outage' && others.length > 0 ? zones.filter((zone) => !targets.includes(zone)) : zones;
+      for (const rest of spendingsOf(others, left, size - count, zonesLeft)) yield count === 0 ? rest : [{ budget, targets }, ...rest];
     }
   }
 }

@@ -41,6 +41,10 @@ export class Outcome {
     );
   }
 
+  hasAbsentCalls(): boolean {
+    return this.timelines.some(({ log }) => log.hasAbsentCalls);
+  }
+
   /** The side that decides the downtime: the worst of those that have all needs, since any may have the clients, or else the soonest. */
   timelineFor(subject: Subject): Timeline {
     const own = this.sideFor(subject);

@@ -71,9 +71,20 @@ export class Planner implements Setting {
   choose(cluster: Cluster, whole: Disaster, figures: Figures): Choice {
     const disaster = within(cluster, whole);
     const known = getOrInsert(this.choices, cluster, () => new Map());
-    return getOrInsert(known, `${this.keyOf(disaster)} ${figures.unknown} ${figures.isCautious}`, () =>
-      this.search(cluster, disaster, figures),
+    return getOrInsert(
+      known,
+      `${this.keyOf(disaster)} ${figures.unknown} ${figures.isCautious}`,
+      () => this.keepPlan(cluster, disaster, figures) ?? this.search(cluster, disaster, figures),
     );
+  }
+
+  /** Operators plan for all calls that may arrive, so only the doubts about pauses can give hopeful figures a plan of their own. */
+  private keepPlan(cluster: Cluster, disaster: Disaster, figures: Figures): Choice | null {
+    const choice = figures.isCautious ? null : this.choose(cluster, disaster, { ...figures, isCautious: true });
+    if (choice === null || choice.hasDoubt) return null;
+    const { damage, plan, side, timelines } = choice.outcome;
+    const outcome = new Outcome(this.system, damage, plan, side, this.timesOf(disaster, figures, new Set()));
+    return { ...choice, outcome, cost: timelines.length };
   }
 
   /** Asks about a disaster without a partition, before any plan is chosen. */
@@ -100,7 +111,7 @@ export class Planner implements Setting {
   /** The election after a stop is an estimate, which alone never misses a downtime goal. */
   private timesOf(disaster: Disaster, figures: Figures, untimed: Set<number>): PauseTimes {
     const times = this.pauses.timesOf(faultsOfDisaster(disaster).crashed, figures, untimed);
-    return this.waitsForRepairs && !figures.isCautious ? { ...times, skipsElections: true } : times;
+    return figures.isCautious ? times : { ...times, skipsAbsentCalls: true, ...(this.waitsForRepairs && { skipsElections: true }) };
   }
 
   private keyOf({ spending, split, external, losesRelays, slowness }: Disaster): string {

@@ -14,6 +14,7 @@ import { openEnded } from '../../services/timeline/incident.ts';
 import type { Course, Gap, LostData, Recovery } from '../assessment.ts';
 import { isAboutLeaders } from '../leaders.ts';
 import { boundOf, type Searched } from './bounds.ts';
+import { findLeastDowntime } from './catch-up.ts';
 import { type Cluster, Clusters } from './clusters.ts';
 import { listDelays } from './delays.ts';
 import { interchangeableNodes } from './disasters.ts';
@@ -99,12 +100,12 @@ export class Recoveries {
       ...(limit ? this.gapsOfBound(service, limit, bound !== null, searched) : []),
       ...(isUnproved ? [{ kind: 'recovery', limit: 'plans' } as const] : []),
     ];
-    const election: Gap[] = doubted?.disaster.split?.sides === null || !doubted ? [] : [{ kind: 'election', time: doubted.time }];
-    const estimate: Gap[] = isTooClose(slowest, trials, goal) ? [{ kind: 'estimate', time: slowest.time }] : [];
+    const unsure = goal === null && !trials.least.some(({ stops }) => stops) ? trials.most.filter(({ stops }) => stops) : [];
+    const upper = doubted ? doubtUpperFigure(doubted) : unsure.flatMap(doubtUpperFigure).filter(({ kind }) => kind === 'absent-calls');
+    const estimate = doubtEstimates(slowest, service, trials, goal);
     const ofTime = [
       ...trials.unpromoted(),
-      ...election,
-      ...estimate,
+      ...upper.slice(0, 1),
       ...trials.findSurges(),
       ...unknownTimes(trials, goal, isLate(slowest) || doubted !== undefined),
     ];
@@ -116,11 +117,11 @@ export class Recoveries {
       slowest,
       lossiest,
       losses: uniqueBy(losses, ({ store }) => store),
-      downtime: verdictOf(isTimeMissed ? [slowest] : [], [...ofTime, ...common]),
+      downtime: verdictOf(isTimeMissed ? [slowest] : [], [...ofTime, ...common, ...estimate]),
       loss: verdictOf(missed, [...unknownLosses(losses, goal), ...common.filter(({ kind }) => kind !== 'risked-stop')]),
       missesTime: isTimeMissed,
       missesData: missed.some(({ isAccepted }) => !isAccepted),
-      gaps: [...ofTime, ...unknownLosses(open, goal), ...common].sort(
+      gaps: [...ofTime, ...unknownLosses(open, goal), ...common, ...estimate].sort(
         (a, b) => Number(a.kind === 'condition') - Number(b.kind === 'condition'),
       ),
       untimed: trials.untimed(),
@@ -194,18 +195,24 @@ export class Recoveries {
 }
 
 /** The times to fill and to drain a queue are estimates, and callers may notice neither the start nor the end. */
-function isTooClose(course: Course, trials: ServiceTrials, goal: RecoveryGoal | null): boolean {
+function doubtEstimates(course: Course, service: number, trials: ServiceTrials, goal: RecoveryGoal | null): Gap[] {
   const { time, steps } = course;
-  if (typeof goal?.rto !== 'number' || time >= openEnded) return false;
+  const rto = goal?.rto;
+  if (typeof rto !== 'number' || time >= openEnded) return [];
   const onset = findOnset(course);
   const backlog = steps.find((step) => step.kind === 'backlog');
   // The outage may begin long after the disaster.
   const before = backlog ? Math.min(backlog.start, time - (backlog.end - backlog.start)) : 0;
-  if ((backlog === undefined && onset === 0) || before - onset > goal.rto) return false;
-  const noticed = time - onset - (backlog ? backlog.end - backlog.noticedUntil : 0);
-  if (isClose(time, goal.rto)) return true;
-  // Requests that wait for a worker aren't dropped, so the nodes behind it may have to make up for the whole outage.
-  return time > goal.rto ? noticed <= goal.rto : before > goal.rto * (1 - trials.findLoadBehindWorkers());
+  const isEstimate = (backlog !== undefined || onset > 0) && before - onset <= rto;
+  if (isEstimate && (isClose(time, rto) || (time > rto && findLeastDowntime(course, service) <= rto))) return [{ kind: 'estimate', time }];
+  const unlucky = time > rto ? undefined : trials.most.find((share) => share.time <= rto && trials.findLongest(share) > rto);
+  return unlucky ? [{ kind: 'estimate', time: unlucky.time }] : [];
+}
+
+/** Why the upper figure of a disaster may be too high. */
+function doubtUpperFigure({ disaster, choice, time }: Share): Gap[] {
+  if (disaster.split?.sides === null) return [];
+  return choice.outcome.hasAbsentCalls() ? [{ kind: 'absent-calls' }] : [{ kind: 'election', time }];
 }
 
 /** A goal that is met without the unknown pauses becomes a condition on them. */

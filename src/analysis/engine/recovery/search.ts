@@ -52,7 +52,7 @@ export function tryDisasters(
   const play = (disasters: Iterable<Disaster>): true => {
     for (const disaster of disasters) {
       const most = planner.choose(cluster, disaster, cautious);
-      const least = most.hasDoubt ? planner.choose(cluster, disaster, hopeful) : most;
+      const least = most.hasDoubt || most.outcome.hasAbsentCalls() ? planner.choose(cluster, disaster, hopeful) : most;
       trials.push({ disaster, most, least: disaster.split?.sides === null ? null : least });
       const cost = most.cost + (least === most ? 0 : least.cost);
       played += cost;

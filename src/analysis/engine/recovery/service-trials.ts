@@ -11,12 +11,12 @@ import {
   type StandbyCopy,
 } from '../../services/graph.ts';
 import { storeNeeds, storeOf, withoutGuards } from '../../services/stores.ts';
-import { openEnded } from '../../services/timeline/incident.ts';
+import { listFaultEnds, openEnded } from '../../services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
 import { isLayered, reachesPool } from '../../services/traffic/pools.ts';
 import { findSurge } from '../../services/traffic/surges.ts';
-import { visitsOf } from '../../services/traffic/visits.ts';
 import type { Course, CourseDetails, Gap, LoadSample, LostData } from '../assessment.ts';
+import { findLeastDowntime, findOverrun } from './catch-up.ts';
 import type { Cluster } from './clusters.ts';
 import { type Disaster, faultsOfDisaster } from './disasters.ts';
 import { highest, isLossAccepted, type Limits, missesTime, worstLossesFirst } from './goals.ts';
@@ -83,7 +83,7 @@ export class ServiceTrials {
       shares.flatMap((share) => share.losses),
       ({ store, amount }) => `${store} ${typeof amount}`,
     );
-    return {
+    const course: Course = {
       faults: withDomains(planner.system, planner.model, faultsOfDisaster(disaster)),
       ...(disaster.split && { sides: disaster.split.sides ?? [] }),
       time: slowest.time,
@@ -92,6 +92,8 @@ export class ServiceTrials {
       losses: worstLossesFirst(losses),
       details,
     };
+    if (!planner.clusters.graph.traffic) return course;
+    return { ...course, range: () => ({ least: findLeastDowntime(course, service), most: this.findLongest(slowest) }) };
   }
 
   samples(): LoadSample[] {
@@ -101,30 +103,24 @@ export class ServiceTrials {
       const isOnlySlow = disaster.slowness !== undefined && disaster.spending.length === 0 && disaster.split === null;
       const isTooSlow =
         isOnlySlow && stops && typeof this.goal?.rto !== 'number' && (mayGoUnnoticed(this.courseOf(share)) ? 'undecided' : true);
-      const { moments, intervals } = choice.outcome.timelineFor(service);
+      const { moments, intervals, incident } = choice.outcome.timelineFor(service);
+      const ends = listFaultEnds(incident);
       const faults = withDomains(planner.system, planner.model, faultsOfDisaster(disaster));
       return moments.flatMap(({ from, hops: all, retries }, at): LoadSample | [] => {
         const hops = all.get(service);
         const until = moments[at + 1]?.from ?? Infinity;
         const serves = !intervals.get(service)?.some((outage) => outage.from <= from && outage.to >= until);
         const witness = { faults, ...(disaster.split && { sides: disaster.split.sides ?? [] }) };
-        return hops ? { ...witness, hops: retries.steady(hops), retries, serves, isTooSlow, isLasting: until >= openEnded } : [];
+        const phase = until < openEnded && !ends.includes(until) && { phase: { start: from, end: until } };
+        return hops ? { ...witness, hops: retries.steady(hops), retries, serves, isTooSlow, isLasting: until >= openEnded, ...phase } : [];
       });
     });
   }
 
-  /** The highest utilization, after any disaster, of the nodes for which workers without a `queue` wait. */
-  findLoadBehindWorkers(): number {
-    const { planner, service } = this;
-    const { graph } = planner.clusters;
-    if (!isLayered(graph)) return 0;
-    const keepsAll = (node: number): boolean => Boolean(graph.nodes[node]?.heldWorkers) && !graph.nodes[node]?.queue;
-    const visits = this.most.flatMap(({ choice }) => {
-      const all = [...visitsOf(graph, choice.outcome.timelineFor(service).moments.at(-1)?.hops.get(service) ?? []).values()];
-      const first = all.findIndex(({ station }) => station.nodes.some(keepsAll));
-      return first < 0 ? [] : all.toSpliced(first, 1);
-    });
-    return visits.reduce((most, { utilization }) => Math.max(most, Math.min(1, utilization)), 0);
+  /** The downtime of a share if its backlogs drain slowly. */
+  findLongest({ time, choice }: Share): number {
+    if (time === 0 || time >= openEnded || !this.planner.clusters.graph.traffic) return time;
+    return time + findOverrun(choice.outcome.timelineFor(this.service), this.service);
   }
 
   /** Jams by chance, unless the `rto` covers the whole time in which they can happen. */

@@ -8,6 +8,7 @@ import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { WitnessFaults } from '../../checks/replay/witness-faults.ts';
 import { breachOf, type Engine, type LoadMiss, type LoadRisk, type LoadSample } from '../../engine/index.ts';
+import type { Station } from '../../services/traffic/hops.ts';
 import { timeoutsInQueue } from '../../services/traffic/node-waits.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { figureText, goalName, limitText, rateText, shareText, stationText } from '../../wording/load-words.ts';
@@ -20,6 +21,9 @@ const stall = { factor: 20, timeouts: 5 };
 
 /** A cache is down until the queues behind it are full, but at most for this many timeouts. */
 const longestRestart = 200;
+
+/** Below this utilization, the calls that are skipped while a cache is down can keep the queues short, so a stall fills them. */
+const mildOverload = 1.2;
 
 /** Above this utilization, queues are the likely cause of a delay. */
 const busy = 0.7;
@@ -41,6 +45,10 @@ export class LoadFindings {
     const busiest = bottleneckOf(graph, sample.hops);
     const cause = busiest ? `${stationText(graph, busiest.station)} is ${shareText(busiest.utilization)} busy` : '';
     const detail = measure === 'utilization' ? cause : [`it is ${figureText(measure, miss)}`, cause].filter(Boolean).join(', and ');
+    const figure =
+      measure === 'failures'
+        ? ({ metric: 'success', predicted: 1 - value, goal: 1 - limit } as const)
+        : { metric: measure, predicted: value, goal: limit };
     return {
       ...this.about(sample),
       code: 'DS3907',
@@ -49,12 +57,7 @@ export class LoadFindings {
       message: `${name} misses its ${goalName(measure)} goal of ${limitText(measure, limit)} ${this.whenText(sample)}: ${detail}.`,
       help: adviseOnMiss(measure, busiest?.utilization ?? 0),
       numbers: { [measure]: value, goal: limit },
-      replay: this.replayOf(
-        this.faultsOf(sample),
-        measure === 'failures'
-          ? { metric: 'success', predicted: 1 - value, goal: 1 - limit }
-          : { metric: measure, predicted: value, goal: limit },
-      ),
+      replay: this.replayOf(this.faultsOf(sample), { ...figure, ...(sample.phase && { phase: sample.phase }) }),
     };
   }
 
@@ -72,13 +75,14 @@ export class LoadFindings {
       const timeout = Math.max(...(system.traffic ?? []).map((source) => source.timeout ?? 0));
       const lasts = Math.ceil(Math.min(longestRestart, timeoutsInQueue / (utilization - 1))) * timeout;
       const restart: ReplayFault = { kind: 'crash', nodes: nodeNames(system, risk.caches), loses: null, at: 0, lasts };
+      const stalls = utilization < mildOverload ? [this.stallAt(station, timeout, lasts - stall.timeouts * timeout)] : [];
       return {
         ...common,
         span: nameSpan,
         message: `${name} can stay down after ${nodesText(graph, risk.caches)} is emptied: ${nodes} then has ${shareText(utilization)} of its capacity, so the cache may never refill.`,
         why: 'A cache only refills from answers that arrive in time.',
         help: `Give ${nodes} the capacity for all calls.`,
-        replay: this.replayOf([restart], staysDown),
+        replay: this.replayOf([...stalls, restart], staysDown),
       };
     }
     const { span, timeout } = risk.source;
@@ -88,21 +92,14 @@ export class LoadFindings {
       return {
         ...common,
         code: 'DS3909',
-        severity: risk.late > 0.5 ? 'error' : 'warning',
+        severity: risk.late >= 0.5 ? 'error' : 'warning',
         span,
         message: `About ${shareText(risk.late)} of the attempts to call ${name} time out${when}: ${cause}, and the timeout is ${formatDuration(timeout ?? 0)}.`,
         help: isBusy ? 'Raise the `timeout`, or add nodes.' : 'Raise the `timeout`, make fewer calls, or shorten their `cpu` or `latency`.',
         numbers: { utilization, late: risk.late },
-        replay: this.replayOf(faults, { metric: 'success', predicted: 1 - risk.late ** (risk.source.retries + 1), goal: null }),
+        replay: this.replayOf(faults, { metric: 'success', predicted: 1 - risk.failures, goal: null }),
       };
     }
-    const slowdown: ReplayFault = {
-      kind: 'slow',
-      nodes: nodeNames(system, station.nodes),
-      amount: stall.factor,
-      at: 0,
-      lasts: stall.timeouts * (timeout ?? 0),
-    };
     return {
       ...common,
       span,
@@ -110,8 +107,12 @@ export class LoadFindings {
       why: `Each request that times out comes back, so ${formatRate(risk.source.rate)} become ${formatRate(risk.source.rate * (risk.source.retries + 1))}.`,
       help: `Retry less often, or give ${nodes} the capacity for all attempts.`,
       numbers: { utilization, recovers_below: risk.recoversBelow },
-      replay: this.replayOf([...faults, slowdown], staysDown),
+      replay: this.replayOf([...faults, this.stallAt(station, timeout ?? 0, 0)], staysDown),
     };
+  }
+
+  private stallAt({ nodes }: Station, timeout: number, at: number): ReplayFault {
+    return { kind: 'slow', nodes: nodeNames(this.engine.system, nodes), amount: stall.factor, at, lasts: stall.timeouts * timeout };
   }
 
   private about({ faults }: LoadSample): Pick<Finding, 'service' | 'faultModel' | 'labels' | 'witness'> {
@@ -129,7 +130,7 @@ export class LoadFindings {
     return new WitnessFaults(this.engine.system, this.model).of(sample, 'late', 'silence');
   }
 
-  private replayOf(faults: readonly ReplayFault[], figure: Pick<LoadMeasure, 'metric' | 'predicted' | 'goal'>): Replay {
+  private replayOf(faults: readonly ReplayFault[], figure: Omit<LoadMeasure, 'kind' | 'subject'>): Replay {
     const subject = { kind: 'service', name: this.service.name } as const;
     return { faults, measure: { kind: 'load', subject, ...figure }, faultModel: this.model?.name ?? null };
   }

@@ -5,7 +5,7 @@ import type { PartitionGoal, Service } from '../../../language/model/service.ts'
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { describeHarm } from '../../checks/harm-words.ts';
-import { measureDowntime, replayNote } from '../../checks/replay/replays.ts';
+import { measureDowntime, measureOverload, replayNote } from '../../checks/replay/replays.ts';
 import type { Engine, Harm } from '../../engine/index.ts';
 import { chainText, nameOf, nodesText } from '../../wording/service-words.ts';
 import { joined } from '../../wording/words.ts';
@@ -60,9 +60,7 @@ export function placeText({ system, graph }: Engine, nodes: readonly number[]): 
 /** A run counts a service as up while any side of a partition serves, so the side that needn't serve is crashed. */
 function cutOffReplay(system: System, { name }: Service, lost: readonly number[], stop: Harm | null): Replay {
   const faults: ReplayFault[] = [{ kind: 'crash', nodes: nodeNames(system, lost), loses: null, at: 0, lasts: 'unknown' }];
-  const measure = {
-    ...measureDowntime({ kind: 'service', name }, null),
-    ...(stop?.cause.kind === 'overloaded' && { needsLoad: true as const }),
-  };
+  const subject = { kind: 'service', name } as const;
+  const measure = stop?.cause.kind === 'overloaded' ? measureOverload(system, subject, stop.cause) : measureDowntime(subject, null);
   return { faults: lost.length > 0 ? faults : [], measure, faultModel: null };
 }

@@ -30,6 +30,8 @@ export interface PauseTimes {
   election(deployment: number): number | null;
   /** Whether nodes that were only unreachable cause the failovers and elections that they can cause, or none beyond their return. */
   readonly isCautious: boolean;
+  /** Whether queues get only the calls that surely arrive, and none of callers that are down or of alternatives that aren't in use. */
+  readonly skipsAbsentCalls?: boolean;
   /** Whether a deployment serves as soon as it has its quorum back, which gives a lower bound. */
   readonly skipsElections?: boolean;
 }
@@ -56,4 +58,9 @@ export function lastingIncident({ nodes, domains, components }: Failures, repair
 export function fixedPauses(pauseOf: (deployment: number) => number): PauseTimes {
   const orNone = (deployment: number): number | null => pauseOf(deployment) || null;
   return { failover: orNone, election: orNone, isCautious: false };
+}
+
+export function listFaultEnds({ nodes, domains, components, unreachable, slowness = [] }: Incident): number[] {
+  const repairs = new Set([nodes, domains, components, unreachable].flatMap((ends) => [...ends.values()]));
+  return [...repairs, ...slowness.flatMap(({ heals }) => heals ?? [])];
 }

@@ -11,6 +11,7 @@ import {
 } from '../graph.ts';
 import type { Route } from '../stores.ts';
 import type { Incident, PauseTimes, Plan } from './incident.ts';
+import { listFaultEnds } from './incident.ts';
 import { type Scope, type StoreLine, usedInCycle } from './scope.ts';
 import { type Congested, type Level, type PendingPause, State, uncongested, View } from './state.ts';
 import { Timers } from './timers.ts';
@@ -37,6 +38,8 @@ export class Log {
   readonly lackedStores = new Set<number>();
   /** Whether `PauseTimes.isCautious` made a difference. */
   hasDoubt = false;
+  /** Whether `PauseTimes.skipsAbsentCalls` would make one. */
+  hasAbsentCalls = false;
 }
 
 /** Says what is congested in a state, whatever was before. It gets the `flowing` view. */
@@ -76,12 +79,11 @@ export class Stepper {
   }
 
   protected setFaults(incident: Incident): void {
-    const { nodes, domains, components, unreachable } = incident;
+    const { nodes, domains } = incident;
     this.incident = incident;
     this.state.incident = incident;
     this.repairs.clear();
-    this.faultEnds = [...new Set([nodes, domains, components, unreachable].flatMap((ends) => [...ends.values()]))];
-    this.faultEnds.push(...(this.incident.slowness ?? []).flatMap(({ heals }) => heals ?? []));
+    this.faultEnds = listFaultEnds(incident);
     for (const [node, around] of this.scope.nodes) {
       const repair = around.reduce((latest, domain) => Math.max(latest, domains.get(domain) ?? -1), nodes.get(node) ?? -1);
       if (repair < 0) continue;

@@ -42,7 +42,7 @@ export function timelineOf(scope: Scope, incident: Incident, plan: Plan, times: 
   const tolerated = new Map(scope.components.flatMap((user) => toleratedBy(scope, user)).map((use) => [`${use.user} ${use.used}`, use]));
   // An outage that is too long to tolerate counts from its start, so the timeline is played again once one is known.
   for (;;) {
-    const load = new Congestion(scope);
+    const load = new Congestion(scope, times.skipsAbsentCalls === true);
     const timeline = play(new Stepper(scope, incident, plan, times, (user, used) => tolerated.has(`${user} ${used}`), load.judge), load);
     const exceeded = [...tolerated].filter(([, { used, limit }]) => waitsOf(timeline, used) > limit);
     if (exceeded.length === 0) return timeline;
@@ -91,6 +91,7 @@ function play(stepper: Stepper, load: Congestion): Timeline {
         outageOf((view) => view.holds(condition)),
       );
   } while (stepper.advance(load.runUntil(state, stepper.nextEvent())));
+  log.hasAbsentCalls = load.hasDoubt;
   return { scope, incident, intervals, log, moments: load.moments, jams: load.jams, state, end: stepper.view('serving') };
 }
 

@@ -1,16 +1,17 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
+import { OutOfWork } from '../../../base/work.ts';
 import { mark } from '../../../theory/node-marks.ts';
 import { activeParts, componentAt, type ServiceGraph, type Source, type Threshold } from '../graph.ts';
 import { listSources, type Scope } from '../timeline/scope.ts';
 import { type Congested, type State, uncongested, View } from '../timeline/state.ts';
 import { cachesOn, calmOf } from './calm.ts';
-import { isRefillAwaited } from './flows.ts';
+import { isRefillAwaited, listCachedCalls } from './flows.ts';
 import { type Hop, Hops } from './hops.ts';
 import { LoadedHops } from './layers.ts';
 import { findQueueLimit } from './node-waits.ts';
-import { reachesPool } from './pools.ts';
-import { isOverloaded, type Jam, type Moment, Queues } from './queues.ts';
+import { isOverloaded, reachesPool } from './pools.ts';
+import { type Jam, type Moment, Queues } from './queues.ts';
 import { Retries } from './retries.ts';
 import { isTimingOut } from './timeouts.ts';
 import { bottleneckOf } from './visits.ts';
@@ -25,10 +26,15 @@ interface Forecast {
   readonly isLeft?: true;
 }
 
+/** Far more than the backlogs of one disaster, for each component. Only a timeline that never settles has so many. */
+const maxMoments = 200;
+
 /** Follows the queues and caches of one timeline, and tells its stepper what they congest. */
 export class Congestion {
   readonly moments: Moment[] = [];
   readonly jams: Jam[] = [];
+  /** Whether calls that may not arrive have added to a congestion. */
+  hasDoubt: boolean = false;
   private readonly graph: ServiceGraph;
   private readonly sources: readonly Source[];
   private readonly watched: readonly number[];
@@ -39,7 +45,11 @@ export class Congestion {
   private readonly queues: [usual: Queues, diverted?: Queues];
   private forecasts: Forecast[] = [];
 
-  constructor(scope: Scope) {
+  /** @param skipsAbsentCalls see `PauseTimes`. */
+  constructor(
+    scope: Scope,
+    private readonly skipsAbsentCalls: boolean,
+  ) {
     const { graph, components } = scope;
     this.graph = graph;
     this.sources = listSources(scope);
@@ -58,6 +68,7 @@ export class Congestion {
     const [usual, diverted = usual] = this.queues;
     this.forecasts = [this.forecast(usual, state, view, view)];
     const congested = this.findCongested();
+    this.hasDoubt ||= congested !== uncongested && (this.forecasts[0] as Forecast).moment.retries.hasAbsentCalls();
     if (congested === uncongested || state.active.size === 0) return congested;
 
     state.congested = congested;
@@ -69,7 +80,9 @@ export class Congestion {
     const visitsLeft = createJamTest(this.graph, left);
     // Requests that stay would meet the jam again whenever a switch tries to return.
     const isStaying = ({ component }: Source): boolean => visitsLeft(after.moment.hops.get(component) ?? []);
-    const isRelieved = after.jams.length + after.moment.late.length === 0 && !this.sources.some(isStaying);
+    const fits = after.jams.length + after.moment.late.length === 0;
+    const isRelieved = fits && (this.skipsAbsentCalls || !this.sources.some(isStaying));
+    this.hasDoubt ||= fits && !isRelieved;
     this.forecasts = [isRelieved ? { ...before, jams: before.jams.flatMap((jam) => this.drain(jam)), isLeft: true } : before, after];
     return this.findCongested();
   };
@@ -98,7 +111,7 @@ export class Congestion {
       return each.isLeft ? each.jams.map((jam) => ({ ...jam, to: until })) : passed;
     });
     for (const jam of jams) this.addJam(jam);
-    this.moments.push(moment);
+    if (this.moments.push(moment) > maxMoments * graph.components.length) throw new OutOfWork('the backlogs never settle');
 
     const used = this.unused.size > 0 ? this.sources.flatMap(({ component }) => cachesOn(graph, moment.hops.get(component) ?? [])) : [];
     for (const node of used) this.unused.delete(node);
@@ -124,16 +137,30 @@ export class Congestion {
 
   /** A cache only refills from answers that arrive in time. */
   private forecast(queues: Queues, state: State, view: View, congested: View): Forecast {
-    const { cold, graph, sources } = this;
-    const emptied = [...cold].some((node) => !state.stoppedNodes.has(node))
-      ? new LoadedHops(state, new Hops(state, view, cold, congested))
-      : null;
-    const keepsCold = (hops: readonly Hop[]): boolean =>
-      cachesOn(graph, hops).some((node) => cold.has(node)) &&
-      !isRefillAwaited(graph, hops) &&
-      isOverloaded(bottleneckOf(graph, hops)?.utilization ?? 0);
-    const isCold = emptied !== null && sources.some(({ component, timeout }) => timeout !== null && keepsCold(emptied.of(component) ?? []));
-    const routes = new LoadedHops(state, new Hops(state, view, isCold ? cold : new Set(), congested));
+    const { cold } = this;
+    const route = (empty: ReadonlySet<number>): LoadedHops =>
+      new LoadedHops(state, new Hops(state, view, empty, congested), this.skipsAbsentCalls);
+    if ([...cold].some((node) => !state.stoppedNodes.has(node))) {
+      const emptied = this.project(queues, state, route(cold), true);
+      if (this.sources.some((source) => this.keepsCold(source, emptied))) return emptied;
+    }
+    return this.project(queues, state, route(new Set()), false);
+  }
+
+  private keepsCold({ component, timeout }: Source, { moment, jams }: Forecast): boolean {
+    const { cold, graph } = this;
+    const hops = moment.hops.get(component) ?? [];
+    const misses = listCachedCalls(hops).filter(({ cache }) => cache?.station.pool.nodes.some((node) => cold.has(node)));
+    if (timeout === null || misses.length === 0 || isRefillAwaited(graph, hops)) return false;
+    const runsIntoJam = createJamTest(
+      graph,
+      jams.flatMap(({ station }) => station.nodes),
+    );
+    return isOverloaded(bottleneckOf(graph, hops)?.utilization ?? 0) || misses.some((call) => runsIntoJam(call.hops));
+  }
+
+  private project(queues: Queues, state: State, routes: LoadedHops, isCold: boolean): Forecast {
+    const { graph, sources } = this;
     const hops = new Map(this.watched.map((each) => [each, routes.of(each)]));
     const retries = new Retries(graph, sources, ({ component }) => hops.get(component) ?? null, routes.stuck);
     const late = sources.filter((source) => isTimingOut(graph, source, hops.get(source.component) ?? []));

@@ -111,7 +111,12 @@ function listInner(hop: Hop): readonly (readonly Hop[])[] {
 
 /** Whether these hops have caches, and workers wait for the misses of all. */
 export function isRefillAwaited(graph: ServiceGraph, hops: readonly Hop[]): boolean {
-  const all = isLayered(graph) ? sortCallersFirst([{ hops }]).flat() : [];
-  const caches = all.flatMap((hop) => (hop.kind === 'calls' && hop.cache) || []);
-  return caches.length > 0 && caches.every(({ isAwaited }) => isAwaited);
+  const calls = isLayered(graph) ? listCachedCalls(hops) : [];
+  return calls.length > 0 && calls.every(({ cache }) => cache?.isAwaited);
+}
+
+export function listCachedCalls(hops: readonly Hop[]): CallHop[] {
+  return sortCallersFirst([{ hops }])
+    .flat()
+    .filter((hop): hop is CallHop => hop.kind === 'calls' && hop.cache !== null);
 }

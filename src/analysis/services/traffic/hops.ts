@@ -50,6 +50,8 @@ export interface Station extends Rates {
   readonly places: readonly number[];
   /** For each of them, the calls that it makes for its dependencies. */
   readonly behind: readonly (readonly Hop[])[];
+  /** Set if the store has been replaced: the nodes of its standby, or `new` for restored ones. */
+  readonly replacement?: readonly number[] | 'new';
   /** Set if the nodes run it. */
   readonly deployment?: number;
   /** Set if its rates include an estimate of retries. */
@@ -277,6 +279,7 @@ export class Hops {
       behind: own.length === 0 ? behind : behind.map((hops) => (hops.length === 0 ? own : [...hops, ...own])),
       ...(isSlow && { slowdowns: nodes.map((node) => state.findSlowdown(node)) }),
       ...(isDeployment && { deployment: host }),
+      ...(route && { replacement: route.restore ? 'new' : all }),
     };
   }
 

@@ -16,6 +16,7 @@ import { type ChangeHops, KnownRoutes } from './known-routes.ts';
 import { latencyOf } from './latency.ts';
 import { endlessWait, findWork, waitFor } from './node-waits.ts';
 import { isLayered, statedPools } from './pools.ts';
+import { Senders } from './senders.ts';
 import { splitRates } from './visits.ts';
 import { withStations } from './with-stations.ts';
 
@@ -34,24 +35,33 @@ const precision = 1e-3;
 const notableWait = 0.05;
 const roughError = 3;
 
+const keepHops: ChangeHops = (hops) => hops;
+
 /** Where the requests of a moment go, with what they cost each node. */
 export class LoadedHops {
   /** The requests that a need keeps waiting. */
   readonly stuck: readonly Entry[] = [];
-  private readonly load: ChangeHops = (hops) => hops;
+  private readonly load: ChangeHops = keepHops;
   private readonly known = new Map<number, readonly Hop[] | null>();
 
   constructor(
     { scope, incident }: State,
     private readonly routes: Hops,
+    skipsAbsentCalls: boolean = false,
   ) {
     const { graph } = scope;
-    if (!isLayered(graph) && !incident.slowness) return;
+    const hasLayers = isLayered(graph) || incident.slowness !== undefined;
+    if (!hasLayers && !skipsAbsentCalls) return;
     const entries = listSources(scope).flatMap((source) => {
       const hops = routes.of(source.component) ?? routes.listStuck(source.component);
       return hops ? { source, hops } : [];
     });
-    this.load = knownRoutes.get(graph, () => new KnownRoutes()).solve(entries, (interned) => solveLayers(graph, interned));
+    const rerate = skipsAbsentCalls ? new Senders(graph, entries).dropAbsentCalls : keepHops;
+    const rated = entries.map(({ source, hops }) => ({ source, hops: rerate(hops) }));
+    const solve = hasLayers
+      ? knownRoutes.get(graph, () => new KnownRoutes()).solve(rated, (interned) => solveLayers(graph, interned))
+      : keepHops;
+    this.load = (hops) => solve(rerate(hops));
     this.stuck = entries.flatMap(({ source, hops }) => (routes.of(source.component) ? [] : { source, hops: this.load(hops) }));
   }
 

@@ -1,6 +1,6 @@
 import type { Distribution } from '../../../base/distribution.ts';
 import { once } from '../../../theory/probability/counts.ts';
-import { type Delay, noDelay } from '../../../theory/probability/delays.ts';
+import { type Delay, drawn, noDelay } from '../../../theory/probability/delays.ts';
 import { type Revisits, waitOfQueue } from '../../../theory/probability/erlang.ts';
 import type { ServiceTime } from '../../../theory/probability/queueing.ts';
 import { chainReplies, chooseReply, failAfter, type Reply, succeedAfter, timeOutReply } from '../../../theory/probability/replies.ts';
@@ -45,7 +45,11 @@ export function waitAtNode({ queue }: GraphNode, { cores, held, unlimited }: Nod
 function limitQueue(wait: Reply, limit: number, { cost }: Servicing, rate: number): Reply {
   const utilization = rate * cost;
   const rejection = failAfter(limit);
-  if (utilization >= 1) return chooseReply(1 / utilization, succeedAfter(rejection.failure), rejection);
+  if (utilization >= 1) {
+    // The wait is a random walk that drifts toward the limit, and stays this far below it on average.
+    const shortfall = Math.min(limit / 2, (cost * 1e9) / (utilization - 1));
+    return chooseReply(1 / utilization, succeedAfter(drawn({ kind: 'constant', value: limit - shortfall })), rejection);
+  }
   const { success, delay } = timeOutReply(wait, limit);
   return chooseReply(success / (1 - utilization * (1 - success)), succeedAfter(delay), rejection);
 }

@@ -112,8 +112,14 @@ function collectPools({ pools, callees }: PoolIndex, component: number, isFollow
   return found;
 }
 
+const stated = new WeakMemo<ServiceGraph, readonly Pool[]>();
+
 /** The pools of the `serving` needs with a rate. */
-export function statedPools(graph: ServiceGraph): Pool[] {
+export function statedPools(graph: ServiceGraph): readonly Pool[] {
+  return stated.get(graph, listStatedPools);
+}
+
+function listStatedPools(graph: ServiceGraph): Pool[] {
   const index = indexPools(graph);
   const seen = new Set<number>();
   const isNew = (component: number): boolean => seen.size < seen.add(component).size;
@@ -146,4 +152,16 @@ export function isLayered(graph: ServiceGraph): boolean {
       nodes.some(({ heldWorkers, queue }) => heldWorkers ?? queue) ||
       components.some(({ needs, prefers }) => ownConditions([...needs, ...prefers]).some(isSpecial)),
   );
+}
+
+const roundingError = 1e-9;
+
+/** A stated rate may equal the capacity. */
+export function isOverloaded(utilization: number): boolean {
+  return utilization > 1 + roundingError;
+}
+
+/** Such a queue neither grows nor drains, so it is too long only now and then. */
+export function isAtCapacity(utilization: number): boolean {
+  return Math.abs(utilization - 1) <= roundingError;
 }

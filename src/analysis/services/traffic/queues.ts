@@ -6,7 +6,7 @@ import type { Entry } from './flows.ts';
 import type { Hop, Station } from './hops.ts';
 import { holdsWorkers } from './hops.ts';
 import { findQueueLimit, timeoutsInQueue } from './node-waits.ts';
-import { utilizationOf } from './pools.ts';
+import { isOverloaded, utilizationOf } from './pools.ts';
 import { isStorm, type Retries } from './retries.ts';
 import { addedBy, bottleneckOf, keyOfStation, utilizationAt, type Visit, visitsOf } from './visits.ts';
 
@@ -15,7 +15,7 @@ export interface Moment {
   readonly from: number;
   /** For each service with pools, and each callee of a source. */
   readonly hops: ReadonlyMap<number, readonly Hop[] | null>;
-  /** Whether a cache is empty, and can't refill because its misses overload something. */
+  /** Whether a cache is empty, and can't refill because its misses run into a jam. */
   readonly isCold: boolean;
   readonly retries: Retries;
   readonly stuck: readonly Entry[];
@@ -31,8 +31,8 @@ export interface Jam {
   readonly utilization: number;
   readonly cause: /** Callers notice it once the queue has grown for `onset`. */
     | { readonly kind: 'overload' | 'cold'; readonly onset: number }
-    /** After `noticedUntil`, the waits are so short that a run counts no outage. */
-    | { readonly kind: 'backlog'; readonly noticedUntil: number }
+    /** After `noticedUntil`, the waits are so short that a run counts no outage. Until then, retries add the utilization `retried`. */
+    | { readonly kind: 'backlog'; readonly noticedUntil: number; readonly retried?: number }
     /** It ends once the rate of the source falls below `recoversBelow`. */
     | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number };
 }
@@ -40,19 +40,12 @@ export interface Jam {
 /** In ns. A shorter one is what rounding leaves of a backlog that has drained. */
 const leastBacklog = 1_000;
 
-const roundingError = 1e-9;
-
 /** Callers without a timeout wait for this time, and for this many service times. */
 const patience = { time: 1e9, requests: 10 };
 
 /** The longest wait at a node that a run doesn't count as an outage for callers without a timeout. */
 export function patienceAt({ workers = 1, capacity = Infinity }: GraphNode): number {
   return Math.max(patience.time, (patience.requests * workers * 1e9) / capacity);
-}
-
-/** A stated rate may equal the capacity. */
-export function isOverloaded(utilization: number): boolean {
-  return utilization > 1 + roundingError;
 }
 
 /** Follows the work that waits at each pool, as the time that its busiest node needs for it at its usual speed. */
@@ -144,13 +137,16 @@ export class Queues {
       [...visitsOf(graph, hops).values()].some((visit) => this.backlogAt(visit) + growthOf(visit) >= (source.timeout ?? Infinity));
     const stalled = new Set(retrying.filter(isStalled).map(({ source }) => source));
     const attempts = stalled.size > 0 ? retries.settled(stalled) : retries.calm();
-    return retrying.flatMap(({ source, hops }): Jam | [] => {
+    return retrying.flatMap(({ source, hops }): Jam[] => {
       // An overload that ends before the queue is as long as the timeout causes no retries.
       if (!stalled.has(source) && (bottleneckOf(graph, hops)?.utilization ?? 0) >= 1) return [];
       const busiest = isStorm(attempts, source) ? attempts.bottleneckOf(source) : null;
       if (busiest === null) return [];
       const cause = { kind: 'retries', source, recoversBelow: retries.recoveryRateOf(source) } as const;
-      return { from, to, station: busiest.station, utilization: busiest.utilization, cause };
+      const others = [...visitsOf(graph, attempts.loaded(hops)).values()].filter(
+        (visit) => visit !== busiest && isOverloaded(visit.utilization),
+      );
+      return [busiest, ...others].map(({ station, utilization }) => ({ from, to, station, utilization, cause }));
     });
   }
 
@@ -186,14 +182,21 @@ export class Queues {
     if (backlog <= timeout + leastBacklog) return null;
     const downTo = (wait: number): number => (backlog <= wait ? from : Math.min(until, from + (backlog - wait) / Math.max(0, spare)));
     const patient = station.nodes.reduce((most, node) => Math.max(most, patienceAt(this.graph.nodes[node] as GraphNode)), 0);
-    return { from, to: downTo(timeout), station, utilization, cause: { kind: 'backlog', noticedUntil: downTo(timeout || patient) } };
+    return {
+      from,
+      to: downTo(timeout),
+      station,
+      utilization,
+      cause: { kind: 'backlog', noticedUntil: downTo(timeout || patient), retried: 1 - utilization - spare },
+    };
   }
 }
 
 const poolKeys = new WeakMemo<readonly number[], string>();
 
-function keyOfPool({ pool }: Station): string {
-  return poolKeys.get(pool.nodes, String);
+/** A backlog stays with its nodes, which may go on serving as a cache after their store has been replaced. */
+function keyOfPool({ pool, nodes, replacement = pool.nodes }: Station): string {
+  return replacement === 'new' ? `new ${nodes}` : poolKeys.get(replacement, String);
 }
 
 /** The attempts that wait at the end of an outage, as the time in which as many requests arrive. */

@@ -5,9 +5,9 @@ import type { ServiceGraph, Source } from '../graph.ts';
 import type { Entry } from './flows.ts';
 import type { Hop, Station } from './hops.ts';
 import { entranceOf, latencyOf } from './latency.ts';
-import { type Rates, statedPools } from './pools.ts';
+import { Senders } from './senders.ts';
 import { findSuccess, isRefined, isTimingOut } from './timeouts.ts';
-import { bottleneckOf, keyOfStation, listUtilizations, utilizationAt, type Visit, visitsOf } from './visits.ts';
+import { bottleneckOf, listUtilizations, utilizationAt, type Visit, visitsOf } from './visits.ts';
 import { withStations } from './with-stations.ts';
 
 /*
@@ -25,8 +25,6 @@ export interface Attempts {
   bottleneckOf(source: Source): Visit | null;
 }
 
-type Use = readonly [source: Source, visit: Visit];
-
 const mostRounds = 40;
 
 /** A solution is found once no rate changes by this share. */
@@ -40,7 +38,6 @@ export function isStorm(attempts: Attempts, source: Source): boolean {
 export class Retries {
   private readonly flowing: readonly Source[];
   private readonly retrying: readonly Source[];
-  private readonly usesAt = new Map<string, readonly Use[]>();
 
   /**
    * @param hopsOf null if the requests of a source don't get through.
@@ -74,25 +71,19 @@ export class Retries {
     });
   });
 
-  /** The rates of stations also count callers that are down and alternatives that may be in use. This has only the calls that arrive. */
-  readonly arriving = once((): Retries => new Retries(this.graph, this.flowing, (source) => this.rerate()(this.hopsOf(source) ?? [])));
+  /** With only the calls that arrive. */
+  readonly arriving = once(
+    (): Retries => new Retries(this.graph, this.flowing, (source) => this.allSenders().dropAbsentCalls(this.hopsOf(source) ?? [])),
+  );
 
   /** As `steady`, with only the calls that arrive. */
   keepArriving(hops: readonly Hop[]): readonly Hop[] {
-    return this.arriving().steady(this.rerate()(hops));
+    return this.arriving().steady(this.allSenders().dropAbsentCalls(hops));
   }
 
-  private readonly rerate = once((): ((hops: readonly Hop[]) => readonly Hop[]) => {
-    const { graph, flowing } = this;
-    const stated = statedPools(graph);
-    const stuck = new Map(this.stuck.map(({ source, hops }) => [source, hops]));
-    const all = new Retries(graph, [...flowing, ...stuck.keys()], (source) => stuck.get(source) ?? this.hopsOf(source));
-    return withStations((station) => {
-      const { shared, pinned } = all.ratesOn(station, ({ rate }) => rate);
-      const beside = stated.filter(({ nodes }) => nodes.some((node) => station.pool.nodes.includes(node)));
-      return { ...station, shared: beside.reduce((sum, { rate = 0 }) => sum + rate, shared), pinned };
-    });
-  });
+  hasAbsentCalls(): boolean {
+    return this.allSenders().hasAbsentCalls();
+  }
 
   /** The hops with the retries that happen anyway. A storm is an outage, and has no figures. */
   steady(hops: readonly Hop[]): readonly Hop[] {
@@ -118,7 +109,7 @@ export class Retries {
         utilizationAt(
           this.graph,
           station,
-          this.ratesOn(station, (each) => (each.retries > 0 ? rateOf(each) : 0)),
+          this.senders().sumRates(station, (each) => (each.retries > 0 ? rateOf(each) : 0)),
         );
       const heaviest = shareOf((each) => attemptRate(each, 1));
       return heaviest > 0 ? (1 - utilization + shareOf(({ rate }) => rate)) / heaviest : [];
@@ -133,7 +124,7 @@ export class Retries {
     const late = new Map<Source, number>();
     const hasRetries = [...added.values()].some((rate) => rate > 0);
     const withRetries = withStations((station) => {
-      const { shared, pinned } = this.ratesOn(station, (source) => this.countPassing(source, station, added));
+      const { shared, pinned } = this.senders().sumRates(station, (source) => this.countPassing(source, station, added));
       return {
         ...station,
         shared: station.shared + shared,
@@ -156,7 +147,7 @@ export class Retries {
     const retries = added.get(source) ?? 0;
     const first = entranceOf(this.hopsOf(source) ?? []);
     if (!first || !graph.nodes[first.nodes[0] ?? -1]?.queue || first.nodes.some((node) => station.nodes.includes(node))) return retries;
-    const { shared, pinned } = this.ratesOn(first, (each) => added.get(each) ?? 0);
+    const { shared, pinned } = this.senders().sumRates(first, (each) => added.get(each) ?? 0);
     const least = Math.min(
       ...listUtilizations(graph, first, { shared: first.shared + shared, pinned: first.pinned + pinned }).filter(Boolean),
     );
@@ -170,23 +161,15 @@ export class Retries {
     return chanceBeyond(latencyOf(this.graph, hops, clients).delay, timeout);
   }
 
-  /** What the sources send to some nodes. Needs whose nodes overlap count in full. */
-  private ratesOn(station: Station, rateOf: (source: Source) => number): Rates {
-    const uses = getOrInsert(this.usesAt, keyOfStation(station), () => [
-      ...new Set(station.nodes.flatMap((node) => this.usesByNode().get(node) ?? [])),
-    ]);
-    const sumOf = (part: keyof Rates): number => uses.reduce((sum, [source, { perRequest }]) => sum + rateOf(source) * perRequest[part], 0);
-    return { shared: sumOf('shared'), pinned: sumOf('pinned') };
-  }
+  private readonly senders = once((): Senders => new Senders(this.graph, this.listEntries()));
 
-  private readonly usesByNode = once((): ReadonlyMap<number, readonly Use[]> => {
-    const uses = this.flowing.flatMap((source) =>
-      [...visitsOf(this.graph, this.hopsOf(source) ?? []).values()].map((visit): Use => [source, visit]),
-    );
-    const byNode = new Map<number, Use[]>();
-    for (const use of uses) for (const node of use[1].station.nodes) getOrInsert(byNode, node, () => []).push(use);
-    return byNode;
-  });
+  private readonly allSenders = once(
+    (): Senders => (this.stuck.length === 0 ? this.senders() : new Senders(this.graph, [...this.listEntries(), ...this.stuck])),
+  );
+
+  private listEntries(): Entry[] {
+    return this.flowing.map((source) => ({ source, hops: this.hopsOf(source) ?? [] }));
+  }
 }
 
 function attemptRate({ rate, retries }: Source, late: number): number {

@@ -5,6 +5,7 @@ import type { GraphNode, ServiceGraph } from '../graph.ts';
 import { createJamTest } from './congestion.ts';
 import type { Station } from './hops.ts';
 import { waitAtNode } from './node-waits.ts';
+import { isOverloaded } from './pools.ts';
 import { type Moment, patienceAt } from './queues.ts';
 import { splitRates, visitsOf } from './visits.ts';
 
@@ -26,7 +27,7 @@ export function findSurge(graph: ServiceGraph, moment: Moment, component: number
 function listSurges(graph: ServiceGraph, { hops }: Moment): Station[] {
   return (graph.traffic?.sources ?? []).flatMap(({ component, timeout }) =>
     [...visitsOf(graph, hops.get(component) ?? []).values()].flatMap(({ station, utilization }) =>
-      utilization < 1 && isSurging(graph, station, timeout) ? station : [],
+      !isOverloaded(utilization) && isSurging(graph, station, timeout) ? station : [],
     ),
   );
 }

@@ -6,7 +6,7 @@ import { type Condition, componentAt, componentsIn, type GraphNode, type Service
 import { linesOf, servingNodesOf, standbysOf, storeOf } from '../stores.ts';
 import type { Hop } from './hops.ts';
 import { latencyOf } from './latency.ts';
-import { isLayered } from './pools.ts';
+import { isAtCapacity, isLayered } from './pools.ts';
 import { bottleneckOf, visitsOf } from './visits.ts';
 
 /*
@@ -16,7 +16,7 @@ import { bottleneckOf, visitsOf } from './visits.ts';
 
 export function isTimingOut(graph: ServiceGraph, source: Source, hops: readonly Hop[]): boolean {
   const { timeout, clients } = source;
-  if (isRefined(graph, hops)) return findSuccess(graph, hops, source) < 0.5;
+  if (isRefined(graph, hops)) return !isAtCapacity(bottleneckOf(graph, hops)?.utilization ?? 0) && findSuccess(graph, hops, source) < 0.5;
   if (timeout === null || hops.length === 0) return false;
   const utilization = bottleneckOf(graph, hops)?.utilization ?? 0;
   // An overload is a jam.

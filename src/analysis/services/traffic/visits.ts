@@ -85,7 +85,11 @@ function addVisit(graph: ServiceGraph, earlier: Visit | undefined, station: Stat
   if (routing !== 'any') perRequest.pinned += times * (sharesOf(graph, station)[0] ?? 0);
   else if (rate === undefined) perRequest.shared += times;
   const utilization = utilizationAt(graph, station, station);
-  return earlier && earlier.utilization >= utilization ? { ...earlier, perRequest } : { station, utilization, perRequest };
+  // Keys make the figure an estimate, whichever need comes first.
+  const rank = (each: Station, load: number): number => load * (each.pool.keys ? 1 + 1e-9 : 1);
+  return earlier && rank(earlier.station, earlier.utilization) >= rank(station, utilization)
+    ? { ...earlier, perRequest }
+    : { station, utilization, perRequest };
 }
 
 /** The number of calls that one request makes to the nodes of each visit. */

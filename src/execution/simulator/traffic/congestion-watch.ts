@@ -3,6 +3,7 @@ import { type Congested, uncongested } from '../../../analysis/services/timeline
 import type { Hop } from '../../../analysis/services/traffic/hops.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { Attempt } from './journeys.ts';
 import type { NodeQueue } from './node-queue.ts';
 
 /** What is congested from one change until the next. */
@@ -13,10 +14,30 @@ export interface CongestedPhase extends Congested {
 /** Whether a source times out is decided again after this many attempts. */
 const attemptsPerVerdict = 50;
 
+/** For up to this many timeouts, chance alone can make the waits at busy nodes add up to more than one. */
+const timeoutsByChance = 10;
+
+/** Tells since when most attempts have been late. */
+class Spell {
+  since: number = Infinity;
+  private batch = { all: 0, late: 0, since: Infinity };
+
+  /** Returns whether it has decided again. */
+  count(sent: number, isLate: boolean): boolean {
+    const { batch } = this;
+    batch.late += Number(isLate);
+    if (isLate) batch.since = Math.min(batch.since, sent);
+    if (++batch.all < attemptsPerVerdict) return false;
+    this.since = 2 * batch.late > batch.all ? Math.min(this.since, batch.since) : Infinity;
+    this.batch = { all: 0, late: 0, since: Infinity };
+    return true;
+  }
+}
+
 /** Reads from the real queues and attempts what the checks compute: which nodes are jammed, and which services time out. */
 export class CongestionWatch {
   readonly phases: CongestedPhase[] = [];
-  private readonly counts = new Map<Source, { all: number; late: number; since: number }>();
+  private readonly spells = new Map<Source, readonly [withoutWaits: Spell, withWaits: Spell]>();
   /** Since when the attempts of a source have been slow, which only shows once they end. */
   private readonly late = new Map<Source, number>();
 
@@ -29,15 +50,16 @@ export class CongestionWatch {
     return this.phases.at(-1) ?? uncongested;
   }
 
-  /** @param isSlow whether it would have timed out even without queues, which show as jams. */
-  count(source: Source, sent: number, isSlow: boolean): void {
-    const counts = getOrInsert(this.counts, source, () => ({ all: 0, late: 0, since: Infinity }));
-    counts.late += Number(isSlow);
-    if (isSlow) counts.since = Math.min(counts.since, sent);
-    if (++counts.all < attemptsPerVerdict) return;
-    if (2 * counts.late > counts.all) getOrInsert(this.late, source, () => counts.since);
+  count(source: Source, sent: number, { now, waited, longestWait, failure }: Attempt): void {
+    const timeout = source.timeout ?? Infinity;
+    const [slow, queued] = getOrInsert(this.spells, source, () => [new Spell(), new Spell()] as const);
+    const isSlow = failure === 'rejected' || now - sent - waited > timeout;
+    slow.count(sent, isSlow);
+    // A single wait beyond the timeout shows as a jam.
+    if (!queued.count(sent, isSlow || (now - sent > timeout && longestWait <= timeout))) return;
+    const since = Math.min(slow.since, sent - queued.since > timeoutsByChance * timeout ? queued.since : Infinity);
+    if (since < Infinity) getOrInsert(this.late, source, () => since);
     else this.late.delete(source);
-    this.counts.delete(source);
   }
 
   /** Returns whether anything has changed. */

@@ -22,6 +22,7 @@ export interface Attempt {
   failure: 'lost' | 'rejected' | null;
   /** The time that it has spent in queues. */
   waited: number;
+  longestWait: number;
   readonly timeout: number | null;
   /** The random numbers that all tries of a request share, because they make the same calls with the same keys. */
   readonly choices: number[];
@@ -113,7 +114,7 @@ export class Journeys {
     yield attempt.now;
     while (!refuses && clock.now < this.end && this.findRoute(need) === null)
       yield* clock.waitFor((wake) => this.stalled.push(wake), this.end);
-    attempt.waited += clock.now - attempt.now;
+    addWait(attempt, clock.now - attempt.now);
     attempt.now = clock.now;
     const hops = this.findRoute(need);
     if (hops) return yield* this.along(hops, attempt, caller);
@@ -214,7 +215,7 @@ export class Journeys {
       const expected = queue.waitAt(attempt.now, attempt.timeout, rate === undefined);
       const isAdmitted = queue.held ? yield* queue.held.take(limit) : expected <= limit;
       const wait = queue.held ? this.clock.now - attempt.now + queue.waitForCore(this.clock.now) : expected;
-      attempt.waited += wait;
+      addWait(attempt, wait);
       if (figures?.queue) queue.countAdmission(isAdmitted);
       if (isAdmitted) attempt.now += wait + queue.serve(attempt.now + wait, rate === undefined, work && this.findSampler(work.cpu));
       else {
@@ -266,6 +267,11 @@ export class Journeys {
   private draw(delay: Distribution | 'relayed' | null | undefined): number {
     return delay && delay !== 'relayed' ? this.findSampler(delay).draw(this.random) : 0;
   }
+}
+
+function addWait(attempt: Attempt, wait: number): void {
+  attempt.waited += wait;
+  attempt.longestWait = Math.max(attempt.longestWait, wait);
 }
 
 function addCount(counts: Map<number, number>, key: number, added: number): void {

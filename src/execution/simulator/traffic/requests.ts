@@ -207,12 +207,19 @@ export class Requests {
     if (!hops) {
       return yield* this.hold(request, start);
     }
-    const attempt: Attempt = { now: this.clock.now, failure: null, waited: 0, timeout, choices: request.choices, chosen: 0 };
+    const attempt: Attempt = {
+      now: this.clock.now,
+      failure: null,
+      waited: 0,
+      longestWait: 0,
+      timeout,
+      choices: request.choices,
+      chosen: 0,
+    };
     const sent = this.clock.now;
     yield* this.journeys.along(hops, attempt, request.client);
     const isRejected = attempt.failure === 'rejected';
-    if (timeout !== null || request.reject)
-      this.watch.count(request.source, sent, isRejected || attempt.now - sent - attempt.waited > (timeout ?? Infinity));
+    if (timeout !== null || request.reject) this.watch.count(request.source, sent, attempt);
     if (attempt.failure === 'lost' || attempt.now - start > (timeout ?? Infinity)) return;
     if (isRejected) {
       const { reject } = request;

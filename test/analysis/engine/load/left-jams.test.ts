@@ -16,8 +16,10 @@ test.each([', timeout: 1s', ''])('a slow node serves others again once a switch 
   expect(Math.abs(measured / predicted - 1), `${measured} s against ${predicted} s`).toBeLessThan(0.3);
 });
 
-test('it stays jammed while other requests reach it', () => {
-  expect(loadOf(writeSystem(', timeout: 1s', 2)).downtime('Ledger')).toBe(Infinity);
+test('while other requests reach it, the jam may return, so no `rto` is met', () => {
+  const text = writeSystem(', timeout: 1s', 2);
+  expect(loadOf(text).replays()).toContainEqual(['DS3906', 'harm']);
+  expect(loadOf(text.replace('rto: 2s', 'rto: 1d')).checked.services[1]).toMatchObject({ name: 'Ledger', holds: 'undecided' });
 });
 
 test.each([
