@@ -97,10 +97,13 @@ export class FailureScenarios {
       const compared = isAltered || isStale || params.lines?.length ? result : withPrediction(system, replay, scenario, result);
       return { ...compared, further: furtherFaultsOf(system, replay, result.bands) };
     }
+    const omitted = scenario.omitsWorkloads && !isSaved ? ['the workloads, whose load can make it worse'] : [];
     return {
       ...result,
       ...(result.passed && scenario.predicted && { unreproduced: scenario.predicted }),
-      notChecked: [...new Set([...(result.notChecked ?? []), ...this.unmeasured(params.uri, checked, system, result, isSaved)])],
+      notChecked: [
+        ...new Set([...(result.notChecked ?? []), ...omitted, ...this.unmeasured(params.uri, checked, system, result, isSaved)]),
+      ],
     };
   }
 

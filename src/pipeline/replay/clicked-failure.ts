@@ -11,11 +11,13 @@ import { componentAt, neededBy } from '../../analysis/services/graph.ts';
 import { predicateOf } from '../../base/outcomes.ts';
 import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
+import { needsRequests } from '../../execution/simulator/traffic/requests.ts';
 import { goalUnder } from '../../language/model/service.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { replayScenarios } from './replay-scenarios.ts';
 import { linesOf, type WrittenScenario, wordsOf } from './scenario-text.ts';
+import { canAffordWorkloads, fitsProbes, isReachedByWorkloads } from './workloads.ts';
 import { lastWrites } from './write-calls.ts';
 
 /* Writes the scenario for a failure that the user has clicked in the system view. */
@@ -80,6 +82,10 @@ export function failureScenarios(
       ? `dsys's default. To set your own, add \`requires downtime <= …\` to ${service ? `\`${service.name}\`` : 'a service'}`
       : `the longest that a generated scenario allows. Your goal is ${durationLiteral(goal)}`;
   const losesData = missesRpo && !loss ? [`lost_data(${service.name}) <= ${durationLiteral(stated.rpo ?? 0)}`] : [];
+  const duration = 2 * start + Math.ceil(limit / start) * start;
+  const seeds = limit > longRun ? 1 : 5;
+  const measured = service?.index ?? watchedRow;
+  const isReached = isReachedByWorkloads(system, measured);
   const scenario = (
     watched: string,
     options: readonly string[],
@@ -88,13 +94,14 @@ export function failureScenarios(
   ): WrittenScenario => ({
     name,
     predicted,
+    omitsWorkloads: isReached && options.length > 0,
     limitNote: limit === goal ? undefined : `The downtime limit of ${durationLiteral(limit)} is ${source}.`,
     lines: linesOf({
       name,
       under,
       start,
-      duration: 2 * start + Math.ceil(limit / start) * start,
-      seeds: limit > longRun ? 1 : 5,
+      duration,
+      seeds,
       options,
       declarations,
       actions: loss?.actions ?? [],
@@ -103,7 +110,10 @@ export function failureScenarios(
     }),
   });
   // Only calls can show what Byzantine nodes and partitions do to the answers.
-  const idle = system.workloads.length > 0 && failure.byzantine.length + failure.sides.length === 0 ? ['workloads: none'] : [];
+  const needsCalls = failure.byzantine.length + failure.sides.length > 0;
+  const fits = needsRequests(graph, { kind: 'downtime', service: measured }) || fitsProbes(system, measured);
+  const keepsWorkloads = needsCalls || (isReached && fits && canAffordWorkloads(system, seeds * duration));
+  const idle = system.workloads.length === 0 || keepsWorkloads ? [] : ['workloads: none'];
   // The click may go beyond the fault model that has the goal.
   if (service !== undefined)
     return [scenario(service.name, idle, [], stated && !loss ? stated.faultModel : null), scenario(service.name, idle)];

@@ -19,13 +19,12 @@ import type {
 import { setText } from '../../base/set-text.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { mostRequests, needsRequests, requestRateOf } from '../../execution/simulator/traffic/requests.ts';
-import { capacityOfNode } from '../../language/model/capacity.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { draftDrill } from './drill-scenario.ts';
 import { type Draft, linesOf, type WrittenScenario, wordsOf } from './scenario-text.ts';
 import { draftTrial } from './trial-scenario.ts';
-import { findAffordableTime, isReachedByWorkloads } from './workloads.ts';
+import { canAffordWorkloads, fitsProbes, isReachedByWorkloads } from './workloads.ts';
 import { lastWrites, writesOfAll } from './write-calls.ts';
 
 /* Writes the scenario that replays the witness of a finding. It starts only the deployments on which the finding depends. */
@@ -159,10 +158,9 @@ class ReplayWriter {
     const timed = this.lasting(wait);
     const isLoaded = needsRequests(graph, { kind: 'downtime', service: component });
     const requests = isLoaded || needsLoad ? requestRateOf(graph) * (timed.duration / second) : 0;
-    // Probes are calls too. Together with the workloads, they could overload nodes that can serve those.
-    const fitsProbes = [...this.scopeOf(component).nodes.keys()].every((node) => capacityOfNode(this.system, node) === 0);
     // Load only adds to an outage, so a harm that shows without it is certain. Its absence isn't.
-    const hasLoad = needsLoad || (isLoaded ? requests <= mostRequests : fitsProbes && this.keepsWorkloads(timed.duration));
+    const hasLoad =
+      needsLoad || (isLoaded ? requests <= mostRequests : fitsProbes(this.system, component) && this.keepsWorkloads(timed.duration));
     return {
       ...timed,
       seeds: isChancy && !(hasLoad && 5 * requests > mostRequests) ? 5 : 1,
@@ -181,8 +179,7 @@ class ReplayWriter {
   }
 
   private keepsWorkloads(duration: number): boolean {
-    const requests = requestRateOf(serviceGraphOf(this.system)) * (duration / second);
-    return requests <= mostRequests && duration <= findAffordableTime(this.system) && this.isReachedByWorkloads();
+    return canAffordWorkloads(this.system, duration) && this.isReachedByWorkloads();
   }
 
   private chooseOptions(duration: number): readonly string[] {

@@ -1,6 +1,7 @@
 import { componentOf, serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { scopeOf } from '../../analysis/services/timeline/scope.ts';
-import { needsRequests } from '../../execution/simulator/traffic/requests.ts';
+import { mostRequests, needsRequests, requestRateOf } from '../../execution/simulator/traffic/requests.ts';
+import { capacityOfNode } from '../../language/model/capacity.ts';
 import type { System } from '../../language/model/system.ts';
 
 /** The calls of operations that a replay can afford. They cost far more than requests, and pile up in a protocol that has stopped. */
@@ -25,4 +26,13 @@ export function isReachedByWorkloads(system: System, component: number): boolean
   if (called.length === 0) return false;
   const { nodes } = scopeOf(graph, [], [component]);
   return [...scopeOf(graph, [], called).nodes.keys()].some((node) => nodes.has(node));
+}
+
+export function canAffordWorkloads(system: System, duration: number): boolean {
+  return requestRateOf(serviceGraphOf(system)) * (duration / 1e9) <= mostRequests && duration <= findAffordableTime(system);
+}
+
+/** Probes are calls too. Together with the workloads, they could overload nodes that can serve those. */
+export function fitsProbes(system: System, component: number): boolean {
+  return [...scopeOf(serviceGraphOf(system), [], [component]).nodes.keys()].every((node) => capacityOfNode(system, node) === 0);
 }

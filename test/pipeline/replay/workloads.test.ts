@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { failureScenarios } from '../../../src/pipeline/replay/clicked-failure.ts';
 import { replayScenarios } from '../../../src/pipeline/replay/replay-scenarios.ts';
 import { replayable } from '../../../src/pipeline/replay/replays.ts';
 import { fileWith, replaysOf, resultsOf } from '../../support/replays.ts';
@@ -29,4 +30,16 @@ test('a run that measures lost data sends the requests whose backlog can keep a 
     workload w { call Shop with (rate: 80/s) }  service Shop { needs serving(db) }
     scenario X (duration: 1min, seeds: 1) { at 5s crash(db, for: 10s)  expect lost_data(Shop) <= 2s } }`);
   expect(resultsOf(systems[0]!)[0]!.shown!.metrics.requests).toMatchObject([{ service: 'Shop' }]);
+});
+
+test.each([
+  [10, true],
+  [10_000, false],
+])('a clicked failure keeps a workload of %d/s, or else says so', (rate, isKept) => {
+  const { system } = replaysOf(`protocol Store {
+      quorum Any = atleast(1, members)  requires liveness available(Any)  pauses never  operation Put(key: Int)  on op: Put { reply } }
+    system S { node db[2]  node user  run Store as store on db  ${calling(rate)}  service Shop { needs store } }`);
+  const none = { zones: [], byzantine: [], omitting: [], slow: [], sides: [], cut: [], loses: null, loss: 0, duplicate: 0 };
+  const { lines, omitsWorkloads } = failureScenarios(system, { ...none, faultModel: null, crashed: ['db[0]'] }, null)[0]!;
+  expect([lines.join().includes('workloads: none'), omitsWorkloads]).toEqual([!isKept, !isKept]);
 });

@@ -182,7 +182,7 @@ export class View {
   private holdsAfter({ host, restore, standbys }: Route, need: Condition, arriving: number = 0): boolean {
     const { graph, loads, storeOfNeed } = this.state.scope;
     const added = this.state.addedLoadOn(host) + arriving;
-    if (restore && standbys.length === 0 && added === 0) return this.works(restore);
+    if (restore && standbys.length === 0 && added === 0) return this.works(restore) && !exceedsAllNodes(need);
     const onHost = needOn(graph, host, need);
     // The store moves with the load at which this need asks for it, which may be below its heaviest.
     const relief = (own: number): number => Math.max(0, (loads.get(storeOfNeed.get(need) ?? host) ?? 0) - own);
@@ -233,6 +233,12 @@ export class View {
   private carries(need: Threshold, rate: number): boolean {
     return this.capacityOf(need) >= rate * (1 - roundingError);
   }
+}
+
+/** New nodes are no larger than the old ones, so they cure no overload. */
+function exceedsAllNodes(need: Condition): boolean {
+  if (need.kind !== 'atleast' || need.rate === undefined) return false;
+  return need.count > (need.weights?.reduce((sum, weight) => sum + weight, 0) ?? need.of.length);
 }
 
 /** A restored standby has as many nodes as it had. */

@@ -63,3 +63,11 @@ test('retries that a `queue` rejects load no later node', () => {
     service Shop { needs serving(web), serving(db) }  workload w { call Shop with (rate: 80/s, timeout: 1s, retries: 3) }`);
   expect(loadOf(text).messages).toEqual([]);
 });
+
+test('a restore does not give nodes the capacity that a lost cache takes', () => {
+  const text = systemOf(`zone a  node db (capacity: 100/s)  node cache  backup copy of db in a (every: 2s, restore: 9s)
+    faults F { crash 1 of cache }  workload w { call Shop with (rate: 200/s) }
+    service Shop { needs serving(db, behind: cache, hits: 80%), cache }
+    service Search { needs serving(db)  survives F with (rto: 1min, rpo: 1min) }`);
+  expect(loadOf(text).downtime('Search')).toBe(Infinity);
+});
