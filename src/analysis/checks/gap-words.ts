@@ -71,7 +71,7 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
     case 'traffic':
       return loadDoubtText(gap.doubt, nodesText(graph, gap.nodes));
     case 'absent-calls':
-      return 'requests pile up only if services keep calling the nodes that they have left or have no use for; a run can decide';
+      return 'requests may pile up, but only with calls that may not arrive; a run can decide';
     case 'onset':
       return 'the slowdown may heal before the queue is full; a run can decide';
     case 'surges':

@@ -1,7 +1,9 @@
 import { serviceOf } from '../../../theory/probability/queueing.ts';
-import { findUnluckyUtilization } from '../../needs/load-figures.ts';
+import { findUnluckyUtilization, isClose } from '../../needs/load-figures.ts';
 import type { GraphNode, ServiceGraph } from '../../services/graph.ts';
+import { openEnded } from '../../services/timeline/incident.ts';
 import { listSources } from '../../services/timeline/scope.ts';
+import { type RecoveryStep, waitOf } from '../../services/timeline/steps.ts';
 import type { Timeline } from '../../services/timeline/timeline.ts';
 import { jamsOf } from '../../services/traffic/congestion.ts';
 import type { Entry } from '../../services/traffic/flows.ts';
@@ -11,7 +13,6 @@ import { findVariation, findWork } from '../../services/traffic/node-waits.ts';
 import type { Jam } from '../../services/traffic/queues.ts';
 import { addedBy, countCalls, keyOfStation, sharesOf, type Visit, visitsOf } from '../../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../../services/traffic/worker-doubts.ts';
-import type { Course } from '../assessment.ts';
 import { findOnset } from './slowness.ts';
 
 /* A timeline drains each backlog at its average pace. This tells how much sooner or later real requests can be done. Times are in ns. */
@@ -19,13 +20,38 @@ import { findOnset } from './slowness.ts';
 /** How many standard deviations of bad luck a goal has to allow for. */
 const deviations = 3;
 
-/** The part of an outage that callers surely notice. */
-export function findLeastDowntime(course: Course, service: number): number {
-  const { time, steps, details } = course;
-  const backlog = steps.find((step) => step.kind === 'backlog');
-  if (backlog === undefined || details === null) return time - findOnset(course);
-  const noticedUntil = isPassedOn(details().timeline, service, backlog.start) ? backlog.start : backlog.noticedUntil;
-  return Math.max(0, time - findOnset(course) - (backlog.end - noticedUntil));
+/** The times to fill and to drain a queue are estimates, and callers may notice neither the start nor the end. */
+export function isTooClose(timeline: Timeline, service: number, time: number, rto: number): boolean {
+  if (timeline.jams.length === 0 || time >= openEnded) return false;
+  if (time > rto && findLeastDowntime(timeline, service, time) <= rto) return true;
+  if (!isClose(time, rto)) return false;
+  const onset = findOnset(timeline);
+  const backlog = findBacklog(timeline, service);
+  // The outage may begin long after the disaster.
+  const before = backlog ? Math.min(backlog.start, time - (backlog.end - backlog.start)) : 0;
+  return (backlog !== undefined || onset > 0) && before - onset <= rto;
+}
+
+/** The part of a downtime that callers surely notice. */
+export function findLeastDowntime(timeline: Timeline, service: number, time: number): number {
+  const backlog = findBacklog(timeline, service);
+  if (backlog === undefined) return time - findOnset(timeline);
+  const noticedUntil = isPassedOn(timeline, service, backlog.start) ? backlog.start : backlog.noticedUntil;
+  const unnoticed = backlog.end - noticedUntil + sumUnnoticed(timeline, service, backlog.start);
+  return Math.max(0, Math.round(time - findOnset(timeline) - unnoticed));
+}
+
+function findBacklog(timeline: Timeline, service: number): Extract<RecoveryStep, { readonly kind: 'backlog' }> | undefined {
+  return waitOf(timeline, service).steps.find((step) => step.kind === 'backlog');
+}
+
+/** The ends of the outages before a time, as far as they consist of short waits. */
+function sumUnnoticed({ scope, moments, jams, intervals }: Timeline, service: number, before: number): number {
+  const own = jamsOf(scope.graph, moments, jams, service);
+  return (intervals.get(service) ?? []).reduce((sum, { from, to }) => {
+    const cause = own.find((jam) => jam.to === to)?.cause;
+    return to < before && cause?.kind === 'backlog' ? sum + to - Math.max(from, cause.noticedUntil) : sum;
+  }, 0);
 }
 
 /** Whether the requests of others pile up at nodes that the service doesn't use, so that they reach its own only bit by bit. */

@@ -41,6 +41,10 @@ export class Outcome {
     );
   }
 
+  replay(times: PauseTimes): Outcome {
+    return new Outcome(this.system, this.damage, this.plan, this.side, times);
+  }
+
   hasAbsentCalls(): boolean {
     return this.timelines.some(({ log }) => log.hasAbsentCalls);
   }

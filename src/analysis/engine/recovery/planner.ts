@@ -11,6 +11,7 @@ import type { Scope } from '../../services/timeline/scope.ts';
 import type { Query } from '../../services/timeline/slice-query.ts';
 import type { Log } from '../../services/timeline/stepper.ts';
 import type { Conflict } from '../assessment.ts';
+import { isTooClose } from './catch-up.ts';
 import type { Cluster, Clusters } from './clusters.ts';
 import { Damage, type RulesOf, type Setting } from './damage.ts';
 import { allows, type CountedBudget, type Disaster, faultsOfDisaster, modelOfDisaster } from './disasters.ts';
@@ -82,9 +83,8 @@ export class Planner implements Setting {
   private keepPlan(cluster: Cluster, disaster: Disaster, figures: Figures): Choice | null {
     const choice = figures.isCautious ? null : this.choose(cluster, disaster, { ...figures, isCautious: true });
     if (choice === null || choice.hasDoubt) return null;
-    const { damage, plan, side, timelines } = choice.outcome;
-    const outcome = new Outcome(this.system, damage, plan, side, this.timesOf(disaster, figures, new Set()));
-    return { ...choice, outcome, cost: timelines.length };
+    const outcome = choice.outcome.replay(this.timesOf(disaster, figures, new Set()));
+    return { ...choice, outcome, cost: outcome.timelines.length };
   }
 
   /** Asks about a disaster without a partition, before any plan is chosen. */
@@ -156,6 +156,10 @@ export class Planner implements Setting {
       const others = new Map([...best.outcome.plan].filter(([each]) => each !== store));
       if (best.outcome.home.state.moved.size > 1) best = bestOf([best, ...tried([others])]);
     }
+    if (scope.graph.traffic && best.misses.some(({ isAccepted }) => !isAccepted)) {
+      const promising = [...new Set([best, ...candidates])].filter((each) => this.mayMeetAll(each, cluster, demands, times));
+      if (promising.length > 0) best = bestOf(promising);
+    }
     const rivals = best.misses.length === 0 ? [] : candidates;
     return {
       outcome: best.outcome,
@@ -165,6 +169,17 @@ export class Planner implements Setting {
       cost: candidates.length * damage.incidents.length,
       conflictOf: (service) => conflictAmong(rivals, service),
     };
+  }
+
+  /** Whether only estimates of queues speak against a plan. Nobody prefers a sure miss to that. */
+  private mayMeetAll({ outcome, misses }: Candidate, { users }: Cluster, demands: readonly Demand[], times: PauseTimes): boolean {
+    if (outcome.home.jams.length === 0 || misses.some(({ goal, isAccepted }) => goal === 'rpo' && !isAccepted)) return false;
+    const hopeful = outcome.hasAbsentCalls() ? outcome.replay({ ...times, skipsAbsentCalls: true }) : outcome;
+    return demands.every((demand) => {
+      const { service, rto } = demand;
+      const downtime = hopeful.downtimeOfAll(users.get(service) ?? []);
+      return !missesTime(downtime, demand) || (rto !== null && isTooClose(hopeful.timelineFor(service), service, downtime.time, rto));
+    });
   }
 
   /** A service without a `survives` line has to stay up, unless it only counts through other services. */

@@ -14,7 +14,7 @@ import { openEnded } from '../../services/timeline/incident.ts';
 import type { Course, Gap, LostData, Recovery } from '../assessment.ts';
 import { isAboutLeaders } from '../leaders.ts';
 import { boundOf, type Searched } from './bounds.ts';
-import { findLeastDowntime } from './catch-up.ts';
+import { isTooClose } from './catch-up.ts';
 import { type Cluster, Clusters } from './clusters.ts';
 import { listDelays } from './delays.ts';
 import { interchangeableNodes } from './disasters.ts';
@@ -24,7 +24,7 @@ import { StatedPauses } from './pause-times.ts';
 import { Planner } from './planner.ts';
 import { type Trials, tryDisasters } from './search.ts';
 import { ServiceTrials, type Share } from './service-trials.ts';
-import { findOnset, mayGoUnnoticed } from './slowness.ts';
+import { mayGoUnnoticed } from './slowness.ts';
 import type { Surroundings } from './surroundings.ts';
 
 const unharmed: Course = { faults: noFaults, time: 0, steps: [], stops: false, losses: [], details: null };
@@ -102,7 +102,7 @@ export class Recoveries {
     ];
     const unsure = goal === null && !trials.least.some(({ stops }) => stops) ? trials.most.filter(({ stops }) => stops) : [];
     const upper = doubted ? doubtUpperFigure(doubted) : unsure.flatMap(doubtUpperFigure).filter(({ kind }) => kind === 'absent-calls');
-    const estimate = doubtEstimates(slowest, service, trials, goal);
+    const estimate = survivals.graph.traffic ? doubtEstimates(slowest, service, trials, goal) : [];
     const ofTime = [
       ...trials.unpromoted(),
       ...upper.slice(0, 1),
@@ -194,17 +194,11 @@ export class Recoveries {
   }
 }
 
-/** The times to fill and to drain a queue are estimates, and callers may notice neither the start nor the end. */
-function doubtEstimates(course: Course, service: number, trials: ServiceTrials, goal: RecoveryGoal | null): Gap[] {
-  const { time, steps } = course;
+function doubtEstimates({ time, details }: Course, service: number, trials: ServiceTrials, goal: RecoveryGoal | null): Gap[] {
   const rto = goal?.rto;
   if (typeof rto !== 'number' || time >= openEnded) return [];
-  const onset = findOnset(course);
-  const backlog = steps.find((step) => step.kind === 'backlog');
-  // The outage may begin long after the disaster.
-  const before = backlog ? Math.min(backlog.start, time - (backlog.end - backlog.start)) : 0;
-  const isEstimate = (backlog !== undefined || onset > 0) && before - onset <= rto;
-  if (isEstimate && (isClose(time, rto) || (time > rto && findLeastDowntime(course, service) <= rto))) return [{ kind: 'estimate', time }];
+  if (details && (time > rto || isClose(time, rto)) && isTooClose(details().timeline, service, time, rto))
+    return [{ kind: 'estimate', time }];
   const unlucky = time > rto ? undefined : trials.most.find((share) => share.time <= rto && trials.findLongest(share) > rto);
   return unlucky ? [{ kind: 'estimate', time: unlucky.time }] : [];
 }

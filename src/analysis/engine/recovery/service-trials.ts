@@ -93,7 +93,10 @@ export class ServiceTrials {
       details,
     };
     if (!planner.clusters.graph.traffic) return course;
-    return { ...course, range: () => ({ least: findLeastDowntime(course, service), most: this.findLongest(slowest) }) };
+    return {
+      ...course,
+      range: () => ({ least: findLeastDowntime(details().timeline, service, course.time), most: this.findLongest(slowest) }),
+    };
   }
 
   samples(): LoadSample[] {

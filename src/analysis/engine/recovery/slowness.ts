@@ -5,6 +5,7 @@ import { domainChoices } from '../../../language/model/domains.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import { componentAt } from '../../services/graph.ts';
 import type { Scope } from '../../services/timeline/scope.ts';
+import type { Timeline } from '../../services/timeline/timeline.ts';
 import type { Course } from '../assessment.ts';
 import type { Setting } from './damage.ts';
 import { type Disaster, faultsOfDisaster, spendingsOf } from './disasters.ts';
@@ -67,8 +68,8 @@ function* listSlowness(
 }
 
 /** How long a slowdown takes to fill a queue, in ns. */
-export function findOnset({ faults, details }: Course): number {
-  const [first] = (faults.slowness && details?.().timeline.jams) || [];
+export function findOnset({ incident, jams }: Timeline): number {
+  const [first] = incident.slowness ? jams : [];
   return first?.cause.kind === 'overload' ? Math.min(first.cause.onset, first.to - first.from) : 0;
 }
 
@@ -76,6 +77,7 @@ export function findOnset({ faults, details }: Course): number {
 const onsetMargin = 4;
 
 /** Whether a slowdown may heal before callers notice it. */
-export function mayGoUnnoticed(course: Course): boolean {
-  return course.time < Infinity && onsetMargin * findOnset(course) > course.time;
+export function mayGoUnnoticed({ time, faults, details }: Course): boolean {
+  if (time === Infinity || !faults.slowness || details === null) return false;
+  return onsetMargin * findOnset(details().timeline) > time;
 }

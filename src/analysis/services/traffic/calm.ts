@@ -6,12 +6,12 @@ import { linesOf } from '../stores.ts';
 import { lastingIncident } from '../timeline/incident.ts';
 import { graphIndexOf, wholeScopeOf } from '../timeline/scope.ts';
 import { State, View } from '../timeline/state.ts';
+import { listCachedCalls } from './flows.ts';
 import { type Hop, Hops } from './hops.ts';
 import { entranceOf } from './latency.ts';
 import { LoadedHops } from './layers.ts';
 import { isLayered } from './pools.ts';
 import { Retries } from './retries.ts';
-import { visitsOf } from './visits.ts';
 
 /** Where requests go while nothing fails, with warm and with empty caches. */
 export interface Calm {
@@ -62,8 +62,8 @@ function sortCalleesFirst(graph: ServiceGraph): ReadonlySet<number> {
 
 /** The nodes of the caches along these hops, also those that are down. */
 export function cachesOn(graph: ServiceGraph, hops: readonly Hop[]): number[] {
-  const pools = [...visitsOf(graph, hops).values()].map(({ station }) => station.pool);
-  return [...new Set(pools.flatMap(({ routing, nodes }) => (routing === 'cache' ? nodes : [])))];
+  const calls = graph.traffic?.caches.length ? listCachedCalls(hops) : [];
+  return [...new Set(calls.flatMap(({ cache }) => cache?.station.pool.nodes ?? []))];
 }
 
 /** The node whose queue the requests of a source wait in during an outage, if that can matter. */

@@ -53,7 +53,7 @@ export class Congestion {
     const { graph, components } = scope;
     this.graph = graph;
     this.sources = listSources(scope);
-    this.queues = [new Queues(graph, this.sources)];
+    this.queues = [new Queues(graph, this.sources, skipsAbsentCalls)];
     this.unused = new Set(this.sources.length > 0 && graph.traffic?.caches.length ? calmOf(graph).idleCaches() : []);
     this.cold = new Set(this.unused);
     const services = graph.traffic
@@ -178,10 +178,14 @@ export class Congestion {
     const { moment } = this.forecasts.at(-1) as Forecast;
     const jams = this.forecasts.flatMap((each) => each.jams);
     if (jams.length + moment.late.length === 0) return uncongested;
-    const jammed = new Set(jams.flatMap(({ station }) => station.nodes));
+    this.hasDoubt ||= jams.some(({ mayBeSpared }) => mayBeSpared);
+    const counted = this.skipsAbsentCalls ? jams.filter(({ mayBeSpared }) => !mayBeSpared) : jams;
+    const storming =
+      this.forecasts.at(-1)?.jams.flatMap(({ cause, mayBeSpared }) => (mayBeSpared && cause.kind === 'retries' ? cause.source : [])) ?? [];
+    const jammed = new Set(counted.flatMap(({ station }) => station.nodes));
     const runsIntoJam = createJamTest(this.graph, [...jammed]);
     const delayed = this.watched.filter((each) => runsIntoJam(moment.hops.get(each) ?? []));
-    return { jammed, timingOut: new Set([...delayed, ...moment.late.map(({ component }) => component)]) };
+    return { jammed, timingOut: new Set([...delayed, ...[...moment.late, ...storming].map(({ component }) => component)]) };
   }
 }
 

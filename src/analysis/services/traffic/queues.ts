@@ -29,6 +29,8 @@ export interface Jam {
   readonly to: number;
   readonly station: Station;
   readonly utilization: number;
+  /** Set if other nodes are at least as overloaded by the same storm, and may drop its requests first. */
+  readonly mayBeSpared?: boolean;
   readonly cause: /** Callers notice it once the queue has grown for `onset`. */
     | { readonly kind: 'overload' | 'cold'; readonly onset: number }
     /** After `noticedUntil`, the waits are so short that a run counts no outage. Until then, retries add the utilization `retried`. */
@@ -39,6 +41,9 @@ export interface Jam {
 
 /** In ns. A shorter one is what rounding leaves of a backlog that has drained. */
 const leastBacklog = 1_000;
+
+/** Utilizations within this factor count as equal. */
+const tieFactor = 1.05;
 
 /** Callers without a timeout wait for this time, and for this many service times. */
 const patience = { time: 1e9, requests: 10 };
@@ -54,12 +59,13 @@ export class Queues {
   constructor(
     private readonly graph: ServiceGraph,
     private readonly sources: readonly Source[],
+    private readonly skipsAbsentCalls: boolean,
     private readonly backlogs: Map<string, number> = new Map(),
     private readonly held: Map<Source, number> = new Map(),
   ) {}
 
   copy(): Queues {
-    return new Queues(this.graph, this.sources, new Map(this.backlogs), new Map(this.held));
+    return new Queues(this.graph, this.sources, this.skipsAbsentCalls, new Map(this.backlogs), new Map(this.held));
   }
 
   during(moment: Moment, until: number): Jam[] {
@@ -146,7 +152,15 @@ export class Queues {
       const others = [...visitsOf(graph, attempts.loaded(hops)).values()].filter(
         (visit) => visit !== busiest && isOverloaded(visit.utilization),
       );
-      return [busiest, ...others].map(({ station, utilization }) => ({ from, to, station, utilization, cause }));
+      const tied = others.filter(({ utilization }) => utilization * tieFactor > busiest.utilization);
+      return [busiest, ...(this.skipsAbsentCalls ? tied : others)].map(({ station, utilization }, at) => ({
+        from,
+        to,
+        station,
+        utilization,
+        cause,
+        mayBeSpared: at > 0 || tied.length > 0,
+      }));
     });
   }
 

@@ -43,13 +43,15 @@ test('retries keep the cache of an alternative empty', () => {
   expect(load.replays()).toContainEqual(['DS3906', 'harm']);
 });
 
-test('a storm also jams the nodes before its bottleneck', () => {
-  const { findings, run } = replaysOf(
+test('a storm may also jam other nodes than its bottleneck', () => {
+  const { checked } = replaysOf(
     systemOf(`node web (capacity: 150/s)  node db (capacity: 100/s)  faults F { timing 1 of db with (pause: 10s) }
       workload w { call Shop with (rate: 80/s, timeout: 1s, retries: 3) }
-      service Shop { needs serving(web), serving(db) }  service Status { needs serving(web)  survives F with (rto: 1min) }`),
+      service Shop { needs serving(web), serving(db) }  service Status { needs serving(web)  survives F with (rto: 1min) }
+      scenario X (duration: 2min, seeds: 1) { at 5s pause(db, for: 10s)  expect downtime(Status) <= 1min }`),
   );
-  expect(run(findings.find(({ service }) => service === 'Status')!.replay).outcome).toBe('harm');
+  expect(resultsOf(checked.code)[0]!.passed).toBe(false);
+  expect(checked.services[1]).toMatchObject({ name: 'Status', holds: 'undecided' });
 });
 
 test('a cache drains although the standby of its nodes is overloaded', () => {
