@@ -299,7 +299,12 @@ test('the limit of a condition meets the goal once it is assumed, and a second m
           const atLimit = assumed(condition.limit / 1e9);
           // If the limit makes other goals fail, any of them may take the blame.
           if (atLimit.meetsGoals !== false) expect(atLimit.row(service, faultModel)![figure].meetsGoal).toBe(true);
-          if (condition.names.length === 1) expect(assumed(condition.limit / 1e9 + 1).meetsGoals).toBe(false);
+          if (condition.names.length > 1) continue;
+          const beyond = assumed(condition.limit / 1e9 + 1);
+          // Like a freeze, members that wait for a dependency only may cause an election.
+          const mayElect = deployments.some(({ group }) => named(design.dependencies, group));
+          if (mayElect && beyond.meetsGoals !== false) expect(beyond.row(service, faultModel)![figure].meetsGoal).toBe('undecided');
+          else expect(beyond.meetsGoals).toBe(false);
         }
       }
     }),

@@ -91,7 +91,7 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
     case 'condition':
       return `it depends on whether ${provisoText(gap.figure, conditionOf(graph, gap))}`;
     case 'election':
-      return `a freeze or partition may cause a failover, and it is then down for up to ${timeText(gap.time)}`;
+      return `members that don't answer for a while may cause a failover, and it is then down for up to ${timeText(gap.time)}`;
     case 'stopped-alternative':
       return `${name} can stop, and it is unknown what else fails then`;
     case 'requirement':

@@ -126,7 +126,10 @@ function loadsOf(graph: ServiceGraph): Pick<Scope, 'loads' | 'pinnedLoads'> {
     const store = storeOf(graph, need.of[0] as Condition);
     // However many nodes work, the busiest gets at most one part, and its share of the others.
     const { shared, pinned } = ratesOf(need, () => false, Infinity);
-    raise(pinnedLoads, store, pinned);
+    // A cache never moves, but a standby keeps that load when it takes over.
+    const standbys =
+      need.pool.routing === 'cache' ? componentsIn(graph, need.of.slice(0, 1)).filter((each) => primaryOf(graph, each) !== each) : [];
+    for (const each of [store, ...standbys]) raise(pinnedLoads, each, pinned);
     if (need.pool.parted) raise(loads, store, shared + ratesOf(need, () => false, 1).pinned - pinned);
   }
   return { loads, pinnedLoads };

@@ -69,7 +69,7 @@ export class Queues {
   }
 
   during(moment: Moment, until: number): Jam[] {
-    const users = new Map<string, { readonly visit: Visit; readonly sources: Source[] }>();
+    const users = new Map<string, { visit: Visit; readonly sources: Source[] }>();
     const flowing = this.sources.flatMap((source) => {
       const hops = moment.hops.get(source.component);
       if (hops) return { source, hops };
@@ -84,7 +84,9 @@ export class Queues {
       );
       this.held.delete(source);
       for (const [key, visit] of visitsOf(this.graph, hops)) {
-        getOrInsert(users, key, () => ({ visit, sources: [] })).sources.push(source);
+        const known = getOrInsert(users, key, () => ({ visit, sources: [] }));
+        known.sources.push(source);
+        if (visit.utilization > known.visit.utilization) known.visit = visit;
         this.setBacklog(visit.station, this.backlogAt(visit) + arrived * addedBy(this.graph, visit, source.rate));
       }
     }

@@ -71,3 +71,12 @@ test('a restore does not give nodes the capacity that a lost cache takes', () =>
     service Search { needs serving(db)  survives F with (rto: 1min, rpo: 1min) }`);
   expect(loadOf(text).downtime('Search')).toBe(Infinity);
 });
+
+test('a promoted standby keeps its load as a cache', () => {
+  const text = systemOf(`node db (capacity: 100/s)  node copy (capacity: 100/s)  node web (capacity: 100/s)
+    standby copy of db (lag: 1s, failover: 5s)
+    faults F { crash 1 of db }  workload w { call Search with (rate: 60/s)  call Shop with (rate: 60/s) }
+    service Search { needs serving(web, behind: copy, hits: 80%) }
+    service Shop { needs serving(db)  survives F with (rto: 1min, rpo: 1min) }`);
+  expect(loadOf(text).downtime('Shop')).toBe(Infinity);
+});
