@@ -150,7 +150,10 @@ export class View {
 
   /** Whether a need on a store would be met if a route replaced the store now. */
   wouldHold(store: number, route: Route, need: Condition): boolean {
-    return this.holdsAfter(route, need, this.state.scope.loads.get(store));
+    const { graph, loads } = this.state.scope;
+    // A need for capacity names only the nodes of a deployment.
+    if (!route.restore && componentAt(graph, route.host).kind === 'deployment' && !this.isUp(route.host)) return false;
+    return this.holdsAfter(route, need, loads.get(store));
   }
 
   /** Whether a need of a deployment is met. The failover of a deployment that it uses is a part of its own. */

@@ -45,7 +45,7 @@ export class Senders {
     const { shared, pinned } = this.sumRates(station, ({ rate }) => rate);
     const beside = statedPools(this.graph).filter(({ nodes }) => nodes.some((node) => station.pool.nodes.includes(node)));
     const withStated = beside.reduce((sum, { rate = 0 }) => sum + rate, shared);
-    return { shared: Math.min(station.shared, withStated), pinned };
+    return { shared: Math.min(station.shared, withStated), pinned: Math.min(station.pinned, pinned) };
   }
 
   /** A need that has other nodes too sends only a part of its calls here. */

@@ -80,3 +80,11 @@ test('a promoted standby keeps its load as a cache', () => {
     service Shop { needs serving(db)  survives F with (rto: 1min, rpo: 1min) }`);
   expect(loadOf(text).downtime('Shop')).toBe(Infinity);
 });
+
+test('spare capacity does not get a standby promoted that is down', () => {
+  const store = 'protocol Store { quorum Any = atleast(1, members)  requires liveness available(Any)  pauses never }';
+  const text = systemOf(`node a (capacity: 100/s)  node b (capacity: 100/s)  run Store as db on a  run Store as copy on b
+    standby copy of db (lag: 1s, failover: 5s)  dependencies of b { leader needs db }  faults F { crash 1 of a }
+    workload w { call Shop with (rate: 10/s) }  service Shop { needs db  survives F with (rto: 1min, rpo: 1min) }`);
+  expect(loadOf(`${store}\n${text}`).downtime('Shop')).toBe(Infinity);
+});
