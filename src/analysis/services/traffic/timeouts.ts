@@ -14,9 +14,15 @@ import { bottleneckOf, visitsOf } from './visits.ts';
  * mean spares nearly all systems the exact distribution.
  */
 
+/** The formulas give a node at exactly its capacity an endless wait, so what else delays requests is judged at this share of it. */
+const justBelowCapacity = 0.95;
+
 export function isTimingOut(graph: ServiceGraph, source: Source, hops: readonly Hop[]): boolean {
   const { timeout, clients } = source;
-  if (isRefined(graph, hops)) return !isAtCapacity(bottleneckOf(graph, hops)?.utilization ?? 0) && findSuccess(graph, hops, source) < 0.5;
+  if (isRefined(graph, hops)) {
+    const factor = isAtCapacity(bottleneckOf(graph, hops)?.utilization ?? 0) ? justBelowCapacity : 1;
+    return findSuccess(graph, hops, source, factor) < 0.5;
+  }
   if (timeout === null || hops.length === 0) return false;
   const utilization = bottleneckOf(graph, hops)?.utilization ?? 0;
   // An overload is a jam.
