@@ -183,10 +183,11 @@ export function describeJams(system: System, service: number, course: Course | n
 export function measureOverload(
   system: System,
   subject: Subject,
-  { deployment, utilisation }: Extract<Overload, { kind: 'overloaded' }>,
+  { deployment, utilisation, faults }: Extract<Overload, { kind: 'overloaded' }>,
 ): Measure {
   const call = system.workloads.flatMap(({ calls }) => calls).find((each) => each.deployment === deployment && each.rate !== null);
-  const backlog = call && backlogReplay(system, { call }, utilisation).replay?.measure;
+  // A fault loses some calls even if the other nodes keep up.
+  const backlog = faults === null && call && backlogReplay(system, { call }, utilisation).replay?.measure;
   return backlog || { ...measureDowntime(subject, null), needsLoad: true };
 }
 
