@@ -191,7 +191,9 @@ export class LoadQueries implements ServiceLoad {
     const rejected = isMetastable || !isLayered(this.graph) ? 0 : 1 - findSuccess(this.graph, sample.hops, { ...source, timeout: null });
     const late = attempts.lateShareOf(source) - rejected;
     const busiest = late < notableTimeouts ? null : attempts.bottleneckOf(source);
-    if (busiest === null || busiest.station.pool.doubt === 'stated') return null;
+    if (busiest === null) return null;
+    // The formulas have no figure for workers that a stated rate just saturates, and the pool's doubt says so.
+    if (busiest.station.pool.doubt === 'stated' && isAtCapacity(busiest.utilization)) return null;
     if (isMetastable && this.isRelieved(stall(sample, busiest.station), (moment) => stormsIn(moment.retries.arriving()))) return null;
     const common = { sample, source, station: busiest.station, utilization: busiest.utilization };
     return isMetastable
@@ -208,7 +210,7 @@ export class LoadQueries implements ServiceLoad {
   ): { late: number; failures: number } {
     // The wait then wanders between none and the longest that a queue allows.
     if (isAtCapacity(utilization)) return { late: 1 / timeoutsInQueue, failures: 1 / timeoutsInQueue };
-    if (late < 1 || isRefined(this.graph, hops)) return { late, failures: late ** (retries + 1) };
+    if (utilization < 1 || isRefined(this.graph, hops)) return { late, failures: late ** (retries + 1) };
     const failures = Math.min(1, countCalls(this.graph, hops).get(keyOfStation(station))?.mean ?? 1);
     return { late: (failures * (retries + 1)) / (1 + failures * retries), failures };
   }

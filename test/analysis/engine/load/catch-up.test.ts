@@ -77,3 +77,12 @@ test('a utilization that ends with a promotion replays', () => {
     service Shop { needs serving(db)  requires utilization <= 70% }  service Ledger { needs db  survives F with (rto: 1min, rpo: 1s) }`);
   expect(loadOf(text).replays()).toEqual([['DS3907', 'harm']]);
 });
+
+test.each([
+  ['', 'serving(db, calls: 0.1)'],
+  [', workers: 1000', 'serving(10/s, db)'],
+])('a slow need times all requests out, whichever node is the busiest (%s %s)', (workers, need) => {
+  const text = systemOf(`node db (capacity: 100/s, cpu: 1ms${workers})  external Pay (latency: 5s)
+    service Shop { needs Pay, ${need} }  workload w { call Shop with (rate: 10/s, timeout: 1s) }`);
+  expect(loadOf(text).messages).toContainEqual(expect.stringContaining('About 100% of the attempts'));
+});
