@@ -54,14 +54,14 @@ function sumUnnoticed({ scope, moments, jams, intervals }: Timeline, service: nu
   }, 0);
 }
 
-/** Whether the requests of others pile up at nodes that the service doesn't use, so that they reach its own only bit by bit. */
+/** Whether the requests of others pile up at nodes that the service doesn't use, so that they may reach its own only bit by bit. */
 function isPassedOn(timeline: Timeline, service: number, time: number): boolean {
   const { scope, moments, jams } = timeline;
   const begun = jams.filter(({ from }) => from === time);
   const own = jamsOf(scope.graph, moments, begun, service);
   return listRoutes(timeline, time).some(({ hops }) => {
     const met = [...visitsOf(scope.graph, hops).keys()].flatMap((key) => begun.filter(({ station }) => keyOfStation(station) === key));
-    return met.findIndex((jam) => own.includes(jam)) > 0;
+    return met.some((jam) => own.includes(jam)) && met.some((jam) => !own.includes(jam));
   });
 }
 

@@ -86,3 +86,13 @@ test.each([
     service Shop { needs Pay, ${need} }  workload w { call Shop with (rate: 10/s, timeout: 1s) }`);
   expect(loadOf(text).messages).toContainEqual(expect.stringContaining('About 100% of the attempts'));
 });
+
+test("the order of another service's needs doesn't decide whether its backlog is felt", () => {
+  const judge = (needs: string) =>
+    loadOf(
+      systemOf(`node web (capacity: 100/s)  node db (capacity: 100/s)  node gate (mtbf: 30d, mttr: 20s)
+        faults F { crash 1 of gate with (recovers: true) }  workload w { call Shop with (rate: 80/s) }
+        service Shop { needs gate, ${needs} }  service Status { needs serving(web)  survives F with (rto: 5s) }`),
+    ).checked.services[1]!.recovery![0]!.downtime.meetsGoal;
+  expect(['serving(web), serving(db)', 'serving(db), serving(web)'].map(judge)).toEqual(['undecided', 'undecided']);
+});
