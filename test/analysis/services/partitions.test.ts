@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { Engine } from '../../../src/analysis/engine/index.ts';
+import { cutOffFrom } from '../../../src/analysis/rules/fault-models.ts';
 import { untriedFaults } from '../../../src/execution/explorer/output/untried-faults.ts';
 import { runWithSample } from '../../../src/execution/simulator/run-once.ts';
 import { checkedFile } from '../../support/library.ts';
@@ -28,6 +30,15 @@ system S {
 
   test.each(['[a, b] when cut off', 'a when cut off from c', 'web[0] when cut off from x[0]'])('`%s` holds', (goal) => {
     expect(checked(shop(goal)).services[0]?.servesCutOff).toBe(true);
+  });
+
+  test('many different nodes beyond the partition are one disaster', () => {
+    const groups = Array.from({ length: 24 }, (_, at) => `far${at}`);
+    const text = `system S { zone a, b  node web in a  ${groups.map((name) => `node ${name} in b`).join('  ')}
+      service Site { needs grace(atleast(1, [web, ${groups}]), for: 1s)  requires serves a when cut off } }`;
+    const system = checkedFile('s.dsys', text).systems[0]!.system!;
+    const { recovery } = new Engine(system).assess(0, cutOffFrom(system, system.zones[1]!.nodes));
+    expect(recovery).toMatchObject({ limit: null, isAutomatic: true });
   });
 
   test('a failure names the side and the chain, and its scenario fails', () => {

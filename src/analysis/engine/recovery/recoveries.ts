@@ -173,7 +173,7 @@ export class Recoveries {
 
   /** Links make all nodes different, so lost relays are only played if the quorum searches have found a stop. */
   private findSearch(service: number, model: FaultModel, waitsForRepairs: boolean, { stop }: Searched): ModelSearch {
-    const followsRelays = stop !== null && this.needsRelays(service);
+    const followsRelays = stop !== null && !('unreachable' in model) && this.needsRelays(service);
     const known = getOrInsert(this.searches, model, () => new Map());
     return getOrInsert(known, `${waitsForRepairs} ${followsRelays}`, () => this.searchOf(model, waitsForRepairs, followsRelays));
   }

@@ -1,7 +1,9 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import { domainChoices } from '../../../language/model/domains.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
 import { longestPartition } from '../../facts/longest-partition.ts';
+import type { Scope } from '../../services/timeline/scope.ts';
 import type { Cluster } from './clusters.ts';
 import { type Disaster, type Spending, spendingsOf, splitsOf, takesAway } from './disasters.ts';
 import type { Figures } from './pause-times.ts';
@@ -67,6 +69,7 @@ export function tryDisasters(
 
 function* disastersIn({ system, model }: Planner, { scope, zones }: Cluster, classOf: (node: number) => number): Generator<Disaster> {
   const nodes = [...scope.nodes.keys()].sort((a, b) => a - b);
+  if ('unreachable' in model) return yield* listCutOff(model, scope);
   const heals = longestPartition({ model }) ?? Infinity;
   const countsNodes = heals > 0 || model.budgets.some((budget) => budget.kind !== 'outage' && takesAway(budget));
   const classes = countsNodes ? [...groupBy(nodes, classOf).values()] : [];
@@ -87,6 +90,16 @@ function* disastersIn({ system, model }: Planner, { scope, zones }: Cluster, cla
     const alike = [...groupBy(nodes, (node) => `${classOf(node)} ${budgetOf(node)}`).values()];
     for (const split of splitsOf(alike, heals, nodes.length < system.nodes.length || system.inWhole !== undefined))
       yield { spending, split };
+  }
+}
+
+/** A side loses all nodes beyond it at once, so their subsets are no disasters. */
+function* listCutOff({ budgets }: FaultModel, scope: Scope): Generator<Disaster> {
+  yield { spending: [], split: null };
+  for (const budget of budgets) {
+    if (budget.kind !== 'crash') continue;
+    const targets = budget.nodes.filter((node) => scope.nodes.has(node));
+    if (targets.length > 0) yield { spending: [{ budget, targets }], split: null };
   }
 }
 
