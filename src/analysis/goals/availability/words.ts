@@ -38,6 +38,7 @@ function outageText(graph: ServiceGraph, failures: Failures, isSingle: boolean):
   const { domains = [], nodes = [], components = [] } = failures;
   if (domains.length > 0) return `outages of ${failuresText(graph, failures)}${isSingle ? '' : ' together with another failure'}`;
   if (nodes.length > 0) return `${isSingle ? '' : 'overlapping '}failures of ${nodesText(graph, nodes)}`;
+  if (components.length === 0) return 'needs that are never met';
   return `outages of ${components.map((component) => nameOf(graph, component)).join(' and ')}${isSingle ? '' : ' at the same time'}`;
 }
 
