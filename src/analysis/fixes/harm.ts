@@ -311,7 +311,8 @@ function keepsNodesInDomains(original: System, tried: System): boolean {
   };
   if (!original.zones.some(isDomain)) return true;
   const after = fewest(tried);
-  return fewest(original).every((count, group) => (after[group] ?? count) >= count);
+  const hasGrown = (group: number): boolean => (tried.groups[group]?.size ?? 0) > (original.groups[group]?.size ?? 0);
+  return fewest(original).every((count, group) => !hasGrown(group) || (after[group] ?? count) >= count);
 }
 
 /** Null stands for no limit. */
@@ -325,10 +326,11 @@ function allowsAsMuch(before: Budget, after: Budget, original: System): boolean 
   if (!('count' in after) || after.count < before.count || after.recovers !== before.recovers) return false;
   if (before.kind === 'outage' || after.kind === 'outage') return targetCount(after) >= targetCount(before);
   // "This whole group can be Byzantine" must not turn into "most of it can" because the group has grown.
+  const isTarget = (node: number): boolean => before.nodes.includes(node);
   const isWholeGroup =
     before.kind === 'byzantine' &&
     before.count >= before.nodes.length &&
-    original.deployments.some(({ members }) => members.some((node) => !before.nodes.includes(node)));
+    original.deployments.some(({ members }) => members.some(isTarget) && !members.every(isTarget));
   return (
     after.nodes.length >= Math.min(before.count, before.nodes.length) &&
     (!isWholeGroup || after.count >= after.nodes.length) &&

@@ -33,6 +33,27 @@ describe('it changes the cause', () => {
     expect(repaired(reported(name)).text).toContain(part);
   });
 
+  test.each([
+    [
+      'nodes leave a domain',
+      'zone a, b  domain cloud = a  node db[2] in a  faults F { outage 1 of [cloud] }  service Shop { needs atleast(1, db) }',
+      'Spread `db` evenly over `a` and `b`',
+    ],
+    [
+      'an unrelated deployment is no reason to keep a Byzantine group small',
+      'node db  node other  run Idle on other  faults F { byzantine 1 of db }  service Shop { needs atleast(1, db) }',
+      'Raise `db` from 1 to 2 nodes',
+    ],
+    [
+      'a slow switch is not blamed for an alternative that lacks nodes',
+      `node db  node copy  node other  faults F { crash 1 of other }
+       service Shop { needs failover(atleast(2, db), copy, after: 5s)  survives F with (rto: 3s) }`,
+      'Raise `db` from 1 to 2 nodes',
+    ],
+  ])('%s', (_, body, title) => {
+    expect(repaired(`protocol Idle {}  system S { ${body} }`)).toMatchObject({ outcome: 'repaired', changes: [{ title }] });
+  });
+
   test('lost writes are not left as a risk', () => {
     expect(titlesOf(repaired(reported('leader-acks')))).toEqual([
       'Set `min_insync_replicas` to 2 in `bus`',

@@ -120,7 +120,9 @@ class ObstacleFinder {
     const { graph, engine, goal } = this;
     if (step.kind === 'switch') {
       const { failover, of } = step.among;
-      const isCertain = failover?.active === 'any' || !this.findCertainOutage(course).holds(of[0] as Condition);
+      const first = of[0] as Condition;
+      // An alternative that fails without any fault may only lack nodes.
+      const isCertain = engine.outageOf({}).holds(first) && (failover?.active === 'any' || !this.findCertainOutage(course).holds(first));
       const owner = graph.components.find(({ needs }) => allConditions(needs).includes(step.among));
       return isCertain && owner && failover && failover.after > goal.rto
         ? [this.describeFigure('switch', owner.name, failover.after, goal.rto)]
