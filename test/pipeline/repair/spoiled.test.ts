@@ -76,7 +76,9 @@ test('the realistic systems', async ({ annotate }) => {
 
 test('generated systems', async ({ annotate }) => {
   const outcomes = fc.sample(fc.tuple(drafts, picks, picks, picks), casesOf(3000)).flatMap(([design, ...chosen]) => {
-    const text = textOf(design);
+    // Many drawn groups are exactly full, but one that a repair enlarges must keep a tenth of its capacity spare.
+    const groups = design.groups.map((group) => ({ ...group, capacity: Math.ceil(group.capacity / 0.9) }));
+    const text = textOf({ ...design, groups });
     return errorsOf(text).length > 0 ? [] : chosen.map((each) => outcomeOf(text, each));
   });
   await annotate(expectMostRepaired(outcomes, 12));
