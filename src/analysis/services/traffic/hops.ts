@@ -52,6 +52,8 @@ export interface Station extends Rates {
   readonly behind: readonly (readonly Hop[])[];
   /** Set if the store has been replaced: the nodes of its standby, or `new` for restored ones. */
   readonly replacement?: readonly number[] | 'new';
+  /** Set on a promoted standby: its own nodes, and those of the stores that it stands in for. */
+  readonly mergedNodes?: readonly number[];
   /** Set if the nodes run it. */
   readonly deployment?: number;
   /** Set if its rates include an estimate of retries. */
@@ -269,6 +271,7 @@ export class Hops {
     const ofOthers = (loads: Scope['loads']): number =>
       state.addedLoadOn(host, loads) + (host === store ? 0 : (loads.get(host) ?? 0) - (loads.get(store) ?? 0));
     const resharded = pool.keys && host !== store ? hottestShare(pool.keys, all.length) / hottestShare(pool.keys, pool.nodes.length) : 1;
+    const hosted = [...state.moved].flatMap(([each, moved]) => (moved.host === host && each !== host ? each : []));
     return {
       kind: 'station',
       pool,
@@ -278,6 +281,7 @@ export class Hops {
       pinned: pinned * resharded + ofOthers(state.scope.pinnedLoads),
       behind: own.length === 0 ? behind : behind.map((hops) => (hops.length === 0 ? own : [...hops, ...own])),
       ...(isSlow && { slowdowns: nodes.map((node) => state.findSlowdown(node)) }),
+      ...(hosted.length > 0 && { mergedNodes: [host, ...hosted].flatMap((each) => servingNodesOf(graph, each)) }),
       ...(isDeployment && { deployment: host }),
       ...(route && { replacement: route.restore ? 'new' : all }),
     };

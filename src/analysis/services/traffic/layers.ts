@@ -15,8 +15,8 @@ import { emptyCall, holdsWorkers } from './hops.ts';
 import { type ChangeHops, KnownRoutes } from './known-routes.ts';
 import { latencyOf } from './latency.ts';
 import { endlessWait, findWork, waitFor } from './node-waits.ts';
-import { isLayered, statedPools } from './pools.ts';
-import { Senders } from './senders.ts';
+import { isLayered } from './pools.ts';
+import { Senders, sumStatedRates } from './senders.ts';
 import { splitRates } from './visits.ts';
 import { withStations } from './with-stations.ts';
 
@@ -150,7 +150,7 @@ class Round {
 
   /** The rates of a station also count calls that never arrive, and a slowdown must not multiply those. */
   private findArrivingShare(station: Station): number {
-    if (statedPools(this.graph).some(({ nodes }) => nodes.some((node) => station.pool.nodes.includes(node)))) return 1;
+    if (sumStatedRates(this.graph, station) > 0) return 1;
     const shares = splitRates(this.graph, station, station).map((rate, at) => this.countOffered(station.nodes[at]!) / rate || 0);
     return Math.min(1, Math.max(...shares));
   }

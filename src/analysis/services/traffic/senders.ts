@@ -43,8 +43,7 @@ export class Senders {
 
   private countArriving(station: Station): Rates {
     const { shared, pinned } = this.sumRates(station, ({ rate }) => rate);
-    const beside = statedPools(this.graph).filter(({ nodes }) => nodes.some((node) => station.pool.nodes.includes(node)));
-    const withStated = beside.reduce((sum, { rate = 0 }) => sum + rate, shared);
+    const withStated = shared + sumStatedRates(this.graph, station);
     return { shared: Math.min(station.shared, withStated), pinned: Math.min(station.pinned, pinned) };
   }
 
@@ -58,4 +57,10 @@ export class Senders {
       return [source, { ...perRequest, shared: share * perRequest.shared }];
     });
   }
+}
+
+/** The rates that `serving` needs state for the nodes of a station. */
+export function sumStatedRates(graph: ServiceGraph, { pool, mergedNodes = pool.nodes }: Station): number {
+  const beside = statedPools(graph).filter(({ nodes }) => nodes.some((node) => mergedNodes.includes(node)));
+  return beside.reduce((sum, { rate = 0 }) => sum + rate, 0);
 }

@@ -96,3 +96,11 @@ test("the order of another service's needs doesn't decide whether its backlog is
     ).checked.services[1]!.recovery![0]!.downtime.meetsGoal;
   expect(['serving(web), serving(db)', 'serving(db), serving(web)'].map(judge)).toEqual(['undecided', 'undecided']);
 });
+
+test('a stated rate follows its store to a standby, and counts for the other users there', () => {
+  const text = systemOf(`node db (capacity: 200/s)  node copy (capacity: 200/s)  standby copy of db (lag: 0s, failover: 5s)
+    faults F { crash 1 of db }  workload w { call Reports with (rate: 60/s) }
+    service Reports { needs serving(copy)  requires utilization <= 70% }
+    service Ledger { needs serving(100/s, db)  survives F with (rto: 1min, rpo: 1s) }`);
+  expect(loadOf(text).replays()).toEqual([['DS3907', 'harm']]);
+});
