@@ -332,20 +332,24 @@ test('nothing serves while something that it waits for is down', () => {
         const { system } = check(textOf({ ...design, services: [...design.services, ...bystanders] }));
         const engine = new Engine(system);
         const timelines = system.faultModels.flatMap((model) =>
-          system.services.flatMap(({ index }) => engine.assess(index, model).recovery?.slowest.details?.().timeline ?? []),
+          system.services
+            .flatMap(({ index }) => engine.assess(index, model).recovery?.slowest.details?.().timeline ?? [])
+            .map((timeline) => ({ ...timeline, model })),
         );
-        for (const { scope, intervals, jams } of timelines.filter((each) => each.state.moved.size === 0)) {
+        for (const { scope, intervals, jams, model } of timelines.filter((each) => each.state.moved.size === 0)) {
           for (const user of scope.components.filter((each) => scope.graph.components[each]!.kind === 'service')) {
             const { name, needs } = scope.graph.components[user]!;
             const nodes = name.startsWith('Bystander') ? listLeaves(needs).nodes : [];
             const own = jams.filter(({ from, to, station }) => from < to && station.nodes.some((node) => nodes.includes(node)));
             const outages = needs.flatMap((need) => (need.kind === 'component' && intervals.get(need.component)) || []);
             jammed += own.length;
-            for (const { from: time } of [...own, ...outages].filter(({ from, to }) => from < to))
-              expect(
-                intervals.get(user)?.some(({ from, to }) => from <= time && time < to),
-                name,
-              ).toBe(true);
+            for (const cause of [...own, ...outages].filter(({ from, to }) => from < to)) {
+              if (intervals.get(user)?.some(({ from, to }) => from <= cause.from && cause.from < to)) continue;
+              // A storm may jam only one of several equally busy pools. A lower bound then stops no bystander, but none may pass.
+              expect(cause, name).toMatchObject({ mayBeSpared: true });
+              const { stop, gaps } = engine.assess(user, model);
+              expect(stop !== null || gaps.some(({ kind }) => kind === 'absent-calls'), name).toBe(true);
+            }
           }
         }
       },
