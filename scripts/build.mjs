@@ -8,6 +8,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
+import { anchorOf } from './anchor.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { digestOf } from './digest.mjs';
 import { bundledPackages, noticesFile, noticesOf } from './notices.mjs';
@@ -216,16 +217,10 @@ if (!isStandalone) writeDeclarations(root, join(into, 'types'));
 
 // The npm package has the pages of findings in one file: hundreds of small ones take long to install.
 const pages = textsBelow('docs/checks', '.md');
-const anchorOf = (code) =>
-  /^# (.*)/
-    .exec(pages[code])[1]
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N} _-]/gu, '')
-    .replaceAll(' ', '-');
 const joined = Object.values(pages).join('').replaceAll('](../', '](../docs/');
 write(
   'checks.md',
-  joined.replace(/\]\((DS\d{4})\.md[^)]*\)/g, (_, code) => `](#${anchorOf(code)})`),
+  joined.replace(/\]\((DS\d{4})\.md[^)]*\)/g, (_, code) => `](#${anchorOf(pages[code])})`),
 );
 
 // The extension has its texts in one file: in a browser it can't list its folders.

@@ -33,7 +33,7 @@ const slowLanes = [
 ];
 
 if (slow) {
-  build('pack', '--loglevel=error', '--pack-destination', scratch);
+  build('run', '--silent', 'package:npm', '--', '--loglevel=error', '--pack-destination', scratch);
   process.env.DSYS_TEST_PACKED = scratch;
 } else {
   build('run', '--silent', 'build');

@@ -108,6 +108,14 @@ describe('the npm package', () => {
     expect(installed(file)).toContain('1 scenario passed, 0 failed');
   });
 
+  it('has no dead link in any page', () => {
+    const unpacked = mkdtempSync(join(folder, 'pages-'));
+    execFileSync('tar', ['-xf', packed(unpacked), '-C', unpacked]);
+    const names = readdirSync(join(unpacked, 'package'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
+    expect(names).toContain('docs/reference/products.md');
+    expect(names.flatMap((name) => findDeadLinks(join(unpacked, 'package', name)).map((link) => `${name}: ${link}`))).toEqual([]);
+  });
+
   it("is built by the README's command, in a clone with spaces in its path and Git's Windows setting", () => {
     const clone = join(folder, 'my clone');
     execFileSync('git', ['clone', '--quiet', '--config', 'core.autocrlf=true', root, clone]);

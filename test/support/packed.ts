@@ -13,10 +13,10 @@ export function npm(args: readonly string[], cwd: string): string {
   });
 }
 
-/** What `npm pack` makes of the files as they are now, where nothing was built. `npm test` begins with it, for all tests. */
+/** The package of the files as they are now, where nothing was built. `npm run test:slow` begins with it, for all tests. */
 export function packed(folder: string): string {
   const into = process.env.DSYS_TEST_PACKED ?? folder;
-  if (into === folder) npm(['pack', '--pack-destination', folder], unbuilt(folder));
+  if (into === folder) npm(['run', 'package:npm', '--', '--pack-destination', folder], unbuilt(folder));
   return join(into, readdirSync(into).find((name) => name.endsWith('.tgz')) ?? '');
 }
 
