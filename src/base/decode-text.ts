@@ -1,6 +1,11 @@
 /** The number of bytes that are sampled to detect UTF-16 without a byte order mark. */
 const sampled = 1_000;
 
+/** A damaged file needs this many intact characters outside ASCII. Fewer can be valid by chance in another encoding. */
+const minIntact = 6;
+/** The number of damaged places that a file may have for each of those characters. */
+const maxDamage = 0.02;
+
 /**
  * Decodes a file as UTF-8, UTF-16, GB18030 (which covers GBK) or Windows-1252 (which covers Latin-1). The byte order mark is removed,
  * because it would shift the columns of the first line. Throws an error if the file is binary.
@@ -13,9 +18,22 @@ export function decodeText(bytes: Uint8Array): string {
   if (bytes.includes(0)) throw new Error("it isn't text");
   const chinese = decodeStrictly('gb18030', bytes);
   if (chinese?.startsWith('\ufeff')) return chinese.slice(1);
+  const western = decodeWindows1252(bytes);
+  if (looksWestern(western)) return western;
+  return decodeDamaged('utf-8', bytes) ?? chinese ?? decodeDamaged('gb18030', bytes) ?? western;
+}
+
+export function decodeWindows1252(bytes: Uint8Array): string {
   // Without `stream`, Node 20 decodes Windows-1252 as Latin-1, which has control characters in place of curly quotes.
-  const western = new TextDecoder('windows-1252').decode(bytes, { stream: true });
-  return chinese === undefined || looksWestern(western) ? western : chinese;
+  return new TextDecoder('windows-1252').decode(bytes, { stream: true });
+}
+
+/** Reads a file that was cut off or has a few stray bytes, so that only those places are marked with U+FFFD. */
+function decodeDamaged(encoding: string, bytes: Uint8Array): string | undefined {
+  const text = new TextDecoder(encoding).decode(bytes);
+  const damaged = text.split('\ufffd').length - 1;
+  const intact = countOutsideAscii(text) - damaged;
+  return intact >= minIntact && damaged <= Math.max(1, intact * maxDamage) ? text : undefined;
 }
 
 function decodeStrictly(encoding: string, bytes: Uint8Array): string | undefined {
@@ -40,9 +58,12 @@ const westernUses: readonly RegExp[] = [
 
 /** Many short texts are valid in both encodings. Chinese that is read as Windows-1252 is mostly runs such as `±±¾©`. */
 function looksWestern(text: string): boolean {
-  const countOutsideAscii = (part: string): number => part.replace(/\p{ASCII}/gu, '').length;
   const unexplained = westernUses.reduce((rest, use) => rest.replace(use, (found) => '-'.repeat(found.length)), text);
   return countOutsideAscii(unexplained) < countOutsideAscii(text) / 3;
+}
+
+function countOutsideAscii(text: string): number {
+  return text.replace(/\p{ASCII}/gu, '').length;
 }
 
 /** Detects UTF-16 by its byte order mark, or by the zero in every other byte of ASCII text. */

@@ -36,6 +36,21 @@ describe('a file is read however it was saved', () => {
     (western) => expect(decodeText(Buffer.from(western, 'latin1'))).toBe(western),
   );
 
+  describe.each([
+    ['UTF-8', Buffer.from('zone 北京, 上海, 华南, 联通\n')],
+    ['GB18030', Buffer.from('7a6f6e6520b1b1bea92c20c9cfbaa32c20bbaac4cf2c20c1aacda80a', 'hex')],
+  ])('with damage in %s', (_, bytes) => {
+    it('if it is cut off within a character', () => {
+      expect(decodeText(bytes.subarray(0, -2))).toBe('zone 北京, 上海, 华南, 联\ufffd');
+    });
+
+    it('if it has a stray byte', () => {
+      expect(decodeText(Buffer.concat([bytes, Buffer.from('// caf\xe9\n}', 'latin1')]))).toBe(
+        'zone 北京, 上海, 华南, 联通\n// caf\ufffd\n}',
+      );
+    });
+  });
+
   it('and not if it is no text', () => {
     expect(() => decodeText(Uint8Array.from([0x7f, 0x45, 0x4c, 0x46, 2, 1, 0, 0, 0, 0, 0xff, 0xff]))).toThrow("it isn't text");
     expect(decodeText(Uint8Array.from([]))).toBe('');

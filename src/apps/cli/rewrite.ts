@@ -14,7 +14,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { decodeText } from '../../base/decode-text.ts';
+import { decodeText, decodeWindows1252 } from '../../base/decode-text.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { outFailure } from './out-file.ts';
 
@@ -46,7 +46,7 @@ function encodeGb18030(text: string, old: Buffer): Buffer {
 }
 
 function encodeWindows1252(text: string): Buffer {
-  const characters = `\0${decodeText(Uint8Array.from({ length: 255 }, (_, at) => at + 1))}`;
+  const characters = decodeWindows1252(Uint8Array.from({ length: 256 }, (_, at) => at));
   return Buffer.from(Array.from(text, (character) => characters.indexOf(character)));
 }
 
