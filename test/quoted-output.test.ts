@@ -73,6 +73,7 @@ const quotes: readonly (readonly [string, string, string, Record<string, string>
   ['guides/recovery', 'Checkout meets', 'check', { 'a.dsys': tickets }],
   ['guides/simulation', 'Chaos_Seed', 'run', { 'a.dsys': example('simulation', 'dsys', 'AsyncCopy') }],
   ['guides/sources', 'DS3901', 'audit', { 'shop.dsys': sourced, 'k8s/web.yaml': web }],
+  ['guides/topology', '500 nodes', 'analyze', { 'a.dsys': example('topology', 'dsys', 'Overlay') }],
   ['guides/trace', '$ dsys', 'trace', { 'election.dsys': example('trace', 'dsys'), 'run.jsonl': example('trace', 'json') }],
   ['reference/repair', 'Repaired', 'check --fix', { 'shop.dsys': small }],
   ['reference/replays', 'reproduced', 'run --findings', { 'shop.dsys': corrupted }],
@@ -84,23 +85,18 @@ const testedElsewhere = [
   ['background/marketplace', ''],
   ['guides/first-simulation', 'at worst'],
   ['guides/migrations', '`add fresh'],
+  ['guides/propagation', 'needs uplinks'],
   ['guides/recovery', 'Dns never'],
   ['guides/recovery', 'Api stops'],
   ['guides/services', 'Checkout'],
   ['reference/api', ''],
 ];
 
-/** The first needs a map that isn't in the repository, and the second is a hint of the editor for 10,000 nodes. */
-const untested = [
-  ['guides/topology', '40 nodes'],
-  ['guides/propagation', 'needs uplinks'],
-];
-
 test('every quoted output is listed', () => {
   const pages = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.md'),
   );
-  const listed = [...quotes, ...testedElsewhere, ...untested];
+  const listed = [...quotes, ...testedElsewhere];
   const isSource = (text: string): boolean => keywords.has(/^\s*(\w+)/.exec(text)?.[1] ?? '');
   const missing = pages
     .map((name) => name.slice(0, -3).replaceAll('\\', '/'))

@@ -20,3 +20,15 @@ test('the estimate stands after its `expect` line, and moves with it', async () 
     },
   ]);
 });
+
+test('the guide quotes the hint for 10,000 nodes, whose uplink comes from the background', async () => {
+  const client = await LspClient.start(undefined, undefined, true);
+  onTestFinished(async () => void (await client.stop()));
+  const uri = 'file:///estimates/guide.dsys';
+  const page = readFileSync(new URL('../../docs/guides/propagation.md', import.meta.url), 'utf8');
+  await client.open(uri, /```dsys\n(.*?)```/s.exec(page)![1]!.replace('[80]', '[8000]').replace('[20]', '[2000]'));
+  const range = { start: { line: 0, character: 0 }, end: { line: 20, character: 0 } };
+  const labels = async () =>
+    (await client.request<InlayHint[]>('textDocument/inlayHint', { textDocument: { uri }, range })).map(({ label }) => label);
+  await expect.poll(labels, { interval: 250, timeout: 60_000 }).toContain(/```text\n(.*)/.exec(page)![1]);
+});

@@ -1,4 +1,5 @@
 import { serveThread } from '#threads';
+import type { ResilienceCard } from '../../analysis/checks/resilience.ts';
 import type { DesignRequest } from '../../analysis/design/request.ts';
 import type { Fix, Severities } from '../../base/finding.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -93,12 +94,18 @@ serveThread<null, WorkerQuestion, WorkerAnswer>(({ post: answer }) => ({ id, req
   }
 });
 
+/** Sending a card would compute its `numbers`, which can take minutes in a large network. Only JSON reports read them. */
+function withoutNumbers(card: ResilienceCard): ResilienceCard {
+  const { deployment, protocol, faultModel, requirements, survives, outcomes, hasOpenDependencies, summary, isFragile } = card;
+  return { deployment, protocol, faultModel, requirements, survives, outcomes, hasOpenDependencies, summary, isFragile, numbers: {} };
+}
+
 /** Performs a request. Cards aren't part of the result, but are sent one by one. */
 function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer) => void): Partial<AnalysisResult> {
   const { kind, code, constants, effort, protocol } = request;
   if (kind === 'check') {
     const { code: _code, system: _system, runnable: _runnable, ...check } = checkSystem(code, { constants, effort });
-    return { check };
+    return { check: { ...check, cards: check.cards.map(withoutNumbers) } };
   }
   if (kind === 'overview' && request.report) {
     const checked = checkSystem(code, { constants, effort });
