@@ -132,6 +132,7 @@ export class Play {
     const { parts } = this.layout;
     const { stopped } = this;
     if (stopped.size > 0) this.start();
+    if (this.lastMoments.size > 0) this.endSwitches(this.serving(true));
     this.lastMoments.clear();
     const mustStop = (part: Part) => !stopped.has(part.name) && (this.isBroken(part) || !this.hasNeeds(part, this.alive));
     for (let part = parts.find(mustStop); part; part = parts.find(mustStop)) {
@@ -140,6 +141,17 @@ export class Play {
       else this.idle.delete(part.name);
     }
     return this.start();
+  }
+
+  /** A switch that ends together with a grace period can still go to the item that has that grace. */
+  private endSwitches(serving: View): void {
+    for (const need of this.layout.timed) {
+      if (need.kind !== 'failover' || this.timer(need) < need.after) continue;
+      const first = need.of.findIndex((item) => this.isMet(item, serving));
+      if (first < 0) continue;
+      this.activeItems.set(need, first);
+      this.reset(need);
+    }
   }
 
   /** Starts whatever can start, and returns who serves then. */

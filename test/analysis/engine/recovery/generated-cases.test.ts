@@ -62,6 +62,20 @@ test('a need that is back for no time at all renews no grace', () => {
   expect(Bad).toEqual([1, 3600]);
 });
 
+test.each([
+  [2, 3],
+  [3, 6],
+  [4, 6],
+])('with a grace of %d s, a switch of 3 s to what has that grace costs %d s in all', (grace, downtime) => {
+  const { Bad } = answer(`system S {
+    node db
+    node spare
+    faults Bad { crash 1 of db }
+    service Ledger { needs grace(db, for: ${grace}s) }
+    service Shop { needs failover(db, Ledger, spare, after: 3s)  survives Bad with (rto: 1min) } }`);
+  expect(Bad![0]).toBe(downtime);
+});
+
 test('a standby that needs its original fails over only after it', () => {
   const { Both } = answer(
     systemOf(`node db[3]
