@@ -1,12 +1,13 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
 import type { Instance } from '../../../src/compiler/program.ts';
-import type { ExploreOptions } from '../../../src/execution/explorer/explore.ts';
+import type { ExplorationResult, ExploreOptions } from '../../../src/execution/explorer/explore.ts';
 import type { StepCache } from '../../../src/execution/explorer/nodes/step-cache.ts';
 import { Properties } from '../../../src/execution/explorer/properties/properties.ts';
 import { SleepSets } from '../../../src/execution/explorer/reductions/sleep-sets.ts';
 import { Symmetry } from '../../../src/execution/explorer/reductions/symmetry.ts';
 import { BreadthFirstSearch } from '../../../src/execution/explorer/search/bfs.ts';
+import type { TraceStep } from '../../../src/execution/explorer/transitions/transition-system.ts';
 import { numbersOf } from '../../support/tries.ts';
 import { exploredText, outcomeOf } from './kit.ts';
 import { randomTalk } from './random-protocol.ts';
@@ -71,6 +72,23 @@ function writtenState(cache: StepCache, state: number): string {
     .join();
 }
 
+/** Outcomes are numbered as they are first computed, which a sleeping step delays. So this has their contents instead. */
+function contentsOf(explored: ExplorationResult) {
+  const { cache } = explored;
+  const { outcomes } = cache;
+  const contentOf = ({ outcome, leavesCopy }: TraceStep) => ({
+    node: cache.nodeOf(outcome),
+    action: outcomes.action[outcome],
+    draws: outcomes.draws[outcome],
+    next: stateText(cache, outcomes.nextOf(outcome)),
+    emitted: outcomes.emitted[outcome],
+    crash: outcomes.midStepCrashes.get(outcome),
+    leavesCopy,
+  });
+  const { broken, ...rest } = outcomeOf(explored);
+  return { ...rest, broken: broken.map((each) => ({ ...each, path: each.path.map(contentOf) })) };
+}
+
 describe('what a search leaves out changes neither verdicts nor what properties see', () => {
   test.for(numbersOf(300))('random protocol %i', (seed, { skip }) => {
     const random = new Random(seed, 'reductions');
@@ -103,7 +121,7 @@ system S {
     const isPlain = random.nextInt(2) === 0;
     const awake = searched(text, { maxUnreducedStates: isPlain ? Number.POSITIVE_INFINITY : maxUnreducedStates }, true);
     const asleep = isPlain ? plain : reduced;
-    expect(outcomeOf(awake.explored)).toEqual(outcomeOf(asleep.explored));
+    expect(contentsOf(awake.explored)).toEqual(contentsOf(asleep.explored));
     expect([...awake.seen]).toEqual([...asleep.seen]);
   });
 });

@@ -44,6 +44,7 @@ export default async function readme(workbench) {
   // The underline also goes away while the checks are still running, but the hint changes only with their result.
   await line(/run\sCometBFT\son\svalidator.*survives/).waitFor();
   await error.waitFor({ state: 'detached' });
+  await page.locator('.codelens-decoration', { hasText: /survives\sTwoDown/ }).waitFor();
   await workbench.picture('readme-repaired');
   await workbench.command('File: Revert File');
   await rm(file);
