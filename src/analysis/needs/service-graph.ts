@@ -148,8 +148,9 @@ function buildGraph(system: System): ServiceGraph {
   return withStores(system, graph, conditions);
 }
 
-/** Any member can lead, unless the protocol's `pauses` lines say which nodes can hold an office. */
+/** Any member can lead, unless the protocol's `pauses` lines say which nodes can hold an office. A network has no leader. */
 function leadersOf(system: System, deployment: Deployment): NonNullable<Component['leaders']> {
+  if (deployment.goal) return [];
   return system.dependencies.flatMap(({ of, leaderNeeds }) => {
     if (!leaderNeeds || of.kind !== 'group') return [];
     const electable = pausesOf(system, deployment).pauses.flatMap(({ scope, nodes }) => (scope === 'one' ? nodes : []));

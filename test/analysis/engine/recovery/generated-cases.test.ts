@@ -27,6 +27,18 @@ describe('a cycle of deployments that fail over', () => {
   });
 });
 
+test("a goal for the network doesn't rely on what the leaders among its nodes need", () => {
+  const lines = `node web[3]
+    node db
+    run Vote(takes: 1s) as front on web
+    run Vote(takes: 1s) as store on db
+    dependencies of web { leader needs store }
+    faults Crash { crash 1 of db with (recovers: true) }
+    service Shop { needs front  survives Crash }
+    requires stays_connected on web`;
+  expect(errorsOf(lines)).toEqual(errorsOf(lines.replace('requires stays_connected on web', '')));
+});
+
 test('a preferred service has to stay up, even if its fallback would load a need', () => {
   const { errors } = answer(`system S { zone a, b
     node web in a (capacity: 160/s)
