@@ -94,9 +94,10 @@ describe('whatever is written', () => {
 
   it('fixes give texts that parse; of requirements the finding is then gone and no other comes', () => {
     const requirements = /^DS300[1-6]$|^DS310[1-3]$/;
-    const identity = (text: string, { message, labels }: Finding): string => {
+    // A violation that a fix leaves can have another witness.
+    const identity = (text: string, { code, deployment, faultModel, labels }: Finding): string => {
       const clause = labels?.[0]?.span;
-      return `${message.split(':')[0]} ${clause && text.slice(clause.start, clause.end)}`;
+      return `${code} ${deployment} ${faultModel} ${clause && text.slice(clause.start, clause.end)}`;
     };
     fc.assert(
       fc.property(files, (file) => {
@@ -112,7 +113,8 @@ describe('whatever is written', () => {
             const changed = apply(text, fix);
             const after = check(changed).findings;
             expect(after.filter(({ code }) => code.startsWith('DS0') && !findings.some((had) => had.code === code))).toEqual([]);
-            if (!requirements.test(finding.code)) continue;
+            // A topology without goals has only a note, whose fix adds a goal to make it an error.
+            if (!requirements.test(finding.code) || finding.severity === 'information') continue;
             const left = identities(changed, after);
             expect(left).not.toContain(identity(text, finding));
             if (!hidden) expect(left.filter((each) => !known.has(each))).toEqual([]);

@@ -33,6 +33,7 @@ function reportSplit(facts: Facts): Finding {
     severity: 'information',
     span: (model ?? system).nameSpan,
     message: `\`${system.name}\` ${model ? `splits under \`${model.name}\`` : 'is split even with no faults'}: ${describeSplit(facts)}.`,
+    why: "Nodes in different parts can't exchange messages, even though they are up.",
     ...(model && { faultModel: model.name }),
     replay: networkReplay(facts, facts.figures.get('stays_connected'), true),
     fixes: [{ title: 'Add `requires stays_connected`, to make this an error with a repair', edits: [edit] }],
