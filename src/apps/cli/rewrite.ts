@@ -21,8 +21,10 @@ import { outFailure } from './out-file.ts';
 const mark = '\ufeff';
 const wide = (text: string): Buffer => Buffer.from(text, 'utf16le');
 
+type Encoder = (text: string, old: Buffer) => Buffer;
+
 /** The encodings that `decodeText` reads. */
-const encoders: readonly ((text: string, old: Buffer) => Buffer)[] = [
+const encoders: readonly Encoder[] = [
   (text) => Buffer.from(text),
   (text) => Buffer.from(mark + text),
   (text) => wide(mark + text),
@@ -32,7 +34,30 @@ const encoders: readonly ((text: string, old: Buffer) => Buffer)[] = [
   encodeWindows1252,
   encodeGb18030,
   (text, old) => encodeGb18030(mark + text, old),
+  keepOldLines((text) => Buffer.from(text)),
+  keepOldLines(encodeGb18030),
 ];
+
+/** For a damaged file. Unchanged lines keep their bytes, and a changed line with damage can't be encoded. */
+function keepOldLines(encode: Encoder): Encoder {
+  return (text, old) => {
+    const oldBytes = old.toString('latin1').split('\n');
+    const oldLines = decodeText(old).split('\n');
+    const known = new Map(oldLines.map((line, at) => [line, oldBytes[at]]));
+    const lines = text.split('\n').map((line) => known.get(line) ?? encode(line.replaceAll('\ufffd', '?'), old).toString('latin1'));
+    return Buffer.from(lines.join('\n'), 'latin1');
+  };
+}
+
+/** Undefined if no encoding both gives the old file and can express the new text. */
+function encodeLike(old: Buffer, before: string, text: string): Buffer | undefined {
+  for (const encode of encoders) {
+    if (!encode(before, old).equals(old)) continue;
+    const bytes = encode(text, old);
+    if (decodeText(bytes) === text) return bytes;
+  }
+  return undefined;
+}
 
 /** Node has no encoder for it, so each character gets the bytes that it has in the old file. */
 function encodeGb18030(text: string, old: Buffer): Buffer {
@@ -56,8 +81,8 @@ function encodeWindows1252(text: string): Buffer {
  */
 export function rewrite(path: string, before: string, text: string): void {
   const old = readFileSync(path);
-  const bytes = encoders.find((encode) => encode(before, old).equals(old))?.(text, old);
-  if (!bytes || decodeText(bytes) !== text) {
+  const bytes = encodeLike(old, before, text);
+  if (!bytes) {
     const why = decodeText(old) === before ? "it isn't encoded as UTF-8; save it as UTF-8 first" : 'it was changed meanwhile';
     throw new UsageError(`can't write \`${path}\`: ${why}`);
   }
