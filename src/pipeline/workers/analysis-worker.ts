@@ -1,5 +1,4 @@
 import { serveThread } from '#threads';
-import type { ResilienceCard } from '../../analysis/checks/resilience.ts';
 import type { DesignRequest } from '../../analysis/design/request.ts';
 import type { Fix, Severities } from '../../base/finding.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -94,8 +93,10 @@ serveThread<null, WorkerQuestion, WorkerAnswer>(({ post: answer }) => ({ id, req
   }
 });
 
+type Card = CheckedSystem['cards'][number];
+
 /** Sending a card would compute its `numbers`, which can take minutes in a large network. Only JSON reports read them. */
-function withoutNumbers(card: ResilienceCard): ResilienceCard {
+function withoutNumbers(card: Card): Card {
   const { deployment, protocol, faultModel, requirements, survives, outcomes, hasOpenDependencies, summary, isFragile } = card;
   return { deployment, protocol, faultModel, requirements, survives, outcomes, hasOpenDependencies, summary, isFragile, numbers: {} };
 }

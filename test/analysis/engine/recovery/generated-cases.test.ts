@@ -85,7 +85,7 @@ test.each([
     faults Bad { crash 1 of db }
     service Ledger { needs grace(db, for: ${grace}s) }
     service Shop { needs failover(db, Ledger, spare, after: 3s)  survives Bad with (rto: 1min) } }`);
-  expect(Bad![0]).toBe(downtime);
+  expect(Bad).toEqual([downtime, 0]);
 });
 
 test('a standby that needs its original fails over only after it', () => {
