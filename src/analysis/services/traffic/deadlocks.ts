@@ -8,8 +8,8 @@ import { isPool, type PoolCondition } from './pools.ts';
 export function listDeadlockedNodes(graph: ServiceGraph, sources: readonly Source[]): number[] {
   if (!graph.nodes.some(({ heldWorkers }) => heldWorkers)) return [];
   const { awaited } = new Waits(graph, sources);
-  return [...strongComponents(awaited.keys(), (vertex) => [...(awaited.get(vertex) ?? [])])]
-    .filter((cycle) => cycle.length > 1 || cycle.some((vertex) => awaited.get(vertex)?.has(vertex)))
+  return [...strongComponents(awaited.keys(), (vertex) => awaited.get(vertex) ?? [])]
+    .filter((cycle) => cycle.length > 1)
     .flat()
     .filter((vertex) => vertex < graph.nodes.length);
 }
@@ -22,10 +22,11 @@ interface Passage {
 
 const nowhere: Passage = { called: [], held: [] };
 
-/** A wait-for graph. Its vertices are the nodes, and then the components. */
+/** A wait-for graph. Its vertices are the nodes, the components, and then a junction for each wait of many for many. */
 class Waits {
-  readonly awaited: Map<number, Set<number>> = new Map();
+  readonly awaited: Map<number, number[]> = new Map();
   private readonly reached: Set<number>;
+  private junctions = 0;
 
   constructor(
     private readonly graph: ServiceGraph,
@@ -86,7 +87,10 @@ class Waits {
   }
 
   private addWaits(waiting: readonly number[], called: readonly number[]): void {
-    for (const vertex of waiting) for (const callee of called) getOrInsert(this.awaited, vertex, () => new Set()).add(callee);
+    if (waiting.length === 0 || called.length === 0) return;
+    const junction = this.graph.nodes.length + this.graph.components.length + this.junctions++;
+    this.awaited.set(junction, [...called]);
+    for (const vertex of waiting) getOrInsert(this.awaited, vertex, () => []).push(junction);
   }
 }
 

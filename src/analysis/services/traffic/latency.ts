@@ -38,7 +38,9 @@ const latencies = new WeakMemo<readonly Hop[], Memo<Latency>>();
 
 /** @param factor on all traffic. */
 export function latencyOf(graph: ServiceGraph, hops: readonly Hop[], clients: readonly number[], factor: number = 1): Latency {
-  return latencies.get(hops, () => new Memo()).get(`${factor} ${clients}`, () => new Latency(graph, hops, clients, factor));
+  // Clients with the same links share an answer. Otherwise, each node with workers would visit all the nodes that it calls.
+  const kinds = clients.map((client) => graph.traffic?.kinds[client] ?? -1);
+  return latencies.get(hops, () => new Memo()).get(`${factor} ${kinds}`, () => new Latency(graph, hops, clients, factor));
 }
 
 /** The time of one request. Needs are called in order, by the nodes of the first one. */

@@ -17,3 +17,14 @@ test.each([
   );
   expect(checked.caveats.some(({ text }) => text.includes('wait for another one'))).toBe(isOpen);
 });
+
+test.each([
+  [true, 'a'],
+  [false, 'b'],
+])('pools of thousands of nodes are judged too (%s)', (isOpen, callee) => {
+  const { checked } = loadOf(
+    systemOf(`node a[5000] (cpu: 1ms, workers: 4)  node b[5000] (cpu: 1ms)  workload w { call Shop with (rate: 10/s) }
+      service Shop { needs serving(a), serving(${callee})  requires success >= 90% }`),
+  );
+  expect(checked.caveats.some(({ text }) => text.includes('wait for another one'))).toBe(isOpen);
+});
