@@ -13,6 +13,15 @@ export function endpointOf(value: string): string {
   return host === undefined ? omitted : `${scheme}${host}`;
 }
 
+/**
+ * The addresses in a list of `NAME=URL` or `ID@HOST` entries, from their host on. An `@` in a path or a query starts no host, so
+ * `endpointOf` still sees what precedes it.
+ */
+export function listAddresses(list: string): string[] {
+  const entries = list.split(/[\s,"']/).filter((entry) => /:\/\/|@/.test(entry));
+  return entries.map((entry) => entry.replace(/^(?:[^/?#]*:\/\/)?(?:[^/?#]*@)?/, '')).filter(Boolean);
+}
+
 /** The path of a file or directory, or the endpoint if the value is a URL. */
 export function locationOf(value: string): string {
   if (plainPath.test(value)) return value;

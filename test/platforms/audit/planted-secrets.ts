@@ -6,8 +6,10 @@ import { captured } from './audited.ts';
 
 export const mark = 'zq7x';
 
+const starts = ['', '', '-', '$', 'a$', 'a@', 'a/', '*'];
+
 const secrets = fc
-  .tuple(fc.constantFrom('', '', '-', '$', 'a$', 'a@', 'a/', '*'), fc.stringMatching(/^[a-zA-Z0-9]{6,20}$/), fc.constantFrom('', '=', '=='))
+  .tuple(fc.constantFrom(...starts), fc.stringMatching(/^[a-zA-Z0-9]{6,20}$/), fc.constantFrom('', '=', '=='))
   .map(([start, middle, end]) => `${start}${mark}${middle}${end}`);
 
 const addresses = (host: string, secret: string): string[] => [
@@ -21,6 +23,10 @@ const addresses = (host: string, secret: string): string[] => [
   `host=${host} pass = ${secret}`,
   `Server=${host};Key=${secret}`,
 ];
+
+const peers = (secret: string) => [`https://u:${secret}@HOST:2390`, `http://HOST:2390/${secret}`, `http://HOST:2390?key=${secret}`];
+
+const stores = (secret: string) => [`s3://id:${secret}@bucket/data`, `postgres://db/data?key=${secret}`];
 
 const flags = (secret: string): string[][] => [['--auth', secret], [`--auth=${secret}`], ['-a', secret], [`-Dauth=${secret}`]];
 
@@ -41,8 +47,8 @@ const plantings = secrets.chain((secret) =>
     known: fc.constantFrom(...addresses('db', secret)),
     unknown: fc.constantFrom(...addresses('elsewhere', secret)),
     words: fc.constantFrom(...flags(secret)),
-    peer: fc.constantFrom(`https://u:${secret}@HOST:2390`, `http://HOST:2390/${secret}`, `http://HOST:2390?key=${secret}`),
-    store: fc.constantFrom(`s3://id:${secret}@bucket/data`, `postgres://db/data?key=${secret}`),
+    peer: fc.constantFrom(...peers(secret)),
+    store: fc.constantFrom(...stores(secret)),
     style: fc.constantFrom('block', 'flow', 'json'),
   }),
 );
@@ -209,3 +215,15 @@ export const repositories: fc.Arbitrary<Record<string, string>> = fc
       ...below('delivered', { 'all.yaml': deliveries(now), 'k8s/a.yaml': 'kind: Namespace' }),
     ]),
   );
+
+/** Each start of a secret in each form of a setting. The few repositories of one run have only some of these pairs. */
+export function listPairwiseManifests(): string[] {
+  return [...new Set(starts)].flatMap((start) => {
+    const secret = `${start}${mark}word`;
+    return addresses('db', secret).map((known, at) => {
+      const pick = <Form>(forms: Form[]) => forms[at % forms.length]!;
+      const forms = { words: pick(flags(secret)), peer: pick(peers(secret)), store: pick(stores(secret)) };
+      return manifests({ secret, known, unknown: pick(addresses('elsewhere', secret)), style: 'json', ...forms }, 2);
+    });
+  });
+}

@@ -6,7 +6,8 @@ import { settingsIn } from '../../../src/platforms/audit/kubernetes/setting-text
 import { endpointOf, locationOf } from '../../../src/platforms/audit/locations.ts';
 import { Package } from '../../apps/cli/dsys.ts';
 import { generatorSeed, tries } from '../../support/tries.ts';
-import { mark, repositories } from './planted-secrets.ts';
+import { audited } from './audited.ts';
+import { listPairwiseManifests, mark, repositories } from './planted-secrets.ts';
 import { repository } from './repository.ts';
 
 const dsys = new Package();
@@ -56,6 +57,14 @@ test.each(cases.map((files, at) => [at, files] as const))('no output has a secre
     expect.soft(leaksIn(stdout + stderr), command).toEqual([]);
   }
   for (const format of formats) expect.soft(leaksIn(readFileSync(join(folder, `${format}.report`), 'utf8')), format).toEqual([]);
+});
+
+test('no form of a setting shows a secret, however that starts', () => {
+  for (const manifests of listPairwiseManifests()) {
+    const { lines } = audited(manifests);
+    expect(lines.join()).toMatch(/has the address .* twice/);
+    expect(lines.filter((line) => line.includes(mark))).toEqual([]);
+  }
 });
 
 test.each(['=', '==', '= and more words', '=,admin,1', '==;admin'])('a secret that goes on with `%s` is no name of a setting', (rest) => {

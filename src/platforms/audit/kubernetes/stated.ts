@@ -3,7 +3,7 @@ import { uniqueBy } from '../../../base/group-by.ts';
 import { counted } from '../../../base/units.ts';
 import { type CatalogueEntry, officialServerOf, stopsText } from '../catalogue.ts';
 import type { Member } from '../cluster.ts';
-import { endpointOf } from '../locations.ts';
+import { endpointOf, listAddresses } from '../locations.ts';
 import { type Clause, clause } from '../statements.ts';
 import { bootstrapMistake } from './bootstrap.ts';
 import type { Candidate } from './configuration.ts';
@@ -220,7 +220,7 @@ function unresolvedPeer(list: string, { name, resource, hasPodServices }: Worklo
 
 /** What a list of voters repeats, as a predicate. In etcd, one name may have several URLs, but not those of two pods. */
 function repeatedPeer(list: string): Clause | undefined {
-  const address = repeated(list.match(/(?<=:\/\/|@)[^\s,"'@]+(?![^\s,"'])/g) ?? []);
+  const address = repeated(listAddresses(list));
   if (address) return clause('repeated-address', [address], `has the address \`${endpointOf(address)}\` twice`);
   const pods = new Map([...list.matchAll(/([\w.-]{1,253})=\w+:\/\/([a-z][\w-]*-\d+)[.:]/g)].map(([, name = '', pod]) => [pod, name]));
   const name = repeated([...pods.values()]);
