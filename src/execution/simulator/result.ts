@@ -44,8 +44,9 @@ export interface RunResult {
 /**
  * Why a run says little about an expectation. `condition-error`: an `expect reachable` never held, and ended in an error.
  * `no-update`: all calls left the specification in its initial state, so stale and lost updates couldn't show.
+ * `unfinished-outage`: the result depends on how long an outage goes on after the end of the run.
  */
-export type ExpectationGap = 'condition-error' | 'no-update';
+export type ExpectationGap = 'condition-error' | 'no-update' | 'unfinished-outage';
 
 export interface RunError {
   readonly message: string;
@@ -212,6 +213,8 @@ export interface Verdict {
   readonly notChecked?: string | undefined;
   /** Set if that reason is that the property held vacuously. */
   readonly isUntriggered?: true;
+  /** Set if a run leaves it open and ends during an outage. */
+  readonly endsInOutage?: true;
   /** Set if it only describes the runs, and makes no claim that could hold or break. */
   readonly isNote?: true;
   /** When a property that passed was violated before a later fault, which doesn't count. */

@@ -340,5 +340,7 @@ function judgeExpectation(
   const isInflated = measured.some(({ metric }) => kernel.services?.inflates(metric));
   const detail = describe(judgement) + (isInflated ? probesNote : '');
   const conflict = measured.map(({ metric }) => estimateIn(metric, sample)?.conflict).find(Boolean);
-  return { of: { held, measured: measured[0]?.value ?? null, detail }, decided, conflict };
+  const endsInOutage = !decided && measured.some(({ metric }) => estimateIn(metric, sample)?.isUnfinished);
+  const of: Judged = { held, measured: measured[0]?.value ?? null, detail, ...(endsInOutage && { gap: 'unfinished-outage' }) };
+  return { of, decided, conflict };
 }

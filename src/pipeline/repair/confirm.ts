@@ -59,8 +59,8 @@ function* replay(source: SystemSource, system: System, original: Replay): Repair
   const { outcome, verdict } = judgeReplay(system, original, { ...scenario, hasUncountedCopies: false }, verdicts, isOpen);
   if (verdict?.kind === 'run') return 'unfinished';
   if (outcome !== 'not-checked') return outcome;
-  // The run outlasts the goal, so an outage that it has measured in part still goes on.
-  return original.measure.kind === 'downtime' && (verdict?.measured?.[0]?.value ?? 0) > 0 ? 'harm' : 'not-measured';
+  // The run outlasts the goal, so the outage should have ended.
+  return original.measure.kind === 'downtime' && verdict?.endsInOutage ? 'harm' : 'not-measured';
 }
 
 /** The same faults and goal, without the old prediction. A single node that has become a group is its first member. */

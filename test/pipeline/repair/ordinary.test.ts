@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { writeIndependentServices } from '../../../bench/broken-systems.ts';
 import { repairLines } from '../../../src/output/report/repair-words.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
-import { errorsOf, repaired, repairFile, reported } from './support.ts';
+import { errorsOf, repaired, repairFile, reported, reportOn } from './support.ts';
 
 const titlesOf = ({ changes }: ReturnType<typeof repaired>) => changes.map(({ title }) => title);
 
@@ -250,6 +250,21 @@ test('a repair whose run shows the harm is rejected', () => {
   const repair = repairFile(text, failing);
   expect(repair).toMatchObject({ text, systems: [{ outcome: 'impossible', replays: [{ outcome: 'harm' }] }] });
   expect(repairLines(repair.systems[0]!, true)[0]).toContain('a run still shows the harm');
+});
+
+test("a failover that runs measure only in part doesn't reject a repair", () => {
+  const repair = repaired(`import PlacementDriver from "dsys/products"
+    system S { zone a, b, c  node web[2] in a  node pd[3] in [a, b, c]  run PlacementDriver on pd
+      faults Zone { outage any zone }  service Shop { needs failover(web, after: 5s), PlacementDriver } }`);
+  expect(repair).toMatchObject({ outcome: 'repaired', replays: [{ outcome: 'not-measured' }] });
+});
+
+test('a repair whose run ends during an outage is rejected', () => {
+  const text = 'system S { zone a, b  node web[2] in a  faults Zone { outage any zone }  service Shop { needs atleast(1, web) } }';
+  const late = 'scenario Late (duration: 1min) { at 55s crash(web)  expect downtime(Shop) <= 10s } }';
+  const { code } = reportOn(text.replace(/\}$/, late)).systems[0]!;
+  const repair = repairFile(text, (request) => runScenarios({ ...request, code, scenarios: ['Late'] }));
+  expect(repair).toMatchObject({ text, systems: [{ outcome: 'impossible', replays: [{ outcome: 'harm' }] }] });
 });
 
 test.each([

@@ -110,7 +110,8 @@ export class ServiceTimeline {
       else if (from < phase.until) outages.at(-1)?.push({ ...phase, from });
     }
     const longest = outages.reduce((worst, outage) => (lengthOf(outage) > lengthOf(worst) ? outage : worst));
-    const unfinished = this.endsInOutage(outages) ? 'an outage is unfinished at the end of the run' : null;
+    const isUnfinished = this.endsInOutage(outages);
+    const unfinished = isUnfinished ? 'an outage is unfinished at the end of the run' : null;
     const unmeasured = measuredFor(graph, service).find((component) => this.probes.doubts.has(component)) ?? -1;
     const periods = outages.flatMap((outage) => (outage[0] ? [{ from: outage[0].from, to: outage[0].from + lengthOf(outage) }] : []));
     periods.sort((a, b) => b.to - b.from - (a.to - a.from));
@@ -118,7 +119,7 @@ export class ServiceTimeline {
     const isDownSinceFault =
       outages.at(-1)?.some(({ situation }) => situation.time <= firstFault) || this.probes.neverAnswered.has(unmeasured);
     const hint = isDownSinceFault ? this.startupHint(service, start, firstFault) : '';
-    const estimate = { value: lengthOf(longest), doubt: doubt && doubt + hint, outages: periods };
+    const estimate = { value: lengthOf(longest), doubt: doubt && doubt + hint, isUnfinished, outages: periods };
     if (periods[0] === undefined) return estimate;
     const causes = new OutageCauses(graph, this.probes, this.phases);
     const declared = declaredPart(graph, service, this.playback.steps, periods[0]);

@@ -12,7 +12,7 @@ export function describeFigure(
   outcome: RunResult['expectations'][number] | undefined,
 ): string | null {
   const { expect } = expectation;
-  if (!outcome || outcome.gap || expect.kind !== 'metric') return null;
+  if (!outcome || outcome.gap === 'condition-error' || expect.kind !== 'metric') return null;
   if (expect.condition.kind === 'metric' && expect.condition.metric.kind === 'stays_connected')
     return outcome.held ? 'The network stayed connected' : 'The network split';
   const bounded = limitOf(system, expectation);

@@ -87,11 +87,13 @@ export class RequestMetrics {
     const { node = -1 } = jams.find(({ to }) => to === longest.to) ?? jams[0] ?? {};
     const isAfterOutage = ofNeeds.outages?.some((outage) => outage.from === longest.from);
     const jam = `requests pile up at ${nodesText(this.graph, [node])}`;
+    const isUnfinished = outages.some(({ to }) => to === this.end);
     return {
       ...ofNeeds,
       value: longest.to - longest.from,
+      isUnfinished,
       outages,
-      doubt: ofNeeds.doubt ?? (outages.some(({ to }) => to === this.end) ? 'an outage is unfinished at the end of the run' : null),
+      doubt: ofNeeds.doubt ?? (isUnfinished ? 'an outage is unfinished at the end of the run' : null),
       cause: isAfterOutage && ofNeeds.cause ? `${ofNeeds.cause}; then ${jam}` : `from ${formatDuration(longest.from)}, ${jam}`,
     };
   }

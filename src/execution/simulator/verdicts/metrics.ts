@@ -68,6 +68,8 @@ export interface Estimate {
   readonly value: number | null;
   /** Why the value is unknown or only a lower bound. Null if it is exact. */
   readonly doubt: string | null;
+  /** Whether an outage goes on at the end of the run. */
+  readonly isUnfinished?: boolean;
   /** When the longest outage of a service began, and why. */
   readonly cause?: string;
   /** The outages of a service, the longest first. */
