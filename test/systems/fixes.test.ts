@@ -43,7 +43,7 @@ test('no offered fix worsens any score', () => {
         tried++;
       }
     }),
-    casesOf(1500, 150),
+    casesOf(1500, 225),
   );
   expect(tried).toBeGreaterThan(20);
 }, 600_000);
