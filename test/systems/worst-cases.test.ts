@@ -39,3 +39,12 @@ test('a worst case has faults, and leaves open what `check` leaves open', { time
   fc.assert(agrees, casesOf(200));
   expect(Math.min(seen.cuts, seen.open)).toBeGreaterThan(0);
 });
+
+test.each(['survives One with (rto: 1s)', 'requires downtime <= 1s'])('a switch without a time leaves `%s` open in both', (goal) => {
+  const predict = (need: string) => {
+    const { system } = replaysOf(`system S { node db[3]  faults One { crash 1 of db }  service Shop { needs ${need}  ${goal} } }`);
+    return predictionText(worstCases(system)[0]!);
+  };
+  expect(predict('majority(db)')).toContain('leave open');
+  expect(predict('failover(db, after: 500ms)')).not.toContain('leave open');
+});

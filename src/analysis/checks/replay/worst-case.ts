@@ -17,6 +17,7 @@ import {
   sizeOfLoss,
   witnessOf,
 } from '../../engine/index.ts';
+import { DowntimeGoals } from '../../goals/downtime/verdict.ts';
 import { listWorstNetworks } from '../../goals/network/replays.ts';
 import { isExcused } from '../../needs/judged-by-goals.ts';
 import { componentOf } from '../../needs/service-graph.ts';
@@ -33,7 +34,8 @@ export function worstCasesOf(engine: Engine, model: FaultModel): Replay[] {
   const { system } = engine;
   const services = system.services.filter(({ external }) => external === null).map(({ index }) => index);
   const deployments = listRunning(system).map((deployment) => componentOf(system, deployment));
-  const outages = (services.length > 0 ? services : deployments).map((component) => caseOf(engine, component, model));
+  const goals = new DowntimeGoals(engine);
+  const outages = (services.length > 0 ? services : deployments).map((component) => caseOf(engine, goals, component, model));
   const losses = services.flatMap((service) => lossOf(engine, service, model) ?? []);
   const attacks = deployments.flatMap((each) => unsafeCaseOf(engine, each, model) ?? []);
   const networks = listWorstNetworks(engine, model, () => ({ ...anyFaults(system, model), cut: linksToCut(system, model, []) }));
@@ -103,7 +105,7 @@ interface Case {
   readonly unranked?: readonly Replay[];
 }
 
-function caseOf(engine: Engine, component: number, model: FaultModel): Case {
+function caseOf(engine: Engine, goals: DowntimeGoals, component: number, model: FaultModel): Case {
   const { system } = engine;
   const assessment = engine.assess(component, model);
   const { recovery, stop } = assessment;
@@ -117,7 +119,7 @@ function caseOf(engine: Engine, component: number, model: FaultModel): Case {
   const goal = stated?.rto ?? service?.goals.downtime?.limit ?? null;
   const mayWait = isReplaced(course) && !stated && service?.survives !== undefined;
   const isHarm = goal === null ? !mayWait && (course?.stops ?? stop !== null) : time > goal;
-  const isOpen = !isHarm && isLeftOpen(assessment, goal);
+  const isOpen = !isHarm && isLeftOpen(goals, assessment, time, goal);
   const hasFigure = isKnown && !(isOpen && time === 0);
   const figure = hasFigure ? time : null;
   const measure: DurationMeasure = {
@@ -154,9 +156,10 @@ function isReplaced(course: Course | null): boolean {
   return course !== null && course.time < openEnded && course.steps.some(({ kind }) => kind === 'copy');
 }
 
-function isLeftOpen(assessment: Assessment, goal: number | null): boolean {
-  const { gaps, recovery } = assessment;
+function isLeftOpen(goals: DowntimeGoals, assessment: Assessment, time: number, goal: number | null): boolean {
+  const { component, gaps, recovery } = assessment;
   if (gaps.length > 0) return true;
+  if (goal !== null && time === 0 && goals.instantSwitches(component).kind === 'open') return true;
   if (recovery === null) return false;
   if (goal === null) return recovery.goal !== null && recovery.downtime.kind === 'open';
   return (recovery.goal ? recovery : assessment.outagesWithin(goal)).downtime.kind !== 'holds';
