@@ -71,16 +71,18 @@ afterAll(() => client.stop());
 
 it('says after any edits what a new server says', async () => {
   const uri = 'file:///edits/random.dsys';
-  await client.open(uri, text);
+  let said = await client.open(uri, text);
   let now = text;
+  // Only first answers compare: a text that is sent again may have got its quick fixes in the background.
+  const changeTo = async (next: string) => {
+    if (next !== now) said = await client.change(uri, next);
+    now = next;
+  };
   for (const edits of fc.sample(fc.array(edit, { minLength: 6, maxLength: 8 }), { ...casesOf(20, 2), seed: 1 })) {
-    for (const each of edits) {
-      now = edited(now, each);
-      await client.change(uri, now);
-    }
-    now = now.replace(/spare =\n/, 'spare = 1\n');
+    for (const each of edits) await changeTo(edited(now, each));
+    await changeTo(now.replace(/spare =\n/, 'spare = 1\n'));
     const fresh = await LspClient.start();
-    const [said, fromScratch] = await Promise.all([client.change(uri, now), fresh.open(uri, now)]);
+    const fromScratch = await fresh.open(uri, now);
     await fresh.stop();
     expect(fromScratch.length).toBeGreaterThan(2);
     expect(said, now).toEqual(fromScratch);
