@@ -94,7 +94,9 @@ it('keeps earlier findings in their places while it checks, and says that they m
   const pending: Diagnostic[][] = [];
   // Nothing is known of a protocol with another name, so there is something to compute.
   const own = text.replaceAll('Raft', 'Log');
-  const before = await client.open(uri, own);
+  // The second answer has the quick fixes, and stays.
+  let answers = 0;
+  const [first, before] = await Promise.all([client.open(uri, own), client.next(uri, () => ++answers === 2)]);
   client.onPending = (diagnostics) => pending.push(diagnostics);
   const slower = own.replace('latency: 15ms', 'latency: 17ms');
   const after = await client.change(uri, `\n${slower}`);
@@ -103,7 +105,7 @@ it('keeps earlier findings in their places while it checks, and says that they m
   expect(pending.map((diagnostics) => placed(diagnostics))).toEqual([placed(before, 1)]);
   expect(pending[0]?.map(({ source }) => source)).toEqual(before.map(() => updatingSource));
   expect(after.map(({ source }) => source)).toEqual(before.map(() => 'dsys'));
-  expect(placed(after)).not.toEqual(placed(before, 1));
+  expect(placed(after)).not.toEqual(placed(first, 1));
 
   // What only moves the text is answered in one step.
   expect(placed(await client.change(uri, `\n\n${slower}`))).toEqual(placed(after, 1));
