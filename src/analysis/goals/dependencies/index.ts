@@ -13,7 +13,7 @@ import type { Sheet } from '../../scorecard/sheet.ts';
 import { componentAt } from '../../services/graph.ts';
 
 interface DependencyScore extends Score {
-  readonly part: 'deceived' | 'stopped';
+  readonly part: 'deceived' | 'led' | 'stopped';
   readonly verdict: Verdict<Harm, Gap>;
 }
 
@@ -29,9 +29,12 @@ export const dependencyGoal: GoalKind<Deployment, DependencyScore> = {
     if (system.dependencies.length === 0 && !mayBeCorrupted) return [];
     return modelsOf(system).flatMap((faults): DependencyScore[] => {
       const assessment = engine.assess(component, faults);
-      const gaps = assessment.gaps.filter(({ kind }) => kind === 'member-dependencies' || kind === 'deception' || kind === 'leader');
+      const gaps = assessment.gaps.filter(({ kind }) => kind === 'member-dependencies' || kind === 'deception');
+      const ofLeaders = assessment.gaps.filter(({ kind }) => kind === 'leader');
       return [
         { faults, part: 'deceived', verdict: verdictOf(assessment.deceptions, gaps) },
+        // If it stops anyway, a version in which a leader only may stop it is no worse.
+        { faults, part: 'led', verdict: verdictOf([], ofLeaders), ...(assessment.stop && { isRedundant: true }) },
         { faults, part: 'stopped', verdict: verdictOf(findStops(assessment, engine.rulesOf(deployment, faults)), []) },
       ];
     });
