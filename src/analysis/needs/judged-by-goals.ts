@@ -3,8 +3,8 @@ import { WeakMemo } from '../../base/memo.ts';
 import { isLoss, type OutcomeName } from '../../base/outcomes.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { System } from '../../language/model/system.ts';
-import { componentAt, type ServiceGraph } from '../services/graph.ts';
-import { reliedOnBy, withoutGuards } from '../services/stores.ts';
+import { componentAt } from '../services/graph.ts';
+import { findIndispensable, reliedOnBy } from '../services/stores.ts';
 import { serviceGraphOf } from './service-graph.ts';
 
 /* What the `survives` lines of a system ask for, and which other problems they take the place of. */
@@ -19,7 +19,7 @@ export function judgedByGoals(system: System): ReadonlySet<string> {
     const graph = owners.length === 0 ? null : ifDecided(() => serviceGraphOf(system));
     if (graph === null) return new Set<string>();
     const reached = reliedOnBy(graph, owners);
-    const indispensable = reliedOnBy(withoutPreferences(withoutGuards(graph)), owners);
+    const indispensable = findIndispensable(graph, owners);
     // No goal notices the stop of a service that is only preferred, so that service has to stay up by itself.
     const hasOwnGoal = (component: number): boolean =>
       !owners.includes(component) &&
@@ -33,11 +33,6 @@ export function judgedByGoals(system: System): ReadonlySet<string> {
     const shared = new Set([...others].map(nameAt));
     return new Set([...owners.map(nameAt), ...[...reached].map(nameAt).filter((name) => !shared.has(name))]);
   });
-}
-
-function withoutPreferences(graph: ServiceGraph): ServiceGraph {
-  if (graph.components.every(({ prefers }) => prefers.length === 0)) return graph;
-  return { ...graph, components: graph.components.map((each) => ({ ...each, prefers: [] })) };
 }
 
 /** Whether `survives` lines decide if these outcomes of a service or deployment matter. They never excuse wrong answers. */

@@ -176,6 +176,16 @@ export function reliedOnBy(graph: ServiceGraph, roots: readonly number[], follow
   return found;
 }
 
+/** As `reliedOnBy`, but without what they only prefer. */
+export function findIndispensable(graph: ServiceGraph, roots: readonly number[]): Set<number> {
+  return reliedOnBy(withoutPreferences(withoutGuards(graph)), roots);
+}
+
+function withoutPreferences(graph: ServiceGraph): ServiceGraph {
+  if (graph.components.every(({ prefers }) => prefers.length === 0)) return graph;
+  return { ...graph, components: graph.components.map((each) => ({ ...each, prefers: [] })) };
+}
+
 const unguarded = new WeakMemo<ServiceGraph, ServiceGraph>();
 
 /** The graph without the conditions that only tell how much load other lines cause. */

@@ -5,8 +5,18 @@ import { type Course, type Engine, exceeds, type LostData, type Recovery } from 
 import { withUsedDeployments } from '../../facts/pauses.ts';
 import { listFailoverSettings } from '../../fixes/goals.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
-import { allConditions, type Condition, type Copy, componentAt, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
-import { copiesAlong, copiesOf, nodesOfGroup, primaryOf, type Route, routesOf, storeNeeds, storeOf } from '../../services/stores.ts';
+import { allConditions, type Condition, type Copy, componentAt, leavesOf, type ServiceGraph } from '../../services/graph.ts';
+import {
+  copiesAlong,
+  copiesOf,
+  findIndispensable,
+  nodesOfGroup,
+  primaryOf,
+  type Route,
+  routesOf,
+  storeNeeds,
+  storeOf,
+} from '../../services/stores.ts';
 import { chainOf, criticalPath, type RecoveryStep } from '../../services/timeline/steps.ts';
 import { isPool } from '../../services/traffic/pools.ts';
 import type { Outage } from '../../services/what-if.ts';
@@ -105,7 +115,7 @@ class ObstacleFinder {
     if ((typeof amount !== 'number' && !isAll) || !this.isGone(store, course)) return [];
     const { name } = componentAt(graph, store);
     const routes = this.listRoutes(store, course);
-    if (routes.length === 0 && !neededBy(graph, this.service.index).includes(store))
+    if (routes.length === 0 && !findIndispensable(graph, [this.service.index]).has(store))
       return [{ ...goal, kind: 'disposable', store: name, failed: [] }];
     const sumLags = ({ standbys }: Route): number => standbys.reduce((sum, { loss }) => sum + loss, 0);
     const inTime = routes.filter(({ time }) => time <= Math.max(goal.rto, Math.min(...routes.map((route) => route.time))));
