@@ -40,7 +40,7 @@ test('the goals of a network agree with the reference', () => {
         if (verdictOf(goal.text, 'Aimed') === true) expect(verdictOf(goal.text, 'Luck'), goal.text).not.toBe(false);
       }
     }),
-    casesOf(isSoak ? 1500 : 150),
+    casesOf(1500),
   );
   const shareOf = (verdict: unknown) => seen.filter((each) => each === verdict).length / seen.length;
   expect(Math.min(shareOf(true), shareOf(false))).toBeGreaterThan(0.2);
@@ -73,7 +73,7 @@ test('a run shows each missed goal', () => {
         runs++;
       }
     }),
-    casesOf(isSoak ? 200 : 30),
+    casesOf(200, 50),
   );
   expect(runs).toBeGreaterThan(20);
 });
