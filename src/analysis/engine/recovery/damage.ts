@@ -99,7 +99,8 @@ export class Damage {
     const recovers = this.setting.waitsForRepairs ? !budget.isPermanent : budget.recovers;
     const { graph } = this;
     if (kind !== 'crash' && kind !== 'outage') {
-      this.unreachable.set(target, kind === 'timing' ? (budget.pause ?? 0) : Infinity);
+      const end = kind === 'timing' ? (budget.pause ?? 0) : Infinity;
+      this.unreachable.set(target, Math.max(this.unreachable.get(target) ?? 0, end));
       return;
     }
     const isZone = kind === 'outage';

@@ -173,15 +173,16 @@ function incidentOn(
   stopped: readonly number[],
   endOf: (lasts: number) => number,
 ): Incident {
-  const ends = (...kinds: InjectedFault['kind'][]): [number, number][] =>
-    faults.flatMap(({ kind, target, lasts }): [number, number][] => (kinds.includes(kind) ? [[target, endOf(lasts)]] : []));
+  const ends = (wanted: InjectedFault['kind']): [number, number][] =>
+    faults.flatMap(({ kind, target, lasts }): [number, number][] => (kind === wanted ? [[target, endOf(lasts)]] : []));
   const known = new Set([...side, ...failed]);
   const beyond = [...graph.nodes.keys()].filter((node) => !known.has(node));
   return {
     nodes: new Map(ends('crash')),
     domains: new Map(ends('outage')),
     components: new Map(stopped.map((component) => [component, Infinity])),
-    unreachable: new Map([...beyond.map((node): [number, number] => [node, endOf(heals)]), ...ends('timing', 'omission')]),
+    // An omission outlasts a pause of the same node.
+    unreachable: new Map([...beyond.map((node): [number, number] => [node, endOf(heals)]), ...ends('timing'), ...ends('omission')]),
     destroyed,
     lostDomains,
   };
