@@ -198,3 +198,34 @@ test('a requirement about freezes is replayed with a freeze, and with no fault t
   const { replay } = checked.findings.find(({ code }) => code === 'DS3001')!;
   expect(replay?.faults).toMatchObject([{ kind: 'pause', nodes: ['pg[0]'], lasts: 20e9 }, { kind: 'slow' }]);
 });
+
+test.each(['omit(db)  at 5s pause(db, for: 1s)', 'pause(db, for: 1s)  at 5s omit(db)'])('the longer fault counts: %s', (actions) => {
+  const [result] = resultsIn(`system S { zone us  node db
+    backup copy of db in us (every: 1s, restore: 3s)
+    service Search { needs db }
+    scenario Both (duration: 60s, seeds: 1) { at 5s ${actions}  expect downtime(Search) <= 4s } }`);
+  expect(valuesOf(result!)).toEqual([3]);
+});
+
+describe.each(['crash(hub, for: 7s)', 'omit(hub, for: 7s)', 'byzantine(hub, silent, for: 7s)'])('after %s', (action) => {
+  test.each([
+    ['needs are cut off', '', 7],
+    ['needs take another path', 'link web -- spare  link spare -- db', 0],
+  ])('%s', (_, links, downtime) => {
+    const [result] = resultsIn(`system S { node web  node hub  node db  node spare
+      link web -- hub  link hub -- db  ${links}
+      service Shop { needs web, db }
+      scenario Relay (duration: 30s, seeds: 1) { at 5s ${action}  expect downtime(Shop) <= 1s } }`);
+    expect(valuesOf(result!)).toEqual([downtime]);
+  });
+});
+
+test('the messages of a protocol still pass a relay that omits its own', () => {
+  const [result] = resultsIn(`import Raft from "dsys/consensus/raft"
+    system S { node db[3]  node hub  link db -- hub
+      run Raft as store on db
+      service Shop { needs store }
+      scenario Relay (duration: 10s, seeds: 1) { at 5s omit(hub)  expect downtime(Shop) <= 1s } }`);
+  expect(valuesOf(result!)).toEqual([0]);
+  expect(result!.verdicts.map(({ text }) => text)).toContain('relays drop messages');
+});

@@ -14,7 +14,7 @@ export class Routing {
 
   constructor(
     private readonly links: Links,
-    private readonly status: NodeStatus,
+    private readonly status: Pick<NodeStatus, 'isDown'>,
     private readonly cut: Cut,
   ) {}
 

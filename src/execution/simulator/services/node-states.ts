@@ -1,6 +1,9 @@
+import { withUsedDeployments } from '../../../analysis/facts/pauses.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
+import { listRunning } from '../../../language/model/network-goal.ts';
 import type { Kernel } from '../kernel.ts';
+import { Routing } from '../network/routing.ts';
 import { Flag } from '../node-status.ts';
 
 /** What the faults have done to the nodes and the network, from `time` until the next state. */
@@ -19,14 +22,14 @@ const maxSides = 256;
 
 /** @param callers the nodes that need a direct connection to the nodes of other groups. For all other pairs, relaying is enough. */
 export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): NodeStates {
-  const { status, system, cut, links, routing } = kernel;
+  const { status, system, cut, links } = kernel;
   const hasFailed = (node: number): boolean =>
     status.has(node, Flag.down | Flag.byzantine) ||
     (status.has(node, Flag.omitsSend) && status.omitsSends[node] === 1) ||
     (status.has(node, Flag.omitsReceive) && status.omitsReceipts[node] === 1);
   const nodes = [...system.nodes.keys()];
   const working = nodes.filter((node) => !hasFailed(node) && !status.has(node, Flag.paused));
-  const reaches = (from: number, to: number): boolean => (links.complete ? !cut.separates(from, to) : routing.next(from, to) >= 0);
+  const reaches = createReachTest(kernel, hasFailed);
   const isMutual = (a: number, b: number): boolean => a === b || (reaches(a, b) && reaches(b, a));
   const mayRelay = (a: number, b: number): boolean =>
     (!callers.has(a) && !callers.has(b)) || system.nodes[a]?.group === system.nodes[b]?.group;
@@ -41,6 +44,19 @@ export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): Node
     failed: nodes.filter(hasFailed),
     paused: nodes.filter((node) => status.has(node, Flag.paused)),
     sides: links.complete && !cut.active ? [working] : sidesOf(),
+  };
+}
+
+/** As in the checks, a failed node relays nothing. Only the messages of a protocol are simulated, and may get through it. */
+function createReachTest(kernel: Kernel, hasFailed: (node: number) => boolean): (from: number, to: number) => boolean {
+  const { status, system, cut, links, routing } = kernel;
+  if (links.complete) return (from, to) => !cut.separates(from, to);
+  if (system.nodes.every((_, node) => hasFailed(node) === status.isDown(node))) return (from, to) => routing.next(from, to) >= 0;
+  const avoiding = new Routing(links, { isDown: hasFailed }, cut);
+  const peers = listRunning(system).map((each) => new Set(withUsedDeployments(system, [each]).flatMap(({ members }) => members)));
+  return (from, to) => {
+    const isSimulated = peers.some((members) => members.has(from) && members.has(to));
+    return (isSimulated ? routing : avoiding).next(from, to) >= 0;
   };
 }
 
