@@ -229,3 +229,14 @@ test('the messages of a protocol still pass a relay that omits its own', () => {
   expect(valuesOf(result!)).toEqual([0]);
   expect(result!.verdicts.map(({ text }) => text)).toContain('relays drop messages');
 });
+
+test.each(['byzantine', 'omission'])('operators follow the goals of every fault model that allows a fault: %s', (kind) => {
+  const { findings, run } = replaysOf(`system S { node db  node aux  node replica
+    standby replica of db (lag: 1s, failover: 1s)
+    faults Bad { ${kind} 1 of nodes }
+    faults Worse { ${kind} 1 of nodes }
+    service Shop { needs failover(Search, aux, after: 1s)  survives Worse }
+    service Search { needs db  survives Bad } }`);
+  const { replay } = findings.find(({ message }) => message.includes("isn't promoted"))!;
+  expect(run(replay).outcome).toBe('harm');
+});

@@ -173,16 +173,20 @@ function incidentOn(
   stopped: readonly number[],
   endOf: (lasts: number) => number,
 ): Incident {
-  const ends = (wanted: InjectedFault['kind']): [number, number][] =>
-    faults.flatMap(({ kind, target, lasts }): [number, number][] => (kind === wanted ? [[target, endOf(lasts)]] : []));
+  const ends = (...kinds: InjectedFault['kind'][]): [number, number][] =>
+    faults.flatMap(({ kind, target, lasts }): [number, number][] => (kinds.includes(kind) ? [[target, endOf(lasts)]] : []));
   const known = new Set([...side, ...failed]);
   const beyond = [...graph.nodes.keys()].filter((node) => !known.has(node));
   return {
     nodes: new Map(ends('crash')),
     domains: new Map(ends('outage')),
     components: new Map(stopped.map((component) => [component, Infinity])),
-    // An omission outlasts a pause of the same node.
-    unreachable: new Map([...beyond.map((node): [number, number] => [node, endOf(heals)]), ...ends('timing'), ...ends('omission')]),
+    // Pauses come first, because the other faults of a node outlast them.
+    unreachable: new Map([
+      ...beyond.map((node): [number, number] => [node, endOf(heals)]),
+      ...ends('timing'),
+      ...ends('omission', 'byzantine'),
+    ]),
     destroyed,
     lostDomains,
   };

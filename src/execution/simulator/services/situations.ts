@@ -110,7 +110,8 @@ export class Situations {
       // As in the checks, a silent node is unreachable, and one that is repaired has to start again.
       const causes = by('omit', 'byzantine');
       const isRepaired = causes.length > 0 && causes.every(({ end }) => end < Infinity);
-      return [isRepaired ? stop('crash', node, causes) : { kind: 'omission', target: node, lasts: Infinity, loses: null }];
+      const kind = by('byzantine').length > 0 ? 'byzantine' : 'omission';
+      return [isRepaired ? stop('crash', node, causes) : { kind, target: node, lasts: Infinity, loses: null }];
     };
     return [
       ...[...new Set(domains)].map(ofZone),
