@@ -240,3 +240,11 @@ test.each(['byzantine', 'omission'])('operators follow the goals of every fault 
   const { replay } = findings.find(({ message }) => message.includes("isn't promoted"))!;
   expect(run(replay).outcome).toBe('harm');
 });
+
+test.each(['omit(db)', 'byzantine(db, silent)'])('operators don’t wait for a repair that leaves %s', (action) => {
+  const [result] = resultsIn(`system S { zone eu, us  node db in eu  node replica in us
+    standby replica of db (lag: 0s, failover: 5s)
+    service Search { needs db }
+    scenario Both (duration: 60s, seeds: 1) { at 5s outage(eu, for: 3s)  at 5s ${action}  expect downtime(Search) <= 6s } }`);
+  expect(valuesOf(result!)).toEqual([5]);
+});

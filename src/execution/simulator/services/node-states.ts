@@ -4,7 +4,7 @@ import { strongComponents } from '../../../base/strong-components.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { Kernel } from '../kernel.ts';
 import { Routing } from '../network/routing.ts';
-import { Flag } from '../node-status.ts';
+import { Flag, type NodeStatus } from '../node-status.ts';
 
 /** What the faults have done to the nodes and the network, from `time` until the next state. */
 export interface NodeStates {
@@ -23,10 +23,7 @@ const maxSides = 256;
 /** @param callers the nodes that need a direct connection to the nodes of other groups. For all other pairs, relaying is enough. */
 export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): NodeStates {
   const { status, system, cut, links } = kernel;
-  const hasFailed = (node: number): boolean =>
-    status.has(node, Flag.down | Flag.byzantine) ||
-    (status.has(node, Flag.omitsSend) && status.omitsSends[node] === 1) ||
-    (status.has(node, Flag.omitsReceive) && status.omitsReceipts[node] === 1);
+  const hasFailed = (node: number): boolean => status.has(node, Flag.down) || isSilent(status, node);
   const nodes = [...system.nodes.keys()];
   const working = nodes.filter((node) => !hasFailed(node) && !status.has(node, Flag.paused));
   const reaches = createReachTest(kernel, hasFailed);
@@ -45,6 +42,15 @@ export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): Node
     paused: nodes.filter((node) => status.has(node, Flag.paused)),
     sides: links.complete && !cut.active ? [working] : sidesOf(),
   };
+}
+
+/** Whether nobody can rely on a node even while it runs. */
+export function isSilent(status: NodeStatus, node: number): boolean {
+  return (
+    status.has(node, Flag.byzantine) ||
+    (status.has(node, Flag.omitsSend) && status.omitsSends[node] === 1) ||
+    (status.has(node, Flag.omitsReceive) && status.omitsReceipts[node] === 1)
+  );
 }
 
 /** As in the checks, a failed node relays nothing. Only the messages of a protocol are simulated, and may get through it. */

@@ -4,7 +4,7 @@ import { openEnded, type Plan } from '../../../analysis/services/timeline/incide
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Kernel } from '../kernel.ts';
-import { type NodeStates, nodeStatesOf } from './node-states.ts';
+import { isSilent, type NodeStates, nodeStatesOf } from './node-states.ts';
 
 /** The faults of a run from `time` until the next situation, and what the checks say about them. */
 export interface Situation extends NodeStates {
@@ -106,12 +106,14 @@ export class Situations {
     const ofNode = (node: number): InjectedFault[] => {
       const by = (...kinds: PlainAction['kind'][]): Lasting[] =>
         this.lasting.filter(({ action }) => kinds.includes(action.kind) && 'nodes' in action && action.nodes.includes(node));
-      if (status.isDown(node)) return status.downFor[node] === 0 ? [] : [stop('crash', node, by('crash', 'leave'))];
+      const crashes = status.isDown(node) && status.downFor[node] !== 0 ? [stop('crash', node, by('crash', 'leave'))] : [];
+      if (!isSilent(status, node)) return crashes;
       // As in the checks, a silent node is unreachable, and one that is repaired has to start again.
       const causes = by('omit', 'byzantine');
       const isRepaired = causes.length > 0 && causes.every(({ end }) => end < Infinity);
+      if (isRepaired) return [stop('crash', node, crashes.length > 0 ? [...by('crash', 'leave'), ...causes] : causes)];
       const kind = by('byzantine').length > 0 ? 'byzantine' : 'omission';
-      return [isRepaired ? stop('crash', node, causes) : { kind, target: node, lasts: Infinity, loses: null }];
+      return [...crashes, { kind, target: node, lasts: Infinity, loses: null }];
     };
     return [
       ...[...new Set(domains)].map(ofZone),
