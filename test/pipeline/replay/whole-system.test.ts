@@ -248,3 +248,12 @@ test.each(['omit(db)', 'byzantine(db, silent)'])('operators don’t wait for a r
     scenario Both (duration: 60s, seeds: 1) { at 5s outage(eu, for: 3s)  at 5s ${action}  expect downtime(Search) <= 6s } }`);
   expect(valuesOf(result!)).toEqual([5]);
 });
+
+test('a stall reaches the side that gets the requests', () => {
+  const { findings, run } = replaysOf(`system S { zone eu  node db[3] in eu (capacity: 184/s)
+    link grid(nodes, columns: 2)
+    workload users { call Ledger with (rate: 60/s, timeout: 1s, retries: 1) }
+    faults Bad { crash 1 of nodes  outage 1 of [eu] }
+    service Ledger { needs serving(db, calls: 2) } }`);
+  expect(run(findings.find(({ code }) => code === 'DS3908')!.replay).outcome).toBe('harm');
+});

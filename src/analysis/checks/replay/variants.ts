@@ -23,7 +23,13 @@ const mostHashes = 30;
 
 /** Other ways to show the harm of a replay, the closest to it first. Throws OutOfWork. */
 export function listVariants(engine: Engine, replay: Replay): Replay[] {
-  return [...endWithPhase(replay), ...varySeeds(engine, replay), ...fadeStall(replay), ...varyProtocols(engine, replay)];
+  return [
+    ...endWithPhase(replay),
+    ...varySeeds(engine, replay),
+    ...fadeStall(replay),
+    ...widenStall(engine, replay),
+    ...varyProtocols(engine, replay),
+  ];
 }
 
 /** A figure is measured over the whole run, so the run ends with the phase that has it. */
@@ -39,6 +45,18 @@ function fadeStall(replay: Replay): Replay[] {
   if (measure.kind !== 'load' || measure.metric !== 'downtime' || stall?.kind !== 'slow' || typeof stall.lasts !== 'number') return [];
   const { lasts } = stall;
   return [{ ...replay, faults: [...faults, ...fadingFactors.map((amount, step) => ({ ...stall, amount, at: (step + 1) * lasts }))] }];
+}
+
+/** If the faults split a pool, a run may send the requests to another side than the one that the checks name. */
+function widenStall({ system, graph }: Engine, replay: Replay): Replay[] {
+  const { measure, faults } = replay;
+  const stall = faults.at(-1);
+  if (measure.kind !== 'load' || measure.metric !== 'downtime' || stall?.kind !== 'slow') return [];
+  const gone = nodesHitBy(system, faults.slice(0, -1));
+  const nodes = poolsBehind(graph, findComponent(system, measure.subject))
+    .map(({ pool }) => nodeNames(system, pool.nodes).filter((name) => !gone.includes(name)))
+    .find((names) => names.length > stall.nodes.length && stall.nodes.every((name) => names.includes(name)));
+  return nodes ? [{ ...replay, faults: faults.with(-1, { ...stall, nodes }) }] : [];
 }
 
 /** Queues fill and drain at random. The checks also give the hottest key to the worst shard, which a run does in one of so many seeds. */
