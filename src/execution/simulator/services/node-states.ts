@@ -1,10 +1,10 @@
-import { withUsedDeployments } from '../../../analysis/facts/pauses.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { Kernel } from '../kernel.ts';
 import { Routing } from '../network/routing.ts';
 import { Flag, type NodeStatus } from '../node-status.ts';
+import { addUsed } from './simulated-deployments.ts';
 
 /** What the faults have done to the nodes and the network, from `time` until the next state. */
 export interface NodeStates {
@@ -59,7 +59,8 @@ function createReachTest(kernel: Kernel, hasFailed: (node: number) => boolean): 
   if (links.complete) return (from, to) => !cut.separates(from, to);
   if (system.nodes.every((_, node) => hasFailed(node) === status.isDown(node))) return (from, to) => routing.next(from, to) >= 0;
   const avoiding = new Routing(links, { isDown: hasFailed }, cut);
-  const peers = listRunning(system).map((each) => new Set(withUsedDeployments(system, [each]).flatMap(({ members }) => members)));
+  const listMembers = (deployment: number): readonly number[] => system.deployments[deployment]?.members ?? [];
+  const peers = listRunning(system).map(({ index }) => new Set([...addUsed(system, [index])].flatMap(listMembers)));
   return (from, to) => {
     const isSimulated = peers.some((members) => members.has(from) && members.has(to));
     return (isSimulated ? routing : avoiding).next(from, to) >= 0;

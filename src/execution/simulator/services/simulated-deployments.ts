@@ -21,8 +21,8 @@ const known = new WeakMemo<Scenario, ReadonlySet<number>>();
 export function leftOutDeployments(system: System, scenario: Scenario): ReadonlySet<number> {
   if (scenario.deployments !== 'affected') return none;
   return known.get(scenario, () => {
-    const running = new Set([...namedBy(system, scenario), ...neededIn(system, scenario).filter((each) => isHit(system, scenario, each))]);
-    for (const index of running) for (const used of usedBy(system, index)) running.add(used);
+    const hit = neededIn(system, scenario).filter((each) => isHit(system, scenario, each));
+    const running = addUsed(system, [...namedBy(system, scenario), ...hit]);
     return new Set([...system.deployments.keys()].filter((index) => !running.has(index)));
   });
 }
@@ -36,6 +36,13 @@ export function isUndisturbed(system: System, scenario: Scenario, index: number)
 function losesMessages(system: System, { faults }: Scenario): boolean {
   const budgets = system.faultModels[faults ?? -1]?.budgets ?? [];
   return budgets.some(({ kind }) => kind === 'loss') || linksOf(system).loss.some((share) => share > 0);
+}
+
+/** These deployments and all that they use, directly or not. */
+export function addUsed(system: System, deployments: readonly number[]): Set<number> {
+  const all = new Set(deployments);
+  for (const index of all) for (const used of usedBy(system, index)) all.add(used);
+  return all;
 }
 
 function usedBy({ deployments }: System, index: number): number[] {
