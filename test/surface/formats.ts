@@ -50,6 +50,16 @@ const laterCommands: Readonly<Record<string, Commands>> = {
     ['replays', 'run 0.4/restore.dsys --worst-cases --format json'],
     ['audit', 'audit sources.dsys compose.yaml --format json'],
   ],
+  '0.6': [
+    ['check', 'check 0.6 --format json'],
+    ['analyze', 'analyze 0.6 --effort 1 --format json'],
+    ['run', 'run 0.6/spread.dsys --search 0 --no-shrink --format json'],
+    ['replays', 'run 0.6/network.dsys --findings --format json'],
+    ['replays', 'run 0.6/slow.dsys --findings --format json'],
+    ['replays', 'run 0.6/wait.dsys --findings --format json'],
+    ['replays', 'run 0.6/drill.dsys --findings --format json'],
+    ['replays', 'run 0.6/leader.dsys --findings --format json'],
+  ],
 };
 
 /** The files in a text of test/released, in which each follows a line `-- PATH --`. */
