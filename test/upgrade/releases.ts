@@ -11,6 +11,7 @@ export const releases = [
   { version: '0.3', commit: 'b52c062c' },
   { version: '0.4', commit: '3e75416b' },
   { version: '0.5', commit: '995135c7' },
+  { version: '0.6', commit: 'eee2fa1e' },
 ] as const;
 
 export type Release = (typeof releases)[number]['commit'];

@@ -60,6 +60,7 @@ it.each([
   'old-tangle.dsys Calm --campaign b52c062c-tangle.campaign',
   'const-downtime.dsys Calm --campaign 5fc7739b-const-downtime.campaign',
   'standby.dsys Outage --campaign 995135c7-standby.campaign',
+  'requests.dsys Outage --campaign eee2fa1e-requests.campaign',
 ])('continues %s', async (campaign) => {
   expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
 });
@@ -83,6 +84,8 @@ it.each([
   ['b52c062c.trace', 82],
   ['995135c7-partition.trace', 125],
   ['995135c7-requests.trace', 10],
+  ['eee2fa1e-partition.trace', 125],
+  ['eee2fa1e-requests.trace', 10],
 ])('reads all rows of %s', (name, length) => {
   expect(readTrace(name)).toMatchObject({ whole: true, trace: { length } });
 });
@@ -158,6 +161,14 @@ it('gives the replay report of 995135c7 again, apart from its sentences', async 
   const [{ finding, scenario: _scenario, detail: _detail, ...replay }] = JSON.parse(read('995135c7-replays.json')).replays;
   const { stdout } = await run('run slow-standby.dsys --findings --format json');
   expect(JSON.parse(stdout)).toMatchObject({ version: 1, replays: [{ ...replay, finding: { code: finding.code } }] });
+});
+
+it('reads the table of requests in a trace of eee2fa1e', () => {
+  expect(readTrace('eee2fa1e-requests.trace').trace.annex?.requests?.start).toHaveLength(61);
+});
+
+it('reads the mark of digests that cover requests in a campaign of eee2fa1e', () => {
+  expect(readCampaignFile(join(folder, 'eee2fa1e-requests.campaign')).header.digestsRequests).toBe(true);
 });
 
 it('reads the settings that b52c062c added', () => {
