@@ -16,9 +16,8 @@ class LongestFirst extends BaseSequencer {
 }
 
 const shared = {
-  setupFiles: ['test/support/native.mjs', 'test/support/seed.ts', 'test/support/thread-heaps.ts'],
+  setupFiles: ['test/support/native.mjs', 'test/support/cpu-log.mjs', 'test/support/seed.ts', 'test/support/thread-heaps.ts'],
   server: { deps: { external: [/(?<!\/test)\/(src|language-server)\/.*\.ts$/, /\/native\.mjs$/] } },
-  runner: 'test/support/suite-runner.ts',
   pool: 'forks',
   // Most objects die young.
   execArgv: ['--max-semi-space-size=64', ...briefRunFlags],

@@ -36,7 +36,6 @@ export function vitest(...args) {
   return {
     ...tool('vitest', 'run', ...reporters, `--outputFile.json=${report}`, ...args),
     results: () => vitestResults(report),
-    report: () => JSON.parse(readFileSync(report, 'utf8')),
   };
 }
 

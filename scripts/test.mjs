@@ -1,22 +1,27 @@
-// `npm test` checks the types of the source and lint, and runs the quick tests. With --slow, this runs all other tests instead.
-// With --demote, the quick tests that took too long are added to test/slow-tests.json.
+// `npm test` checks the types of the source and lint, and runs the quick tests. With --slow, this runs all other tests instead:
+// a fixed sample of their cases, or with --all every case.
+// With --demote, the quick files that took too long are added to test/slow-tests.json.
 import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { measureEndedChildren } from './cpu-time.mjs';
 import { build, scratch, soakCases, tool, vitest } from './test-setup.mjs';
 
-const { slow, demote } = parseArgs({ options: { slow: { type: 'boolean' }, demote: { type: 'boolean' } } }).values;
+const flag = { type: 'boolean' };
+const { slow, all, demote } = parseArgs({ options: { slow: flag, all: flag, demote: flag } }).values;
+if (!all) process.env.SAMPLE = '1';
 
-const maxQuickMs = 250;
+const maxQuickSeconds = 1.5;
+const cpuLog = join(scratch, 'cpu.jsonl');
+writeFileSync(cpuLog, '');
 
 const types = (project) => ({ name: `types of ${project}`, ...tool('tsc', '--noEmit', '-p', project) });
-const suite = (name) => ({ name: `${name} tests`, ...vitest(), env: { DSYS_SUITE: name }, isLive: true });
-const quickTests = suite('quick');
+const suite = (name) => ({ name: `${name} tests`, ...vitest(), env: { DSYS_SUITE: name, DSYS_CPU_LOG: cpuLog }, isLive: true });
 
 /** The lanes run side by side, and the steps of a lane one after the other. */
 const quickLanes = [
-  [quickTests],
+  [suite('quick')],
   [
     ...['tsconfig.source.json', 'src/apps/panel/tsconfig.json', 'site/tsconfig.standalone.json'].map(types),
     { name: 'lint and format', ...tool('biome', 'check', '.') },
@@ -28,7 +33,7 @@ const slowLanes = [
     { name: 'VS Code', command: process.execPath, args: ['test/vscode/run.mjs'], results: closingLineResults },
     { name: 'site', command: process.execPath, args: ['site/run.mjs', '--test'], results: nodeTestResults },
     ...['tsconfig.json', 'test/vscode/tsconfig.json'].map(types),
-    ...soakCases.map(replayOf),
+    ...(all ? soakCases.map(replayOf) : []),
   ],
 ];
 
@@ -39,10 +44,14 @@ if (slow) {
   build('run', '--silent', 'build');
 }
 
+let accountedSeconds = measureEndedChildren();
 const outcomes = [];
 await Promise.all((slow ? slowLanes : quickLanes).map(runLane));
-if (demote && !slow) demoteSlowTests(quickTests.report());
+const files = readCpuLog();
+if (demote && !slow) demoteSlowFiles(files);
+console.log(`\n── CPU seconds of each file\n${files.map(({ file, seconds }) => `${seconds.toFixed(1).padStart(7)} ${file}`).join('\n')}`);
 console.log(`\n${outcomes.map(({ line }) => line).join('\n')}`);
+console.log(`── with the build: ${Math.round(measureEndedChildren())} CPU s in ${Math.round(process.uptime())} s`);
 const broken = outcomes.filter(({ failed }) => failed > 0);
 const sum = (key) => outcomes.reduce((total, outcome) => total + outcome[key], 0);
 if (broken.length > 0) console.log(`\n${broken.flatMap(failureLines).join('\n')}`);
@@ -64,12 +73,15 @@ function replayOf({ file, test = '', seed }) {
 async function runStep(step) {
   const started = Date.now();
   const { code, output } = await run(step);
+  const cpuSeconds = measureEndedChildren() - accountedSeconds;
+  accountedSeconds += cpuSeconds;
   const { passed, failed: reported = 0 } = step.results?.(output) ?? { passed: code === 0 ? 1 : 0 };
   // A step also fails if it crashes or runs no test.
   const isGood = code === 0 && passed > 0 && reported === 0;
   const failures = isGood ? [] : failuresIn(output);
   const failed = isGood ? 0 : Math.max(1, reported, failures.length);
-  const line = `── ${step.name}: ${passed} passed, ${failed} failed in ${Math.round((Date.now() - started) / 1000)} s`;
+  const time = `${Math.round(cpuSeconds)} CPU s in ${Math.round((Date.now() - started) / 1000)} s`;
+  const line = `── ${step.name}: ${passed} passed, ${failed} failed, ${time}`;
   if (!step.isLive && (failed > 0 || !step.isQuiet)) console.log(`\n${output}${line}\n`);
   return { name: step.name, passed, failed, line, failures };
 }
@@ -97,21 +109,17 @@ function run({ command, args, env, isLive }) {
   return new Promise((resolve) => child.on('close', (code) => resolve({ code, output })));
 }
 
-/** It also forgets the names that no test has any more. */
-function demoteSlowTests({ testResults }) {
+/** What `test/support/cpu-log.mjs` has written, longest first. */
+function readCpuLog() {
+  const lines = readFileSync(cpuLog, 'utf8').split('\n').filter(Boolean);
+  return lines.map((line) => JSON.parse(line)).sort((a, b) => b.seconds - a.seconds);
+}
+
+function demoteSlowFiles(files) {
   const path = 'test/slow-tests.json';
-  const slowTests = JSON.parse(readFileSync(path, 'utf8'));
-  for (const { name, assertionResults } of testResults) {
-    const file = relative('.', name).replaceAll('\\', '/');
-    const tests = assertionResults.map(({ ancestorTitles, title, duration }) => ({
-      name: [...ancestorTitles, title].join(' > '),
-      duration,
-    }));
-    const names = tests.filter((test) => test.duration > maxQuickMs || slowTests[file]?.includes(test.name)).map((test) => test.name);
-    slowTests[file] = names.length === tests.length && names.length > 0 ? 'all' : [...new Set(names)].sort();
-  }
-  const entries = Object.entries(slowTests).filter(([, names]) => names.length > 0);
-  writeFileSync(path, `${JSON.stringify(Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1))), null, 2)}\n`);
+  const demoted = files.filter(({ seconds }) => seconds > maxQuickSeconds).map(({ file }) => file);
+  const slowFiles = JSON.parse(readFileSync(path, 'utf8'));
+  writeFileSync(path, `${JSON.stringify([...slowFiles, ...demoted], null, 2)}\n`);
 }
 
 function nodeTestResults(output) {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import picomatch from 'picomatch';
 import { expect, test } from 'vitest';
-import { projectsOf, slowFiles, slowTests, suiteOf } from './support/suites.ts';
+import { projectsOf, slowFiles } from './support/suites.ts';
 
 function testFilesIn(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
@@ -19,16 +19,16 @@ const isLoaded = (file: string, suite: 'quick' | 'slow') => projects[suite].filt
 
 const files = testFilesIn('.');
 
-test('every test is in a file that its suite loads once', () => {
+test('every test file is loaded once', () => {
   const missed = files.filter((file) => {
     if (file.startsWith('site/')) return !readFileSync('site/run.mjs', 'utf8').includes(`'${file}'`);
-    return ['a new test', ...(slowTests[file] ?? []).slice(0, 1)].some((name) => !isLoaded(file, suiteOf(file, name)));
+    return isLoaded(file, 'quick') === isLoaded(file, 'slow');
   });
   expect(missed).toEqual([]);
 });
 
 test('every file of the slow suite exists', () => {
-  expect([...slowFiles, ...Object.keys(slowTests)].filter((file) => !files.includes(file))).toEqual([]);
+  expect(slowFiles.filter((file) => !files.includes(file))).toEqual([]);
 });
 
 const foldersIn = (folder: string) =>
