@@ -152,7 +152,10 @@ export class Requests {
     const stations = [...hops.values()].flatMap((each) => each ?? []).filter((hop) => hop.kind === 'station');
     this.stated = new Map(stations.map((station) => [station.pool, station]));
     this.stuck = new Map(
-      this.graph.traffic?.sources.map(({ component }) => [component, hops.get(component) ? null : sides[0]?.listStuck(component)]),
+      this.graph.traffic?.sources.map(({ component }) => [
+        component,
+        hops.get(component) ? null : sides.map((side) => side.listStuck(component)).find(Boolean),
+      ]),
     );
     this.journeys.reroute((need) => sides.map((side) => side.along(need)).find(Boolean) ?? null);
     const waiting = this.held;
