@@ -57,3 +57,11 @@ test("a product's liveness failure opens with the guarantee that it missed", () 
   );
   expect(findings[0]?.message).toMatch(/^`Etcd` failed to ensure that every member answers reads\. `ReadAnswered` hadn't happened by /);
 });
+
+test.each([
+  ['', false],
+  ['node other', 'undecided'],
+])('a cut within a group only stops a service for sure if no third node is there: %s', (other, holds) => {
+  const text = `system S { node spare[2]  ${other}  faults Cut { cut 1 of spare }  service Search { needs atleast(2, spare) } }`;
+  expect(checkedFile('cut.dsys', text).systems[0]!.services[0]!.holds).toBe(holds);
+});

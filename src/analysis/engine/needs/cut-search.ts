@@ -66,8 +66,18 @@ export class CutSearch {
       return new GateFaults(withoutLinks(system, links, isCut), this.model, this.tree, this.work).breachOf(gate);
     };
     const breachOf = (cut: readonly NodePair[]): Breach | null => breachWithout((link) => cut.some((each) => `${each}` === `${link}`));
-    for (let cut of isAmple ? [] : cutSets(this.cuts, links)) {
-      if (breachOf(cut) === null) continue;
+    const members = new Set(deployments.flatMap((each) => componentAt(graph, each).members));
+    const isInGroup = ([a, b]: NodePair): boolean => graph.nodes[a]?.group === graph.nodes[b]?.group;
+    // The search leaves out the nodes of others, which may connect two nodes of a group.
+    const mayBeBridged = (link: NodePair): boolean => nodes.length < system.nodes.length && isInGroup(link) && !members.has(link[0]);
+    let needsBridge = false;
+    for (const all of isAmple ? [] : cutSets(this.cuts, links)) {
+      if (breachOf(all) === null) continue;
+      let cut = all.filter((link) => !mayBeBridged(link));
+      if (cut.length < all.length && breachOf(cut) === null) {
+        needsBridge = true;
+        continue;
+      }
       for (const link of cut) {
         const fewer = cut.filter((other) => other !== link);
         if (breachOf(fewer) !== null) cut = fewer;
@@ -78,14 +88,14 @@ export class CutSearch {
     // Listed links route messages around a cut.
     if (!system.network.complete) return { kind: 'holds' };
     const callers = callingNodes(graph);
-    const members = new Set(deployments.flatMap((each) => componentAt(graph, each).members));
-    const matters = ([a, b]: NodePair): boolean => (callers.has(a) || callers.has(b)) && graph.nodes[a]?.group !== graph.nodes[b]?.group;
+    const matters = (link: NodePair): boolean => link.some((node) => callers.has(node)) && !isInGroup(link);
     // A deployment doesn't fail over because a client can't reach its leader, so only the other end of a link can be spared.
     const canAvoid = ([link, ...rest]: readonly NodePair[], cut: readonly NodePair[], spared: readonly number[]): boolean =>
       link === undefined
         ? breachWithout((each) => cut.includes(each) || each.some((node) => spared.includes(node))) === null
         : link.some((node) => callers.has(node) && !members.has(node) && canAvoid(rest, cut, [...spared, node]));
     const undecided: Survival = { kind: 'undecided', gap: { kind: 'cut-calls' } };
+    if (needsBridge) return undecided;
     if (isAmple) return nodes.some((node) => callers.has(node) && members.has(node)) ? undecided : { kind: 'holds' };
     for (const cut of cutSets(this.cuts, links)) if (!canAvoid(cut.filter(matters), cut, [])) return undecided;
     return { kind: 'holds' };
