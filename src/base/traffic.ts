@@ -134,11 +134,12 @@ export function hottestShare({ count, skew }: Keys, shards: number): number {
 /**
  * A share that the busiest shard exceeds under few hash functions. The other keys add a sum of independent terms to each shard, so the
  * largest of n shards is about √(2 ln n) standard deviations above the mean.
+ * @param deviations how many to allow for on the shard of the hottest key.
  */
-export function unluckyShare(keys: Keys, shards: number): number {
+export function unluckyShare(keys: Keys, shards: number, deviations: number = 1): number {
   const { count, skew } = keys;
   const squares = Math.max(0, harmonicSum(count, 2 * skew) - 1) / harmonicSum(count, skew) ** 2;
   const deviation = Math.sqrt((squares * (shards - 1)) / shards ** 2);
   const ofAny = 1 / shards + deviation * Math.sqrt(2 * Math.log(4 * shards));
-  return Math.min(1, Math.max(hottestShare(keys, shards) + deviation, ofAny));
+  return Math.min(1, Math.max(hottestShare(keys, shards) + deviations * deviation, ofAny));
 }

@@ -36,7 +36,7 @@ export function explainServices(report: CheckFindings): ExplainedService[] {
       () => new CheckFindings(new Scorecard(new Engine(unit.system, { effort, shouldStop }), accepted)),
     );
     const service = unit.system.services.find((each) => each.name === name) as Service;
-    if (goalKinds.service.some((kind) => kind.isImplied && combineScores(own.card.get(kind, service)).kind === 'breaks')) return null;
+    if (goalKinds.service.some((kind) => kind.isImplied && combineScores(own.card.get(kind, service))?.kind === 'breaks')) return null;
     const explained = explainService(own, service);
     return explained.remarks.findings.length > 0 ? null : explained;
   };

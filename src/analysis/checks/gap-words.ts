@@ -77,7 +77,7 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
     case 'surges':
       return `requests pile up at ${nodesText(graph, gap.nodes)} now and then; add nodes there, or let a run tell for how long`;
     case 'estimate':
-      return `it catches up after about ${timeText(gap.time)}, but chance decides whether that meets the goal; a run can decide`;
+      return `it catches up after about ${timeText(gap.time)}, but chance decides whether that meets the goal; a run can decide${describeBadLuck(gap.longest)}`;
     case 'failover-time':
       return `nothing says how long ${name} takes to fail over`;
     case 'unpromoted':
@@ -119,4 +119,9 @@ export function serviceDoubt({ system, graph }: Engine, model: FaultModel | null
   }
   const during = gap.kind === 'work-limit' && gap.search === 'disruptions' ? 'during the partitions and pauses of' : 'under';
   return `${question} ${during} \`${model.name}\`: ${reason}`;
+}
+
+function describeBadLuck(longest: number | undefined): string {
+  if (longest === undefined) return '';
+  return ` (with bad luck, ${longest === Infinity ? 'it never does' : `it takes ${timeText(longest)}`})`;
 }

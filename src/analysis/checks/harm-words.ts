@@ -134,6 +134,12 @@ export function harmText({ predicate, cause, detail }: Description, model: Fault
   return `${predicate}${cause === null ? under : ` if ${cause}`}${detail && `: ${detail}`}`;
 }
 
+function adviseOnCongestion(timeline: Timeline, service: number): string | null {
+  if (describeWaiting(timeline, service)) return adviseOnWaiting(timeline, service);
+  const isLate = timeline.moments.at(-1)?.late.some(({ component }) => component === service);
+  return isLate ? 'Add capacity, raise the `timeout`' : null;
+}
+
 function adviseOnWaiting({ scope, moments, jams }: Timeline, service: number): string {
   const [jam] = jamsOf(scope.graph, moments, jams, service);
   if (jam === undefined) return 'Raise the timeouts and limits, move the slow item to `prefers` with a `timeout`';
@@ -165,7 +171,7 @@ export function harmFinding(engine: Engine, component: number, under: FaultModel
   const described = describeHarm(engine, component, model, harm);
   const [outcome] = harm.outcomes;
   const timeline = harm.cause.kind === 'timeline' && harm.cause.course.details?.().timeline;
-  const remedy = timeline && describeWaiting(timeline, component) ? adviseOnWaiting(timeline, component) : remedies[harm.cause.kind];
+  const remedy = (timeline && adviseOnCongestion(timeline, component)) || remedies[harm.cause.kind];
   return {
     ...(harm.cause.kind === 'disruption' ? { code: 'DS3902', severity: 'warning' } : { code: 'DS3901', severity: 'error' }),
     span: (deployment ?? system.services[component] ?? system).nameSpan,

@@ -89,6 +89,8 @@ export interface Recovery {
   readonly untimed: readonly number[];
   /** The smallest disaster that automatic failovers aren't enough for. */
   stopping(): Course | null;
+  /** The longest outage in which failovers only reach it through congested nodes. */
+  congestedByFailover(): Course | null;
   /** How long each of its needs can keep it down, the longest first. */
   delays(): readonly NeedDelay[];
   /** The disaster in which a store has one of the `losses`. */
@@ -114,8 +116,8 @@ export interface LoadSample extends FaultWitness {
   readonly retries: Retries;
   /** Whether its nodes keep up. */
   readonly serves: boolean;
-  /** Whether slowness alone stops it, and no `rto` allows that. Its goals for load then apply although it doesn't serve. */
-  readonly isTooSlow?: boolean | 'undecided';
+  /** Whether they only fall behind in a slowdown that may heal before callers notice it. */
+  readonly mayGoUnnoticed?: boolean;
   /** Whether it lasts until a repair that has no stated time, or for good. */
   readonly isLasting: boolean;
   /** Set if it passes even while the faults last: when it begins and ends, in ns since the disaster. */
@@ -261,8 +263,8 @@ export type Gap =
   | { readonly kind: 'load'; readonly origin: number; readonly overload: Overload }
   /** These nodes may get more requests than the needs say. */
   | { readonly kind: 'traffic'; readonly doubt: LoadDoubt; readonly nodes: readonly number[] }
-  /** A backlog takes about `time` ns to drain, which is too close to the goal. */
-  | { readonly kind: 'estimate'; readonly time: number }
+  /** A backlog takes about `time` ns to drain, which is too close to the goal. With bad luck, it takes `longest` ns. */
+  | { readonly kind: 'estimate'; readonly time: number; readonly longest?: number }
   /** Nodes are only jammed for too long with the calls of services that are down, or of alternatives that may be idle. */
   | { readonly kind: 'absent-calls' }
   /** A slowdown may heal before its queue is full. */
@@ -342,6 +344,8 @@ export type LoadGap =
   | ({ readonly kind: 'close' | 'arrivals' | 'absent-calls' } & LoadMiss)
   /** None of its nodes says what it can serve. */
   | { readonly kind: 'no-capacity' }
+  /** No request gets through at any moment. */
+  | { readonly kind: 'unserved' }
   /** The fault model slows its nodes down or loses their messages, and no figure includes that. */
   | { readonly kind: 'degraded' }
   | { readonly kind: 'other'; readonly gap: Gap };
@@ -352,7 +356,13 @@ export type LoadRisk = {
   readonly station: Station;
   readonly utilization: number;
 } /** After a stall, retries keep it overloaded until the rate of the source falls below `recoversBelow`. */ & (
-  | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number }
+  | {
+      readonly kind: 'retries';
+      readonly source: Source;
+      readonly recoversBelow: number;
+      /** Whether a switch passes the storm on. The nodes then drain and take the requests back, which may end it. */
+      readonly mayEnd: boolean;
+    }
   /** Empty caches overload it, so they may never refill. */
   | { readonly kind: 'cold'; readonly caches: readonly number[] }
   /** This share of the attempts takes longer than their timeout, and that of the requests fails. */
@@ -361,15 +371,17 @@ export type LoadRisk = {
 
 /** The queries about load on the timelines of one service under one fault model. */
 export interface ServiceLoad {
+  /** False if a quick bound shows that the faults leave all of its nodes some headroom. */
+  readonly mayBeBusy: boolean;
   /** Without moments that have the same loads as an earlier one. */
   samples(): readonly LoadSample[];
   /** The moment with the least headroom. Null if requests never get through, or if something else than load can stop them for good. */
   busiest(): LoadSample | null;
   /** With empty caches. Null if no cache is on its way. */
   cold(): LoadSample | null;
-  /** The worst moment at which it serves. Null if there is none. */
+  /** The worst moment at which requests get through. Null if there is none. */
   worst(measure: LoadGoal<number>['measure']): LoadMiss | null;
-  /** An outage is a matter for the other goals. */
+  /** The time in which a need is out is a matter for the other goals. An overload counts, however it ends. */
   verdictOn(goal: LoadGoal<number>): Verdict<LoadMiss, LoadGap>;
   /** For each of its sources, what the worst lasting state in which it serves risks. */
   risks(): LoadRisk[];

@@ -1,6 +1,6 @@
 import { once } from '../../base/once.ts';
 import { outcomesOf } from '../../base/outcomes.ts';
-import { holds, type Verdict, verdictOf } from '../../base/verdict.ts';
+import { type Verdict, verdictOn } from '../../base/verdict.ts';
 import { ifDecided, OutOfWork } from '../../base/work.ts';
 import { zonesOfBudget } from '../../language/model/domains.ts';
 import { goalUnder } from '../../language/model/service.ts';
@@ -10,7 +10,7 @@ import { needsUnplaced, reachedByServices } from '../needs/needed-nodes.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
 import { componentOfStore } from '../needs/store-graph.ts';
 import type { EvaluatedRequirement } from '../rules/evaluate.ts';
-import { nodeBudget } from '../rules/fault-models.ts';
+import { modelOf, nodeBudget } from '../rules/fault-models.ts';
 import { hasDependencies } from '../rules/gaps/fault-coverage.ts';
 import { componentAt, deploymentsNeededBy, directNeedsOf, neededBy } from '../services/graph.ts';
 import { copiesOf, reliedOnBy, routesOf } from '../services/stores.ts';
@@ -45,7 +45,7 @@ export class ComponentAssessment implements Assessment {
   }
 
   get verdict(): Verdict<Harm, Gap> {
-    return verdictOf(worstHarmsFirst(this.harms), this.gaps);
+    return verdictOn(this, worstHarmsFirst(this.harms), this.gaps);
   }
 
   get stop(): Harm | null {
@@ -78,17 +78,22 @@ export class ComponentAssessment implements Assessment {
   }
 
   get load(): ServiceLoad | null {
-    const { searches, component } = this;
+    const { searches, component, faults } = this;
     const { graph } = searches;
     if (!graph.traffic || componentAt(graph, component).kind !== 'service' || !reachesPool(graph, component)) return null;
-    this.knownLoad ??= new LoadQueries(searches.calm(), component, this.faults, () => this.recovery);
+    this.knownLoad ??= new LoadQueries(
+      searches.calm(),
+      component,
+      faults,
+      () => this.recovery,
+      faults !== null && searches.mayBeBusy(component, faults),
+    );
     return this.knownLoad;
   }
 
   outagesWithin(limit: number): Pick<Recovery, 'downtime' | 'limit'> {
     const { searches, component, faults } = this;
-    if (faults === null) return { downtime: holds, limit: null };
-    return searches.recoveries().outagesOf(component, faults, limit, this.forTimelines());
+    return searches.recoveries().outagesOf(component, faults ?? modelOf(searches.system, []), limit, this.forTimelines());
   }
 
   private forTimelines(): Searched {
@@ -163,7 +168,11 @@ export class ComponentAssessment implements Assessment {
   }
 
   get pause(): Pause {
-    return this.pauseWith(this.briefStop);
+    const { searches, component, faults } = this;
+    const own = this.pauseWith(this.briefStop);
+    const course = faults && searches.needsTimelines(component, faults) ? this.recovery?.congestedByFailover() : null;
+    if (!course || course.time <= own.least) return own;
+    return { time: own.time === 'unknown' ? own.time : course.time, least: course.time, witness: course };
   }
 
   private pauseWith(briefStop: TemporaryStop | null): Pause {

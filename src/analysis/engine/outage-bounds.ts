@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { once } from '../../base/once.ts';
-import { holds, type Verdict, verdictOf } from '../../base/verdict.ts';
+import { breaksWith, holdsOn, leaveOpen, type Verdict } from '../../base/verdict.ts';
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { unknownPauses } from '../facts/pause-times.ts';
@@ -24,11 +24,11 @@ export interface Overrun {
 export type OutageVerdict = Verdict<Overrun, OutageDoubt>;
 
 export function missed(cause: Cause, length: number): OutageVerdict {
-  return verdictOf([{ cause, length }], []);
+  return breaksWith({ cause, length });
 }
 
 export function open(doubt: OutageDoubt): OutageVerdict {
-  return verdictOf([], [doubt]);
+  return leaveOpen(doubt);
 }
 
 /** What the quorum searches say about the length of the outages that no timeline plays. Limits are in ns. */
@@ -71,14 +71,15 @@ export class OutageBounds {
       if (found instanceof OutOfWork || found.premise !== 'stated') return open({ kind: 'sequence', result: found });
       const length = this.lengthAfter(service, found.sequence);
       // A restart cycle has its own finding.
-      return length === null ? holds : missed({ kind: 'sequence', sequence: found.sequence }, length);
+      return length === null ? holdsOn(found) : missed({ kind: 'sequence', sequence: found.sequence }, length);
     }
     const [waiting] = sequences.waitingParts(service, model);
-    if (waiting === undefined) return holds;
+    if (waiting === undefined) return holdsOn(model);
     const isSlowAlternative = (part: number): boolean =>
       this.failoverOf(part) > limit && this.engine.outageOf({ components: [part] }).isUp(service);
     if (deploymentsNeededBy(graph, service).some(isSlowAlternative)) return open({ kind: 'waiting-alternative', component: waiting });
-    return sequences.outlasting(service, model, limit - this.restartOf(service)) === null ? holds : open({ kind: 'slow-recovery' });
+    const slow = sequences.outlasting(service, model, limit - this.restartOf(service));
+    return slow === null ? holdsOn(model) : open({ kind: 'slow-recovery' });
   }
 
   /** No stop outlasts the limit, but a failover may, alone or after a stop. */
@@ -94,10 +95,10 @@ export class OutageBounds {
     const recovery = Math.max(longest, this.restartOf(service));
     if (engine.survivals.breachOf(service, this.lasting(model, limit - recovery)) !== null) return open({ kind: 'slow-recovery' });
     const { stop, briefStop } = engine.assess(service, model);
-    if (stop === null && briefStop === null) return holds;
+    if (stop === null && briefStop === null) return holdsOn(model);
     if (hasOtherWaits(engine)) return open({ kind: 'timeline', gap: { kind: 'recovery', limit: 'kinds' } });
     const waiting = neededBy(engine.graph, service).find((part) => this.mayWaitLong(part, model, limit));
-    return waiting === undefined ? holds : open({ kind: 'start-wait', component: waiting });
+    return waiting === undefined ? holdsOn(model) : open({ kind: 'start-wait', component: waiting });
   }
 
   /** Whether something other than a repair or a stated failover can keep a component's `starts_after` items down. */

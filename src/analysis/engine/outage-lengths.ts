@@ -1,4 +1,4 @@
-import { allOf, gapsOf, holds } from '../../base/verdict.ts';
+import { allOf, gapsOf, holdsOn } from '../../base/verdict.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
 import { outlasting } from '../rules/fault-lengths.ts';
@@ -43,7 +43,7 @@ export class OutageLengths {
     const { engine, bounds } = this;
     const { component } = assessment;
     const stops = assessment.stop !== null || assessment.briefStop !== null;
-    if (!stops && !hasOtherWaits(engine) && bounds.failsOverWithin(component, limit)) return holds;
+    if (!stops && !hasOtherWaits(engine) && bounds.failsOverWithin(component, limit)) return holdsOn(assessment);
     const { downtime, limit: leftOut } = assessment.outagesWithin(limit);
     if (downtime.kind === 'breaks') {
       const [course] = downtime.harms;
@@ -54,7 +54,7 @@ export class OutageLengths {
       return ridesOut ? open({ kind: 'timeline', gap: leftOut }) : bounds.atOnce(component, model, limit);
     }
     const gap = gapsOf(downtime).find(({ kind }) => ofTimelines.includes(kind));
-    if (gap === undefined) return holds;
+    if (gap === undefined) return holdsOn(downtime);
     return open(gap.kind === 'election' && stops ? { kind: 'slow-recovery' } : { kind: 'timeline', gap });
   }
 
@@ -75,7 +75,7 @@ export class OutageLengths {
     if (gaps[0] !== undefined) return open({ kind: 'may-stop', gap: gaps[0] });
     // An assessment names only one stop, so a short one can hide an overload that the longer faults cause.
     const hidden = stop && this.untimedStop(engine.assess(component, outlasting(engine.system, model, limit)));
-    return hidden === null ? holds : open(hidden);
+    return hidden === null ? holdsOn(model) : open(hidden);
   }
 
   /** A scenario doesn't close this gap, because its expectation can be looser than the goal. */

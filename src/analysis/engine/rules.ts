@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { type Verdict, verdictOf } from '../../base/verdict.ts';
+import { breaksWith, type NonEmpty, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { ifDecided, OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Requirement } from '../../language/model/code.ts';
 import { canCutBetween } from '../../language/model/cut-links.ts';
@@ -60,15 +60,15 @@ export class DeploymentRules {
   }
 
   /** Whether some requirements all hold. It stops at the first violation. */
-  judge(requirements: readonly Requirement[]): Verdict<Harm, Gap> {
+  judge(requirements: NonEmpty<Requirement>): Verdict<Harm, Gap> {
     const { origin } = this;
     const gaps: Gap[] = [];
     for (const requirement of requirements) {
       const outcome = this.evaluate(requirement);
-      if (outcome.holds === false) return verdictOf([toHarm(this.toViolation(requirement, outcome))], []);
+      if (outcome.holds === false) return breaksWith(toHarm(this.toViolation(requirement, outcome)));
       if (outcome.holds !== true) gaps.push({ kind: 'requirement', origin, requirement });
     }
-    return verdictOf([], gaps);
+    return verdictOn(requirements, [], gaps);
   }
 
   get isSound(): boolean {

@@ -16,13 +16,14 @@ import type { ServiceGraph } from '../services/graph.ts';
 import { awaitedBy, componentAt, deploymentsNeededBy, hasGrace, mayDeadlock, neededBy, withConditions } from '../services/graph.ts';
 import type { FoundSequence } from '../services/sequences.ts';
 import { type Calm, calmOf } from '../services/traffic/calm.ts';
-import { hasBystanders, isLayered, listDoubtedPools, poolsBehind } from '../services/traffic/pools.ts';
+import { busyUtilization, hasBystanders, isLayered, listDoubtedPools, poolsBehind } from '../services/traffic/pools.ts';
 import { mayTimeOut } from '../services/traffic/timeouts.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
 import { Outage, stuckAtColdStart } from '../services/what-if.ts';
 import { always } from '../services/what-if-map.ts';
 import type { Assessment, Cause, Gap, Harm, Recovery, Stranding, Survival, Verdicts } from './assessment.ts';
 import { breachOf, isWorkLimit } from './assessment.ts';
+import { findBusyComponents } from './busy-components.ts';
 import { Deceptions, harmless } from './deceptions.ts';
 import { isBrief } from './disruptions.ts';
 import { isAboutLeaders, unreadyLeaders } from './leaders.ts';
@@ -50,9 +51,6 @@ const aboutGoals: readonly Gap['kind'][] = [
   'estimate',
 ];
 
-/** Unless a goal asks, timelines look for timeouts only if they can happen below this utilization. */
-const busy = 0.9;
-
 const inSequence: Gap = { kind: 'recovery', limit: 'kinds' };
 
 /** The searches over the service graph, which the assessments of all components share. */
@@ -64,6 +62,7 @@ export class Searches {
   readonly deceptions: Deceptions;
   private readonly ofMembers = new Map<FaultModel | null, Map<number, Verdicts>>();
   private readonly frozen = new Map<FaultModel, readonly Disruption[]>();
+  private readonly busy = new Map<FaultModel, ReadonlySet<number>>();
   /** Searches in which everything that is preferred counts as needed. */
   private readonly strict = new Map<FaultModel | null, ReturnType<Survivals['withNeeds']>>();
 
@@ -92,20 +91,30 @@ export class Searches {
     return { harms: harms.filter(({ cause }) => cause.kind === 'deception'), gaps: gaps.filter(({ kind }) => kind === 'deception') };
   }
 
-  /** Whether a service can stop after a disaster has begun. Without goals, no store moves at the cost of a service. */
+  /** Whether a service can stop after a disaster has begun, although no node is busy. Without goals, no store moves at the cost of a service. */
   private readonly hasLateOutages = once((): boolean => {
     const { graph, system } = this;
     if (isLayered(graph) || graph.components.some((each, at) => hasGrace(each) || mayDeadlock(graph, at))) return true;
-    if (graph.traffic?.sources.some((source) => source.retries > 0 || mayTimeOut(graph, source, busy)) || hasBystanders(graph)) return true;
+    if (graph.traffic?.sources.some((source) => source.retries > 0 || mayTimeOut(graph, source, busyUtilization)) || hasBystanders(graph))
+      return true;
     return system.standbys !== undefined && system.services.some(({ survives }) => survives);
   });
+
+  mayBeBusy(component: number, faults: FaultModel): boolean {
+    return getOrInsert(this.busy, faults, () => findBusyComponents(this.system, this.graph, faults)).has(component);
+  }
+
+  /** Whether the timelines of a service can show an outage that the searches don't. */
+  needsTimelines(component: number, faults: FaultModel): boolean {
+    if (componentAt(this.graph, component).kind !== 'service') return false;
+    const isSlowed = this.graph.traffic !== undefined && faults.budgets.some(slowsRequests);
+    return (isSlowed || this.hasLateOutages() || this.mayBeBusy(component, faults)) && this.recoveries().canFailLate(component);
+  }
 
   /** Corrects the searches, which know nothing of time and can't always tell who leads, by the timelines of a service. */
   withTimelines(component: number, faults: FaultModel, found: NeedsResult, recoveryOf: () => Recovery): NeedsResult {
     if (componentAt(this.graph, component).kind !== 'service') return found;
-    const isSlowed = this.graph.traffic !== undefined && faults.budgets.some(slowsRequests);
-    const canFailLate = (isSlowed || this.hasLateOutages()) && this.recoveries().canFailLate(component);
-    const timed = canFailLate ? this.withLateOutages(component, faults, found, recoveryOf) : found;
+    const timed = this.needsTimelines(component, faults) ? this.withLateOutages(component, faults, found, recoveryOf) : found;
     const gaps = timed.gaps.filter((gap) => !isAboutLeaders(gap));
     // The end of a partition or a freeze is a pause that an assessment doesn't show.
     const hasBriefStops = faults.budgets.some(({ kind }) => kind === 'partition' || kind === 'timing');

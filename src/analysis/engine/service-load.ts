@@ -1,6 +1,6 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
-import { holds, type Verdict, verdictOf } from '../../base/verdict.ts';
+import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { slowsRequests } from '../../language/model/budget.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { LoadGoal } from '../../language/model/traffic.ts';
@@ -46,17 +46,18 @@ export class LoadQueries implements ServiceLoad {
     private readonly service: number,
     private readonly model: FaultModel | null,
     private readonly recovery: () => Recovery | null,
+    readonly mayBeBusy: boolean,
   ) {
     this.graph = calm.graph;
   }
 
   readonly samples = once((): readonly LoadSample[] => {
     const all = this.recovery()?.samples() ?? [this.sampleOf(this.calm.warm)].filter((each) => each !== null);
-    const keyOf = ({ hops, serves, isLasting }: LoadSample): string => {
+    const keyOf = ({ hops, serves, isLasting, mayGoUnnoticed }: LoadSample): string => {
       const reply = isRefined(this.graph, hops) ? latencyOf(this.graph, hops, []).reply : null;
       const visits = [...visitsOf(this.graph, hops).values()];
       const kinds = (nodes: readonly number[]): string => `${nodes.map((node) => this.graph.traffic?.kinds[node]).sort()}`;
-      return `${serves} ${isLasting} ${reply?.success} ${reply?.delay.key} ${visits.map(({ station: { pool, places }, utilization }) => `${pool.nodes[0]} ${kinds(places)} ${utilization}`)}`;
+      return `${serves} ${isLasting} ${mayGoUnnoticed} ${reply?.success} ${reply?.delay.key} ${visits.map(({ station: { pool, places }, utilization }) => `${pool.nodes[0]} ${kinds(places)} ${utilization}`)}`;
     };
     return uniqueBy(all, keyOf);
   });
@@ -78,9 +79,7 @@ export class LoadQueries implements ServiceLoad {
     return this.findWorst(this.judged(), measure);
   }
 
-  private readonly judged = once((): readonly LoadSample[] =>
-    this.samples().filter(({ serves, isTooSlow }) => serves || isTooSlow === true),
-  );
+  private readonly judged = once((): readonly LoadSample[] => this.samples().filter(({ mayGoUnnoticed }) => !mayGoUnnoticed));
 
   /** Their rates are lower bounds, whereas those of the needs are upper bounds. */
   private readonly arriving = once((): readonly LoadSample[] =>
@@ -102,17 +101,18 @@ export class LoadQueries implements ServiceLoad {
 
   verdictOn({ measure, limit }: LoadGoal<number>): Verdict<LoadMiss, LoadGap> {
     const worst = this.worst(measure);
-    if (worst === null) return holds;
+    if (worst === null) return leaveOpen({ kind: 'unserved' });
     const margin = this.findMargin(worst, measure, limit);
     const least = worst.value > limit && !margin ? this.findWorst(this.arriving(), measure) : null;
     if (least && least.value > limit && !this.findMargin(least, measure, limit))
-      return verdictOf([least.value < worst.value * (1 - roundingError) ? least : worst], []);
+      return breaksWith(least.value < worst.value * (1 - roundingError) ? least : worst);
     const limited = this.recovery()?.limit;
     const doubted = [...visitsOf(this.graph, worst.sample.hops).values()].flatMap(({ station: { pool } }) => {
       const doubt = pool.doubt ?? findWorkerDoubts(this.graph).get(pool.nodes[0] ?? -1);
       return doubt ? { doubt, nodes: pool.nodes } : [];
     });
-    return verdictOf<LoadMiss, LoadGap>(
+    return verdictOn<LoadMiss, LoadGap>(
+      worst,
       [],
       [
         ...worst.untimed.map((part) => ({ kind: 'untimed', part }) as const),
@@ -120,7 +120,7 @@ export class LoadQueries implements ServiceLoad {
         ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
         ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
         ...doubted.map(({ doubt, nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
-        ...(this.samples().some(({ isTooSlow }) => isTooSlow === 'undecided') ? [{ kind: 'other', gap: { kind: 'onset' } } as const] : []),
+        ...(this.samples().some(({ mayGoUnnoticed }) => mayGoUnnoticed) ? [{ kind: 'other', gap: { kind: 'onset' } } as const] : []),
         ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
       ],
     );
@@ -152,9 +152,8 @@ export class LoadQueries implements ServiceLoad {
       return null;
     const { station, utilization } = visit;
     const caches = cachesOn(graph, sample.hops);
-    return this.isRelieved(lastingIncident({ nodes: caches }, trigger.heals), ({ isCold }) => isCold)
-      ? null
-      : { kind: 'cold', sample, station, utilization, caches };
+    const switched = this.playSwitches(lastingIncident({ nodes: caches }, trigger.heals));
+    return switched && (switched.isBack || !switched.last.isCold) ? null : { kind: 'cold', sample, station, utilization, caches };
   }
 
   private isDegraded(): boolean {
@@ -194,11 +193,13 @@ export class LoadQueries implements ServiceLoad {
     if (busiest === null) return null;
     // The formulas have no figure for workers that a stated rate just saturates, and the pool's doubt says so.
     if (busiest.station.pool.doubt === 'stated' && isAtCapacity(busiest.utilization)) return null;
-    if (isMetastable && this.isRelieved(stall(sample, busiest.station), (moment) => stormsIn(moment.retries.arriving()))) return null;
     const common = { sample, source, station: busiest.station, utilization: busiest.utilization };
-    return isMetastable
-      ? { ...common, kind: 'retries', recoversBelow: retries.recoveryRateOf(source) }
-      : { ...common, kind: 'timeouts', ...this.countTimeouts(source, sample, busiest, late) };
+    if (!isMetastable) return { ...common, kind: 'timeouts', ...this.countTimeouts(source, sample, busiest, late) };
+    const switched = this.playSwitches(stall(sample, busiest.station));
+    if (switched && (switched.isBack || !stormsIn(switched.last.retries.arriving()))) return null;
+    const later = switched?.last.retries.arriving().afterStall().bottleneckOf(source);
+    const mayEnd = later !== undefined && !later?.station.nodes.some((node) => busiest.station.nodes.includes(node));
+    return { ...common, kind: 'retries', recoversBelow: retries.recoveryRateOf(source), mayEnd };
   }
 
   /** Saturated nodes fail only the requests that call them, but all attempts of those. */
@@ -215,14 +216,14 @@ export class LoadQueries implements ServiceLoad {
     return { late: (failures * (retries + 1)) / (1 + failures * retries), failures };
   }
 
-  /** Whether a `failover(…)` takes enough load away to end the overload that an incident starts. */
-  private isRelieved(incident: Incident, persists: (moment: Moment) => boolean): boolean {
+  /** How the overload that an incident starts ends, if a `failover(…)` takes load away. Null if none does. */
+  private playSwitches(incident: Incident): { readonly isBack: boolean; readonly last: Moment } | null {
     const { graph, service } = this;
-    if (switchesOf(graph).length === 0) return false;
+    if (switchesOf(graph).length === 0) return null;
     const timeline = timelineOf(wholeScopeOf(graph), incident, waiting, { ...fixedPauses(() => 0), skipsAbsentCalls: true });
     const last = timeline.moments.at(-1);
-    if (timeline.state.active.size === 0 || !last?.hops.get(service)) return false;
-    return returnOf(timeline, service) < Infinity || !persists(last);
+    if (timeline.state.active.size === 0 || !last?.hops.get(service)) return null;
+    return { isBack: returnOf(timeline, service) < Infinity, last };
   }
 
   private sampleOf({ hops: routes, retries }: Routes): LoadSample | null {

@@ -1,6 +1,7 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { outcomesOf } from '../../base/outcomes.ts';
 import { contains } from '../../base/source.ts';
+import { isNonEmpty } from '../../base/verdict.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { Requirement } from '../../language/model/code.ts';
 import { isDomain } from '../../language/model/domains.ts';
@@ -231,6 +232,7 @@ export class HarmCheck {
   private tolerates(system: System, deployment: Deployment, { probe, requirements }: Omit<Margin, 'tolerated'>, count: number): boolean {
     const budget = probe(system, deployment);
     if (budget === undefined) return false;
+    if (!isNonEmpty(requirements)) return true;
     const model = withBudget(null, deployment, { ...budget, count: Math.min(count, targetCount(budget)) });
     return new Engine(system, this.trialOptions).rulesOf(deployment, model).judge(requirements).kind === 'holds';
   }

@@ -1,4 +1,5 @@
 import { counted } from '../../base/units.ts';
+import { isNonEmpty } from '../../base/verdict.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { QuorumSystem, Value } from '../../language/model/values.ts';
@@ -92,7 +93,7 @@ function lostTolerance(original: System, tried: System, before: Deployment, opti
   const requirements = (original.protocols[before.protocol]?.requirements ?? []).filter(
     (requirement) => requirement.kind === 'liveness' && engine.rulesOf(before, null).evaluate(requirement).holds === true,
   );
-  if (requirements.length === 0) return null;
+  if (!isNonEmpty(requirements)) return null;
   const then = countToleratedCrashes(engine, before, requirements, before.members.length - 1)?.count ?? 0;
   const now = then === 0 ? null : countToleratedCrashes(new Engine(tried, options), after, requirements, then);
   if (now === null || now.next.kind === 'open' || now.count >= then) return null;

@@ -63,7 +63,7 @@ function judgeChange<Subject>(kind: GoalKind<Subject>, comparison: Comparison<Su
   const worse = comparison.findWorseScores(kind);
   if (worse.some(({ now }) => now?.verdict.kind === 'breaks')) return 'misses';
   // A goal that was missed already would hide a further miss.
-  const isMissed = combineScores(comparison.cards.now.get(kind, comparison.subject.now)).kind === 'breaks';
+  const isMissed = combineScores(comparison.cards.now.get(kind, comparison.subject.now))?.kind === 'breaks';
   const figures = isMissed ? comparison.compareFigures(kind.measure) : [];
   if (figures.some(({ trend, now }) => trend === 'worse' && now.value > (now.limit ?? Infinity))) return 'misses';
   return worse.length > 0 ? 'open' : null;

@@ -72,13 +72,17 @@ export function figureOf(
 
 /** By how much an unlucky hash raises the utilization of the bottleneck. */
 export function unluckyFactorOf(graph: ServiceGraph, hops: readonly Hop[]): number {
-  const unlucky = [...visitsOf(graph, hops).values()].filter(({ station }) => station.pool.keys).map(findUnluckyUtilization);
+  const unlucky = [...visitsOf(graph, hops).values()]
+    .filter(({ station }) => station.pool.keys)
+    .map((visit) => findUnluckyUtilization(visit));
   return Math.max(0, ...unlucky) * headroomOf(graph, hops);
 }
 
 /** With a hash that puts more keys on the busiest node. */
-export function findUnluckyUtilization({ station: { pool, nodes }, utilization }: Visit): number {
-  return pool.keys ? (utilization * unluckyShare(pool.keys, nodes.length)) / hottestShare(pool.keys, nodes.length) : utilization;
+export function findUnluckyUtilization({ station: { pool, nodes }, utilization }: Visit, deviations?: number): number {
+  return pool.keys
+    ? (utilization * unluckyShare(pool.keys, nodes.length, deviations)) / hottestShare(pool.keys, nodes.length)
+    : utilization;
 }
 
 /** The factor on all traffic that saturates the first node. */

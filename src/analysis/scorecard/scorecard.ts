@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { allOf, type Verdict } from '../../base/verdict.ts';
+import { allOf, isNonEmpty, type Verdict } from '../../base/verdict.ts';
 import { Cancelled } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { Acceptance } from '../../language/model/system-code.ts';
@@ -70,6 +70,8 @@ export class Scorecard {
   }
 }
 
-export function combineScores(scores: readonly Score[]): Verdict<unknown, unknown> {
-  return allOf(scores.map(({ verdict }) => verdict));
+/** Null without any score. */
+export function combineScores(scores: readonly Score[]): Verdict<unknown, unknown> | null {
+  const verdicts = scores.map(({ verdict }) => verdict);
+  return isNonEmpty(verdicts) ? allOf(verdicts) : null;
 }

@@ -1,7 +1,7 @@
 import { lastWhere } from '../../base/bisect.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { Memo, WeakMemo } from '../../base/memo.ts';
-import { allOf, gapsOf, harmsOf, holds, type Verdict, verdictOf } from '../../base/verdict.ts';
+import { allOf, gapsOf, harmsOf, holdsOn, leaveOpen, type NonEmpty, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Requirement } from '../../language/model/code.ts';
 import type { Budget, Deployment, FaultModel, NodeFault, System } from '../../language/model/system.ts';
@@ -32,14 +32,14 @@ export function toleranceOf(most: number, verdictWith: (count: number) => Deploy
   const known = new Map<number, DeploymentVerdict>();
   const under = (count: number): DeploymentVerdict => getOrInsert(known, count, () => verdictWith(count));
   const count = mostSurvived(most, (each) => under(each).kind === 'holds');
-  return count < 0 ? null : { count, next: count === most ? holds : under(count + 1) };
+  return count < 0 ? null : { count, next: under(Math.min(most, count + 1)) };
 }
 
 /** How many crashes, up to `most`, some requirements hold under. Null unless they hold without any. */
 export function countToleratedCrashes(
   engine: Engine,
   deployment: Deployment,
-  requirements: readonly Requirement[],
+  requirements: NonEmpty<Requirement>,
   most: number,
 ): Tolerance | null {
   return toleranceOf(most, (count) =>
@@ -80,8 +80,9 @@ const unpromised: readonly Gap['kind'][] = ['unmodelled', 'uncovered', 'deafness
  * a partition or a pause, break no promise. The harms of its own requirements come first, in their order.
  */
 export function deploymentVerdict(engine: Engine, deployment: Deployment, model: FaultModel | null): DeploymentVerdict {
-  const { harms, gaps } = engine.rulesOf(deployment, model);
-  const own = verdictOf(
+  const { facts, harms, gaps } = engine.rulesOf(deployment, model);
+  const own = verdictOn(
+    facts,
     harms.filter(({ cause }) => cause.kind !== 'disruption'),
     gaps.filter((gap) => !unpromised.includes(gap.kind) && gap.kind !== 'work-limit'),
   );
@@ -95,9 +96,10 @@ export function partialVerdict(
   model: FaultModel | null,
   kind: Requirement['kind'],
 ): DeploymentVerdict {
-  const { harms, gaps } = engine.rulesOf(deployment, model);
+  const { facts, harms, gaps } = engine.rulesOf(deployment, model);
   const needs = verdictOnNeeds(engine, deployment, model);
-  return verdictOf(
+  return verdictOn(
+    facts,
     [
       ...harms.filter(({ cause }) => cause.kind === 'requirement' && cause.requirement.kind === kind),
       ...harmsOf(needs).filter(({ outcomes }) => outcomes.includes('stops') === (kind === 'liveness')),
@@ -108,16 +110,18 @@ export function partialVerdict(
 
 /** What an assessment adds to the requirements of a deployment. */
 export function verdictOnNeeds(engine: Engine, deployment: Deployment, model: FaultModel | null): DeploymentVerdict {
-  if (!mayDependOnMore(engine, deployment, model)) return holds;
+  if (!mayDependOnMore(engine, deployment, model)) return holdsOn(deployment);
   const rules = engine.rulesOf(deployment, model);
   const found = orOutOfWork(() => {
-    const { stop, deceptions, gaps } = engine.assess(componentOf(engine.system, deployment), model);
-    return verdictOf(
+    const assessment = engine.assess(componentOf(engine.system, deployment), model);
+    const { stop, deceptions, gaps } = assessment;
+    return verdictOn(
+      assessment,
       [...deceptions, ...(stop === null || rules.harms.includes(stop) ? [] : [stop])],
       gaps.filter((gap) => !rules.gaps.includes(gap) && !unpromised.includes(gap.kind)),
     );
   });
-  return found instanceof OutOfWork ? verdictOf([], [{ kind: 'work-limit', search: 'faults', limit: found }]) : found;
+  return found instanceof OutOfWork ? leaveOpen({ kind: 'work-limit', search: 'faults', limit: found }) : found;
 }
 
 /** Most deployments have only their requirements, and a keystroke shouldn't build the service graph for them. */

@@ -1,6 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { counted } from '../../../base/units.ts';
+import { isNonEmpty } from '../../../base/verdict.ts';
 import type { Deployment, NodeGroup, System } from '../../../language/model/system.ts';
 import { downtimeText, failoversNotCounted, shareText } from '../../../theory/probability/downtime.ts';
 import { type Chance, saysUptime } from '../../../theory/probability/uptimes.ts';
@@ -114,6 +115,7 @@ function chanceOf(system: System, deployment: Deployment): Chance | null {
 /** The number of arbitrary members that may crash if nothing else fails, or null if that can't be determined. */
 function crashesTolerated(system: System, deployment: Deployment): number | null {
   const requirements = system.protocols[deployment.protocol]?.requirements ?? [];
+  if (!isNonEmpty(requirements)) return null;
   const engine = new Engine(system, { limit: maxTrialWork });
   const tolerance = countToleratedCrashes(engine, deployment, requirements, deployment.members.length);
   return tolerance === null || tolerance.next.kind === 'open' ? null : tolerance.count;

@@ -20,7 +20,7 @@ import { apartFrom } from '../../goals/staying-up/words.ts';
 import { externalFailures } from '../../needs/external-failures.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
-import { combineScores, type Scorecard } from '../../scorecard/scorecard.ts';
+import { combineScores, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
 import type { Remarks } from '../../scorecard/sheet.ts';
 import type { Interval } from '../../services/unavailability.ts';
 import { bypassedBy } from './service-gaps.ts';
@@ -60,13 +60,16 @@ export interface ServiceSummary {
 
 export function summarizeService(card: Scorecard, service: Service, remarks: Remarks): ServiceSummary {
   const { index, name, goals } = service;
-  const answerFor = (...kinds: readonly GoalKind<Service>[]): Answer =>
-    asAnswer(combineScores(kinds.flatMap((kind) => card.get(kind, service))));
+  const listScores = (kinds: readonly GoalKind<Service>[]): Score[] => kinds.flatMap((kind) => card.get(kind, service));
+  const answerFor = (...kinds: readonly GoalKind<Service>[]): Answer => {
+    const verdict = combineScores(listScores(kinds));
+    return verdict ? asAnswer(verdict) : 'undecided';
+  };
   const [yearly] = card.get(availabilityGoal, service);
   const externals = externalFailures(card.engine.graph).flatMap(({ external, stopped }) => (stopped.has(index) ? external.name : []));
   const risky = listRiskyNeeds(card, service);
   const briefStop = findBriefStop(card, service);
-  const meetsGoals = answerFor(...goalKinds.service.filter(({ isImplied }) => !isImplied)) === true;
+  const meetsGoals = listScores(goalKinds.service.filter(({ isImplied }) => !isImplied)).every(({ verdict }) => verdict.kind === 'holds');
   const answers: Answers = {
     service: index,
     name,

@@ -10,6 +10,7 @@ import type { Entry } from '../../services/traffic/flows.ts';
 import type { Station } from '../../services/traffic/hops.ts';
 import { holdsWorkers } from '../../services/traffic/hops.ts';
 import { findVariation, findWork } from '../../services/traffic/node-waits.ts';
+import { isLayered } from '../../services/traffic/pools.ts';
 import type { Jam } from '../../services/traffic/queues.ts';
 import { addedBy, countCalls, keyOfStation, sharesOf, type Visit, visitsOf } from '../../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../../services/traffic/worker-doubts.ts';
@@ -20,16 +21,25 @@ import { findOnset } from './slowness.ts';
 /** How many standard deviations of bad luck a goal has to allow for. */
 const deviations = 3;
 
+/** The same for the hash. The time to drain grows steeply with the share of the busiest shard. */
+const hashDeviations = 2;
+
 /** The times to fill and to drain a queue are estimates, and callers may notice neither the start nor the end. */
 export function isTooClose(timeline: Timeline, service: number, time: number, rto: number): boolean {
   if (timeline.jams.length === 0 || time >= openEnded) return false;
   if (time > rto && findLeastDowntime(timeline, service, time) <= rto) return true;
-  if (!isClose(time, rto)) return false;
+  if (!isClose(time, rto) || (time <= rto && drainsPlainly(timeline))) return false;
   const onset = findOnset(timeline);
   const backlog = findBacklog(timeline, service);
   // The outage may begin long after the disaster.
   const before = backlog ? Math.min(backlog.start, time - (backlog.end - backlog.start)) : 0;
   return (backlog !== undefined || onset > 0) && before - onset <= rto;
+}
+
+/** Whether every request waits its turn in a single queue, so that `findOverrun` is all that can add to the time. */
+function drainsPlainly({ scope, incident, jams }: Timeline): boolean {
+  if (incident.slowness || isLayered(scope.graph) || listSources(scope).some(({ timeout }) => timeout !== null)) return false;
+  return jams.length === 1 && jams[0]?.cause.kind === 'backlog';
 }
 
 /** The part of a downtime that callers surely notice. */
@@ -90,9 +100,11 @@ function findOverrunOf(timeline: Timeline, { station, from, to, utilization, cau
     const queued = isOwn ? (1 - utilization - retried) * (to - from) : 0;
     const passedOn = isOwn && keepsAll(graph, visit) ? 0 : from * sumLoad(graph, visit, kept);
     if (queued + passedOn === 0) return to;
-    const unlucky = findUnluckyUtilization(visit);
+    const unlucky = findUnluckyUtilization(visit, hashDeviations);
     const work = ((queued + passedOn) * unlucky) / visit.utilization;
-    return findLatestEnd(from, work, unlucky + (isOwn ? retried : 0), findBurst(graph, visit.station, routes));
+    // An outage is over once the waits are too short to notice.
+    const unnoticed = isOwn && cause.kind === 'backlog' ? (1 - utilization - retried) * (to - cause.noticedUntil) : 0;
+    return findLatestEnd(from, work - unnoticed, unlucky + (isOwn ? retried : 0), findBurst(graph, visit.station, routes));
   });
   return ends.reduce((latest, end) => Math.max(latest, end), to) - to;
 }

@@ -31,6 +31,8 @@ export interface Disaster {
   readonly slowness?: readonly Slowness[];
   /** Set if its failures cut working nodes off from each other. They then count even outside a cluster. */
   readonly losesRelays?: true;
+  /** Set if it is played as if they didn't, which only gives an upper bound: a split may get a store replaced. */
+  readonly ignoresRelays?: true;
   /** An external service that is down for its `mttr`, although no fault model names it. */
   readonly external?: number;
 }

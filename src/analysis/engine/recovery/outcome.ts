@@ -100,13 +100,28 @@ function hasNeeds(timeline: Timeline, subject: Subject): boolean {
   return downtimeOf(timeline, subject, ['stopped', 'blocked']) === 0;
 }
 
-/** A freeze or partition of up to a minute counts as a failover. */
+/** A freeze, a partition or the congestion that a failover causes counts as a failover for up to a minute. */
 export function stops(timeline: Timeline, subject: Subject): boolean {
   if (downtimeOf(timeline, subject, ['stopped']) > 0 || returnOf(timeline, subject) === Infinity) return true;
-  if (waitsForHealing(timeline, subject)) return true;
+  if (waitsForHealing(timeline, subject) || sumCongestionInFailovers(timeline, subject) > maxBriefStop) return true;
   const blocked = downtimeOf(timeline, subject, ['blocked']);
   const hasBriefFault = [...timeline.incident.unreachable.values()].some((end) => end <= maxBriefStop);
   return blocked > (hasBriefFault ? maxBriefStop : 0);
+}
+
+/** For how long a subject waits for no failover itself, but is congested while something else does. */
+export function sumCongestionInFailovers({ intervals }: Timeline, subject: Subject): number {
+  const congested = intervals.get(subject)?.filter(({ outage }) => outage === 'congested') ?? [];
+  if (congested.length === 0) return 0;
+  const pauses = [...intervals.values()].flat().filter(({ outage }) => outage === 'paused');
+  let total = 0;
+  let counted = 0;
+  for (const pause of pauses.sort((a, b) => a.from - b.from)) {
+    const start = Math.max(counted, pause.from);
+    for (const { from, to } of congested) total += Math.max(0, Math.min(to, pause.to) - Math.max(from, start)) || 0;
+    counted = Math.max(counted, pause.to);
+  }
+  return total;
 }
 
 /** Whether a congestion keeps it down until a slowdown ends, or until a repair frees the workers that wait. */

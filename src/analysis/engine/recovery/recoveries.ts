@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
-import { verdictOf } from '../../../base/verdict.ts';
+import { verdictOn } from '../../../base/verdict.ts';
 import { Work } from '../../../base/work.ts';
 import { goalUnder, type RecoveryGoal, type Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
@@ -117,14 +117,15 @@ export class Recoveries {
       slowest,
       lossiest,
       losses: uniqueBy(losses, ({ store }) => store),
-      downtime: verdictOf(isTimeMissed ? [slowest] : [], [...ofTime, ...common, ...estimate]),
-      loss: verdictOf(missed, [...unknownLosses(losses, goal), ...common.filter(({ kind }) => kind !== 'risked-stop')]),
+      downtime: verdictOn(slowest, isTimeMissed ? [slowest] : [], [...ofTime, ...common, ...estimate]),
+      loss: verdictOn(lossiest, missed, [...unknownLosses(losses, goal), ...common.filter(({ kind }) => kind !== 'risked-stop')]),
       missesTime: isTimeMissed,
       missesData: missed.some(({ isAccepted }) => !isAccepted),
       gaps: [...ofTime, ...unknownLosses(open, goal), ...common, ...estimate].sort(
         (a, b) => Number(a.kind === 'condition') - Number(b.kind === 'condition'),
       ),
       untimed: trials.untimed(),
+      congestedByFailover: once(() => trials.findCongestedByFailover()),
       delays: once(() => listDelays(survivals.graph, service, trials, shares)),
       courseOf: (loss) => worstOf((each) => [Number(each.losses.includes(loss))]),
       samples: () => trials.samples(),
@@ -197,15 +198,16 @@ export class Recoveries {
 function doubtEstimates({ time, details }: Course, service: number, trials: ServiceTrials, goal: RecoveryGoal | null): Gap[] {
   const rto = goal?.rto;
   if (typeof rto !== 'number' || time >= openEnded) return [];
-  if (details && (time > rto || isClose(time, rto)) && isTooClose(details().timeline, service, time, rto))
-    return [{ kind: 'estimate', time }];
   const unlucky = time > rto ? undefined : trials.most.find((share) => share.time <= rto && trials.findLongest(share) > rto);
-  return unlucky ? [{ kind: 'estimate', time: unlucky.time }] : [];
+  if (unlucky) return [{ kind: 'estimate', time: unlucky.time, longest: trials.findLongest(unlucky) }];
+  const isOpen = details && (time > rto || isClose(time, rto)) && isTooClose(details().timeline, service, time, rto);
+  return isOpen ? [{ kind: 'estimate', time }] : [];
 }
 
 /** Why the upper figure of a disaster may be too high. */
 function doubtUpperFigure({ disaster, choice, time }: Share): Gap[] {
   if (disaster.split?.sides === null) return [];
+  if (disaster.ignoresRelays) return [{ kind: 'recovery', limit: 'kinds' }];
   return choice.outcome.hasAbsentCalls() ? [{ kind: 'absent-calls' }] : [{ kind: 'election', time }];
 }
 

@@ -6,9 +6,9 @@ import { longestPartition } from '../../facts/longest-partition.ts';
 import type { Scope } from '../../services/timeline/scope.ts';
 import type { Cluster } from './clusters.ts';
 import { type Disaster, type Spending, spendingsOf, splitsOf, takesAway } from './disasters.ts';
+import { LostRelays } from './lost-relays.ts';
 import type { Figures } from './pause-times.ts';
 import type { Choice, Planner } from './planner.ts';
-import { findSides } from './relays.ts';
 import { addSlowness } from './slowness.ts';
 
 /** One disaster in one cluster. A goal that `least` misses is missed. One that `most` meets is met, if no pause is unknown. */
@@ -55,15 +55,17 @@ export function tryDisasters(
     for (const disaster of disasters) {
       const most = planner.choose(cluster, disaster, cautious);
       const least = most.hasDoubt || most.outcome.hasAbsentCalls() ? planner.choose(cluster, disaster, hopeful) : most;
-      trials.push({ disaster, most, least: disaster.split?.sides === null ? null : least });
+      trials.push({ disaster, most, least: disaster.split?.sides === null || disaster.ignoresRelays ? null : least });
       const cost = most.cost + (least === most ? 0 : least.cost);
       played += cost;
       if (played > freeTimelines) limit.spend(price * cost);
     }
     return true;
   };
-  const isComplete = ifDecided(() => play(addSlowness(planner, cluster.scope, classOf, disastersIn(planner, cluster, classOf))));
-  if (followsRelays) ifDecided(() => play(listLostRelays(planner, cluster, limit)));
+  const relays = followsRelays ? new LostRelays(planner, cluster.scope, classOf) : null;
+  const disasters = disastersIn(planner, cluster, classOf);
+  const isComplete = ifDecided(() => play(addSlowness(planner, cluster.scope, classOf, relays?.mark(disasters) ?? disasters)));
+  if (relays) ifDecided(() => play(relays.list(limit)));
   return { cluster, trials, isComplete: isComplete === true };
 }
 
@@ -100,24 +102,5 @@ function* listCutOff({ budgets }: FaultModel, scope: Scope): Generator<Disaster>
     if (budget.kind !== 'crash') continue;
     const targets = budget.nodes.filter((node) => scope.nodes.has(node));
     if (targets.length > 0) yield { spending: [{ budget, targets }], split: null };
-  }
-}
-
-/** The failures, anywhere in the system, after which the working nodes of a cluster don't all reach each other. */
-function* listLostRelays({ system, model }: Planner, { scope }: Cluster, limit: Work): Generator<Disaster> {
-  const [own, all] = [[...scope.nodes.keys()], [...system.nodes.keys()]];
-  const [singles, zones] = [all.map((node) => [node]), [...system.zones.keys()]];
-  const listNodes = ({ budget, targets }: Spending[number]): readonly number[] =>
-    budget.kind === 'outage' ? targets.flatMap((zone) => system.zones[zone]?.nodes ?? []) : targets;
-  for (const choice of domainChoices(system.zones, model.budgets, all)) {
-    const budgets = choice.budgets.filter(takesAway);
-    const most = budgets.reduce((sum, { count }) => sum + count, 0);
-    for (let size = 1; size <= most; size++) {
-      for (const spending of spendingsOf(budgets, singles, size, zones)) {
-        limit.spend(work.perNode * all.length + system.network.from.length);
-        const failed = new Set(spending.flatMap(listNodes));
-        if (findSides(system, own, (node) => failed.has(node)).length > 1) yield { spending, split: null, losesRelays: true };
-      }
-    }
   }
 }

@@ -13,7 +13,7 @@ import {
 import { storeNeeds, storeOf, withoutGuards } from '../../services/stores.ts';
 import { listFaultEnds, openEnded } from '../../services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
-import { isLayered, reachesPool } from '../../services/traffic/pools.ts';
+import { reachesPool } from '../../services/traffic/pools.ts';
 import { findSurge } from '../../services/traffic/surges.ts';
 import type { Course, CourseDetails, Gap, LoadSample, LostData } from '../assessment.ts';
 import { findLeastDowntime, findOverrun } from './catch-up.ts';
@@ -21,7 +21,7 @@ import type { Cluster } from './clusters.ts';
 import { type Disaster, faultsOfDisaster } from './disasters.ts';
 import { highest, isLossAccepted, type Limits, missesTime, worstLossesFirst } from './goals.ts';
 import { longestAllowed } from './limits.ts';
-import type { Downtime, Loss } from './outcome.ts';
+import { type Downtime, type Loss, sumCongestionInFailovers } from './outcome.ts';
 import type { Figures } from './pause-times.ts';
 import type { Choice, Planner } from './planner.ts';
 import { cautious, hopeful, type Trial, type Trials } from './search.ts';
@@ -101,11 +101,10 @@ export class ServiceTrials {
 
   samples(): LoadSample[] {
     const { planner, service } = this;
-    return this.most.flatMap((share) => {
+    const possible = this.most.filter(({ disaster }) => !disaster.ignoresRelays);
+    return possible.flatMap((share) => {
       const { disaster, choice, stops } = share;
-      const isOnlySlow = disaster.slowness !== undefined && disaster.spending.length === 0 && disaster.split === null;
-      const isTooSlow =
-        isOnlySlow && stops && typeof this.goal?.rto !== 'number' && (mayGoUnnoticed(this.courseOf(share)) ? 'undecided' : true);
+      const isFleeting = disaster.slowness !== undefined && stops && mayGoUnnoticed(this.courseOf(share));
       const { moments, intervals, incident } = choice.outcome.timelineFor(service);
       const ends = listFaultEnds(incident);
       const faults = withDomains(planner.system, planner.model, faultsOfDisaster(disaster));
@@ -115,9 +114,17 @@ export class ServiceTrials {
         const serves = !intervals.get(service)?.some((outage) => outage.from <= from && outage.to >= until);
         const witness = { faults, ...(disaster.split && { sides: disaster.split.sides ?? [] }) };
         const phase = until < openEnded && !ends.includes(until) && { phase: { start: from, end: until } };
-        return hops ? { ...witness, hops: retries.steady(hops), retries, serves, isTooSlow, isLasting: until >= openEnded, ...phase } : [];
+        const state = { serves, mayGoUnnoticed: !serves && isFleeting, isLasting: until >= openEnded };
+        return hops ? { ...witness, hops: retries.steady(hops), retries, ...state, ...phase } : [];
       });
     });
+  }
+
+  findCongestedByFailover(): Course | null {
+    const { service } = this;
+    const congested = this.least.filter(({ choice }) => sumCongestionInFailovers(choice.outcome.timelineFor(service), service) > 0);
+    const longest = highest(congested, ({ time }) => [time]);
+    return longest ? this.courseOf(longest) : null;
   }
 
   /** The downtime of a share if its backlogs drain slowly. */
@@ -131,7 +138,7 @@ export class ServiceTrials {
     const { planner, service, goal } = this;
     const { graph } = planner.clusters;
     if (!graph.traffic || !reachesPool(graph, service)) return [];
-    for (const { choice, time } of this.most.filter(({ disaster }) => disaster.slowness || isLayered(graph))) {
+    for (const { choice, time } of this.most) {
       const { moments } = choice.outcome.timelineFor(service);
       let longest = time;
       for (const [at, moment] of moments.entries()) {

@@ -1,5 +1,5 @@
 import { outcomesOf } from '../../../base/outcomes.ts';
-import { type Verdict, verdictOf } from '../../../base/verdict.ts';
+import { type Verdict, verdictOn } from '../../../base/verdict.ts';
 import type { Engine, Omission, YearlyDowntime } from '../../engine/index.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
@@ -50,7 +50,7 @@ export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: 
   ];
   const isBetween = down.low <= allowed && down.high > allowed;
   const imprecise: AvailabilityGap[] = isBetween ? [{ kind: yearly.overruns(service) > 0 ? 'overruns' : 'imprecise' }] : [];
-  return { verdict: verdictOf(down.low > allowed ? [down] : [], [...omitted, ...imprecise]), down, isComplete: omitted.length === 0 };
+  return { verdict: verdictOn(down, down.low > allowed ? [down] : [], [...omitted, ...imprecise]), down, isComplete: omitted.length === 0 };
 }
 
 function riskedStops(engine: Engine, service: number): AvailabilityGap[] {

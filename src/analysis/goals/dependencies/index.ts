@@ -1,6 +1,6 @@
 import { gapId } from '../../../base/gap-names.ts';
 import { type OutcomeName, predicateOf } from '../../../base/outcomes.ts';
-import { gapsOf, harmsOf, type Verdict, verdictOf } from '../../../base/verdict.ts';
+import { gapsOf, harmsOf, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { gapReason } from '../../checks/gap-words.ts';
 import { harmFinding } from '../../checks/harm-words.ts';
@@ -32,10 +32,10 @@ export const dependencyGoal: GoalKind<Deployment, DependencyScore> = {
       const gaps = assessment.gaps.filter(({ kind }) => kind === 'member-dependencies' || kind === 'deception');
       const ofLeaders = assessment.gaps.filter(({ kind }) => kind === 'leader');
       return [
-        { faults, part: 'deceived', verdict: verdictOf(assessment.deceptions, gaps) },
+        { faults, part: 'deceived', verdict: verdictOn(assessment, assessment.deceptions, gaps) },
         // If it stops anyway, a version in which a leader only may stop it is no worse.
-        { faults, part: 'led', verdict: verdictOf([], ofLeaders), ...(assessment.stop && { isRedundant: true }) },
-        { faults, part: 'stopped', verdict: verdictOf(findStops(assessment, engine.rulesOf(deployment, faults)), []) },
+        { faults, part: 'led', verdict: verdictOn(assessment, [], ofLeaders), ...(assessment.stop && { isRedundant: true }) },
+        { faults, part: 'stopped', verdict: verdictOn(assessment, findStops(assessment, engine.rulesOf(deployment, faults)), []) },
       ];
     });
   },

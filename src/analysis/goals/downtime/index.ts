@@ -1,5 +1,5 @@
 import { formatDuration, listed } from '../../../base/units.ts';
-import { allOf, gapsOf, harmsOf } from '../../../base/verdict.ts';
+import { addGaps, gapsOf, harmsOf } from '../../../base/verdict.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
 import type { Assessment } from '../../engine/index.ts';
@@ -48,10 +48,10 @@ export const downtimeGoal: GoalKind<Service, OutageScore | TotalScore> = {
       .get(stayingUpGoal, service)
       .map(({ faults, assessment }): OutageScore => ({ faults, part: 'outages', assessment, verdict: goals.under(assessment, limit) }));
     const inModels = combineScores([...card.get(restartGoal, service), ...outages, ...listRecoveryTimes(card, service)]);
-    const rest = goals.beyond(service.index, limit, listCases(card, service), inModels, card.acceptances);
-    const beyond = gapsOf(rest);
+    if (inModels === null) return [];
+    const beyond = goals.beyond(service.index, limit, listCases(card, service), inModels, card.acceptances);
     const isNearlyMet = inModels.kind === 'holds' && beyond.every(({ kind }) => kind === 'risks' || kind === 'zones');
-    return [...outages, { faults: null, part: 'total', verdict: allOf([inModels, rest]), beyond, isNearlyMet }];
+    return [...outages, { faults: null, part: 'total', verdict: addGaps(inModels, beyond), beyond, isNearlyMet }];
   },
 
   explain(sheet, service, scores) {

@@ -1,4 +1,4 @@
-import { allOf, holds, type Verdict, verdictOf } from '../../../base/verdict.ts';
+import { breaksWith, leaveOpen, type Verdict } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Acceptance } from '../../../language/model/system-code.ts';
@@ -39,9 +39,9 @@ export class DowntimeGoals {
   under(assessment: Assessment, limit: number): DowntimeVerdict {
     const { faults: model } = assessment;
     const verdict = this.lengths.judge(assessment, limit);
-    if (verdict.kind === 'holds') return holds;
-    if (verdict.kind === 'breaks') return verdictOf([{ model, outage: verdict.harms[0] }], []);
-    return verdictOf([], [{ kind: 'outage', model, doubt: verdict.gaps[0] }]);
+    if (verdict.kind === 'holds') return verdict;
+    if (verdict.kind === 'breaks') return breaksWith({ model, outage: verdict.harms[0] });
+    return leaveOpen({ kind: 'outage', model, doubt: verdict.gaps[0] });
   }
 
   /**
@@ -54,23 +54,23 @@ export class DowntimeGoals {
     assessments: readonly Assessment[],
     inModels: Verdict<unknown, unknown>,
     acceptances: readonly Acceptance[],
-  ): DowntimeVerdict {
+  ): DowntimeGap[] {
     const { uncounted } = this;
     const deployments = inModels.kind === 'breaks' ? [] : uncounted.riskyBehind(service, modelsOf(this.engine.system));
     const zones = uncounted.sparedZones(service);
     const gaps: DowntimeGap[] = [];
     if (deployments.length > 0) gaps.push({ kind: 'risks', deployments });
     if (zones.length > 0) gaps.push({ kind: 'zones', zones });
-    if (inModels.kind !== 'holds') return verdictOf([], gaps);
+    if (inModels.kind !== 'holds') return gaps;
     const slow = uncounted.slowExternals(service, limit).filter(({ name }) => !acceptances.some((line) => acceptsOutagesOf(line, name)));
     const externals = slow.map((external): DowntimeGap => ({ kind: 'external', external }));
     const hasTimedStop = assessments.some(({ stop, briefStop }) => stop ?? briefStop);
-    return allOf<never, DowntimeGap>([verdictOf([], externals), hasTimedStop ? holds : this.instantSwitches(service), verdictOf([], gaps)]);
+    return [...externals, ...(hasTimedStop ? [] : this.instantSwitches(service)), ...gaps];
   }
 
   /** A goal that would hold whatever its limit rests on nothing but instant switches. */
-  instantSwitches(service: number): Verdict<never, InstantSwitch> {
+  instantSwitches(service: number): InstantSwitch[] {
     const choices = this.uncounted.isUntimed(service) ? this.uncounted.instantChoices(service) : [];
-    return verdictOf([], choices.length === 0 ? [] : [{ kind: 'instant-switch', choices }]);
+    return choices.length === 0 ? [] : [{ kind: 'instant-switch', choices }];
   }
 }

@@ -1,5 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { counted, formatDuration, formatRatio } from '../../../base/units.ts';
+import type { NonEmpty } from '../../../base/verdict.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
 import { mean } from '../../../language/model/distributions.ts';
 import type { Service } from '../../../language/model/service.ts';
@@ -23,8 +24,8 @@ interface GoalFigure extends Figure {
 }
 
 /** A service without faults, and under each fault model that it must survive. */
-export function listLoadCases(card: Scorecard, service: Service): Assessment[] {
-  return [...new Set([card.engine.assess(service.index, null), ...listCases(card, service)])];
+export function listLoadCases(card: Scorecard, service: Service): NonEmpty<Assessment> {
+  return [card.engine.assess(service.index, null), ...listCases(card, service).filter(({ faults }) => faults !== null)];
 }
 
 export function listLoadLimits(_: Scorecard, { loadGoals = [] }: Service): GoalFigure[] {

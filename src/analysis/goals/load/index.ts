@@ -1,12 +1,12 @@
 import type { Finding, Fix } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
-import { allOf, gapsOf, harmsOf, type Verdict, verdictOf } from '../../../base/verdict.ts';
+import { allOf, gapsOf, harmsOf, leaveOpen, mapNonEmpty, type Verdict } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { gapReason } from '../../checks/gap-words.ts';
-import { type Assessment, type Engine, isWorkLimit, type LoadGap, type LoadMiss } from '../../engine/index.ts';
+import { type Assessment, type Engine, isWorkLimit, type LoadGap, type LoadMiss, type LoadRisk } from '../../engine/index.ts';
 import { groupsOf, sizeFixes } from '../../fixes/candidates.ts';
 import { isClose, isWithinError } from '../../needs/load-figures.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
@@ -14,8 +14,9 @@ import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import { combineScores, type Score } from '../../scorecard/scorecard.ts';
 import type { GapItem, Sheet } from '../../scorecard/sheet.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
-import { figureText, goalName } from '../../wording/load-words.ts';
+import { figureText, goalName, limitText, stationText } from '../../wording/load-words.ts';
 import { untimedText } from '../../wording/service-words.ts';
+import { Stops } from '../staying-up/stops.ts';
 import { describeLoadChanges, listLoadCases, listLoadLimits, measureLoad } from './figures.ts';
 import { LoadFindings } from './findings.ts';
 
@@ -33,8 +34,8 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
 
   score(card, service) {
     return (service.loadGoals ?? []).map((goal) => {
-      const cases = listLoadCases(card, service).map((each) => ({ faults: each.faults, verdict: loadVerdict(each, goal) }));
-      return { faults: null, part: goal.measure, goal, cases, verdict: allOf(cases.map(({ verdict }) => verdict)) };
+      const cases = mapNonEmpty(listLoadCases(card, service), (each) => ({ faults: each.faults, verdict: loadVerdict(each, goal) }));
+      return { faults: null, part: goal.measure, goal, cases, verdict: allOf(mapNonEmpty(cases, ({ verdict }) => verdict)) };
     });
   },
 
@@ -44,26 +45,26 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
       if (score.verdict.kind === 'breaks') explainMisses(sheet, service, score);
       else sheet.remarks.gaps.push(...describeGaps(sheet.card.engine, score).slice(0, 1));
     }
-    if (scores.length > 0 && combineScores(scores).kind === 'holds') sheet.remarks.claims.push('meets its goals for load');
+    if (combineScores(scores)?.kind === 'holds') sheet.remarks.claims.push('meets its goals for load');
   },
 };
 
 function loadVerdict({ load }: Assessment, goal: LoadGoal<number>): Verdict<LoadMiss, LoadGap> {
-  return load ? load.verdictOn(goal) : verdictOf([], [{ kind: 'no-capacity' }]);
+  return load ? load.verdictOn(goal) : leaveOpen({ kind: 'no-capacity' });
 }
 
 /** A goal that is missed without faults is reported once. */
 function explainMisses(sheet: Sheet, service: Service, { goal, cases }: LoadScore): void {
   const { engine } = sheet.card;
-  const missed = cases.flatMap(({ faults, verdict }) => harmsOf(verdict).map((miss) => ({ faults, miss })));
+  const misses = cases.flatMap(({ faults, verdict }) => harmsOf(verdict).map((miss) => ({ faults, miss })));
   const isMet = (assessment: Assessment): boolean => loadVerdict(assessment, goal).kind !== 'breaks';
-  for (const { faults, miss } of missed[0]?.faults === null ? missed.slice(0, 1) : missed) {
+  for (const { faults, miss } of misses[0]?.faults === null ? misses.slice(0, 1) : misses) {
     const nodes = bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? [];
-    addFinding(
-      sheet,
-      new LoadFindings(engine, service, faults).missed(goal, miss),
-      addNodes(nodes, listLoadCases(sheet.card, service), isMet),
-    );
+    const missed = new LoadFindings(engine, service, faults).missed(goal, miss);
+    const finding = addFinding(sheet, missed, addNodes(nodes, listLoadCases(sheet.card, service), isMet));
+    const note = `That also breaks its ${goalName(goal.measure)} goal of ${limitText(goal.measure, goal.limit)}.`;
+    const isOverloaded = !miss.sample.serves && engine.assess(service.index, faults).stop?.cause.kind === 'needs';
+    if (isOverloaded) sheet.report.use(Stops).addConsequence(service, faults, finding, note);
   }
 }
 
@@ -76,20 +77,36 @@ function explainRisks(sheet: Sheet, service: Service): void {
   const asked =
     sources.some(({ retries }) => retries > 0) || service.loadGoals || service.survives
       ? all
-      : all.filter(({ faults, gaps }) => faults === null || gaps.some(({ kind }) => kind === 'surges'));
+      : all.filter(({ faults, gaps, load }) => faults === null || load?.mayBeBusy || gaps.some(({ kind }) => kind === 'surges'));
   const found = asked.flatMap(({ load, faults }) => {
     const cold = faults === null && load?.coldRisk();
     return [...(load?.risks() ?? []), ...(cold ? [cold] : [])].map((risk) => ({ risk, faults }));
   });
-  for (const { risk, faults } of uniqueBy(found, (each) => ('source' in each.risk ? each.risk.source : each.risk.kind))) {
+  const certainFirst = found.toSorted((a, b) => Number(mayEnd(a.risk)) - Number(mayEnd(b.risk)));
+  for (const { risk, faults } of uniqueBy(certainFirst, (each) => ('source' in each.risk ? each.risk.source : each.risk.kind))) {
+    if (mayEnd(risk)) {
+      sheet.remarks.gaps.push(describePassedStorm(engine, risk));
+      continue;
+    }
     const isGone = ({ load }: Assessment): boolean =>
       risk.kind === 'cold' ? !load?.coldRisk() : !load?.risks().some(({ kind }) => kind === risk.kind);
     addFinding(sheet, new LoadFindings(engine, service, faults).risk(risk), addNodes(risk.station.pool.nodes, asked, isGone));
   }
 }
 
-function addFinding({ report, remarks }: Sheet, finding: Finding, search: FixSearch): void {
-  remarks.findings.push(report.fixing('load')(search, ([fix]) => (fix ? { ...finding, help: `${fix.title}.` } : finding)));
+function mayEnd(risk: LoadRisk): boolean {
+  return risk.kind === 'retries' && risk.mayEnd;
+}
+
+function describePassedStorm({ graph }: Engine, { station }: LoadRisk): GapItem {
+  const reason = 'a switch passes the retries on, and they may die out on the way back; a run can decide';
+  return { id: gapId('service-load'), lead: 'whether', rest: ` can recover from a stall of ${stationText(graph, station)}: ${reason}` };
+}
+
+function addFinding({ report, remarks }: Sheet, finding: Finding, search: FixSearch): Finding {
+  const added = report.fixing('load')(search, ([fix]) => (fix ? { ...finding, help: `${fix.title}.` } : finding));
+  remarks.findings.push(added);
+  return added;
 }
 
 /** Searches for the fewest further nodes that fix it in all of these cases. */
@@ -121,6 +138,7 @@ function describeGaps(engine: Engine, { goal, cases }: LoadScore): GapItem[] {
 function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal<number>, model: FaultModel | null, gap: LoadGap): string {
   if (gap.kind === 'untimed') return untimedText(graph, gap.part);
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
+  if (gap.kind === 'unserved') return `no request gets through${model ? ` under \`${model.name}\`` : ''}`;
   if (gap.kind === 'degraded') return `\`${model?.name}\` slows its nodes down or loses their messages`;
   if (gap.kind === 'other') return gapReason(graph, gap.gap);
   const closeness =

@@ -36,7 +36,7 @@ export const partitionGoal: GoalKind<Service, PartitionScore> = {
 
   explain(sheet, service, scores) {
     for (const score of scores) explainSide(sheet, service, score);
-    if (scores.length > 0 && combineScores(scores).kind === 'holds') sheet.remarks.claims.push('meets its `serves … when cut off` goals');
+    if (combineScores(scores)?.kind === 'holds') sheet.remarks.claims.push('meets its `serves … when cut off` goals');
   },
 };
 

@@ -1,4 +1,4 @@
-import { allOf, type Verdict, verdictOf } from '../../../base/verdict.ts';
+import { allOf, breaksWith, leaveOpen, mapNonEmpty, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import { linksAmong } from '../../../language/model/cut-links.ts';
 import type { PartitionGoal, Service } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -22,8 +22,8 @@ export function partitionVerdict(engine: Engine, service: Service, goal: Goal): 
   const { system } = engine;
   const beyond = nodesBeyond(system, goal);
   const near = [...system.nodes.keys()].filter((node) => !beyond.has(node));
-  const sides = connectedParts(system, near).filter((part) => part.some((node) => goal.side.includes(node)));
-  return allOf(sides.map((side) => sideVerdict(engine, service, goal, side)));
+  const [first = goal.side, ...others] = connectedParts(system, near).filter((part) => part.some((node) => goal.side.includes(node)));
+  return allOf(mapNonEmpty([first, ...others], (side) => sideVerdict(engine, service, goal, side)));
 }
 
 export function nodesBeyond({ nodes }: System, { side, from }: Goal): ReadonlySet<number> {
@@ -33,13 +33,15 @@ export function nodesBeyond({ nodes }: System, { side, from }: Goal): ReadonlySe
 function sideVerdict(engine: Engine, service: Service, goal: Goal, side: readonly number[]): Verdict<UnservedSide, Gap> {
   const { system } = engine;
   const lost = [...system.nodes.keys()].filter((node) => !side.includes(node));
-  const { stop, gaps } = engine.assess(service.index, cutOffFrom(goal, lost));
+  const assessment = engine.assess(service.index, cutOffFrom(goal, lost));
+  const { stop, gaps } = assessment;
   // An assessment keeps all clients up, whereas those beyond the partition put no load on this side.
   if (stop?.cause.kind === 'overloaded' && system.workloads.some(({ clients }) => clients.some((node) => lost.includes(node))))
-    return verdictOf([], [{ kind: 'load', origin: stop.origin, overload: stop.cause }]);
-  if (stop !== null || !engine.outageOf({ nodes: lost }).isUp(service.index)) return verdictOf([{ side, lost, stop }], []);
+    return leaveOpen({ kind: 'load', origin: stop.origin, overload: stop.cause });
+  if (stop !== null || !engine.outageOf({ nodes: lost }).isUp(service.index)) return breaksWith({ side, lost, stop });
   // Nodes that are cut off don't restart.
-  return verdictOf(
+  return verdictOn(
+    assessment,
     [],
     gaps.filter((gap) => !isAboutSequences(gap)),
   );

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { listed } from '../../../base/units.ts';
-import { allOf, gapsOf, verdictOf } from '../../../base/verdict.ts';
+import { allOf, verdictOn } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Assessment, isWorkLimit, type Recovery } from '../../engine/index.ts';
@@ -38,7 +38,7 @@ export const recoveryGoal: GoalKind<Service, RecoveryScore> = {
     return cases.flatMap((assessment): RecoveryScore[] => {
       const { downtime, loss } = assessment.recovery as Recovery;
       const common = { faults: assessment.faults as FaultModel, assessment };
-      const rest = verdictOf(assessment.problems, findUntimedSwitches(card, assessment));
+      const rest = verdictOn(assessment, assessment.problems, findUntimedSwitches(card, assessment));
       return [
         { ...common, part: 'rto', verdict: downtime },
         { ...common, part: 'rpo', verdict: loss },
@@ -65,7 +65,7 @@ export const recoveryGoal: GoalKind<Service, RecoveryScore> = {
 function findUntimedSwitches(card: Scorecard, { component, problems, recovery }: Assessment): readonly InstantSwitch[] {
   const { goal, gaps, slowest } = recovery as Recovery;
   const isInstant = problems.length === 0 && gaps.length === 0 && goal?.rto !== null && slowest.time === 0;
-  return isInstant ? gapsOf(card.use(DowntimeGoals).instantSwitches(component)) : [];
+  return isInstant ? card.use(DowntimeGoals).instantSwitches(component) : [];
 }
 
 function explainLine(sheet: Sheet, service: Service, { assessment, faults }: RecoveryScore): void {

@@ -1,4 +1,4 @@
-import { verdictOf } from '../../../base/verdict.ts';
+import { verdictOn } from '../../../base/verdict.ts';
 import { isExempt } from '../../../language/model/network-goal.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { Facts } from '../../facts/facts.ts';
@@ -18,7 +18,7 @@ export function scoreRequirements({ system, engine }: Scorecard, deployment: Dep
     if (isExempt(deployment, faults)) return [];
     const { facts, requirements } = engine.rulesOf(deployment, faults);
     return requirements.map(({ requirement, outcome }, index): RequirementScore => {
-      const verdict = verdictOf(outcome.holds === false ? [outcome] : [], typeof outcome.holds === 'string' ? [outcome] : []);
+      const verdict = verdictOn(outcome, outcome.holds === false ? [outcome] : [], typeof outcome.holds === 'string' ? [outcome] : []);
       return { faults, part: requirement.text, verdict, isRedundant: true, requirement, outcome, index, facts };
     });
   });

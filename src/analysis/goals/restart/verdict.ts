@@ -1,4 +1,4 @@
-import { allOf, holds, type Verdict, verdictOf } from '../../../base/verdict.ts';
+import { addGaps, allOf, breaksWith, holdsOn, leaveOpen, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Assessment, Engine, Gap, Harm } from '../../engine/index.ts';
 import { failuresIn } from '../../needs/what-if.ts';
@@ -38,20 +38,22 @@ export function judgeRestart(engine: Engine, service: number, assessments: reado
   const mayAddUp = assessments.flatMap(({ faults: model, gaps }) =>
     gaps.filter(isAboutSequences).map((gap): RestartGap => ({ kind: 'stop', model, gap })),
   );
-  const inTurn = verdictOf<never, RestartGap>([], mayAddUp);
-  if (coldStartOf(graph).comesBack(service) || !outageOf({}).isUp(service)) return { verdict: inTurn, coldStart: null };
+  const fromCold = coldStartOf(graph);
+  const inTurn = verdictOn<never, RestartGap>(fromCold, [], mayAddUp);
+  if (fromCold.comesBack(service) || !outageOf({}).isUp(service)) return { verdict: inTurn, coldStart: null };
   const verdict = allOf([inTurn, ...assessments.map((each) => judgeStranding(engine, each))]);
   if (verdict.kind === 'breaks') return { verdict, coldStart: null };
   const coldStart = findColdStart(engine, service);
   if (closesCycle(engine, service, coldStart.failures)) return { verdict, coldStart };
-  return { verdict: allOf([verdict, verdictOf<never, RestartGap>([], [{ kind: 'never-starts' }])]), coldStart: null };
+  return { verdict: addGaps(verdict, [{ kind: 'never-starts' }]), coldStart: null };
 }
 
-function judgeStranding(engine: Engine, { component, faults: model, stranding: cause }: Assessment): Verdict<Stranded, RestartGap> {
-  if (model === null || cause === null) return holds;
-  if (cause.kind === 'undecided') return verdictOf([], [{ kind: 'restart', model, gap: cause.gap }]);
+function judgeStranding(engine: Engine, assessment: Assessment): Verdict<Stranded, RestartGap> {
+  const { component, faults: model, stranding: cause } = assessment;
+  if (model === null || cause === null) return holdsOn(assessment);
+  if (cause.kind === 'undecided') return leaveOpen({ kind: 'restart', model, gap: cause.gap });
   const failures = listStopped(engine, cause);
-  return verdictOf(closesCycle(engine, component, failures) ? [{ model, cause, failures }] : [], []);
+  return closesCycle(engine, component, failures) ? breaksWith({ model, cause, failures }) : holdsOn(failures);
 }
 
 function listStopped({ system, graph }: Engine, cause: Stranded['cause']): Failures {

@@ -1,5 +1,5 @@
 import { gapId } from '../../../base/gap-names.ts';
-import { holds, type Verdict, verdictOf } from '../../../base/verdict.ts';
+import { breaksWith, holdsOn, leaveOpen, type Verdict } from '../../../base/verdict.ts';
 import { Work } from '../../../base/work.ts';
 import { payloadBytesOf } from '../../../language/model/payloads.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -38,9 +38,10 @@ export const spreadGoal: GoalKind<System, SpreadScore> = {
   },
 };
 
-function judge({ verdict, figures }: Estimate): Verdict<Estimate['figures'], Obstacle> {
-  if (verdict === 'holds') return holds;
-  return verdict === 'fails' ? verdictOf([figures], []) : verdictOf([], [verdict]);
+function judge(estimate: Estimate): Verdict<Estimate['figures'], Obstacle> {
+  const { verdict, figures } = estimate;
+  if (verdict === 'holds') return holdsOn(estimate);
+  return verdict === 'fails' ? breaksWith(figures) : leaveOpen(verdict);
 }
 
 function reportLargePayloads({ card: { system }, notChecked }: Sheet): void {

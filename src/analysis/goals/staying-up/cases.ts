@@ -1,4 +1,4 @@
-import { asAnswer, type Verdict, verdictOf } from '../../../base/verdict.ts';
+import { asAnswer, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import { goalUnder, type Service } from '../../../language/model/service.ts';
 import { type Assessment, type Gap, type Harm, isWorkLimit } from '../../engine/index.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
@@ -34,9 +34,10 @@ export function findBriefStop(card: Scorecard, service: Service): number | undef
 }
 
 /** Whether a service stays up under the faults as they are written. A sequence that takes more than that doesn't count. */
-export function stopVerdict({ stop, gaps }: Assessment): Verdict<Harm, Gap> {
+export function stopVerdict(assessment: Assessment): Verdict<Harm, Gap> {
+  const { stop, gaps } = assessment;
   const open = gaps.filter((gap) => gap.kind !== 'sequence' || isWorkLimit(gap));
-  return verdictOf(stop === null ? [] : [stop], open);
+  return verdictOn(assessment, stop === null ? [] : [stop], open);
 }
 
 export function isAboutSequences({ kind }: Gap): boolean {

@@ -15,8 +15,11 @@ import { type Log, Stepper } from './stepper.ts';
 /** A component by its index, or a watched condition. */
 export type Subject = number | Condition;
 
-/** `stopped`: it has to start again. `blocked`: a need is out of reach, or its leader can't work. `paused`: it waits for a failover, or is congested. */
-export type Outage = 'stopped' | 'blocked' | 'paused';
+/**
+ * `stopped`: it has to start again. `blocked`: a need is out of reach, or its leader can't work. `paused`: it waits for a failover.
+ * `congested`: its requests get through, but their answers come too late.
+ */
+export type Outage = 'stopped' | 'blocked' | 'paused' | 'congested';
 
 export interface Interval {
   readonly from: number;
@@ -76,7 +79,8 @@ function play(stepper: Stepper, load: Congestion): Timeline {
   const outageOf = (isUp: (view: View) => boolean): Outage | null => {
     if (isUp(stepper.view('serving'))) return null;
     if (!isUp(stepper.view('running'))) return 'stopped';
-    return isUp(stepper.view('reachable')) ? 'paused' : 'blocked';
+    if (!isUp(stepper.view('reachable'))) return 'blocked';
+    return isUp(stepper.view('flowing')) ? 'congested' : 'paused';
   };
   do {
     stepper.settle();

@@ -74,6 +74,11 @@ function indexPools(graph: ServiceGraph): PoolIndex {
   });
 }
 
+/** The pools that the lines of a component name. */
+export function listOwnPools(graph: ServiceGraph, component: number): readonly PoolCondition[] {
+  return indexPools(graph).pools[component] ?? [];
+}
+
 export function reachesPool(graph: ServiceGraph, component: number): boolean {
   return indexPools(graph).users.has(component);
 }
@@ -153,6 +158,9 @@ export function isLayered(graph: ServiceGraph): boolean {
       components.some(({ needs, prefers }) => ownConditions([...needs, ...prefers]).some(isSpecial)),
   );
 }
+
+/** Above this, queues alone can take a service down. */
+export const busyUtilization: number = 0.9;
 
 const roundingError = 1e-9;
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { Random } from '../../../../src/base/random.ts';
 import type { DurationMeasure } from '../../../../src/base/replay.ts';
 import { fileWith, replaysOf, resultsOf } from '../../../support/replays.ts';
 import { casesOf } from '../../../support/tries.ts';
@@ -31,6 +32,55 @@ test.each([
   [100_000, true],
 ])('chance matters less for larger nodes (%d/s)', (capacity, holds) => {
   expect(loadOf(writeOutage(capacity, 0.9, 1, '', '1min')).checked.services[0]).toMatchObject({ holds });
+});
+
+test.each([0.7, 0.9])('a goal is only left open as far as runs spread (%d busy)', (utilization) => {
+  const { findings, runFirst } = replaysOf(writeOutage(100, utilization, 1, '', '1s'));
+  const { replay } = findings.find(({ code }) => code === 'DS3906')!;
+  const measure = replay.measure as DurationMeasure;
+  const usual = measure.range!.least;
+  const most = measure.range!.most!;
+  const { measured } = runFirst({ ...replay, measure: { ...measure, predicted: most }, seeds: 30 });
+  expect(measured).toBeLessThan(most);
+  expect(measured! - usual).toBeGreaterThan(0.3 * (most - usual));
+});
+
+test('a large node meets a goal that is just above its time to catch up', () => {
+  const judge = (rto: string) => loadOf(writeOutage(100_000, 0.9, 1, '', rto)).checked.services[0]!.holds;
+  expect(['49s', '51s'].map(judge)).toEqual(['undecided', true]);
+});
+
+describe('shards that catch up', () => {
+  const writeShards = (rto: number, scenario = '') =>
+    systemOf(`node worker[4] (capacity: 500/s, mtbf: 30d, mttr: 30s)  faults Halt { crash 1 of worker with (recovers: true) }
+      workload shops { call Order with (rate: 1000/s) }  ${scenario}
+      service Order { needs serving(worker, calls: 1.4, key: zipf(100000, 0.9))  survives Halt with (rto: ${rto}s) }`);
+
+  test('leave a goal open if some hashes miss it, and meet it if hardly any does', () => {
+    const random = new Random(1, 'hashes');
+    const weights = Array.from({ length: 100_000 }, (_, at) => (at + 1) ** -0.9);
+    const hottest = weights.slice(0, 500);
+    const sum = (values: number[]) => values.reduce((total, each) => total + each);
+    const total = sum(weights);
+    const times = Array.from({ length: 2000 }, () => {
+      const shares = new Array<number>(4).fill((1 - sum(hottest) / total) / 4);
+      for (const weight of hottest) shares[random.nextInt(4)]! += weight / total;
+      return 30 / Math.max(0, 1 - (1400 * Math.max(...shares)) / 500);
+    });
+    for (const rto of [160, 190, 240, 300, 360, 600]) {
+      const missing = times.filter((time) => time > rto).length / times.length;
+      const { holds } = loadOf(writeShards(rto)).checked.services[0]!;
+      if (holds === true) expect(missing, `${rto} s`).toBeLessThan(0.025);
+      else expect(missing, `${rto} s`).toBeGreaterThan(0.01);
+    }
+  });
+
+  test('miss such a goal in a run', () => {
+    const scenario = 'scenario X (duration: 200s, seeds: 1, seed: 29) { at 1s crash(worker[0], for: 30s)  expect downtime(Order) <= 190s }';
+    const { checked } = loadOf(writeShards(190, scenario));
+    expect(checked.services[0]!.holds).toBe('undecided');
+    expect(resultsOf(checked.code)[0]!.verdicts).toContainEqual(expect.objectContaining({ kind: 'expectation', passed: false }));
+  });
 });
 
 test('retries keep the cache of an alternative empty', () => {

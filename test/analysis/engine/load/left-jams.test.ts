@@ -88,3 +88,30 @@ test('spare capacity does not get a standby promoted that is down', () => {
     workload w { call Shop with (rate: 10/s) }  service Shop { needs db  survives F with (rto: 1min, rpo: 1min) }`);
   expect(loadOf(`${store}\n${text}`).downtime('Shop')).toBe(Infinity);
 });
+
+test('a storm that a switch passes on is not said to last', () => {
+  const text = systemOf(`node web[3] (capacity: 100/s)  node db (capacity: 325/s)
+    workload w { call Shop with (rate: 140/s, timeout: 1s, retries: 2) }
+    service Shop { needs failover(serving(db), serving(web, calls: 2), after: 1s) }`);
+  expect(loadOf(text)).toMatchObject({ messages: [], gaps: [expect.stringContaining('may die out')] });
+});
+
+test('the witness of a storm is no failure whose split gets the nodes replaced', () => {
+  const text = systemOf(`zone eu, us  node web[3] in us (capacity: 100/s)  node db[3] in eu (capacity: 184/s)
+    link grid(nodes, columns: 2)  backup copy of web in us (every: 4s, restore: 8s)
+    workload w { call Shop with (rate: 40/s)  call Shop with (rate: 60/s, timeout: 1s, retries: 3) }
+    faults Bad { crash 1 of web  outage 2 of [eu, us] }
+    service Shop { needs failover(serving(db, calls: 2), serving(web), after: 7s)  survives Bad with (rto: 60s, rpo: 10s) }`);
+  expect(
+    loadOf(text)
+      .replays()
+      .filter(([, outcome]) => outcome !== 'harm'),
+  ).toEqual([]);
+});
+
+test('requests hold workers on whichever side of a split they get furthest', () => {
+  const text = systemOf(`node web (capacity: 100/s, cpu: 1ms, workers: 16)  node db (capacity: 100/s)  faults Bad { partition }
+    workload w { call Shop with (rate: 20/s) }  service Shop { needs serving(web), db }  service Ledger { needs atleast(1, web) }`);
+  const { findings, run } = replaysOf(text);
+  expect(run(findings.find(({ service }) => service === 'Ledger')!.replay).outcome).toBe('harm');
+});

@@ -1,7 +1,7 @@
 import type { GoalKind } from '../../../../src/analysis/scorecard/goal-kind.ts';
 import type { Figure, Scorecard } from '../../../../src/analysis/scorecard/scorecard.ts';
 import { componentAt, neededBy } from '../../../../src/analysis/services/graph.ts';
-import { verdictOf } from '../../../../src/base/verdict.ts';
+import { verdictOn } from '../../../../src/base/verdict.ts';
 import type { Service } from '../../../../src/language/model/service.ts';
 
 /** With `const budget = N`, a service may need at most N members of deployments. */
@@ -10,7 +10,7 @@ export const budgetGoal: GoalKind<Service> = {
   measure,
   listLimits: (card, service) => measure(card, service).map((figure) => ({ ...figure, value: figure.limit! })),
   score: (card, service) =>
-    measure(card, service).map((each) => ({ ...each, verdict: verdictOf(each.value > each.limit! ? [each] : [], []) })),
+    measure(card, service).map((each) => ({ ...each, verdict: verdictOn(each, each.value > each.limit! ? [each] : [], []) })),
 
   explain({ remarks }, { name, nameSpan: span }, [score]) {
     if (score?.verdict.kind === 'holds') remarks.claims.push('keeps its budget');

@@ -1,0 +1,48 @@
+import type { Budget, FaultModel, System } from '../../language/model/system.ts';
+import type { Condition, ServiceGraph } from '../services/graph.ts';
+import { findUsers } from '../services/reach.ts';
+import { graphIndexOf } from '../services/timeline/scope.ts';
+import { busyUtilization, listOwnPools, type PoolCondition, ratesOf, utilizationOf } from '../services/traffic/pools.ts';
+import { takesAway } from './recovery/disasters.ts';
+
+/** The components that rely on nodes which some allowed faults may make busy. It errs on the side of too many, and needs no search. */
+export function findBusyComponents(system: System, graph: ServiceGraph, model: FaultModel): ReadonlySet<number> {
+  if (!graph.traffic) return new Set();
+  const { reliedOn, domainsOfNode } = graphIndexOf(graph);
+  const canSplit = !system.network.complete || model.cuts !== undefined || model.budgets.some(({ kind }) => kind === 'partition');
+  const counters = model.budgets.filter(takesAway).map((budget) => createLossCounter(budget, domainsOfNode));
+
+  const countLost = (nodes: readonly number[]): number => {
+    if (canSplit || nodes.some((node) => graph.nodes[node]?.component !== -1)) return nodes.length;
+    return counters.reduce((sum, count) => sum + count(nodes), 0);
+  };
+  const alwaysHolds = (relief: Condition): boolean => relief.kind === 'node' && countLost([relief.node]) === 0;
+  const capacityOf = (node: number): number => graph.nodes[node]?.capacity ?? 0;
+  const mayBeBusy = (need: PoolCondition): boolean => {
+    const { nodes } = need.pool;
+    const working = Math.max(1, nodes.length - countLost(nodes));
+    const smallest = nodes.toSorted((a, b) => capacityOf(a) - capacityOf(b)).slice(0, working);
+    return utilizationOf(graph, smallest, ratesOf(need, alwaysHolds, working)) > busyUtilization;
+  };
+  return findUsers(reliedOn, (component) => listOwnPools(graph, component).some(mayBeBusy));
+}
+
+/** Bounds how many of some nodes a budget can take away. */
+function createLossCounter(
+  budget: Extract<Budget, { readonly count: number }>,
+  domainsOfNode: readonly (readonly number[])[],
+): (nodes: readonly number[]) => number {
+  if (budget.kind !== 'outage') {
+    const targets = new Set(budget.nodes);
+    return (nodes) => Math.min(budget.count, nodes.filter((node) => targets.has(node)).length);
+  }
+  const zones = new Set(budget.zones);
+  return (nodes) => {
+    const sizes = new Map<number, number>();
+    for (const zone of nodes.flatMap((node) => domainsOfNode[node] ?? [])) {
+      if (zones.has(zone)) sizes.set(zone, (sizes.get(zone) ?? 0) + 1);
+    }
+    const largest = [...sizes.values()].sort((a, b) => b - a).slice(0, budget.count);
+    return largest.reduce((sum, size) => sum + size, 0);
+  };
+}
