@@ -48,7 +48,7 @@ export class Journeys {
   private readonly choice: NodeChoice;
   /** For each limit, the calls in progress by their caller. */
   private readonly inProgress = new Map<CallLimits, Map<number, number>>();
-  private findRoute: (need: Condition) => readonly Hop[] | null = () => null;
+  private findRoute: (need: Condition, caller: number) => readonly Hop[] | null = () => null;
   /** The calls that wait for an outage to end. */
   private readonly stalled: (() => void)[] = [];
   private readonly isLayered: boolean;
@@ -69,7 +69,7 @@ export class Journeys {
     this.choice = new NodeChoice(graph, this.random, seed);
   }
 
-  reroute(findRoute: (need: Condition) => readonly Hop[] | null): void {
+  reroute(findRoute: (need: Condition, caller: number) => readonly Hop[] | null): void {
     this.findRoute = findRoute;
     for (const wake of this.stalled.splice(0)) wake();
   }
@@ -112,11 +112,11 @@ export class Journeys {
   private *awaitReturn({ need, refuses }: NonNullable<CallHop['outage']>, attempt: Attempt, caller: number): Journey {
     const { clock } = this;
     yield attempt.now;
-    while (!refuses && clock.now < this.end && this.findRoute(need) === null)
+    while (!refuses && clock.now < this.end && this.findRoute(need, caller) === null)
       yield* clock.waitFor((wake) => this.stalled.push(wake), this.end);
     addWait(attempt, clock.now - attempt.now);
     attempt.now = clock.now;
-    const hops = this.findRoute(need);
+    const hops = this.findRoute(need, caller);
     if (hops) return yield* this.along(hops, attempt, caller);
     attempt.failure = 'rejected';
     return -1;

@@ -157,7 +157,10 @@ export class Requests {
         hops.get(component) ? null : sides.map((side) => side.listStuck(component)).find(Boolean),
       ]),
     );
-    this.journeys.reroute((need) => sides.map((side) => side.along(need)).find(Boolean) ?? null);
+    this.journeys.reroute((need, caller) => {
+      const own = sides.filter((_, at) => tracks[at]?.side.includes(caller));
+      return (own.length > 0 ? own : sides).map((side) => side.along(need)).find(Boolean) ?? null;
+    });
     const waiting = this.held;
     this.held = new Set();
     for (const { request, start } of waiting)
