@@ -11,6 +11,7 @@ import { keyStatements, withoutNullPlaceholders, withRefusals } from './json-cal
 import { combined, type Judgement } from './judgement.ts';
 import { type JepsenModel, jepsenModels, modelNamed } from './models/index.ts';
 import type { ModelOptions } from './models/model.ts';
+import { refuseKeysInArguments, unwrapArguments } from './models/single-argument.ts';
 import { transactionModelOf } from './models/transactions.ts';
 
 export interface JudgeSettings extends ModelOptions {
@@ -59,12 +60,13 @@ export function judge(
     (call): RecordedCall => (call.outcome === 'declined' && settings.failedCas !== 'mismatch' ? { ...call, outcome: 'failed' } : call),
   );
   const byModel = (model: JepsenModel): Judgement => {
-    const read = withRefusals(withoutNullPlaceholders(calls, returnsData), ({ operation }) =>
-      /^(write|add|enqueue|release|transfer)$/i.test(operation),
-    );
-    return judgeEachKey(read, (model.spansKeys ? null : byKeyEntry(read)) ?? byKey(read, model.showsKey), (part) =>
-      model.judge(part, { ...settings, criterion: criterion ?? model.criteria[0], effort }),
-    );
+    const plain = unwrapArguments(withoutNullPlaceholders(calls, returnsData), model);
+    const read = withRefusals(plain.calls, ({ operation }) => /^(write|add|enqueue|release|transfer)$/i.test(operation));
+    return judgeEachKey(read, (model.spansKeys ? null : byKeyEntry(read)) ?? byKey(read, model.showsKey), (part) => {
+      const judgement = model.judge(part, { ...settings, criterion: criterion ?? model.criteria[0], effort });
+      if (judgement.verdict === 'broken' && !model.spansKeys) refuseKeysInArguments(part);
+      return plain.assumed.length === 0 ? judgement : { ...judgement, assumed: [...plain.assumed, ...(judgement.assumed ?? [])] };
+    });
   };
   if ('criteria' in subject) return byModel(subject);
   const chosen = criterion !== undefined && isCriterion(criterion) ? criterion : 'linearizable';

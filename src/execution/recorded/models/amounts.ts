@@ -21,7 +21,14 @@ import {
   valid,
 } from './model.ts';
 
-export const counter: JepsenModel = { name: 'counter', criteria: ['valid'], options: [], showsKey: isRead, judge: judgeCounter };
+export const counter: JepsenModel = {
+  name: 'counter',
+  criteria: ['valid'],
+  options: [],
+  values: 'numbers',
+  showsKey: isRead,
+  judge: judgeCounter,
+};
 
 export const bank: JepsenModel = {
   name: 'bank',

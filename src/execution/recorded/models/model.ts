@@ -26,6 +26,8 @@ export interface JepsenModel {
   readonly showsKey: (call: RecordedCall) => boolean;
   /** Whether one call can touch several keys, so that a `key` entry beside its arguments can't split the history. */
   readonly spansKeys?: true;
+  /** If calls store one value each: whether a read returns a `single` one, a list of the `collected` ones, or the sum of `numbers`. */
+  readonly values?: 'single' | 'collected' | 'numbers';
   /** Checks the calls of one key. Throws RecordingError if they don't fit the model. */
   readonly judge: (calls: readonly RecordedCall[], request: ModelRequest) => Judgement;
 }

@@ -24,6 +24,7 @@ export const queue: JepsenModel = {
   name: 'queue',
   criteria: ['valid'],
   options: [],
+  values: 'collected',
   showsKey: ({ operation }) => !isSameName(operation, 'enqueue'),
   judge: (calls) => judgeQueue(calls, 'at-most-once'),
 };

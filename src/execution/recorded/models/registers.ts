@@ -80,6 +80,7 @@ function registerModel(name: string, operations: readonly ('read' | 'write' | 'c
     name,
     criteria: allCriteria,
     options: ['initial'],
+    values: 'single',
     showsKey: (call) => isPair(call.given) && (isRead(call) ? call.given[1] === null : call.operation === 'cas' && isPair(call.given[1])),
     judge: (calls, request) => judgeSequential(calls, oneRegister(initialOf(request)), request, translate),
   };

@@ -25,6 +25,7 @@ export const set: JepsenModel = {
   name: 'set',
   criteria: ['valid'],
   options: [],
+  values: 'collected',
   showsKey: isRead,
   judge: (calls) => judgeSet(calls, 'final'),
 };
