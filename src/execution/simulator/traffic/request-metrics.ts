@@ -15,6 +15,11 @@ import { type Estimate, measureLatency, statistic } from '../verdicts/metrics.ts
 import type { NodeQueue } from './node-queue.ts';
 import type { Requests } from './requests.ts';
 
+/** A time during which a node was behind. */
+interface Jam extends Period {
+  readonly node: number;
+}
+
 /** What the requests of a finished run show about its services. */
 export class RequestMetrics {
   private readonly sorted = new Map<number, Float64Array>();
@@ -84,18 +89,33 @@ export class RequestMetrics {
     const outages = joined(ofNeeds.outages ?? [], jams).sort((a, b) => b.to - b.from - (a.to - a.from));
     const [longest] = outages;
     if (ofNeeds.value === null || longest === undefined || longest.to - longest.from <= ofNeeds.value) return ofNeeds;
-    const { node = -1 } = jams.find(({ to }) => to === longest.to) ?? jams[0] ?? {};
-    const isAfterOutage = ofNeeds.outages?.some((outage) => outage.from === longest.from);
-    const jam = `requests pile up at ${nodesText(this.graph, [node])}`;
     const isUnfinished = outages.some(({ to }) => to === this.end);
+    // The cause and the declared part of `ofNeeds` describe only its own longest outage.
+    const [explained] = ofNeeds.outages ?? [];
+    const isIncluded = explained !== undefined && measureOverlap(explained, [longest]) > 0;
     return {
-      ...ofNeeds,
       value: longest.to - longest.from,
       isUnfinished,
       outages,
       doubt: ofNeeds.doubt ?? (isUnfinished ? 'an outage is unfinished at the end of the run' : null),
-      cause: isAfterOutage && ofNeeds.cause ? `${ofNeeds.cause}; then ${jam}` : `from ${formatDuration(longest.from)}, ${jam}`,
+      cause: this.describeCause(longest, jams, isIncluded ? ofNeeds : null),
+      ...(isIncluded && ofNeeds.declared && { declared: ofNeeds.declared }),
     };
+  }
+
+  /** @param part an estimate whose longest outage is a part of this one. */
+  private describeCause(outage: Period, jams: readonly Jam[], part: Estimate | null): string {
+    const own: Jam[] = jams.filter((jam) => measureOverlap(outage, [jam]) > 0);
+    const { node = -1 } = own.find(({ to }) => to === outage.to) ?? own[0] ?? jams[0] ?? {};
+    const jam: string = `requests pile up at ${nodesText(this.graph, [node])}`;
+    const start: string = `from ${formatDuration(outage.from)}`;
+    const jammed: Period[] = joined([], own);
+    const isMostlyJammed = (period: Period): boolean => 2 * measureOverlap(period, jammed) > period.to - period.from;
+    const [explained] = part?.outages ?? [];
+    if (part?.cause && explained && !isMostlyJammed(explained))
+      return explained.from === outage.from ? `${part.cause}; then ${jam}` : `${start}, partly because ${jam}, and ${part.cause}`;
+    if (jammed.some(({ from, to }) => from <= outage.from && to >= outage.to)) return `${start}, ${jam}`;
+    return `${start}, ${isMostlyJammed(outage) ? 'mostly' : 'partly'} because ${jam}`;
   }
 
   /** Requests take no routes, so more of them may fail in a real network. */
@@ -140,6 +160,11 @@ export class RequestMetrics {
 
 function known(value: number): Estimate {
   return { value, doubt: null };
+}
+
+/** @param others don't overlap each other. */
+function measureOverlap(period: Period, others: readonly Period[]): number {
+  return others.reduce((sum, { from, to }) => sum + Math.max(0, Math.min(to, period.to) - Math.max(from, period.from)), 0);
 }
 
 /** Probes see an outage end a little before or after the requests do. Two outages that probes tell apart stay apart. */
