@@ -9,12 +9,12 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { ServiceRequests } from '../result.ts';
 import { longestOutage } from '../verdicts/downtime.ts';
 import { lostWritesOf } from '../verdicts/failover-metrics.ts';
-import { estimateIn, estimateKey, type RunSample, sampleKey, statistic } from '../verdicts/metrics.ts';
-import { outageFactor } from '../waits.ts';
+import { estimateIn, estimateKey, type RunSample, sampleKey } from '../verdicts/metrics.ts';
 import { faultsBehind } from './bystanders.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
 import type { Conflict } from './history.ts';
 import type { InferredOutage } from './inferred-outages.ts';
+import { isOutage } from './noticed-outage.ts';
 import type { Period } from './summary.ts';
 
 export interface Observations {
@@ -85,9 +85,6 @@ export interface ObservedSpread {
   readonly reachedAt: number;
 }
 
-/** A wait is an outage if it lasts this long, in ns, and `outageFactor` times as long as the median call. */
-const shortestOutage = 100e6;
-
 export function observe(
   calls: Calls,
   sample: RunSample,
@@ -111,7 +108,7 @@ export function observe(
     outages: changesMembers(calls, applied) ? [] : (kernel.outageLog?.outages(faults) ?? []),
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
     operations: [...byOperation.values()]
-      .map((made) => ({ ...observedOperation(calls, sample, made, targets, firstFault), faults: faultsOf(made) }))
+      .map((made) => observedOperation(calls, sample, made, targets, firstFault, faultsOf(made)))
       .sort((a, b) => a.deployment - b.deployment),
     services: [...(sample.estimates ?? [])].flatMap(([key, { outages, cause, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
@@ -171,7 +168,8 @@ function observedOperation(
   made: readonly Call[],
   targets: ReadonlyMap<Call, number>,
   firstFault: number,
-): Omit<ObservedOperation, 'faults'> {
+  faults: readonly InjectedFault[],
+): ObservedOperation {
   const { kernel } = calls;
   const { deployment, operation: index } = made[0] as Call;
   const host = kernel.hosts[deployment] as DeploymentHost;
@@ -198,28 +196,8 @@ function observedOperation(
     overdue: due.length - counting.length,
     isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
     longestWait: wait,
-    hasOutage:
-      longest >= Math.max(shortestOutage, outageFactor * (statistic(latencies, 'p50') ?? 0)) &&
-      !isChance(due, wait, statistic(latencies, 'p99') ?? 0),
+    hasOutage: isOutage(due, wait, faults),
     lostWrites: lost,
+    faults,
   };
-}
-
-/**
- * Whether a wait is explained by single calls that happened to fail in a row. While one of three servers is down, a third of the calls
- * may fail, and some of those follow each other although the other servers would have answered. The calls that were under
- * way as the wait began, for up to `usualLatency`, are its victims too.
- */
-function isChance(calls: readonly Call[], { from, to }: Period, usualLatency: number): boolean {
-  const isWithin = ({ invokedAt }: Call): boolean => invokedAt >= from && invokedAt < to;
-  const isFailed = ({ answeredAt }: Call): boolean => answeredAt < 0;
-  const waiting = calls.filter(isWithin);
-  // A call that was answered only after most of the wait shows that the system did stall.
-  if (waiting.some(({ invokedAt, answeredAt }) => answeredAt - invokedAt > (to - from) / 2)) return false;
-  const inARow = waiting.filter(isFailed).length;
-  const wasUnderWay = ({ invokedAt }: Call): boolean => invokedAt >= from - usualLatency && invokedAt < from;
-  const rest = calls.filter((call) => !wasUnderWay(call));
-  const others = rest.slice(rest.findIndex(isFailed), rest.findLastIndex(isFailed) + 1).filter((call) => !isWithin(call));
-  const failures = others.filter(isFailed).length;
-  return inARow < 2 || (failures > 0 && others.length * (failures / others.length) ** inARow > 0.01);
 }
