@@ -16,7 +16,7 @@ import { Checker, type FileSource } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { displayPath, singleFile } from '../api/files.ts';
 import { installed } from '../api/installation.ts';
-import { correctionOfRuns } from './corrected-runs.ts';
+import { correctionOfRuns, findCorrectionOfRounds } from './corrected-runs.ts';
 import { misreadConstants } from './misread-constants.ts';
 import type { QueuedSpecification } from './queue/batches.ts';
 
@@ -62,7 +62,9 @@ export function pathFrom(campaign: string, uri: string): string {
 export function specificationOf(campaign: string, header: CampaignHeader, named?: string): CampaignSpecification {
   const found = loaded(campaign, header, named);
   const why = header.correctedConstants ? null : misreadConstants(found.code, found.constants, header.scenario);
-  const correction = header.correctedRuns ? null : correctionOfRuns(found.code, header.scenario);
+  const correction =
+    (header.correctedRuns ? null : correctionOfRuns(found.code, header.scenario)) ??
+    (header.correctedRounds ? null : findCorrectionOfRounds(found.code, header.scenario));
   const outdated = (reason: string): CampaignSpecification => ({
     ...found,
     isCurrent: found.isCurrent && false,
@@ -95,7 +97,8 @@ function loaded(campaign: string, header: CampaignHeader, named?: string): Campa
 
 /** Whether the seeds of two campaign files ran the same code. */
 export function isSameCode(a: { path: string; header: CampaignHeader }, b: { path: string; header: CampaignHeader }): boolean {
-  if (a.header.correctedConstants !== b.header.correctedConstants || a.header.correctedRuns !== b.header.correctedRuns) return false;
+  const corrections = ['correctedConstants', 'correctedRuns', 'correctedRounds'] as const;
+  if (corrections.some((mark) => a.header[mark] !== b.header[mark])) return false;
   if (!a.header.sources || !b.header.sources) return a.header.content === b.header.content;
   return (
     isSameText(a.header.sources, b.header.sources) ||

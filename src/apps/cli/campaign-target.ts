@@ -18,7 +18,7 @@ import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { reason } from '../api/reason.ts';
 import { hasSameMeaning, pathFrom, sourcesOf, specificationOf } from './campaign-specification.ts';
-import { correctionOfRuns, sendsRequests } from './corrected-runs.ts';
+import { correctionOfRuns, findCorrectionOfRounds, sendsRequests } from './corrected-runs.ts';
 import { FileLock } from './file-lock.ts';
 import { misreadConstants } from './misread-constants.ts';
 
@@ -224,6 +224,7 @@ function headerOf(
     settings: settings.map((setting) => setting.replace(/^\s*(\S+?)\s*=\s*/, '$1=').trim()),
     ...(misreadConstants(code, checker.override([]), scenario) ? { correctedConstants: true } : {}),
     ...(correctionOfRuns(code, scenario) ? { correctedRuns: true } : {}),
+    ...(findCorrectionOfRounds(code, scenario) ? { correctedRounds: true } : {}),
     ...(sendsRequests(code, scenario) ? { digestsRequests: true } : {}),
     ...(programs.length > 0 ? { programs } : {}),
     ...(schedule ? { schedule: scheduleText(schedule) } : {}),

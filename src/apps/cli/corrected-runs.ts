@@ -1,5 +1,6 @@
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { ifDecided } from '../../base/work.ts';
+import { measuresRounds } from '../../execution/simulator/clients/causal-paths.ts';
 import { sendsSignatures } from '../../execution/simulator/faults/alteration.ts';
 import { hasSurroundings } from '../../execution/simulator/services/call-routes.ts';
 import { mayBecomeQuiet } from '../../execution/simulator/services/key-probes.ts';
@@ -25,6 +26,12 @@ export function correctionOfRuns(code: SystemCode, scenarioName: string): string
   if (followsMore(system, scenario)) return "its runs didn't follow all dependencies, switches and copies";
   if (scenario.workloads === 'all' && mayExceedRating(system)) return 'its nodes served calls beyond their `capacity`';
   return skipsProbes(system, scenario) ? 'its runs sent more probes to deployments that no fault reaches' : null;
+}
+
+/** A clause that says what 0.6 measured wrongly in the runs of a scenario. Null if it doesn't ask for `rounds`. */
+export function findCorrectionOfRounds(code: SystemCode, scenarioName: string): string | null {
+  const { scenario } = expandScenario(code, scenarioName);
+  return scenario && measuresRounds(scenario) ? 'its `rounds` could include messages from before a call' : null;
 }
 
 /** Whether the runs of a scenario may send requests to services. */

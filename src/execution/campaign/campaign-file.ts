@@ -30,6 +30,8 @@ export interface CampaignHeader {
   readonly correctedConstants?: true;
   /** Set if 0.4 would have run these seeds with weaker Byzantine nodes, or without parts of the system; see `src/apps/cli/corrected-runs.ts`. */
   readonly correctedRuns?: true;
+  /** Set if the scenario measures `rounds`, which 0.6 counted wrongly in pipelines. */
+  readonly correctedRounds?: true;
   /** Set if the runs may send requests to services, and the digests cover them. Those of 0.5 don't. */
   readonly digestsRequests?: true;
   /** The `--schedule` option, formatted by `scheduleText`. If absent, the scenario's own schedule applies. */

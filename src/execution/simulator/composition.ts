@@ -27,8 +27,8 @@ interface Subscriber {
 /** A pending call, event or answer between two protocols on one node. It is handled as a step of its own. */
 interface LocalStep {
   readonly host: ComposedHost;
-  /** Encoded like `Cell.depth`. */
-  readonly cause: number;
+  /** As `Cell.depth`. */
+  readonly depth: number;
   readonly act:
     | { readonly kind: 'call'; readonly call: UsedCall }
     | { readonly kind: 'event'; readonly trigger: number; readonly payload: Payload }
@@ -80,14 +80,14 @@ export class Composition {
   drain(node: number): void {
     if (this.busy || this.queue.length === 0) return;
     const { kernel } = this;
-    const { cause } = kernel;
+    const { depth } = kernel;
     this.busy = true;
     try {
       for (let at = 0; at < this.queue.length && kernel.mayAct(node); at += 1) this.take(node, this.queue[at] as LocalStep);
     } finally {
       this.queue = [];
       this.busy = false;
-      kernel.cause = cause;
+      kernel.depth = depth;
     }
   }
 
@@ -102,13 +102,13 @@ export class Composition {
 
   add(host: ComposedHost, act: LocalStep['act']): void {
     const { kernel } = this;
-    this.queue.push({ host, act, cause: (kernel.cause & 0xffff) | kernel.nextInInstant() });
+    this.queue.push({ host, act, depth: kernel.nextInInstant() });
   }
 
   /** Handles an answer that arrived over the network. */
   arrived(call: UsedCall, by: number, value: unknown): void {
-    const { cause, decided } = this.kernel;
-    call.caller.takeAnswer(call, by, value, cause);
+    const { depth, decided } = this.kernel;
+    call.caller.takeAnswer(call, by, value, depth);
     decided?.stepped(call.client);
   }
 
@@ -119,19 +119,19 @@ export class Composition {
     }
   }
 
-  private take(node: number, { host, cause, act }: LocalStep): void {
+  private take(node: number, { host, depth, act }: LocalStep): void {
     const { kernel } = this;
     switch (act.kind) {
       case 'call':
         kernel.digest.add(kernel.now, act.call.operation | 0x2000_0000, node);
         kernel.recorder?.local(host.index, node, 'call', act.call.operation, act.call.id);
-        kernel.local(host, node, cause, 'operation', act.call.operation, (instance) => instance.operation(act.call.operation, act.call));
+        kernel.local(host, node, depth, 'operation', act.call.operation, (instance) => instance.operation(act.call.operation, act.call));
         return;
       case 'event':
-        host.takeEvent(node, act.trigger, act.payload, cause);
+        host.takeEvent(node, act.trigger, act.payload, depth);
         return;
       case 'answer':
-        host.takeAnswer(act.call, act.by, act.value, cause);
+        host.takeAnswer(act.call, act.by, act.value, depth);
     }
   }
 }
@@ -232,15 +232,15 @@ export class ComposedHost extends DeploymentHost implements LocalCaller {
   }
 
   /** Handles an event of a used protocol as a step of its own. */
-  takeEvent(node: number, trigger: number, payload: Payload, cause: number): void {
+  takeEvent(node: number, trigger: number, payload: Payload, depth: number): void {
     const { kernel } = this;
     kernel.digest.add(kernel.now, trigger | 0x2200_0000, node);
     kernel.recorder?.local(this.index, node, 'event', trigger, -1);
-    kernel.local(this, node, cause, 'local', trigger, (instance) => instance.local?.(trigger, payload));
+    kernel.local(this, node, depth, 'local', trigger, (instance) => instance.local?.(trigger, payload));
   }
 
   /** Handles the answer to a call, unless the call was already answered or the node has forgotten it. */
-  takeAnswer(call: UsedCall, by: number, value: unknown, cause: number): void {
+  takeAnswer(call: UsedCall, by: number, value: unknown, depth: number): void {
     const { kernel } = this;
     const node = call.client;
     if (call.answered || call.generation !== this.generations[node]) return;
@@ -250,7 +250,7 @@ export class ComposedHost extends DeploymentHost implements LocalCaller {
     const trigger = this.answers[call.use]?.[call.operation] ?? -1;
     if (trigger < 0) return;
     const answer: UsedAnswer = { call, value };
-    kernel.local(this, node, cause, 'local', trigger, (instance) => instance.local?.(trigger, answer));
+    kernel.local(this, node, depth, 'local', trigger, (instance) => instance.local?.(trigger, answer));
   }
 
   /** The deployment that receives a call: the one that the caller is bound to, or else the one on the target node. */

@@ -64,8 +64,8 @@ export class DeploymentHost implements Host {
   /** The time of the queued event that will check the timer, or -1. */
   private readonly queuedAt: Float64Array;
   private readonly generation: Int32Array;
-  /** Causal depth of the handler that set it. */
-  private readonly causes: Int32Array;
+  /** The step of `CausalPaths` that set it. */
+  private readonly settings: Int32Array;
   private readonly randoms: (Random | undefined)[];
   private phases: Random | null = null;
   /** Only of empirical distributions, which are slow to prepare. Handlers may compute a new distribution for each draw. */
@@ -88,7 +88,7 @@ export class DeploymentHost implements Host {
     this.due = new Float64Array(timers).fill(-1);
     this.queuedAt = new Float64Array(timers).fill(-1);
     this.generation = new Int32Array(timers);
-    this.causes = new Int32Array(timers);
+    this.settings = new Int32Array(timers);
     this.randoms = new Array<Random | undefined>(nodes);
     this.instances = kernel.system.nodes.map(() => undefined);
     this.tallies = program.events.map(() => ({ count: 0, firstAt: -1, reachedAt: -1, nodes: new Uint8Array(nodes), first: [] }));
@@ -125,7 +125,7 @@ export class DeploymentHost implements Host {
     const length = delay > 0 ? Math.floor(delay + 0.5) : 0;
     const due = status.clockRate[node] === 1 ? now + length : Math.max(now, status.momentOf(node, status.localTime(node, now) + length));
     const at = node * this.timerCount + timer;
-    this.causes[at] = this.kernel.cause;
+    if (this.kernel.paths !== null) this.settings[at] = this.kernel.paths.step;
     this.setDue(node, timer, at, due);
   }
 
@@ -280,6 +280,11 @@ export class DeploymentHost implements Host {
     return true;
   }
 
+  /** The step of `CausalPaths` that has last set a timer. */
+  findSetting(node: number, timer: number): number {
+    return this.settings[node * this.timerCount + timer] as number;
+  }
+
   /** Fires a timer immediately in each copy of the node that has set it. */
   fire(node: number, declared: number): void {
     for (let timer = declared; timer < this.timerCount; timer += this.timersPerCopy) this.fireOne(node, timer);
@@ -345,12 +350,11 @@ export class DeploymentHost implements Host {
     const slot = store.take();
     const { cells } = store;
     const cell = slot << 3;
-    const depth = (this.causes[at] as number) & 0xffff;
     cells[cell + Cell.head] = EventCode.timer | (this.index << 8);
     cells[cell + Cell.node] = node;
     cells[cell + Cell.index] = timer;
     cells[cell + Cell.number] = this.generation[at] as number;
-    cells[cell + Cell.depth] = due === kernel.now ? depth | kernel.nextInInstant() : depth;
+    cells[cell + Cell.depth] = due === kernel.now ? kernel.nextInInstant() : 0;
     store.queue.push(slot, due);
   }
 

@@ -5,6 +5,7 @@ import type { PlainAction } from '../../language/model/builtins/fault-actions.ts
 import type { Scenario } from '../../language/model/scenario.ts';
 import type { System } from '../../language/model/system.ts';
 import type { Calls } from './clients/calls.ts';
+import { type CausalPaths, none } from './clients/causal-paths.ts';
 import { Refusal } from './clients/refusal.ts';
 import { UsedCall } from './clients/used-call.ts';
 import { ComposedHost, Composition, isComposed } from './composition.ts';
@@ -52,8 +53,8 @@ enum Poll {
 export class Kernel {
   /** The simulated time in ns. */
   now = 0;
-  /** The running handler's causal depth and its place within the instant: `Cell.depth`. */
-  cause = 0;
+  /** `Cell.depth` of the running event. */
+  depth = 0;
   /** Events processed. */
   steps = 0;
   /** Whether another event has preceded the running one at the same time. */
@@ -93,6 +94,8 @@ export class Kernel {
   /** Set before the run begins if the scenario measures a service, or if its calls depend on more than the protocols. */
   services: ServiceMonitor | null = null;
   outageLog: OutageLog | null = null;
+  /** Set before the run begins if the scenario measures `rounds`. */
+  paths: CausalPaths | null = null;
 
   /** The running handler, for error messages. */
   private actor = -1;
@@ -170,21 +173,15 @@ export class Kernel {
     this.store.queue.push(slot, Math.max(time, this.now));
   }
 
-  /** The bits of `Cell.depth` for an event that follows the running one within the same instant. */
+  /** `Cell.depth` of an event that follows the running one within the same instant. */
   nextInInstant(): number {
-    const steps = this.cause >> 16;
-    if (this.isInstantFull) this.stopInstant(steps);
-    return (steps + 1) << 16;
-  }
-
-  /** `Cell.depth` of a message that the running handler sends to another node. */
-  depthOfSent(): number {
-    return Math.min((this.cause & 0xffff) + 1, 0xffff);
+    if (this.isInstantFull) this.stopInstant(this.depth);
+    return this.depth + 1;
   }
 
   /** Whether one more event within this instant would be beyond the limit. */
   get isInstantFull(): boolean {
-    return this.cause >> 16 >= this.limits.instantSteps;
+    return this.depth >= this.limits.instantSteps;
   }
 
   // ---- the loop -----------------------------------------------------------------------------------------------------
@@ -216,7 +213,7 @@ export class Kernel {
     const instance = host.instances[node];
     if (!instance || host.isLeftOut) return;
     this.enter(host, node);
-    this.cause &= ~0xffff;
+    this.paths?.begin(node);
     this.attempt(host, node, instance, (each) => each[handler]());
     host.stagger(node);
   }
@@ -235,10 +232,10 @@ export class Kernel {
   }
 
   /** A step outside the event loop's fast path: one that another protocol on the same node has caused, or one of a twin. */
-  local(host: DeploymentHost, node: number, cause: number, trigger: Trigger, index: number, act: (instance: Instance) => void): void {
+  local(host: DeploymentHost, node: number, depth: number, trigger: Trigger, index: number, act: (instance: Instance) => void): void {
     const instance = host.instances[node];
     if (!instance) return;
-    this.cause = cause;
+    this.depth = depth;
     this.enter(host, node);
     this.trigger = trigger;
     this.triggerIndex = index;
@@ -311,7 +308,7 @@ export class Kernel {
       ({ host, sender, index, payload } = broadcast);
       node = broadcast.receiverOf(slot);
       number = broadcast.numberOf(slot);
-      this.cause = broadcast.depth;
+      this.depth = 0;
       broadcast.release();
     } else {
       const { cells, payloads } = this.store;
@@ -324,11 +321,12 @@ export class Kernel {
       index = cells[at | Cell.index] as number;
       number = cells[at | Cell.number] as number;
       payload = payloads[slot];
-      this.cause = cells[at | Cell.depth] as number;
+      this.depth = cells[at | Cell.depth] as number;
       this.store.release(slot);
     }
     this.digest.add(this.now, number, Math.imul(node, 0x0001_0003) ^ (sender << 8) ^ (index << 4) ^ category);
     if (this.recorder !== null) this.recorder.delivered(category, host.index, sender, node, index, number);
+    if (this.paths !== null) this.paths.delivered(number, sender, node, payload);
     if (this.status.has(node, Flag.lies) && this.byzantine.intercepts({ category, host, sender, node, index, number, payload })) return;
     if (category === Category.answer) {
       this.answered(sender, payload as Refusal | UsedAnswer);
@@ -355,7 +353,7 @@ export class Kernel {
   answered(sender: number, answer: Refusal | UsedAnswer): void {
     if (answer instanceof Refusal) this.calls?.refused(answer);
     else if (this.composition !== null && answer.call instanceof UsedCall) this.composition.arrived(answer.call, sender, answer.value);
-    else this.calls?.answered(answer.call, sender, answer.value, this.cause & 0xffff);
+    else this.calls?.answered(answer.call, sender, answer.value);
   }
 
   // ---- timers and tasks ---------------------------------------------------------------------------------------------
@@ -367,10 +365,11 @@ export class Kernel {
     const timer = cells[at + Cell.index] as number;
     const generation = cells[at + Cell.number] as number;
     const host = this.hosts[(cells[at] as number) >> 8] as DeploymentHost;
-    this.cause = cells[at + Cell.depth] as number;
+    this.depth = cells[at + Cell.depth] as number;
     this.store.release(slot);
     this.network.crashIfDue(node);
     if (!host.timerIsDue(node, timer, generation)) return;
+    if (this.paths !== null) this.paths.begin(node, host.findSetting(node, timer));
     if (timer >= host.timersPerCopy) {
       this.twins.timeout(host, node, timer - host.timersPerCopy);
       return;
@@ -388,10 +387,11 @@ export class Kernel {
 
   private task(slot: number): void {
     const task = this.store.payloads[slot] as Task;
-    this.cause = this.store.cells[(slot << 3) + Cell.depth] as number;
+    this.depth = this.store.cells[(slot << 3) + Cell.depth] as number;
     this.store.release(slot);
     this.actor = -1;
     this.actorHost = null;
+    this.paths?.begin(none);
     task.run();
   }
 

@@ -9,6 +9,7 @@ import type { System } from '../../language/model/system.ts';
 import type { SequentialModel } from '../history/model.ts';
 import { loggedCalls } from './clients/call-log.ts';
 import { Calls } from './clients/calls.ts';
+import { CausalPaths, measuresRounds } from './clients/causal-paths.ts';
 import { Faults } from './faults/faults.ts';
 import { scheduleGenerators } from './faults/generators.ts';
 import { idleFaults } from './faults/idle-faults.ts';
@@ -131,6 +132,7 @@ export function runWithSample(
   const measureSpreads = watchSpreads(kernel);
   kernel.services = monitorServices(kernel.calls, faults.applied);
   if (options.observes) kernel.outageLog = new OutageLog(kernel);
+  if (measuresRounds(scenario)) kernel.paths = new CausalPaths(kernel);
   // At equal times, the order is: the scenario's faults, chaos, churn, and the start of the nodes.
   faults.schedule(scenario.actions);
   scheduleGenerators(kernel, faults, scenario, seed);

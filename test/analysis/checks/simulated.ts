@@ -1,5 +1,6 @@
 import { compileDeployment } from '../../../src/compiler/compile.ts';
 import { Calls } from '../../../src/execution/simulator/clients/calls.ts';
+import { CausalPaths } from '../../../src/execution/simulator/clients/causal-paths.ts';
 import { Faults } from '../../../src/execution/simulator/faults/faults.ts';
 import { Kernel } from '../../../src/execution/simulator/kernel.ts';
 import { defaultSimulatorLimits } from '../../../src/execution/simulator/limits.ts';
@@ -41,6 +42,7 @@ export function simulate(system: System, seed: number): Measured {
   const kernel = new Kernel(system, scenario, programs, seed, defaultSimulatorLimits, false, () => false);
   const faults = new Faults(kernel, 1);
   kernel.calls = new Calls(kernel, system.workloads, seed);
+  kernel.paths = new CausalPaths(kernel);
   faults.schedule(scenario.actions);
   kernel.at(0, {
     run: () => {

@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), 'dsys-attacks-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Why a campaign of scenario `X` is closed if it lacks the mark of today's runs. */
-function whyOutdated(text: string): string | null {
+function whyOutdated(text: string, mark: 'correctedRuns' | 'correctedRounds' = 'correctedRuns'): string | null {
   const [file, path] = [join(folder, 'main.dsys'), join(folder, 'seeds.campaign')];
   writeFileSync(file, text);
   rmSync(path, { force: true });
@@ -38,7 +38,7 @@ function whyOutdated(text: string): string | null {
   };
   whyClosed();
   expect(whyClosed()).toBeNull();
-  editCampaign(path, { correctedRuns: undefined });
+  editCampaign(path, { [mark]: undefined });
   return whyClosed();
 }
 
@@ -76,4 +76,13 @@ it.each([
   const text = `protocol P { operation Ask()  on op: Ask { reply } }
 system S { node a  node r  run P on r  service A { needs P }  scenario X (duration: ${duration}) { ${action}  expect downtime(A) <= 2s } }`;
   expect(whyOutdated(text)).toEqual(isClosed ? expect.stringContaining('sent more probes') : null);
+});
+
+it.each([
+  ['rounds(Ask) <= 2', true],
+  ['success(Ask) >= 50%', false],
+])('expecting %s', (condition, isClosed) => {
+  const text = `protocol P { operation Ask()  on op: Ask { reply } }
+system S { node r  node c  run P on r  workload w on c { call Ask() to r }  scenario X (duration: 1s) { expect ${condition} } }`;
+  expect(whyOutdated(text, 'correctedRounds')).toEqual(isClosed ? expect.stringContaining('`rounds`') : null);
 });

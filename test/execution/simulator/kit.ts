@@ -4,7 +4,7 @@ import type { Span } from '../../../src/base/source.ts';
 import type { CallHandle, CompiledProperty, Host, Instance, Payload, Program } from '../../../src/compiler/program.ts';
 import { type GivenAction, withDefaultArguments } from '../../../src/language/model/builtins/fault-actions.ts';
 import type { ProtocolCode } from '../../../src/language/model/code.ts';
-import type { FaultAction, Scenario } from '../../../src/language/model/scenario.ts';
+import type { Expectation, FaultAction, Scenario } from '../../../src/language/model/scenario.ts';
 import type { Budget, LinkAttributes, NodeAttributes, System, Timing } from '../../../src/language/model/system.ts';
 import type { FieldType, Type } from '../../../src/language/model/types.ts';
 import type { Distribution } from '../../../src/language/model/values.ts';
@@ -171,6 +171,16 @@ export function makeScenario(parts: Partial<Scenario> & { readonly duration: num
     ...parts,
   };
 }
+
+/** Runs measure `rounds` only if an expectation names it. */
+export const roundsOfAsk: Expectation = {
+  span,
+  text: 'rounds(Ask)',
+  expect: {
+    kind: 'metric',
+    condition: { kind: 'metric', metric: { kind: 'rounds', deployment: 0, operation: 'Ask' }, span, type: { kind: 'Real' } },
+  },
+};
 
 export function at(time: number, action: GivenAction): FaultAction {
   return { at: time, span, action: withDefaultArguments(action) };

@@ -16,6 +16,7 @@ import {
   makeSystem,
   ms,
   type ProgramOptions,
+  roundsOfAsk,
   type SystemOptions,
   s,
   span,
@@ -32,7 +33,7 @@ function run(
   const clients = more.clients ?? [0];
   const system = makeSystem({ deployments: [[1]], ...options, workloads: [workload(clients, ...calls)] });
   const made = makeProgram({ members: system.deployments[0]!.members, ...program });
-  const scenario = makeScenario({ duration, actions: more.actions ?? [] });
+  const scenario = makeScenario({ duration, actions: more.actions ?? [], expectations: [roundsOfAsk] });
   return runWithSample(system, [made], scenario, more.seed ?? 1, { trace: true });
 }
 

@@ -31,8 +31,8 @@ export interface CallRecord {
   answeredAt: number;
   answeredOrder: number;
   result: unknown;
-  /** Message delays from the invocation to the answer. */
-  rounds: number;
+  /** Message delays from the invocation to the answer. Null unless the scenario measures `rounds`. */
+  rounds: number | null;
 }
 
 /** A source of calls: a workload's stream, or a single call of the scenario. */
@@ -118,7 +118,7 @@ export class Calls {
     for (const stream of this.streams) if (stream.client === node) stream.abandon();
   }
 
-  answered(handle: CallHandle, by: number, value: unknown, rounds: number): void {
+  answered(handle: CallHandle, by: number, value: unknown): void {
     const call = handle as Call;
     if (call.state !== 'open' || call.epoch !== this.kernel.status.epoch[call.client]) return;
     this.kernel.recorder?.answered(EventKind.reply, call.deployment, call, by, value);
@@ -131,7 +131,7 @@ export class Calls {
       call.answeredAt = this.kernel.now;
       call.answeredOrder = this.nextOrder();
       call.result = value;
-      call.rounds = rounds;
+      call.rounds = this.kernel.paths?.countRounds(call) ?? null;
     }
     call.caller.ended(call);
   }
@@ -176,6 +176,7 @@ export class Calls {
   invoke(caller: Caller, fields: Payload): Call {
     const call = new Call(this, caller, this.records.length, fields);
     this.records.push(call);
+    this.kernel.paths?.invoked(call);
     this.attempt(call);
     return call;
   }
@@ -358,7 +359,7 @@ export class Call implements CallHandle, CallRecord {
   gaveUpAt = -1;
   answeredOrder = -1;
   result: unknown = null;
-  rounds = 0;
+  rounds: number | null = null;
 
   constructor(
     calls: Calls,

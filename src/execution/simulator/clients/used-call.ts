@@ -3,7 +3,7 @@ import { FIRST_NODE_CALL } from '../../../compiler/runtime/values.ts';
 
 /** A deployment that calls operations of others. */
 export interface LocalCaller {
-  takeAnswer(call: UsedCall, by: number, value: unknown, cause: number): void;
+  takeAnswer(call: UsedCall, by: number, value: unknown, depth: number): void;
 }
 
 /** A call from one protocol to an operation of a protocol that it uses. */

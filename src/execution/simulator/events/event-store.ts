@@ -17,7 +17,7 @@ export enum Cell {
   index = 3,
   /** Messages: the id by which a trace links the send to the arrival. Timers: the generation. */
   number = 4,
-  /** Message delays on the causal path up to here (lower 16 bits), steps within one instant (upper 15). */
+  /** How many events have led up to it within one instant. */
   depth = 5,
   /** Messages: the node of the last hop. Service: the node's epoch. */
   hop = 6,
@@ -112,8 +112,8 @@ export class EventStore {
     return first;
   }
 
-  /** Writes a message that is still at its sender into a slot. `head` and `depth` are encoded as in `Cell`. */
-  write(slot: number, head: number, from: number, to: number, index: number, number: number, depth: number, payload: unknown): void {
+  /** Writes a message that is still at its sender into a slot. `head` is encoded as in `Cell`. */
+  write(slot: number, head: number, from: number, to: number, index: number, number: number, payload: unknown): void {
     const { cells } = this;
     const at = slot << 3;
     // Without `| 0`, V8 first treats each value as a double.
@@ -122,7 +122,7 @@ export class EventStore {
     cells[at | Cell.sender] = from | 0;
     cells[at | Cell.index] = index | 0;
     cells[at | Cell.number] = number | 0;
-    cells[at | Cell.depth] = depth | 0;
+    cells[at | Cell.depth] = 0;
     cells[at | Cell.hop] = from | 0;
     cells[at | Cell.target] = to | 0;
     this.payloads[slot] = payload;

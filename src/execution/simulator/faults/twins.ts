@@ -89,7 +89,7 @@ export class Twins {
     const { kernel } = this;
     kernel.digest.add(kernel.now, timer | 0x1100_0000, node);
     kernel.recorder?.timeout(host.index, node, timer);
-    this.asSecond(node, () => kernel.local(host, node, kernel.cause, 'timeout', timer, (instance) => instance.timeout(timer)));
+    this.asSecond(node, () => kernel.local(host, node, kernel.depth, 'timeout', timer, (instance) => instance.timeout(timer)));
   }
 
   /** Starts the second copy after the first, or restarts it after a crash of the node. */
@@ -129,7 +129,7 @@ export class Twins {
   private handle({ category, host, sender, node, index, payload }: Delivery): void {
     const { kernel } = this;
     const step = (trigger: 'operation' | 'message', act: (instance: Instance) => void): void =>
-      kernel.local(host, node, kernel.cause, trigger, index, act);
+      kernel.local(host, node, kernel.depth, trigger, index, act);
     if (category === Category.answer) kernel.answered(sender, payload as UsedAnswer);
     else if (category === Category.request) step('operation', (instance) => instance.operation(index, payload as CallHandle));
     else step('message', (instance) => instance.message(index, payload as Payload, sender));

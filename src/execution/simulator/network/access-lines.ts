@@ -130,7 +130,7 @@ export class AccessLines {
     figures[at + Figure.receiving] = -1;
     // If the sender can still crash before it is done, the message comes back here when it is complete.
     if (sentAt <= now) (store.cells[cell] as number) &= ~EventCode.download;
-    if (arrival > now) (store.cells[cell + Cell.depth] as number) &= 0xffff;
+    if (arrival > now) store.cells[cell + Cell.depth] = 0;
     if (arrival > kernel.end) store.release(slot);
     else store.queue.push(slot, arrival);
   }

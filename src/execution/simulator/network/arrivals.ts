@@ -141,8 +141,9 @@ export class Arrivals {
     const { cells, payloads } = this.kernel.store;
     const payload = payloads[slot];
     const number = cells[(slot << 3) + Cell.number] as number;
-    this.kernel.cause = cells[(slot << 3) + Cell.depth] as number;
+    this.kernel.depth = cells[(slot << 3) + Cell.depth] as number;
     this.lose(slot);
+    this.kernel.paths?.missed(number);
     this.kernel.calls?.missed(payload, node, number);
   }
 
@@ -167,9 +168,9 @@ export class Arrivals {
     }
     const head = (cells[at] as number) & ~15;
     const index = cells[at + Cell.index] as number;
-    this.kernel.cause = cells[at + Cell.depth] as number;
+    this.kernel.depth = cells[at + Cell.depth] as number;
     cells[at] = head;
-    cells[at + Cell.depth] = this.kernel.cause & 0xffff;
+    cells[at + Cell.depth] = 0;
     this.kernel.digest.add(this.kernel.now, cells[at + Cell.number] as number, node);
     let bytes = relayedCallBytes;
     if (((head >> 4) & 3) === Category.protocol) {

@@ -19,8 +19,6 @@ export class Broadcast {
   readonly firstSlot: number;
   sender = 0;
   index = 0;
-  /** As `Cell.depth`. */
-  depth = 0;
   payload: Payload | null = null;
   private readonly members: readonly number[];
   /** The sender's index among the members, and the id of the first message. */
@@ -39,11 +37,10 @@ export class Broadcast {
     this.firstSlot = store.reserve(this, host.members.length - 1);
   }
 
-  begin(sender: number, index: number, depth: number, payload: Payload, firstNumber: number): void {
+  begin(sender: number, index: number, payload: Payload, firstNumber: number): void {
     const { members } = this;
     this.sender = sender;
     this.index = index;
-    this.depth = depth;
     this.payload = payload;
     this.senderPlace = members.indexOf(sender);
     this.firstNumber = firstNumber;
@@ -72,7 +69,7 @@ export class Broadcast {
   separate(slot: number): number {
     const own = this.store.take();
     const head = EventCode.arrive | (Category.protocol << 4) | (this.host.index << 8);
-    this.store.write(own, head, this.sender, this.receiverOf(slot), this.index, this.numberOf(slot), this.depth, this.payload);
+    this.store.write(own, head, this.sender, this.receiverOf(slot), this.index, this.numberOf(slot), this.payload);
     this.release();
     return own;
   }
@@ -111,7 +108,7 @@ export class Broadcasts {
     if (broadcast === null) return false;
     for (const { latency, start, end } of ranges) latency.drawTimes(this.latencyDraws, this.latencies, start, end);
     if (kernel.recorder !== null) kernel.recorder.sentToAll(host.deployment, from, index, firstNumber, payload);
-    broadcast.begin(from, index, kernel.depthOfSent(), payload, firstNumber);
+    broadcast.begin(from, index, payload, firstNumber);
     this.post(broadcast);
     return true;
   }

@@ -35,7 +35,8 @@ export class Network {
   /** Called when a node with a pending mid-broadcast crash has sent its last message. */
   onDeath: (node: number) => void = () => {};
 
-  private numbers = 0;
+  /** The id of the next message. */
+  numbers = 0;
   /** What befalls messages on links besides. */
   readonly linkFaults: LinkFaults;
   /** Null unless the system has uplinks, downlinks or slow start, or the scenario measures `upload`. */
@@ -99,7 +100,7 @@ export class Network {
     if (category === Category.protocol) this.count(deployment, from, 1, bytes);
     if (kernel.recorder !== null) kernel.recorder.sent(category, deployment, from, to, index, number, payload);
     const slot = store.take();
-    store.write(slot, EventCode.arrive | (category << 4) | (deployment << 8), from, to, index, number, kernel.depthOfSent(), payload);
+    store.write(slot, EventCode.arrive | (category << 4) | (deployment << 8), from, to, index, number, payload);
     // The fast path applies if the message needs only a latency.
     const plain = category === Category.protocol && this.isUnaffected(from) ? kernel.links.plainLatency(from, to) : null;
     if (plain !== null) {
@@ -107,15 +108,10 @@ export class Network {
       if (latency > 0 && latency <= this.delayBound && now + latency <= kernel.end) store.queue.pushMessage(slot, now + latency);
       else this.putAfter(slot, latency);
     } else if (from === to) {
-      store.cells[(slot << 3) + Cell.depth] = kernel.cause & 0xffff;
       if (kernel.status.has(from, Flag.dying) && kernel.status.syncsLeft[from] === 0) this.drop(slot);
       else this.put(slot, now);
-    } else {
-      // An answer that is sent from a timer still counts the message delay of the request.
-      if (category === Category.answer && (kernel.cause & 0xffff) === 0) store.cells[(slot << 3) + Cell.depth] = 2;
-      if (kernel.status.has(from, Flag.omitsSend | Flag.dying) && !this.getsOut(from)) this.drop(slot);
-      else this.forward(slot, from, bytes);
-    }
+    } else if (kernel.status.has(from, Flag.omitsSend | Flag.dying) && !this.getsOut(from)) this.drop(slot);
+    else this.forward(slot, from, bytes);
     return number;
   }
 
@@ -324,10 +320,7 @@ export class Network {
       store.release(slot);
       return;
     }
-    if (time === now) {
-      const depth = (slot << 3) + Cell.depth;
-      store.cells[depth] = (store.cells[depth] as number) | this.kernel.nextInInstant();
-    }
+    if (time === now) store.cells[(slot << 3) + Cell.depth] = this.kernel.nextInInstant();
     store.queue.push(slot, time);
   }
 

@@ -84,7 +84,7 @@ export class ScheduledQueue implements PendingEvents {
       return;
     }
     // Every delivery takes time under this queue, so the count of steps within an instant is reset.
-    (cells[at + Cell.depth] as number) &= 0xffff;
+    cells[at + Cell.depth] = 0;
     this.pushMessage(slot, time);
   }
 

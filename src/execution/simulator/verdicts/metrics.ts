@@ -26,7 +26,7 @@ export interface OperationSample {
   succeeded: number;
   /** The latency of each answered call in ns, sorted by `measure`. */
   latencies: Float64Array;
-  /** Message delays of each answered call, ascending. */
+  /** Message delays of each answered call, ascending. Empty unless the scenario measures `rounds`. */
   rounds: Float64Array;
   /** The canonical text of each result. It is computed on demand, because results can be large. */
   results?: () => string[];
@@ -172,7 +172,7 @@ function operationsOf(kernel: Kernel, calls: Calls): Map<string, OperationSample
     sample.succeeded += 1;
     if (call.answeredAt > kernel.end - calls.grace) answering.add(sample);
     (latencies.get(key) as number[]).push(call.answeredAt - call.invokedAt);
-    (rounds.get(key) as number[]).push(call.rounds);
+    if (call.rounds !== null) (rounds.get(key) as number[]).push(call.rounds);
   }
   for (const [key, sample] of samples) {
     sample.latencies = Float64Array.from(latencies.get(key) as number[]).sort();
