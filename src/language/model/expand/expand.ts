@@ -30,7 +30,7 @@ export { spanKey } from '../span-key.ts';
 export { argumentKey, type Overrides } from './context.ts';
 
 export interface Expansion {
-  /** Null when a group or a run could not be expanded: then there is nothing to check or run. */
+  /** Null when a group, a link or a run could not be expanded: then there is nothing to check or run. */
   readonly system: System | null;
   /** Problems with sizes, attributes and arguments (DS2001–DS2021), in the order in which they were found. */
   readonly findings: readonly Finding[];

@@ -5,12 +5,12 @@ import { counted, formatNumber, formatRatio } from '../../../base/units.ts';
 import { Attributes, allRead } from '../attributes.ts';
 import { linkAttributes } from '../builtins/attributes.ts';
 import type { LossPattern } from '../builtins/value-word.ts';
-import { EdgeList, PairTable } from '../network/edges.ts';
+import { type EdgeList, PairTable } from '../network/edges.ts';
 import type { LinkAttributes, Network, NodeGroup } from '../system.ts';
 import type { AttributeCode, LinkCode, ZoneLatency } from '../system-code.ts';
 import type { ExpandContext } from './context.ts';
 import { withMapLatencies } from './map-latencies.ts';
-import { expandShape } from './shapes.ts';
+import { type PlannedLinks, planPairs, planShape } from './shapes.ts';
 import { ZoneLatencies } from './zone-latencies.ts';
 
 /*
@@ -86,14 +86,11 @@ export function expandNetwork(context: ExpandContext): Network {
   context.code.links.forEach((link, declaration) => {
     links.push(writtenLink(context, link.attributes, link.span));
     const layer = layers[declaration];
-    const list = layer ? pairsOf(context, layer, link.span) : shapeOf(context, declaration);
+    const planned = layer ? pairsOf(context, layer, link.span) : shapeOf(context, declaration);
+    const list = planned && listWithin(context, planned, maxLinks - edges.length, link.span);
+    // Whatever the checks said about the network without these links would be false.
+    context.broken ||= list === null;
     if (list === null) return;
-    if (edges.length + list.length > maxLinks) {
-      context.report('DS2008', 'error', link.span, `The system has more than ${maxLinks.toLocaleString('en')} links.`, {
-        help: 'Remove every `link`: then all nodes are linked without listing the pairs. Or choose a sparser shape.',
-      });
-      return;
-    }
     if (!layer && list.length === 0) reportEmpty(context, link.span);
     edges.reserve(edges.length + list.length);
     for (let at = 0; at < list.length; at++) addEdge(edges, seen, list.from(at), list.to(at), layer?.directed ?? false, declaration);
@@ -103,6 +100,16 @@ export function expandNetwork(context: ExpandContext): Network {
   const network = withClasses(edges, classes, kinds);
   reportUnusedChannels(context, channels);
   return maps.reduce((timed, { map, group }) => withMapLatencies(context, timed, group, map), network);
+}
+
+/** Null if there is no room for the links, which is reported. */
+function listWithin(context: ExpandContext, planned: PlannedLinks, room: number, span: Span): EdgeList | null {
+  const list = planned.count <= room ? planned.list() : null;
+  if (list && list.length <= room) return list;
+  context.report('DS2008', 'error', span, `The system has more than ${maxLinks.toLocaleString('en')} links.`, {
+    help: 'Remove every `link`: then all nodes are linked without listing the pairs. Or choose a sparser shape.',
+  });
+  return null;
 }
 
 /** Listing a larger mesh could take gigabytes. Smaller meshes are still listed, so that their seeds keep giving the same runs. */
@@ -205,13 +212,13 @@ function reportEmpty(context: ExpandContext, span: Span): void {
 }
 
 /** The edges of a `link` with a shape; null if an error was reported. */
-function shapeOf(context: ExpandContext, declaration: number): EdgeList | null {
+function shapeOf(context: ExpandContext, declaration: number): PlannedLinks | null {
   const link = context.code.links[declaration];
-  return link?.edges.kind === 'shape' ? expandShape(context, link.edges, link.span, `link ${declaration}`) : null;
+  return link?.edges.kind === 'shape' ? planShape(context, link.edges, link.span, `link ${declaration}`) : null;
 }
 
 /** The edges between two sets of nodes; null if an error was reported. */
-function pairsOf(context: ExpandContext, { from, to, directed }: Layer, span: Span): EdgeList | null {
+function pairsOf(context: ExpandContext, { from, to, directed }: Layer, span: Span): PlannedLinks | null {
   const pairs = from.size * to.size;
   if (pairs > 2 * maxLinks) {
     context.report(
@@ -222,16 +229,7 @@ function pairsOf(context: ExpandContext, { from, to, directed }: Layer, span: Sp
     );
     return null;
   }
-  const list = new EdgeList(pairs);
-  for (const a of from) {
-    const mayRepeat = !directed && to.has(a);
-    for (const b of to) {
-      // An undirected pair that lies in both sets would appear twice, so keep only the ascending one.
-      if (a === b || (mayRepeat && a > b && from.has(b))) continue;
-      list.push(a, b);
-    }
-  }
-  return list;
+  return planPairs(from, to, directed);
 }
 
 function writtenLink(context: ExpandContext, code: readonly AttributeCode[], span: Span): WrittenLink {

@@ -14,36 +14,56 @@ type ShapeCode = LinkCode['edges'] & { readonly kind: 'shape' };
 /** A mesh of this size still has fewer edges than `maxLinks`. */
 const maxMeshNodes = 4_000;
 
-/** The edges of a shape, between the nodes of the system; null if an error was reported. */
-export function expandShape(context: ExpandContext, code: ShapeCode, span: Span, stream: string): EdgeList | null {
+/** Links that are counted but not yet listed, so that too many can be refused at once. */
+export interface PlannedLinks {
+  /** The expected number, if chance decides it. */
+  readonly count: number;
+  readonly list: () => EdgeList;
+}
+
+/** The links of a shape, between the nodes of the system; null if an error was reported. */
+export function planShape(context: ExpandContext, code: ShapeCode, span: Span, stream: string): PlannedLinks | null {
   const sets = code.nodes.map((expression) => context.nodeSet(expression));
   if (sets.some((set) => set === undefined)) return null;
   const first = sets[0] ?? [];
-  if (code.shape === 'star') return star(first, sets[1] ?? []);
+  if (code.shape === 'star') return planPairs(new Set(first), new Set(sets[1]), false);
   // Several sets of nodes are concatenated in the order written, and form a single shape.
   const nodes = [...new Set(sets.flatMap((set) => set ?? []))];
-  const edges = positions(context, code, nodes.length, span, stream);
-  if (!edges) return null;
+  const planned = planPositions(context, code, nodes.length, span, stream);
+  return planned && { count: planned.count, list: () => placeOn(nodes, planned.list()) };
+}
+
+function placeOn(nodes: readonly number[], edges: EdgeList): EdgeList {
   const mapped = new EdgeList(edges.length);
   for (let at = 0; at < edges.length; at++) mapped.push(nodes[edges.from(at)] as number, nodes[edges.to(at)] as number);
   return mapped;
 }
 
-/** Links every hub to every other node. Hubs are linked to each other only if they are also in the second set. */
-function star(hubs: readonly number[], nodes: readonly number[]): EdgeList {
-  const edges = new EdgeList(hubs.length * nodes.length);
-  const isHub = new Set(hubs);
-  const isNode = new Set(nodes);
-  for (const hub of hubs) {
-    for (const node of nodes) {
-      if (hub === node || (isHub.has(node) && isNode.has(hub) && hub > node)) continue;
-      edges.push(hub, node);
+/** Links every node of one set to every other node of a second one. */
+export function planPairs(from: ReadonlySet<number>, to: ReadonlySet<number>, directed: boolean): PlannedLinks {
+  const shared = [...from].filter((node) => to.has(node)).length;
+  const count = from.size * to.size - (directed ? shared : (shared * (shared + 1)) / 2);
+  const list = (): EdgeList => {
+    const edges = new EdgeList(count);
+    for (const a of from) {
+      const mayRepeat = !directed && to.has(a);
+      for (const b of to) {
+        // An undirected pair that lies in both sets would appear twice, so keep only the ascending one.
+        if (a === b || (mayRepeat && a > b && from.has(b))) continue;
+        edges.push(a, b);
+      }
     }
-  }
-  return edges;
+    return edges;
+  };
+  return { count, list };
 }
 
-function positions(context: ExpandContext, code: ShapeCode, n: number, span: Span, stream: string): EdgeList | null {
+/** For shapes with only a few links for each node. */
+function planListed(edges: EdgeList): PlannedLinks {
+  return { count: edges.length, list: () => edges };
+}
+
+function planPositions(context: ExpandContext, code: ShapeCode, n: number, span: Span, stream: string): PlannedLinks | null {
   const words = linkShapes[code.shape].options;
   const options = new Attributes(context, words, code.options);
   const values: AnyOf<ValuesOf<typeof words>> = options.values();
@@ -62,7 +82,11 @@ function positions(context: ExpandContext, code: ShapeCode, n: number, span: Spa
     if (value === null || value <= most) return value;
     return refuse(`\`${name}: ${value}\` is too much for ${n} nodes: ${why}.`, `Use at most ${most}.`, written);
   };
-  if (n < 2) return new EdgeList();
+  const planDrawn = (links: number, shape: string, draw: (random: Random) => EdgeList): PlannedLinks => ({
+    count: links,
+    list: () => drawn(context.seed, stream, shape, draw),
+  });
+  if (n < 2) return planListed(new EdgeList());
   switch (code.shape) {
     case 'mesh':
       if (n > maxMeshNodes)
@@ -70,18 +94,18 @@ function positions(context: ExpandContext, code: ShapeCode, n: number, span: Spa
           `A mesh of ${n} nodes is too large: it has ${((n * (n - 1)) / 2).toLocaleString('en')} links.`,
           'Remove every `link`: then all nodes are linked without listing the pairs.',
         );
-      return mesh(n);
+      return { count: (n * (n - 1)) / 2, list: () => mesh(n) };
     case 'ring':
-      return ring(n);
+      return planListed(ring(n));
     case 'line':
-      return line(n);
+      return planListed(line(n));
     case 'tree': {
       const fanout = count('fanout', 2, Number.MAX_SAFE_INTEGER, '');
-      return fanout === null ? null : tree(n, fanout);
+      return fanout === null ? null : planListed(tree(n, fanout));
     }
     case 'grid': {
       const columns = count('columns', Math.ceil(Math.sqrt(n)), Number.MAX_SAFE_INTEGER, '');
-      return columns === null ? null : grid(n, columns);
+      return columns === null ? null : planListed(grid(n, columns));
     }
     case 'hypercube': {
       const power = 2 ** Math.round(Math.log2(n));
@@ -92,11 +116,12 @@ function positions(context: ExpandContext, code: ShapeCode, n: number, span: Spa
           `Use ${above / 2} or ${above} nodes.`,
         );
       }
-      return hypercube(n);
+      return planListed(hypercube(n));
     }
     case 'random': {
       const degree = count('degree', 4, n - 1, 'a node can have only one link to each other node');
-      return degree === null ? null : drawn(context.seed, stream, `random/${n}/${degree}`, (random) => randomRegular(n, degree, random));
+      if (degree === null) return null;
+      return planDrawn(Math.floor((n * degree) / 2), `random/${n}/${degree}`, (random) => randomRegular(n, degree, random));
     }
     case 'small_world': {
       const neighbors = count('neighbors', n > 4 ? 4 : 2, n - 1, 'a node can have only one link to each other node');
@@ -108,23 +133,25 @@ function positions(context: ExpandContext, code: ShapeCode, n: number, span: Spa
           options.valueSpan('neighbors') ?? span,
         );
       }
-      return n === 2
-        ? line(2)
-        : drawn(context.seed, stream, `small_world/${n}/${neighbors}/${rewire}`, (random) => smallWorld(n, neighbors, rewire, random));
+      if (n === 2) return planListed(line(2));
+      return planDrawn((n * neighbors) / 2, `small_world/${n}/${neighbors}/${rewire}`, (random) =>
+        smallWorld(n, neighbors, rewire, random),
+      );
     }
     case 'erdos_renyi': {
       const share = probability ?? 4 / (n - 1);
       const expected = Math.round((share * n * (n - 1)) / 2);
       if (expected > maxMeshNodes ** 2 / 2)
         return refuse(`This would make about ${expected.toLocaleString('en')} links, which is too many.`, 'Lower `probability`.');
-      return drawn(context.seed, stream, `erdos_renyi/${n}/${share}`, (random) => erdosRenyi(n, share, random));
+      return planDrawn(expected, `erdos_renyi/${n}/${share}`, (random) => erdosRenyi(n, share, random));
     }
     case 'star':
-      // A star takes two sets of nodes, so `expandShape` handles it separately.
+      // A star takes two sets of nodes, so `planShape` handles it separately.
       return null;
     case 'scale_free': {
       const attach = count('attach', 2, n - 1, 'a new node can only attach to nodes that already exist');
-      return attach === null ? null : drawn(context.seed, stream, `scale_free/${n}/${attach}`, (random) => scaleFree(n, attach, random));
+      if (attach === null) return null;
+      return planDrawn(attach * (n - (attach + 1) / 2), `scale_free/${n}/${attach}`, (random) => scaleFree(n, attach, random));
     }
   }
 }
