@@ -2,7 +2,7 @@ import { lastWhere } from '../../base/bisect.ts';
 import type { Fix, TextEdit } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { formatRatio } from '../../base/units.ts';
-import { ifDecided, OutOfWork } from '../../base/work.ts';
+import { ifDecided, OutOfWork, Work } from '../../base/work.ts';
 import type { Sharding } from '../../language/model/shards/sharding.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -15,7 +15,8 @@ import { finished, type Steps, searchStep } from './search-step.ts';
 /*
  * Quick fixes, each of which is one step of the search. A check proposes candidate edits in several directions (more nodes,
  * another placement, a longer timeout). Each candidate is applied to a copy of the system, and is offered only if it
- * resolves the finding and `HarmCheck` finds nothing that got worse. A work budget limits the trials.
+ * resolves the finding and `HarmCheck` finds nothing that got worse. A work budget limits the trials, and only this class
+ * can expand a system, so a search can't avoid paying.
  */
 
 export type { Expand };
@@ -32,6 +33,15 @@ export interface FixDirection {
   /** Set for the rising values of a setting that may lower a probability. They are bisected, and settings then rank before nodes. */
   readonly lowersChance?: true;
 }
+
+/** What a search for candidates may use. Each expansion is charged to `work`. */
+export interface SearchTools {
+  readonly work: Work;
+  readonly expand: Expand;
+}
+
+/** No direction is followed further, even if its candidates cost nothing to try. */
+const maxCandidates = 10_000;
 
 /** The work budget while the user types, counted as nodes and links summed over all tried systems. */
 const maxVisited = 5_000;
@@ -61,7 +71,7 @@ export class FixTrials {
   constructor(
     readonly code: SystemCode,
     readonly system: System,
-    readonly expand: Expand,
+    private readonly expand: Expand,
     readonly effort: number,
     readonly harm: HarmCheck,
     private readonly results: Map<Fix, System> = new Map(),
@@ -163,6 +173,18 @@ export class FixTrials {
       });
   }
 
+  /** Candidates that take a search of their own. It only starts once they are needed, and if the budget can still pay for a trial. */
+  *search(work: Work, findCandidates: (tools: SearchTools) => readonly FixCandidate[]): Generator<FixCandidate> {
+    this.spend(0);
+    const expand: Expand = (overrides) => {
+      work.spend(100_000 + 300 * (this.system.nodes.length + 2 * this.system.network.from.length));
+      return this.expand(overrides);
+    };
+    const candidates = ifDecided(() => findCandidates({ work, expand }));
+    if (candidates === null) this.leaveOpen();
+    yield* candidates ?? [];
+  }
+
   /** The system after the smallest change of a direction that satisfies `isFixed`, whether or not it does harm. */
   nearest(direction: FixDirection, isFixed: (tried: System) => boolean): System | null {
     const candidate = this.first(direction, isFixed);
@@ -204,7 +226,11 @@ export class FixTrials {
       return tried !== null && isFixed(tried, candidate) && !(candidate.part && works(candidate.part));
     };
     const rounds = function* (): Generator<FixCandidate[]> {
-      for (const candidate of candidates) yield [candidate];
+      const work = new Work(maxCandidates);
+      for (const candidate of candidates) {
+        work.spend(1);
+        yield [candidate];
+      }
     };
     const bestOf = function* (round: readonly FixCandidate[]): Steps<FixCandidate | null> {
       yield;

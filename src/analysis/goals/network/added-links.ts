@@ -1,6 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { counted, formatCount, listed } from '../../../base/units.ts';
-import { OutOfWork, type Work } from '../../../base/work.ts';
 import { isRandom } from '../../../language/model/budget.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import { pairOf } from '../../../language/model/cut-links.ts';
@@ -10,14 +9,13 @@ import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { eccentricity } from '../../../theory/graphs/eccentricity.ts';
 import type { Link } from '../../../theory/graphs/edge-connectivity.ts';
-import { traversalCost } from '../../../theory/graphs/graph.ts';
 import { augment } from '../../../theory/graphs/repair/augment.ts';
 import { chooseLink, maxExactNodes } from '../../../theory/graphs/repair/link-cover.ts';
 import { Engine } from '../../engine/index.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { graphOfFacts } from '../../facts/network-facts.ts';
 import type { FixCandidate } from '../../fixes/candidates.ts';
-import type { FixDirection, FixTrials } from '../../fixes/fixes.ts';
+import type { FixDirection, FixTrials, SearchTools } from '../../fixes/fixes.ts';
 import { writeNewLinks } from '../../fixes/new-links.ts';
 import type { RequirementFailure } from '../../rules/breaking-faults.ts';
 import { sidesApart } from '../../rules/network-notes.ts';
@@ -36,14 +34,8 @@ export function addedLinkDirections(trials: FixTrials, violation: NetworkViolati
   const isDrawn = [...(facts.model?.budgets ?? []), ...(facts.model?.cuts ?? [])].some(isRandom);
   if (system.network.complete || isDrawn || failure.network?.sides) return [];
   const isMapped = system.nodes.length <= maxExactNodes && system.nodes.every(({ index }) => measureLink(system, [0, index]) < Infinity);
-  function* propose(minimize: 'links' | 'length'): Generator<FixCandidate> {
-    try {
-      yield* proposeLinks(trials, violation, minimize, facts.work());
-    } catch (error) {
-      if (!(error instanceof OutOfWork)) throw error;
-      trials.leaveOpen();
-    }
-  }
+  const propose = (minimize: 'links' | 'length'): Iterable<FixCandidate> =>
+    trials.search(facts.work(), (tools) => proposeLinks(trials, violation, minimize, tools));
   const proposals = isMapped && mustConnect(violation) ? [propose('links'), propose('length')] : [propose('links')];
   return proposals.map((candidates) => ({ candidates, monotone: false }));
 }
@@ -52,15 +44,16 @@ function mustConnect({ failure, facts }: NetworkViolation): boolean {
   return failure.network?.value === Infinity && !graphOfFacts(facts).directed;
 }
 
-function proposeLinks(trials: FixTrials, violation: NetworkViolation, minimize: 'links' | 'length', work: Work): FixCandidate[] {
+function proposeLinks(trials: FixTrials, violation: NetworkViolation, minimize: 'links' | 'length', tools: SearchTools): FixCandidate[] {
   const { code, system } = trials;
   const { failure, facts } = violation;
   const lengthOf = (link: Link): number => measureLink(system, link);
   const first = mustConnect(violation)
-    ? augment(facts.family, facts.deployment.members, { lengthOf, minimize }, work)
+    ? augment(facts.family, facts.deployment.members, { lengthOf, minimize }, tools.work)
     : { links: [], isOptimal: false };
   const isEnough = mustConnect(violation) && failure.network?.figure === 'stays_connected';
-  const links = first && (isEnough ? preferStar(trials, violation, first.links, work) : addUntilMet(trials, violation, first.links, work));
+  const links =
+    first && (isEnough ? preferStar(trials, violation, first.links, tools) : addUntilMet(trials, violation, first.links, tools));
   if (!first || !links?.length) return [];
   const isOptimal = first.isOptimal && links.length === first.links.length;
   if (!isOptimal && first.links.length === links.length && system.nodes.length <= maxExactNodes) trials.leaveOpen();
@@ -69,7 +62,7 @@ function proposeLinks(trials: FixTrials, violation: NetworkViolation, minimize: 
 }
 
 /** If all ends but one are in the same group, that one is a hub. Linking each to it may take no more links, and keeps routes short. */
-function preferStar(trials: FixTrials, violation: NetworkViolation, links: readonly Link[], work: Work): readonly Link[] {
+function preferStar(trials: FixTrials, violation: NetworkViolation, links: readonly Link[], tools: SearchTools): readonly Link[] {
   const groups = [...groupBy(new Set(links.flat()), (node) => trials.system.nodes[node]!.group).values()];
   const [[hub = -1, ...otherHubs] = [], spokes = []] = groups.sort((a, b) => a.length - b.length);
   if (groups.length !== 2 || otherHubs.length > 0 || links.length < 2 || spokes.length > links.length) return links;
@@ -77,7 +70,7 @@ function preferStar(trials: FixTrials, violation: NetworkViolation, links: reado
     trials,
     violation,
     spokes.map((spoke): Link => [hub, spoke]),
-    work,
+    tools,
   );
   return star?.length === links.length ? star : links;
 }
@@ -87,14 +80,13 @@ const maxGreedyLinks = 40;
 
 /** Links the nodes that each violation names, and then drops the links that later ones have replaced. */
 function addUntilMet(
-  { code, system, expand }: FixTrials,
+  { code, system }: FixTrials,
   { requirement, facts }: NetworkViolation,
   start: readonly Link[],
-  work: Work,
+  { work, expand }: SearchTools,
 ): readonly Link[] | null {
   const task = { graph: graphOfFacts(facts), lengthOf: (link: Link): number => measureLink(system, link) };
   const findNext = (links: readonly Link[]): Link | 'met' | null => {
-    work.spend(100_000 + 300 * traversalCost(task.graph));
     const tried = expand(writeLinks(code, system, links, '').overrides!);
     const deployment = tried?.deployments[facts.deployment.index];
     if (!tried || !deployment) return null;

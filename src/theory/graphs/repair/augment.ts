@@ -1,12 +1,12 @@
 import { OutOfWork, type Work } from '../../../base/work.ts';
 import type { Network } from '../../../language/model/system.ts';
-import { complement } from '../../node-marks.ts';
+import { complement, mark } from '../../node-marks.ts';
 import { FaultFamily, unresponsive } from '../../quorums/fault-sets.ts';
 import { areConnected } from '../articulation.ts';
 import type { Link } from '../edge-connectivity.ts';
 import { applyDamage, buildFallibleGraph } from '../faults/fallible-graph.ts';
 import { findFigure } from '../faults/figures.ts';
-import { graphOf, labelParts, membersByComponent, traversalCost } from '../graph.ts';
+import { type Graph, graphOf, labelParts, membersByComponent, traversalCost } from '../graph.ts';
 import { type Augmentation, type CoverTask, coverSplits, type Demand, maxExactNodes } from './link-cover.ts';
 import { augmentAgainstOne } from './single-faults.ts';
 
@@ -22,21 +22,26 @@ export function augment(
 ): Augmentation | null {
   const graph = graphOf(family.system.network, family.nodeCount);
   const isWhole = areConnected(graph, members);
-  const isDirect = aim.minimize === 'links' && (isWhole || graph.nodeCount > maxExactNodes);
-  const links = isDirect ? augmentDirectly(family, members, work) : null;
+  const isFaultless = countFaults(family) === 0;
+  const isDirect = aim.minimize === 'links' && (isWhole || isFaultless || graph.nodeCount > maxExactNodes);
+  const links = isDirect && countFaults(family) <= 1 ? augmentDirectly(family, members, work) : null;
   const isNew = links?.every(([from, to]) => !graph.out[from]!.includes(to));
-  if (links && isNew && isWhole) return { links, isOptimal: true };
+  if (links && isNew && (isWhole || isFaultless)) return { links, isOptimal: true };
   // The links that chain the parts can be cut too.
   const rest = links && isNew ? augment(withAdded(family, links), members, aim, work) : null;
   if (links && rest) return { links: [...links, ...rest.links], isOptimal: false };
-  return coverSplits({ ...aim, graph, findDemands: (added) => findDemands(withAdded(family, added), members, added, work) }, work);
+  const known = graph.nodeCount <= maxExactNodes ? demandNeighbors(family, graph, members) : [];
+  return coverSplits({ ...aim, graph, known, findDemands: (added) => findDemands(withAdded(family, added), members, added, work) }, work);
 }
 
-/** Null if more than one node or link can fail. */
-function augmentDirectly(family: FaultFamily, members: readonly number[], work: Work): Link[] | null {
+/** How many nodes and links can fail together, at most. */
+function countFaults(family: FaultFamily): number {
+  if (family.outageBudgets.length > 0) return Infinity;
   const cuts = (family.model?.cuts ?? []).reduce((sum, { count }) => sum + count, 0);
-  const nodes = family.newSelection(unresponsive).budgets.reduce((sum, { capacity }) => sum + capacity, 0);
-  if (cuts + nodes > 1 || family.outageBudgets.length > 0) return null;
+  return family.newSelection(unresponsive).budgets.reduce((sum, { capacity }) => sum + capacity, cuts);
+}
+
+function augmentDirectly(family: FaultFamily, members: readonly number[], work: Work): Link[] {
   const fallible = buildFallibleGraph(family, work);
   const selection = fallible.family.newSelection(unresponsive);
   return augmentAgainstOne(fallible.graph, members, (node) => selection.canFail(node));
@@ -56,6 +61,21 @@ export function withLinks(network: Network, links: readonly Link[]): Network {
     directed: new Uint8Array([...network.directed, ...none]),
     linkClass: new Int32Array([...network.linkClass, ...none]),
   };
+}
+
+/** A member needs more neighbors than faults can take from it. Splits would show that only for one set of neighbors at a time. */
+function demandNeighbors(family: FaultFamily, graph: Graph, members: readonly number[]): Demand[] {
+  const { model, nodeCount } = family;
+  const coversAll = ({ nodes }: { readonly nodes: readonly number[] }): boolean => nodes.length === nodeCount;
+  const budgets = family.countsDomains(unresponsive) ? [] : family.newSelection(unresponsive).budgets.filter(coversAll);
+  const failed = budgets.reduce((sum, { capacity }) => sum + capacity, 0);
+  const cut = (model?.cuts ?? []).filter(coversAll).reduce((sum, { count }) => sum + count, 0);
+  const least = Math.min(failed, members.length - 2) + cut + 1;
+  return members.flatMap((member) => {
+    const inside = mark([member], nodeCount);
+    const count = least - graph.out[member]!.length;
+    return count > 0 ? [{ inside, outside: complement(inside), count, useless: [] }] : [];
+  });
 }
 
 const maxDemandsPerSplit = 8;

@@ -1,9 +1,9 @@
-import { solve } from 'yalps';
 import { groupBy } from '../../../base/group-by.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import { marked } from '../../node-marks.ts';
 import type { Link } from '../edge-connectivity.ts';
 import type { Graph } from '../graph.ts';
+import { findCheapestCover } from './cheapest-cover.ts';
 
 /*
  * The cheapest new links against any faults, by constraint generation. Each split that is found demands links across it. The cheapest
@@ -21,6 +21,8 @@ export interface Demand {
 
 export interface CoverTask {
   readonly graph: Graph;
+  /** The demands that need no search. */
+  readonly known: readonly Demand[];
   /** What the network still lacks with these links, the smallest side first. Empty if it survives. Throws OutOfWork. */
   readonly findDemands: (added: readonly Link[]) => readonly Demand[];
   readonly lengthOf: (link: Link) => number;
@@ -35,14 +37,18 @@ export interface Augmentation {
 /** An integer program has a variable for each pair of nodes. */
 export const maxExactNodes: number = 120;
 
+/** Once some links work, nobody should wait long for better ones. */
+const maxImprovingWork = 10_000_000;
+
 /** Null if no links help. Throws OutOfWork if it has no solution yet. */
 export function coverSplits(task: CoverTask, work: Work): Augmentation | null {
-  const demands: Demand[] = [];
+  const demands: Demand[] = [...task.known];
   const costOf = (links: readonly Link[]): number => links.reduce((sum, link) => sum + priceOf(task, link), 0);
   let best = completeGreedily(task, [], demands, work);
-  while (best && task.graph.nodeCount <= maxExactNodes) {
-    const below = costOf(best) - (task.minimize === 'links' ? 1 : 0.01);
-    const least = ifDecided(() => solveDemands(task, demands, below, work));
+  const end = work.spent + maxImprovingWork;
+  while (best && task.graph.nodeCount <= maxExactNodes && work.spent < end) {
+    const below = costOf(best);
+    const least = ifDecided(() => work.attempt(end - work.spent, (own) => solveDemands(task, demands, below, own)));
     if (least === 'none') return { links: best, isOptimal: true };
     const next = least && ifDecided(() => completeGreedily(task, least, demands, work));
     if (!next) break;
@@ -103,27 +109,11 @@ function listColumns({ graph, lengthOf }: CoverTask, demands: readonly Demand[])
   return alike.flatMap((same) => same.slice(0, Math.max(0, ...same[0]!.rows.map((row) => demands[row]!.count))));
 }
 
-const maxBranches = 200;
-
-/** The cheapest links that meet the demands, `none` if they cost more than `most`, or null if the solver gives up. */
-function solveDemands(task: CoverTask, demands: readonly Demand[], most: number, work: Work): Link[] | 'none' | null {
+/** The cheapest links that meet the demands, `none` if they cost no less than `below`, or null if the solver gives up. */
+function solveDemands(task: CoverTask, demands: readonly Demand[], below: number, work: Work): Link[] | 'none' | null {
   work.spend(task.graph.nodeCount ** 2 * (demands.length + 10));
-  const columns = listColumns(task, demands);
-  // Each binary variable takes a row of the tableau, and a link is only worth taking twice if a demand needs several.
-  const repeatable = [...columns.keys()].filter((at) => columns[at]!.rows.some((row) => demands[row]!.count > 1));
-  work.spend(20 * columns.length * (demands.length + repeatable.length));
-  const cost = demands.length;
-  const { status, variables } = solve<number, number>(
-    {
-      direction: 'minimize',
-      objective: cost,
-      constraints: [...demands.map(({ count }, row) => [row, { min: count }] as const), [cost, { max: most }]],
-      variables: columns.map(({ link, rows }, at) => [at, [...rows.map((row) => [row, 1] as const), [cost, priceOf(task, link)] as const]]),
-      integers: true,
-      binaries: repeatable,
-    },
-    { maxIterations: maxBranches },
-  );
-  if (status === 'infeasible') return 'none';
-  return variables.length > 0 ? variables.map(([at]) => columns[at]!.link) : null;
+  const columns = listColumns(task, demands).map(({ link, rows }) => ({ link, rows, cost: priceOf(task, link) }));
+  const counts = demands.map(({ count }) => count);
+  const chosen = findCheapestCover({ counts, columns, margin: task.minimize === 'links' ? 1 : 0.01 }, below, work);
+  return Array.isArray(chosen) ? chosen.map((at) => columns[at]!.link) : chosen;
 }
