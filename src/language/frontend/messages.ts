@@ -1,8 +1,8 @@
 import type { Finding, Fix, Label } from '../../base/finding.ts';
-import { type Span, spanAfter, spanBefore, spanNear } from '../../base/source.ts';
+import { type Span, spanBefore, spanNear } from '../../base/source.ts';
 import { faultActions, isFaultAction } from '../model/builtins/fault-actions.ts';
 import { didYouMean } from './suggestions.ts';
-import type { Brackets } from './syntax/brackets.ts';
+import type { Brackets, UnclosedBrace } from './syntax/brackets.ts';
 import { type Correction, foreignSyntaxAt } from './syntax/corrections.ts';
 import { foreignOperators } from './syntax/foreign-syntax.ts';
 import type { LexicalError, Tokens } from './syntax/lexer.ts';
@@ -205,7 +205,7 @@ export function syntaxFinding(uri: string, tokens: Tokens, brackets: Brackets, e
     severity: 'error',
     span: stop.span,
     ...explanation,
-    ...('fixes' in explanation || correction ? {} : fixFor(stop, error)),
+    ...('fixes' in explanation || correction ? {} : fixFor(stop, error, tokens)),
     ...(correction ? {} : openLabel(uri, tokens, brackets, error)),
   };
 }
@@ -272,9 +272,14 @@ function expectation({ found, before, startsLine, atEnd, lineEnds, items }: Stop
 }
 
 /** Offers a quick fix if exactly one keyword or punctuation mark is missing. */
-function fixFor({ found, span, atEnd, lineEnds }: Stop, { expected, kind }: ParseError): Pick<Finding, 'help' | 'fixes'> {
+function fixFor(
+  { found, span, atEnd, lineEnds, token }: Stop,
+  { expected, kind }: ParseError,
+  tokens: Tokens,
+): Pick<Finding, 'help' | 'fixes'> {
   const closer = expected.find((name) => CLOSING.has(name));
-  if (kind === 'left-out' && closer) return { fixes: [change(spanAfter(span), closer, `Add \`${closer}\``)] };
+  const end = tokens.end[token - 1] ?? 0;
+  if (kind === 'left-out' && closer) return { fixes: [change({ uri: span.uri, start: end, end }, closer, `Add \`${closer}\``)] };
   const [word, another] = expected.filter((name) => !NOISE.has(name));
   if (word === undefined || another !== undefined || atEnd || lineEnds || CLOSING.has(found)) return {};
   if (/^([A-Z]|[{}()[\]])/.test(word)) return {};
@@ -310,21 +315,27 @@ function openLabel(uri: string, tokens: Tokens, brackets: Brackets, error: Parse
   return { labels: [{ span, message: `this \`${bracket}\` is still open` }] };
 }
 
-export function unclosedFinding(uri: string, tokens: Tokens, open: number, at: number): Finding {
+export function unclosedFinding(uri: string, tokens: Tokens, { open, at, outer = [] }: UnclosedBrace): Finding {
   const last = Math.max(0, at - 1);
   const end = tokens.end[last] as number;
   const start = tokens.start[open] as number;
-  const lineStart = tokens.text.lastIndexOf('\n', start - 1) + 1;
-  const isBlock = tokens.text.slice(start, end).includes('\n');
-  const indentation = isBlock ? `\n${/^[ \t]*/.exec(tokens.text.slice(lineStart, start))?.[0]}` : ' ';
+  const text = [open, ...outer].map((brace) => writeClosingBrace(tokens.text, tokens.start[brace] as number, end)).join('');
+  const title = outer.length === 0 ? 'Add a `}`' : `Close all ${outer.length + 1} blocks`;
   return {
     code: 'DS0002',
     severity: 'error',
     span: { uri, start: tokens.start[last] as number, end },
     message: at >= tokens.count ? 'the file ends before a `{` is closed' : 'a `}` is missing after this',
-    fixes: [{ title: 'Add a `}`', edits: [{ span: { uri, start: end, end }, text: `${indentation}}` }], preferred: true }],
+    fixes: [{ title, edits: [{ span: { uri, start: end, end }, text }], preferred: true }],
     labels: [{ span: { uri, start, end: start + 1 }, message: 'this `{` is never closed' }],
   };
+}
+
+/** The `}` of a block that has several lines gets a line of its own. */
+function writeClosingBrace(text: string, start: number, end: number): string {
+  if (!text.slice(start, end).includes('\n')) return ' }';
+  const lineStart = text.lastIndexOf('\n', start - 1) + 1;
+  return `\n${/^[ \t]*/.exec(text.slice(lineStart, start))?.[0]}}`;
 }
 
 function image(tokens: Tokens, token: number): string {

@@ -3,13 +3,14 @@ import { LineIndex, type Span } from '../../base/source.ts';
 import type { Expression, File, Reply, Return } from './generated/ast.ts';
 import { maxFileLength, maxFindings, maxNesting, maxSyntaxErrors } from './limits.ts';
 import { lexicalFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
-import { matchBrackets } from './syntax/brackets.ts';
+import { closeEarlier, matchBrackets } from './syntax/brackets.ts';
 import { withoutFullWidth } from './syntax/full-width.ts';
 import { withoutHyphens } from './syntax/hyphens.ts';
 import { type Tokens, tokenize, withoutToken } from './syntax/lexer.ts';
 import { parseTokens } from './syntax/parse.ts';
 import { reuseConstants, unchangedParts } from './syntax/unchanged.ts';
 import { spanOf } from './syntax.ts';
+import { verifyFixes } from './verify-fixes.ts';
 
 /*
  * The entry point of parsing: it tokenizes a text, matches brackets, runs the generated parser, and turns errors into
@@ -38,6 +39,12 @@ export interface ParsedFile {
  * moved, so its tree must not be used afterwards.
  */
 export function parseText(uri: string, text: string, before?: ParsedFile): ParsedFile {
+  const parsed = parseUnverified(uri, text, before);
+  if (parsed.findings.length === 0) return parsed;
+  return { ...parsed, findings: verifyFixes(text, parsed.findings, (fixed) => parseUnverified(uri, fixed).findings) };
+}
+
+function parseUnverified(uri: string, text: string, before?: ParsedFile): ParsedFile {
   const refused = refusal(uri, text);
   if (refused) return empty(uri, text, [refused]);
   const narrowed = withoutFullWidth(uri, text);
@@ -83,8 +90,9 @@ function parseAsWritten(uri: string, text: string, before?: ParsedFile): ParsedF
   const unchanged = balanced && tokens === read && before?.balanced ? unchangedParts(before.ast, before.findings, tokens) : new Map();
   const { file, mistakes, dropped, bare } = parseTokens(tokens, uri, maxSyntaxErrors, balanced, unchanged);
   reuseConstants(file, unchanged, tokens);
+  const unclosed = problem?.kind === 'unclosed' ? closeEarlier(tokens, problem, mistakes) : undefined;
   // After an unclosed brace the parser misreads the structure, so its later errors are dropped.
-  const reliable = problem?.kind === 'unclosed' ? problem.open : tokens.count;
+  const reliable = unclosed?.open ?? tokens.count;
   const syntax = mistakes.filter((mistake) => mistake.token <= reliable).map((mistake) => syntaxFinding(uri, tokens, brackets, mistake));
   for (const statement of bare) findings.push(...strayValue(statement));
   const follows = (earlier: Finding, later: Finding): boolean =>
@@ -94,7 +102,7 @@ function parseAsWritten(uri: string, text: string, before?: ParsedFile): ParsedF
       !text.slice(earlier.span.start, later.span.start).includes('\n'));
   findings.push(...syntax.filter((finding) => !findings.some((earlier) => follows(earlier, finding))));
   const cutOff = tokens.errors.some((error) => error.kind === 'unclosed-comment');
-  if (problem?.kind === 'unclosed' && !cutOff) findings.push(unclosedFinding(uri, tokens, problem.open, problem.at));
+  if (unclosed && !cutOff) findings.push(unclosedFinding(uri, tokens, unclosed));
   if (mistakes.length >= maxSyntaxErrors) findings.push(givenUp(uri, findings));
   findings.sort((a, b) => a.span.start - b.span.start);
   return { uri, text, lines: new LineIndex(text), ast: file, findings, dropped, balanced, tokens: before && read };

@@ -1,10 +1,19 @@
 import type { Tokens } from './lexer.ts';
+import type { ParseError } from './parse-errors.ts';
 import { kindNames, kindOf } from './tokens.ts';
+
+export interface UnclosedBrace {
+  readonly kind: 'unclosed';
+  readonly open: number;
+  /** The token before which it should have been closed. */
+  readonly at: number;
+  /** The braces around it that must be closed there too, innermost first. */
+  readonly outer?: readonly number[];
+}
 
 /** Brackets are matched before parsing, because indentation locates a missing brace better than the parser's error position. */
 export type BracketProblem =
-  /** `at`: the token before which the bracket should have been closed. */
-  | { readonly kind: 'unclosed'; readonly open: number; readonly at: number }
+  | UnclosedBrace
   /** A closing brace that, judging by its indentation, has no opening brace. */
   | { readonly kind: 'stray'; readonly at: number }
   | { readonly kind: 'too-deep'; readonly at: number };
@@ -28,6 +37,13 @@ export interface Brackets {
 
 export function matchBrackets(tokens: Tokens, maxNesting: number): Brackets {
   return { problem: isNested(tokens, maxNesting) ? undefined : problemIn(tokens, maxNesting), openAt: (token) => openAt(tokens, token) };
+}
+
+/** A block also ends before the first line that can't be in it, which the parser finds even without indentation. */
+export function closeEarlier(tokens: Tokens, unclosed: UnclosedBrace, mistakes: readonly ParseError[]): UnclosedBrace {
+  const at = mistakes.find(({ kind, expected }) => kind === 'left-out' && expected.includes('}'))?.token ?? Infinity;
+  const open = at < unclosed.at ? openAt(tokens, at) : -1;
+  return tokens.kind[open] === OPEN_BRACE ? { kind: 'unclosed', open, at } : unclosed;
 }
 
 /** The fast path for most texts: whether all brackets match and stay within the nesting limit. */
@@ -63,6 +79,7 @@ function problemIn(tokens: Tokens, maxNesting: number): BracketProblem | undefin
       if (match < 0 && kind === CLOSE_BRACE) tooMany = true;
       if (match < 0 || (kind !== CLOSE_BRACE && match < open.length - 1)) continue;
       if (kind === CLOSE_BRACE && tokens.firstOfLine[at] && columnOf(tokens, at) > indentation(tokens, open[match] as number)) stray ??= at;
+      if (suspect && suspect.open === open[match] && indentation(tokens, at) >= indentation(tokens, suspect.open)) suspect = undefined;
       if (kind === CLOSE_BRACE && tokens.firstOfLine[at] && !suspect) {
         const inner = open[match] as number;
         const outer = match > 0 ? (open[match - 1] as number) : -1;
@@ -73,21 +90,20 @@ function problemIn(tokens: Tokens, maxNesting: number): BracketProblem | undefin
       open.length = match;
     }
   }
-  const unclosed = open.filter((token) => tokens.kind[token] === OPEN_BRACE);
-  if (!problem && unclosed.length > 0) {
-    problem = suspect
-      ? { kind: 'unclosed', ...suspect }
-      : { kind: 'unclosed', open: unclosed[unclosed.length - 1] as number, at: tokens.count };
+  const [innermost, ...outer] = open.filter((token) => tokens.kind[token] === OPEN_BRACE).reverse();
+  if (!problem && innermost !== undefined) {
+    problem = suspect ? { kind: 'unclosed', ...suspect } : { kind: 'unclosed', open: innermost, at: tokens.count, outer };
   }
   if (!problem && tooMany && stray !== undefined) problem = { kind: 'stray', at: stray };
   return problem;
 }
 
-/** Whether a line is outdented to the level of its enclosing block or further, although the block's first line was indented. */
+/** Whether a line is outdented to the level of its enclosing block or further, in a text that indents its blocks. */
 function isLeft(tokens: Tokens, open: number, at: number): boolean {
-  if (tokens.kind[open] !== OPEN_BRACE || !tokens.firstOfLine[open + 1]) return false;
+  if (tokens.kind[open] !== OPEN_BRACE) return false;
   const outer = indentation(tokens, open);
-  return columnOf(tokens, at) <= outer && columnOf(tokens, open + 1) > outer;
+  const isEmpty = at === open + 1 && outer > 0;
+  return columnOf(tokens, at) <= outer && (isEmpty || columnOf(tokens, open + 1) > outer);
 }
 
 function openAt(tokens: Tokens, token: number): number {
