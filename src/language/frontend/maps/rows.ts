@@ -16,14 +16,14 @@ function* wordRows(text: string): Iterable<Row> {
     const next = text.indexOf('\n', start) + 1 || text.length;
     const line = text.slice(start, next).trim();
     start = next;
-    if (line !== '' && line[0] !== '#' && line[0] !== '%') yield { number, cells: wordsOf(line) };
+    if (line !== '' && !/^([#%]|\/\/)/.test(line)) yield { number, cells: wordsOf(line) };
   }
 }
 
 /** Names may contain spaces if they are quoted, or if tabs separate them. */
 function wordsOf(whole: string): string[] {
   if (/^[\d\s]*$/.test(whole)) return whole.split(/\s+/);
-  const line = whole.replace(/\s[#%](\s.*)?$/, '').trimEnd();
+  const line = whole.replace(/\s([#%]|\/\/)(\s.*)?$/, '').trimEnd();
   if (line.includes('\t')) return line.split('\t').map((cell) => cell.trim());
   return line.includes('"') ? [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word) : line.split(/\s+/);
 }

@@ -3,56 +3,135 @@ import { listed } from '../../../base/units.ts';
 import type { NetworkMap } from '../../model/network/map.ts';
 import { MapBuilder, type MapOptions } from './builder.ts';
 import { fieldKey, fieldNames } from './fields.ts';
-import { failAtLine, limitMatches } from './map-error.ts';
+import { checkEnds, checkFirstRow } from './link-rows.ts';
+import { failAtLine, limitMatches, MapError } from './map-error.ts';
 import { csvTable, type Table, wordTable } from './rows.ts';
 
 /* Edge lists and CSV, which have one link on each row. */
 
 interface Layout {
   readonly heading?: Row;
+  /** Whether the headings say which columns are the ends. */
+  readonly isNamed?: true;
   /** From 0: the two ends, and maybe the latency. */
   readonly columns: readonly number[];
 }
 
+interface LinkRow extends Row {
+  readonly attributes?: string;
+}
+
+const figureKeys: readonly string[] = [...fieldNames.milliseconds, ...fieldNames.kilometers];
+
 /** Titles and notes may come before the headings. */
 const maxRowsAbove = 20;
 
+interface Reading {
+  readonly map: NetworkMap;
+  /** Whether some name begins one link and ends another, as is unlikely if the lines are split in the wrong places. */
+  readonly hasChains: boolean;
+}
+
 export function readLinkTable(text: string, options: MapOptions): NetworkMap {
   limitMatches('link', text, /^./gm, maxRowsAbove);
-  return linksOf(csvTable(text), options, false);
+  return readLinks(csvTable(text), options, false).map;
 }
 
 export function readEdgeList(text: string, options: MapOptions): NetworkMap {
   limitMatches('link', text, /^[^#%\r\n]/gm, maxRowsAbove);
-  const [first = ''] = /^[ \t]*[^\s#%].*/m.exec(text) ?? [];
+  const words = wordTable(text);
+  const [first = ''] = /^[ \t]*(?!\/\/)[^\s#%].*/m.exec(text) ?? [];
   // NetworkX writes the attributes of a link in braces.
-  const isCsv = /^sep=|^[^{#%]*[,;|]/i.test(first) || (text.includes('"') && first.includes('\t'));
-  return linksOf(isCsv ? csvTable(text.replace(/^[#%].*/gm, '')) : wordTable(text), options, true);
+  const mayBeCsv = /^sep=|^[^{#%]*[,;|]/i.test(first.replace(/"[^"]*"/g, '')) || (text.includes('"') && first.includes('\t'));
+  if (!mayBeCsv) return readLinks(words, options, true).map;
+  const csv = csvTable(text.replace(/^([#%]|\/\/).*/gm, ''));
+  const [row] = words.rows();
+  const [from = '', to] = row?.cells ?? [];
+  const mayBeWords = row && to !== undefined && csv.delimiter !== '\t' && !from.endsWith(csv.delimiter) && !to.startsWith(csv.delimiter);
+  return mayBeWords ? chooseReading(words, csv, row, options) : readLinks(csv, options, true).map;
 }
 
-function linksOf(table: Table, options: MapOptions, isEdgeList: boolean): NetworkMap {
-  const map = new MapBuilder(options, (line) => line);
-  const { heading, columns } = layoutOf(table, options.columns, isEdgeList);
+/** `Paris,FR Lyon,FR` has commas in its names, and `New York,Boston` has spaces. */
+function chooseReading(words: Table, csv: Table, first: Row, options: MapOptions): NetworkMap {
+  const [byWords, byCsv] = [tryReading(words, options), tryReading(csv, options)];
+  if (byCsv instanceof MapError) {
+    const areAlike = first.cells.slice(0, 2).every((end) => end.includes(csv.delimiter));
+    if (byWords instanceof MapError) throw areAlike ? byWords : byCsv;
+    if (areAlike || byWords.hasChains) return byWords.map;
+    throw byCsv;
+  }
+  if (byWords instanceof MapError) return byCsv.map;
+  if (byWords.hasChains !== byCsv.hasChains) return (byWords.hasChains ? byWords : byCsv).map;
+  return failAtLine(
+    first.number,
+    `can be split at its spaces or at \`${csv.delimiter}\``,
+    `Separate the ends with tabs, or add the first line \`sep=${csv.delimiter}\`.`,
+  );
+}
+
+function tryReading(table: Table, options: MapOptions): Reading | MapError {
+  try {
+    return readLinks(table, options, true);
+  } catch (error) {
+    if (error instanceof MapError) return error;
+    throw error;
+  }
+}
+
+function readLinks(table: Table, options: MapOptions, isEdgeList: boolean): Reading {
+  const builder = new MapBuilder(options, (line) => line);
+  const layout = layoutOf(table, options.columns, isEdgeList);
+  const { heading, columns } = layout;
   const [from = 0, to = 1, latency] = columns;
   const keys = heading?.cells.map(fieldKey) ?? [];
-  const figures = [...fieldNames.milliseconds, ...fieldNames.kilometers]
+  const figures = figureKeys
     .map((key) => ({ key, column: latency ?? keys.indexOf(key) }))
     .filter(({ column }, at) => column >= 0 && (latency === undefined || at === 0));
   const thousands = table.delimiter === ';' ? /^[1-9]\d{0,2}\.\d{3}$/ : /^[1-9]\d{0,2},\d{3}$/;
+  const rows = (): Iterable<LinkRow> => listLinkRows(table, layout, isEdgeList);
+  const [sources, targets] = [new Set<string>(), new Set<string>()];
   const fields = new Map<string, string>();
-  for (const { number, cells } of table.rows()) {
-    if (heading && (number <= heading.number || (cells[from] === heading.cells[from] && cells[to] === heading.cells[to]))) continue;
+  let hasMoreColumns = false;
+  for (const { number, cells, attributes } of rows()) {
     if (heading && cells.length > keys.length && cells.slice(keys.length).some((cell) => cell !== ''))
-      map.fail(number, 'has more cells than there are headings', 'Quote names and numbers that contain the separator.');
+      builder.fail(number, 'has more cells than there are headings', 'Quote names and numbers that contain the separator.');
     for (const { key, column } of figures) {
       const cell = cells[column] ?? '';
       if (thousands.test(cell))
-        map.fail(number, `has \`${cell}\`, whose mark may separate thousands`, 'Write it without one, or with another number of decimals.');
+        builder.fail(
+          number,
+          `has \`${cell}\`, whose mark may separate thousands`,
+          'Write it without one, or with another number of decimals.',
+        );
       fields.set(key, cell);
     }
-    map.link(cells[from], cells[to], fields, number);
+    builder.link(cells[from], cells[to], attributes ? new Map([...readFigures(attributes), ...fields]) : fields, number);
+    sources.add(cells[from] ?? '');
+    targets.add(cells[to] ?? '');
+    hasMoreColumns ||= cells.length > 2;
   }
-  return map.finish();
+  const hasChains = [...sources].some((name) => targets.has(name));
+  const isGuessed = isEdgeList && !layout.isNamed && !options.columns;
+  if (isGuessed) checkEnds(rows, new Set([...sources, ...targets]), hasChains);
+  if (isEdgeList && !heading) checkFirstRow(rows, columns);
+  return { map: { ...builder.finish(), ...(isGuessed && hasMoreColumns && !heading && { ignoresColumns: true }) }, hasChains };
+}
+
+function* listLinkRows(table: Table, { heading, columns: [from = 0, to = 1] }: Layout, isEdgeList: boolean): Iterable<LinkRow> {
+  for (const row of table.rows()) {
+    const { number, cells } = row;
+    if (heading && (number <= heading.number || (cells[from] === heading.cells[from] && cells[to] === heading.cells[to]))) continue;
+    const brace = isEdgeList ? cells.findIndex((cell, at) => at > 1 && /^\{(\}|.*:|['"])/.test(cell)) : -1;
+    const end = brace >= 0 ? brace : cells.findLastIndex((cell) => cell !== '') + 1;
+    yield end === cells.length ? row : { number, cells: cells.slice(0, end), attributes: cells.slice(end).join(', ') };
+  }
+}
+
+/** The latency and the length in `{'latency_ms': 40}`. NumPy's numbers look like `np.float64(40.0)`. */
+function readFigures(attributes: string): [string, string][] {
+  return [...attributes.matchAll(/\b(\w{1,20})['"]:[, ]{0,4}(?:np\.\w{1,10}\(|['"])?([^,'")}]*)/g)]
+    .map(([, key = '', value = '']): [string, string] => [fieldKey(key), value])
+    .filter(([key]) => figureKeys.includes(key));
 }
 
 function layoutOf(table: Table, given: MapOptions['columns'], isEdgeList: boolean): Layout {
@@ -64,7 +143,7 @@ function layoutOf(table: Table, given: MapOptions['columns'], isEdgeList: boolea
     const columns = (given ? [given] : fieldNames.ends)
       .map((wanted) => wanted.map((column) => (typeof column === 'number' ? column - 1 : keys.indexOf(fieldKey(column)))))
       .find((found) => !found.includes(-1));
-    if (columns && (given || !isEdgeList || isHeading(heading, columns, table))) return { heading, columns };
+    if (columns && (given || !isEdgeList || isHeading(heading, columns, table))) return { heading, columns, isNamed: true };
   }
   const first = top.find(({ cells }) => cells.filter((cell) => cell !== '').length > 1) ?? top[0];
   const columns = given?.map((column) => Number(column) - 1) ?? [0, 1];

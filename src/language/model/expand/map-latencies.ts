@@ -10,7 +10,7 @@ import type { ExpandContext } from './context.ts';
  * split by latency.
  */
 export function withMapLatencies(context: ExpandContext, network: Network, group: NodeGroup, map: MapCode): Network {
-  const { path, span, latitudes, longitudes, merged, selfLoops } = map;
+  const { path, span, latitudes, longitudes, merged, selfLoops, ignoresColumns } = map;
   const latencyBetween = latenciesIn(map);
   const classes: LinkAttributes[] = [...network.classes];
   const parts = new Map<number, Map<number, number>>();
@@ -38,7 +38,17 @@ export function withMapLatencies(context: ExpandContext, network: Network, group
   const isEstimated = parts.size > 0 && !map.hasAllLatencies;
   context.groups[group.index] = {
     ...group,
-    map: { path, span, latitudes, longitudes, merged, selfLoops, isEstimated, unmeasuredClasses: [...unmeasured] },
+    map: {
+      path,
+      span,
+      latitudes,
+      longitudes,
+      merged,
+      selfLoops,
+      isEstimated,
+      unmeasuredClasses: [...unmeasured],
+      ...(ignoresColumns && { ignoresColumns }),
+    },
   };
   return { ...network, classes, linkClass };
 }

@@ -3,7 +3,7 @@ import type { Span } from '../../../base/source.ts';
 import type { Coordinates } from './distance.ts';
 
 /** The contents of a map's file. Nodes are positions in `names`. */
-export interface NetworkMap extends Pick<GroupMap, 'latitudes' | 'longitudes' | 'merged' | 'selfLoops'> {
+export interface NetworkMap extends Pick<GroupMap, 'latitudes' | 'longitudes' | 'merged' | 'selfLoops' | 'ignoresColumns'> {
   /** Distinct, and without control characters. */
   readonly names: readonly string[];
   /** The zone of each node, or '' for none. Empty without the option `zones`. */
@@ -39,6 +39,8 @@ export interface GroupMap {
   /** How many links of the file were left out, because they repeat another one or lead from a node to itself. */
   readonly merged: number;
   readonly selfLoops: number;
+  /** Set if an edge list has more than two columns, and nothing says what they mean. */
+  readonly ignoresColumns?: true;
 }
 
 export function coordinatesAt({ latitudes, longitudes }: Pick<GroupMap, 'latitudes' | 'longitudes'>, position: number): Coordinates {
