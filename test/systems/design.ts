@@ -67,6 +67,8 @@ export interface Deployment {
 export type Leaf = { readonly name: string } & (
   | { readonly kind: 'part' | 'all' | 'majority' }
   | { readonly kind: 'atleast' | 'weighted'; readonly count: number }
+  /** A percentage of the nodes, or of their weight. */
+  | { readonly kind: 'share'; readonly percent: number; readonly isWeighted: boolean }
   | { readonly kind: 'serving'; readonly rate: number }
   /** `serving(ITEM, calls: …)`, of nodes or of anything else. */
   | ({ readonly kind: 'called' } & Calls)

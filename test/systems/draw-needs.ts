@@ -41,14 +41,24 @@ export class NeedDrawing {
     if (group === undefined) return { kind: 'part', name };
     if (mayServe && this.features.has('capacity') && dice.chance(65)) return { kind: 'serving', name, rate: dice.pick([40, 60, 100, 100]) };
     const hasStandby = design.standbys.some(({ original }) => original === name);
-    if (group.weight !== null && !hasStandby) return { kind: 'weighted', name, count: 2 };
+    if (group.weight !== null && !hasStandby) return this.weighLeaf(group);
     return dice.pick<Leaf>([
       { kind: 'all', name },
       { kind: 'majority', name },
-      { kind: 'atleast', name, count: dice.between(1, group.size) },
+      this.countLeaf(group, dice.between(1, group.size)),
       { kind: 'atleast', name, count: dice.pick([1, Math.min(2, group.size)]) },
       { kind: 'active', name, after: dice.seconds() },
     ]);
+  }
+
+  private weighLeaf({ name, size }: Group): Leaf {
+    return size % 2 === 0 ? { kind: 'weighted', name, count: 2 } : { kind: 'share', name, percent: 75, isWeighted: true };
+  }
+
+  /** More than one node is asked for as the largest whole percentage that means as many. */
+  private countLeaf({ name, size, weight }: Group, count: number): Leaf {
+    if (count === 1) return { kind: 'atleast', name, count };
+    return { kind: 'share', name, percent: Math.floor((100 * count) / size), isWeighted: weight === null && count === size };
   }
 
   private calls(name: string): Calls {

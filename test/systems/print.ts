@@ -109,6 +109,13 @@ class Printer {
     return name;
   }
 
+  private percentage(percent: number): string {
+    if (this.either(true, false)) return `${percent}%`;
+    const name = `share${this.constants.length}`;
+    this.constants.push(`const ${name}${this.either('', ': Real')} = ${this.either(`${percent}%`, `1 - ${100 - percent}%`)}`);
+    return name;
+  }
+
   private zones(zones: readonly Zone[]): string[] {
     const texts = zones.map((zone) => {
       const inner = this.zones(this.design.zones.filter(({ parent }) => parent === zone.name));
@@ -201,6 +208,10 @@ class Printer {
         return `atleast(${need.count}, ${need.name})`;
       case 'weighted':
         return `weighted(${need.name}, threshold: ${need.count})`;
+      case 'share': {
+        const share = this.percentage(need.percent);
+        return need.isWeighted ? `weighted(${need.name}, threshold: ${share})` : `atleast(${share}, ${need.name})`;
+      }
       case 'serving':
         return `serving(${need.rate}/s, ${need.name})`;
       case 'called': {
@@ -222,6 +233,7 @@ class Printer {
   private some(count: number, of: readonly Need[]): string {
     const items = of.map((item) => this.need(item));
     const spellings = [`atleast(${count}, [${list(items)}])`];
+    spellings.push(`atleast(${Math.floor((100 * count) / items.length)}%, [${list(items)}])`);
     if (count === 1) spellings.push(`(${items.join(' or ')})`);
     if (count === items.length) spellings.push(`(${items.join(' and ')})`);
     if (count === Math.floor(items.length / 2) + 1) spellings.push(`majority([${list(items)}])`);

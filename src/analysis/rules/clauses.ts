@@ -1,4 +1,5 @@
 import { lastWhere } from '../../base/bisect.ts';
+import { scaleWeights } from '../../base/exact-weights.ts';
 import { NoValue, OutOfWork } from '../../base/work.ts';
 import type { Expression, GivenName, IntrinsicName } from '../../language/model/code.ts';
 import { conjuncts } from '../../language/model/conjuncts.ts';
@@ -6,7 +7,6 @@ import { deploymentEnvironment } from '../../language/model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../../language/model/evaluate/evaluate.ts';
 import { toQuorum } from '../../language/model/quorum-values.ts';
 import type { QuorumSystem, Value } from '../../language/model/values.ts';
-import { scaleWeights } from '../../theory/exact.ts';
 import type { Formula } from '../../theory/quorums/formula.ts';
 import type { Facts } from '../facts/facts.ts';
 import { mentions } from '../facts/mentions.ts';

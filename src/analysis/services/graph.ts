@@ -1,3 +1,4 @@
+import type { ShareRule } from '../../base/exact-weights.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 
@@ -33,7 +34,7 @@ export interface Threshold {
   /** Set if its parts belong to other lines, and only tell whether those have their usual load. */
   readonly isGuard?: true;
   /** Set if the need names the function that gave `count`. */
-  readonly rule?: 'majority' | 'atleast' | 'all';
+  readonly rule?: 'majority' | 'atleast' | 'all' | ShareRule;
   readonly calls?: Calls;
   readonly pool?: Pool;
 }

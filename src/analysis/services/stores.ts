@@ -1,3 +1,4 @@
+import { countAtLeast, type ShareRule, scaleWeights, weighShare } from '../../base/exact-weights.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import {
@@ -118,7 +119,14 @@ export function needOn(graph: ServiceGraph, store: number, need?: Condition): Co
   if (rate !== undefined && nodes.length > 0)
     return capacity === Infinity ? never : { ...(atLeastUp(Math.ceil(rate / capacity), nodes) as Threshold), rate };
   if (componentAt(graph, store).kind !== 'group') return { kind: 'component', component: store };
-  return atLeastUp(need?.kind === 'atleast' ? countAmong(graph, need, nodes.length) : 1, nodes);
+  if (need?.kind !== 'atleast') return atLeastUp(1, nodes);
+  return typeof need.rule === 'object' ? requireShare(need.rule, nodes) : atLeastUp(countAmong(graph, need, nodes.length), nodes);
+}
+
+function requireShare({ share, weights }: ShareRule, nodes: readonly number[]): Condition {
+  const scaled = weights && scaleWeights(nodes.map((node) => weights[node] ?? 1));
+  if (!scaled) return atLeastUp(weights ? nodes.length : countAtLeast(share, nodes.length), nodes);
+  return { ...(atLeastUp(Math.max(1, weighShare(share, scaled.weights)), nodes) as Threshold), weights: scaled.weights };
 }
 
 /** How many of `size` nodes a need asks for. */

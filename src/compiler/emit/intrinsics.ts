@@ -106,8 +106,14 @@ const emitters: Readonly<Record<Exclude<FunctionName, NumberFunction>, (call: Ca
     return markedElements(`new List(${groups}.map((group)=>${setFromArray('group', elementType(elementType(e.type)), c)}))`, e.type, c);
   },
   majority: (call) => `majorityOf(${partsArray(call.argument(0), call.c)},${call.span})`,
-  atleast: (call) => `atleastOf(${call.value(0)},${partsArray(call.argument(1), call.c)},${call.span})`,
-  weighted: (call) => `weightedOf(${arrayOf(call.argument(0), call.c)},${call.value(1)},${call.c.module.derived(weights)})`,
+  atleast: (call) => {
+    const build = call.argument(0).type.kind === 'Real' ? 'atleastShareOf' : 'atleastOf';
+    return `${build}(${call.value(0)},${partsArray(call.argument(1), call.c)},${call.span})`;
+  },
+  weighted: (call) => {
+    const given = `${arrayOf(call.argument(0), call.c)},${call.value(1)},${call.c.module.derived(weights)}`;
+    return call.e.isShare ? `weightedShareOf(${given},${call.span})` : `weightedOf(${given})`;
+  },
   grid: (call) => `gridOf(${arrayOf(call.argument(0), call.c)},${call.value(1)},${call.value(2)},${call.span})`,
   uniform: distribution,
   normal: distribution,

@@ -1,5 +1,6 @@
 import type { MethodOf } from '../../language/model/builtins/methods.ts';
 import type { Expression } from '../../language/model/code.ts';
+import { findLeastSum } from '../../language/model/quorum-values.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
 import type { Context, Module } from '../context.ts';
 import { maskOf } from '../runtime/node-set.ts';
@@ -85,7 +86,7 @@ function maskTest(system: QuorumSystem, mask: string): string {
     case 'weighted': {
       if (system.nodes.length === 0) return String(system.threshold <= 0);
       const parts = system.nodes.map((node, i) => `(${mask}>>>${node}&1)*${system.weights[i] ?? 0}`);
-      return `${parts.join('+')}>=${system.threshold}`;
+      return `${parts.join('+')}>=${findLeastSum(system)}`;
     }
     case 'slices':
       throw new Error('a federated system is no part of another one');

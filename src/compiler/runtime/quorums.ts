@@ -1,5 +1,17 @@
 import type { Span } from '../../base/source.ts';
-import { atLeast, gridQuorum, majority, needsOf, QuorumError, toPart, toQuorum, weighted } from '../../language/model/quorum-values.ts';
+import {
+  atLeast,
+  atLeastShare,
+  findLeastSum,
+  gridQuorum,
+  majority,
+  needsOf,
+  QuorumError,
+  toPart,
+  toQuorum,
+  weighted,
+  weightedShare,
+} from '../../language/model/quorum-values.ts';
 import type { QuorumSystem, Slices } from '../../language/model/values.ts';
 import { fail } from './failure.ts';
 import { nodesOfMask } from './node-set.ts';
@@ -19,6 +31,14 @@ export function atleastOf(count: number, parts: readonly Part[], span: Span): Qu
 
 export function weightedOf(nodes: readonly number[], threshold: number, weights: readonly number[]): QuorumSystem {
   return weighted(nodes, threshold, (node) => weights[node] ?? 1);
+}
+
+export function atleastShareOf(share: number, parts: readonly Part[], span: Span): QuorumSystem {
+  return built(() => atLeastShare(share, parts.map(toPart)), span);
+}
+
+export function weightedShareOf(nodes: readonly number[], share: number, weights: readonly number[], span: Span): QuorumSystem {
+  return built(() => weightedShare(nodes, share, (node) => weights[node] ?? 1), span);
 }
 
 export function gridOf(nodes: readonly number[], rows: number, columns: number, span: Span): QuorumSystem {
@@ -58,7 +78,7 @@ export function metBy(system: QuorumSystem, nodes: { has(node: number): boolean 
       system.nodes.forEach((node, i) => {
         if (nodes.has(node)) weight += system.weights[i] as number;
       });
-      return weight >= system.threshold;
+      return weight >= findLeastSum(system);
     }
     case 'slices':
       return largestQuorum(system.slices, nodes).size > 0;

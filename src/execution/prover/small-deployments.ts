@@ -3,6 +3,7 @@ import type { Expression, Parameter, ProtocolCode } from '../../language/model/c
 import { deploymentEnvironment } from '../../language/model/environment.ts';
 import { EvaluationError, evaluate, type Question } from '../../language/model/evaluate/evaluate.ts';
 import { expand } from '../../language/model/expand/expand.ts';
+import { resolvePercentages } from '../../language/model/percentages.ts';
 import { isMet, toQuorum } from '../../language/model/quorum-values.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { RunCode, SystemCode } from '../../language/model/system-code.ts';
@@ -32,7 +33,8 @@ export function smallDeployments(code: ProtocolCode, premises: readonly Premise[
   const attempts = code.parameters.length + code.roles.length > 0 ? attemptsPerSize : 1;
   for (let attempt = 0; attempt < attempts && found.length < deploymentsPerSize; attempt++) {
     const varies = found.length > 0 || attempt >= attemptsPerSize / 3;
-    const { system } = expand(systemOf(code, size, randomRun(code, nodes, varies, random)), { isForRuns: true });
+    const deployed = resolvePercentages(systemOf(code, size, randomRun(code, nodes, varies, random)), () => {});
+    const { system } = expand(deployed, { isForRuns: true });
     if (!system || system.deployments[0]?.quorums.some((quorum) => !quorum.system)) continue;
     const mayLoseDisks = meets(system, premises, 1);
     if (mayLoseDisks || meets(system, premises, 0)) found.push({ system, mayLoseDisks });

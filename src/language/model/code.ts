@@ -427,7 +427,7 @@ export type Conversion = 'int-to-real' | 'to-optional' | 'node-to-quorum' | 'to-
 
 export type Expression = ExpressionBase &
   (
-    | { readonly kind: 'literal'; readonly value: Value }
+    | { readonly kind: 'literal'; readonly value: Value; readonly hasPercentSign?: true }
     | { readonly kind: 'local'; readonly name: string }
     /** A state variable of this node. `log.term` belongs to the local instance of a used protocol. */
     | { readonly kind: 'state'; readonly name: string }
@@ -458,7 +458,8 @@ export type Expression = ExpressionBase &
     | { readonly kind: 'lambda'; readonly parameters: readonly string[]; readonly body: Expression }
     /** A `fun` of the protocol. */
     | { readonly kind: 'call'; readonly function: string; readonly arguments: readonly Expression[] }
-    | { readonly kind: 'intrinsic'; readonly name: IntrinsicName; readonly arguments: readonly Expression[] }
+    /** `isShare` is set on a `weighted` whose threshold is a share of the total weight. */
+    | { readonly kind: 'intrinsic'; readonly name: IntrinsicName; readonly arguments: readonly Expression[]; readonly isShare?: true }
     /**
      * A call of a method from `builtins/methods.ts`. An omitted default of `get` becomes a literal `none`, and function
      * arguments are always lambda expressions. For every method except `min`, `max` and `contains`, a Range of Int is

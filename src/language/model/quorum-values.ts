@@ -1,4 +1,7 @@
+import { countAtLeast, weighShare } from '../../base/exact-weights.ts';
 import { WeakMemo } from '../../base/memo.ts';
+import { formatRatio } from '../../base/units.ts';
+import { bounds } from './bounds.ts';
 import { isQuorum, nodesOf } from './value-operations.ts';
 import type { QuorumSystem, Slices, Value } from './values.ts';
 
@@ -71,6 +74,28 @@ export function atLeast(count: number, parts: readonly QuorumSystem[]): QuorumSy
 /** Nodes whose weights sum to at least `threshold`. */
 export function weighted(nodes: readonly number[], threshold: number, weightOf: (node: number) => number): QuorumSystem {
   return { kind: 'weighted', threshold, nodes, weights: nodes.map(weightOf) };
+}
+
+/** At least a share of the parts, rounded up. */
+export function atLeastShare(share: number, parts: readonly QuorumSystem[]): QuorumSystem {
+  checkShare(share);
+  return atLeast(countAtLeast(share, parts.length), parts);
+}
+
+/** Nodes that have at least a share of the weight of all. */
+export function weightedShare(nodes: readonly number[], share: number, weightOf: (node: number) => number): QuorumSystem {
+  checkShare(share);
+  return weighted(nodes, weighShare(share, nodes.map(weightOf)), weightOf);
+}
+
+function checkShare(share: number): void {
+  const { holds, allowed } = bounds.probability;
+  if (!holds(share)) throw new QuorumError(`a share must be ${allowed}, but this is ${formatRatio(share)}`);
+}
+
+/** What a floating-point sum of weights must reach. Eight times 0.1 is a little less than 0.8, and still meets that threshold. */
+export function findLeastSum({ threshold, weights }: Extract<QuorumSystem, { kind: 'weighted' }>): number {
+  return weights.every(Number.isSafeInteger) ? threshold : threshold * (1 - 1e-12);
 }
 
 /**
@@ -156,7 +181,7 @@ export function isMet(system: QuorumSystem, present: (node: number) => boolean):
     case 'weighted': {
       let sum = 0;
       for (let i = 0; i < system.nodes.length; i++) if (present(system.nodes[i] as number)) sum += system.weights[i] as number;
-      return sum >= system.threshold;
+      return sum >= findLeastSum(system);
     }
     case 'slices':
       return largestQuorum(system.slices, present).size > 0;

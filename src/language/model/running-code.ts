@@ -28,6 +28,8 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'allowedSteps',
   'settingRanges',
   'inlinedAs',
+  'hasPercentSign',
+  'ignoresColumns',
 ]);
 
 /** Whether a `shards` line can make runs differ from those with the constant `spread(role, copies).to_set()`. */

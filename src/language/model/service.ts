@@ -1,3 +1,4 @@
+import type { ShareRule } from '../../base/exact-weights.ts';
 import type { Span } from '../../base/source.ts';
 import type { Calls, Pool } from '../../base/traffic.ts';
 import type { Declared } from './declared.ts';
@@ -35,7 +36,7 @@ export type Need =
 export type NodesNeed = Extract<Need, { readonly kind: 'nodes' }>;
 
 /** The function with which a need counts nodes. On a standby of another size, `majority` gives another number than `atleast`. */
-export type CountingRule = 'majority' | 'atleast' | 'all';
+export type CountingRule = 'majority' | 'atleast' | 'all' | ShareRule;
 
 /** Only one item of a `failover(…)` is active, and a switch to another takes `after` ns. */
 export interface Failover {

@@ -253,7 +253,7 @@ export function propertyChanges(protocols: Versions<ProtocolCode>): LocalChange[
 export function meaningOf(code: unknown, { functions, constants }: ProtocolCode): string {
   const parts = new Set([code]);
   const replacer = (key: string, value: unknown): unknown => {
-    if (isSpan(value) || ['documentation', 'text', 'type', 'inlines'].includes(key)) return undefined;
+    if (isSpan(value) || ['documentation', 'text', 'type', 'inlines', 'hasPercentSign'].includes(key)) return undefined;
     const part = value as Expression | null | undefined;
     if (part?.kind === 'call') parts.add(functions.find(({ name }) => name === part.function));
     if (part?.kind === 'constant') parts.add(constants.find(({ name }) => name === part.name));

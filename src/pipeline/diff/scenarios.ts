@@ -24,6 +24,9 @@ const limits: readonly string[] = ['duration', 'seeds', 'timeouts', 'crashes', '
 /** The parts that are compared one by one, or not at all. */
 const separate: readonly string[] = ['name', 'span', 'nameSpan', 'faults', 'actions', 'calls', 'expectations', 'vary'];
 
+/** These say how an expression is written, not what it means. */
+const spellings: readonly string[] = ['inlines', 'hasPercentSign'];
+
 export function scenarioChanges(match: SystemMatch): LocalChange[] {
   const { old, now } = match.systems;
   const comparison = new TestComparison(match);
@@ -209,11 +212,11 @@ class TestComparison {
       return { ...call, arguments: values };
     };
     return JSON.stringify(content, (key, value: unknown) => {
-      if (isSpan(value) || key === 'inlines' || key === 'hides' || (key === 'text' && typeof value === 'string')) return undefined;
+      if (isSpan(value) || spellings.includes(key) || key === 'hides' || (key === 'text' && typeof value === 'string')) return undefined;
       if (typeof value === 'number') {
         if (key === 'adversary')
           return JSON.stringify(system.adversaries[value]?.handlers, (name, part) =>
-            isSpan(part) || name === 'inlines' ? undefined : part,
+            isSpan(part) || spellings.includes(name) ? undefined : part,
           );
         return key === 'deployment' || key === 'zone' || key === 'service' ? match.id(side, `${key}s`, value) : value;
       }

@@ -1,9 +1,9 @@
+import { scaleWeights } from '../../base/exact-weights.ts';
 import { numbered } from '../../base/numbered.ts';
 import type { Slowness } from '../../base/traffic.ts';
 import { OutOfWork, type Work } from '../../base/work.ts';
 import { isDomainBudget } from '../../language/model/domains.ts';
 import type { Budget, FaultModel, NodeFault, System } from '../../language/model/system.ts';
-import { scaleWeights } from '../exact.ts';
 import { FaultSelection, type NodeBudget } from './budget-matroid.ts';
 import { domainCases } from './domain-cases.ts';
 import { type Weighted, withHeaviestDomains } from './heaviest-domains.ts';

@@ -1,7 +1,7 @@
+import { scaleThreshold, scaleWeights } from '../../base/exact-weights.ts';
 import { numbered } from '../../base/numbered.ts';
 import { OutOfWork } from '../../base/work.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
-import { scaleThreshold, scaleWeights } from '../exact.ts';
 import { mark } from '../node-marks.ts';
 
 /**

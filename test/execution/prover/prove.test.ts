@@ -28,6 +28,19 @@ it('proves an inductive invariant', async () => {
 });
 
 it.each([
+  ['51%', 'proved'],
+  ['50%', 'failed'],
+])('one leader is elected by a quorum of %s: %s', async (share, verdict) => {
+  const text = election(electionLemmas).replace('atleast(needed', `atleast(${share}`).replace('intersect(Enough)', 'true');
+  expect((await proved(text)).verdict).toBe(verdict);
+});
+
+it('the runs that test a claim read a percentage as a share', async () => {
+  const { failures } = await proved(tiny('quorum Q = weighted(members, 80%)', '', 'n == 1 or not Q.met({a})'));
+  expect(failures.filter(({ run }) => run)).toEqual([]);
+});
+
+it.each([
   ['broadcast M  x += 2', true],
   ['x += 2  broadcast M', false],
 ])('says whether `%s` relies on an atomic write', async (body, relies) => {

@@ -290,6 +290,10 @@ export class Play {
         return up >= leaf.count;
       case 'weighted':
         return up + (view.isUp(nodes[0]!) ? (weight ?? 1) - 1 : 0) >= leaf.count;
+      case 'share': {
+        const extra = leaf.isWeighted ? (weight ?? 1) - 1 : 0;
+        return 100 * (up + (view.isUp(nodes[0]!) ? extra : 0)) >= leaf.percent * (nodes.length + extra);
+      }
       case 'active': {
         const isSwitching = up < nodes.length && holder === leaf.name && this.timer(leaf) < leaf.after;
         return up > 0 && !(isSwitching && view.waits && this.reading !== 'lucky');

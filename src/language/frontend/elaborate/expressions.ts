@@ -103,7 +103,8 @@ function inferByKind(node: ExpressionNode, hint: Type | null, scope: Scope, cont
       return node.value ? { ...inferExpression(node.value, hint, scope, context), span: spanOf(node) } : errorExpression(spanOf(node));
     case 'Quantity': {
       const quantity = parseQuantity(node.text);
-      return quantity ? { kind: 'literal', value: quantity.value, type: quantity.type, span: spanOf(node) } : errorExpression(spanOf(node));
+      if (!quantity) return errorExpression(spanOf(node));
+      return { kind: 'literal', ...quantity, span: spanOf(node), ...(node.text.endsWith('%') && { hasPercentSign: true }) };
     }
     case 'StringLiteral':
       return { kind: 'literal', value: node.value, type: STRING, span: spanOf(node) };

@@ -1,6 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Expression } from '../../model/code.ts';
+import { resolvePercentages } from '../../model/percentages.ts';
 import type { SystemCode } from '../../model/system-code.ts';
 import type { CheckedFile, Exported } from '../check-file.ts';
 import type { Const, Declaration as DeclarationNode, Lemmas, ProductDeclaration, Protocol, Uses } from '../generated/ast.ts';
@@ -124,7 +125,8 @@ class FileElaboration {
       this.guarded(node, () => {
         const declaration = this.context.declare('system', node, `system ${node.name}`);
         this.exports.set(node.name, { kind: 'system', declaration });
-        systems.push(this.withLemmas(elaborateSystem(node, this.constants, baseScope('system'), names, this.context)));
+        const system = this.withLemmas(elaborateSystem(node, this.constants, baseScope('system'), names, this.context));
+        systems.push(resolvePercentages(system, (finding) => this.context.report(finding)));
       });
     }
     const { uri, text, lines, ast } = this.parsed;

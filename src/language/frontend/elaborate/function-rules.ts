@@ -77,7 +77,7 @@ export const functionRules: Readonly<Record<SpecialFunction, Rule>> = {
     return of && { arguments: [of], type: QUORUM };
   },
   atleast: (call) => {
-    const count = checkArgument(call, 0, INT);
+    const count = elaborateAmount(call.nodes[0]!, call.scope, call.context);
     const of = parts(call, 1);
     return of && { arguments: [count, of], type: QUORUM };
   },

@@ -7,6 +7,7 @@ import type * as ast from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { nameSpanOf, spanOf, textOf } from '../syntax.ts';
 import { INT, QUORUM, RATE } from '../types/type.ts';
+import { elaborateAmount } from './amounts.ts';
 import { elaborateNamedValues } from './attributes.ts';
 import { wordDeclaration } from './context.ts';
 import { elaborateExpression } from './expressions.ts';
@@ -120,7 +121,7 @@ export class NeedReader {
     const parts = this.partsOf(node);
     if (node.$type === 'NameUse' && !node.arguments && this.isBeyondNodes(node)) return this.named(node, owner);
     if (parts === null || !this.isBeyondNodes(node)) return { kind: 'nodes', value: elaborateExpression(node, QUORUM, scope, context) };
-    const count = typeof parts.count === 'number' ? parts.count : elaborateExpression(parts.count, INT, scope, context);
+    const count = typeof parts.count === 'number' ? parts.count : elaborateAmount(parts.count, scope, context);
     return {
       kind: 'atleast',
       count,

@@ -155,13 +155,13 @@ export const quorumFunctions = {
   },
   atleast: {
     signature: 'atleast(count: Int, nodes: Set<Node>): Quorum',
-    summary: 'At least `count` of the nodes, or of the quorum systems in a list.',
+    summary: 'At least `count` of the nodes, or of the quorum systems in a list. A percentage is a share of them, rounded up.',
     example: 'atleast(2, members).met(members)',
     special: true,
   },
   weighted: {
     signature: 'weighted(nodes: Set<Node>, threshold: Real): Quorum',
-    summary: 'Nodes whose weights add up to at least the threshold.',
+    summary: 'Nodes whose weights add up to at least the threshold. A percentage is a share of their total weight.',
     example: 'weighted(members, threshold: 2.5).met(members)',
     special: true,
   },

@@ -11,7 +11,7 @@ import {
 import { isQuestion, type QuestionName } from '../builtins/questions.ts';
 import type { Expression } from '../code.ts';
 import { groupByZone, placementSteps, spreadNodes, type ZonesAround } from '../placement.ts';
-import { atLeast, gridQuorum, majority, partsOf, weighted } from '../quorum-values.ts';
+import { atLeast, atLeastShare, gridQuorum, majority, partsOf, weighted, weightedShare } from '../quorum-values.ts';
 import { compareValues, nodesOf } from '../value-operations.ts';
 import type { Value } from '../values.ts';
 import { type Evaluation, EvaluationError, present, runTime, type Scope, withErrorSpan } from './evaluate.ts';
@@ -104,8 +104,14 @@ const evaluators: Readonly<Record<Exclude<FunctionName, RunFunction | NumberFunc
     return { kind: 'set', items: selectHubs(nodes, count, degrees) };
   },
   majority: (call) => call.withErrorSpan(() => majority(partsOf(call.value(0)))),
-  atleast: (call) => call.withErrorSpan(() => atLeast(call.number(0), partsOf(call.value(1)))),
-  weighted: (call) => call.withErrorSpan(() => weighted(call.nodes(), call.number(1), call.evaluation.environment.weight ?? (() => 1))),
+  atleast: (call) => {
+    const build = call.expression.arguments[0]?.type.kind === 'Real' ? atLeastShare : atLeast;
+    return call.withErrorSpan(() => build(call.number(0), partsOf(call.value(1))));
+  },
+  weighted: (call) => {
+    const build = call.expression.isShare ? weightedShare : weighted;
+    return call.withErrorSpan(() => build(call.nodes(), call.number(1), call.evaluation.environment.weight ?? (() => 1)));
+  },
   grid: (call) => call.withErrorSpan(() => gridQuorum(call.nodes(), call.number(1), call.number(2))),
   uniform: distribution('uniform'),
   normal: distribution('normal'),

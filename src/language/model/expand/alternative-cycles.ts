@@ -1,5 +1,6 @@
 import { strongComponents } from '../../../base/strong-components.ts';
 import { listed } from '../../../base/units.ts';
+import { findLeastSum } from '../quorum-values.ts';
 import type { Need } from '../service.ts';
 import type { System } from '../system.ts';
 import type { QuorumSystem } from '../values.ts';
@@ -33,7 +34,7 @@ export function rejectAlternativeCycles(context: ExpandContext, { services, depe
     if (need.kind === 'nodes') return isMet(need.quorum, isUp);
     if (need.kind === 'atleast') return need.of.filter((part) => isMet(part, isUp)).length >= need.count;
     if (need.kind === 'slices') return false;
-    return need.nodes.reduce((sum, node, at) => (isUp(ofNode(node)) ? sum + (need.weights[at] ?? 0) : sum), 0) >= need.threshold;
+    return need.nodes.reduce((sum, node, at) => (isUp(ofNode(node)) ? sum + (need.weights[at] ?? 0) : sum), 0) >= findLeastSum(need);
   };
   const named = names.map(() => new Set<number>());
   for (const { vertex, needs } of blocks) for (const need of needs) isMet(need, (target) => named[vertex]?.add(target) !== undefined);

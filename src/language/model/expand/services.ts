@@ -1,3 +1,4 @@
+import { countAtLeast } from '../../../base/exact-weights.ts';
 import type { Span } from '../../../base/source.ts';
 import { Attributes, allRead, checked } from '../attributes.ts';
 import { type Bounds, bounds } from '../bounds.ts';
@@ -8,6 +9,7 @@ import type { CountingRule, Dependencies, External, Goal, Need, PartitionGoal, R
 import type { AttributeCode, NeedCode, SurvivesCode } from '../system-code.ts';
 import type { LoadGoal } from '../traffic.ts';
 import type { QuorumSystem } from '../values.ts';
+import { expandAmount } from './amounts.ts';
 import type { ExpandContext } from './context.ts';
 import { expandServed, expandStatedRate } from './traffic.ts';
 
@@ -98,8 +100,9 @@ function expandGrace(context: ExpandContext, { of, length }: Extract<NeedCode, {
 /** Records the rule of a quorum, and those of its parts. Only a standby applies a rule to other nodes, so other systems have none. */
 function withRules(context: ExpandContext, quorum: QuorumSystem, written: Expression | undefined): Need {
   const { standbys, quorums } = context.code;
-  if (!standbys || !written || quorum.kind !== 'atleast') return { kind: 'nodes', quorum };
+  if (!standbys || !written) return { kind: 'nodes', quorum };
   if (written.kind === 'quorum') return withRules(context, quorum, quorums.find(({ name }) => name === written.name)?.value);
+  if (quorum.kind !== 'atleast') return { kind: 'nodes', quorum, ...findShareRule(context, written) };
   const of = itemsOf(written).flatMap((item) => {
     const value = context.evaluate(item);
     return value === undefined ? [] : withRules(context, toPart(value), item);
@@ -107,10 +110,20 @@ function withRules(context: ExpandContext, quorum: QuorumSystem, written: Expres
   // Operators merge the parts of their operands, so the quorum's own count doesn't apply.
   const count = written.kind !== 'binary' ? quorum.count : written.operator === '*' ? 2 : 1;
   if (of.some((part) => part.kind !== 'nodes' || part.rule)) return { kind: 'atleast', count, of };
-  return { kind: 'nodes', quorum, ...(isCounting(written) && { rule: written.name }) };
+  return { kind: 'nodes', quorum, ...(isCounting(written) && { rule: written.name }), ...findShareRule(context, written) };
 }
 
-function isCounting(written: Expression): written is Extract<Expression, { kind: 'intrinsic' }> & { readonly name: CountingRule } {
+function findShareRule(context: ExpandContext, written: Expression): { readonly rule: CountingRule } | null {
+  if (written.kind !== 'intrinsic') return null;
+  const [first, second] = written.arguments;
+  if (written.isShare && second)
+    return { rule: { share: context.number(second) ?? 1, weights: context.nodes.map(({ weight }) => weight) } };
+  return written.name === 'atleast' && first?.type.kind === 'Real' ? { rule: { share: context.number(first) ?? 1 } } : null;
+}
+
+function isCounting(
+  written: Expression,
+): written is Extract<Expression, { kind: 'intrinsic' }> & { readonly name: 'majority' | 'atleast' } {
   return written.kind === 'intrinsic' && (written.name === 'majority' || written.name === 'atleast');
 }
 
@@ -193,6 +206,16 @@ function reportRepeated(context: ExpandContext, items: readonly (Need | QuorumSy
   return true;
 }
 
+/** How many of `total` items an `atleast` asks for. Null after reporting a mistake. */
+function expandCount(context: ExpandContext, written: Expression, total: number): number | null {
+  const amount = expandAmount(context, 'atleast', written);
+  if (amount === null) return null;
+  const count = 'share' in amount ? countAtLeast(amount.share, total) : amount.count;
+  if (count > 0) return count;
+  context.report('DS2001', 'error', written.span, ...asksForNothing);
+  return null;
+}
+
 export function expandNeed(context: ExpandContext, code: NeedCode): Need {
   const broken = (): Need => {
     context.broken = true;
@@ -205,15 +228,8 @@ export function expandNeed(context: ExpandContext, code: NeedCode): Need {
   if (code.kind === 'served') return expandCalls(context, code) ?? broken();
   if (code.kind === 'atleast') {
     const of = code.of.map((part) => expandNeed(context, part));
-    const count = typeof code.count === 'number' ? code.count : context.number(code.count);
-    if (count === undefined) return broken();
-    if (typeof code.count !== 'number') {
-      if (!checked(context, 'atleast', count, bounds.count, code.count.span)) return broken();
-      if (count === 0) {
-        context.report('DS2001', 'error', code.count.span, ...asksForNothing);
-        return broken();
-      }
-    }
+    const count = typeof code.count === 'number' ? code.count : expandCount(context, code.count, of.length);
+    if (count === null) return broken();
     return code.span && reportRepeated(context, of, code.span) ? broken() : { kind: 'atleast', count, of };
   }
   const value = context.evaluate(code.value);

@@ -49,3 +49,36 @@ export function scaleThreshold(threshold: number, places: number): number {
   if (Math.abs(scaled - nearest) <= Math.max(1, Math.abs(scaled)) * 1e-12) return nearest;
   return Math.ceil(scaled);
 }
+
+/** A share of some nodes, or of their weight if there are `weights`, which has one for each node of the system. */
+export interface ShareRule {
+  readonly share: number;
+  readonly weights?: readonly number[];
+}
+
+export interface Fraction {
+  readonly numerator: bigint;
+  readonly denominator: bigint;
+}
+
+/** Exact for up to 12 decimals. Any other share, such as 5/6, becomes a little smaller, so that rounding up never gives one too many. */
+export function toFraction(share: number): Fraction {
+  let numerator = BigInt(Math.round(share * 1e15));
+  let denominator = 10n ** 15n;
+  if (numerator % 1000n !== 0n) return { numerator: numerator - 1n, denominator };
+  for (; denominator > 1n && numerator % 10n === 0n; denominator /= 10n) numerator /= 10n;
+  return { numerator, denominator };
+}
+
+/** The smallest whole number that is at least this share of a whole total. */
+export function countAtLeast(share: number, total: number): number {
+  const { numerator, denominator } = toFraction(share);
+  return Number((numerator * BigInt(total) + denominator - 1n) / denominator);
+}
+
+/** The threshold that some of the weights reach exactly if they are at least this share of all. */
+export function weighShare(share: number, weights: readonly number[]): number {
+  const scaled = scaleWeights(weights);
+  const total = (scaled?.weights ?? weights).reduce((sum, weight) => sum + weight, 0);
+  return scaled ? countAtLeast(share, total) / 10 ** scaled.places : share * total;
+}

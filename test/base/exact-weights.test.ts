@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { asWritten, withNumbers } from '../../src/analysis/wording/expression-text.ts';
-import { scaleThreshold, scaleWeights } from '../../src/theory/exact.ts';
+import { scaleThreshold, scaleWeights } from '../../src/base/exact-weights.ts';
 import { binary, given, literal } from '../analysis/checks/code.ts';
 
 describe('weights are the decimals that were written', () => {

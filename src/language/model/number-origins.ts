@@ -1,0 +1,148 @@
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import { isSpan } from '../../base/source.ts';
+import type { Expression, FunctionCode, ProtocolCode, Statement } from './code.ts';
+import type { ScenarioCode } from './system-code.ts';
+import { childrenOf } from './walk.ts';
+
+/* Follows a number back through constants, parameters, variables and functions to the places where it is written. */
+
+/** How a number is written. A `fraction` is a plain number between 0 and 1. */
+export type Origin = 'percentage' | 'fraction' | 'number';
+
+/** A protocol, an adversary or a system. */
+export type Unit = Partial<Pick<ProtocolCode, 'functions' | 'state' | 'records'>> & {
+  readonly constants?: readonly { readonly name: string; readonly value: Expression }[];
+  readonly scenarios?: readonly ScenarioCode[];
+};
+
+export interface Definitions {
+  readonly expressions: readonly Expression[];
+  /** Every value that a name can get, by `keyOf`. */
+  readonly values: ReadonlyMap<string, readonly Expression[]>;
+  readonly keyOf: (use: Expression) => string | undefined;
+}
+
+type Binary = Extract<Expression, { kind: 'binary' }>;
+
+const keysWithoutCode: ReadonlySet<string> = new Set(['type', 'span', 'map', 'protocols', 'adversaries']);
+
+export const holdsCode = (key: string, part: unknown): part is object =>
+  typeof part === 'object' && part !== null && !keysWithoutCode.has(key) && !isSpan(part);
+
+export function collectDefinitions(unit: Unit): Definitions {
+  const expressions: Expression[] = [];
+  const values = new Map<string, Expression[]>();
+  const owners = new Map<Expression, string>();
+  const define = (key: string, value: Expression): number => getOrInsert(values, key, () => []).push(value);
+  const defineEach = (prefix: string, names: readonly { readonly name: string }[] = [], given: readonly Expression[]): void => {
+    for (const [at, value] of given.entries()) define(`${prefix} ${names[at]?.name}`, value);
+  };
+  const note = (part: Expression | Statement, owner: string): void => {
+    if (part.kind === 'let') define(`${owner} ${part.name}`, part.value);
+    else if (part.kind === 'for') define(`${owner} ${part.variable}`, part.domain);
+    else if (part.kind === 'assign') define(`${part.place.root.kind === 'local' ? owner : 'state'} ${part.place.root.name}`, part.value);
+    else if (part.kind === 'return' && part.value) define(owner, part.value);
+    else if (part.kind === 'local') owners.set(part, owner);
+    else if (part.kind === 'record') defineEach(part.record, unit.records?.find(({ name }) => name === part.record)?.fields, part.fields);
+    else if (part.kind === 'call')
+      defineEach(`fun ${part.function}`, unit.functions?.find(({ name }) => name === part.function)?.parameters, part.arguments);
+    if (part.kind === 'intrinsic' || part.kind === 'binary') expressions.push(part);
+  };
+  let bodies = 0;
+  const visit = (part: object, outer: string): void => {
+    const isOwner = outer === '' && 'body' in part && Array.isArray(part.body);
+    const owner = isOwner ? `fun ${(part as Partial<FunctionCode>).name ?? bodies++}` : outer;
+    if ('kind' in part && 'span' in part) note(part as Expression | Statement, owner);
+    for (const [key, inner] of Object.entries(part)) if (holdsCode(key, inner)) visit(inner, owner);
+  };
+  visit(unit, '');
+  for (const { name, value } of unit.constants ?? []) values.set(`constant ${name}`, [value]);
+  for (const { name, initial } of unit.state ?? []) define(`state ${name}`, initial);
+  for (const { vary } of unit.scenarios ?? []) if (vary) define(`constant ${vary.name}`, vary.values);
+  const keyOf = (use: Expression): string | undefined => {
+    if (use.kind === 'local') return `${owners.get(use)} ${use.name}`;
+    if (use.kind === 'constant') return `constant ${use.name}`;
+    if (use.kind === 'state' || use.kind === 'remote-state') return `state ${use.name}`;
+    if (use.kind === 'field' && use.object.type.kind === 'Record') return `${use.object.type.name} ${use.name}`;
+    return use.kind === 'call' ? `fun ${use.function}` : undefined;
+  };
+  return { expressions, values, keyOf };
+}
+
+export class NumberOrigins {
+  private readonly known = new Map<string, readonly Origin[]>();
+
+  /** @param traceOutside has the origins of what the unit doesn't define itself, such as a parameter. */
+  constructor(
+    readonly definitions: Definitions,
+    private readonly traceOutside: (use: Expression) => readonly Origin[],
+  ) {}
+
+  trace(expression: Expression): readonly Origin[] {
+    const key = expression.kind === 'parameter' ? `parameter ${expression.name}` : this.definitions.keyOf(expression);
+    if (key === undefined) return this.traceParts(expression);
+    const known = this.known.get(key);
+    if (known) return known;
+    const isOutermost = this.known.size === 0;
+    // A name that is defined by itself adds nothing. The other names of such a cycle are then incomplete, so none is kept.
+    this.known.set(key, []);
+    const values = this.definitions.values.get(key);
+    const origins = values ? this.traceAll(values) : this.traceOutside(expression);
+    this.known.set(key, origins);
+    if (isOutermost) this.known.clear();
+    return origins;
+  }
+
+  private traceAll(expressions: readonly Expression[]): readonly Origin[] {
+    return [...new Set(expressions.flatMap((each) => this.trace(each)))];
+  }
+
+  private traceParts(expression: Expression): readonly Origin[] {
+    switch (expression.kind) {
+      case 'literal':
+        if (typeof expression.value !== 'number') return [];
+        return [expression.hasPercentSign ? 'percentage' : classifyPlain(expression.value)];
+      case 'binary':
+        return this.traceArithmetic(expression);
+      case 'conditional':
+        return this.traceAll([expression.then, expression.otherwise]);
+      case 'index':
+        return this.trace(expression.object);
+      case 'map':
+        return this.traceAll(expression.entries.map(({ value }) => value));
+      case 'convert':
+      case 'list':
+      case 'set':
+        return this.traceAll(childrenOf(expression));
+      case 'method':
+        return selectingMethods.has(expression.method) ? this.traceAll(childrenOf(expression)) : ['number'];
+      case 'intrinsic':
+        return selectingFunctions.has(expression.name) ? this.traceAll(expression.arguments) : ['number'];
+      default:
+        return ['number'];
+    }
+  }
+
+  /** `1 - 20%` and `80% / 2` are percentages, whereas `80% * total` is a number. */
+  private traceArithmetic({ operator, left, right }: Binary): readonly Origin[] {
+    if (operator === '/' && isPlainLiteral(left) && isPlainLiteral(right)) return [classifyPlain(Number(left.value) / Number(right.value))];
+    const [first, second] = [this.trace(left), this.trace(right)];
+    const [isFirst, isSecond] = [first.includes('percentage'), second.includes('percentage')];
+    if (isFirst && isSecond && operator !== '/') return [...new Set([...first, ...second])];
+    if (operator === '/' && isFirst && !isSecond) return first;
+    if (operator !== '+' && operator !== '-' && operator !== '..') return ['number'];
+    if (isFirst && isAtMostOne(right)) return first;
+    return isSecond && isAtMostOne(left) ? second : [...new Set<Origin>(['number', ...first, ...second].filter(isNoFraction))];
+  }
+}
+
+const selectingMethods: ReadonlySet<string> = new Set(['or', 'first', 'last', 'min', 'max']);
+const selectingFunctions: ReadonlySet<string> = new Set(['min', 'max', 'abs', 'choose', 'random']);
+
+const classifyPlain = (value: number): Origin => (value > 0 && value < 1 ? 'fraction' : 'number');
+const isNoFraction = (origin: string): origin is Origin => origin !== 'fraction';
+const isAtMostOne = (operand: Expression): boolean => isPlainLiteral(operand) && Number(operand.value) <= 1;
+
+function isPlainLiteral(expression: Expression): expression is Extract<Expression, { kind: 'literal' }> {
+  return expression.kind === 'literal' && !expression.hasPercentSign;
+}
