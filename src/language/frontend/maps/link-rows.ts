@@ -12,14 +12,27 @@ const selectEnds =
 const isWhole = (cell: string): boolean => /^\d+$/.test(cell);
 const isNumber = (cell: string): boolean => /^[-+]?(\d+[.,]?\d*|\.\d+)(e[-+]?\d+)?$|^inf(inity)?$/i.test(cell) || isBlank(cell);
 
+/** What one pass over the rows has found. */
+export interface Survey {
+  readonly links: number;
+  readonly sources: ReadonlySet<string>;
+  readonly targets: ReadonlySet<string>;
+  /** Whether some name begins one link and ends another, as is unlikely if the lines are split in the wrong places. */
+  readonly hasChains: boolean;
+  /** The first row with more than two cells. */
+  readonly wide: Row | undefined;
+}
+
 /** For a list whose ends nothing names, neither headings nor `columns`. */
-export function checkEnds(rows: LinkRows, names: ReadonlySet<string>, hasChains: boolean): void {
+export function checkEnds(rows: LinkRows, { links, sources, targets, hasChains, wide }: Survey): void {
   checkMatrix(rows);
-  let wide: Row | undefined;
-  for (const row of rows()) {
+  const names = new Set([...sources, ...targets]);
+  for (const row of [...names].every(isName) ? [] : rows()) {
     if (!row.cells.slice(0, 2).every(isName)) failAtLine(row.number, "has an end that isn't a name", selectEnds);
-    if (row.cells.length > 2) wide ??= row;
   }
+  const [first] = rows();
+  const isListOfFigures = links > 1 && sources.size === links && [...targets].every(isNumber) && ![...sources].some(isNumber);
+  if (first && isListOfFigures) failAtLine(first.number, 'has a name and a figure, not the two ends of a link', selectEnds);
   const unclear = wide && (findExtraName(rows, names, hasChains) ?? (isAdjacencyList(rows, names) ? wide : undefined));
   if (unclear) failAtLine(unclear.number, 'has more than two names, so the ends of its link are unclear', selectEnds);
 }
@@ -28,7 +41,7 @@ export function checkEnds(rows: LinkRows, names: ReadonlySet<string>, hasChains:
 function isName(cell: string): boolean {
   if (isWhole(cell)) return true;
   const isUnbalanced = /^[([{][^)\]}]*$|^[^([{]*[)\]}]$/.test(cell);
-  return !isUnbalanced && /[\p{L}\p{N}]/u.test(cell) && !/[,;|]$|[^:]:$|->|<-/.test(cell);
+  return !isUnbalanced && /[\p{L}\p{N}]/u.test(cell) && !/[,;|]$|[^:]:( |$)|->|<-/.test(cell);
 }
 
 /** The rows of a matrix may have labels, and its columns too. */
@@ -88,29 +101,30 @@ function isAdjacencyList(rows: LinkRows, names: ReadonlySet<string>): boolean {
 }
 
 /** A first row that is no link adds nodes that look cut off, and skipping a true link could hide a split. So dsys asks. */
-export function checkFirstRow(rows: LinkRows, [from = 0, to = 1]: readonly number[]): void {
-  const others = new Set<string>();
-  let [first, second]: (Row | undefined)[] = [];
-  let [links, lastLine] = [0, 0];
-  for (const row of rows()) {
-    first ??= row;
-    if (row === first) continue;
-    second ??= row;
-    others.add(row.cells[from] ?? '').add(row.cells[to] ?? '');
-    links++;
-    lastLine = row.number;
-  }
+export function checkFirstRow(rows: LinkRows, [from = 0, to = 1]: readonly number[], survey: Survey): void {
+  const [first, second] = rows();
   if (!first || !second) return;
-  const help = 'Put `#` before it. If it is a link, add headings above it, with `source` and `target` for the ends.';
   const ends = [first.cells[from] ?? '', first.cells[to] ?? ''];
-  if (isCounts(first, second, others, links) && !(ends[0] === ends[1] && others.has(ends[0] ?? '')))
+  const links = survey.links - 1;
+  const mayBeCounts = Number(first.cells.at(-1)) === links;
+  const others = new Set<string>();
+  let lastLine = 0;
+  for (const { number, cells } of rows()) {
+    if (number === first.number) continue;
+    others.add(cells[from] ?? '').add(cells[to] ?? '');
+    lastLine = number;
+    if (!mayBeCounts && ends.every((end) => others.has(end))) return;
+  }
+  const help = 'Put `#` before it. If it is a link, add headings above it, with `source` and `target` for the ends.';
+  if (mayBeCounts && isCounts(first, second, others) && !(ends[0] === ends[1] && others.has(ends[0] ?? '')))
     failAtLine(first.number, 'looks like the numbers of nodes and links', help);
   const shapes = new Set([...others].map(shapeOf));
   const strangers = ends.filter((end) => !others.has(end) && !shapes.has(shapeOf(end)));
   const isAboveOnlyGap = second.number > first.number + 1 && lastLine - second.number < links;
   const isAboveNumbers = shapes.size === 1 && shapes.has('0') && ends.some(isWhole);
   const isApart = isAboveOnlyGap || isAboveNumbers || ends.every((end) => !others.has(end));
-  if (strangers.length > 0 && isApart && others.size < 2 * links)
+  const doNamesRecur = others.size <= 1.5 * links;
+  if (strangers.length > 0 && isApart && doNamesRecur)
     failAtLine(first.number, 'looks like a title or headings, because it has an end that no other link has', help);
 }
 
@@ -118,9 +132,9 @@ export function checkFirstRow(rows: LinkRows, [from = 0, to = 1]: readonly numbe
 const shapeOf = (name: string): string => name.replace(/\d+/g, '0');
 
 /** `4 5`, or `4 4 5` as in Matrix Market, for four nodes and five links. */
-function isCounts({ cells }: Row, next: Row, nodes: ReadonlySet<string>, links: number): boolean {
+function isCounts({ cells }: Row, next: Row, nodes: ReadonlySet<string>): boolean {
   const [size = '', columns] = cells;
   const isShaped = cells.length === 2 || (cells.length === 3 && size === columns);
-  if (!isShaped || !cells.every(isWhole) || Number(cells.at(-1)) !== links) return false;
+  if (!isShaped || !cells.every(isWhole)) return false;
   return Number(size) === nodes.size || (Number(size) > nodes.size && cells.length !== next.cells.length);
 }

@@ -3,7 +3,7 @@ import { listed } from '../../../base/units.ts';
 import type { NetworkMap } from '../../model/network/map.ts';
 import { MapBuilder, type MapOptions } from './builder.ts';
 import { fieldKey, fieldNames } from './fields.ts';
-import { checkEnds, checkFirstRow } from './link-rows.ts';
+import { checkEnds, checkFirstRow, type Survey } from './link-rows.ts';
 import { failAtLine, limitMatches, MapError } from './map-error.ts';
 import { csvTable, type Table, wordTable } from './rows.ts';
 
@@ -28,8 +28,7 @@ const maxRowsAbove = 20;
 
 interface Reading {
   readonly map: NetworkMap;
-  /** Whether some name begins one link and ends another, as is unlikely if the lines are split in the wrong places. */
-  readonly hasChains: boolean;
+  readonly hasChains: Survey['hasChains'];
 }
 
 export function readLinkTable(text: string, options: MapOptions): NetworkMap {
@@ -91,7 +90,8 @@ function readLinks(table: Table, options: MapOptions, isEdgeList: boolean): Read
   const rows = (): Iterable<LinkRow> => listLinkRows(table, layout, isEdgeList);
   const [sources, targets] = [new Set<string>(), new Set<string>()];
   const fields = new Map<string, string>();
-  let hasMoreColumns = false;
+  let links = 0;
+  let wide: Row | undefined;
   for (const { number, cells, attributes } of rows()) {
     if (heading && cells.length > keys.length && cells.slice(keys.length).some((cell) => cell !== ''))
       builder.fail(number, 'has more cells than there are headings', 'Quote names and numbers that contain the separator.');
@@ -108,13 +108,15 @@ function readLinks(table: Table, options: MapOptions, isEdgeList: boolean): Read
     builder.link(cells[from], cells[to], attributes ? new Map([...readFigures(attributes), ...fields]) : fields, number);
     sources.add(cells[from] ?? '');
     targets.add(cells[to] ?? '');
-    hasMoreColumns ||= cells.length > 2;
+    links++;
+    if (cells.length > 2) wide ??= { number, cells };
   }
   const hasChains = [...sources].some((name) => targets.has(name));
   const isGuessed = isEdgeList && !layout.isNamed && !options.columns;
-  if (isGuessed) checkEnds(rows, new Set([...sources, ...targets]), hasChains);
-  if (isEdgeList && !heading) checkFirstRow(rows, columns);
-  return { map: { ...builder.finish(), ...(isGuessed && hasMoreColumns && !heading && { ignoresColumns: true }) }, hasChains };
+  const survey: Survey = { links, sources, targets, hasChains, wide };
+  if (isGuessed) checkEnds(rows, survey);
+  if (isEdgeList && !heading) checkFirstRow(rows, columns, survey);
+  return { map: { ...builder.finish(), ...(isGuessed && wide && !heading && { ignoresColumns: true }) }, hasChains };
 }
 
 function* listLinkRows(table: Table, { heading, columns: [from = 0, to = 1] }: Layout, isEdgeList: boolean): Iterable<LinkRow> {
