@@ -1,7 +1,5 @@
-import { toFraction } from '../../base/exact-weights.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import type { Span } from '../../base/source.ts';
-import { bounds } from '../../language/model/bounds.ts';
 import type { Expression, ProtocolCode, Statement } from '../../language/model/code.ts';
 import { sentMessageOf } from '../../language/model/lemmas.ts';
 import type { Type } from '../../language/model/types.ts';
@@ -14,6 +12,7 @@ import { translateLiteral } from './literals.ts';
 import { isElementIfAny, translateMethod } from './methods.ts';
 import { mayOverflow, staysInRange } from './overflow.ts';
 import type { Family, Quorums, Universe } from './quorums.ts';
+import { translateShare } from './shares.ts';
 import { freeLocalsOf, positiveLiteral } from './syntax.ts';
 import {
   BOOL,
@@ -439,19 +438,11 @@ export abstract class Expressions {
     const nodes = second ?? first;
     if (first && nodes?.type.kind === 'Set' && nodes.type.of.kind === 'Node' && this.isConstant(written, outside)) {
       const universe = this.universe(nodes, outside);
-      const least = second ? this.countLeast(first, universe, outside) : `(+ (div ${universe.size} 2) 1)`;
+      if (!second) return this.quorums.threshold(`(+ (div ${universe.size} 2) 1)`, universe);
+      const least = first.type.kind === 'Real' ? translateShare(first, universe.size, this.code) : termOf(this.constant(first, outside));
       if (least !== null) return this.quorums.threshold(least, universe);
     }
     return isNamed ? this.quorums.named(expression.name) : inexact();
-  }
-
-  /** The count of an `atleast`. Null for a share that isn't written out. */
-  private countLeast(amount: Expression, { size }: Universe, frame: Frame): Term | null {
-    if (amount.type.kind !== 'Real') return termOf(this.constant(amount, frame));
-    const written = amount.kind === 'constant' ? this.code.constants.find(({ name }) => name === amount.name)?.value : amount;
-    if (written?.kind !== 'literal' || !bounds.probability.holds(Number(written.value))) return null;
-    const { numerator, denominator } = toFraction(Number(written.value));
-    return `(div (+ (* ${numerator} ${size}) ${denominator - 1n}) ${denominator})`;
   }
 
   private undelivered(message: string, { world }: Frame): Symbolic {

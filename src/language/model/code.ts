@@ -458,7 +458,6 @@ export type Expression = ExpressionBase &
     | { readonly kind: 'lambda'; readonly parameters: readonly string[]; readonly body: Expression }
     /** A `fun` of the protocol. */
     | { readonly kind: 'call'; readonly function: string; readonly arguments: readonly Expression[] }
-    /** `isShare` is set on a `weighted` whose threshold is a share of the total weight. */
     | { readonly kind: 'intrinsic'; readonly name: IntrinsicName; readonly arguments: readonly Expression[]; readonly isShare?: true }
     /**
      * A call of a method from `builtins/methods.ts`. An omitted default of `get` becomes a literal `none`, and function

@@ -15,7 +15,7 @@ import { someExpression } from './walk.ts';
 const definitions = new WeakMemo<Unit, Definitions>();
 const comparisons: ReadonlySet<string> = new Set(['<', '<=', '>', '>=', '==', '!=']);
 
-/** Marks each `weighted` whose threshold is a percentage, and reports the percentages that stand for counts or weights. */
+/** Sets `isShare` on each `weighted` whose threshold is a percentage, and reports the percentages that stand for counts or weights. */
 export function resolvePercentages(code: SystemCode, report: (finding: Finding) => void): SystemCode {
   return new PercentageResolver(code, report).resolve();
 }
