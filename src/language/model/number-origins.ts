@@ -124,13 +124,13 @@ export class NumberOrigins {
   }
 
   /** `1 - 20%` and `80% / 2` are percentages, whereas `80% * total` is a number. */
-  private traceArithmetic({ operator, left, right }: Binary): readonly Origin[] {
-    if (operator === '/' && isPlainLiteral(left) && isPlainLiteral(right)) return [classifyPlain(Number(left.value) / Number(right.value))];
+  private traceArithmetic(expression: Binary): readonly Origin[] {
+    const { operator, left, right } = expression;
     const [first, second] = [this.trace(left), this.trace(right)];
     const [isFirst, isSecond] = [first.includes('percentage'), second.includes('percentage')];
     if (isFirst && isSecond && operator !== '/') return [...new Set([...first, ...second])];
     if (operator === '/' && isFirst && !isSecond) return first;
-    if (operator !== '+' && operator !== '-' && operator !== '..') return ['number'];
+    if (operator !== '+' && operator !== '-' && operator !== '..') return [classifyPlain(multiplyOut(expression))];
     if (isFirst && isAtMostOne(right)) return first;
     return isSecond && isAtMostOne(left) ? second : [...new Set<Origin>(['number', ...first, ...second].filter(isNoFraction))];
   }
@@ -145,4 +145,13 @@ const isAtMostOne = (operand: Expression): boolean => isPlainLiteral(operand) &&
 
 function isPlainLiteral(expression: Expression): expression is Extract<Expression, { kind: 'literal' }> {
   return expression.kind === 'literal' && !expression.hasPercentSign;
+}
+
+/** NaN unless the expression only multiplies and divides literals. */
+function multiplyOut(expression: Expression): number {
+  if (expression.kind === 'literal') return Number(expression.value);
+  if (expression.kind !== 'binary' || expression.type.kind !== 'Real') return Number.NaN;
+  const [left, right] = [multiplyOut(expression.left), multiplyOut(expression.right)];
+  if (expression.operator === '*') return left * right;
+  return expression.operator === '/' ? left / right : Number.NaN;
 }

@@ -108,6 +108,7 @@ test.each([
   [compared('count'), 'system S { node v[3]  scenario A (duration: 1s) { expect messages < 10% } }'],
   ['this threshold is a weight of less than 1, so one node is enough', textOf({ quorum: 'weighted(members, 0.8)' })],
   ['this threshold is a weight of less than 1, so one node is enough', textOf({ quorum: 'weighted(members, 2.0 / 3)' })],
+  ['this threshold is a weight of less than 1, so one node is enough', textOf({ quorum: 'weighted(members, 100% * 2 / 3)' })],
   ['this weight is a percentage, but others are whole numbers', 'system S { node a (stake: 40%)  node b[3] (stake: 1000) }'],
   ['expected Int, but this is Real', 'system S { node v[3]  quorum Q = atleast(0.8, v) }'],
 ])('%s: %#', (message, text) => {
