@@ -12,6 +12,7 @@ import { translateLiteral } from './literals.ts';
 import { isElementIfAny, translateMethod } from './methods.ts';
 import { mayOverflow, staysInRange } from './overflow.ts';
 import type { Family, Quorums, Universe } from './quorums.ts';
+import { translateShare } from './shares.ts';
 import { freeLocalsOf, positiveLiteral } from './syntax.ts';
 import {
   BOOL,
@@ -437,7 +438,9 @@ export abstract class Expressions {
     const nodes = second ?? first;
     if (first && nodes?.type.kind === 'Set' && nodes.type.of.kind === 'Node' && this.isConstant(written, outside)) {
       const universe = this.universe(nodes, outside);
-      return this.quorums.threshold(second ? termOf(this.constant(first, outside)) : `(+ (div ${universe.size} 2) 1)`, universe);
+      if (!second) return this.quorums.threshold(`(+ (div ${universe.size} 2) 1)`, universe);
+      const least = first.type.kind === 'Real' ? translateShare(first, universe.size, this.code) : termOf(this.constant(first, outside));
+      if (least !== null) return this.quorums.threshold(least, universe);
     }
     return isNamed ? this.quorums.named(expression.name) : inexact();
   }
