@@ -3,6 +3,7 @@ import { type Span, spanAfter, spanBefore } from '../../base/source.ts';
 import { counted, durationLiteral } from '../../base/units.ts';
 import type { Expression } from '../../language/model/code.ts';
 import { argumentKey, type Overrides } from '../../language/model/expand/expand.ts';
+import { collectDefinitions, NumberOrigins } from '../../language/model/number-origins.ts';
 import { findRange, isInRange, leavesRange, type SettingRange } from '../../language/model/setting-ranges.ts';
 import type { Deployment, NodeGroup, System } from '../../language/model/system.ts';
 import type { ConstantCode, SystemCode } from '../../language/model/system-code.ts';
@@ -151,13 +152,24 @@ export function* argumentFixes(code: SystemCode, system: System, deployment: Dep
   const least = name.endsWith('_replication_factor') && deployment.arguments.find((each) => each.name === 'replication_factor')?.value;
   const range = findRange(system, deployment, name);
   const others = allowed?.kind === 'list' ? otherChoices(value, allowed.items) : keepInRange(otherValues(value, type), range, value, type);
-  for (const other of others) {
+  const isPercentage = type.kind === 'Real' && isWrittenAsPercentage(code, system, deployment, name);
+  for (const plain of others) {
+    const other = isPercentage ? { ...plain, text: `${Number((100 * Number(plain.value)).toPrecision(12))}%` } : plain;
     if (sets('copies') && other.cost > maxAddedCopies) return;
     if (typeof least === 'number' && typeof other.value === 'number' && other.value < least) continue;
     // Another placement policy needs no more nodes or copies, so it comes before the fixes that do.
     const candidate = setting(code, system, deployment, argument, sets('policy') ? { ...other, cost: other.cost / 4 } : other);
     if (candidate) yield candidate;
   }
+}
+
+/** A fix keeps that form, because `80%` can be a share where `0.8` is a weight. */
+function isWrittenAsPercentage(code: SystemCode, system: System, deployment: Deployment, name: string): boolean {
+  const protocol = system.protocols[deployment.protocol];
+  const given = code.runs[deployment.index]?.arguments.find((argument) => argument.name === name)?.value;
+  const written = given ?? protocol?.parameters.find((parameter) => parameter.name === name)?.value;
+  const { constants = [] } = (given ? code : protocol) ?? {};
+  return !!written && new NumberOrigins(collectDefinitions({ constants }), () => ['number']).trace(written).includes('percentage');
 }
 
 /** Gives an argument another value, in the constant that it names or else in the `run`, along with the settings that it limits. */

@@ -6,6 +6,7 @@ import { isMet } from '../../../src/language/model/quorum-values.ts';
 import { compile, holds } from '../../../src/theory/quorums/formula.ts';
 import { check } from '../../analysis/engine/commands.ts';
 import { compileText, RecordingHost, shown } from '../../support/compile-text.ts';
+import { checkedFile } from '../../support/library.ts';
 import { twoValues } from '../../support/two-evaluators.ts';
 
 function problemsOf(text: string): string[] {
@@ -133,4 +134,15 @@ test.each([
     service A { needs ${need}  survives F with (rto: 1h, rpo: 1h) }
   }`);
   expect(errors.length === 0).toBe(survives);
+});
+
+test.each([
+  ['', '90%', 'P'],
+  ['', '50%', 'P(t: 90%)'],
+  ['const most = 90%', '50%', 'P(t: most)'],
+])('a fix keeps a share a percentage: %s %s %s', (constant, usual, run) => {
+  const text = `${constant}  protocol P(t: Real = ${usual}) { quorum Q = weighted(members, threshold: t)  requires liveness available(Q) }
+    system S { node v[8] (stake: 1000)  faults F { crash 2 of v }  run ${run} on v }`;
+  const titles = checkedFile('share.dsys', text).findings.flatMap(({ fixes = [] }) => fixes.map(({ title }) => title));
+  expect(titles).toContainEqual(expect.stringContaining('Set `t` to 75%'));
 });
