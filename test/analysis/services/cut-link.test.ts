@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { checkedFile } from '../../support/library.ts';
+import { replaysOf } from '../../support/replays.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 import { prepared } from './runs.ts';
 
@@ -64,4 +65,11 @@ test.each([
 ])('a cut within a group only stops a service for sure if no third node is there: %s', (other, holds) => {
   const text = `system S { node spare[2]  ${other}  faults Cut { cut 1 of spare }  service Search { needs atleast(2, spare) } }`;
   expect(checkedFile('cut.dsys', text).systems[0]!.services[0]!.holds).toBe(holds);
+});
+
+test('nodes that a lost relay strands hold up no service that is none of their business', () => {
+  const { findings, run } = replaysOf(`system S { zone eu, us  node hub in us  node other[2] in eu  link hub -- other  external Pay
+    backup copy of hub in eu (every: 1s, restore: 6s)  faults Bad { outage 1 of [us] }
+    service Ledger { needs failover(hub, Pay, after: 9s)  survives Bad with (rto: 3s, rpo: 6s) } }`);
+  expect(run(findings.find(({ code }) => code === 'DS3906')!.replay).measured).toBe(6e9);
 });

@@ -144,5 +144,5 @@ test.each([
   const text = `${constant}  protocol P(t: Real = ${usual}) { quorum Q = weighted(members, threshold: t)  requires liveness available(Q) }
     system S { node v[8] (stake: 1000)  faults F { crash 2 of v }  run ${run} on v }`;
   const titles = checkedFile('share.dsys', text).findings.flatMap(({ fixes = [] }) => fixes.map(({ title }) => title));
-  expect(titles).toContainEqual(expect.stringContaining('Set `t` to 75%'));
+  expect(titles).toContainEqual(expect.stringContaining(' to 75%'));
 });

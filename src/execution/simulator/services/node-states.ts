@@ -16,6 +16,8 @@ export interface NodeStates {
   readonly domains: readonly number[];
   /** The largest sets of working nodes that all reach each other. They overlap in a partial partition. Null if there are too many. */
   readonly sides: readonly (readonly number[])[] | null;
+  /** Whether links are cut. Otherwise only failed relays can split the network. */
+  readonly hasCuts: boolean;
 }
 
 const maxSides = 256;
@@ -41,6 +43,7 @@ export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): Node
     failed: nodes.filter(hasFailed),
     paused: nodes.filter((node) => status.has(node, Flag.paused)),
     sides: links.complete && !cut.active ? [working] : sidesOf(),
+    hasCuts: cut.active,
   };
 }
 

@@ -1,8 +1,10 @@
 import type { Operators } from '../../../analysis/engine/index.ts';
 import { settlingTime } from '../../../analysis/needs/settling-time.ts';
 import { componentAt, isMet } from '../../../analysis/services/graph.ts';
+import { type Scope, scopeOf } from '../../../analysis/services/timeline/scope.ts';
 import { Outage } from '../../../analysis/services/what-if.ts';
 import { nameOf } from '../../../analysis/wording/service-words.ts';
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
 import type { Estimate } from '../verdicts/metrics.ts';
@@ -30,6 +32,7 @@ export class ServiceTimeline {
   /** Empty unless it `keepsCourse`. */
   readonly course: RunCourse['phases'][number][] = [];
   private readonly blind = new Set<number>();
+  private readonly scopes = new Map<number, Scope>();
 
   constructor(
     private readonly operators: Operators,
@@ -53,7 +56,7 @@ export class ServiceTimeline {
         while ((changes.at(-1) ?? Infinity) <= from) changes.pop();
         const until = Math.min(next, changes.at(-1) ?? next, congestion[passed]?.from ?? next, this.playback.nextEvent());
         this.phases.push(this.phaseOf(situation, from, until));
-        if (keepsCourse) this.keepCourse(from);
+        if (keepsCourse) this.keepCourse(from, situation);
         from = until;
       } while (from < next);
     });
@@ -62,7 +65,7 @@ export class ServiceTimeline {
 
   private phaseOf(situation: Situation, from: number, until: number): Phase {
     const { tracks, home } = this.playback;
-    const down = this.services.filter((service) => !this.serves(service, tracks));
+    const down = this.services.filter((service) => !this.serves(service, tracks, situation));
     const blind = tracks.map(({ side, stepper }) => this.probes.blindOn(side, stepper.state.observed ?? unobserved));
     for (const component of blind.flat()) this.blind.add(component);
     const isStopped = home.state.stopped.size + home.state.stoppedNodes.size > 0;
@@ -71,9 +74,9 @@ export class ServiceTimeline {
     return { from, until, situation, down, hit, sides };
   }
 
-  private keepCourse(from: number): void {
+  private keepCourse(from: number, situation: Situation): void {
     const { tracks } = this.playback;
-    const out = this.operators.scope.components.filter((component) => !this.serves(component, tracks));
+    const out = this.operators.scope.components.filter((component) => !this.serves(component, tracks, situation));
     const late = out.filter((component) => tracks.every(({ stepper }) => stepper.view('flowing').isUp(component)));
     const down = out.filter((component) => !tracks.some(({ stepper }) => stepper.view('reachable').isUp(component)));
     const paused = out.filter((component) => !down.includes(component) && !late.includes(component));
@@ -83,17 +86,24 @@ export class ServiceTimeline {
   }
 
   /** One side has to serve. Since any side may have the clients, none that has all needs may be waiting for a switch either. */
-  private serves(service: number, tracks: readonly Track[]): boolean {
+  private serves(service: number, tracks: readonly Track[], { hasCuts }: Situation): boolean {
     const isUp = ({ stepper }: Track): boolean => stepper.view('serving').isUp(service);
     const awaitsSwitch = (track: Track): boolean => {
       const { stepper } = track;
       if (isUp(track) || !stepper.view('reachable').isUp(service)) return false;
+      // As in the checks, a lost relay only matters to a service if it separates nodes that the service relies on.
+      if (!hasCuts && tracks.length > 1 && !this.reliesOn(service, track.side)) return false;
       // A deployment on another side is silent too, but that is what the switch is for.
       const isAwaited = (component: number): boolean =>
         stepper.state.observed?.silent.has(component) === true && stepper.view('reachable').isUp(component);
       return !measuredFor(this.operators.scope.graph, service).some(isAwaited);
     };
     return tracks.some(isUp) && !tracks.some(awaitsSwitch);
+  }
+
+  private reliesOn(service: number, side: readonly number[]): boolean {
+    const { nodes } = getOrInsert(this.scopes, service, () => scopeOf(this.operators.scope.graph, [], [service]));
+    return side.some((node) => nodes.has(node));
   }
 
   /** The cold start, which lasts until the service is first up or the first fault, counts only if neither ever happens. */
