@@ -25,8 +25,8 @@ export function fileWith(text: string) {
   return workspace.check(`${uri}~`);
 }
 
-export function resultsOf(code: SystemCode, scenarios: readonly string[] = []) {
-  return runScenarios({ code, scenarios, seed: null, runs: null, trace: false, constants: {}, limits: defaultLimits }).results;
+export function resultsOf(code: SystemCode, scenarios: readonly string[] = [], limits = defaultLimits) {
+  return runScenarios({ code, scenarios, seed: null, runs: null, trace: false, constants: {}, limits }).results;
 }
 
 export interface ReplayRun extends Tried {
@@ -38,24 +38,31 @@ export interface ReplayRun extends Tried {
 }
 
 /** Checks a file with one system. */
-export function replaysOf(text: string) {
+export function replaysOf(text: string, limits = defaultLimits) {
   workspace.setText(uri, text);
   const report = checkFile(workspace, uri, { fixes: false, effort: 5 });
   const checked = report.systems[0]!;
   const { code, system } = checked;
   if (!system) throw new Error(report.findings.map(({ message }) => message).join('\n'));
-  const run = (replay: Replay, isWorstCase = false): ReplayRun => runReplay(text, code, system, replay, isWorstCase);
+  const run = (replay: Replay, isWorstCase = false): ReplayRun => runReplay(text, code, system, replay, isWorstCase, limits);
   const runFirst = (replay: Replay): ReplayRun => runOnce(text, code, system, replay);
   const shown: readonly Finding[] = briefFindings(report.findings);
   return { checked, system, shown, findings: replayable(shown), run, runFirst };
 }
 
-export function runReplay(text: string, code: SystemCode, system: System, replay: Replay, isWorstCase = false): ReplayRun {
+export function runReplay(
+  text: string,
+  code: SystemCode,
+  system: System,
+  replay: Replay,
+  isWorstCase = false,
+  limits = defaultLimits,
+): ReplayRun {
   const search = searchHarm<ReplayRun>(system, replay);
   let step = search.next();
   while (!step.done) {
     const [variant] = step.value;
-    step = search.next({ ...runOnce(text, code, system, variant, isWorstCase), ...(variant !== replay && { variant }) });
+    step = search.next({ ...runOnce(text, code, system, variant, isWorstCase, limits), ...(variant !== replay && { variant }) });
   }
   return step.value;
 }
@@ -77,11 +84,18 @@ export function runCured(
   return judgeReplay(system, replay, chosen.scenario, result!.verdicts, isOpen);
 }
 
-export function runOnce(text: string, code: SystemCode, system: System, replay: Replay, isWorstCase = false): ReplayRun {
+export function runOnce(
+  text: string,
+  code: SystemCode,
+  system: System,
+  replay: Replay,
+  isWorstCase = false,
+  limits = defaultLimits,
+): ReplayRun {
   const chosen = scenarioOfReplay({ text, code, fileAs: fileWith }, system, replay, isWorstCase);
   if (chosen.kind === 'none')
     return { outcome: 'not-checked', isAborted: true, measured: null, detail: obstacleText(replay.measure, chosen.error), scenario: '' };
-  const [result] = resultsOf(chosen.code, [chosen.scenario.name]);
+  const [result] = resultsOf(chosen.code, [chosen.scenario.name], limits);
   const replayed = judgeReplay(system, replay, chosen.scenario, result!.verdicts, isOpen);
   const measured = replayed.verdict?.measured?.[0]?.value ?? null;
   return {

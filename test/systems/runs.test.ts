@@ -1,8 +1,10 @@
 /* The checks against the simulator, on generated systems: findings must replay, and no allowed disaster may break what holds. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Finding } from '../../src/base/finding.ts';
 import type { Replay } from '../../src/base/replay.ts';
+import { defaultLimits } from '../../src/pipeline/api.ts';
 import { fileWith, type ReplayRun, replaysOf } from '../support/replays.ts';
 import { casesOf } from '../support/tries.ts';
 import { type Design, type Model, named } from './design.ts';
@@ -37,12 +39,15 @@ function disagreementOf(design: Design, { measure }: Replay, { outcome, measured
   return isOff && 'goal' in measure && measure.goal !== null ? 'it measures more than predicted' : null;
 }
 
+/** A lying member can keep a product busy for hours. A run that is stopped counts as one that has shown no harm. */
+const briefLimits = { ...defaultLimits, events: 1_000_000 };
+
 const isHarm = ({ severity, outcomes }: Finding) => severity === 'error' && outcomes !== undefined;
 
 test('the findings of generated systems replay', { timeout: 3_600_000 }, async ({ annotate }) => {
   const counts = { harm: 0, 'no-harm': 0, 'not-checked': 0 };
   const replays = fc.property(drafts, (design) => {
-    const { shown, findings, run } = replaysOf(runnableTextOf(design));
+    const { shown, findings, run } = replaysOf(runnableTextOf(design), isExact(design) ? defaultLimits : briefLimits);
     expect(shown.filter((finding) => isHarm(finding) && !finding.replay).map(({ message }) => message)).toEqual([]);
     for (const { message, replay } of findings.filter(({ replay }) => replay.measure.kind !== 'none')) {
       const result = run(replay);
