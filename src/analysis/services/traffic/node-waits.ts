@@ -34,8 +34,12 @@ export function waitAtNode({ queue }: GraphNode, { cores, held, unlimited }: Nod
   const shared = waitFor(first, rate, revisits);
   const reserved = unlimited ? waitFor(unlimited, rate, revisits) : shared;
   const wait = succeedAfter(reserved.mean < shared.mean ? reserved : shared);
-  const forCore = succeedAfter(held && cores.workers < held.workers ? waitFor(cores, rate, revisits) : noDelay);
-  return chainReplies([queue === undefined ? wait : limitQueue(wait, queue, first, rate), forCore]);
+  const forCore = held && cores.workers < held.workers ? waitFor(cores, rate, revisits) : noDelay;
+  if (queue === undefined) return chainReplies([wait, succeedAfter(forCore)]);
+  // The queue rejects what the cores can't serve, so only the other workers are ahead of a request that has got one.
+  const isSaturated = forCore !== noDelay && rate * cores.cost >= 1;
+  const admitted = isSaturated ? drawn({ kind: 'constant', value: (first.workers / cores.workers - 1) * cores.mean }) : forCore;
+  return chainReplies([limitQueue(wait, queue, first, rate), succeedAfter(admitted)]);
 }
 
 /**

@@ -115,3 +115,9 @@ test('requests hold workers on whichever side of a split they get furthest', () 
   const { findings, run } = replaysOf(text);
   expect(run(findings.find(({ service }) => service === 'Ledger')!.replay).outcome).toBe('harm');
 });
+
+test('a `queue` that ends a storm does so for a node with `workers` too', () => {
+  const text = systemOf(`node db (capacity: 100/s, cpu: 1ms, workers: 16, queue: 500ms)
+    service Shop { needs serving(db) }  workload w { call Shop with (rate: 60/s, timeout: 1s, retries: 3) }`);
+  expect(loadOf(text).messages).toEqual([]);
+});
