@@ -355,14 +355,10 @@ export type LoadRisk = {
   readonly sample: LoadSample;
   readonly station: Station;
   readonly utilization: number;
+  /** Whether a switch may end the overload, although the timeline doesn't show that. Nodes that it leaves drain meanwhile. */
+  readonly mayEnd?: boolean;
 } /** After a stall, retries keep it overloaded until the rate of the source falls below `recoversBelow`. */ & (
-  | {
-      readonly kind: 'retries';
-      readonly source: Source;
-      readonly recoversBelow: number;
-      /** Whether a switch passes the storm on. The nodes then drain and take the requests back, which may end it. */
-      readonly mayEnd: boolean;
-    }
+  | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number }
   /** Empty caches overload it, so they may never refill. */
   | { readonly kind: 'cold'; readonly caches: readonly number[] }
   /** This share of the attempts takes longer than their timeout, and that of the requests fails. */

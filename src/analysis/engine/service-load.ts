@@ -20,6 +20,7 @@ import { timeoutsInQueue } from '../services/traffic/node-waits.ts';
 import { isAtCapacity, isLayered } from '../services/traffic/pools.ts';
 import type { Moment } from '../services/traffic/queues.ts';
 import { isStorm, type Retries } from '../services/traffic/retries.ts';
+import { sumStatedRates } from '../services/traffic/senders.ts';
 import { findSuccess, isRefined } from '../services/traffic/timeouts.ts';
 import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
@@ -153,7 +154,13 @@ export class LoadQueries implements ServiceLoad {
     const { station, utilization } = visit;
     const caches = cachesOn(graph, sample.hops);
     const switched = this.playSwitches(lastingIncident({ nodes: caches }, trigger.heals));
-    return switched && (switched.isBack || !switched.last.isCold) ? null : { kind: 'cold', sample, station, utilization, caches };
+    if (switched && (switched.isBack || !switched.last.isCold)) return null;
+    return { kind: 'cold', sample, station, utilization, caches, mayEnd: switched !== null && this.hasStatedLoad(station) };
+  }
+
+  /** Timelines count a stated rate even after a switch has taken it elsewhere. */
+  private hasStatedLoad(station: Station): boolean {
+    return sumStatedRates(this.graph, station) > 0;
   }
 
   private isDegraded(): boolean {
@@ -198,7 +205,8 @@ export class LoadQueries implements ServiceLoad {
     const switched = this.playSwitches(stall(sample, busiest.station));
     if (switched && (switched.isBack || !stormsIn(switched.last.retries.arriving()))) return null;
     const later = switched?.last.retries.arriving().afterStall().bottleneckOf(source);
-    const mayEnd = later !== undefined && !later?.station.nodes.some((node) => busiest.station.nodes.includes(node));
+    const hasMoved = !later?.station.nodes.some((node) => busiest.station.nodes.includes(node));
+    const mayEnd = switched !== null && (hasMoved || this.hasStatedLoad(busiest.station));
     return { ...common, kind: 'retries', recoversBelow: retries.recoveryRateOf(source), mayEnd };
   }
 

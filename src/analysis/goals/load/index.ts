@@ -82,10 +82,10 @@ function explainRisks(sheet: Sheet, service: Service): void {
     const cold = faults === null && load?.coldRisk();
     return [...(load?.risks() ?? []), ...(cold ? [cold] : [])].map((risk) => ({ risk, faults }));
   });
-  const certainFirst = found.toSorted((a, b) => Number(mayEnd(a.risk)) - Number(mayEnd(b.risk)));
+  const certainFirst = found.toSorted((a, b) => Number(a.risk.mayEnd ?? false) - Number(b.risk.mayEnd ?? false));
   for (const { risk, faults } of uniqueBy(certainFirst, (each) => ('source' in each.risk ? each.risk.source : each.risk.kind))) {
-    if (mayEnd(risk)) {
-      sheet.remarks.gaps.push(describePassedStorm(engine, risk));
+    if (risk.mayEnd) {
+      sheet.remarks.gaps.push(describeOpenRisk(engine, risk));
       continue;
     }
     const isGone = ({ load }: Assessment): boolean =>
@@ -94,13 +94,9 @@ function explainRisks(sheet: Sheet, service: Service): void {
   }
 }
 
-function mayEnd(risk: LoadRisk): boolean {
-  return risk.kind === 'retries' && risk.mayEnd;
-}
-
-function describePassedStorm({ graph }: Engine, { station }: LoadRisk): GapItem {
-  const reason = 'a switch passes the retries on, and they may die out on the way back; a run can decide';
-  return { id: gapId('service-load'), lead: 'whether', rest: ` can recover from a stall of ${stationText(graph, station)}: ${reason}` };
+function describeOpenRisk({ graph }: Engine, { station }: LoadRisk): GapItem {
+  const reason = 'a switch takes load away for a while, so the overload may die out; a run can decide';
+  return { id: gapId('service-load'), lead: 'whether', rest: ` can recover from an overload of ${stationText(graph, station)}: ${reason}` };
 }
 
 function addFinding({ report, remarks }: Sheet, finding: Finding, search: FixSearch): Finding {

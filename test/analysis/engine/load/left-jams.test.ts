@@ -121,3 +121,10 @@ test('a `queue` that ends a storm does so for a node with `workers` too', () => 
     service Shop { needs serving(db) }  workload w { call Shop with (rate: 60/s, timeout: 1s, retries: 3) }`);
   expect(loadOf(text).messages).toEqual([]);
 });
+
+test('an empty cache may refill if a switch takes a stated rate away', () => {
+  const text = systemOf(`node db (capacity: 360/s)  node spare (capacity: 100/s)  node cache
+    service Shop { needs serving(db, behind: cache, hits: 50%) }  workload w { call Shop with (rate: 340/s, timeout: 1s) }
+    service Ledger { needs failover(serving(40/s, db), serving(40/s, spare), after: 3s) }`);
+  expect(loadOf(text)).toMatchObject({ messages: [], gaps: [expect.stringContaining('may die out')] });
+});
