@@ -32,11 +32,11 @@ export function listLoadLimits(_: Scorecard, { loadGoals = [] }: Service): GoalF
   return loadGoals.map(({ measure, limit }) => ({ faults: null, part: measure, value: limit }));
 }
 
-/** The faults that stop a service put no load on it, so a fault model that it doesn't survive has no figure. */
+/** The faults that stop a service put no load on it, so a fault model that it doesn't survive has no figure. An overload without faults has. */
 export function measureLoad(card: Scorecard, service: Service): GoalFigure[] {
   return (service.loadGoals ?? []).flatMap(({ measure, limit }) =>
     listLoadCases(card, service).flatMap(({ faults, load, problems }) => {
-      const worst = problems.length === 0 && load?.worst(measure);
+      const worst = (faults === null || problems.length === 0) && load?.worst(measure);
       return worst && worst.untimed.length === 0 ? { faults, part: measure, value: worst.value, limit, noise: 0 } : [];
     }),
   );
