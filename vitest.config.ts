@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { chosenSuite, projectsOf, slowFiles } from './test/support/suites.ts';
+import { isSample } from './test/support/tries.ts';
 import { briefRunFlags } from './test/support/v8-flags.ts';
 
 /** Starts the longest files first, so that no core is idle for long at the end. */
@@ -18,6 +19,7 @@ class LongestFirst extends BaseSequencer {
 const shared = {
   setupFiles: ['test/support/native.mjs', 'test/support/cpu-log.mjs', 'test/support/seed.ts', 'test/support/thread-heaps.ts'],
   server: { deps: { external: [/(?<!\/test)\/(src|language-server)\/.*\.ts$/, /\/native\.mjs$/] } },
+  ...(isSample && { runner: 'test/support/sample-runner.ts', includeTaskLocation: true }),
   pool: 'forks',
   // Most objects die young.
   execArgv: ['--max-semi-space-size=64', ...briefRunFlags],

@@ -1,6 +1,6 @@
 // `npm run test:soak -- --minutes N [FILTER…]` runs the generated tests with new seeds and large searches until the time is up.
 // With `--once` instead of `--minutes`, it runs each of them once, however long that takes.
-// It adds each failure to test/soak-cases.json, which `npm run test:slow` repeats.
+// It adds each failure to test/soak-cases.json, which `npm run test:slow -- --all` repeats.
 import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';

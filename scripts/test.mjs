@@ -10,7 +10,7 @@ import { build, scratch, soakCases, tool, vitest } from './test-setup.mjs';
 
 const flag = { type: 'boolean' };
 const { slow, all, demote } = parseArgs({ options: { slow: flag, all: flag, demote: flag } }).values;
-if (!all) process.env.SAMPLE = '1';
+if (slow && !all) process.env.SAMPLE = '1';
 
 const maxQuickSeconds = 1.5;
 const cpuLog = join(scratch, 'cpu.jsonl');

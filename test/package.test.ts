@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findDeadLinks } from './support/links.ts';
 import { npm, packed } from './support/packed.ts';
 import { chain, readmeBlocks, shop } from './support/readme.ts';
+import { isSample } from './support/tries.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const specification = `import Raft from "dsys/consensus/raft"
@@ -125,7 +126,7 @@ describe('the npm package', () => {
   });
 
   // npm installs all that dsys is built with for this, which takes it a minute.
-  it('is built by npm when it is installed from a git repository, as pre-commit does', () => {
+  it.skipIf(isSample)('is built by npm when it is installed from a git repository, as pre-commit does', () => {
     expect(installed(`git+file://${root}`, true)).toContain('1 scenario passed, 0 failed');
   });
 });

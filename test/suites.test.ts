@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import picomatch from 'picomatch';
 import { expect, test } from 'vitest';
+import { sampledFiles } from './support/sampled-files.ts';
 import { projectsOf, slowFiles } from './support/suites.ts';
 
 function testFilesIn(folder: string): string[] {
@@ -29,6 +30,10 @@ test('every test file is loaded once', () => {
 
 test('every file of the slow suite exists', () => {
   expect(slowFiles.filter((file) => !files.includes(file))).toEqual([]);
+});
+
+test('every sampled file is a slow one', () => {
+  expect(Object.keys(sampledFiles).filter((file) => !slowFiles.includes(file))).toEqual([]);
 });
 
 const foldersIn = (folder: string) =>

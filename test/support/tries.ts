@@ -1,9 +1,17 @@
 /*
- * How many generated cases a test tries. `npm test` and CI try the same tenth of them on every commit. The soak tries the full
+ * How many generated cases a test tries. The suites try the same tenth of them on every commit. The soak tries the full
  * number with new seeds, and finds its test files by their use of this module.
  */
 
 export const isSoak = Boolean(process.env.SOAK);
+
+/** Set in `npm run test:slow` without `--all`, which runs a fixed sample of the longest tests. */
+export const isSample = Boolean(process.env.SAMPLE);
+
+/** A fifth of a number of cases in the sample. The same goes for the least number of hits that a test asks of them. */
+export function scaleToSample(count: number): number {
+  return isSample ? Math.ceil(count / 5) : count;
+}
 
 /** 0 stands for the fixed cases. */
 const chosenSeed = Number(process.env.SEED ?? 0);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { withEdits } from '../../src/base/edits.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { check } from '../analysis/engine/commands.ts';
-import { casesOf } from '../support/tries.ts';
+import { casesOf, scaleToSample } from '../support/tries.ts';
 import { textOf } from './print.ts';
 import { systems } from './systems.ts';
 
@@ -43,7 +43,7 @@ test('no offered fix worsens any score', () => {
         tried++;
       }
     }),
-    casesOf(1500, 225),
+    casesOf(scaleToSample(1500), scaleToSample(225)),
   );
-  expect(tried).toBeGreaterThan(20);
+  expect(tried).toBeGreaterThan(scaleToSample(20));
 }, 600_000);

@@ -4,7 +4,7 @@ import { Engine } from '../../src/analysis/engine/engine.ts';
 import { componentOf } from '../../src/analysis/needs/service-graph.ts';
 import { analyze, check } from '../analysis/engine/commands.ts';
 import { replaysOf } from '../support/replays.ts';
-import { casesOf, isSoak } from '../support/tries.ts';
+import { casesOf, isSoak, scaleToSample } from '../support/tries.ts';
 import { networks } from './networks.ts';
 import { isMetUnder, isMetWithout } from './reference/network.ts';
 
@@ -73,7 +73,7 @@ test('a run shows each missed goal', () => {
         runs++;
       }
     }),
-    casesOf(200, 50),
+    casesOf(scaleToSample(200), scaleToSample(50)),
   );
-  expect(runs).toBeGreaterThan(20);
+  expect(runs).toBeGreaterThan(scaleToSample(20));
 });

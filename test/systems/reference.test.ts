@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { casesOf, isSoak } from '../support/tries.ts';
+import { casesOf, isSoak, scaleToSample } from '../support/tries.ts';
 import { compare, compareOtherGoals } from './disagreements.ts';
 import { drafts, languageErrorsOf, systems } from './systems.ts';
 
@@ -35,6 +35,6 @@ test('`check` agrees with the reference on downtime goals, which few generated s
       const services = design.services.map((service) => ({ ...service, survives: [], availability: null, downtime }));
       expect(compareOtherGoals({ ...design, services })).toEqual([]);
     }),
-    casesOf(isSoak ? 5000 : 2000),
+    casesOf(isSoak ? 5000 : scaleToSample(2000)),
   );
 });

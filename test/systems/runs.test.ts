@@ -6,7 +6,7 @@ import type { Finding } from '../../src/base/finding.ts';
 import type { Replay } from '../../src/base/replay.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
 import { fileWith, type ReplayRun, replaysOf } from '../support/replays.ts';
-import { casesOf } from '../support/tries.ts';
+import { casesOf, scaleToSample } from '../support/tries.ts';
 import { type Design, type Model, named } from './design.ts';
 import { isProduct } from './protocols.ts';
 import { checkRequests, runRecorded } from './recorded-requests.ts';
@@ -56,7 +56,7 @@ test('the findings of generated systems replay', { timeout: 3_600_000 }, async (
       if (disagreement) throw new Error(`${message}\n${result.scenario}\n${disagreement}: ${result.detail}`);
     }
   });
-  fc.assert(replays, casesOf(3000));
+  fc.assert(replays, casesOf(scaleToSample(3000)));
   await annotate(`Replays: ${JSON.stringify(counts)}`);
   expect(counts.harm / (counts.harm + counts['no-harm'] + counts['not-checked'])).toBeGreaterThanOrEqual(0.95);
 });
@@ -127,8 +127,8 @@ test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_60
       if (broken) throw new Error(`${scenarios[at]}\n${broken.detail}`);
     });
   });
-  fc.assert(holds, casesOf(1500));
+  fc.assert(holds, casesOf(scaleToSample(1500)));
   await annotate(`Goals that were tried: ${claims}`);
-  expect(claims).toBeGreaterThan(100);
+  expect(claims).toBeGreaterThan(scaleToSample(100));
   expect(requests).toBeGreaterThan(0);
 });

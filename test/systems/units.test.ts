@@ -11,7 +11,7 @@ import { listOwnServices } from '../../src/language/model/service.ts';
 import type { System } from '../../src/language/model/system.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { edited } from '../pipeline/diff/compare.ts';
-import { casesOf } from '../support/tries.ts';
+import { casesOf, scaleToSample } from '../support/tries.ts';
 import { textOf } from './print.ts';
 import { systems } from './systems.ts';
 
@@ -55,9 +55,9 @@ test('on generated systems', () => {
       fc.pre(!/\blink\b/.test(textOf(design)));
       divided += expectSameAsWhole(textOf(design).replace('system Generated {', `$&\n${others}`));
     }),
-    casesOf(2000, 200),
+    casesOf(scaleToSample(2000), scaleToSample(200)),
   );
-  expect(divided).toBeGreaterThan(150);
+  expect(divided).toBeGreaterThan(scaleToSample(150));
 }, 600_000);
 
 const company = writeGrowingSystem(30);

@@ -25,6 +25,8 @@ const artifacts = path.join(here, 'artifacts');
 const vsixMaxBytes = 10_000_000;
 const maxTidyMs = 15_000;
 const only = option('--only');
+/** Those that CI runs without `--all`. */
+const sampledSessions = ['installed', 'suite', 'debug', 'playback', 'readme', 'web'].map((name) => `${name}.mjs`);
 const hasPictures = process.argv.includes('--pictures');
 /** For what hangs: a busy machine takes its time. */
 const overallTimeoutMs = Number(process.env.DSYS_VSCODE_TIMEOUT_MS ?? 30 * 60_000);
@@ -112,7 +114,7 @@ async function readSessions() {
   const sessions = await Promise.all(files.map(async (file) => ({ file, ...(await import(pathToFileURL(path.join(folder, file)).href)) })));
   const place = ({ order = 1 }) => order;
   sessions.sort((a, b) => place(a) - place(b));
-  if (!only) return sessions;
+  if (!only) return process.env.SAMPLE ? sessions.filter(({ file }) => sampledSessions.includes(file)) : sessions;
   const wanted = sessions.filter(({ name }) => name.includes(only));
   if (wanted.length > 0) return wanted;
   // What no session is called is a test of the suite.

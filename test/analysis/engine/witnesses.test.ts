@@ -12,7 +12,7 @@ import { exampleFile } from '../../../src/language/frontend/product-comment.ts';
 import type { Deployment, System } from '../../../src/language/model/system.ts';
 import { noFaults } from '../../../src/theory/quorums/fault-sets.ts';
 import { type LibraryProduct, libraryProducts } from '../../support/products.ts';
-import { allOf, casesOf, generatorSeed } from '../../support/tries.ts';
+import { allOf, casesOf, generatorSeed, scaleToSample } from '../../support/tries.ts';
 import { prepared } from '../services/runs.ts';
 import { check } from './commands.ts';
 import { designs, textOf } from './generated-systems.ts';
@@ -95,6 +95,6 @@ test('in generated systems, the witness stops the service, or pauses it for no l
         else expect(downtime).toBeLessThanOrEqual(limitOf(assessment));
       }
     }),
-    casesOf(150, 15),
+    casesOf(scaleToSample(150), scaleToSample(15)),
   );
 });

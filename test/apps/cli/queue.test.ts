@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCampaignFile } from '../../../src/execution/campaign/campaign-store.ts';
 import { nodeWith } from '../../execution/programs/support.ts';
 import { freePort, hasRedis, RedisServer } from '../../support/redis.ts';
+import { isSample } from '../../support/tries.ts';
 import { type Outcome, Package, type RunSettings } from './dsys.ts';
 
 /* Campaigns on several machines give the report and the file of one, whatever happens to workers, server and controller. */
@@ -206,7 +207,7 @@ describe.skipIf(!hasRedis)('seeds in a queue', () => {
     expect(readFileSync(join(folder, 'many.campaign')).equals(readFileSync(join(folder, 'whole.campaign')))).toBe(true);
   });
 
-  it('let two processes explore what fits in none of them, even if one is lost midway', async () => {
+  it.skipIf(isSample)('let two processes explore what fits in none of them, even if one is lost midway', async () => {
     for (const worker of workers.splice(0)) worker.kill('SIGKILL');
     writeFileSync(
       join(folder, 'dice.dsys'),

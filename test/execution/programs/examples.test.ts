@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { folderWith, Package } from '../../apps/cli/dsys.ts';
-import { generatorSeed, tries } from '../../support/tries.ts';
+import { generatorSeed, isSample, tries } from '../../support/tries.ts';
 import { nodeWith, simulate, systemWith } from './support.ts';
 
 const folder = folderWith({ 'mine.dsys': systemWith(), 'echo.js': nodeWith('const handle = (body, m) => reply(m, { echo: body.echo });') });
@@ -90,7 +90,7 @@ describe.skipIf(spawnSync('go', ['version']).status !== 0)('Go', () => {
     expect(digestsOf(shared)).toEqual(digestsOf(alone));
   });
 
-  test("it fails if it doesn't repeat its messages", async () => {
+  test.skipIf(isSample)("it fails if it doesn't repeat its messages", async () => {
     const program = built('once', edited('broadcast.go', '\t\t\tn.repeat()\n', ''));
     expectShrunk(await run(`dsys/maelstrom/broadcast Partition ${program} --runs 2 --shrink-runs 60`));
   });

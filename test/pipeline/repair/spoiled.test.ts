@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
-import { casesOf, generatorSeed, tries } from '../../support/tries.ts';
+import { casesOf, generatorSeed, isSample, tries } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
 import { drafts } from '../../systems/systems.ts';
 import { errorsOf, repaired, reportOn } from './support.ts';
@@ -67,7 +67,7 @@ function expectMostRepaired(outcomes: readonly (string | null)[], least: number)
   return `${count} of ${tried.length} are repaired`;
 }
 
-test('the realistic systems', async ({ annotate }) => {
+test.skipIf(isSample)('the realistic systems', async ({ annotate }) => {
   const outcomes = realisticSystems(fileURLToPath(new URL('../../..', import.meta.url))).flatMap(({ text }, at) =>
     fc.sample(picks, { numRuns: tries(20, 2), seed: generatorSeed + at }).map((chosen) => outcomeOf(text, chosen)),
   );

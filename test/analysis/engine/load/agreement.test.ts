@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chanceBeyond, drawn, inTurn, percentileOf, repeated } from '../../../../src/theory/probability/delays.ts';
 import { fileWith, resultsOf } from '../../../support/replays.ts';
-import { casesOf } from '../../../support/tries.ts';
+import { casesOf, scaleToSample } from '../../../support/tries.ts';
 import { solved } from './solved.ts';
 import { loadOf, systemOf } from './support.ts';
 
@@ -58,7 +58,10 @@ function expectAgreement(all: readonly Tier[]): void {
 }
 
 test('below 80%, check and run agree: utilization within 2 points, the mean within 5%, and p99 within 10%', { timeout: 3_600_000 }, () => {
-  fc.assert(fc.property(fc.array(tiers, { minLength: 1, maxLength: 4 }), expectAgreement), { ...casesOf(100, 10), endOnFailure: true });
+  fc.assert(fc.property(fc.array(tiers, { minLength: 1, maxLength: 4 }), expectAgreement), {
+    ...casesOf(scaleToSample(100), scaleToSample(10)),
+    endOnFailure: true,
+  });
 });
 
 test.each<Partial<Tier>>([{}, { cpu: '1ms' }, { hits: 50 }, { size: 5 }])('and so they do if calls return to a busy node: %o', (more) => {
