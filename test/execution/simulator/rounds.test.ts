@@ -1,4 +1,4 @@
-/* `rounds` counts the message delays between a call and its answer, also if an older chain of messages triggers the answer. */
+/* `rounds` counts the message delays between a call and its answer, even if an older chain of messages triggers the answer. */
 import { expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
 import type { CallHandle } from '../../../src/compiler/program.ts';

@@ -39,7 +39,7 @@ const textOf = ({ quorum, nodes = '[5] (stake: 1000)', file = '', parameters = '
   }
   system S { node v${nodes}  run ${run} on v }`;
 
-/** How many of the first nodes make a quorum: in constants, in the checks' formula, and in a run, by name and built anew. */
+/** How many of the first nodes make a quorum: in constants, in the checks' formula, and in a run, by name and built again. */
 function countNeeded(written: Case): number[] {
   const { program, system } = compileText(textOf(written), { system: '' });
   const size = system.nodes.length;
