@@ -26,7 +26,7 @@ function importsOf(file: string): string[] {
   });
 }
 
-const checking = ['checks', 'goals', 'scorecard', 'fixes'].map((folder) => `src/analysis/${folder}`);
+const checking = ['checks', 'views/summary', 'harms', 'replay', 'goals', 'scorecard', 'fixes'].map((folder) => `src/analysis/${folder}`);
 const deciding = ['engine', 'needs', 'rules'].map((folder) => `src/analysis/${folder}`);
 const engineAndBelow = [
   ...deciding,
@@ -62,9 +62,9 @@ const layers: Record<string, readonly string[]> = {
   'src/analysis/fixes': [...checking, ...engineAndBelow],
   'src/analysis/goals': [...checking, ...engineAndBelow],
   'src/analysis/checks': [...checking, ...engineAndBelow],
-  'src/analysis/datasheet': [
-    'src/analysis/datasheet',
-    'src/analysis/overview',
+  'src/analysis/views/datasheet': [
+    'src/analysis/views/datasheet',
+    'src/analysis/views/overview',
     ...checking,
     ...deciding,
     'src/analysis/wording',
@@ -75,9 +75,9 @@ const layers: Record<string, readonly string[]> = {
     'src/language/model',
     'src/base',
   ],
-  'src/analysis/overview': [
-    'src/analysis/datasheet',
-    'src/analysis/overview',
+  'src/analysis/views/overview': [
+    'src/analysis/views/datasheet',
+    'src/analysis/views/overview',
     ...checking,
     ...deciding,
     'src/analysis/wording',
@@ -94,8 +94,8 @@ const layers: Record<string, readonly string[]> = {
   'src/execution/history': ['src/execution/history', 'src/theory', 'src/compiler', 'src/language/model', 'src/base'],
   'src/platforms/audit': [
     'src/platforms/audit',
-    'src/analysis/datasheet',
-    'src/analysis/overview',
+    'src/analysis/views/datasheet',
+    'src/analysis/views/overview',
     'src/analysis/services',
     'src/platforms/import',
     ...checking,
@@ -174,8 +174,8 @@ const layers: Record<string, readonly string[]> = {
     'src/execution/simulator',
     'src/execution/history',
     'src/compiler',
-    'src/analysis/datasheet',
-    'src/analysis/overview',
+    'src/analysis/views/datasheet',
+    'src/analysis/views/overview',
     ...checking,
     ...deciding,
     'src/analysis/wording',
@@ -189,14 +189,14 @@ const layers: Record<string, readonly string[]> = {
     'src/output/diagram',
     'src/analysis/wording',
     'src/output/editor-api',
-    'src/analysis/overview',
+    'src/analysis/views/overview',
     'src/analysis/services',
     'src/pipeline',
     'src/execution/simulator',
     'src/language/model',
     'src/base',
   ],
-  'src/output/diagram': ['src/output/diagram', 'src/analysis/overview', 'src/analysis/wording', 'src/analysis/services', 'src/base'],
+  'src/output/diagram': ['src/output/diagram', 'src/analysis/views/overview', 'src/analysis/wording', 'src/analysis/services', 'src/base'],
   'src/output/report': [
     'src/output/diagram',
     'src/analysis/services',
@@ -206,8 +206,8 @@ const layers: Record<string, readonly string[]> = {
     'src/pipeline/diff',
     'src/pipeline',
     'src/execution/simulator',
-    'src/analysis/datasheet',
-    'src/analysis/overview',
+    'src/analysis/views/datasheet',
+    'src/analysis/views/overview',
     ...checking,
     ...deciding,
     'src/analysis/wording',
@@ -298,8 +298,8 @@ const layers: Record<string, readonly string[]> = {
     'src/execution/checkpoint',
     'src/execution/campaign',
     'src/execution/simulator',
-    'src/analysis/datasheet',
-    'src/analysis/overview',
+    'src/analysis/views/datasheet',
+    'src/analysis/views/overview',
     ...checking,
     ...deciding,
     'src/analysis/wording',
@@ -345,7 +345,7 @@ const layers: Record<string, readonly string[]> = {
     'src/output/diagram',
     'src/analysis/wording',
     'src/apps/panel',
-    'src/analysis/overview',
+    'src/analysis/views/overview',
     'src/analysis/services',
     'src/output/editor-api',
     'src/execution/simulator',
@@ -361,8 +361,8 @@ const core = [
   ...checking,
   ...deciding,
   'src/analysis/wording',
-  'src/analysis/datasheet',
-  'src/analysis/overview',
+  'src/analysis/views/datasheet',
+  'src/analysis/views/overview',
   'src/analysis/design',
   'src/compiler',
   'src/execution/simulator',

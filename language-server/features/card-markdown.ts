@@ -1,8 +1,8 @@
 import type { ResilienceCard } from '../../src/analysis/checks/resilience.ts';
-import type { CardRow, CardSection } from '../../src/analysis/datasheet/section.ts';
-import type { RowOverview } from '../../src/analysis/overview/index.ts';
-import { toneOfStatus, toneSigns } from '../../src/analysis/overview/signs.ts';
-import { cellText } from '../../src/analysis/overview/system-overview.ts';
+import type { CardRow, CardSection } from '../../src/analysis/views/datasheet/section.ts';
+import type { RowOverview } from '../../src/analysis/views/overview/index.ts';
+import { toneOfStatus, toneSigns } from '../../src/analysis/views/overview/signs.ts';
+import { cellText } from '../../src/analysis/views/overview/system-overview.ts';
 import { type DetailsParams, showDetailsCommand } from '../../src/output/editor-api/messages.ts';
 import { headlinesOf } from '../../src/output/report/analysis.ts';
 import { markdownText } from '../../src/output/report/markdown.ts';

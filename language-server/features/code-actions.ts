@@ -1,5 +1,5 @@
 import { type CodeAction, CodeActionKind, type Range, type WorkspaceEdit } from 'vscode-languageserver';
-import { acceptLines } from '../../src/analysis/checks/accept-lines.ts';
+import { acceptLines } from '../../src/analysis/harms/accept-lines.ts';
 import type { Finding, Fix } from '../../src/base/finding.ts';
 import { predicateOf } from '../../src/base/outcomes.ts';
 import { type LineIndex, spanNear } from '../../src/base/source.ts';

@@ -1,5 +1,5 @@
 import type { Hover } from 'vscode-languageserver';
-import { describeTopology } from '../../src/analysis/overview/topology.ts';
+import { describeTopology } from '../../src/analysis/views/overview/topology.ts';
 import type { Span } from '../../src/base/source.ts';
 import type { Declaration } from '../../src/language/frontend/elaborate/context.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';

@@ -1,6 +1,6 @@
 import { type Diagnostic, DiagnosticSeverity } from 'vscode-languageserver';
-import { acceptLines } from '../../src/analysis/checks/accept-lines.ts';
-import { acceptanceOfRisk, reportedRisks, type TakenRisk } from '../../src/analysis/checks/summary/risks.ts';
+import { acceptLines } from '../../src/analysis/harms/accept-lines.ts';
+import { acceptanceOfRisk, reportedRisks, type TakenRisk } from '../../src/analysis/views/summary/risks.ts';
 import type { Fix } from '../../src/base/finding.ts';
 import { predicateOf } from '../../src/base/outcomes.ts';
 import { fixedSpan, type LineIndex, type Span, spanNear } from '../../src/base/source.ts';

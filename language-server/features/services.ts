@@ -1,5 +1,5 @@
 import type { InlayHint, Range } from 'vscode-languageserver';
-import type { ServiceSummary } from '../../src/analysis/checks/summary/service-summary.ts';
+import type { ServiceSummary } from '../../src/analysis/views/summary/service-summary.ts';
 import { markdownText } from '../../src/output/report/markdown.ts';
 import { loadMarkdown } from '../../src/output/report/overview-markdown.ts';
 import { rowOverview } from '../../src/pipeline/overview.ts';

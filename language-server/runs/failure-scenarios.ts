@@ -1,5 +1,5 @@
-import { risksOf } from '../../src/analysis/checks/summary/risks.ts';
-import { noFailure } from '../../src/analysis/overview/system-overview.ts';
+import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
+import { risksOf } from '../../src/analysis/views/summary/risks.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import { predictsHarm, type Replay } from '../../src/base/replay.ts';
 import { contains } from '../../src/base/source.ts';

@@ -1,6 +1,6 @@
-import { isPlaceholderReason } from '../analysis/checks/accept-lines.ts';
-import { literalFor, matchedBy } from '../analysis/checks/summary/accepted-gaps.ts';
-import type { Gap } from '../analysis/checks/summary/gap.ts';
+import { isPlaceholderReason } from '../analysis/harms/accept-lines.ts';
+import { literalFor, matchedBy } from '../analysis/views/summary/accepted-gaps.ts';
+import type { Gap } from '../analysis/views/summary/gap.ts';
 import type { Finding } from '../base/finding.ts';
 import type { CheckedSystem } from './api.ts';
 import { notCheckedIn } from './summary.ts';

@@ -1,8 +1,8 @@
-import { acceptHead, reasonsOf } from '../analysis/checks/accept-lines.ts';
-import { acceptanceOfRisk, risksOf } from '../analysis/checks/summary/risks.ts';
+import { acceptHead, reasonsOf } from '../analysis/harms/accept-lines.ts';
 import { acceptsOutagesOf, externalFailures } from '../analysis/needs/external-failures.ts';
 import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { acceptanceOfFinding } from '../analysis/rules/accept.ts';
+import { acceptanceOfRisk, risksOf } from '../analysis/views/summary/risks.ts';
 import type { Finding } from '../base/finding.ts';
 import { alwaysPhrase, isLoss, outcomes } from '../base/outcomes.ts';
 import type { RecoveryRow } from '../base/recovery-row.ts';

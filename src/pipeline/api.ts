@@ -1,8 +1,8 @@
 import type { ChangeVerdict } from '../analysis/checks/changes/verdict.ts';
 import type { ResilienceCard } from '../analysis/checks/resilience.ts';
-import type { ServiceSummary } from '../analysis/checks/summary/service-summary.ts';
-import type { CardSection } from '../analysis/datasheet/section.ts';
 import type { EstimatedLine } from '../analysis/scorecard/sheet.ts';
+import type { CardSection } from '../analysis/views/datasheet/section.ts';
+import type { ServiceSummary } from '../analysis/views/summary/service-summary.ts';
 import type { Finding, Severities } from '../base/finding.ts';
 import type { Caveat } from '../base/statement.ts';
 import type { SavedProgress } from '../execution/checkpoint/saved-exploration.ts';

@@ -1,5 +1,5 @@
-import { cardSections, systemSections } from '../analysis/datasheet/index.ts';
-import type { CardSection } from '../analysis/datasheet/section.ts';
+import { cardSections, systemSections } from '../analysis/views/datasheet/index.ts';
+import type { CardSection } from '../analysis/views/datasheet/section.ts';
 import { deploymentName } from '../analysis/wording/words.ts';
 import { expand, type Overrides } from '../language/model/expand/expand.ts';
 import { isExempt } from '../language/model/network-goal.ts';

@@ -1,4 +1,4 @@
-import { acceptLines } from '../analysis/checks/accept-lines.ts';
+import { acceptLines } from '../analysis/harms/accept-lines.ts';
 import { joined } from '../analysis/wording/words.ts';
 import type { Finding, Severities } from '../base/finding.ts';
 import { predicateOf } from '../base/outcomes.ts';

@@ -1,4 +1,4 @@
-import type { CardRow } from '../analysis/datasheet/section.ts';
+import type { CardRow } from '../analysis/views/datasheet/section.ts';
 import { formatCount } from '../base/units.ts';
 import type { ScenarioResult } from '../execution/simulator/result.ts';
 import type { SystemCode } from '../language/model/system-code.ts';

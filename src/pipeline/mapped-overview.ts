@@ -1,7 +1,7 @@
-import { headlinesOf, plainHeadline, type ToldFinding } from '../analysis/overview/headlines.ts';
-import type { Headline } from '../analysis/overview/system-overview.ts';
-import { whatIfMapOf } from '../analysis/overview/what-if-map.ts';
 import type { WhatIfMap } from '../analysis/services/what-if-map.ts';
+import { headlinesOf, plainHeadline, type ToldFinding } from '../analysis/views/overview/headlines.ts';
+import type { Headline } from '../analysis/views/overview/system-overview.ts';
+import { whatIfMapOf } from '../analysis/views/overview/what-if-map.ts';
 import { ifDecided } from '../base/work.ts';
 import type { ScenarioResult } from '../execution/simulator/result.ts';
 import type { SystemCode } from '../language/model/system-code.ts';

@@ -1,7 +1,7 @@
-import { assumptionsOf, productAssumptions } from '../analysis/checks/summary/assumptions.ts';
-import { unplannedFaults } from '../analysis/datasheet/unplanned-faults.ts';
-import { buildOverview, buildRowOverview, type RowOverview } from '../analysis/overview/index.ts';
-import type { SystemOverview } from '../analysis/overview/system-overview.ts';
+import { unplannedFaults } from '../analysis/views/datasheet/unplanned-faults.ts';
+import { buildOverview, buildRowOverview, type RowOverview } from '../analysis/views/overview/index.ts';
+import type { SystemOverview } from '../analysis/views/overview/system-overview.ts';
+import { assumptionsOf, productAssumptions } from '../analysis/views/summary/assumptions.ts';
 import { timeText } from '../analysis/wording/recovery-words.ts';
 import type { Finding } from '../base/finding.ts';
 import { contains } from '../base/source.ts';

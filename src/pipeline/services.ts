@@ -1,4 +1,4 @@
-import { type ServiceOverview, serviceOverviews } from '../analysis/datasheet/service-overview.ts';
+import { type ServiceOverview, serviceOverviews } from '../analysis/views/datasheet/service-overview.ts';
 import { expand, type Overrides } from '../language/model/expand/expand.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 import { type CheckOptions, checkSystem, errorsIn, expanding } from './check.ts';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CodeAction } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { noFailure } from '../../src/analysis/overview/system-overview.ts';
+import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
 import { type FailureScenarioResult, requests } from '../../src/output/editor-api/messages.ts';
 import type { SourceRange, SystemsView } from '../../src/output/editor-api/system-view.ts';
 import type { RunView } from '../../src/output/editor-api/view-model.ts';

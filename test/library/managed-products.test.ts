@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { productGaps } from '../../src/analysis/checks/summary/product-gaps.ts';
 import { Engine } from '../../src/analysis/engine/engine.ts';
 import { staysUp } from '../../src/analysis/goals/staying-up/cases.ts';
+import { productGaps } from '../../src/analysis/views/summary/product-gaps.ts';
 import { outcomesOf } from '../../src/base/outcomes.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { prepared } from '../analysis/services/runs.ts';

@@ -1,9 +1,9 @@
 /* The figures of attacks on open networks against model-labelled vectors, brute force and runs. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { risksOf } from '../../src/analysis/checks/summary/risks.ts';
 import { Engine } from '../../src/analysis/engine/engine.ts';
 import { YearlyDowntime } from '../../src/analysis/engine/yearly-downtime.ts';
+import { risksOf } from '../../src/analysis/views/summary/risks.ts';
 import { attackOf } from '../../src/base/replay.ts';
 import { formatRatio } from '../../src/base/units.ts';
 import { selfishRevenue } from '../../src/theory/probability/longest-chain.ts';

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { risksOf } from '../../src/analysis/checks/summary/risks.ts';
+import { risksOf } from '../../src/analysis/views/summary/risks.ts';
 import { failsStrict } from '../../src/base/statement.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';

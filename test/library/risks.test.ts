@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { risksOf } from '../../src/analysis/checks/summary/risks.ts';
 import { mentioned, withDependencies } from '../../src/analysis/facts/mentions.ts';
+import { risksOf } from '../../src/analysis/views/summary/risks.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { library, libraryFile } from '../support/library.ts';

@@ -1,8 +1,8 @@
 // Sizes, uplinks and downlinks, from the text to checks and runs. The expected times are computed by hand: 8 Mbps is 1 µs per byte.
 
 import { describe, expect, test } from 'vitest';
-import { attributeGaps } from '../../src/analysis/checks/summary/attribute-gaps.ts';
-import { sizeAssumptions } from '../../src/analysis/checks/summary/size-gaps.ts';
+import { attributeGaps } from '../../src/analysis/views/summary/attribute-gaps.ts';
+import { sizeAssumptions } from '../../src/analysis/views/summary/size-gaps.ts';
 import { compileDeployment } from '../../src/compiler/compile.ts';
 import { runOnce } from '../../src/execution/simulator/run-once.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';

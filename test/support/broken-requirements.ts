@@ -1,5 +1,5 @@
-import { requirementReplay } from '../../src/analysis/checks/replay/replays.ts';
 import { Facts } from '../../src/analysis/facts/facts.ts';
+import { requirementReplay } from '../../src/analysis/replay/replays.ts';
 import { evaluateRequirement } from '../../src/analysis/rules/evaluate.ts';
 import type { Replay } from '../../src/base/replay.ts';
 import type { ProtocolCode, Requirement } from '../../src/language/model/code.ts';

@@ -1,10 +1,10 @@
 import { reliesOnCatchUp } from '../../src/analysis/checks/fault-spacing.ts';
-import { risksOf } from '../../src/analysis/checks/summary/risks.ts';
 import { Engine } from '../../src/analysis/engine/index.ts';
 import { Facts } from '../../src/analysis/facts/facts.ts';
 import { mentioned } from '../../src/analysis/facts/mentions.ts';
 import { evaluateRequirement } from '../../src/analysis/rules/evaluate.ts';
 import { hasUnknownLostDisks } from '../../src/analysis/rules/gaps/unknown-safety.ts';
+import { risksOf } from '../../src/analysis/views/summary/risks.ts';
 import { Random } from '../../src/base/random.ts';
 import { formatDuration } from '../../src/base/units.ts';
 import type { Program } from '../../src/compiler/program.ts';

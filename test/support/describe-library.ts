@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { risksOf } from '../../src/analysis/checks/summary/risks.ts';
+import { risksOf } from '../../src/analysis/views/summary/risks.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { runExplorations } from '../../src/pipeline/explore.ts';

@@ -12,12 +12,12 @@ import { harmCheckFor } from '../goals/regressions.ts';
 import { CheckFindings } from '../scorecard/check-findings.ts';
 import { Scorecard } from '../scorecard/scorecard.ts';
 import { createSheet, type EstimatedLine, type Remarks } from '../scorecard/sheet.ts';
+import type { ServiceSummary } from '../views/summary/service-summary.ts';
 import { checkChanges } from './changes/index.ts';
 import type { ChangeVerdict } from './changes/verdict.ts';
 import { faultToleranceChecks, systemFindings } from './checks.ts';
 import { explainGoals } from './explain-goals.ts';
 import { ResilienceCards } from './resilience.ts';
-import type { ServiceSummary } from './summary/service-summary.ts';
 import type { SystemCheck } from './system-check.ts';
 
 export interface AnalysisOptions {

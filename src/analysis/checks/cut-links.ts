@@ -5,9 +5,9 @@ import { nodeNames } from '../../language/model/text/node-names.ts';
 import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import type { Gap } from '../engine/index.ts';
 import { breachText, modelLabels } from '../goals/staying-up/findings.ts';
+import { acceptHead, orAccept } from '../harms/accept-lines.ts';
 import { componentOf } from '../needs/service-graph.ts';
-import { acceptHead, orAccept } from './accept-lines.ts';
-import { stopReplay } from './replay/replays.ts';
+import { stopReplay } from '../replay/replays.ts';
 import type { SystemUnderCheck } from './system-check.ts';
 
 /** DS3910: the `cut` budgets of a fault model can separate the quorums of a deployment. Otherwise their effect is not checked. */

@@ -10,9 +10,9 @@ import type { CheckFindings } from '../scorecard/check-findings.ts';
 import type { GoalKind } from '../scorecard/goal-kind.ts';
 import { fillSheet } from '../scorecard/goal-kind.ts';
 import { createSheet, type GapItem, type Remarks, type Sheet } from '../scorecard/sheet.ts';
+import { reportGoalAssumptions, reportServiceGaps } from '../views/summary/service-gaps.ts';
+import type { ServiceSummary } from '../views/summary/service-summary.ts';
 import { type ExplainedService, explainServices } from './explain-services.ts';
-import { reportGoalAssumptions, reportServiceGaps } from './summary/service-gaps.ts';
-import type { ServiceSummary } from './summary/service-summary.ts';
 
 export interface ExplainedGoals {
   readonly remarks: readonly Remarks[];

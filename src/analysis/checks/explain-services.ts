@@ -10,7 +10,7 @@ import { fillSheet } from '../scorecard/goal-kind.ts';
 import { combineScores, Scorecard } from '../scorecard/scorecard.ts';
 import type { Remarks } from '../scorecard/sheet.ts';
 import { findUnit, type Unit } from '../scorecard/units/units.ts';
-import { type ServiceSummary, summarizeService } from './summary/service-summary.ts';
+import { type ServiceSummary, summarizeService } from '../views/summary/service-summary.ts';
 
 export interface ExplainedService {
   readonly remarks: Remarks;

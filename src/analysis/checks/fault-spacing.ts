@@ -6,7 +6,7 @@ import type { Budget, Deployment, FaultModel } from '../../language/model/system
 import type { DeploymentRules, Engine } from '../engine/index.ts';
 import { mentioned, mentions, withDependencies } from '../facts/mentions.ts';
 import { reaches } from '../rules/gaps/fault-coverage.ts';
-import { shortName } from './summary/names.ts';
+import { shortName } from '../wording/names.ts';
 
 /** A fault model limits how many faults coincide and how long they last, but not how soon the next one follows. */
 export function spacingAssumptions(engine: Engine, deployment: Deployment): string[] {

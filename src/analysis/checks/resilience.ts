@@ -13,6 +13,8 @@ import { Engine, type Gap, type Harm } from '../engine/index.ts';
 import type { Facts } from '../facts/facts.ts';
 import { headlineOf } from '../goals/requirements/headline.ts';
 import { reportedNumbers } from '../goals/requirements/reported-numbers.ts';
+import { gapReason } from '../harms/gap-words.ts';
+import { describeHarm, harmText } from '../harms/harm-words.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { breakingPhrase, failurePhrase } from '../rules/breaking-faults.ts';
 import { type EvaluatedRequirement, type RequirementOutcome, requirementEnvironment } from '../rules/evaluate.ts';
@@ -20,8 +22,6 @@ import { modelsOf } from '../rules/fault-models.ts';
 import { coversByzantine } from '../rules/gaps/unknown-safety.ts';
 import { type DeploymentVerdict, deploymentVerdict, toleranceAlone, verdictOnNeeds } from '../scorecard/tolerance.ts';
 import { namedValues, withNumbers } from '../wording/expression-text.ts';
-import { gapReason } from './gap-words.ts';
-import { describeHarm, harmText } from './harm-words.ts';
 
 /** A summary of one deployment under one fault model, for hovers, code lenses and reports. */
 export interface ResilienceCard {

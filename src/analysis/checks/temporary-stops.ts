@@ -7,10 +7,10 @@ import { nodeNames } from '../../language/model/text/node-names.ts';
 import { goneNodes, hasFaults } from '../../theory/quorums/fault-sets.ts';
 import type { TemporaryStop } from '../engine/index.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
+import { stopReplay } from '../replay/replays.ts';
 import { maxBriefStop } from '../rules/disruptions.ts';
+import { shortName } from '../wording/names.ts';
 import { consequence, deploymentName, faultPhrase } from '../wording/words.ts';
-import { stopReplay } from './replay/replays.ts';
-import { shortName } from './summary/names.ts';
 import type { SystemCheck, SystemUnderCheck } from './system-check.ts';
 
 const day = 86_400e9;

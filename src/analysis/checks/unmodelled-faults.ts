@@ -10,8 +10,8 @@ import { reaches } from '../rules/gaps/fault-coverage.ts';
 import { unplacedMembers } from '../rules/gaps/unplaced-nodes.ts';
 import { survivesDiskLoss } from '../rules/gaps/wider-faults.ts';
 import type { CaveatReporter } from '../scorecard/caveats.ts';
+import { unplacedGap } from '../views/summary/gaps.ts';
 import { spacingAssumptions } from './fault-spacing.ts';
-import { unplacedGap } from './summary/gaps.ts';
 import type { SystemCheck } from './system-check.ts';
 
 /** Reports faults that the system describes, but that the analysis treats as less harmful than the user would expect. */

@@ -1,5 +1,5 @@
-import { isPlaceholderReason } from '../../analysis/checks/accept-lines.ts';
-import { acceptedFor, normalized } from '../../analysis/checks/summary/accepted-gaps.ts';
+import { isPlaceholderReason } from '../../analysis/harms/accept-lines.ts';
+import { acceptedFor, normalized } from '../../analysis/views/summary/accepted-gaps.ts';
 import { failsStrict, type Statement } from '../../base/statement.ts';
 import { listingReader } from '../../platforms/audit/listings/reader.ts';
 import type { InputFile } from '../../platforms/audit/reader.ts';

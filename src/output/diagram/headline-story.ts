@@ -1,5 +1,5 @@
-import type { ConcreteFailure } from '../../analysis/overview/system-overview.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
+import type { ConcreteFailure } from '../../analysis/views/overview/system-overview.ts';
 import type { Box, Diagram } from './diagram.ts';
 import { type Overview, selectionOf } from './opening.ts';
 import type { Fault, Status, Story } from './story.ts';

@@ -1,7 +1,7 @@
-import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from '../../analysis/overview/system-overview.ts';
 import type { Failures } from '../../analysis/services/graph.ts';
 import type { Answer, Selection, WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
+import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from '../../analysis/views/overview/system-overview.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import type { Status } from './story.ts';
 

@@ -1,8 +1,8 @@
 // What the panel and the HTML report show about whole systems. It survives JSON.
 
-import type { ConcreteFailure, Headline, SystemOverview } from '../../analysis/overview/system-overview.ts';
 import type { Tone } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
+import type { ConcreteFailure, Headline, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { PlayedRun, SourcePlace, TopologyView } from './view-model.ts';

@@ -1,4 +1,4 @@
-import type { Headline, Premise, SystemOverview } from '../../analysis/overview/system-overview.ts';
+import type { Headline, Premise, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import { jsonText } from '../../base/printable.ts';
 import type { AnalysisReport } from './analysis.ts';
 import { fixJson, locationOf, statementJson } from './json.ts';

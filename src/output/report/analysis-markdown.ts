@@ -1,4 +1,4 @@
-import type { CardSection } from '../../analysis/datasheet/section.ts';
+import type { CardSection } from '../../analysis/views/datasheet/section.ts';
 import { counted } from '../../base/units.ts';
 import type { DeploymentCard } from '../../pipeline/api.ts';
 import { type AnalysisReport, type AnalyzedFile, besideOverviews, cardTitle, headlinesOf, RepeatedSections } from './analysis.ts';

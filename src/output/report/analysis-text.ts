@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import type { CardRow, CardSection } from '../../analysis/datasheet/section.ts';
+import type { CardRow, CardSection } from '../../analysis/views/datasheet/section.ts';
 import { printable } from '../../base/printable.ts';
 import { counted } from '../../base/units.ts';
 import type { DeploymentCard, GrowingCard } from '../../pipeline/api.ts';

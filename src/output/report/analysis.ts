@@ -1,6 +1,6 @@
-import type { CardSection } from '../../analysis/datasheet/section.ts';
-import type { ServiceOverview } from '../../analysis/datasheet/service-overview.ts';
-import type { SystemOverview } from '../../analysis/overview/system-overview.ts';
+import type { CardSection } from '../../analysis/views/datasheet/section.ts';
+import type { ServiceOverview } from '../../analysis/views/datasheet/service-overview.ts';
+import type { SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import type { Statement } from '../../base/statement.ts';
 import type { DeploymentCard } from '../../pipeline/api.ts';
 

@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import { cellText, type Premise, type SystemOverview } from '../../analysis/overview/system-overview.ts';
+import { cellText, type Premise, type SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import { timeText } from '../../analysis/wording/recovery-words.ts';
 import type { Finding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';

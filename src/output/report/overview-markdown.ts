@@ -1,7 +1,7 @@
-import { coalitionLists } from '../../analysis/overview/coalition-words.ts';
-import { loadTable } from '../../analysis/overview/load.ts';
-import { cellText, type Headline, type OverviewCell, type SystemOverview } from '../../analysis/overview/system-overview.ts';
-import { wordTopology } from '../../analysis/overview/topology-words.ts';
+import { coalitionLists } from '../../analysis/views/overview/coalition-words.ts';
+import { loadTable } from '../../analysis/views/overview/load.ts';
+import { cellText, type Headline, type OverviewCell, type SystemOverview } from '../../analysis/views/overview/system-overview.ts';
+import { wordTopology } from '../../analysis/views/overview/topology-words.ts';
 import { markdownCode, markdownText } from './markdown.ts';
 import {
   causeRows,

@@ -1,4 +1,4 @@
-import { plainHeadline } from '../../analysis/overview/headlines.ts';
+import { plainHeadline } from '../../analysis/views/overview/headlines.ts';
 import {
   type Headline,
   needNotes,
@@ -8,7 +8,7 @@ import {
   type SystemOverview,
   severityOf,
   type YearlyOverview,
-} from '../../analysis/overview/system-overview.ts';
+} from '../../analysis/views/overview/system-overview.ts';
 import { timeText } from '../../analysis/wording/recovery-words.ts';
 import { joined } from '../../analysis/wording/words.ts';
 import { uniqueBy } from '../../base/group-by.ts';

@@ -1,8 +1,8 @@
 import stringWidth from 'fast-string-width';
-import { coalitionLists } from '../../analysis/overview/coalition-words.ts';
-import { loadTable } from '../../analysis/overview/load.ts';
-import type { Headline, OverviewCell, SystemOverview } from '../../analysis/overview/system-overview.ts';
-import { wordTopology } from '../../analysis/overview/topology-words.ts';
+import { coalitionLists } from '../../analysis/views/overview/coalition-words.ts';
+import { loadTable } from '../../analysis/views/overview/load.ts';
+import type { Headline, OverviewCell, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
+import { wordTopology } from '../../analysis/views/overview/topology-words.ts';
 import { isMapStandIn } from '../../base/map-stand-in.ts';
 import { printable } from '../../base/printable.ts';
 import type { AnalysisTextOptions } from './analysis-text.ts';

@@ -1,5 +1,5 @@
 import type { ResilienceCard } from '../../analysis/checks/resilience.ts';
-import type { ServiceSummary } from '../../analysis/checks/summary/service-summary.ts';
+import type { ServiceSummary } from '../../analysis/views/summary/service-summary.ts';
 import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import type { Result, Statement } from '../../base/statement.ts';

@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import type { CutSetList, ServiceOverview } from '../../analysis/datasheet/service-overview.ts';
+import type { CutSetList, ServiceOverview } from '../../analysis/views/datasheet/service-overview.ts';
 import { capitalised } from '../../analysis/wording/words.ts';
 import { printable } from '../../base/printable.ts';
 import { counted, listed } from '../../base/units.ts';

@@ -1,4 +1,4 @@
-import { literalFor, withAcceptedGaps } from '../../analysis/checks/summary/accepted-gaps.ts';
+import { literalFor, withAcceptedGaps } from '../../analysis/views/summary/accepted-gaps.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { distinct, failsStrict, type Statement } from '../../base/statement.ts';
 import { counted, listed } from '../../base/units.ts';

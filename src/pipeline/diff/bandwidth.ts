@@ -1,5 +1,5 @@
-import { shortName } from '../../analysis/checks/summary/names.ts';
 import { sizesOf } from '../../analysis/facts/sizes.ts';
+import { shortName } from '../../analysis/wording/names.ts';
 import type { Span } from '../../base/source.ts';
 import { formatBandwidth, formatSize } from '../../base/units.ts';
 import { accessOf } from '../../language/model/network/access.ts';

@@ -1,7 +1,7 @@
-import { acceptHead } from '../../analysis/checks/accept-lines.ts';
-import { shortName } from '../../analysis/checks/summary/names.ts';
+import { acceptHead } from '../../analysis/harms/accept-lines.ts';
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { type Condition, componentsIn, leavesOf } from '../../analysis/services/graph.ts';
+import { shortName } from '../../analysis/wording/names.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { isSpan } from '../../base/source.ts';
 import { counted, formatDuration, formatRatio, listed } from '../../base/units.ts';

@@ -1,4 +1,4 @@
-import { groupsAndNodes } from '../../analysis/checks/summary/names.ts';
+import { groupsAndNodes } from '../../analysis/wording/names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { formatDuration } from '../../base/units.ts';
 import { inBoth } from '../../base/versions.ts';

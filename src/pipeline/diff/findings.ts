@@ -1,4 +1,4 @@
-import { reasonSuffix } from '../../analysis/checks/summary/accepted-gaps.ts';
+import { reasonSuffix } from '../../analysis/views/summary/accepted-gaps.ts';
 import type { Finding, Severities } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import type { Versions } from '../../base/versions.ts';

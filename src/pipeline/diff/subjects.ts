@@ -1,4 +1,3 @@
-import { shortName } from '../../analysis/checks/summary/names.ts';
 import { Engine } from '../../analysis/engine/index.ts';
 import { describeYearlyChanges } from '../../analysis/goals/availability/figures.ts';
 import { describePauseChanges } from '../../analysis/goals/downtime/pauses.ts';
@@ -9,6 +8,7 @@ import { nodeBudget, outageBudget } from '../../analysis/rules/fault-models.ts';
 import { Comparison, type Trend } from '../../analysis/scorecard/compare.ts';
 import { describeChanges, type GoalChange, type GoalKind } from '../../analysis/scorecard/goal-kind.ts';
 import { type MeasuredComponent, Scorecard } from '../../analysis/scorecard/scorecard.ts';
+import { shortName } from '../../analysis/wording/names.ts';
 import { joined } from '../../analysis/wording/words.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import type { Span } from '../../base/source.ts';

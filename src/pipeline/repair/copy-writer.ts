@@ -1,5 +1,5 @@
-import { acceptHead } from '../../analysis/checks/accept-lines.ts';
 import type { MissingCopy } from '../../analysis/goals/recovery/obstacles.ts';
+import { acceptHead } from '../../analysis/harms/accept-lines.ts';
 import { nodesOfGroup } from '../../analysis/wording/words.ts';
 import type { Proposal } from '../../base/repair.ts';
 import type { Span } from '../../base/source.ts';

@@ -1,5 +1,5 @@
-import { acceptHead } from '../../analysis/checks/accept-lines.ts';
 import { newZones } from '../../analysis/fixes/new-zones.ts';
+import { acceptHead } from '../../analysis/harms/accept-lines.ts';
 import { withEdits } from '../../base/edits.ts';
 import type { Finding, Fix, TextEdit } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/group-by.ts';

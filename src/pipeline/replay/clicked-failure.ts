@@ -1,13 +1,13 @@
-import { longRun } from '../../analysis/checks/replay/variants.ts';
-import { briefFault, nodesHitBy, zoneFault } from '../../analysis/checks/replay/witness-faults.ts';
-import { shortName } from '../../analysis/checks/summary/names.ts';
 import { Engine, type Harm } from '../../analysis/engine/index.ts';
 import { listExpectations } from '../../analysis/goals/network/replays.ts';
 import { componentOf, deploymentAt, serviceGraphOf } from '../../analysis/needs/service-graph.ts';
-import type { ConcreteFailure } from '../../analysis/overview/system-overview.ts';
+import { longRun } from '../../analysis/replay/variants.ts';
+import { briefFault, nodesHitBy, zoneFault } from '../../analysis/replay/witness-faults.ts';
 import { acceptanceOf } from '../../analysis/rules/accept.ts';
 import { modelOf, nodeBudget } from '../../analysis/rules/fault-models.ts';
 import { componentAt, neededBy } from '../../analysis/services/graph.ts';
+import type { ConcreteFailure } from '../../analysis/views/overview/system-overview.ts';
+import { shortName } from '../../analysis/wording/names.ts';
 import { predicateOf } from '../../base/outcomes.ts';
 import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';

@@ -1,4 +1,4 @@
-import { nodesHitBy } from '../../analysis/checks/replay/witness-faults.ts';
+import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { type Drill, isCall, type Replay, type Trial } from '../../base/replay.ts';
 import { isLibraryUri } from '../../base/source.ts';
 import { durationLiteral } from '../../base/units.ts';

@@ -1,7 +1,7 @@
-import { findComponent, longRun } from '../../analysis/checks/replay/variants.ts';
-import { nodesHitBy } from '../../analysis/checks/replay/witness-faults.ts';
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { settlingTime } from '../../analysis/needs/settling-time.ts';
+import { findComponent, longRun } from '../../analysis/replay/variants.ts';
+import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { componentAt } from '../../analysis/services/graph.ts';
 import { servingNodesOf } from '../../analysis/services/stores.ts';
 import { scopeOf } from '../../analysis/services/timeline/scope.ts';

@@ -1,4 +1,4 @@
-import { nodesHitBy } from '../../analysis/checks/replay/witness-faults.ts';
+import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import type { Replay, Trial } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { probePlan } from '../../execution/simulator/services/probes.ts';

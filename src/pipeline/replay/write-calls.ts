@@ -1,5 +1,5 @@
-import { replicationLag as lag } from '../../analysis/checks/replay/trials.ts';
-import { nodesHitBy } from '../../analysis/checks/replay/witness-faults.ts';
+import { replicationLag as lag } from '../../analysis/replay/trials.ts';
+import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import type { ReplayFault } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { probePlan } from '../../execution/simulator/services/probes.ts';

@@ -1,8 +1,8 @@
-import { describeHarm } from '../../analysis/checks/harm-words.ts';
 import { type Assessment, Engine, isWorkLimit } from '../../analysis/engine/index.ts';
 import { pauseBound } from '../../analysis/facts/worst-pause.ts';
 import { headlineOf } from '../../analysis/goals/requirements/headline.ts';
 import { figuresIn } from '../../analysis/goals/requirements/reported-numbers.ts';
+import { describeHarm } from '../../analysis/harms/harm-words.ts';
 import { modelOf, nodeBudget } from '../../analysis/rules/fault-models.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy } from '../../base/group-by.ts';

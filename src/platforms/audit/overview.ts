@@ -1,5 +1,10 @@
-import { worseCell } from '../../analysis/overview/cells.ts';
-import { overviewHeadlines, plainHeadline, uncheckedHeadline, withProblems } from '../../analysis/overview/headlines.ts';
+import type { Component, FailureDomain } from '../../analysis/services/graph.ts';
+import { sampledRule } from '../../analysis/services/sampled-rule.ts';
+import { down } from '../../analysis/services/status-words.ts';
+import { type Answer, answersTo } from '../../analysis/services/what-if-answers.ts';
+import { atLeastUp, type MapRow, maxColumns, type Rule, uncheckedRule, type WhatIfMap } from '../../analysis/services/what-if-map.ts';
+import { worseCell } from '../../analysis/views/overview/cells.ts';
+import { overviewHeadlines, plainHeadline, uncheckedHeadline, withProblems } from '../../analysis/views/overview/headlines.ts';
 import {
   type Headline,
   noFailure,
@@ -8,12 +13,7 @@ import {
   type Premise,
   type SystemOverview,
   severityOf,
-} from '../../analysis/overview/system-overview.ts';
-import type { Component, FailureDomain } from '../../analysis/services/graph.ts';
-import { sampledRule } from '../../analysis/services/sampled-rule.ts';
-import { down } from '../../analysis/services/status-words.ts';
-import { type Answer, answersTo } from '../../analysis/services/what-if-answers.ts';
-import { atLeastUp, type MapRow, maxColumns, type Rule, uncheckedRule, type WhatIfMap } from '../../analysis/services/what-if-map.ts';
+} from '../../analysis/views/overview/system-overview.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
 import { type Span, sameSpan } from '../../base/source.ts';

@@ -1,4 +1,4 @@
-import { acceptedFor } from '../../analysis/checks/summary/accepted-gaps.ts';
+import { acceptedFor } from '../../analysis/views/summary/accepted-gaps.ts';
 import type { Span } from '../../base/source.ts';
 import type { Statement, StatementKind, Topic } from '../../base/statement.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { literalFor, matchedBy } from '../../../src/analysis/checks/summary/accepted-gaps.ts';
+import { literalFor, matchedBy } from '../../../src/analysis/views/summary/accepted-gaps.ts';
 import { gapId, gapNames } from '../../../src/base/gap-names.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import type { CardSection } from '../../../src/analysis/datasheet/section.ts';
+import type { CardSection } from '../../../src/analysis/views/datasheet/section.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { deploymentCards } from '../../../src/pipeline/cards.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
-import { cardSections } from '../../../src/analysis/datasheet/index.ts';
-import type { CardSection } from '../../../src/analysis/datasheet/section.ts';
+import { cardSections } from '../../../src/analysis/views/datasheet/index.ts';
+import type { CardSection } from '../../../src/analysis/views/datasheet/section.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';

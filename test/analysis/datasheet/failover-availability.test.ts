@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cardSections } from '../../../src/analysis/datasheet/index.ts';
+import { cardSections } from '../../../src/analysis/views/datasheet/index.ts';
 import type { Deployment } from '../../../src/language/model/system.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkText, systemIn } from '../../support/pauses.ts';

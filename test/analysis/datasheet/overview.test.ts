@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import picocolors from 'picocolors';
 import { describe, expect, test } from 'vitest';
 import { warningsMarkdown } from '../../../language-server/features/card-markdown.ts';
-import { cellText, type SystemOverview } from '../../../src/analysis/overview/system-overview.ts';
+import { cellText, type SystemOverview } from '../../../src/analysis/views/overview/system-overview.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { otherProblems, shortLimits } from '../../../src/output/report/overview-parts.ts';

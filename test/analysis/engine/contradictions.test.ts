@@ -1,7 +1,7 @@
 // Files on which two commands of 0.3 gave different answers.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { acceptLines } from '../../../src/analysis/checks/accept-lines.ts';
+import { acceptLines } from '../../../src/analysis/harms/accept-lines.ts';
 import { overviewsOf } from '../../../src/pipeline/services.ts';
 import { changesOf } from '../../pipeline/diff/compare.ts';
 import { analyze, check, plan } from './commands.ts';

@@ -5,8 +5,8 @@ import { type Assessment, type FaultWitness, witnessOf } from '../../../src/anal
 import { Engine } from '../../../src/analysis/engine/engine.ts';
 import { staysUp } from '../../../src/analysis/goals/staying-up/cases.ts';
 import { componentOf } from '../../../src/analysis/needs/service-graph.ts';
-import { typicalFaults } from '../../../src/analysis/overview/columns.ts';
 import { modelOf, nodeBudget } from '../../../src/analysis/rules/fault-models.ts';
+import { typicalFaults } from '../../../src/analysis/views/overview/columns.ts';
 import { outcomesOf } from '../../../src/base/outcomes.ts';
 import { exampleFile } from '../../../src/language/frontend/product-comment.ts';
 import type { Deployment, System } from '../../../src/language/model/system.ts';

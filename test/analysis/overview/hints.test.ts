@@ -1,6 +1,6 @@
 // The hint of a `run` line and the cells of the table say what the assessment says.
 import { expect, test } from 'vitest';
-import { cardSections } from '../../../src/analysis/datasheet/index.ts';
+import { cardSections } from '../../../src/analysis/views/datasheet/index.ts';
 import type { Deployment } from '../../../src/language/model/system.ts';
 import { linesOf } from '../datasheet/card-of.ts';
 import { analyze, check } from '../engine/commands.ts';

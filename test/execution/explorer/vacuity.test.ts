@@ -1,6 +1,6 @@
 /** What the result of an exploration says that it left out. */
 import { describe, expect, test } from 'vitest';
-import { quotedBy } from '../../../src/analysis/checks/summary/accepted-gaps.ts';
+import { quotedBy } from '../../../src/analysis/views/summary/accepted-gaps.ts';
 import { resultOf } from '../../../src/execution/explorer/output/result.ts';
 import { notCheckedIn, resultOfVerdict } from '../../../src/execution/simulator/verdicts/not-checked.ts';
 import { exploredText, reportOf } from './kit.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { quotedBy } from '../../../src/analysis/checks/summary/accepted-gaps.ts';
+import { quotedBy } from '../../../src/analysis/views/summary/accepted-gaps.ts';
 import { notCheckedIn } from '../../../src/execution/simulator/verdicts/not-checked.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { checkedFile } from '../../support/library.ts';

@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { overviewHeadlines } from '../../../src/analysis/overview/headlines.ts';
 import { answersTo } from '../../../src/analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../../src/analysis/services/what-if-map.ts';
+import { overviewHeadlines } from '../../../src/analysis/views/overview/headlines.ts';
 import { audit } from '../../../src/platforms/audit/audit.ts';
 import { exactly, Judge } from '../../../src/platforms/audit/judge.ts';
 import { auditOverview } from '../../../src/platforms/audit/overview.ts';

@@ -1,9 +1,9 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemLoad } from '../../facts/load.ts';
+import { backlogReplay } from '../../replay/backlog-replay.ts';
+import { nodeName, percent, roundedRate } from '../../wording/capacity-words.ts';
 import { deploymentName, finiteOnes } from '../../wording/words.ts';
-import { backlogReplay } from './backlog-replay.ts';
-import { nodeName, percent, roundedRate } from './words.ts';
 
 /** DS3601: a deployment gets more calls than its blocks or batches can hold. */
 export function exceededCeilings(system: System, load: SystemLoad): Finding[] {

@@ -9,14 +9,14 @@ import type { CallLoad, LineLoad, NodeLoad, SystemLoad } from '../../facts/load.
 import type { Outage } from '../../facts/outage.ts';
 import { closeIn, decisiveLoad, dependsOnHits, lastingLoad, loadsAfter, overloadedIn, skipsOutages } from '../../facts/overload.ts';
 import { sizeFixes } from '../../fixes/candidates.ts';
+import { backlogReplay } from '../../replay/backlog-replay.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
+import { arithmetic, callName, heaviest, lineName, nodeName, percent } from '../../wording/capacity-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { faultNote, faultPhrase, finiteOnes } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
-import { backlogReplay } from './backlog-replay.ts';
 import { exceededCeilings } from './ceilings.ts';
 import { reportCloseLoads, unknownLoads } from './unknown-load.ts';
-import { arithmetic, callName, heaviest, lineName, nodeName, percent } from './words.ts';
 
 /** The assumptions behind the numbers, added as a note to the findings. */
 const assumptions =

@@ -3,9 +3,9 @@ import { gapId } from '../../../base/gap-names.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import { isLeftOpen, type SystemLoad } from '../../facts/load.ts';
 import { busyAccess, closeIn } from '../../facts/overload.ts';
+import { callName, percent } from '../../wording/capacity-words.ts';
 import { deploymentName } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
-import { callName, percent } from './words.ts';
 
 /** DS3606: the load of a call is unknown, because the call isn't answered in a run without faults. If that run doesn't finish, only a gap is left. */
 export function unknownLoads({ system, notChecked, leaveOpen }: SystemUnderCheck, { calls }: SystemLoad): Finding[] {

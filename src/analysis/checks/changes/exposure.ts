@@ -7,6 +7,8 @@ import type { Deployment, FaultModel, System } from '../../../language/model/sys
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { type Assessment, Engine, type Gap, type Harm, isRisk, type Recovery } from '../../engine/index.ts';
 import type { FactsOptions } from '../../facts/facts.ts';
+import type { Description } from '../../harms/harm-words.ts';
+import { describeHarm } from '../../harms/harm-words.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { componentOf, deploymentAt, serviceGraphOf } from '../../needs/service-graph.ts';
 import { type Accepted, acceptanceOf } from '../../rules/accept.ts';
@@ -16,8 +18,6 @@ import { deploymentsBehind } from '../../rules/gaps/fault-coverage.ts';
 import { keyOfHarm } from '../../scorecard/guarantees.ts';
 import { componentAt, leavesOf, neededBy } from '../../services/graph.ts';
 import { reliedOnBy } from '../../services/stores.ts';
-import type { Description } from '../harm-words.ts';
-import { describeHarm } from '../harm-words.ts';
 import type { Migration } from './migration.ts';
 import type { Phase } from './steps.ts';
 import { Symmetry } from './symmetry.ts';

@@ -4,7 +4,7 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { saysUptime } from '../../../theory/probability/uptimes.ts';
 import { otherReplicas, placementRule } from '../../facts/shards/partitions.ts';
 import { isExactForAssignment } from '../../rules/all-partitions.ts';
-import { shortName } from '../summary/names.ts';
+import { shortName } from '../../wording/names.ts';
 import type { SystemCheck } from '../system-check.ts';
 
 /** Says which partitions the verdicts, the availability and the runs of a sharded deployment are about. */

@@ -1,6 +1,6 @@
 import { enumerated, listed } from '../../../base/units.ts';
-import { unmodelledText } from '../../checks/gap-words.ts';
 import type { Omission, YearlyDowntime, YearlyPart } from '../../engine/index.ts';
+import { unmodelledText } from '../../harms/gap-words.ts';
 import { componentAt, type Failures, type ServiceGraph } from '../../services/graph.ts';
 import { failuresText, nameOf, nodesText } from '../../wording/service-words.ts';
 

@@ -1,9 +1,9 @@
 import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { listed } from '../../../base/units.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
-import { acceptHead } from '../../checks/accept-lines.ts';
-import { gapReason, serviceDoubt } from '../../checks/gap-words.ts';
 import type { Engine, OutageDoubt } from '../../engine/index.ts';
+import { acceptHead } from '../../harms/accept-lines.ts';
+import { gapReason, serviceDoubt } from '../../harms/gap-words.ts';
 import { type GapItem, gapUnder } from '../../scorecard/sheet.ts';
 import { timeText } from '../../wording/recovery-words.ts';
 import { nameOf } from '../../wording/service-words.ts';

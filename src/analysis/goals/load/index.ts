@@ -5,9 +5,9 @@ import { allOf, gapsOf, harmsOf, leaveOpen, mapNonEmpty, type Verdict } from '..
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
-import { gapReason } from '../../checks/gap-words.ts';
 import { type Assessment, type Engine, isWorkLimit, type LoadGap, type LoadMiss, type LoadRisk } from '../../engine/index.ts';
 import { groupsOf, sizeFixes } from '../../fixes/candidates.ts';
+import { gapReason } from '../../harms/gap-words.ts';
 import { isClose, isWithinError } from '../../needs/load-figures.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';

@@ -4,11 +4,11 @@ import { conjuncts } from '../../../language/model/conjuncts.ts';
 import { isExempt, isNetworkFigure, networkFigures } from '../../../language/model/network-goal.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
-import { WitnessFaults } from '../../checks/replay/witness-faults.ts';
 import type { Engine, FaultWitness } from '../../engine/index.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { isSplit } from '../../facts/network-figures.ts';
+import { WitnessFaults } from '../../replay/witness-faults.ts';
 import { factsOfNetwork } from '../../rules/whole-network.ts';
 import { asWritten } from '../../wording/expression-text.ts';
 

@@ -5,14 +5,14 @@ import { listRunning } from '../../../language/model/network-goal.ts';
 import type { PartitionGoal, Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
-import { gapReason } from '../../checks/gap-words.ts';
-import { shortName } from '../../checks/summary/names.ts';
 import type { DeploymentRules, Gap, Harm } from '../../engine/index.ts';
+import { gapReason } from '../../harms/gap-words.ts';
 import { acceptanceOf } from '../../rules/accept.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import { newHarms } from '../../scorecard/guarantees.ts';
 import { combineScores, type Score } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
+import { shortName } from '../../wording/names.ts';
 import { cutOffText, placeText, unservedFinding } from './findings.ts';
 import { nodesBeyond, partitionVerdict, type UnservedSide } from './verdict.ts';
 

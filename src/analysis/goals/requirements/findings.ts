@@ -8,16 +8,16 @@ import { isMet } from '../../../language/model/quorum-values.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { isQuorum } from '../../../language/model/value-operations.ts';
 import { type FaultSet, goneNodes, noFaults, unresponsive } from '../../../theory/quorums/fault-sets.ts';
-import { loadNotes } from '../../checks/capacity/notes.ts';
-import { requirementReplay, stopReplay } from '../../checks/replay/replays.ts';
-import { slowestNotes } from '../../checks/timing/slowest-note.ts';
 import { silentNodes } from '../../facts/answering.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import { requirementReplay, stopReplay } from '../../replay/replays.ts';
 import { breakingFaults, type RequirementFailure, separateSets, spentBudgets } from '../../rules/breaking-faults.ts';
 import { requirementEnvironment } from '../../rules/evaluate.ts';
 import { namesNetwork, networkNotes, networkTheory, networkWitness } from '../../rules/network-notes.ts';
+import { loadNotes } from '../../wording/capacity-notes.ts';
 import { asWritten, namedValues } from '../../wording/expression-text.ts';
+import { slowestNotes } from '../../wording/slowest-note.ts';
 import { faultSetWitness, quorumsWitness } from '../../wording/witnesses.ts';
 import {
   capitalised,

@@ -1,7 +1,7 @@
 import type { Deployment, System } from '../../../language/model/system.ts';
-import type { Advice } from '../../checks/accept-lines.ts';
 import { argumentFixes } from '../../fixes/candidates.ts';
 import type { FixTrials } from '../../fixes/fixes.ts';
+import type { Advice } from '../../harms/accept-lines.ts';
 
 /** Says in which direction settings meet a requirement, although the search for fixes has rejected those values. Null if none does. */
 export function helpfulSettings(

@@ -1,8 +1,8 @@
 import { formatDuration, listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
-import { serviceDoubt } from '../../checks/gap-words.ts';
 import { longerFailover } from '../../checks/temporary-stops.ts';
 import { type Assessment, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
+import { serviceDoubt } from '../../harms/gap-words.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';

@@ -1,8 +1,8 @@
 import { gapId } from '../../../base/gap-names.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
-import { gapReason, serviceDoubt } from '../../checks/gap-words.ts';
 import { type Engine, type Gap, isWorkLimit } from '../../engine/index.ts';
+import { gapReason, serviceDoubt } from '../../harms/gap-words.ts';
 import { type GapItem, gapUnder } from '../../scorecard/sheet.ts';
 import { isAboutSequences } from './cases.ts';
 

@@ -1,7 +1,7 @@
 import { dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isPlaceholderReason } from '../../../analysis/checks/accept-lines.ts';
-import { acceptedFor } from '../../../analysis/checks/summary/accepted-gaps.ts';
+import { isPlaceholderReason } from '../../../analysis/harms/accept-lines.ts';
+import { acceptedFor } from '../../../analysis/views/summary/accepted-gaps.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Sentence, Statement } from '../../../base/statement.ts';
 import { counted, listed } from '../../../base/units.ts';

@@ -1,5 +1,5 @@
-import { coalitionLists } from '../../../analysis/overview/coalition-words.ts';
-import type { SystemOverview } from '../../../analysis/overview/system-overview.ts';
+import { coalitionLists } from '../../../analysis/views/overview/coalition-words.ts';
+import type { SystemOverview } from '../../../analysis/views/overview/system-overview.ts';
 import { h } from '../shared/dom.ts';
 import { rich } from './parts.ts';
 

@@ -1,6 +1,6 @@
 // Where the yearly downtime comes from.
 
-import type { YearlyOverview } from '../../../analysis/overview/system-overview.ts';
+import type { YearlyOverview } from '../../../analysis/views/overview/system-overview.ts';
 import { counted } from '../../../base/units.ts';
 import { h } from '../shared/dom.ts';
 import { rich, sentence } from './parts.ts';

@@ -1,7 +1,7 @@
 // What each kind of failure in the fault models does to each service and deployment.
 
-import { toneOfStatus } from '../../../analysis/overview/signs.ts';
-import { cellText, needNotes, type OverviewCell, severityOf } from '../../../analysis/overview/system-overview.ts';
+import { toneOfStatus } from '../../../analysis/views/overview/signs.ts';
+import { cellText, needNotes, type OverviewCell, severityOf } from '../../../analysis/views/overview/system-overview.ts';
 import type { ConcreteFailure, SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';
 import type { SystemChoices } from './host.ts';

@@ -1,6 +1,6 @@
 // For each service with a `survives` line: how long each fault model keeps it down, and what it loses.
 
-import type { ConcreteFailure } from '../../../analysis/overview/system-overview.ts';
+import type { ConcreteFailure } from '../../../analysis/views/overview/system-overview.ts';
 import { hoursText } from '../../../analysis/wording/recovery-words.ts';
 import type { RecoveryFigure } from '../../../base/recovery-row.ts';
 import type { SystemView } from '../../../output/editor-api/system-view.ts';

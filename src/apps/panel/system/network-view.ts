@@ -1,6 +1,6 @@
 // The stage for a network on which nothing runs, or which misses its own goal. A click fails a node, and shows what it cuts off.
 
-import { type ConcreteFailure, noFailure } from '../../../analysis/overview/system-overview.ts';
+import { type ConcreteFailure, noFailure } from '../../../analysis/views/overview/system-overview.ts';
 import { counted, formatCount } from '../../../base/units.ts';
 import { headlineFailure } from '../../../output/diagram/opening.ts';
 import type { SystemView } from '../../../output/editor-api/system-view.ts';

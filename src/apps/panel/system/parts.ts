@@ -1,8 +1,8 @@
 // The small parts that all sections of the system view share.
 
-import { toneSigns } from '../../../analysis/overview/signs.ts';
-import type { Headline } from '../../../analysis/overview/system-overview.ts';
 import type { Tone } from '../../../analysis/services/what-if-answers.ts';
+import { toneSigns } from '../../../analysis/views/overview/signs.ts';
+import type { Headline } from '../../../analysis/views/overview/system-overview.ts';
 import type { SourceRange } from '../../../output/editor-api/system-view.ts';
 import { button, h, rich } from '../shared/dom.ts';
 import type { SystemChoices, SystemHost } from './host.ts';

@@ -1,7 +1,7 @@
 // A system with some failure, in the form in which the stage plays a run.
 
-import type { ConcreteFailure, TopologyOverview } from '../../../analysis/overview/system-overview.ts';
 import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
+import type { ConcreteFailure, TopologyOverview } from '../../../analysis/views/overview/system-overview.ts';
 import type { Scene } from '../../../output/editor-api/scene.ts';
 import type { BandKind, BandView, DomainView, PlaybackView, TopologyView } from '../../../output/editor-api/view-model.ts';
 import { findVotes } from '../../../output/editor-api/votes.ts';

@@ -1,8 +1,8 @@
 // The stage of the system view, which plays what the checks predict for the user's clicks.
 
-import type { ConcreteFailure } from '../../../analysis/overview/system-overview.ts';
 import type { Selection, WhatIfResult } from '../../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
+import type { ConcreteFailure } from '../../../analysis/views/overview/system-overview.ts';
 import { diagramOf } from '../../../output/diagram/boxes.ts';
 import type { Diagram } from '../../../output/diagram/diagram.ts';
 import { tellHeadline } from '../../../output/diagram/headline-story.ts';

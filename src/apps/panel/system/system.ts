@@ -1,6 +1,6 @@
 // One system: the verdict, the stage, the table of failures, the yearly downtime, and what all this rests on.
 
-import { type ConcreteFailure, noFailure } from '../../../analysis/overview/system-overview.ts';
+import { type ConcreteFailure, noFailure } from '../../../analysis/views/overview/system-overview.ts';
 import { failedIn } from '../../../output/diagram/opening.ts';
 import type { NamedRun, SystemView } from '../../../output/editor-api/system-view.ts';
 import { summaryView } from '../runs/summary-view.ts';

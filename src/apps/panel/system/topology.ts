@@ -1,7 +1,7 @@
 // The figures of a network, and what is left of it as more and more nodes fail.
 
-import type { TopologyOverview } from '../../../analysis/overview/system-overview.ts';
-import { wordTopology } from '../../../analysis/overview/topology-words.ts';
+import type { TopologyOverview } from '../../../analysis/views/overview/system-overview.ts';
+import { wordTopology } from '../../../analysis/views/overview/topology-words.ts';
 import { h, rich, svg } from '../shared/dom.ts';
 import { heading } from './parts.ts';
 

@@ -1,6 +1,6 @@
 // The top of the system view: the worst thing that is true, its cause and its fix, followed by the other problems.
 
-import type { Headline } from '../../../analysis/overview/system-overview.ts';
+import type { Headline } from '../../../analysis/views/overview/system-overview.ts';
 import { insertedLines } from '../../../base/inserted-lines.ts';
 import type { Located, SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';

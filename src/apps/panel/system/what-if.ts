@@ -1,9 +1,9 @@
 // The what-if map: services by zones, in which a click fails a zone or a node. The page answers each click by itself.
 
-import { needNotes, noFailure } from '../../../analysis/overview/system-overview.ts';
 import type { FailureDomain } from '../../../analysis/services/graph.ts';
 import { type Answer, failedNodesOf, resultOf, type Selection, type Tone, tones } from '../../../analysis/services/what-if-answers.ts';
 import type { MapRow, WhatIfMap } from '../../../analysis/services/what-if-map.ts';
+import { needNotes, noFailure } from '../../../analysis/views/overview/system-overview.ts';
 import { counted } from '../../../base/units.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
 import { addVerdicts, failedIn, headlineFailure, openingFailure, selectionOf } from '../../../output/diagram/opening.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cardSections } from '../../../../src/analysis/datasheet/index.ts';
+import { cardSections } from '../../../../src/analysis/views/datasheet/index.ts';
 import type { Finding, Fix } from '../../../../src/base/finding.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../../src/language/model/expand/expand.ts';

@@ -4,10 +4,10 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findingWithShare } from '../../../../src/analysis/checks/shards/affected-share.ts';
 import { Facts } from '../../../../src/analysis/facts/facts.ts';
 import { placementRule } from '../../../../src/analysis/facts/shards/partitions.ts';
 import { structureOf } from '../../../../src/analysis/facts/structure.ts';
+import { findingWithShare } from '../../../../src/analysis/goals/requirements/affected-share.ts';
 import { evaluateRequirement } from '../../../../src/analysis/rules/evaluate.ts';
 import { livenessClauses } from '../../../../src/analysis/rules/liveness.ts';
 import { placementPolicies } from '../../../../src/language/model/builtins/shards.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { coalitionLists } from '../../../../src/analysis/overview/coalition-words.ts';
+import { coalitionLists } from '../../../../src/analysis/views/overview/coalition-words.ts';
 import { readValidators, wholeSet } from '../../../../src/platforms/import/validators.ts';
 import { writeValidators } from '../../../../src/platforms/import/write-validators.ts';
 import { analyze, check } from '../commands.ts';

@@ -1,5 +1,5 @@
 import { Engine } from '../../../../src/analysis/engine/engine.ts';
-import { loadOverviewOf } from '../../../../src/analysis/overview/load.ts';
+import { loadOverviewOf } from '../../../../src/analysis/views/overview/load.ts';
 import { replaysOf } from '../../../support/replays.ts';
 
 /** Checks a file with one system. */

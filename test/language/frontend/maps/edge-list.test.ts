@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { mapAssumptions } from '../../../../src/analysis/checks/summary/map-assumptions.ts';
+import { mapAssumptions } from '../../../../src/analysis/views/summary/map-assumptions.ts';
 import type { MapOptions } from '../../../../src/language/frontend/maps/builder.ts';
 import { MapError } from '../../../../src/language/frontend/maps/map-error.ts';
 import { readMap } from '../../../../src/language/frontend/maps/read-map.ts';

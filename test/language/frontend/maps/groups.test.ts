@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assumptionsOf } from '../../../../src/analysis/checks/summary/assumptions.ts';
+import { assumptionsOf } from '../../../../src/analysis/views/summary/assumptions.ts';
 import { formatText } from '../../../../src/language/frontend/format/format.ts';
 import { mean } from '../../../../src/language/model/distributions.ts';
 import type { System } from '../../../../src/language/model/system.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { regionItems } from '../../../../language-server/completion/regions.ts';
-import { assumptionsOf } from '../../../../src/analysis/checks/summary/assumptions.ts';
 import { routesOf } from '../../../../src/analysis/facts/routes.ts';
+import { assumptionsOf } from '../../../../src/analysis/views/summary/assumptions.ts';
 import { queuedSystem } from '../../../../src/apps/cli/campaign-specification.ts';
 import { decodeText } from '../../../../src/base/decode-text.ts';
 import { emptyLibrary } from '../../../../src/language/frontend/library.ts';

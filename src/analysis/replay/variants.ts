@@ -1,0 +1,146 @@
+import { uniqueBy } from '../../base/group-by.ts';
+import { attackOf, predictsHarm, type Replay, type ReplayFault, type Subject } from '../../base/replay.ts';
+import type { Deployment, System } from '../../language/model/system.ts';
+import { nodeNames } from '../../language/model/text/node-names.ts';
+import type { Engine } from '../engine/index.ts';
+import { pausesOf } from '../facts/pauses.ts';
+import { componentOf, deploymentAt } from '../needs/service-graph.ts';
+import { deploymentsNeededBy } from '../services/graph.ts';
+import { scopeOf } from '../services/timeline/scope.ts';
+import { poolsBehind } from '../services/traffic/pools.ts';
+import { Outage } from '../services/what-if.ts';
+import { buildDrillControl, listDrills } from './drills.ts';
+import { listTrials } from './trials.ts';
+import { nodesHitBy } from './witness-faults.ts';
+
+/* The checks assume the worst leader, the worst moment and endless patience. A run has to be told each of them. */
+
+const longestWait = 86_400e9;
+const hashesPerShard = 3;
+const fadingFactors: readonly number[] = [1.5, 1.2, 1.1];
+const seedsForJams = 12;
+const mostHashes = 30;
+
+/** Other ways to show the harm of a replay, the closest to it first. Throws OutOfWork. */
+export function listVariants(engine: Engine, replay: Replay): Replay[] {
+  return [
+    ...endWithPhase(replay),
+    ...varySeeds(engine, replay),
+    ...fadeStall(replay),
+    ...widenStall(engine, replay),
+    ...varyProtocols(engine, replay),
+  ];
+}
+
+/** A figure is measured over the whole run, so the run ends with the phase that has it. */
+function endWithPhase(replay: Replay): Replay[] {
+  const { measure } = replay;
+  return measure.kind === 'load' && measure.phase ? [{ ...replay, wait: measure.phase.end }] : [];
+}
+
+/** A `queue` rejects so much during a stall that little work is left when it ends at once. */
+function fadeStall(replay: Replay): Replay[] {
+  const { measure, faults } = replay;
+  const stall = faults.at(-1);
+  if (measure.kind !== 'load' || measure.metric !== 'downtime' || stall?.kind !== 'slow' || typeof stall.lasts !== 'number') return [];
+  const { lasts } = stall;
+  return [{ ...replay, faults: [...faults, ...fadingFactors.map((amount, step) => ({ ...stall, amount, at: (step + 1) * lasts }))] }];
+}
+
+/** If the faults split a pool, a run may send the requests to another side than the one that the checks name. */
+function widenStall({ system, graph }: Engine, replay: Replay): Replay[] {
+  const { measure, faults } = replay;
+  const stall = faults.at(-1);
+  if (measure.kind !== 'load' || measure.metric !== 'downtime' || stall?.kind !== 'slow') return [];
+  const gone = nodesHitBy(system, faults.slice(0, -1));
+  const nodes = poolsBehind(graph, findComponent(system, measure.subject))
+    .map(({ pool }) => nodeNames(system, pool.nodes).filter((name) => !gone.includes(name)))
+    .find((names) => names.length > stall.nodes.length && stall.nodes.every((name) => names.includes(name)));
+  return nodes ? [{ ...replay, faults: faults.with(-1, { ...stall, nodes }) }] : [];
+}
+
+/** Queues fill and drain at random. The checks also give the hottest key to the worst shard, which a run does in one of so many seeds. */
+function varySeeds({ system, graph }: Engine, replay: Replay): Replay[] {
+  const { measure } = replay;
+  if (!graph.traffic || measure.subject?.kind !== 'service' || !predictsHarm(measure)) return [];
+  const isOfJam = measure.kind === 'load' ? measure.goal === null : 'needsLoad' in measure;
+  const shards = Math.max(
+    0,
+    ...poolsBehind(graph, findComponent(system, measure.subject)).map(({ pool }) => (pool.keys ? pool.nodes.length : 0)),
+  );
+  const seeds = Math.max(isOfJam ? seedsForJams : 0, shards > 1 && (isOfJam || measure.kind === 'load') ? hashesPerShard * shards : 0);
+  return seeds > 0 ? [{ ...replay, seeds: Math.min(mostHashes, seeds) }] : [];
+}
+
+function varyProtocols(engine: Engine, replay: Replay): Replay[] {
+  const { system, graph } = engine;
+  const { measure } = replay;
+  const isOfProtocols = ['downtime', 'lost_writes', 'invariants', 'none'].includes(measure.kind);
+  if (!isOfProtocols || !measure.subject || !predictsHarm(measure) || attackOf(measure)) return [];
+  const component = findComponent(system, measure.subject);
+  if (component < 0) return [];
+  const own = deploymentAt(system, component);
+  const needed = own ? [own] : deploymentsNeededBy(graph, component).flatMap((each) => deploymentAt(system, each) ?? []);
+  const patient = waitForRepairs(replay);
+  const led = measure.kind === 'none' ? [] : needed.flatMap((deployment) => moveLeader(engine, replay, deployment));
+  // A property can show that a deployment stops, but not for how long.
+  const isTimed = measure.kind === 'downtime' && (measure.goal !== null || typeof measure.predicted === 'number');
+  const blamed = own ?? findStopped(engine, replay, component, needed);
+  if (!blamed || isTimed) return [...patient, ...led];
+  return [...patient, ...led, ...listDrills(engine, replay, blamed), ...listTrials(engine, replay, blamed)];
+}
+
+/** A trial without the faults of the finding. If that shows the harm too, the trial says nothing about them. Null if there are none. */
+export function buildControl({ faults }: Replay, variant: Replay): Replay | null {
+  if (variant.trial?.drill) return buildDrillControl(faults, variant, variant.trial, variant.trial.drill);
+  if (!variant.trial || faults.length === 0) return null;
+  const { hasChaos: _, ...trial } = variant.trial;
+  return { ...variant, trial, faults: variant.faults.filter(({ kind }) => !faults.some((fault) => fault.kind === kind)) };
+}
+
+/** -1 if the system has no such service or deployment. */
+export function findComponent(system: System, { kind, name }: Subject): number {
+  if (kind === 'service') return system.services.findIndex((service) => service.name === name);
+  const deployment = system.deployments.find(({ called }) => called === name);
+  return deployment ? componentOf(system, deployment) : -1;
+}
+
+/** A run that has to wait longer than this gets a single seed, and at first no repair is awaited for longer. */
+export const longRun: number = 300e9;
+
+/** What a disk has lost only shows when its node is back. */
+function waitForRepairs(replay: Replay): Replay[] {
+  const wait = Math.max(0, ...replay.faults.map(({ lasts }) => (typeof lasts === 'number' && lasts <= longestWait ? lasts : 0)));
+  return replay.measure.kind === 'lost_writes' && wait > longRun ? [{ ...replay, wait }] : [];
+}
+
+/** The first candidate usually leads, so the others only get their turn if it stands aside. */
+function moveLeader({ system, graph }: Engine, replay: Replay, deployment: Deployment): Replay[] {
+  const office = pausesOf(system, deployment).pauses.find(({ scope }) => scope === 'one')?.nodes ?? [];
+  const candidates = office.filter((node) => replay.replicas?.includes(system.nodes[node]?.name ?? '') ?? true);
+  const leaders = findWorstLeaders(system, replay.faults, nodeNames(system, candidates));
+  const rivals = candidates.filter((node) => !leaders.includes(system.nodes[node]?.name ?? ''));
+  if (leaders.length === 0 || rivals.length === 0) return [];
+  const component = componentOf(system, deployment);
+  // Operators would replace a store that is out, and the run would blame the faults for what that loses.
+  const isHarmless = (nodes: readonly number[]): boolean => !graph.copies || new Outage(graph, { nodes, domains: [] }).isUp(component);
+  return uniqueBy([rivals, rivals.slice(0, 1)], String)
+    .filter(isHarmless)
+    .map((absent) => ({ ...replay, leader: { deployment: deployment.called, among: leaders, absent: nodeNames(system, absent) } }));
+}
+
+/** Those that fail, or else those that a partition separates from the first. */
+function findWorstLeaders(system: System, faults: readonly ReplayFault[], candidates: readonly string[]): string[] {
+  const hit = nodesHitBy(system, faults).filter((name) => candidates.includes(name));
+  if (hit.length > 0) return hit;
+  const sides = faults.flatMap((fault) => (fault.kind === 'partition' ? fault.sides : []));
+  return candidates.filter((name) => sides.some((side) => side.includes(name) !== side.includes(candidates[0] as string)));
+}
+
+/** The only deployment that the faults reach, if the service can neither do without it nor replace it. */
+function findStopped({ system, graph }: Engine, { faults }: Replay, service: number, needed: readonly Deployment[]): Deployment | null {
+  const hit = nodesHitBy(system, faults);
+  const [only, other] = needed.filter(({ members }) => hit.length === 0 || nodeNames(system, members).some((name) => hit.includes(name)));
+  if (!only || other || scopeOf(graph, [], [service]).stores.size > 0) return null;
+  return new Outage(graph, { nodes: only.members, domains: [] }).isUp(service) ? null : only;
+}

@@ -1,0 +1,29 @@
+import { groupBy } from '../../../base/group-by.ts';
+import { formatCount, formatRatio, listed } from '../../../base/units.ts';
+import { pluralOf } from '../../../language/model/domains.ts';
+import type { Coalition, Coalitions, SystemOverview } from './system-overview.ts';
+
+/** For each ledger, a title and one sentence for each kind of domain. */
+export function coalitionLists({
+  coalitions = [],
+}: Pick<SystemOverview, 'coalitions'>): { readonly title: string; readonly items: readonly string[] }[] {
+  return Array.from(
+    groupBy(coalitions, ({ deployment }) => deployment),
+    ([name, kinds]) => ({ title: `How few can halt or fork \`${name}\``, items: kinds.map(kindSentence) }),
+  );
+}
+
+const shareText = (share: number): string => formatRatio(Number(share.toPrecision(3)));
+
+function kindSentence({ kind, total, covered, halt, fork }: Coalitions): string {
+  const isSame = JSON.stringify(halt) === JSON.stringify(fork);
+  const clauses = isSame ? clauseOf(halt, 'halt or fork') : `${clauseOf(halt, 'halt')}, and ${clauseOf(fork, 'fork')}`;
+  const rest = covered < 1 - 1e-9 ? ` This leaves out ${shareText(1 - covered)} of the votes, whose ${kind} isn't declared.` : '';
+  return `Of ${formatCount(total)} ${total === 1 ? kind : pluralOf(kind)}, ${clauses}.${rest}`;
+}
+
+function clauseOf({ count, isExact, names, share }: Coalition, verb: string): string {
+  if (count === null) return isExact ? `not even all can ${verb} it` : `it is unknown how many can ${verb} it`;
+  const who = names.length > 3 ? 'the largest' : listed(names);
+  return `${formatCount(count)}${isExact ? '' : ' or fewer'} can ${verb} it${share === null ? '' : ` (${who}, with ${shareText(share)})`}`;
+}

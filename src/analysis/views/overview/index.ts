@@ -1,0 +1,261 @@
+import type { Finding } from '../../../base/finding.ts';
+import { fixedSpan } from '../../../base/source.ts';
+import type { Statement, StatementKind } from '../../../base/statement.ts';
+import { ifDecided, Work } from '../../../base/work.ts';
+import { displayName } from '../../../language/model/product.ts';
+import { hasGoal } from '../../../language/model/service.ts';
+import type { System } from '../../../language/model/system.ts';
+import { Engine, YearlyDowntime } from '../../engine/index.ts';
+import { defaultLimit } from '../../facts/facts.ts';
+import { serviceGraphOf } from '../../needs/service-graph.ts';
+import { componentAt, componentsIn, isMet, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
+import { standbysOf } from '../../services/stores.ts';
+import { shortName } from '../../wording/names.ts';
+import { Cells, type CheckResults, worseCell } from './cells.ts';
+import { coalitionsOf } from './coalitions.ts';
+import { columnsOf } from './columns.ts';
+import { yearlyOverview } from './downtime.ts';
+import { headlinesOf, overviewHeadlines, uncheckedHeadline, withProblems, withWarnings } from './headlines.ts';
+import { loadedServices, loadOverviewOf } from './load.ts';
+import {
+  cellStatuses,
+  type Headline,
+  type LoadOverview,
+  type OverviewCell,
+  type OverviewRow,
+  type Premise,
+  type SystemOverview,
+  severityOf,
+} from './system-overview.ts';
+import { describeTopology } from './topology.ts';
+import { externalOutages, longDowntime, unplannedZoneOutage } from './uncovered-outages.ts';
+
+export interface OverviewInput extends Omit<CheckResults, 'system'> {
+  /** Null if errors keep it from being expanded. */
+  readonly system: System | null;
+  /** The findings as a report shows them, with each cause once. */
+  readonly reported: readonly Finding[];
+  readonly statements: readonly Statement[];
+  /** How many top-level rows get their yearly downtime. */
+  readonly mostDowntimes: number;
+}
+
+export function buildOverview(input: OverviewInput): SystemOverview {
+  const { code, system, reported, statements } = input;
+  const span = fixedSpan(code.nameSpan);
+  const premises = (wanted: StatementKind): Premise[] =>
+    statements.flatMap(({ kind, text, span, product, isDetail }) =>
+      kind === wanted
+        ? [{ text, span: fixedSpan(span), ...(product && { product }), ...(isDetail === false && { isSpecific: true as const }) }]
+        : [],
+    );
+  const graph = system && ifDecided(() => serviceGraphOf(system));
+  const { columns, rows } = system && graph ? tableOf({ ...input, system }, graph) : { columns: [], rows: [] };
+  const notChecked = premises('not-checked');
+  const [first = uncheckedHeadline(code.name, span, notChecked), ...rest] = overviewHeadlines({
+    findings: reported,
+    statements: statements.map((statement) => ({ ...statement, span: fixedSpan(statement.span) })),
+    rows,
+    columns,
+  });
+  const downtime = system && graph ? downtimeOf({ ...input, system }, graph, rows) : [];
+  const externals = system && graph ? externalOutages(code, system, graph, rows) : [];
+  const open = externals.filter(({ verdict }) => verdict !== 'accepted');
+  const isCalm = first.verdict === 'holds' || first.verdict === 'accepted';
+  const zones = system && graph && isCalm ? unplannedZoneOutage(system, graph, rows) : [];
+  const warnings = [...(isCalm ? longDowntime(rows, downtime) : []), ...zones];
+  // No command fails because of an external service, and the claim about each service names those that it goes down with.
+  const accepted = externals.filter((each) => !open.includes(each));
+  const [headline = first, ...following] = withWarnings([first, ...rest], warnings);
+  const others = withWarnings(following, [...open, ...accepted]);
+  const load =
+    system && graph
+      ? loadOf(
+          system,
+          rows.map(({ component }) => component),
+          input.effort,
+        )
+      : [];
+  const coalitions = system ? coalitionsOf(system, input.effort) : [];
+  const topology = system && describeTopology(system, input.effort);
+  return {
+    system: code.name,
+    span,
+    headline,
+    others,
+    columns,
+    rows: withProblems(rows, [headline, ...others]),
+    downtime,
+    ...(load.length > 0 && { load }),
+    ...(coalitions.length > 0 && { coalitions }),
+    ...(topology && { topology }),
+    accepted: premises('accepted'),
+    assumed: premises('assumed'),
+    notChecked,
+  };
+}
+
+/** This many services get a table of their load. */
+const mostLoads = 5;
+
+/** @param components in the order of their rows. */
+function loadOf(system: System, components: readonly number[], effort: number): LoadOverview[] {
+  const loaded = new Set(loadedServices(system));
+  const engine = new Engine(system, { effort });
+  const shown = components.filter((component) => loaded.has(component)).slice(0, mostLoads);
+  return shown.flatMap((service) => ifDecided(() => loadOverviewOf(engine, service)) ?? []);
+}
+
+/** One row of the overview, with the worst problem of its service or deployment, accepted or not. */
+export interface RowOverview extends Pick<SystemOverview, 'columns' | 'load'> {
+  readonly row: OverviewRow;
+  readonly problem: Headline | null;
+  /** The external services with which it goes down. */
+  readonly warnings: readonly Headline[];
+}
+
+/** @param risks the statements about the risks of the row's deployment. */
+export function buildRowOverview(checked: CheckResults, component: number, risks: readonly Statement[]): RowOverview | null {
+  const graph = ifDecided(() => serviceGraphOf(checked.system));
+  const { columns = [], rows = [] } = graph ? tableOf(checked, graph, component) : {};
+  const [row] = rows;
+  if (graph === null || row === undefined) return null;
+  const findings = checked.findings.filter(({ service, deployment, span }) =>
+    row.kind === 'deployment' ? deployment !== undefined && span.start === row.span.start : service === row.name,
+  );
+  const [problem = null] = headlinesOf({ findings, statements: risks, rows, columns });
+  const load = graph.traffic && ifDecided(() => loadOverviewOf(new Engine(checked.system), component));
+  return { columns, row, problem, ...(load && { load: [load] }), warnings: externalOutages(checked.code, checked.system, graph, rows) };
+}
+
+const goalSeverity = (severityOf({ status: 'unsafe', isAccepted: true }) + severityOf({ status: 'not-checked', isAccepted: false })) / 2;
+
+/** @param only the component of the only row that is wanted. */
+function tableOf(checked: CheckResults, graph: ServiceGraph, only?: number): Pick<SystemOverview, 'columns' | 'rows'> {
+  const { system } = checked;
+  const plans = columnsOf(system, graph);
+  const maker = new Cells(checked);
+  const isBelow = new Set(
+    only === undefined ? graph.components.flatMap(({ needs, prefers }) => componentsIn(graph, [...needs, ...prefers])) : [],
+  );
+  const isTopService = (component: number): boolean => componentAt(graph, component).kind === 'service' && !isBelow.has(component);
+  const cells = graph.components.map((_, component) =>
+    (only ?? component) === component ? plans.map(({ cases }) => maker.of(component, cases, isTopService(component))) : [],
+  );
+  const isPlanned = plans.map(({ cases }) => cases.some(({ declared }) => declared !== null));
+  const failing = new Set(checked.findings.flatMap(({ service, expected }) => (expected ? [] : [service])));
+  const broken = new Set(checked.services.flatMap(({ service, name, holds }) => (holds === false && failing.has(name) ? [service] : [])));
+  const goals = new Set(system.services.filter(hasGoal).map(({ index }) => index));
+  const severities = cells.map((own, component) =>
+    Math.max(
+      broken.has(component) ? cellStatuses.length : 0,
+      // A service with a goal comes before all accepted problems.
+      only === undefined && goals.size > 0 && isTopService(component) && neededBy(graph, component).some((each) => goals.has(each))
+        ? goalSeverity
+        : 0,
+      ...own.filter((_, at) => isPlanned[at]).map(severityOf),
+    ),
+  );
+  const ids = new Set<string>();
+  const labels = graph.components.map(({ kind, name, index }) => {
+    const deployment = kind === 'deployment' ? system.deployments[index] : undefined;
+    const own = deployment ? shortName(system, deployment).replaceAll('`', '') : name;
+    let id = `${kind}:${own}`;
+    for (let copy = 2; ids.has(id); copy++) id = `${kind}:${own} (${copy})`;
+    ids.add(id);
+    const { nameSpan } = deployment ?? (kind === 'group' ? system.groups : system.services)[index] ?? system;
+    return {
+      id,
+      kind,
+      name: own,
+      ...(deployment?.goal && { isGoal: true as const }),
+      protocol: deployment && !deployment.goal ? displayName(system.protocols[deployment.protocol]) : null,
+      span: fixedSpan(nameSpan),
+    };
+  });
+  const places = only === undefined ? forestOf(graph, severities) : [{ component: only, depth: 0, isOptional: false }];
+  const rows = places.map((place): OverviewRow => {
+    const label = labels[place.component] as (typeof labels)[number];
+    const recovery = checked.services.find(({ service }) => service === place.component)?.recovery;
+    return { ...label, ...place, ...(recovery && { recovery }), cells: cells[place.component] ?? [] };
+  });
+  const columns = plans.map(({ id, title, cases }, at) => {
+    const { failure } = rows.map((row) => row.cells[at] as OverviewCell).reduce(worseCell);
+    return { id, title, faultModels: [...new Set(cases.flatMap(({ declared }) => declared?.name ?? []))], failure };
+  });
+  return { columns, rows };
+}
+
+type Place = Pick<OverviewRow, 'component' | 'depth' | 'isOptional' | 'isAlternative'>;
+
+/** Every component once. Those that nothing needs are at the top level: services first, and among them the worst first. */
+function forestOf(graph: ServiceGraph, severities: readonly number[]): Place[] {
+  const below = graph.components.map((_, component) => componentsBelow(graph, component));
+  const isBelow = new Set(below.flat());
+  const isProblem = (component: number): number =>
+    Math.max(severityOf({ status: 'pauses', isAccepted: false }), severities[component] ?? 0);
+  const isService = (component: number): number => Number(componentAt(graph, component).kind === 'service');
+  const roots = [...graph.components.keys()].sort(
+    (a, b) => Number(isBelow.has(a)) - Number(isBelow.has(b)) || isService(b) - isService(a) || isProblem(b) - isProblem(a),
+  );
+  return treesOf(graph, roots);
+}
+
+function componentsBelow(graph: ServiceGraph, component: number): number[] {
+  const { needs, prefers } = componentAt(graph, component);
+  return [...new Set([...componentsIn(graph, [...needs, ...prefers]), ...standbysOf(graph, component)])];
+}
+
+/** These components and all that they need or prefer, each below the first one that does. */
+export function treesOf(graph: ServiceGraph, roots: readonly number[]): Place[] {
+  const places: Place[] = [];
+  const seen = new Set<number>();
+  for (const root of roots) {
+    const waiting: Place[] = seen.has(root) ? [] : [{ component: root, depth: 0, isOptional: false }];
+    seen.add(root);
+    for (let place = waiting.pop(); place !== undefined; place = waiting.pop()) {
+      places.push(place);
+      const { needs, uses } = componentAt(graph, place.component);
+      const needed = componentsIn(graph, needs);
+      const named = leavesOf(needs).components.filter((each) => !uses.includes(each));
+      const isSpare = (spare: number): boolean =>
+        named.includes(spare) &&
+        needs.every((need) =>
+          isMet(
+            need,
+            () => true,
+            (each) => each !== spare,
+          ),
+        );
+      const standbys = standbysOf(graph, place.component);
+      for (const component of componentsBelow(graph, place.component)
+        .filter((each) => !seen.has(each))
+        .reverse()) {
+        seen.add(component);
+        waiting.push({
+          component,
+          depth: place.depth + 1,
+          isOptional: !needed.includes(component) && !standbys.includes(component),
+          ...((isSpare(component) || standbys.includes(component)) && { isAlternative: true }),
+        });
+      }
+    }
+  }
+  return places;
+}
+
+/** Services with a goal come first, and among them those that miss it. */
+function downtimeOf(input: OverviewInput & CheckResults, graph: ServiceGraph, rows: readonly OverviewRow[]): SystemOverview['downtime'] {
+  const { system, services, effort, mostDowntimes } = input;
+  const goals = new Map(services.map(({ service, availability }) => [service, availability]));
+  const rank = ({ component }: OverviewRow): number => [false, 'undecided', true, undefined].indexOf(goals.get(component)?.holds);
+  const kind = services.length > 0 ? 'service' : 'deployment';
+  const yearly = new YearlyDowntime(new Engine(system, { effort }), () => new Work(defaultLimit * effort));
+  return rows
+    .filter(
+      (row) => row.kind === kind && componentAt(graph, row.component).unmodelled === null && (row.depth === 0 || goals.get(row.component)),
+    )
+    .sort((a, b) => rank(a) - rank(b))
+    .slice(0, mostDowntimes)
+    .flatMap((row) => yearlyOverview(graph, yearly, row, goals.get(row.component) ?? null) ?? []);
+}

@@ -1,0 +1,70 @@
+import { describeParts, formatShare } from '../../../base/network-text.ts';
+import { counted, formatCount, formatDuration } from '../../../base/units.ts';
+import type { Between } from '../../../theory/graphs/profile.ts';
+import type { TopologyOverview, TopologyUnderFaults } from './system-overview.ts';
+
+/** The percentage of failed nodes at which the text compares luck with an attack. */
+const comparedLoss = 20;
+
+export interface TopologyWords {
+  readonly title: string;
+  readonly rows: readonly (readonly [label: string, text: string])[];
+}
+
+export function wordTopology(topology: TopologyOverview): TopologyWords {
+  const { nodes, links, parts, neighbors, clustering, faultModels, hasOneWayLinks } = topology;
+  const { least, median, most } = neighbors;
+  const degrees = least === most ? `${counted(most, 'neighbor')} each` : `${least} to ${counted(most, 'neighbor')} (median ${median})`;
+  const rows: [string, string | false][] = [
+    ['already split', parts.length > 1 && describeParts(parts)],
+    ['split by', describeSinglePoints(topology)],
+    ['paths', parts[0]! > 1 && describePaths(topology)],
+    ['largest part', nodes * comparedLoss >= 100 && describePercolation(topology)],
+    ...faultModels.map((model): [string, string] => [`under \`${model.name}\``, describeFaults(model)]),
+  ];
+  const size = `${counted(nodes, 'node')}, ${counted(links, 'link')}${hasOneWayLinks ? ', not all two-way' : ''}`;
+  return {
+    title: `${size}; ${degrees}; clustering ${Number(clustering.toPrecision(2))}`,
+    rows: rows.filter((row): row is [string, string] => row[1] !== false),
+  };
+}
+
+function describeSinglePoints({ cutNodes, bridges, worstNode, parts }: TopologyOverview): string {
+  if (!cutNodes || !bridges) return 'not checked, because there are too many one-way links';
+  if (cutNodes.length + bridges.length === 0) return `no single node or link${parts.length > 1 ? ' any further' : ''}`;
+  const anyOf = ({ length }: readonly unknown[], noun: string): string => `${length > 1 ? 'any of ' : ''}${counted(length, noun)}`;
+  const worst = worstNode
+    ? ` (${cutNodes.length > 1 ? 'worst: ' : ''}\`${worstNode.name}\`, cuts off ${formatCount(worstNode.cutsOff)})`
+    : '';
+  return [cutNodes.length > 0 && `${anyOf(cutNodes, 'node')}${worst}`, bridges.length > 0 && anyOf(bridges, 'link')]
+    .filter(Boolean)
+    .join(' or ');
+}
+
+function describePaths({ paths, parts, links, unmeasuredLinks }: TopologyOverview): string {
+  const sampled = paths.sources < parts[0]! ? ` (from ${paths.sources} nodes)` : '';
+  const mean = `${paths.meanHops.toFixed(1)} hops on average${sampled}`;
+  const hops = formatBetween(paths.hops, (count) => counted(count, 'hop'));
+  const guessed = unmeasuredLinks > 0 ? ` (guessing 1ms for ${counted(unmeasuredLinks, 'link')})` : '';
+  const time = unmeasuredLinks < links ? ` and ${formatBetween(paths.latency, formatDuration)}${guessed}` : '';
+  return `${mean}, at most ${hops}${time}${parts.length > 1 ? ', in the largest part' : ''}`;
+}
+
+function formatBetween({ least, most }: Between, format: (value: number) => string): string {
+  if (most === null) return `${format(least)} or more`;
+  return least === most ? format(most) : `${format(least)} to ${format(most)}`;
+}
+
+function describePercolation({ percolation: { random, hubs, draws }, hasOneWayLinks }: TopologyOverview): string {
+  const byLuck = `${formatShare(random[comparedLoss]!)} after ${comparedLoss}% fail at random (${draws} draws)`;
+  return `${byLuck}; ${formatShare(hubs[comparedLoss]!)} without the top ${comparedLoss}% of hubs${hasOneWayLinks ? '; both ignore directions' : ''}`;
+}
+
+function describeFaults({ share: { least, most }, damage, draws }: TopologyUnderFaults): string {
+  if (draws) {
+    const mean = `${draws.isExact ? '' : 'at most '}${formatShare(draws.mean)} stay connected on average`;
+    return `${mean}, and ${formatShare(draws.worst)} in the worst of ${counted(draws.count, 'draw')}`;
+  }
+  if (most === 1) return least === 1 ? 'stays connected' : 'not checked, because the search hit its work limit';
+  return `${formatShare(most)} stay connected${damage ? ` if ${damage}` : ''}${least < most ? '; other faults may do worse' : ''}`;
+}

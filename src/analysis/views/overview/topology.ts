@@ -1,0 +1,51 @@
+import { Memo } from '../../../base/memo.ts';
+import type { FaultModel, System } from '../../../language/model/system.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { listMeanLatencies } from '../../../theory/graphs/faults/lengths.ts';
+import { type Profile, profileNetwork } from '../../../theory/graphs/profile.ts';
+import { classesFingerprint } from '../../facts/links.ts';
+import { countUnmeasuredLinks } from '../../facts/network-figures.ts';
+import { factsOfNetwork } from '../../rules/whole-network.ts';
+import { describeDamage } from '../../wording/network-words.ts';
+import { concreteFailure } from './columns.ts';
+import type { TopologyOverview, TopologyUnderFaults } from './system-overview.ts';
+
+const profiles = new Memo<Profile>(2_000);
+
+/** Null for a full mesh. Without an effort, it is quick and leaves out the fault models. */
+export function describeTopology(system: System, effort: number | null): TopologyOverview | null {
+  const { network, nodes, faultModels } = system;
+  if (network.complete || network.from.length === 0) return null;
+  const isQuick = (effort ?? 1) <= 1;
+  const key = `${isQuick} ${nodes.length} ${classesFingerprint(network).text} ${listMeanLatencies(network)}`;
+  const { singlePoints, worstNode, ...profile } = profiles.get(key, () => profileNetwork(network, nodes.length, isQuick));
+  const hasLatencies = network.classes.some(({ span }) => span !== null);
+  return {
+    ...profile,
+    unmeasuredLinks: hasLatencies ? countUnmeasuredLinks(system) : profile.links,
+    cutNodes: singlePoints && nodeNames(system, singlePoints.points),
+    bridges: singlePoints?.bridges.map((link) => nodeNames(system, link)) ?? null,
+    worstNode: worstNode && { name: nodes[worstNode.node]!.name, cutsOff: worstNode.cutsOff },
+    faultModels: effort === null ? [] : faultModels.map((model) => describeUnder(system, model, effort)),
+  };
+}
+
+function describeUnder(system: System, model: FaultModel, effort: number): TopologyUnderFaults {
+  const harm = factsOfNetwork(system, model, { effort }).figures.get('connected_share');
+  const { value, bound, sample } = harm;
+  const damage = describeDamage(system, harm);
+  return {
+    name: model.name,
+    share: { least: bound, most: value },
+    damage,
+    failure: damage === null ? null : concreteFailure(system, { declared: model, model }, [], harm),
+    ...(sample && {
+      draws: {
+        count: sample.values.length,
+        mean: sample.values.reduce((sum, each) => sum + each, 0) / sample.values.length,
+        worst: sample.values.reduce((least, each) => Math.min(least, each), 1),
+        isExact: sample.isExact,
+      },
+    }),
+  };
+}

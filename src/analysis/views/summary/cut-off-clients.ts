@@ -1,0 +1,116 @@
+import { gapId } from '../../../base/gap-names.ts';
+import { OutOfWork, Work } from '../../../base/work.ts';
+import type { FaultModel, NodeFault, System } from '../../../language/model/system.ts';
+import type { Workload, WorkloadCall } from '../../../language/model/workload.ts';
+import { type Graph, graphOf, reach, reversed } from '../../../theory/graphs/graph.ts';
+import { outageSubsets } from '../../../theory/graphs/separation.ts';
+import { selectHittingSet } from '../../../theory/quorums/blocking.ts';
+import { withDomains } from '../../../theory/quorums/domain-faults.ts';
+import { FaultFamily, type FaultSet, hasFaults, unresponsive } from '../../../theory/quorums/fault-sets.ts';
+import type { ResilienceCard } from '../../checks/resilience.ts';
+import { groupsAndNodes } from '../../wording/names.ts';
+import { faultPhrase } from '../../wording/words.ts';
+import type { Gap } from './gap.ts';
+
+const maxWorkPerWorkload = 20_000_000;
+
+/** Workloads that an allowed fault stops although the deployment that they call survives it. Requirements only cover members. */
+export function cutOffWorkloads(system: System, cards: readonly ResilienceCard[]): Gap[] {
+  return system.workloads.flatMap((workload): Gap[] => {
+    const gap = gapId('cut-off-clients', [workload.name]);
+    const item = `whether workload \`${workload.name}\` keeps running`;
+    try {
+      const reason = firstCutOff(system, cards, workload);
+      return reason === null ? [] : [{ gap, text: `${item}, because ${reason}`, span: workload.span }];
+    } catch (error) {
+      if (!(error instanceof OutOfWork)) throw error;
+      return [{ gap, text: `${item}, because there are too many combinations of faults to try`, span: workload.span }];
+    }
+  });
+}
+
+function firstCutOff(system: System, cards: readonly ResilienceCard[], workload: Workload): string | null {
+  const work = new Work(maxWorkPerWorkload);
+  for (const call of workload.calls) {
+    for (const model of system.faultModels) {
+      const card = cards.find(({ deployment, faultModel }) => deployment === call.deployment && faultModel === model.name);
+      // Only a deployment that is said to stay available can mislead about its clients.
+      const liveness = card?.requirements.filter(({ kind }) => kind === 'liveness') ?? [];
+      if (liveness.length === 0 || liveness.some(({ holds }) => holds !== true)) continue;
+      const found = cutOffClient(system, model, workload, call, work);
+      if (found === null) continue;
+      const [client, targets] = [groupsAndNodes(system, [found.client]), groupsAndNodes(system, call.targets)];
+      return `requirements cover only members, not their clients: ${client} sends \`${call.operation}\` only to ${targets}, so it may get no answer if ${faultPhrase(system, found.faults)}`;
+    }
+  }
+  return null;
+}
+
+/** A client that survives some allowed faults, but then has no path to any target of the call, or none back. */
+function cutOffClient(
+  system: System,
+  model: FaultModel,
+  workload: Workload,
+  call: WorkloadCall,
+  work: Work,
+): { readonly client: number; readonly faults: FaultSet } | null {
+  const found = new FaultFamily(system, model).findInCases(unresponsive, work, (family) => cutOffIn(system, family, workload, call, work));
+  return found && { ...found, faults: withDomains(system, model, found.faults) };
+}
+
+function cutOffIn(
+  system: System,
+  family: FaultFamily,
+  { clients }: Workload,
+  { targets }: WorkloadCall,
+  work: Work,
+): { readonly client: number; readonly faults: FaultSet } | null {
+  const graph = system.network.complete ? null : graphOf(system.network, system.nodes.length);
+  const directions = graph === null ? [null] : graph.directed ? [graph.out, reversed(graph.out)] : [graph.out];
+  const selection = family.newSelection(unresponsive);
+  const classes = Int32Array.from(system.nodes, ({ index }) => index);
+  const callers = distinctClients(system, graph, clients, new Set(targets));
+  for (const outages of outageSubsets(family, unresponsive, work)) {
+    const down = family.nodesOf(outages);
+    for (const client of callers.filter((node) => !down[node])) {
+      for (const links of directions) {
+        const quorum = (live: Uint8Array): number[] | null => pathToAny(links, client, targets, live, work);
+        const alive = Uint8Array.from(down, (isDown) => (isDown ? 0 : 1));
+        selection.clear();
+        if (!selectHittingSet({ quorum, cost: targets.length, alive, selection, classes, work })) continue;
+        const failed = [...selection.nodes].sort((a, b) => a - b);
+        const of = (kind: NodeFault): number[] => failed.filter((node) => selection.kindOf(node) === kind);
+        const faults = { outages, crashed: of('crash'), omitting: of('omission'), byzantine: of('byzantine'), slow: [] };
+        // DS2101 and DS2103 report a client that is cut off without any fault.
+        return hasFaults(faults) ? { client, faults } : null;
+      }
+    }
+  }
+  return null;
+}
+
+/** One client for each combination of zone and neighbors. A client that is a target itself can't be cut off. */
+function distinctClients({ nodes }: System, graph: Graph | null, clients: readonly number[], targets: ReadonlySet<number>): number[] {
+  const first = new Map<string, number>();
+  for (const client of targets.size === 0 ? [] : clients) {
+    const key = graph?.directed ? `${client}` : `${nodes[client]?.zone}|${graph?.out[client]}`;
+    if (!targets.has(client) && !first.has(key)) first.set(key, client);
+  }
+  return [...first.values()];
+}
+
+/** The nodes on a shortest path to a live target, without the client. Null `links` stand for a complete network. */
+function pathToAny(links: Graph['out'] | null, client: number, targets: readonly number[], live: Uint8Array, work: Work): number[] | null {
+  const neighbors = links === null ? null : new Set(links[client]);
+  const direct = targets.find((target) => live[target] && (neighbors?.has(target) ?? true));
+  if (direct !== undefined) return [direct];
+  if (links === null) return null;
+  work.spend(links.reduce((sum, out) => sum + out.length, links.length));
+  const { distance, from } = reach(links, client, live);
+  const hops = (node: number): number => distance[node] as number;
+  const [nearest] = targets.filter((target) => live[target] && hops(target) > 0).sort((a, b) => hops(a) - hops(b));
+  if (nearest === undefined) return null;
+  const path: number[] = [];
+  for (let at = nearest; at !== client; at = from[at] as number) path.push(at);
+  return path;
+}

@@ -1,0 +1,54 @@
+import { formatDuration } from '../../../base/units.ts';
+import { ifDecided } from '../../../base/work.ts';
+import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
+import { Engine } from '../../engine/index.ts';
+import { unknownPauses } from '../../facts/pause-times.ts';
+import { pausesOf } from '../../facts/pauses.ts';
+import { crashesOf } from '../../facts/worst-pause.ts';
+import { freezesAsOmissions, isFreeze } from '../../rules/fault-models.ts';
+import { reaches } from '../../rules/gaps/fault-coverage.ts';
+import { shortName } from '../../wording/names.ts';
+import { joined } from '../../wording/words.ts';
+
+/** A fault model with the deployments that survive it. */
+export interface Survived {
+  readonly model: FaultModel;
+  readonly deployments: readonly Deployment[];
+}
+
+/** "Failover takes up to 2.9s (99th percentile)", without a full stop. It is empty if no crash, outage or freeze reaches the deployments. */
+export function pauseSentence(system: System, survived: readonly Survived[]): string {
+  const deployments = [...new Set(survived.flatMap((each) => each.deployments))];
+  const members = new Set(deployments.flatMap((deployment) => deployment.members));
+  const budgets = survived.flatMap(({ model }) => model.budgets).filter((budget) => reaches(system, budget, members));
+  const kinds = [
+    ...(budgets.some(({ kind }) => kind === 'crash') ? ['a crash'] : []),
+    ...(budgets.some(({ kind }) => kind === 'outage') ? ['an outage'] : []),
+    ...(budgets.some(isFreeze) ? ['a freeze'] : []),
+  ];
+  if (kinds.length === 0) return '';
+  const engine = new Engine(system);
+  const pausesUnder = (each: Survived): number[] => {
+    const budgets = [...crashesOf(each.model).budgets, ...each.model.budgets.filter(isFreeze)];
+    const faults = freezesAsOmissions({ ...each.model, budgets });
+    return each.deployments.map((deployment) => engine.failoverOf(deployment, faults));
+  };
+  const time = ifDecided(() => Math.max(...survived.flatMap(pausesUnder)));
+  if (time === null) return 'The failover time takes too long to compute';
+  const unknown = unknownPauses(system, deployments).map(({ deployment }) => shortName(system, deployment));
+  const after = budgets.every(({ kind }) => kind === 'crash' || kind === 'outage') ? '' : ` after ${kinds.join(' or ')}`;
+  if (time === 0) return unknown.length === 0 ? `There is no failover pause${after}` : "dsys doesn't know how long a failover takes";
+  const uncounted = unknown.length === 0 ? '' : `, not counting the failovers of ${joined(unknown)}`;
+  return `Failover${after} takes up to ${formatDuration(roundedUp(time))} (99th percentile)${uncounted}${aftermath(system, deployments)}`;
+}
+
+function aftermath(system: System, deployments: readonly Deployment[]): string {
+  const clauses = deployments.flatMap((deployment) => pausesOf(system, deployment).pauses.flatMap(({ afterwards }) => afterwards ?? []));
+  return clauses.length === 0 ? '' : `. Afterwards, ${joined([...new Set(clauses)])}`;
+}
+
+/** Rounds up to two significant digits, because the figure is an estimate. */
+function roundedUp(time: number): number {
+  const unit = 10 ** (Math.floor(Math.log10(time)) - 1);
+  return Math.ceil(time / unit - 1e-9) * unit;
+}

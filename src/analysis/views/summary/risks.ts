@@ -1,0 +1,82 @@
+import { groupBy } from '../../../base/group-by.ts';
+import { WeakMemo } from '../../../base/memo.ts';
+import type { Outcomes } from '../../../base/outcomes.ts';
+import type { SentenceParts, Topic } from '../../../base/statement.ts';
+import { listed } from '../../../base/units.ts';
+import type { Deployment, System } from '../../../language/model/system.ts';
+import type { Acceptance } from '../../../language/model/system-code.ts';
+import { Engine } from '../../engine/index.ts';
+import { figuresIn } from '../../goals/requirements/reported-numbers.ts';
+import { describeHarm } from '../../harms/harm-words.ts';
+import { isExcused } from '../../needs/judged-by-goals.ts';
+import { type Accepted, acceptanceOf } from '../../rules/accept.ts';
+import { modelsOf } from '../../rules/fault-models.ts';
+import { deploymentsBehind } from '../../rules/gaps/fault-coverage.ts';
+import { shortName } from '../../wording/names.ts';
+
+/** A `risks` line that applies to a deployment: a guarantee that it doesn't give, although no requirement is violated. */
+export interface TakenRisk {
+  readonly deployment: Deployment;
+  readonly outcomes: Outcomes;
+  /** The fault models under which it applies; null stands for a system that has none. */
+  readonly faultModels: readonly (string | null)[];
+  /** Whether any of them triggers it. Otherwise it takes faults that the system leaves out, and no goal judges it. */
+  readonly isTriggered: boolean;
+  /** "`carts` can lose writes under `ZoneLoss`: …", without a full stop. */
+  readonly text: string;
+  readonly parts: SentenceParts;
+  readonly topic: Topic;
+}
+
+const known = new WeakMemo<System, readonly TakenRisk[]>();
+
+export function risksOf(system: System): readonly TakenRisk[] {
+  return known.get(system, () => {
+    const engine = new Engine(system);
+    return system.deployments.flatMap((deployment) => risksOfDeployment(engine, deployment));
+  });
+}
+
+function risksOfDeployment(engine: Engine, deployment: Deployment): TakenRisk[] {
+  const { system } = engine;
+  const models = modelsOf(system);
+  const found = models.flatMap((model) => engine.rulesOf(deployment, model).listedRisks.map((harm) => ({ harm, model })));
+  const byLine = groupBy(found, ({ harm: { cause } }) => cause.kind === 'risk' && cause.risk);
+  return [...(system.protocols[deployment.protocol]?.risks ?? []), null].flatMap((line, index) => {
+    const same = byLine.get(line) ?? [];
+    if (same[0] === undefined) return [];
+    const { harm, model } = same[0];
+    const { predicate, detail } = describeHarm(engine, harm.origin, model, harm);
+    const faultModels = same.map((each) => each.model?.name ?? null);
+    const under = same.length < models.length ? ` under ${listed(faultModels.flatMap((name) => name ?? []))}` : '';
+    const parts = { subject: shortName(system, deployment), predicate: `${predicate}${under}${detail && `: ${detail}`}` };
+    const figures = line ? figuresIn([line.sentence], engine.rulesOf(deployment, model).facts) : [];
+    const topic = { name: `risk ${index} ${harm.outcomes}`, subjects: [deployment.called], figures };
+    const isTriggered = same.some((each) => engine.rulesOf(deployment, each.model).risks.includes(each.harm));
+    return { deployment, outcomes: harm.outcomes, faultModels, isTriggered, text: `${parts.subject} ${parts.predicate}`, parts, topic };
+  });
+}
+
+/** The risks without those that only `survives` lines judge. */
+export function reportedRisks(system: System, lines: readonly Acceptance[]): TakenRisk[] {
+  return risksOf(system).filter((risk) => acceptanceOfRisk(lines, risk).isAccepted || !isLeftToGoals(system, risk));
+}
+
+export function isLeftToGoals(system: System, { deployment, outcomes, faultModels, isTriggered }: TakenRisk): boolean {
+  return isTriggered && faultModels.every((model) => isExcused(system, deployment.called, outcomes, model));
+}
+
+/** How the `accept` lines of a system apply to a risk. */
+export function acceptanceOfRisk(lines: readonly Acceptance[], { deployment, outcomes, faultModels }: TakenRisk): Accepted {
+  return acceptanceOf(lines, deployment.called, outcomes, faultModels);
+}
+
+/**
+ * The risks of a deployment and of the deployments whose operations it can call. A protocol without operations, such as a failure
+ * detector, only gives hints, and its user states for itself what wrong hints lead to.
+ */
+export function risksBehind(system: System, deployment: Deployment, risks: readonly TakenRisk[]): TakenRisk[] {
+  const serves = (each: Deployment): boolean => each === deployment || (system.protocols[each.protocol]?.operations.length ?? 0) > 0;
+  const behind = deploymentsBehind(system, deployment).filter(serves);
+  return risks.filter((risk) => behind.includes(risk.deployment));
+}

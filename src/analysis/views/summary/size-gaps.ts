@@ -1,0 +1,49 @@
+import type { ProtocolCode } from '../../../language/model/code.ts';
+import { countNeighbors } from '../../../language/model/degrees.ts';
+import { accessOf, limitsBandwidth } from '../../../language/model/network/access.ts';
+import type { Deployment, System } from '../../../language/model/system.ts';
+import { sizesOf } from '../../facts/sizes.ts';
+import { shortName } from '../../wording/names.ts';
+import { joined } from '../../wording/words.ts';
+import { deploymentGap, type Gap } from './gap.ts';
+
+/** Where bandwidth is limited, the ledgers and broadcasts whose contents have no size. Behind an uplink, every replicated log counts. */
+export function missingSizes(system: System): Gap[] {
+  if (!limitsBandwidth(system)) return [];
+  const isBroadcast = ({ solves }: ProtocolCode): boolean =>
+    accessOf(system).isLimited && solves.some(({ problem }) => problem === 'total_order_broadcast' || problem === 'reliable_broadcast');
+  return withoutSizes(system, (protocol) => carriesBulk(protocol) || isBroadcast(protocol)).map((deployment) => {
+    const settings = system.protocols[deployment.protocol]?.parameters.filter(({ type, isDerived }) => type.kind === 'Size' && !isDerived);
+    const ways = settings?.length ? settings.map(({ name }) => `\`${name}\``).join(' or ') : '`payload(…)`';
+    const text = `whether the bandwidth is enough for ${shortName(system, deployment)}, because no ${ways} gives its data a size`;
+    return deploymentGap(deployment, 'missing-size', text);
+  });
+}
+
+export function sizeAssumptions(system: System): string[] {
+  if (accessOf(system).isLimited) return ['each uplink and downlink carries one message at a time, in a single queue'];
+  const names = limitsBandwidth(system) ? [] : withoutSizes(system, carriesBulk).map((deployment) => shortName(system, deployment));
+  return names.length === 0 ? [] : [`the data of ${joined(names)} takes no time to send, whatever its size`];
+}
+
+/** The longest time in ns that a member needs to send one byte to each neighbor, or to receive one. */
+export function accessTimePerByte(system: System, { members }: Deployment): number {
+  const { uplink, downlink, isLimited } = accessOf(system);
+  if (!isLimited) return 0;
+  const degrees = countNeighbors(system.network, system.nodes.length);
+  const copiesOf = (node: number): number => Math.min(degrees[node] as number, members.length - 1);
+  return 8e9 * members.reduce((most, node) => Math.max(most, copiesOf(node) / (uplink[node] as number), 1 / (downlink[node] as number)), 0);
+}
+
+function carriesBulk({ spreads, messages }: ProtocolCode): boolean {
+  return spreads !== undefined || messages.some(({ payload }) => payload);
+}
+
+/** A used protocol carries the payloads of its users. */
+function withoutSizes(system: System, needsSizes: (protocol: ProtocolCode) => boolean): Deployment[] {
+  const { deployments, protocols } = system;
+  const hasSizes = (deployment: Deployment): boolean =>
+    sizesOf(system, deployment).isStated ||
+    deployments.some((user) => user.uses.some(({ providers }) => providers.includes(deployment.index)) && hasSizes(user));
+  return deployments.filter((deployment) => needsSizes(protocols[deployment.protocol] as ProtocolCode) && !hasSizes(deployment));
+}

@@ -1,0 +1,25 @@
+import { formatDuration } from '../../base/units.ts';
+import { OutOfWork } from '../../base/work.ts';
+import { nodeNames } from '../../language/model/text/node-names.ts';
+import type { Facts } from '../facts/facts.ts';
+import { slowest } from '../facts/slowest.ts';
+import { pathWords } from './path-words.ts';
+
+/** The probability with which a message between members may exceed the reported time. */
+const tail = 0.001;
+
+/** A note on the latency that a delay bound must cover: "Messages from `a` to `b` take up to 250ms: …". Empty if it is unknown. */
+export function slowestNotes(facts: Facts): string[] {
+  const { system, deployment } = facts;
+  try {
+    const found = slowest(system, deployment, 'message', tail, facts.work());
+    if (!found?.delay) return [];
+    const [from, to] = nodeNames(system, [found.from, found.to]);
+    return [
+      `Messages from \`${from}\` to \`${to}\` take up to ${formatDuration(found.time)} (99.9%): ${pathWords(system, found.from, found.to, facts.work())}.`,
+    ];
+  } catch (error) {
+    if (error instanceof OutOfWork) return [];
+    throw error;
+  }
+}
