@@ -42,6 +42,7 @@ const engineAndBelow = [
 /** Each layer with those it may import, itself included. Data flows down the architecture, imports never up. */
 const layers: Record<string, readonly string[]> = {
   'src/base': ['src/base'],
+  'src/output/words': ['src/output/words', 'src/base'],
   'src/language/model': ['src/language/model', 'src/base'],
   'src/language/frontend': ['src/language/frontend', 'src/language/model', 'src/base'],
   'src/theory': ['src/theory', 'src/language/model', 'src/base'],
@@ -372,14 +373,18 @@ const core = [
   'src/platforms/import',
 ];
 
+/** These return data. Every other layer may ask `src/output/words` for the sentences. */
+const wordless = /^src\/(base|language|theory|compiler|analysis\/(facts|services|needs|engine))/;
+
 const layerOf = (file: string) =>
   Object.keys(layers)
     .sort()
     .findLast((layer) => file.startsWith(`${layer}/`));
 
 describe('imports point down the architecture', () => {
-  for (const [layer, allowed] of Object.entries(layers)) {
-    it(`${layer} imports only ${allowed.join(', ')}`, () => {
+  for (const [layer, listed] of Object.entries(layers)) {
+    const allowed = wordless.test(layer) ? listed : [...listed, 'src/output/words'];
+    it(`${layer} imports only ${listed.join(', ')}`, () => {
       const wrong = sources(layer)
         .filter((file) => layerOf(file) === layer)
         .flatMap((file) =>

@@ -1,3 +1,4 @@
+import { type Explanation, moveExplanation } from './explanation/explanation.ts';
 import type { FindingCode } from './generated/finding-codes.ts';
 import type { OutcomeName, Outcomes } from './outcomes.ts';
 import type { Replay } from './replay.ts';
@@ -83,6 +84,8 @@ export interface Finding {
   readonly span: Span;
   /** One sentence with the numbers in it. */
   readonly message: string;
+  /** Set on a finding about a harm. Its `message` and `labels` then come from `tell`, and `why`, `notes` and `source` are details. */
+  readonly explanation?: Explanation;
   /** Why it matters: the protocol author's `because`, or the theory with its assumptions. */
   readonly why?: string;
   /** What to do, in words. */
@@ -154,6 +157,7 @@ export function movedFinding(finding: Finding, move: (span: Span) => Span): Find
   return {
     ...finding,
     span: move(finding.span),
+    ...(finding.explanation && { explanation: moveExplanation(finding.explanation, move) }),
     ...(finding.labels && { labels: finding.labels.map((label) => ({ ...label, span: move(label.span) })) }),
     ...(finding.fixes && {
       fixes: finding.fixes.map((fix) => ({ ...fix, edits: fix.edits.map((edit) => ({ ...edit, span: move(edit.span) })) })),

@@ -27,6 +27,29 @@ export function formatDuration(nanoseconds: number): string {
   return `${formatNumber(nanoseconds)}ns`;
 }
 
+/** A time in an explanation, as a literal with three digits: `9.08s`, `90s`, `52.6min`. A day is `24h`, as people write their goals. */
+export function formatTime(nanoseconds: number, digits: number = 3): string {
+  if (!Number.isFinite(nanoseconds) || nanoseconds < 1) return formatDuration(Math.round(nanoseconds));
+  const [unit, size] = durations.find(([name, length]) => {
+    const inUnit = nanoseconds / length;
+    if (name === 'd') return inUnit > 3;
+    if (length <= 1e9) return inUnit >= 1;
+    return inUnit >= 10 || Number.isInteger(inUnit) || (name === 'h' && inUnit >= 3);
+  }) as (typeof durations)[number];
+  return `${Number((nanoseconds / size).toPrecision(digits))}${unit}`;
+}
+
+/** An estimated share or utilization: `62.5%`, `240%`. */
+export function formatShare(share: number, digits: number = 2 + Number(share >= 0.1) + Number(share >= 10)): string {
+  return share > 1e4 ? 'far over 100%' : `${Number((100 * share).toPrecision(digits))}%`;
+}
+
+/** A value and the limit that it misses, with up to twice the usual digits if it takes them to tell the two apart. */
+export function formatApart(value: number, limit: number, format: (value: number, digits: number) => string): [string, string] {
+  const digits = [3, 4, 5, 6].find((each) => format(value, each) !== format(limit, each)) ?? 3;
+  return [format(value, digits), format(limit, digits)];
+}
+
 /** The duration as an exact literal: whole units, the largest that divides it. */
 export function durationLiteral(nanoseconds: number): string {
   const whole = Math.ceil(nanoseconds);

@@ -1,0 +1,59 @@
+import type { Fact } from '../../base/explanation/explanation.ts';
+import type { DownState } from '../../base/explanation/service-facts.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { componentAt, type ServiceGraph } from './graph.ts';
+import type { Link, Reason } from './what-if.ts';
+
+/**
+ * Why the first component of a chain is down.
+ * @param state that of the component or single node in which the chain ends.
+ */
+export function explainChain(graph: ServiceGraph, chain: readonly Link[], state: DownState = 'down'): Fact[] {
+  const last = chain.at(-1);
+  if (last === undefined) return [];
+  const { name, members } = componentAt(graph, last.component);
+  const { reason } = last;
+  if (reason.kind !== 'nodes')
+    return [...explainNeeds(graph, chain), { kind: 'down', names: [name], state, nodes: listNodeNames(graph, members) }];
+  if (reason.total === 0 && !reason.load) return [...explainNeeds(graph, chain), { kind: 'unsatisfiable', name }];
+  const isOwn = `${reason.nodes.toSorted((a, b) => a - b)}` === `${members}`;
+  const names = isOwn ? [name] : foldNodeNames(graph, reason.nodes);
+  return [...explainNeeds(graph, chain, isOwn ? [] : names), explainShortfall(graph, reason, names, state)];
+}
+
+/** How the first component of a chain depends on the last, and through that on `beyond`. */
+export function explainNeeds(graph: ServiceGraph, chain: readonly Link[], beyond: readonly string[] = []): Fact[] {
+  const path = chain.map(({ component }) => componentAt(graph, component).name);
+  const choices = chain.flatMap(({ reason }, at): Fact[] =>
+    reason.kind === 'needs' && reason.among ? [{ kind: 'alternatives', name: path[at] as string, ...reason.among }] : [],
+  );
+  const names = beyond.length > 0 ? beyond : path.splice(-1);
+  return path.length === 0 ? [] : [...choices.slice(0, 1), { kind: 'needs', chain: path, names }];
+}
+
+function explainShortfall(
+  graph: ServiceGraph,
+  reason: Reason & { readonly kind: 'nodes' },
+  names: readonly string[],
+  state: DownState,
+): Fact {
+  const { left, total, needed, load, isWeighted } = reason;
+  const nodes = listNodeNames(graph, reason.nodes);
+  if (load) {
+    const { rate, ...rest } = load;
+    return { kind: 'overload', names, offered: rate, ...rest, nodes };
+  }
+  if (nodes.length === 1 && needed <= total) return { kind: 'down', names, state, nodes };
+  return { kind: 'too-few', names, left, total, needed, unit: isWeighted && total !== nodes.length ? 'weight' : 'nodes', nodes };
+}
+
+export function listNodeNames(graph: ServiceGraph, nodes: readonly number[]): string[] {
+  return nodes.map((node) => graph.nodes[node]?.name ?? '');
+}
+
+/** The names of nodes, with that of a group in place of all of its nodes. */
+export function foldNodeNames(graph: ServiceGraph, nodes: readonly number[]): string[] {
+  return [...groupBy(nodes, (node) => graph.nodes[node]?.group ?? '')].flatMap(([group, own]) =>
+    graph.nodes.filter((node) => node.group === group).length === own.length ? group : listNodeNames(graph, own),
+  );
+}

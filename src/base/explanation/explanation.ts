@@ -1,0 +1,59 @@
+/*
+ * The one account of a harm, for checks and runs alike. It is plain data, whose only strings are names and the sentences of a
+ * protocol's author. `src/output/words` has the sentences.
+ */
+import type { Outcomes } from '../outcomes.ts';
+import type { Span } from '../source.ts';
+import type { RunFact, RunOutcome } from './run-facts.ts';
+import type { ServiceFact } from './service-facts.ts';
+import type { Trigger } from './trigger.ts';
+
+export interface Explanation {
+  readonly subject: Subject;
+  readonly outcome: Outcome;
+  readonly trigger: Trigger;
+  /** From the subject down to the root cause. The last one decides, so a view with room for one shows that. */
+  readonly facts: readonly Fact[];
+  /** What else the reader should know, although it is no cause. */
+  readonly asides?: readonly Fact[];
+}
+
+export interface Subject {
+  readonly kind: 'service' | 'deployment' | 'network' | 'quorum' | 'operation' | 'scenario';
+  readonly name: string;
+}
+
+export type Outcome =
+  /** `isCertain` is set if the trigger always stops the subject, and not only with bad luck. */
+  { readonly kind: 'harmed'; readonly outcomes: Outcomes; readonly isCertain?: boolean } | RunOutcome;
+
+export type Fact = Whereabouts & (ServiceFact | RunFact);
+
+/** What a view can point at. */
+export interface Whereabouts {
+  /** The user's line that the fact is about. */
+  readonly span?: Span | undefined;
+  readonly nodes?: readonly string[] | undefined;
+  readonly links?: readonly (readonly [string, string])[] | undefined;
+  /** The moment of a run, in ns. */
+  readonly at?: number | undefined;
+}
+
+export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { readonly kind: Kind }>;
+
+export function findFact<Kind extends Fact['kind']>(facts: readonly Fact[], kind: Kind): FactOf<Kind> | undefined {
+  return facts.find((fact): fact is FactOf<Kind> => fact.kind === kind);
+}
+
+/** A copy with `move` applied to all of its spans. */
+export function moveExplanation(explanation: Explanation, move: (span: Span) => Span): Explanation {
+  const { trigger, facts, asides } = explanation;
+  const moveOne = <Placed extends Pick<Whereabouts, 'span'>>(each: Placed): Placed =>
+    each.span ? { ...each, span: move(each.span) } : each;
+  return {
+    ...explanation,
+    trigger: trigger.lines ? { ...trigger, lines: trigger.lines.map(moveOne) } : trigger,
+    facts: facts.map(moveOne),
+    ...(asides && { asides: asides.map(moveOne) }),
+  };
+}

@@ -1,0 +1,31 @@
+/* Why a component lacks what it needs. In `names`, a group stands for all of its nodes. */
+
+export type DownState = 'down' | 'unreachable' | 'silent' | 'corrupted' | 'destroyed' | 'starting' | 'blocked';
+
+export type ServiceFact =
+  /** Each needs the next, and the last one needs `names`. */
+  | { readonly kind: 'needs'; readonly chain: readonly string[]; readonly names: readonly string[] }
+  | { readonly kind: 'alternatives'; readonly name: string; readonly left: number; readonly total: number; readonly needed: number }
+  | { readonly kind: 'down'; readonly names: readonly string[]; readonly state: DownState }
+  | { readonly kind: 'unsatisfiable'; readonly name: string }
+  /** `part` is set if it counts only those in one part of a split network. */
+  | {
+      readonly kind: 'too-few';
+      readonly names: readonly string[];
+      readonly left: number;
+      readonly total: number;
+      readonly needed: number;
+      readonly unit: 'nodes' | 'weight';
+      readonly part?: 'largest' | 'own' | undefined;
+    }
+  /** Rates are per second. `usual` is the utilization without faults. */
+  | {
+      readonly kind: 'overload';
+      readonly names: readonly string[];
+      readonly offered: number;
+      readonly capacity: number;
+      readonly usual?: number | undefined;
+      readonly isOfBusiest?: boolean | undefined;
+    }
+  /** Each waits for the next, and the last for the first. */
+  | { readonly kind: 'cycle'; readonly names: readonly string[] };

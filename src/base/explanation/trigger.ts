@@ -1,0 +1,49 @@
+import type { Span } from '../source.ts';
+
+/** What sets off a harm. Without faults, it happens somehow under `model`, or, if that is null too, always. */
+export interface Trigger {
+  readonly faults: readonly Fault[];
+  readonly model: string | null;
+  /** Set if the faults do the harm only in this order. */
+  readonly isOrdered?: boolean;
+  /** The lines that allow the faults. */
+  readonly lines?: readonly FaultLine[];
+}
+
+export const noTrigger: Trigger = { faults: [], model: null };
+
+export type FaultKind =
+  | 'crash'
+  | 'outage'
+  | 'corruption'
+  | 'omission'
+  | 'byzantine'
+  | 'slow'
+  | 'pause'
+  | 'isolation'
+  | 'partition'
+  | 'cut'
+  | 'disk-loss'
+  | 'write-loss'
+  | 'restart'
+  | 'repair';
+
+export interface Fault {
+  readonly kind: FaultKind;
+  /** Nodes, stores, or whatever `noun` says. A link is `a -- b`, and a partition has no names. */
+  readonly names: readonly string[];
+  /** `link`, `zone`, or the user's word for another failure domain. */
+  readonly noun?: string | undefined;
+  /** How many times slower. */
+  readonly factor?: number | undefined;
+  /** In ns. They are set only if they matter. */
+  readonly at?: number | undefined;
+  readonly lasts?: number | undefined;
+}
+
+export interface FaultLine {
+  readonly span: Span;
+  /** Null for the name of the fault model. */
+  readonly kind: FaultKind | null;
+  readonly count: number | null;
+}

@@ -1,0 +1,25 @@
+import type { Fact } from '../../base/explanation/explanation.ts';
+import { type FactTable, type FactWords, toSentence } from './grammar.ts';
+import { runFacts } from './run-facts.ts';
+import { serviceFacts } from './service-facts.ts';
+
+const words: FactTable<Fact> = { ...serviceFacts, ...runFacts };
+
+/** To follow a colon: in lower case, and without a full stop. */
+export function phraseFact(fact: Fact): string {
+  return (words[fact.kind] as FactWords<Fact>).sentence(fact);
+}
+
+export function describeFact(fact: Fact): string {
+  return toSentence(phraseFact(fact));
+}
+
+/** Several facts, to follow a colon. */
+export function phraseFacts(facts: readonly Fact[]): string {
+  return facts.map(phraseFact).join('; ');
+}
+
+/** What stands below the line of a fact. */
+export function labelFact(fact: Fact): string {
+  return (words[fact.kind] as FactWords<Fact>).label?.(fact) ?? phraseFact(fact);
+}
