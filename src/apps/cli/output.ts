@@ -7,8 +7,9 @@ import type { FileReport, Report, ScenarioReport } from '../../output/report/rep
 import { renderMarkdown } from '../../output/report/report-markdown.ts';
 import { renderScenario, renderScenarioBriefly } from '../../output/report/scenario-text.ts';
 import { SourceLocator, type Sources } from '../../output/report/sources.ts';
+import { renderStatements } from '../../output/report/statement-text.ts';
 import { failureOf } from '../../output/report/statements.ts';
-import { isShown, renderCards, renderFinding, renderStatements, renderSummary, type TextOptions } from '../../output/report/text.ts';
+import { isShown, renderCards, renderFinding, renderSummary, type TextOptions } from '../../output/report/text.ts';
 import { renderVary, type VarySeries } from '../../output/report/vary.ts';
 import { ExitCode } from '../api/exit-code.ts';
 import { pages } from '../api/installation.ts';

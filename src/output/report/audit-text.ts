@@ -6,9 +6,10 @@ import { citation, citedLabel } from './citation.ts';
 import { allFindings, type Report } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { statementSentence } from './statement-lines.ts';
+import { paintedLines, renderStatements } from './statement-text.ts';
 import { statementsOf } from './statements.ts';
 import type { Style } from './style.ts';
-import { isShown, paintedLines, renderFinding, renderStatements, renderSummary, type TextOptions } from './text.ts';
+import { isShown, renderFinding, renderSummary, type TextOptions } from './text.ts';
 
 /** The number of causes that are listed, for all applications together. */
 const maxCauses = 12;
