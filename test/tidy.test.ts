@@ -26,7 +26,9 @@ function importsOf(file: string): string[] {
   });
 }
 
-const checking = ['checks', 'views/summary', 'harms', 'replay', 'goals', 'scorecard', 'fixes'].map((folder) => `src/analysis/${folder}`);
+/** These find, word, replay and fix the misses of goals. They know neither checks nor views. */
+const scoring = ['harms', 'replay', 'goals', 'scorecard', 'fixes'].map((folder) => `src/analysis/${folder}`);
+const checking = ['src/analysis/checks', 'src/analysis/views/summary', ...scoring];
 const deciding = ['engine', 'needs', 'rules'].map((folder) => `src/analysis/${folder}`);
 const engineAndBelow = [
   ...deciding,
@@ -60,8 +62,11 @@ const layers: Record<string, readonly string[]> = {
   'src/analysis/needs': engineAndBelow.slice(1),
   'src/analysis/engine': engineAndBelow,
   'src/analysis/scorecard': ['src/analysis/scorecard', 'src/analysis/fixes', ...engineAndBelow],
-  'src/analysis/fixes': [...checking, ...engineAndBelow],
-  'src/analysis/goals': [...checking, ...engineAndBelow],
+  'src/analysis/fixes': [...scoring, ...engineAndBelow],
+  'src/analysis/replay': ['src/analysis/replay', 'src/analysis/goals', ...engineAndBelow],
+  'src/analysis/harms': [...scoring, ...engineAndBelow],
+  'src/analysis/goals': [...scoring, ...engineAndBelow],
+  'src/analysis/views/summary': [...checking, ...engineAndBelow],
   'src/analysis/checks': [...checking, ...engineAndBelow],
   'src/analysis/views/datasheet': [
     'src/analysis/views/datasheet',
@@ -396,6 +401,13 @@ describe('imports point down the architecture', () => {
       expect(wrong).toEqual([]);
     });
   }
+
+  it('views and replays read no goals from the model', () => {
+    const reading =
+      /\bgoals\??\.(availability|downtime)|\b(loadGoals|partitionGoals)\b|\b(goalUnder|hasGoal)\(|filter\(hasGoal|\bservices?\b\S*(\.|\(\{ [\w, ]*)(survives|goals)\b/;
+    const files = ['src/analysis/views', 'src/analysis/replay', 'src/pipeline/replay'].flatMap(sources);
+    expect(files.filter((file) => reading.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
+  });
 
   it('the core knows no editor, no LSP and no Langium', () => {
     const wrong = core.flatMap((layer) =>

@@ -1,5 +1,6 @@
 import { Engine } from '../analysis/engine/index.ts';
-import { type LatencyCurve, latencyCurvesOf, loadedServices } from '../analysis/views/overview/load.ts';
+import { loadedServices } from '../analysis/goals/load/figures.ts';
+import { type LatencyCurve, latencyCurvesOf } from '../analysis/views/overview/load.ts';
 import { ifDecided } from '../base/work.ts';
 import type { System } from '../language/model/system.ts';
 

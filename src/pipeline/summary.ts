@@ -7,7 +7,6 @@ import { reportingTo } from '../analysis/scorecard/caveats.ts';
 import type { EstimatedLine } from '../analysis/scorecard/sheet.ts';
 import { componentAt, componentsIn } from '../analysis/services/graph.ts';
 import { linesOf, reliedOnBy } from '../analysis/services/stores.ts';
-import { pauseText } from '../analysis/views/overview/cells.ts';
 import { acceptedFor, reasonSuffix, withAcceptedGaps } from '../analysis/views/summary/accepted-gaps.ts';
 import { assumptionsOf, productAssumptions } from '../analysis/views/summary/assumptions.ts';
 import type { Gap } from '../analysis/views/summary/gap.ts';
@@ -16,6 +15,7 @@ import { acceptanceOfRisk, reportedRisks, risksOf } from '../analysis/views/summ
 import { serviceClaims } from '../analysis/views/summary/service-summary.ts';
 import { type Claim, survivedSentences } from '../analysis/views/summary/survived.ts';
 import { shortName } from '../analysis/wording/names.ts';
+import { pauseText } from '../analysis/wording/recovery-words.ts';
 import { joined, onOneLine } from '../analysis/wording/words.ts';
 import type { Finding } from '../base/finding.ts';
 import { type GapName, gapId } from '../base/gap-names.ts';

@@ -10,8 +10,8 @@ import { spreadNodes, zonesAround } from '../../language/model/placement.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { walkExpression } from '../../language/model/walk.ts';
+import { tryEvaluate } from '../facts/expressions.ts';
 import { mentioned, mentions, withDependencies } from '../facts/mentions.ts';
-import { tryEvaluate } from './expressions.ts';
 import type { SystemCheck } from './system-check.ts';
 
 /**

@@ -3,11 +3,11 @@ import { gapId } from '../../base/gap-names.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { goneNodes } from '../../theory/quorums/fault-sets.ts';
-import type { Gap } from '../engine/index.ts';
 import { breachText, modelLabels } from '../goals/staying-up/findings.ts';
 import { acceptHead, orAccept } from '../harms/accept-lines.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { stopReplay } from '../replay/replays.ts';
+import { isAboutCuts } from '../replay/worst-cuts.ts';
 import type { SystemUnderCheck } from './system-check.ts';
 
 /** DS3910: the `cut` budgets of a fault model can separate the quorums of a deployment. Otherwise their effect is not checked. */
@@ -52,8 +52,4 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
       ];
     }),
   );
-}
-
-export function isAboutCuts(gap: Gap): boolean {
-  return gap.kind === 'cut-links' || gap.kind === 'cut-calls' || (gap.kind === 'work-limit' && gap.search === 'cuts');
 }

@@ -4,13 +4,14 @@ import { listed } from '../../base/units.ts';
 import { Cancelled, OutOfWork } from '../../base/work.ts';
 import type { Deployment } from '../../language/model/system.ts';
 import { dependencyGoal } from '../goals/dependencies/index.ts';
+import { reportGoalAssumptions } from '../goals/downtime/assumptions.ts';
 import { goalKinds } from '../goals/index.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import type { CheckFindings } from '../scorecard/check-findings.ts';
 import type { GoalKind } from '../scorecard/goal-kind.ts';
 import { fillSheet } from '../scorecard/goal-kind.ts';
 import { createSheet, type GapItem, type Remarks, type Sheet } from '../scorecard/sheet.ts';
-import { reportGoalAssumptions, reportServiceGaps } from '../views/summary/service-gaps.ts';
+import { reportServiceGaps } from '../views/summary/service-gaps.ts';
 import type { ServiceSummary } from '../views/summary/service-summary.ts';
 import { type ExplainedService, explainServices } from './explain-services.ts';
 
@@ -80,7 +81,14 @@ function reportSharedGaps(sheet: Sheet, services: readonly ExplainedService[]): 
   const stopped = system.deployments.filter(isStopped).map((deployment) => componentOf(system, deployment));
   const listZones = (list: 'openZones' | 'perfectZones'): number[] =>
     [...new Set(services.flatMap(({ remarks }) => remarks[list]))].sort((a, b) => a - b);
-  reportServiceGaps(system, engine.graph, sheet, stopped, listZones('openZones'));
+  reportServiceGaps(
+    system,
+    engine.graph,
+    sheet,
+    stopped,
+    listZones('openZones'),
+    services.map(({ summary }) => summary),
+  );
   if (services.some(({ summary }) => summary.availability !== null)) sheet.assumed('nodes and zones fail independently of each other');
   reportGoalAssumptions(system, engine.graph, listZones('perfectZones'), sheet);
 }

@@ -10,6 +10,7 @@ import { pauseBound } from '../facts/worst-pause.ts';
 import { stopReplay } from '../replay/replays.ts';
 import { maxBriefStop } from '../rules/disruptions.ts';
 import { shortName } from '../wording/names.ts';
+import { longerFailover } from '../wording/recovery-words.ts';
 import { consequence, deploymentName, faultPhrase } from '../wording/words.ts';
 import type { SystemCheck, SystemUnderCheck } from './system-check.ts';
 
@@ -39,11 +40,6 @@ interface Subject {
   readonly name: string;
   readonly span: Finding['span'];
   readonly deployment?: Deployment;
-}
-
-/** Ends a sentence about a brief stop, because the failover that a short fault starts can outlast it. Times are in ns. */
-export function longerFailover(longestPause: number, stop: number): string {
-  return longestPause > stop ? ', or longer if that starts a failover' : '';
 }
 
 /** Reports that a deployment, or a quorum of the system, is unavailable until a disruption ends. */

@@ -2,11 +2,11 @@ import { durationLiteral } from '../../base/units.ts';
 import type { System } from '../../language/model/system.ts';
 import type { CallCode } from '../../language/model/system-code.ts';
 import type { Workload, WorkloadCall } from '../../language/model/workload.ts';
-import type { SystemUnderCheck } from '../checks/system-check.ts';
 import type { FixCandidate } from './candidates.ts';
+import type { FixTrials } from './fixes.ts';
 
 /** Candidates that raise the timeout of a call, if the timeout is written as a literal. */
-export function* longerTimeouts({ code }: SystemUnderCheck, call: WorkloadCall): Generator<FixCandidate> {
+export function* longerTimeouts({ code }: Pick<FixTrials, 'code'>, call: WorkloadCall): Generator<FixCandidate> {
   const attribute = codeOf(
     code.workloads.flatMap(({ calls }) => calls),
     call,

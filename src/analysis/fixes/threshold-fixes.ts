@@ -5,7 +5,7 @@ import type { Deployment, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { nodesOf } from '../../language/model/value-operations.ts';
 import { childrenOf } from '../../language/model/walk.ts';
-import { tryEvaluate } from '../checks/expressions.ts';
+import { tryEvaluate } from '../facts/expressions.ts';
 import { type FixCandidate, numbersNear } from './candidates.ts';
 
 /** A threshold that is written as a number, in a quorum of the system or in an argument of a run. */

@@ -1,17 +1,16 @@
 import type { Deployment, System } from '../../language/model/system.ts';
-import type { SystemUnderCheck } from '../checks/system-check.ts';
 import { Engine } from '../engine/index.ts';
 import { parametersOf } from '../facts/mentions.ts';
 import { modelsOf } from '../rules/fault-models.ts';
 import { argumentFixes } from './candidates.ts';
-import type { FixDirection } from './fixes.ts';
+import type { FixDirection, FixTrials } from './fixes.ts';
 
 /** The work limit of the timer checks, which may use only part of the time for a keystroke. */
 export const maxTimerWork = 3_000_000;
 
 /** Candidates that change the run's arguments for the given parameters. */
 export function timerDirections(
-  { code, system }: SystemUnderCheck,
+  { code, system }: Pick<FixTrials, 'code' | 'system'>,
   deployment: Deployment,
   parameters: ReadonlySet<string>,
 ): FixDirection[] {
@@ -25,7 +24,7 @@ export function timerDirections(
  * protocol itself reports that the duration is wrong.
  */
 export function isRejectedByRequirement(
-  checked: SystemUnderCheck,
+  checked: Pick<FixTrials, 'code' | 'system'> & Engine['options'],
   system: System,
   deployment: Deployment,
   parameters: ReadonlySet<string>,

@@ -6,11 +6,11 @@ import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Engine, Violation } from '../engine/index.ts';
 import { longestPartition } from '../facts/longest-partition.ts';
 import { firstNumber, hintsOf } from '../rules/hints.ts';
+import { anyFaults } from './any-faults.ts';
 import { hasPromise, writeHint } from './attacks.ts';
 import { requirementReplay } from './replays.ts';
 import { hurry, replicationLag, Trials } from './trials.ts';
 import { nodesHitBy, WitnessFaults } from './witness-faults.ts';
-import { anyFaults } from './worst-case.ts';
 
 /*
  * A drill tests what a requirement promises, with a few calls. The requirement's comment in the library names the promise and

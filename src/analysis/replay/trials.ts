@@ -9,9 +9,9 @@ import { longestPartition } from '../facts/longest-partition.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
 import { requirementEnvironment } from '../rules/evaluate.ts';
 import { valueIfAny } from '../wording/expression-text.ts';
+import { anyFaults } from './any-faults.ts';
 import { withAttack } from './attacks.ts';
 import { briefFault, nodesHitBy, WitnessFaults } from './witness-faults.ts';
-import { anyFaults } from './worst-case.ts';
 
 /*
  * A violated requirement says which faults are too many, but not when they do harm. These are the textbook schedules, and the

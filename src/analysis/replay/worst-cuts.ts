@@ -1,6 +1,7 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import { linksAmong, type NodePair } from '../../language/model/cut-links.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
+import type { Gap } from '../engine/index.ts';
 
 /**
  * Spends each `cut` budget, first on the links within one of `groups`, in their order. The links of a group's first member come first,
@@ -19,4 +20,8 @@ export function linksToCut(system: System, { cuts = [] }: FaultModel, groups: re
     for (const link of unused.slice(0, count)) chosen.set(`${link}`, link);
   }
   return [...chosen.values()];
+}
+
+export function isAboutCuts(gap: Gap): boolean {
+  return gap.kind === 'cut-links' || gap.kind === 'cut-calls' || (gap.kind === 'work-limit' && gap.search === 'cuts');
 }

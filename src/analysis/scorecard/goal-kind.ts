@@ -1,11 +1,17 @@
+import type { FindingCode } from '../../base/finding.ts';
+import type { Replay } from '../../base/replay.ts';
 import { formatNumber } from '../../base/units.ts';
+import type { FaultModel, System } from '../../language/model/system.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+import type { FaultWitness } from '../engine/index.ts';
+import type { Value } from '../fixes/values.ts';
 import type { CheckFindings } from './check-findings.ts';
 import type { Comparison, Counterparts, Trend } from './compare.ts';
 import type { Figure, Score, Scorecard, Scorer } from './scorecard.ts';
 import type { Sheet } from './sheet.ts';
 import { createSheet } from './sheet.ts';
 
-/** All that `check`, quick fixes, repairs, `plan` and `diff` know about one kind of goal. */
+/** All that `check`, the table, worst cases, quick fixes, repairs, `plan` and `diff` know about one kind of goal. */
 export interface GoalKind<Subject, Scored extends Score = Score> extends Scorer<Subject, Scored> {
   /** Completes "it misses its …". */
   readonly noun: string;
@@ -21,7 +27,35 @@ export interface GoalKind<Subject, Scored extends Score = Score> extends Scorer<
   measure?(card: Scorecard, subject: Subject): readonly Figure[];
   /** For `diff`. Without it, limits and figures are shown as plain numbers. A changed verdict shows in the findings. */
   describeChanges?(comparison: Comparison<Subject>): GoalChange[];
+  /** For the table, which shows stops and losses by itself: how `part`, which has some of the faults of `model`, misses the goal. */
+  findMissedCell?(card: Scorecard, subject: Subject, model: FaultModel, part: FaultModel): MissedCell | null;
+  /** The runs that come closest to missing the goal, or that miss it. */
+  listWorstCases?(card: Scorecard, subject: Subject, model: FaultModel): readonly WorstCase[];
+  /** What a repair may change for a service, besides sizes, places and settings. */
+  listDecisions?(code: SystemCode, system: System): readonly GoalDecision[];
 }
+
+export interface MissedCell {
+  /** "pauses 42 s, over the goal" */
+  readonly text: string;
+  readonly witness: FaultWitness | null;
+  /** The finding that reports it. */
+  readonly code: FindingCode;
+}
+
+export interface WorstCase {
+  /** Of the cases with the same topic, only the worst one runs. */
+  readonly topic: string;
+  readonly size: number;
+  readonly replay: Replay;
+  /** Set if no goal applies, so that any missed goal is worse. */
+  readonly isExempt?: boolean;
+  /** The replay with each choice of links, if only runs show what cutting them does. */
+  readonly unranked?: readonly Replay[];
+}
+
+/** Lists the other values of something that the user has chosen, the nearest first. */
+export type GoalDecision = () => readonly Value[];
 
 /** In `predicate`, `survive(s)` and `(is|are)` depend on the number of subjects that share the sentence. */
 export interface GoalChange {

@@ -27,6 +27,7 @@ export function rateText(rate: number): string {
 
 /** "2.4×" */
 export function headroomText(factor: number): string {
+  if (factor < 0.01) return 'under 0.01×';
   return `${rounded(factor, factor < 100 ? 2 + Number(factor < 1.2 && factor >= 1) : 3)}×`;
 }
 

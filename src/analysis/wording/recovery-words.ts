@@ -75,3 +75,17 @@ export function pathText(graph: ServiceGraph, wait: Wait): string {
     .map((step) => stepText(graph, step))
     .join(', and then ');
 }
+
+/** Ends a sentence about a brief stop, because the failover that a short fault starts can outlast it. Times are in ns. */
+export function longerFailover(longestPause: number, stop: number): string {
+  return longestPause > stop ? ', or longer if that starts a failover' : '';
+}
+
+/** "pauses 42 s", rounded up. */
+export function pauseText(pause: number): string {
+  return `pauses ${timeText(roundedUp(pause, pause < 10e9 ? 1e8 : 1e9))}`;
+}
+
+function roundedUp(time: number, step: number): number {
+  return Math.ceil(time / step) * step;
+}

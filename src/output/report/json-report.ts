@@ -93,6 +93,13 @@ export interface Service {
   readonly downtime: { readonly goal: number; readonly holds: boolean | 'undecided' } | null;
   /** One row for each fault model, if it has a `survives` line. */
   readonly recovery?: readonly RecoveryRow[];
+  /** Its other figures that exceed a goal, such as `downtime`, `p99`, `utilization` or `failures`, in nanoseconds or as shares. */
+  readonly missedLimits?: readonly {
+    readonly name: string;
+    readonly faultModel: string | null;
+    readonly value: number | 'unbounded';
+    readonly limit: number;
+  }[];
 }
 
 export interface Finding extends Location {

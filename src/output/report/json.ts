@@ -50,14 +50,24 @@ export function statementJson({ kind, text, subject, span, gap }: Statement, pla
 }
 
 function serviceOf({ system, verdict }: NonNullable<Report['files'][number]['services']>[number]): json.Service {
-  const { name, headline, holds, faultModels, availability: slo, downtime, recovery } = verdict;
+  const { name, headline, holds, faultModels, availability: slo, downtime, recovery, missedLimits } = verdict;
   const availability = slo && {
     goal: slo.goal,
     holds: slo.holds,
     atLeast: slo.isComplete ? 1 - slo.down.high : 0,
     atMost: 1 - slo.down.low,
   };
-  return { system, name, headline, holds, faultModels, availability, downtime, ...(recovery && { recovery }) };
+  return {
+    system,
+    name,
+    headline,
+    holds,
+    faultModels,
+    availability,
+    downtime,
+    ...(recovery && { recovery }),
+    ...(missedLimits && { missedLimits }),
+  };
 }
 
 function cardOf({ system, card }: Report['files'][number]['cards'][number]): json.Deployment {

@@ -1,4 +1,4 @@
-import type { FixCandidate } from '../../analysis/fixes/candidates.ts';
+import type { Value } from '../../analysis/fixes/values.ts';
 import type { TextEdit } from '../../base/finding.ts';
 import type { Suspects } from './suspects.ts';
 
@@ -12,14 +12,6 @@ export interface Decision {
   readonly mayLowerQuorum?: () => boolean;
   /** For a group with a capacity: the edits that take away the part of it that should stay spare. */
   readonly reserve?: readonly TextEdit[];
-}
-
-/** Another value of a decision. Its edits refer to the text that the search started from. */
-export interface Value extends Pick<FixCandidate, 'title' | 'edits' | 'cost'> {
-  /** Set if it is neither local nor ordinary, so that a repair never applies it. */
-  readonly isProposal?: boolean;
-  /** Set if a warning isn't reason enough for it. */
-  readonly needsError?: boolean;
 }
 
 export interface Option extends Value {

@@ -1,21 +1,19 @@
 import { mentioned, withDependencies } from '../../analysis/facts/mentions.ts';
-import { backupMoves } from '../../analysis/fixes/backup-moves.ts';
 import { argumentFixes, type FixCandidate, groupsOf } from '../../analysis/fixes/candidates.ts';
 import { Regions } from '../../analysis/fixes/regions.ts';
 import { hasWrittenStakes, stakeMoves } from '../../analysis/fixes/stake-moves.ts';
 import { thresholdFixes } from '../../analysis/fixes/threshold-fixes.ts';
-import { isOrdinaryInterval } from '../../analysis/goals/recovery/obstacles.ts';
+import { literalOf, type Value } from '../../analysis/fixes/values.ts';
+import { goalKinds } from '../../analysis/goals/index.ts';
 import { componentOf, serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
 import type { TextEdit } from '../../base/finding.ts';
 import { once } from '../../base/once.ts';
 import { contains } from '../../base/source.ts';
-import { durationLiteral, formatDuration } from '../../base/units.ts';
 import { argumentKey } from '../../language/model/expand/context.ts';
-import type { Backup } from '../../language/model/service.ts';
 import type { Deployment, NodeGroup, System } from '../../language/model/system.ts';
-import type { AttributeCode, ConstantCode, SystemCode } from '../../language/model/system-code.ts';
-import type { Decision, Option, Value } from './decision.ts';
+import type { ConstantCode, SystemCode } from '../../language/model/system-code.ts';
+import type { Decision, Option } from './decision.ts';
 import { groupDecision, reserveCapacity } from './group-decisions.ts';
 
 /* What a repair may change. Goals, fault models, needs, `accept` lines and facts, such as capacities, aren't among it. */
@@ -41,11 +39,11 @@ const costOfUsualChoice = 0.9;
 /** @param shared the constants that other systems or files need as they are. */
 export function decisionsOf(code: SystemCode, system: System, shared: ReadonlySet<string>): Decision[] {
   const regions = new Regions(code, system);
+  const ofGoals = goalKinds.service.flatMap((kind) => kind.listDecisions?.(code, system) ?? []);
   const all = [
     ...system.groups.map((group) => groupDecision({ code, system, regions, shared }, group)),
     ...system.deployments.flatMap((deployment) => settingsOf(code, system, deployment)),
-    ...(system.backups ?? []).flatMap((backup, index) => backupDecisions(code, system, backup, index)),
-    ...(code.serviceCalls ?? []).flatMap(({ workload, attributes }) => retryDecision(workload, literalOf(attributes, 'retries'))),
+    ...ofGoals.map((listValues) => decision(listValues, ({ isOfService }) => (isOfService ? 0 : null))),
     ...system.groups.flatMap((group) => capacityDecision(code, group)),
   ];
   const fixed = [...fixedConstants(code), ...code.constants.filter(({ name }) => shared.has(name))];
@@ -129,40 +127,6 @@ function settingsOf(code: SystemCode, system: System, deployment: Deployment): D
   return [...ofArguments, decision(moves, ({ deployments }) => (deployments.has(index) ? 1 : null))];
 }
 
-function backupDecisions(code: SystemCode, system: System, backup: Backup, index: number): Decision[] {
-  const { name, every } = backup;
-  const delayFor: Decision['delayFor'] = ({ backups }) => (backups.has(index) ? 0 : null);
-  const written = literalOf(code.backups?.[index]?.attributes ?? [], 'every');
-  const goals = system.services.flatMap(({ survives = [] }) => survives.flatMap(({ rpo }) => rpo || []));
-  // A backup of a standby also lacks what the standby lags behind.
-  const intervals = [...new Set(goals.flatMap((rpo) => [rpo, rpo / 2]))].filter((each) => each < every).sort((a, b) => b - a);
-  const oftener = (interval: number): Value[] => {
-    const title = `Take the backup \`${name}\` every ${formatDuration(interval)} instead of every ${formatDuration(every)}`;
-    const isProposal = !isOrdinaryInterval(interval, backup.restore);
-    return written ? [{ title, cost: 1, isProposal, edits: [{ span: written.span, text: durationLiteral(interval) }] }] : [];
-  };
-  return [decision(() => intervals.flatMap(oftener), delayFor), decision(() => backupMoves(system, backup), delayFor)];
-}
-
-function retryDecision(workload: string, written: Literal | undefined): Decision[] {
-  if (typeof written?.value !== 'number') return [];
-  const { value, span } = written;
-  const fewer = Array.from({ length: Math.min(value, values.near + values.far) }, (_, retries): Value => {
-    return {
-      title: `Lower the \`retries\` of \`${workload}\` from ${value} to ${retries}, so that callers see more errors`,
-      edits: [{ span, text: String(retries) }],
-      cost: 1,
-      needsError: retries === 0,
-    };
-  });
-  return [
-    decision(
-      () => fewer.reverse(),
-      ({ hasTraffic }) => (hasTraffic ? 0 : null),
-    ),
-  ];
-}
-
 const largerMachines = [1.25, 1.5, 2, 3, 4, 6, 8];
 
 /** More nodes don't relieve a leader, or the owner of a hot key. */
@@ -177,11 +141,4 @@ function capacityDecision(code: SystemCode, group: NodeGroup): Decision[] {
   });
   const delayFor: Decision['delayFor'] = ({ groups, hasTraffic }) => (hasTraffic && groups.has(group.index) ? delays.secondChoice : null);
   return [{ ...decision(() => larger, delayFor), reserve: reserveCapacity(code, group) }];
-}
-
-type Literal = Extract<AttributeCode['value'], { readonly kind: 'literal' }>;
-
-function literalOf(attributes: readonly AttributeCode[], name: string): Literal | undefined {
-  const value = attributes.find((each) => each.name === name)?.value;
-  return value?.kind === 'literal' ? value : undefined;
 }

@@ -1,6 +1,7 @@
 import { type FixCandidate, resizing } from '../../analysis/fixes/candidates.ts';
 import { haveWeights, placing, roundRobinPlacement } from '../../analysis/fixes/placement-fixes.ts';
 import { isStandby, type Regions } from '../../analysis/fixes/regions.ts';
+import type { Value } from '../../analysis/fixes/values.ts';
 import type { TextEdit } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { spanAfter } from '../../base/source.ts';
@@ -8,7 +9,7 @@ import { isDomain, zonesOfBudget } from '../../language/model/domains.ts';
 import type { NodeGroup, System, Zone } from '../../language/model/system.ts';
 import type { GroupCode, SystemCode } from '../../language/model/system-code.ts';
 import { declaredChance } from '../../theory/probability/uptimes.ts';
-import type { Decision, Option, Value } from './decision.ts';
+import type { Decision, Option } from './decision.ts';
 
 /* The size and the placement of a group are one decision, because more nodes often help only in other zones. */
 

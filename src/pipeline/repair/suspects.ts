@@ -27,7 +27,7 @@ export interface Suspects {
   readonly groups: ReadonlySet<number>;
   /** Each with the parameters of the requirements and risks that cause a problem, and whether they are its own remedy. */
   readonly deployments: ReadonlyMap<number, ReadonlyMap<string, Rank>>;
-  readonly backups: ReadonlySet<number>;
+  readonly isOfService: boolean;
   readonly hasTraffic: boolean;
 }
 
@@ -68,7 +68,7 @@ export function suspectsOf({ system }: { readonly system: System }, problems: re
   return {
     groups: new Set(nodes.filter((node) => !open.has(node)).map((node) => system.nodes[node]?.group ?? -1)),
     deployments,
-    backups: new Set(isOfService ? (system.backups ?? []).keys() : []),
+    isOfService,
     hasTraffic: isOfService && system.traffic !== undefined,
   };
 }

@@ -1,5 +1,6 @@
 import { Engine, type Harm } from '../../analysis/engine/index.ts';
 import { listExpectations } from '../../analysis/goals/network/replays.ts';
+import { findDemand } from '../../analysis/goals/staying-up/cases.ts';
 import { componentOf, deploymentAt, serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { longRun } from '../../analysis/replay/variants.ts';
 import { briefFault, nodesHitBy, zoneFault } from '../../analysis/replay/witness-faults.ts';
@@ -12,7 +13,6 @@ import { predicateOf } from '../../base/outcomes.ts';
 import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { needsRequests } from '../../execution/simulator/traffic/requests.ts';
-import { goalUnder } from '../../language/model/service.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { replayScenarios } from './replay-scenarios.ts';
@@ -65,7 +65,8 @@ export function failureScenarios(
   const isSlow = service !== undefined || system.protocols.some(({ product }) => product);
   const start = (isSlow ? 30 : 5) * second;
   const faultModel = failure.faultModel ?? modelWithOutage(system, failure);
-  const stated = service && goalUnder(service, faultModel);
+  const demand = service && findDemand(system, service.index, faultModel);
+  const stated = service && demand?.stated;
   const watchedRow = named >= 0 ? named : (service?.index ?? (deployment ? componentOf(system, deployment) : -1));
   const engine = new Engine(system, {});
   const model = system.faultModels.find(({ name }) => name === faultModel);
@@ -75,11 +76,12 @@ export function failureScenarios(
   const predicted = harm ? `\`${componentAt(graph, harm.origin).name}\` ${predicateOf(harm.outcomes)}` : ofGoal;
   const store = harm?.outcomes.includes('lost_writes') ? deploymentAt(system, harm.origin) : undefined;
   const loss = store ? lastWrites(system, store, faults, start) : null;
-  const goal = stated?.rto ?? service?.goals.downtime?.limit;
+  const goal = demand?.limit ?? undefined;
   const limit = Math.min(goal ?? (isSlow ? defaultLimit : 10 * second), stated?.rto ?? longRun);
+  const line = demand?.isExempt ? `survives ${faultModel}` : 'requires downtime <= …';
   const source =
     goal === undefined
-      ? `dsys's default. To set your own, add \`requires downtime <= …\` to ${service ? `\`${service.name}\`` : 'a service'}`
+      ? `dsys's default. To set your own, add \`${line}\` to ${service ? `\`${service.name}\`` : 'a service'}`
       : `the longest that a generated scenario allows. Your goal is ${durationLiteral(goal)}`;
   const losesData = missesRpo && !loss ? [`lost_data(${service.name}) <= ${durationLiteral(stated.rpo ?? 0)}`] : [];
   const duration = 2 * start + Math.ceil(limit / start) * start;

@@ -1,6 +1,6 @@
 import { Engine } from '../../analysis/engine/index.ts';
+import { worstCasesOf } from '../../analysis/goals/worst-cases.ts';
 import { buildControl, listVariants } from '../../analysis/replay/variants.ts';
-import { worstCasesOf } from '../../analysis/replay/worst-case.ts';
 import type { Finding } from '../../base/finding.ts';
 import { attackOf, injectedFaults, predictsHarm, type Replay } from '../../base/replay.ts';
 import { ifDecided } from '../../base/work.ts';

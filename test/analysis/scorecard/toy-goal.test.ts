@@ -1,20 +1,30 @@
-// A new kind of goal takes one folder and one line.
+// A new kind of goal takes its syntax, one folder and one line.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { goalKinds } from '../../../src/analysis/goals/index.ts';
+import { serviceGoals } from '../../../src/language/model/builtins/services.ts';
+import { worstCases } from '../../../src/pipeline/replay/replays.ts';
 import { linesOf } from '../../pipeline/diff/compare.ts';
-import { check } from '../engine/commands.ts';
-import { budgetGoal } from './toy-goal/index.ts';
+import { repaired } from '../../pipeline/repair/support.ts';
+import { replaysOf } from '../../support/replays.ts';
+import { analyze, check } from '../engine/commands.ts';
+import { budgetGoal, budgetSyntax } from './toy-goal/index.ts';
 
 const kinds = goalKinds.service as unknown[];
-beforeAll(() => void kinds.push(budgetGoal));
-afterAll(() => void kinds.pop());
+beforeAll(() => {
+  kinds.push(budgetGoal);
+  Object.assign(serviceGoals, { budget: budgetSyntax });
+});
+afterAll(() => {
+  kinds.pop();
+  Reflect.deleteProperty(serviceGoals, 'budget');
+});
 
 const shop = (budget: number, size: number, rest = 'faults F { crash 1 of etcd }') => `import Etcd from "dsys/products"
 system S {
-  const budget = ${budget}
   node etcd[${size}]
   run Etcd on etcd
-  service Shop { needs Etcd }
+  service Shop { needs Etcd  requires budget <= ${budget} }
   ${rest}
 }`;
 
@@ -41,4 +51,24 @@ test('no quick fix misses it, or misses it by more', () => {
   expect(fixesWith(5)).toContain('Raise `etcd` from 3 to 5 nodes');
   expect(fixesWith(4)).toEqual([]);
   expect(fixesWith(2)).toEqual([]);
+});
+
+test('the table and the JSON show its miss', () => {
+  expect(analyze(shop(3, 5)).cell('Shop', 'node')).toMatchObject({ status: 'stops', text: 'over budget' });
+  expect(analyze(shop(5, 5)).cell('Shop', 'node')?.status).toBe('pauses');
+  expect(check(shop(3, 5)).checked.services[0]?.missedLimits).toEqual([{ name: 'budget', faultModel: null, value: 5, limit: 3 }]);
+});
+
+test('its finding and its worst case run', () => {
+  const own = expect.stringContaining('downtime(Shop) <= 7s');
+  const { system, findings, runFirst } = replaysOf(shop(3, 5));
+  expect(findings.map(({ replay }) => runFirst(replay).scenario)).toEqual([own]);
+  expect(worstCases(system).map((replay) => runFirst(replay).scenario)).toEqual([expect.any(String), own]);
+});
+
+test('a repair takes its decision', () => {
+  expect(repaired(shop(3, 5, 'const discount = 0  faults F { crash 2 of etcd }'))).toMatchObject({
+    outcome: 'repaired',
+    changes: [{ title: 'Ask for a discount of 2' }],
+  });
 });

@@ -9,8 +9,8 @@ import type { SystemCode } from '../../../language/model/system-code.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { isQuorum, nodesOf } from '../../../language/model/value-operations.ts';
 import type { QuorumSystem } from '../../../language/model/values.ts';
+import { tryEvaluate } from '../../facts/expressions.ts';
 import { deploymentName } from '../../wording/words.ts';
-import { tryEvaluate } from '../expressions.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 
 /** A `slices` expression as it is written, with each entry evaluated. */

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { expressionsOf, walkStatements } from '../../../language/model/walk.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
-import { subexpressions, tryEvaluate } from '../expressions.ts';
+import { subexpressions, tryEvaluate } from '../../facts/expressions.ts';
 
 /** An interval of a scenario during which the network has one fixed partition. Times are in nanoseconds. */
 export interface PartitionInterval {

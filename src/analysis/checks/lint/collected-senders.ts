@@ -1,6 +1,6 @@
 import type { Expression, FunctionCode, Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
-import { subexpressions } from '../expressions.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { contentsOf } from './contents.ts';
 
 /** Bit flags for the nodes that a value may refer to. */

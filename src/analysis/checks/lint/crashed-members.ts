@@ -1,8 +1,8 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { Expression, Property, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { asWritten } from '../../wording/expression-text.ts';
-import { subexpressions } from '../expressions.ts';
 import { atomsOf, decide, truthOf } from './decide.ts';
 import { initialValues, type StateValues } from './possible-values.ts';
 import { environmentOf } from './small-deployments.ts';

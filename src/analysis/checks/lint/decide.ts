@@ -2,7 +2,7 @@ import type { BinaryOperator, Expression, ProtocolCode } from '../../../language
 import { fingerprintOf } from '../../../language/model/fingerprint.ts';
 import type { Value } from '../../../language/model/values.ts';
 import { draws } from '../../../language/model/walk.ts';
-import { subexpressions } from '../expressions.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { type StateValues, valuesOf } from './possible-values.ts';
 
 /*

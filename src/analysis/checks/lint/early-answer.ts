@@ -3,7 +3,7 @@ import { once } from '../../../base/once.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { walkStatements } from '../../../language/model/walk.ts';
-import { subexpressions } from '../expressions.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { makeDurable } from './fixes.ts';
 import { expectsRecovery, promisesLost } from './lost-promise.ts';
 import { answerEffects } from './promises.ts';

@@ -3,7 +3,7 @@ import { once } from '../../../base/once.ts';
 import { spanBefore } from '../../../base/source.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { usesSync } from '../../../language/model/disk-writes.ts';
-import { subexpressions } from '../expressions.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { makeDurable } from './fixes.ts';
 import { incarnationsOf, withinIncarnation } from './incarnations.ts';
 import { type AnswerEffects, answerEffects } from './promises.ts';

@@ -3,7 +3,7 @@ import type { Expression, ProtocolCode, Statement } from '../../../language/mode
 import { type Environment, evaluate } from '../../../language/model/evaluate/evaluate.ts';
 import type { Value } from '../../../language/model/values.ts';
 import { childrenOf } from '../../../language/model/walk.ts';
-import { tryEvaluate } from '../expressions.ts';
+import { tryEvaluate } from '../../facts/expressions.ts';
 import { contentsOf } from './contents.ts';
 import { usesOf } from './uses.ts';
 

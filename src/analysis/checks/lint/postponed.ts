@@ -1,7 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { blocksOf } from '../../../language/model/walk.ts';
-import { subexpressions } from '../expressions.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { contentsOf } from './contents.ts';
 import { statementsReached } from './reached.ts';
 

@@ -2,7 +2,7 @@ import { WeakMemo } from '../../../base/memo.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { blocksOf, childrenOf, expressionsOf } from '../../../language/model/walk.ts';
-import { subexpressions } from '../expressions.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { contentsOf } from './contents.ts';
 import { statementsReached } from './reached.ts';
 import { alwaysReturns } from './unreachable.ts';

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { Expression, ProtocolCode, Statement, StateVariable } from '../../../language/model/code.ts';
 import { childrenOf, walkStatements } from '../../../language/model/walk.ts';
-import { subexpressions } from '../expressions.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { contentsOf } from './contents.ts';
 import { makeDurable } from './fixes.ts';
 import { expectsRecovery } from './lost-promise.ts';

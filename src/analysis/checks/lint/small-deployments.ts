@@ -4,8 +4,8 @@ import { protocolEnvironment } from '../../../language/model/environment.ts';
 import type { Environment } from '../../../language/model/evaluate/evaluate.ts';
 import { isQuorum } from '../../../language/model/value-operations.ts';
 import type { QuorumSystem, Value } from '../../../language/model/values.ts';
+import { tryEvaluate } from '../../facts/expressions.ts';
 import { mentioned, mentions } from '../../facts/mentions.ts';
-import { tryEvaluate } from '../expressions.ts';
 import { combinations } from './possible-values.ts';
 
 /** A deployment that a protocol's requirements allow: its size, its parameters and an environment for evaluating its names. */

@@ -2,7 +2,7 @@ import type { Finding } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { childrenOf, expressionsOf } from '../../../language/model/walk.ts';
-import { subexpressions } from '../expressions.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { contentsOf } from './contents.ts';
 import { alwaysReturns } from './unreachable.ts';
 

@@ -14,8 +14,8 @@ import type { NetworkFigure } from '../../../language/model/network-goal.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
+import { between, type NumberRange } from '../../facts/ranges/range.ts';
 import { usesOf } from '../lint/uses.ts';
-import { between, type NumberRange } from './range.ts';
 
 /** The values that a metric can take in any run of a scenario, with the reason in words. */
 export interface MetricRange {

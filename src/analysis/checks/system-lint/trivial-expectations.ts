@@ -6,28 +6,12 @@ import type { System } from '../../../language/model/system.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import type { Value } from '../../../language/model/values.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
+import { constantsOf, evaluated, keyOf } from '../../facts/ranges/conditions.ts';
+import { anyTruth, cutAt, either, type NumberRange, type TruthRange, truth } from '../../facts/ranges/range.ts';
 import { joined } from '../../wording/words.ts';
 import { contentsOf } from '../lint/contents.ts';
 import { cannotBeViolated } from '../lint/vacuous.ts';
 import { type MetricRange, rangeOf } from './metric-ranges.ts';
-import {
-  anyNumber,
-  anyTruth,
-  arithmetic,
-  between,
-  compared,
-  connected,
-  cutAt,
-  either,
-  hull,
-  monotone,
-  type NumberRange,
-  negated,
-  opposite,
-  type TruthRange,
-  truth,
-  type ValueRange,
-} from './range.ts';
 
 /**
  * DS3801: an expectation on metrics is true in every run. DS3802: it is true in no run. Both are found by interval
@@ -112,10 +96,6 @@ interface MetricOf extends MetricRange {
   readonly metric: Metric;
 }
 
-function keyOf(metric: Metric): string {
-  return JSON.stringify(metric);
-}
-
 function metricsOf(condition: Expression, system: System, scenario: Scenario): Map<string, MetricOf> {
   const metrics = new Map<string, MetricOf>();
   walkExpression(condition, (expression) => {
@@ -124,28 +104,6 @@ function metricsOf(condition: Expression, system: System, scenario: Scenario): M
     metrics.set(keyOf(metric), { metric, ...rangeOf(metric, system, scenario) });
   });
   return metrics;
-}
-
-/** The possible values of each constant. A varied constant has all the values of its `vary`. */
-function constantsOf(scenario: Scenario, system: System): ReadonlyMap<string, readonly Value[]> {
-  const values = new Map<string, readonly Value[]>(system.constants.map(({ name, value }) => [name, [value]]));
-  const { vary } = scenario;
-  if (vary === null) return values;
-  // Other constants may depend on the varied one, which isn't tracked, so their values are unknown.
-  for (const { name } of system.constants) values.set(name, []);
-  values.set(vary.name, vary.values);
-  return values;
-}
-
-/** The truth values that a condition can take while its metrics stay within these ranges. Other metrics can have any value. */
-export function truthWithin(
-  condition: Expression,
-  ranges: ReadonlyMap<Metric, NumberRange>,
-  scenario: Scenario,
-  system: System,
-): TruthRange {
-  const value = evaluated(condition, new Map([...ranges].map(([metric, range]) => [keyOf(metric), range])), constantsOf(scenario, system));
-  return value.kind === 'truth' ? value : anyTruth;
 }
 
 /** The most combinations of interval pieces that are evaluated. */
@@ -172,85 +130,4 @@ function answers(
     .map((piece) => evaluated(condition, piece, constants))
     .map((value) => (value.kind === 'truth' ? value : anyTruth))
     .reduce(either, truth(false, false));
-}
-
-function evaluated(
-  expression: Expression,
-  metrics: ReadonlyMap<string, NumberRange>,
-  constants: ReadonlyMap<string, readonly Value[]>,
-): ValueRange {
-  const of = (inner: Expression): ValueRange => evaluated(inner, metrics, constants);
-  const unknown = expression.type.kind === 'Bool' ? anyTruth : anyNumber;
-  switch (expression.kind) {
-    case 'literal':
-      return known([expression.value]) ?? unknown;
-    case 'constant':
-      return known(constants.get(expression.name) ?? []) ?? unknown;
-    case 'convert':
-      return of(expression.value);
-    case 'metric':
-      return metrics.get(keyOf(expression.metric)) ?? unknown;
-    case 'unary': {
-      const operand = of(expression.operand);
-      return operand.kind === 'truth' ? opposite(operand) : negated(operand);
-    }
-    case 'binary': {
-      const left = of(expression.left);
-      const right = of(expression.right);
-      if (left.kind === 'truth' && right.kind === 'truth') return connected(expression.operator, left, right);
-      if (left.kind === 'truth' || right.kind === 'truth') return unknown;
-      return expression.type.kind === 'Bool' ? compared(expression.operator, left, right) : arithmetic(expression.operator, left, right);
-    }
-    case 'conditional':
-      return chosen(of(expression.condition), of(expression.then), of(expression.otherwise)) ?? unknown;
-    case 'intrinsic':
-      return applied(expression.name, expression.arguments.map(of)) ?? unknown;
-    default:
-      return unknown;
-  }
-}
-
-function known(values: readonly Value[]): ValueRange | null {
-  const ranges = values.map((value) => (typeof value === 'number' ? between(value, value) : null));
-  const numbers = ranges.filter((range) => range !== null);
-  if (numbers.length > 0 && numbers.length === values.length) return numbers.reduce(hull);
-  const truths = values.filter((value) => typeof value === 'boolean');
-  return truths.length > 0 && truths.length === values.length ? truth(truths.includes(true), truths.includes(false)) : null;
-}
-
-function chosen(condition: ValueRange, then: ValueRange, otherwise: ValueRange): ValueRange | null {
-  if (condition.kind !== 'truth') return null;
-  const { unmeasured } = condition;
-  if (then.kind === 'truth' && otherwise.kind === 'truth') {
-    const both = condition.yes && condition.no ? either(then, otherwise) : condition.yes ? then : otherwise;
-    return { ...both, unmeasured: both.unmeasured || unmeasured };
-  }
-  if (then.kind !== 'number' || otherwise.kind !== 'number') return null;
-  const both = condition.yes && condition.no ? hull(then, otherwise) : condition.yes ? then : otherwise;
-  return { ...both, unmeasured: both.unmeasured || unmeasured };
-}
-
-function applied(name: string, values: readonly ValueRange[]): NumberRange | null {
-  const numbers = values.filter((value) => value.kind === 'number');
-  const [first] = numbers;
-  if (first === undefined || numbers.length < values.length) return null;
-  const unmeasured = numbers.some((range) => range.unmeasured);
-  switch (name) {
-    case 'min':
-      return between(Math.min(...numbers.map(({ low }) => low)), Math.min(...numbers.map(({ high }) => high)), unmeasured);
-    case 'max':
-      return between(Math.max(...numbers.map(({ low }) => low)), Math.max(...numbers.map(({ high }) => high)), unmeasured);
-    case 'abs':
-      return first.low >= 0 ? first : first.high <= 0 ? negated(first) : between(0, Math.max(-first.low, first.high), unmeasured);
-    case 'floor':
-      return monotone(first, Math.floor);
-    case 'ceil':
-      return monotone(first, Math.ceil);
-    case 'round':
-      return monotone(first, Math.round);
-    case 'sqrt':
-      return first.low >= 0 ? monotone(first, Math.sqrt) : null;
-    default:
-      return null;
-  }
 }

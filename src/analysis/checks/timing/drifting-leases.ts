@@ -5,9 +5,9 @@ import type { Expression, ProtocolCode } from '../../../language/model/code.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { Type } from '../../../language/model/types.ts';
 import { largestDrift } from '../../facts/drift.ts';
+import { subexpressions } from '../../facts/expressions.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { deploymentName } from '../../wording/words.ts';
-import { subexpressions } from '../expressions.ts';
 import { contentsOf } from '../lint/contents.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 

@@ -2,18 +2,21 @@ import { formatDuration, listed } from '../../../base/units.ts';
 import { addGaps, gapsOf, harmsOf } from '../../../base/verdict.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
-import type { Assessment } from '../../engine/index.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
+import { type Assessment, type Overrun, witnessOf } from '../../engine/index.ts';
 import { leastDifference } from '../../scorecard/compare.ts';
 import { describeLimit, type GoalKind } from '../../scorecard/goal-kind.ts';
 import { combineScores, type Figure, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
 import { awaitedBy } from '../../services/graph.ts';
+import { downText, pauseText } from '../../wording/recovery-words.ts';
 import { recoveryGoal } from '../recovery/index.ts';
 import { restartGoal } from '../restart/index.ts';
 import { findBriefStop, listCases } from '../staying-up/cases.ts';
 import { stayingUpGoal } from '../staying-up/index.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { riskedStopsOf } from '../staying-up/words.ts';
+import { toMissedCase } from '../staying-up/worst-outage.ts';
 import { downtimeFinding, endsByFailover } from './findings.ts';
 import { describeDowntimeGap } from './gaps.ts';
 import { outageReplay } from './replay.ts';
@@ -69,14 +72,42 @@ export const downtimeGoal: GoalKind<Service, OutageScore | TotalScore> = {
 
   measure(card, service) {
     const misses = card.get(downtimeGoal, service).flatMap((score) => (score.part === 'outages' ? harmsOf(score.verdict) : []));
-    const common = { part: '', limit: service.goals.downtime?.limit, noise: leastDifference.pause };
+    const common = { part: 'downtime', limit: service.goals.downtime?.limit, noise: leastDifference.pause };
     return misses.map(({ model, outage }) => ({ ...common, faults: model, value: outage.length }));
   },
 
   describeChanges(comparison) {
     return comparison.findLaxerLimits(listLimits).map((limit) => describeLimit(noun, limit, formatDuration));
   },
+
+  findMissedCell(card, service, model, part) {
+    if (listOverruns(card, service, model).length === 0) return null;
+    const { limit } = service.goals.downtime as Goal<number>;
+    const assessment = card.engine.assess(service.index, part);
+    const { least, time, witness } = assessment.pause;
+    if (assessment.stop === null && least > limit)
+      return { code: 'DS3904', text: `${pauseText(least)}${time === 'unknown' ? ' or more' : ''}, over the goal`, witness };
+    const [miss] = harmsOf(card.use(DowntimeGoals).under(assessment, limit));
+    if (miss === undefined) return null;
+    const { cause, length } = miss.outage;
+    return {
+      code: 'DS3904',
+      text: `down ${downText(length)}, over the goal`,
+      witness: witnessOf({ outcomes: ['stops'], origin: service.index, cause }),
+    };
+  },
+
+  listWorstCases(card, service, model) {
+    return listOverruns(card, service, model).map((outage) => toMissedCase(outageReplay(card.system, service, model, outage)));
+  },
 };
+
+function listOverruns(card: Scorecard, service: Service, model: FaultModel): Overrun[] {
+  const misses = card
+    .get(downtimeGoal, service)
+    .flatMap((score) => (score.part === 'outages' && score.faults === model ? harmsOf(score.verdict) : []));
+  return misses.map(({ outage }) => outage);
+}
 
 function listLimits(_: Scorecard, { goals: { downtime } }: Service): Figure[] {
   return downtime ? [{ faults: null, part: '', value: downtime.limit }] : [];

@@ -4,6 +4,7 @@ import type { NonEmpty } from '../../../base/verdict.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
 import { mean } from '../../../language/model/distributions.ts';
 import type { Service } from '../../../language/model/service.ts';
+import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { isLatency } from '../../../language/model/traffic.ts';
 import type { Assessment } from '../../engine/index.ts';
@@ -26,6 +27,17 @@ interface GoalFigure extends Figure {
 /** A service without faults, and under each fault model that it must survive. */
 export function listLoadCases(card: Scorecard, service: Service): NonEmpty<Assessment> {
   return [card.engine.assess(service.index, null), ...listCases(card, service).filter(({ faults }) => faults !== null)];
+}
+
+/** The services that workloads call, or that have a goal for load. */
+export function loadedServices({ traffic = [], services }: System): number[] {
+  const called = new Set(traffic.map(({ callee }) => (callee.kind === 'service' ? callee.service : -1)));
+  return services.flatMap(({ index, loadGoals }) => (loadGoals || called.has(index) ? index : []));
+}
+
+/** The fault models that a service must survive. */
+export function modelsFor({ services, faultModels }: System, service: number): FaultModel[] {
+  return faultModels.filter(({ name }) => services[service]?.survives?.some(({ faultModel }) => faultModel === name) ?? true);
 }
 
 export function listLoadLimits(_: Scorecard, { loadGoals = [] }: Service): GoalFigure[] {

@@ -11,12 +11,13 @@ import { gapReason } from '../../harms/gap-words.ts';
 import { isClose, isWithinError } from '../../needs/load-figures.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
-import { combineScores, type Score } from '../../scorecard/scorecard.ts';
+import { combineScores, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
 import type { GapItem, Sheet } from '../../scorecard/sheet.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { figureText, goalName, limitText, stationText } from '../../wording/load-words.ts';
 import { untimedText } from '../../wording/service-words.ts';
 import { Stops } from '../staying-up/stops.ts';
+import { listRetryDecisions } from './decisions.ts';
 import { describeLoadChanges, listLoadCases, listLoadLimits, measureLoad } from './figures.ts';
 import { LoadFindings } from './findings.ts';
 
@@ -31,6 +32,7 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
   listLimits: listLoadLimits,
   measure: measureLoad,
   describeChanges: describeLoadChanges,
+  listDecisions: listRetryDecisions,
 
   score(card, service) {
     return (service.loadGoals ?? []).map((goal) => {
@@ -47,7 +49,34 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
     }
     if (combineScores(scores)?.kind === 'holds') sheet.remarks.claims.push('meets its goals for load');
   },
+
+  findMissedCell(card, service, model, part) {
+    for (const { goal } of listMisses(card, service, model)) {
+      const [miss] = harmsOf(loadVerdict(card.engine.assess(service.index, part), goal));
+      if (miss)
+        return {
+          code: 'DS3907',
+          text: `${goalName(goal.measure)} ${figureText(goal.measure, miss)}, misses the goal`,
+          witness: miss.sample,
+        };
+    }
+    return null;
+  },
+
+  listWorstCases(card, service, model) {
+    return listMisses(card, service, model).flatMap(({ goal, miss }) => {
+      const { replay } = new LoadFindings(card.engine, service, model).missed(goal, miss);
+      return replay ? { topic: goal.measure, size: miss.value / goal.limit, replay } : [];
+    });
+  },
 };
+
+function listMisses(card: Scorecard, service: Service, model: FaultModel): { goal: LoadGoal<number>; miss: LoadMiss }[] {
+  return card.get(loadGoal, service).flatMap(({ goal, cases }) => {
+    const misses = cases.flatMap(({ faults, verdict }) => (faults === model ? harmsOf(verdict) : []));
+    return misses.map((miss) => ({ goal, miss }));
+  });
+}
 
 function loadVerdict({ load }: Assessment, goal: LoadGoal<number>): Verdict<LoadMiss, LoadGap> {
   return load ? load.verdictOn(goal) : leaveOpen({ kind: 'no-capacity' });

@@ -4,6 +4,7 @@ import { allOf, verdictOn } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Assessment, isWorkLimit, type Recovery } from '../../engine/index.ts';
+import { harmReplay } from '../../replay/replays.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score, Scorecard } from '../../scorecard/scorecard.ts';
 import { gapUnder, type Sheet } from '../../scorecard/sheet.ts';
@@ -13,10 +14,13 @@ import { isJudgedByRecovery, listCases, listRiskyNeeds } from '../staying-up/cas
 import type { StopReport } from '../staying-up/findings.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { apartFrom } from '../staying-up/words.ts';
+import { toMissedCase } from '../staying-up/worst-outage.ts';
 import { describeOtherCauses } from './causes.ts';
+import { listBackupDecisions } from './decisions.ts';
 import { describeRecoveryChanges, listRecoveryLimits, measureRecovery } from './figures.ts';
 import { goalGapText, goalReport, isGoalHarm } from './findings.ts';
 import { listRecoveryRows, provisoOf } from './rows.ts';
+import { findWorstLoss } from './worst-loss.ts';
 
 interface RecoveryScore extends Score {
   readonly faults: FaultModel;
@@ -32,6 +36,7 @@ export const recoveryGoal: GoalKind<Service, RecoveryScore> = {
   listLimits: listRecoveryLimits,
   measure: measureRecovery,
   describeChanges: describeRecoveryChanges,
+  listDecisions: listBackupDecisions,
 
   score(card, service) {
     const cases = isJudgedByRecovery(card, service) ? listCases(card, service) : [];
@@ -59,6 +64,13 @@ export const recoveryGoal: GoalKind<Service, RecoveryScore> = {
     for (const [proviso, same] of groupBy(rows, provisoOf)) {
       if (proviso !== null) remarks.claims.push(`meets its goals for ${listed(same.map(({ faultModel }) => faultModel))}${proviso}`);
     }
+  },
+
+  listWorstCases(card, service, model) {
+    const line = card.get(recoveryGoal, service).find(({ faults }) => faults === model);
+    const stops = line?.assessment.problems.filter(({ outcomes }) => outcomes.includes('stops')) ?? [];
+    const loss = findWorstLoss(card.engine, service.index, model);
+    return [...stops.map((stop) => toMissedCase(harmReplay(card.engine, service.index, model, stop))), ...(loss ? [loss] : [])];
   },
 };
 

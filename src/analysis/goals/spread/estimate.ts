@@ -11,8 +11,8 @@ import type { Expectation, Scenario } from '../../../language/model/scenario.ts'
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
 import { spreadWave } from '../../../theory/wave.ts';
-import { between } from '../../checks/system-lint/range.ts';
-import { truthWithin } from '../../checks/system-lint/trivial-expectations.ts';
+import { truthWithin } from '../../facts/ranges/conditions.ts';
+import { between } from '../../facts/ranges/range.ts';
 import { ifEvaluable, type Spread, spreadsOf } from './declared.ts';
 import { type Margin, marginOf, type Question, valueIn } from './figures.ts';
 import { type Samples, sampleWaves } from './samples.ts';

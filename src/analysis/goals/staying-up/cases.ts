@@ -1,5 +1,6 @@
 import { asAnswer, type Verdict, verdictOn } from '../../../base/verdict.ts';
-import { goalUnder, type Service } from '../../../language/model/service.ts';
+import { goalUnder, type RecoveryGoal, type Service } from '../../../language/model/service.ts';
+import type { System } from '../../../language/model/system.ts';
 import { type Assessment, type Gap, type Harm, isWorkLimit } from '../../engine/index.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
@@ -16,6 +17,24 @@ export function listCases(card: Scorecard, service: Service): Assessment[] {
   const isJudged = isJudgedByRecovery(card, service);
   const models = modelsOf(card.system).filter((model) => !isJudged || goalUnder(service, model?.name) !== null);
   return models.map((model) => card.engine.assess(service.index, model));
+}
+
+/** What the goals of a component ask of its outages under one fault model. */
+export interface Demand {
+  readonly stated: RecoveryGoal | null;
+  /** The longest outage that is allowed, in ns. */
+  readonly limit: number | null;
+  /** Whether `survives` lines leave out this fault model. */
+  readonly isExempt: boolean;
+}
+
+/** @param model undefined for faults that belong to no fault model. */
+export function findDemand(system: System, component: number, model: string | undefined): Demand {
+  const service = system.services[component];
+  if (service === undefined) return { stated: null, limit: null, isExempt: false };
+  const stated = goalUnder(service, model);
+  const isExempt = model !== undefined && stated === null && judgedByGoals(system).has(service.name);
+  return { stated, limit: isExempt ? null : (stated?.rto ?? service.goals.downtime?.limit ?? null), isExempt };
 }
 
 /** The deployments behind a service that declare a risk of stopping under a fault model that it survives otherwise. */

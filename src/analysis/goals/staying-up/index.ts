@@ -1,15 +1,17 @@
 import { formatDuration, listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
-import { longerFailover } from '../../checks/temporary-stops.ts';
 import { type Assessment, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
 import { serviceDoubt } from '../../harms/gap-words.ts';
+import { harmReplay } from '../../replay/replays.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
+import { longerFailover } from '../../wording/recovery-words.ts';
 import { findBriefStop, isJudgedByRecovery, listCases, listRiskyNeeds, stopVerdict } from './cases.ts';
 import { breachPhrase } from './findings.ts';
 import { Stops } from './stops.ts';
 import { apartFrom, describeStopGap } from './words.ts';
+import { findWorstOutage, toMissedCase } from './worst-outage.ts';
 
 interface StopScore extends Score {
   readonly assessment: Assessment;
@@ -32,6 +34,14 @@ export const stayingUpGoal: GoalKind<Service, StopScore> = {
     const survived = scores.flatMap(({ faults, verdict }) => (faults && verdict.kind === 'holds' ? faults.name : []));
     if (survived.length === 0) return;
     remarks.claims.push(`stays up under ${listed(survived)}${apartFrom(listRiskyNeeds(card, service), findBriefStop(card, service))}`);
+  },
+
+  listWorstCases(card, service, model) {
+    const stops = card.get(stayingUpGoal, service).flatMap(({ faults, assessment }) => (faults === model && assessment.stop) || []);
+    return [
+      findWorstOutage(card, service.index, model),
+      ...stops.map((stop) => toMissedCase(harmReplay(card.engine, service.index, model, stop))),
+    ];
   },
 };
 

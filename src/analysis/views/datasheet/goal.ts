@@ -1,5 +1,5 @@
 import { Engine } from '../../engine/index.ts';
-import { describeGoal } from '../overview/goal-cells.ts';
+import { describeGoal } from '../../goals/network/cells.ts';
 import type { CardSection, CardSubject } from './section.ts';
 
 /** The only section about a `requires` line of a system. The overview describes the network itself. */

@@ -6,20 +6,22 @@ import type { SystemCode } from '../../../language/model/system-code.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import { type Course, Engine, type FaultWitness, type Harm, type LostData, type Recovery, witnessOf } from '../../engine/index.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import { goalKinds } from '../../goals/index.ts';
+import { describeGoal, isGoalCase } from '../../goals/network/cells.ts';
 import { recoveryRow } from '../../goals/recovery/rows.ts';
 import { isExcused, judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { deploymentAt, hasOtherPartitions } from '../../needs/service-graph.ts';
 import { failuresIn } from '../../needs/what-if.ts';
 import { acceptanceOf } from '../../rules/accept.ts';
 import { isCertainStop } from '../../rules/breaking-faults.ts';
+import { Scorecard } from '../../scorecard/scorecard.ts';
 import { componentAt, type ServiceGraph } from '../../services/graph.ts';
 import { down } from '../../services/status-words.ts';
 import type { ComponentState } from '../../services/what-if.ts';
-import { downText, hoursText, timeText } from '../../wording/recovery-words.ts';
+import { downText, hoursText, pauseText, timeText } from '../../wording/recovery-words.ts';
 import { nameOf, nodesText } from '../../wording/service-words.ts';
 import type { ServiceSummary } from '../summary/service-summary.ts';
 import { concreteFailure, type FaultCase, typicalFaults } from './columns.ts';
-import { describeGoal, isGoalCase } from './goal-cells.ts';
 import type { ConcreteFailure } from './system-overview.ts';
 import { type OverviewCell, severityOf } from './system-overview.ts';
 
@@ -44,12 +46,14 @@ export interface Problem {
 /** Puts the assessments under the faults of a column into a few words. */
 export class Cells {
   readonly engine: Engine;
+  private readonly card: Scorecard;
   private readonly findings: ReadonlyMap<string | undefined, readonly Finding[]>;
   private readonly verdicts: ReadonlyMap<number, ServiceSummary>;
 
   constructor(private readonly checked: CheckResults) {
     const { system, effort, findings, services } = checked;
     this.engine = new Engine(system, { effort });
+    this.card = new Scorecard(this.engine, checked.code.acceptances);
     this.findings = groupBy(findings, ({ deployment, service }) => deployment ?? service);
     this.verdicts = new Map(services.map((verdict) => [verdict.service, verdict]));
   }
@@ -58,8 +62,29 @@ export class Cells {
   of(component: number, cases: readonly FaultCase[], isPlain: boolean = false): OverviewCell {
     const deployment = deploymentAt(this.engine.system, component);
     if (deployment?.goal) return this.goalCell(component, deployment, cases);
-    const recovered = this.recoveryCell(component, cases);
-    if (recovered !== null) return recovered;
+    const cell = this.recoveryCell(component, cases) ?? this.harmCell(component, cases, isPlain);
+    return cases.flatMap((faults) => this.listMissedCells(component, faults, cell)).reduce(worseCell, cell);
+  }
+
+  /** What a cell turns into for each goal that its faults miss. */
+  private listMissedCells(component: number, faults: FaultCase, cell: OverviewCell): OverviewCell[] {
+    const { declared, model } = faults;
+    const service = this.engine.system.services[component];
+    const isBroken = severityOf(cell) >= severityOf({ status: 'stops', isAccepted: false });
+    if (isBroken || !service || !declared || this.verdicts.get(component)?.holds !== false) return [];
+    const findings = (this.findings.get(service.name) ?? []).filter(({ faultModel = declared.name }) => faultModel === declared.name);
+    const misses = goalKinds.service.flatMap((kind) => kind.findMissedCell?.(this.card, service, declared, model) ?? []);
+    return misses.map(({ text, witness, code }) => ({
+      status: 'stops',
+      text,
+      outcomes: cell.outcomes,
+      isAccepted: findings.some((finding) => finding.code === code && finding.expected),
+      pause: cell.pause,
+      failure: this.failureOf(component, faults, witness),
+    }));
+  }
+
+  private harmCell(component: number, cases: readonly FaultCase[], isPlain: boolean): OverviewCell {
     const problems = this.problemsOf(component, cases).sort(worstProblemFirst);
     const stop = problems.find(({ outcome }) => outcome === 'stops');
     const unsafe = problems.find(({ outcome }) => outcome !== 'stops');
@@ -112,7 +137,7 @@ export class Cells {
   private goalCell(component: number, deployment: Deployment, cases: readonly FaultCase[]): OverviewCell {
     const calm = { status: 'fine', outcomes: [], isAccepted: false, pause: null } as const;
     const cells = cases
-      .filter((faults) => isGoalCase(deployment, faults))
+      .filter((faults) => isGoalCase(deployment, faults.declared, faults.model))
       .map((faults): OverviewCell => {
         const { outcome } = this.engine.assess(component, faults.model).requirements[0]!;
         const [problem] = this.problemsOf(component, [faults]);
@@ -202,7 +227,7 @@ export class Cells {
   }
 
   private survivedCell(component: number, faults: FaultCase): OverviewCell {
-    const { name, kind } = componentAt(this.engine.graph, component);
+    const { kind } = componentAt(this.engine.graph, component);
     const assessment = this.engine.assess(component, faults.model);
     const { time, least, witness } = assessment.pause;
     const common = {
@@ -215,11 +240,6 @@ export class Cells {
     const shrunk = kind === 'group' ? this.groupCell(component, faults) : null;
     if (shrunk !== null) return shrunk;
     const pauses = `${pauseText(least)}${time === 'unknown' ? ' or more' : ''}`;
-    const goal = this.verdicts.get(component)?.downtime;
-    if (faults.declared && goal?.holds === false && least > goal.goal) {
-      const isAccepted = this.findings.get(name)?.some(({ code, expected }) => code === 'DS3904' && expected) ?? false;
-      return { ...common, status: 'stops', text: `${pauses}, over the goal`, isAccepted };
-    }
     if (least > 0) return { ...common, status: 'pauses', text: `${pauses}${assessment.isDegraded ? ', degraded' : ''}` };
     if (assessment.isDegraded) return { ...common, status: 'degraded', text: 'degraded' };
     if (kind === 'external') return { ...common, status: 'fine', text: 'up' };
@@ -270,15 +290,6 @@ function reasonText(graph: ServiceGraph, [link]: ComponentState['chain']): strin
   const isPart = kind === 'group' || reason.nodes.length < members.length;
   const names = nodesText(graph, reason.nodes);
   return isPart && !names.includes(', ') ? `needs ${names}` : `${reason.left} of ${reason.total} left`;
-}
-
-/** "pauses 42 s", rounded up. */
-export function pauseText(pause: number): string {
-  return `pauses ${timeText(roundedUp(pause, pause < 10e9 ? 1e8 : 1e9))}`;
-}
-
-function roundedUp(time: number, step: number): number {
-  return Math.ceil(time / step) * step;
 }
 
 export function worseCell(first: OverviewCell, second: OverviewCell): OverviewCell {

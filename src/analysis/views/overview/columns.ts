@@ -6,6 +6,7 @@ import type { Budget, FaultModel, System } from '../../../language/model/system.
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { listOf, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { FaultWitness } from '../../engine/index.ts';
+import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { modelOf, nodeBudget } from '../../rules/fault-models.ts';
 import { targetsOf } from '../../rules/gaps/fault-coverage.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
@@ -40,7 +41,7 @@ export function columnsOf(system: System, { components }: ServiceGraph): ColumnP
   if (components.length === 0) return [];
   const nodes = [...new Set(components.flatMap(({ members, needs, prefers }) => [...members, ...leavesOf([...needs, ...prefers]).nodes]))];
   // Goals are for whole fault models.
-  if (system.services.some(({ survives }) => survives) || components.length === system.deployments.filter(({ goal }) => goal).length) {
+  if (judgedByGoals(system).size > 0 || components.length === system.deployments.filter(({ goal }) => goal).length) {
     return system.faultModels.map((model) => ({
       id: `model:${model.name}`,
       title: `\`${model.name}\``,

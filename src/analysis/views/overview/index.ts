@@ -3,10 +3,10 @@ import { fixedSpan } from '../../../base/source.ts';
 import type { Statement, StatementKind } from '../../../base/statement.ts';
 import { ifDecided, Work } from '../../../base/work.ts';
 import { displayName } from '../../../language/model/product.ts';
-import { hasGoal } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { Engine, YearlyDowntime } from '../../engine/index.ts';
 import { defaultLimit } from '../../facts/facts.ts';
+import { loadedServices } from '../../goals/load/figures.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { componentAt, componentsIn, isMet, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { standbysOf } from '../../services/stores.ts';
@@ -16,7 +16,7 @@ import { coalitionsOf } from './coalitions.ts';
 import { columnsOf } from './columns.ts';
 import { yearlyOverview } from './downtime.ts';
 import { headlinesOf, overviewHeadlines, uncheckedHeadline, withProblems, withWarnings } from './headlines.ts';
-import { loadedServices, loadOverviewOf } from './load.ts';
+import { loadOverviewOf } from './load.ts';
 import {
   cellStatuses,
   type Headline,
@@ -145,7 +145,7 @@ function tableOf(checked: CheckResults, graph: ServiceGraph, only?: number): Pic
   const isPlanned = plans.map(({ cases }) => cases.some(({ declared }) => declared !== null));
   const failing = new Set(checked.findings.flatMap(({ service, expected }) => (expected ? [] : [service])));
   const broken = new Set(checked.services.flatMap(({ service, name, holds }) => (holds === false && failing.has(name) ? [service] : [])));
-  const goals = new Set(system.services.filter(hasGoal).map(({ index }) => index));
+  const goals = new Set(checked.services.flatMap(({ service, statesGoals }) => (statesGoals ? service : [])));
   const severities = cells.map((own, component) =>
     Math.max(
       broken.has(component) ? cellStatuses.length : 0,

@@ -1,5 +1,6 @@
-import type { FaultModel, System } from '../../../language/model/system.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
 import type { Engine, LoadSample } from '../../engine/index.ts';
+import { modelsFor } from '../../goals/load/figures.ts';
 import { figureOf, type LoadFigure } from '../../needs/load-figures.ts';
 import { componentAt } from '../../services/graph.ts';
 import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
@@ -8,17 +9,6 @@ import { nodesText, shareText } from '../../wording/service-words.ts';
 import type { LoadCase, LoadOverview } from './system-overview.ts';
 
 const mostPools = 6;
-
-/** The services that workloads call, or that have a goal for load. */
-export function loadedServices({ traffic = [], services }: System): number[] {
-  const called = new Set(traffic.map(({ callee }) => (callee.kind === 'service' ? callee.service : -1)));
-  return services.flatMap(({ index, loadGoals }) => (loadGoals || called.has(index) ? index : []));
-}
-
-/** The fault models that a service must survive. */
-export function modelsFor({ services, faultModels }: System, service: number): FaultModel[] {
-  return faultModels.filter(({ name }) => services[service]?.survives?.some(({ faultModel }) => faultModel === name) ?? true);
-}
 
 /** Null if no node behind the service says what it can serve. Throws OutOfWork. */
 export function loadOverviewOf(engine: Engine, service: number): LoadOverview | null {

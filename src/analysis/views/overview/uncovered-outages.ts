@@ -5,6 +5,7 @@ import { isDomain, zoneNoun, zonesOfBudget } from '../../../language/model/domai
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
+import { findDemand } from '../../goals/staying-up/cases.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { acceptsOutagesOf, externalFailures } from '../../needs/external-failures.ts';
 import { nodesBehind } from '../../needs/needed-nodes.ts';
@@ -30,7 +31,7 @@ export function externalOutages(
     const stopped = rows.filter(({ component }) => components.has(component));
     const mttr = system.services[index]?.external?.mttr ?? 0;
     const goalOf = ({ kind, component }: OverviewRow): number =>
-      (kind === 'service' ? system.services[component]?.goals.downtime?.limit : undefined) ?? Infinity;
+      (kind === 'service' ? findDemand(system, component, undefined).limit : null) ?? Infinity;
     const late = stopped.find((row) => mttr > goalOf(row));
     const tops = stopped.filter(({ depth }) => depth === 0);
     const row = late ?? tops[0];

@@ -2,13 +2,13 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { type OutcomeName, outcomeNames } from '../../../base/outcomes.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import { displayName } from '../../../language/model/product.ts';
-import { goalUnder, type Service } from '../../../language/model/service.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
 import { type FaultSet, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { alikeNodes, conditionsOf, type Engine, isRisk, type Recovery } from '../../engine/index.ts';
 import { pauseSignatures, unknownPauses } from '../../facts/pause-times.ts';
 import { isOnlyAcceptedLoss } from '../../goals/recovery/rows.ts';
+import { findDemand } from '../../goals/staying-up/cases.ts';
 import { unmodelledText } from '../../harms/gap-words.ts';
 import { isShaped, nodesOf } from '../../needs/needed-nodes.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
@@ -157,13 +157,12 @@ function hasOpenGoal({ downtime, recovery, faultModels }: ServiceSummary, under?
 /** A downtime goal that holds is left out, because it doesn't excuse a stop as a `survives` line does. */
 function goalAfter(engine: Engine, checked: ServiceSummary, { model }: FaultCase): NonNullable<AssessedOutage['goal']>[] {
   const { service, downtime } = checked;
-  const survives = goalUnder(engine.system.services[service] as Service, model.name);
+  const { stated: survives, limit: rto, isExempt } = findDemand(engine.system, service, model.name);
   const unmet = downtime?.holds === true ? null : downtime;
-  if (!survives && !unmet) return [];
+  if (isExempt || (!survives && !unmet)) return [];
   const recovery = engine.assess(service, model).recovery as Recovery;
   const { slowest, missesTime, missesData, gaps } = recovery;
   const copies = slowest.steps.flatMap((step) => (step.kind === 'copy' ? step.copy.name : []));
-  const rto = survives?.rto ?? unmet?.goal ?? null;
   const figures = figuresOf(recovery, rto);
   if (missesTime || missesData || (unmet?.holds === false && slowest.time > unmet.goal))
     return [{ verdict: 'breaks', rto, copies, figures }];

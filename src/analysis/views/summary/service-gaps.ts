@@ -1,5 +1,5 @@
 import { gapId } from '../../../base/gap-names.ts';
-import { formatDuration, listed } from '../../../base/units.ts';
+import { listed } from '../../../base/units.ts';
 import { slowsRequests } from '../../../language/model/budget.ts';
 import { capacityOfNode } from '../../../language/model/capacity.ts';
 import { isDomain, zonesOfBudget, zonesPhrase } from '../../../language/model/domains.ts';
@@ -7,18 +7,17 @@ import { findServers } from '../../../language/model/find-servers.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { zoneNames } from '../../../language/model/text/node-names.ts';
-import { pausesOf } from '../../facts/pauses.ts';
 import { callingNodes, reachedByServices } from '../../needs/needed-nodes.ts';
-import { deploymentAt } from '../../needs/service-graph.ts';
 import { reaches, targetsOf } from '../../rules/gaps/fault-coverage.ts';
 import { isUnplaced, unplacedMembers } from '../../rules/gaps/unplaced-nodes.ts';
 import type { CaveatReporter } from '../../scorecard/caveats.ts';
-import { allConditions, awaitedBy, type Condition, componentAt, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
+import { allConditions, type Condition, componentAt, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { reliedOnBy } from '../../services/stores.ts';
 import { poolsBehind, reachesPool } from '../../services/traffic/pools.ts';
-import { joined } from '../../wording/words.ts';
 import { likelyFaults, unreliableNodes } from './attribute-gaps.ts';
+import { bypassedBy, isRunning } from './bypassed.ts';
 import { sparedDomains, sparedNodes, sparedZones, unplacedGap } from './gaps.ts';
+import type { ServiceSummary } from './service-summary.ts';
 
 /**
  * Reports what the checks of services take for granted, and the parts of the system that no fault model tests.
@@ -31,6 +30,7 @@ export function reportServiceGaps(
   { assumed, assumedHere, notChecked }: CaveatReporter,
   stopped: readonly number[],
   zones: readonly number[],
+  services: readonly ServiceSummary[],
 ): void {
   const { components } = graph;
   const budgets = system.faultModels.flatMap((model) => model.budgets);
@@ -66,7 +66,7 @@ export function reportServiceGaps(
     );
   const losesZones = budgets.flatMap(zonesOfBudget).some((zone) => !isDomain(system.zones[zone]));
   const elsewhere = bare.filter((node) => losesZones && failing.has(node) && !zones.includes(system.nodes[node]?.zone ?? -1));
-  const hasGoal = system.services.some(({ goals }) => goals.availability !== null);
+  const hasGoal = services.some(({ availability }) => availability !== null);
   for (const { gap, text } of [...sparedZones(system, elsewhere), ...likelyFaults(system, new Set(bare), hasGoal)]) notChecked(gap, text);
   for (const text of unreliableNodes(system, bare, hasGoal)) assumedHere(text);
   if (bare.length > 0 && system.network.classes.some(({ loss }) => loss > 0))
@@ -91,15 +91,14 @@ export function reportServiceGaps(
       gapId('service-fault', ['timing', ...uncalled]),
       `slow answers of ${listed(uncalled)}, which no workload reaches through nodes`,
     );
-  if (components.some(({ kind, needs }) => kind !== 'deployment' && needs.some(hasChoice))) {
-    assumed('services switch to another node or alternative at once, and the rest can carry the load');
-  }
+  const choices = components.flatMap(({ kind, needs }) => (kind === 'deployment' ? [] : needs.filter(hasChoice)));
+  if (choices.length > 0) assumed(describeSwitches(choices));
   const reached = reachedByServices(graph);
   const counted = new Set(direct);
   // One service's goals can leave out a deployment that another service names.
   const behindGoals = new Set(
     direct.some((node) => members.has(node))
-      ? system.services.flatMap(({ index, goals }) => ((goals.availability ?? goals.downtime) ? bypassedBy(system, graph, index) : []))
+      ? services.flatMap(({ service, availability, downtime }) => ((availability ?? downtime) ? bypassedBy(system, graph, service) : []))
       : [],
   );
   const bypassed = components.filter(
@@ -120,7 +119,7 @@ export function reportServiceGaps(
     );
   }
   const placed = system.services.flatMap(({ name, external }) => (external?.place === undefined ? [] : name));
-  const splits = budgets.some(({ kind }) => kind === 'partition') || system.services.some(({ partitionGoals }) => partitionGoals?.length);
+  const splits = budgets.some(({ kind }) => kind === 'partition') || services.some(({ servesCutOff }) => servesCutOff !== null);
   if (splits && placed.length > 0) notChecked(gapId('external-partition', placed), `whether a partition cuts off ${listed(placed)}`);
   const externals = components.flatMap(({ kind, name, sites }) => (kind === 'external' && !sites && !slow.includes(name) ? [name] : []));
   if (externals.length > 0 && budgets.length > 0) assumed(`the fault models don't affect ${listed(externals)}`);
@@ -161,44 +160,14 @@ function sharingLeaders(system: System, { components }: ServiceGraph): Deploymen
   return listRunning(system).filter((each) => each.members.filter((node) => sharing.has(node)).length > 1 && hasLeader(each));
 }
 
-/** The names of the deployments that a service doesn't need, although it needs their nodes. */
-export function bypassedBy(system: System, graph: ServiceGraph, service: number): string[] {
-  const needed = new Set(neededBy(graph, service));
-  const parts = [...needed].map((index) => componentAt(graph, index));
-  const nodes = new Set(leavesOf(parts.flatMap(({ kind, needs }) => (kind === 'deployment' ? [] : needs))).nodes);
-  return graph.components
-    .filter(({ members }, index) => isRunning(system, index) && !needed.has(index) && members.some((node) => nodes.has(node)))
-    .map(({ name }) => name);
-}
-
-/** Reports what the goals take for granted. `perfect` are the zones and domains that count as never failing. */
-export function reportGoalAssumptions(system: System, graph: ServiceGraph, perfect: readonly number[], { assumed }: CaveatReporter): void {
-  if (perfect.length > 0) {
-    const [fail, they] = perfect.length === 1 ? ['fails', 'it has'] : ['fail', 'they have'];
-    const names = perfect.toSorted((a, b) => a - b).map((domain) => graph.domains[domain]?.name ?? '');
-    assumed(`${listed(names)} never ${fail} as a whole, because ${they} no \`mtbf\` and \`mttr\``);
-  }
-  if (listRunning(system).length > 0 && system.services.some(({ goals }) => goals.downtime !== null)) {
-    assumed('each failover ends before the next failure or restart');
-    const rotating = listRunning(system)
-      .filter((each) => pausesOf(system, each).pauses.some(({ shares }) => shares))
-      .map(({ called }) => called);
-    if (rotating.length > 0) assumed(`the order in which the members of ${listed(rotating)} take turns is unrelated to which of them fail`);
-  }
-  if (system.services.every(({ external }) => external === null)) return;
-  const awaited = new Set(system.services.flatMap(({ index, goals }) => (goals.downtime === null ? [] : awaitedBy(graph, index))));
-  const externals = system.services.flatMap(({ index, name, external }) => {
-    if (external === null || !awaited.has(index)) return [];
-    return [`\`${name}\`${external.mttr === null ? '' : ` (${formatDuration(external.mttr)} each)`}`];
-  });
-  if (externals.length > 0) assumed(`outages of ${joined(externals)} don't count against downtime goals`);
+/** The load on a `serving` need is checked, and not assumed. */
+function describeSwitches(choices: readonly Condition[]): string {
+  const switches = 'services switch to another node or alternative at once';
+  const serving = choices.filter((choice) => allConditions([choice]).some((need) => need.kind === 'atleast' && need.rate !== undefined));
+  if (serving.length === choices.length) return switches;
+  return `${switches}, and the rest can carry the load${serving.length > 0 ? ' where no `serving` checks it' : ''}`;
 }
 
 function hasChoice(condition: Condition): boolean {
   return condition.kind === 'atleast' && (condition.count !== condition.of.length || condition.of.some(hasChoice));
-}
-
-function isRunning(system: System, component: number): boolean {
-  const deployment = deploymentAt(system, component);
-  return Boolean(deployment && !deployment.goal);
 }

@@ -15,7 +15,7 @@ import { loadGoal } from '../../goals/load/index.ts';
 import { partitionGoal } from '../../goals/partitions/index.ts';
 import { recoveryGoal } from '../../goals/recovery/index.ts';
 import { listRecoveryRows } from '../../goals/recovery/rows.ts';
-import { findBriefStop, listRiskyNeeds, stopVerdict } from '../../goals/staying-up/cases.ts';
+import { findBriefStop, findDemand, listRiskyNeeds, stopVerdict } from '../../goals/staying-up/cases.ts';
 import { apartFrom } from '../../goals/staying-up/words.ts';
 import { externalFailures } from '../../needs/external-failures.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
@@ -23,7 +23,7 @@ import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import { combineScores, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
 import type { Remarks } from '../../scorecard/sheet.ts';
 import type { Interval } from '../../services/unavailability.ts';
-import { bypassedBy } from './service-gaps.ts';
+import { bypassedBy } from './bypassed.ts';
 
 /** The scores of one service as plain data, in the shape of the JSON report. Nothing is decided here. */
 export interface ServiceSummary {
@@ -48,6 +48,8 @@ export interface ServiceSummary {
   readonly servesCutOff: Answer | null;
   /** Whether it meets its goals for latency and utilization, if it has any. */
   readonly meetsLoadGoals?: Answer;
+  readonly statesGoals?: true;
+  readonly missedLimits?: readonly MissedLimit[];
   /** One row for each fault model, if it has a `survives` line. */
   readonly recovery?: readonly RecoveryRow[];
   /** The longest stop during a partition or pause that is short enough to count as survived, in ns. */
@@ -58,8 +60,15 @@ export interface ServiceSummary {
   readonly risky?: readonly string[];
 }
 
+interface MissedLimit {
+  readonly name: string;
+  readonly faultModel: string | null;
+  readonly value: number | 'unbounded';
+  readonly limit: number;
+}
+
 export function summarizeService(card: Scorecard, service: Service, remarks: Remarks): ServiceSummary {
-  const { index, name, goals } = service;
+  const { index, name } = service;
   const listScores = (kinds: readonly GoalKind<Service>[]): Score[] => kinds.flatMap((kind) => card.get(kind, service));
   const answerFor = (...kinds: readonly GoalKind<Service>[]): Answer => {
     const verdict = combineScores(listScores(kinds));
@@ -69,7 +78,11 @@ export function summarizeService(card: Scorecard, service: Service, remarks: Rem
   const externals = externalFailures(card.engine.graph).flatMap(({ external, stopped }) => (stopped.has(index) ? external.name : []));
   const risky = listRiskyNeeds(card, service);
   const briefStop = findBriefStop(card, service);
-  const meetsGoals = listScores(goalKinds.service.filter(({ isImplied }) => !isImplied)).every(({ verdict }) => verdict.kind === 'holds');
+  const [longest] = downtimeGoal.listLimits?.(card, service) ?? [];
+  const missedLimits = listMissedLimits(card, service);
+  const stated = listScores(goalKinds.service.filter(({ isImplied }) => !isImplied));
+  const hasRecovery = card.system.faultModels.some((model) => findDemand(card.system, index, model.name).stated);
+  const meetsGoals = stated.every(({ verdict }) => verdict.kind === 'holds');
   const answers: Answers = {
     service: index,
     name,
@@ -78,10 +91,12 @@ export function summarizeService(card: Scorecard, service: Service, remarks: Rem
     availability: yearly
       ? { goal: yearly.goal.limit, holds: asAnswer(yearly.verdict), down: yearly.down, isComplete: yearly.isComplete }
       : null,
-    downtime: goals.downtime && { goal: goals.downtime.limit, holds: answerFor(downtimeGoal) },
-    servesCutOff: service.partitionGoals?.length ? answerFor(partitionGoal) : null,
-    ...(service.loadGoals && { meetsLoadGoals: answerFor(loadGoal) }),
-    ...(service.survives && { recovery: listRecoveryRows(card, service) }),
+    downtime: longest ? { goal: longest.value, holds: answerFor(downtimeGoal) } : null,
+    servesCutOff: card.get(partitionGoal, service).length > 0 ? answerFor(partitionGoal) : null,
+    ...(card.get(loadGoal, service).length > 0 && { meetsLoadGoals: answerFor(loadGoal) }),
+    ...(stated.length > 0 && { statesGoals: true }),
+    ...(missedLimits.length > 0 && { missedLimits }),
+    ...(hasRecovery && { recovery: listRecoveryRows(card, service) }),
     ...(externals.length > 0 && { externals }),
     ...(risky.length > 0 && { risky }),
     ...(briefStop !== undefined && { briefStop }),
@@ -94,6 +109,17 @@ export function summarizeService(card: Scorecard, service: Service, remarks: Rem
 }
 
 type Answers = Omit<ServiceSummary, 'claim' | 'headline'>;
+
+/** The figures beyond their limits, for the kinds of goal whose figures have no field of their own. */
+function listMissedLimits(card: Scorecard, service: Service): MissedLimit[] {
+  const others = goalKinds.service.filter((kind) => kind !== availabilityGoal && kind !== recoveryGoal);
+  const missed = others.filter((kind) => combineScores(card.get(kind, service))?.kind === 'breaks');
+  const figures = missed.flatMap((kind) => kind.measure?.(card, service) ?? []);
+  return figures.flatMap(({ part, faults, value, limit = null }): MissedLimit[] => {
+    if (limit === null || value <= limit) return [];
+    return [{ name: part, faultModel: faults?.name ?? null, value: value === Infinity ? 'unbounded' : value, limit }];
+  });
+}
 
 /** Where no goal applies, it says whether the service stays up. */
 function listSurvivals(card: Scorecard, service: Service): Answers['faultModels'] {

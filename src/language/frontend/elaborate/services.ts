@@ -143,10 +143,9 @@ function elaborateSurvives(lines: readonly ast.ServiceLine[], system: SystemCont
     });
 }
 
-const goalDeclarations = {
-  availability: wordDeclaration('availability', serviceGoals.availability),
-  downtime: wordDeclaration('downtime', serviceGoals.downtime),
-} as const;
+function isServiceGoal(word: string): word is keyof typeof serviceGoals {
+  return Object.hasOwn(serviceGoals, word);
+}
 
 function elaborateGoals(lines: readonly ast.ServiceLine[], { scope, context }: SystemContext): Goals<Expression> {
   const goals: Record<keyof Goals<Expression>, Goal<Expression> | null> = { availability: null, downtime: null };
@@ -154,14 +153,14 @@ function elaborateGoals(lines: readonly ast.ServiceLine[], { scope, context }: S
     if (line.$type !== 'Goal' || line.value === undefined || isRecoveryGoal(line) || isLoadGoal(line)) continue;
     const { measure } = line;
     const span = spanOfProperty(line, 'measure');
-    if (measure !== 'availability' && measure !== 'downtime') {
+    if (!isServiceGoal(measure)) {
       const examples = `Write ${[...Object.values({ ...serviceGoals, ...loadGoals }), partitionGoal].map(({ example }) => `\`${example}\``).join(' or ')}.`;
       const help = didYouMean(attributeMeant(measure, [...Object.keys(serviceGoals), 'utilization', 'success']), span, examples);
       context.error('DS1270', span, `\`${measure}\` isn't a goal of a service`, help);
       continue;
     }
     const { operator } = serviceGoals[measure];
-    context.use(span, goalDeclarations[measure]);
+    context.use(span, wordDeclaration(measure, serviceGoals[measure]));
     if (line.operator !== operator) {
       const at = spanOfProperty(line, 'operator');
       context.error('DS1270', at, `a goal for \`${measure}\` is written with \`${operator}\``, didYouMean(operator, at));
@@ -173,7 +172,7 @@ function elaborateGoals(lines: readonly ast.ServiceLine[], { scope, context }: S
       });
     }
     const earlier = goals[measure];
-    if (earlier !== null) {
+    if (earlier) {
       context.error('DS1270', span, `this service already has a goal for \`${measure}\``, {
         help: 'Keep the stricter one.',
         labels: [{ span: earlier.span, message: 'the first one' }],

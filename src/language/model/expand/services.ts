@@ -5,7 +5,7 @@ import { type Bounds, bounds } from '../bounds.ts';
 import { externalAttributes, survivesAttributes } from '../builtins/services.ts';
 import type { Expression } from '../code.ts';
 import { QuorumError, toPart } from '../quorum-values.ts';
-import type { CountingRule, Dependencies, External, Goal, Need, PartitionGoal, RecoveryGoal, Service } from '../service.ts';
+import type { CountingRule, Dependencies, External, Goal, Goals, Need, PartitionGoal, RecoveryGoal, Service } from '../service.ts';
 import type { AttributeCode, NeedCode, SurvivesCode } from '../system-code.ts';
 import type { LoadGoal } from '../traffic.ts';
 import type { QuorumSystem } from '../values.ts';
@@ -25,10 +25,7 @@ export function expandServices(context: ExpandContext): { services: Service[]; d
       needs: expanded(code.needs),
       prefers: expanded(code.prefers),
       startsAfter: expanded(code.startsAfter),
-      goals: {
-        availability: expandGoal(context, 'availability', code.goals.availability, bounds.probability),
-        downtime: expandGoal(context, 'downtime', code.goals.downtime, bounds.nonNegative),
-      },
+      goals: expandGoals(context, code.goals),
       partitionGoals: (code.partitionGoals ?? []).flatMap((goal) => expandPartitionGoal(context, goal) ?? []),
       ...(code.loadGoals && { loadGoals: code.loadGoals.flatMap((goal) => expandLoadGoal(context, goal) ?? []) }),
       ...(code.survives && { survives: code.survives.flatMap((line) => expandSurvives(context, line)) }),
@@ -44,6 +41,13 @@ export function expandServices(context: ExpandContext): { services: Service[]; d
     }),
   );
   return { services, dependencies };
+}
+
+function expandGoals(context: ExpandContext, goals: Goals<Expression>): Goals<number> {
+  const expanded: Record<keyof Goals<number>, Goal<number> | null> = { availability: null, downtime: null };
+  for (const name of Object.keys(goals) as (keyof Goals<number>)[])
+    expanded[name] = expandGoal(context, name, goals[name], name === 'availability' ? bounds.probability : bounds.nonNegative);
+  return expanded;
 }
 
 function expandExternal(context: ExpandContext, attributes: readonly AttributeCode[], place: string | undefined): External {

@@ -1,13 +1,12 @@
 import { formatShare } from '../../../base/network-text.ts';
 import { isRandom } from '../../../language/model/budget.ts';
 import { isExempt } from '../../../language/model/network-goal.ts';
-import type { Deployment } from '../../../language/model/system.ts';
+import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import type { RequirementOutcome } from '../../rules/evaluate.ts';
 import { describeDraws, formatFigure } from '../../wording/network-words.ts';
-import type { FaultCase } from './columns.ts';
 
 /** A goal says nothing about the single crash that a column derives from an outage or from random faults. */
-export function isGoalCase(deployment: Deployment, { declared, model }: FaultCase): boolean {
+export function isGoalCase(deployment: Deployment, declared: FaultModel | null, model: FaultModel): boolean {
   if (!declared || isExempt(deployment, declared)) return false;
   return model.budgets.every((part) => {
     const whole = declared.budgets.find(({ span }) => span === part.span);

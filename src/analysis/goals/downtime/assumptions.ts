@@ -1,0 +1,30 @@
+import { formatDuration, listed } from '../../../base/units.ts';
+import { listRunning } from '../../../language/model/network-goal.ts';
+import type { System } from '../../../language/model/system.ts';
+import { pausesOf } from '../../facts/pauses.ts';
+import type { CaveatReporter } from '../../scorecard/caveats.ts';
+import { awaitedBy, type ServiceGraph } from '../../services/graph.ts';
+import { joined } from '../../wording/words.ts';
+
+/** Reports what the goals take for granted. `perfect` are the zones and domains that count as never failing. */
+export function reportGoalAssumptions(system: System, graph: ServiceGraph, perfect: readonly number[], { assumed }: CaveatReporter): void {
+  if (perfect.length > 0) {
+    const [fail, they] = perfect.length === 1 ? ['fails', 'it has'] : ['fail', 'they have'];
+    const names = perfect.toSorted((a, b) => a - b).map((domain) => graph.domains[domain]?.name ?? '');
+    assumed(`${listed(names)} never ${fail} as a whole, because ${they} no \`mtbf\` and \`mttr\``);
+  }
+  if (listRunning(system).length > 0 && system.services.some(({ goals }) => goals.downtime !== null)) {
+    assumed('each failover ends before the next failure or restart');
+    const rotating = listRunning(system)
+      .filter((each) => pausesOf(system, each).pauses.some(({ shares }) => shares))
+      .map(({ called }) => called);
+    if (rotating.length > 0) assumed(`the order in which the members of ${listed(rotating)} take turns is unrelated to which of them fail`);
+  }
+  if (system.services.every(({ external }) => external === null)) return;
+  const awaited = new Set(system.services.flatMap(({ index, goals }) => (goals.downtime === null ? [] : awaitedBy(graph, index))));
+  const externals = system.services.flatMap(({ index, name, external }) => {
+    if (external === null || !awaited.has(index)) return [];
+    return [`\`${name}\`${external.mttr === null ? '' : ` (${formatDuration(external.mttr)} each)`}`];
+  });
+  if (externals.length > 0) assumed(`outages of ${joined(externals)} don't count against downtime goals`);
+}

@@ -1,0 +1,72 @@
+// `check`, the table and the predicted worst cases name the same missed goals.
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { findDemand } from '../../src/analysis/goals/staying-up/cases.ts';
+import { predictsHarm } from '../../src/base/replay.ts';
+import { worstCases } from '../../src/pipeline/replay/replays.ts';
+import { analyze, check } from '../analysis/engine/commands.ts';
+import { casesOf } from '../support/tries.ts';
+import { textOf } from './print.ts';
+import { systems } from './systems.ts';
+
+/** A stop, and the goals for downtime, recovery and load. The others belong to no fault model. */
+const codes = ['DS3901', 'DS3902', 'DS3904', 'DS3906', 'DS3907'];
+
+/** Compares the services that miss a goal under each fault model, and returns them. */
+function compareViews(text: string): string[] {
+  const { checked, system } = check(text);
+  const { rows, columns } = analyze(text).overview;
+  const harms = worstCases(system).filter(({ measure }) => predictsHarm(measure));
+  return system.faultModels.flatMap(({ name: model }) => {
+    const required = checked.services.filter(({ service }) => !findDemand(system, service, model).isExempt).map(({ name }) => name);
+    const findings = checked.findings.filter(({ code, faultModel = model }) => codes.includes(code) && faultModel === model);
+    const ofCheck = required.filter((name) => findings.some(({ service }) => service === name));
+
+    const ofRuns = required.filter((name) =>
+      harms.some(({ faultModel, measure }) => faultModel === model && measure.subject?.name === name),
+    );
+    // Only the worst of the services is run.
+    expect(ofCheck, `runs of ${model}\n${text}`).toEqual(expect.arrayContaining(ofRuns));
+    expect(ofRuns.length > 0, `runs of ${model}\n${text}`).toBe(ofCheck.length > 0);
+
+    for (const { name, cells } of rows.filter((row) => required.includes(row.name))) {
+      const own = cells.filter((_, at) => columns[at]!.faultModels.includes(model));
+      const unshared = cells.filter((_, at) => `${columns[at]!.faultModels}` === model);
+      const label = `${name} under ${model}\n${text}`;
+      if (!ofCheck.includes(name))
+        expect(
+          unshared.filter(({ status, isAccepted }) => status === 'stops' && !isAccepted),
+          label,
+        ).toEqual([]);
+      else if (own.length > 0) expect(own.map(({ status }) => status).join(), label).toMatch(/stops|unsafe/);
+    }
+    return ofCheck;
+  });
+}
+
+test('on generated systems', () => {
+  let misses = 0;
+  fc.assert(
+    fc.property(systems, (design) => {
+      misses += compareViews(textOf(design)).length;
+    }),
+    casesOf(600),
+  );
+  expect(misses).toBeGreaterThan(0);
+});
+
+const read = (name: string) => readFileSync(new URL(`../analysis/scorecard/reported/${name}.dsys`, import.meta.url), 'utf8');
+
+test('a downtime goal does not apply to a fault model that no `survives` line names', () => {
+  const text = read('goal-not-required');
+  expect(compareViews(text)).toEqual([]);
+  expect(worstCases(check(text).system)).toMatchObject([
+    { faultModel: 'OneMember', measure: { goal: 30e9, isHarm: false } },
+    { faultModel: 'ZoneLoss', measure: { goal: null, isHarm: false } },
+  ]);
+});
+
+test('a goal for load is missed although nothing stops', () => {
+  expect(compareViews(read('missed-goal-no-harm'))).toEqual(['Checkout']);
+});
