@@ -28,16 +28,10 @@ const wording: Exceptions = {
   'analysis/checks/changes/migration.ts': [1, 'turns a message into a clause'],
   'analysis/goals/requirements/findings.ts': [1, 'punctuation'],
   'analysis/checks/shards/affected-share.ts': [1, 'avoids repeating the faults'],
-  'analysis/overview/downtime.ts': [1, 'merges the causes of several zones'],
   'analysis/overview/headlines.ts': [2, 'splits a message into headline and cause'],
   'execution/explorer/output/headline.ts': [1, 'chooses an ending'],
   'execution/simulator/verdicts/findings.ts': [2, 'shortens a measurement'],
-  'output/report/diff.ts': [5, 'avoids repeating the system; punctuation'],
-  'output/report/overview-parts.ts': [2, 'avoids repeating the system and explanations'],
   'output/report/scenario-text.ts': [1, 'avoids repeating the seed'],
-  'pipeline/diff/findings.ts': [1, 'shows the former figures'],
-  'pipeline/diff/sentences.ts': [3, 'shortens a message'],
-  'platforms/audit/overview.ts': [1, 'shortens a cell'],
 };
 
 const otherText: Exceptions = {

@@ -64,7 +64,12 @@ export interface RepairChange {
   readonly goal: RepairGoal | null;
   /** Completes "at the cost of …". Null if dsys knows of no price. */
   readonly price: string | null;
+  /** Set if a group grows for several reasons: what each size achieves, the smallest first. */
+  readonly sizes?: readonly RepairSize[];
 }
+
+/** From this many nodes on, the findings with the code of `goal` are gone, or the share `spare` of the capacity stays unused. */
+export type RepairSize = { readonly nodes: number } & ({ readonly goal: RepairGoal } | { readonly spare: number });
 
 export interface RepairGoal {
   /** A service or deployment, or else the system. */

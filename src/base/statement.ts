@@ -37,6 +37,8 @@ export interface Sentence<Kind extends string> {
   readonly text: string;
   /** A shorter text for the terminal. */
   readonly briefText?: string;
+  /** Set on a result whose text has the name of its system. */
+  readonly namesSystem?: true;
   /** The system, scenario or workload that it is about; null for the whole file. */
   readonly subject: string | null;
   /** A place in the user's own file. */

@@ -20,6 +20,7 @@ import { joined, onOneLine } from '../analysis/wording/words.ts';
 import type { Finding } from '../base/finding.ts';
 import { type GapName, gapId } from '../base/gap-names.ts';
 import { WeakMemo } from '../base/memo.ts';
+import { predicateOf } from '../base/outcomes.ts';
 import type { Span } from '../base/source.ts';
 import { contains } from '../base/source.ts';
 import { type Caveat, distinct, type Sentence, type Statement, type StatementKind, wholeSystem } from '../base/statement.ts';
@@ -30,6 +31,7 @@ import { hasSources } from '../language/model/sources.ts';
 import { spanKey } from '../language/model/span-key.ts';
 import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
+import { headlineOf } from '../output/words/findings.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 
 export interface SummaryOptions {
@@ -87,17 +89,19 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
       ? [
           {
             ...say('breaks', `\`${code.name}\` has ${counted(errors, 'error')}`),
+            namesSystem: true as const,
             ...(findings.some((each) => each.operatedIn && isError(each)) && { isDetail: true }),
           },
         ]
       : survivedSentences(system, cards, checked.findings, risks, hasUndecidedService(checked)).map((claim) => ({
           ...say('holds', `${claim.text}${reservations(report, findings, isOwn, claim)}${claim.pause && `. ${claim.pause}`}`),
+          namesSystem: true as const,
           ...(claim.deployments.every((name) => parts.has(name)) && { isDetail: true }),
         }))),
     ...(errors > 0 ? [] : serviceClaims(checked.services)).map((claim) => ({
       ...say('holds', claim.text),
       ...claim,
-      ...(!parts.has(claim.service ?? '') && briefClaim(report, checked, system, claim)),
+      ...(!parts.has(claim.service ?? '') && briefClaim(checked, system, claim)),
       ...(parts.has(claim.service ?? '') && { isDetail: true }),
     })),
     ...(errors > 0 ? [] : (checked.claims ?? [])).map((claim) => say('holds', claim)),
@@ -112,7 +116,10 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
         topic,
         risk: { outcomes, faultModels, deployment: deployment.called },
       };
-      return isAccepted ? acceptedFor(statement, reasonsOf(lines)) : statement;
+      if (isAccepted) return acceptedFor(statement, reasonsOf(lines));
+      // Beside an error of the same deployment, the reason can wait.
+      const hasError = checked.findings.some((each) => isError(each) && each.deployment === deployment.called);
+      return errors > 0 && hasError ? { ...statement, briefText: `${risk.parts.subject} ${predicateOf(outcomes)}, too` } : statement;
     }),
     ...code.acceptances.flatMap((line) => {
       const names = checked.services.flatMap(({ name, externals }) =>
@@ -148,15 +155,12 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
 
 /** The claims of its deployments are details, so the terminal says with the service how long they can interrupt it. */
 function briefClaim(
-  { systems }: CheckReport,
   { services }: CheckedSystem,
   system: System,
-  { service, text }: Pick<Statement, 'service' | 'text'>,
+  { service, text: claim }: Pick<Statement, 'service' | 'text'>,
 ): Pick<Statement, 'briefText'> {
   const verdict = services.find(({ name }) => name === service);
-  if (verdict === undefined) return {};
-  const claim = systems.length > 1 ? `In \`${system.name}\`, ${text}` : text;
-  if (verdict.recovery) return { briefText: claim };
+  if (verdict === undefined || verdict.recovery) return {};
   const engine = engines.get(system, () => new Engine(system));
   const pauses = system.faultModels.flatMap((model, at) =>
     verdict.faultModels[at]?.survives === true ? engine.assess(verdict.service, model).pause : [],
@@ -298,19 +302,21 @@ function acceptedIn(report: CheckReport, isWanted: (finding: Finding) => boolean
     subject,
     span: span.uri === report.uri ? span : home,
   });
+  const quote = (finding: Finding, end: string): Sentence<'accepted'> => ({
+    ...say(`${headline(finding)}${end}`, finding),
+    briefText: `${onOneLine(headlineOf(finding))} [${finding.code}]${end}`,
+  });
   const expected = report.findings.filter((finding) => finding.expected && isWanted(finding));
   const lowered = report.lowered.filter(({ finding }) => isWanted(finding));
   return [
     ...expected.map((finding) => {
       const because = finding.expected?.because;
-      return because === undefined
-        ? say(headline(finding), finding)
-        : { ...say(`${headline(finding)}${reasonSuffix(because)}`, finding), because };
+      return because === undefined ? quote(finding, '') : { ...quote(finding, reasonSuffix(because)), because };
     }),
     ...lowered.map(({ finding, severity }) => {
+      const end = `, which dsys.json ${severity === 'off' ? 'turns off' : `lowers to ${severity}`}`;
       // A project that turns off a lint doesn't want to read each of its findings again.
-      const what = isError(finding) ? headline(finding) : finding.code;
-      return say(`${what}, which dsys.json ${severity === 'off' ? 'turns off' : `lowers to ${severity}`}`, finding);
+      return isError(finding) ? quote(finding, end) : say(`${finding.code}${end}`, finding);
     }),
   ];
 }

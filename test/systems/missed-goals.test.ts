@@ -28,7 +28,9 @@ function compareViews(text: string): string[] {
     );
     // Only the worst of the services is run.
     expect(ofCheck, `runs of ${model}\n${text}`).toEqual(expect.arrayContaining(ofRuns));
-    expect(ofRuns.length > 0, `runs of ${model}\n${text}`).toBe(ofCheck.length > 0);
+    // Lost writes are measured at their store.
+    const losesWrites = harms.some(({ faultModel, measure }) => faultModel === model && measure.kind === 'lost_writes');
+    if (ofCheck.length > 0) expect(ofRuns.length > 0 || losesWrites, `runs of ${model}\n${text}`).toBe(true);
 
     for (const { name, cells } of rows.filter((row) => required.includes(row.name))) {
       const own = cells.filter((_, at) => columns[at]!.faultModels.includes(model));

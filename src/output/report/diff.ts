@@ -3,6 +3,7 @@ import { jsonText, printableLine } from '../../base/printable.ts';
 import { counted, listed } from '../../base/units.ts';
 import type { Versions } from '../../base/versions.ts';
 import type { Change, Effect, Uncompared } from '../../pipeline/diff/change.ts';
+import { listDetails, listEntries } from './diff-entries.ts';
 import type * as json from './json-report.ts';
 import { markdownCode, markdownText } from './markdown.ts';
 import type { SourceLocation } from './sources.ts';
@@ -44,7 +45,8 @@ function verdictOf({ changes, uncompared = [], hasEditedManifests, isIncomplete 
 
 /** "2 changes for the worse, 1 for the better" */
 function tallyOf(changes: readonly Change[]): string {
-  const [worse = 0, better = 0] = (['worse', 'better'] as const).map((wanted) => changes.filter(({ effect }) => effect === wanted).length);
+  const entries = listEntries(changes);
+  const [worse = 0, better = 0] = (['worse', 'better'] as const).map((wanted) => entries.filter(({ effect }) => effect === wanted).length);
   if (worse === 0) return better === 0 ? 'nothing got worse' : `nothing got worse, ${counted(better, 'change')} for the better`;
   return `${counted(worse, 'change')} for the worse${better === 0 ? '' : `, ${better} for the better`}`;
 }
@@ -57,10 +59,18 @@ function notComparedOf({ uncompared = [], notCompared }: DiffReport, most: numbe
   return [...named, ...(uncompared.length > most ? [`${uncompared.length - most} more, which --verbose shows`] : []), ...notCompared];
 }
 
-/** The name of the system is only needed if there are several. */
-function sentenceOf({ text, system }: Change, { changes }: DiffReport): string {
-  const isAmbiguous = system !== null && !text.includes(`\`${system}\``) && changes.some((other) => (other.system ?? system) !== system);
-  return `${isAmbiguous ? `${system}: ` : ''}${text}${text.endsWith('"') ? '' : '.'}`;
+/** Null unless all of these changes are in one system, which their heading then names. */
+function findSystem(changes: readonly Change[]): string | null {
+  const first = changes[0]?.system ?? null;
+  return changes.every(({ system }) => system === first) ? first : null;
+}
+
+function writeHeading(effect: Effect, system: string | null): string {
+  return `${headings[effect]}${system === null ? '' : ` in \`${system}\``}`;
+}
+
+function writeChange({ text, system }: Change, understood: string | null): string {
+  return `${system === understood ? '' : `${system}: `}${text}.`;
 }
 
 function referenceOf({ code, location, effect }: LocatedChange): string {
@@ -69,13 +79,15 @@ function referenceOf({ code, location, effect }: LocatedChange): string {
 
 export function renderDiffText(report: DiffReport, { style, verbose }: { readonly style: Style; readonly verbose: boolean }): string {
   const colors = { worse: style.red, better: style.green, neutral: style.bold };
-  const sections = [...groupBy(report.changes, ({ effect }) => effect)].flatMap(([effect, all]) => {
+  const sections = [...groupBy(listEntries(report.changes), ({ effect }) => effect)].flatMap(([effect, all]) => {
+    const system = findSystem(all);
     const shown = verbose || all.length <= maxLines[effect] + 1 ? all : all.slice(0, maxLines[effect]);
     return [
-      colors[effect](`${headings[effect]}:`),
-      ...shown.map((change) => {
+      colors[effect](printableLine(`${writeHeading(effect, system)}:`)),
+      ...shown.flatMap((change) => {
         const reference = printableLine(referenceOf(change));
-        return `  ${printableLine(sentenceOf(change, report))}${reference && style.dim(` [${reference}]`)}`;
+        const head = `  ${printableLine(writeChange(change, system))}${reference && style.dim(` [${reference}]`)}`;
+        return [head, ...change.details.map((detail) => `    ${printableLine(detail)}`)];
       }),
       ...(shown.length < all.length ? [`  … and ${all.length - shown.length} more, which --verbose shows.`] : []),
     ];
@@ -89,6 +101,10 @@ const maxUnfolded = 12;
 /** A longer sentence is cut, so that one of them can't displace the others from a comment. */
 const maxSentence = 1_000;
 
+function toMarkdown(sentence: string): string {
+  return markdownText(sentence.length > maxSentence ? `${sentence.slice(0, maxSentence)}…` : sentence);
+}
+
 /** @param limit the most bytes in UTF-8. The least important changes are left out to meet it. */
 export function renderDiffMarkdown(report: DiffReport, limit = Infinity): string {
   const head = `## dsys diff: ${verdictOf(report)}`;
@@ -100,19 +116,20 @@ export function renderDiffMarkdown(report: DiffReport, limit = Infinity): string
   const bytesOf = (text: string): number => new TextEncoder().encode(text).length;
   // The reserve is for headings and the like.
   let left = limit - bytesOf(head + foot) - 1_000;
-  const sections = [...groupBy(report.changes, ({ effect }) => effect)].flatMap(([effect, all]) => {
+  const sections = [...groupBy(listEntries(report.changes), ({ effect }) => effect)].flatMap(([effect, all]) => {
+    const system = findSystem(all);
     const items: string[] = [];
     for (const change of all) {
-      const [sentence, reference] = [sentenceOf(change, report), referenceOf(change)];
-      const cut = sentence.length > maxSentence ? `${sentence.slice(0, maxSentence)}…` : sentence;
-      const item = `- ${markdownText(cut)}${reference && ` ${markdownCode(reference)}`}`;
+      const reference = referenceOf(change);
+      const first = `- ${toMarkdown(writeChange(change, system))}${reference && ` ${markdownCode(reference)}`}`;
+      const item = [first, ...change.details.map((detail) => `  - ${toMarkdown(detail)}`)].join('\n');
       left -= bytesOf(item) + 1;
       if (left < 0) break;
       items.push(item);
     }
     const rest = items.slice(maxUnfolded);
     return [
-      `**${headings[effect]}**`,
+      `**${markdownText(writeHeading(effect, system))}**`,
       ...(items.length > 0 ? [items.slice(0, maxUnfolded).join('\n')] : []),
       ...(rest.length > 0 ? [`<details><summary>${rest.length} more</summary>`, rest.join('\n'), '</details>'] : []),
       ...(items.length < all.length ? [`${all.length - items.length} more didn't fit here. Run \`dsys diff --verbose\` to see them.`] : []),
@@ -130,11 +147,20 @@ export function renderDiffJson(report: DiffReport): string {
     old: names.old,
     new: names.now,
     isWorse: changes.some(({ effect }) => effect === 'worse'),
-    changes: changes.map(({ effect, kind, text, system, code = null, location }) => ({
-      ...{ effect, kind, text, system, code },
-      path: location?.path ?? null,
-      line: location?.line ?? null,
-    })),
+    changes: changes.map((change) => {
+      const { effect, kind, text, system, code = null, location } = change;
+      const details = listDetails(change);
+      return {
+        effect,
+        kind,
+        text,
+        system,
+        code,
+        path: location?.path ?? null,
+        line: location?.line ?? null,
+        ...(details.length > 0 && { details }),
+      };
+    }),
     notCompared: notComparedOf(report, Infinity),
   };
   return `${jsonText(document, 2)}\n`;

@@ -301,6 +301,8 @@ export interface Diff {
     /** A place in the new version, if there is one. */
     readonly path: string | null;
     readonly line: number | null;
+    /** For a finding: sentences with its cause, its witness and its first fix. */
+    readonly details?: readonly string[];
   }[];
   readonly notCompared: readonly string[];
 }

@@ -48,9 +48,9 @@ export type Limits = Readonly<typeof shortLimits>;
 export const tightLimits: Limits = { others: 2, rows: 8, downtimes: 1, causes: 3, premises: 3 };
 export const noLimits: Limits = { others: Infinity, rows: Infinity, downtimes: Infinity, causes: Infinity, premises: Infinity };
 
-/** The headline as a sentence. With `namesSystem`, it says which system it is about. */
-export function headlineSentence({ system }: SystemOverview, { text, verdict }: Headline, namesSystem: boolean): string {
-  const scope = namesSystem && !text.includes(`\`${system}\``) ? `In \`${system}\`, ` : '';
+/** The headline as a sentence. With `needsSystem`, it says which system it is about. */
+export function headlineSentence({ system }: SystemOverview, { text, verdict, namesSystem }: Headline, needsSystem: boolean): string {
+  const scope = needsSystem && !namesSystem ? `In \`${system}\`, ` : '';
   return `${scope}${text}${verdict === 'accepted' ? ' (accepted)' : ''}.`;
 }
 
@@ -194,11 +194,12 @@ export interface PremiseList {
 export function premiseLists({ accepted, assumed, notChecked }: SystemOverview, { premises: most }: Limits): PremiseList[] {
   const isShort = Number.isFinite(most);
   const texts = (premises: readonly Premise[]): string[] => premises.map(({ text }) => text);
-  // The table shows the effect of an accepted finding, so its explanation can go.
-  const brief = (text: string): string =>
-    isShort ? text.replace(/^((?:[^`:]|`[^`]*`)+): .*( \[DS\d+\])(?=\. Reason: |, which dsys|$)/, '$1$2') : text;
   const lists: PremiseList[] = [
-    { kind: 'accepted', label: 'Accepted', items: [...new Set(texts(accepted).map(brief))] },
+    {
+      kind: 'accepted',
+      label: 'Accepted',
+      items: [...new Set(accepted.map(({ text, briefText = text }) => (isShort ? briefText : text)))],
+    },
     { kind: 'assumed', label: 'Assumed', items: texts(isShort ? withProductsFolded(assumed) : assumed) },
     { kind: 'not-checked', label: 'Not checked', items: texts(notChecked) },
   ];

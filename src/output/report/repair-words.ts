@@ -1,7 +1,7 @@
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
 import { capitalised } from '../../analysis/wording/words.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { ForbiddingFigure, Proposal, RepairChange, RepairGoal, RepairReplay, SystemRepair } from '../../base/repair.ts';
+import type { ForbiddingFigure, Proposal, RepairChange, RepairGoal, RepairReplay, RepairSize, SystemRepair } from '../../base/repair.ts';
 import { counted, enumerated, formatDuration, formatRatio, listed } from '../../base/units.ts';
 
 /** The problems that a report of a failed search quotes. */
@@ -69,8 +69,17 @@ export function sizeText({ changes, addedNodes, addedCost }: SystemRepair): stri
   return `${counted(changes.length, 'change')} and ${nodes}${addedCost && addedCost > 0 ? `, at a cost of ${Number(addedCost.toPrecision(12))}` : ''}`;
 }
 
-function changeText({ title, goal, price }: RepairChange): string {
-  return `${title}${goal ? `, for ${goalText(goal)}` : ''}${price ? `, at the cost of ${price}` : ''}.`;
+function changeText({ title, goal, price, sizes }: RepairChange): string {
+  const cost = price ? `, at the cost of ${price}` : '';
+  if (sizes) return [`${title}${cost}:`, ...sizes.map((size, at) => `       ${describeSize(size, at > 0)}`)].join('\n');
+  return `${title}${goal ? `, for ${goalText(goal)}` : ''}${cost}.`;
+}
+
+function describeSize(size: RepairSize, isFurther: boolean): string {
+  const nodes = `${size.nodes} nodes${isFurther ? ' also' : ''}`;
+  if ('spare' in size) return `${nodes} keep ${formatRatio(size.spare)} of their capacity spare`;
+  const { code, subject } = size.goal;
+  return `${nodes} ${code === 'DS3908' ? `let \`${subject}\` recover from an overload` : `suffice for ${goalText(size.goal)}`} (${code})`;
 }
 
 const goalsByCode: Readonly<Record<string, string>> = {

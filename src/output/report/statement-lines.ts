@@ -65,7 +65,7 @@ export function statementLines(statements: readonly Statement[], pathOf: ((uri: 
 
 const maxLineLength = 120;
 
-function withSameRisksOnce(risks: readonly Statement[]): Statement[] {
+export function withSameRisksOnce(risks: readonly Statement[]): Statement[] {
   const groups = groupBy(risks, (risk) => (risk.parts ? `${subjectKey(risk)} ${risk.parts.predicate}` : risk));
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first?.parts === undefined || others.length === 0) return first ?? [];
@@ -124,7 +124,7 @@ export function compactLines(statements: readonly Statement[], pathOf: (uri: str
   return order.flatMap((kind) => lines[kind]);
 }
 
-function subjectKey({ subject, span }: Statement): string {
+export function subjectKey({ subject, span }: Statement): string {
   return `${span.uri} ${subject}`;
 }
 

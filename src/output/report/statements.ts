@@ -19,7 +19,7 @@ export function statementsOf({ files, scenarios, stopped }: Report): readonly St
       // A failing run overrides the static result that the requirements hold.
       if (!names) return statement;
       const { subject, span } = statement;
-      return { kind: 'breaks', text: `\`${subject}\` fails in ${listed([...new Set(names)])}`, subject, span };
+      return { kind: 'breaks', text: `\`${subject}\` fails in ${listed([...new Set(names)])}`, namesSystem: true, subject, span };
     }),
   );
   const judged = new Set(

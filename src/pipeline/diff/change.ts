@@ -1,4 +1,4 @@
-import type { FindingCode } from '../../base/finding.ts';
+import type { Finding, FindingCode } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import type { NamedHarm } from '../../base/statement.ts';
 import type { Versions } from '../../base/versions.ts';
@@ -22,6 +22,13 @@ export interface Change {
   readonly code?: FindingCode;
   /** The names of the deployments, clusters or workloads that it is about, as far as they are known. */
   readonly about?: readonly string[];
+  /** The finding that is new or worse, and its old version if it has grown. */
+  readonly finding?: Finding;
+  readonly before?: Finding;
+  /** The title of its first quick fix. */
+  readonly fix?: string | undefined;
+  /** The services and deployments that survive fewer faults, if that is the change. */
+  readonly weakened?: readonly string[];
   /** Set if a risk is new or gone. */
   readonly risk?: NamedHarm | undefined;
 }
@@ -42,7 +49,9 @@ export interface Uncompared {
 export function inOrder(changes: readonly Change[]): Change[] {
   const effects: readonly Effect[] = ['worse', 'better', 'neutral'];
   const rank = ({ effect, kind }: Change): number => effects.indexOf(effect) * changeKinds.length + changeKinds.indexOf(kind);
-  const distinct = new Map(changes.map((change) => [JSON.stringify([change.text, change.system, change.span]), change]));
+  const distinct = new Map(
+    changes.map((change) => [JSON.stringify([change.text, change.system, change.span, change.finding?.message]), change]),
+  );
   return [...distinct.values()].sort((a, b) => rank(a) - rank(b));
 }
 

@@ -2,6 +2,7 @@ import { acceptHead } from '../../analysis/harms/accept-lines.ts';
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { type Condition, componentsIn, leavesOf } from '../../analysis/services/graph.ts';
 import { shortName } from '../../analysis/wording/names.ts';
+import { onOneLine } from '../../analysis/wording/words.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { isSpan } from '../../base/source.ts';
 import { counted, formatDuration, formatRatio, listed } from '../../base/units.ts';
@@ -16,7 +17,6 @@ import type { Acceptance } from '../../language/model/system-code.ts';
 import { valueText } from '../../language/model/text/value-text.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
 import { type LocalChange, paired } from './change.ts';
-import { clauseOf } from './sentences.ts';
 import type { SystemMatch } from './system-match.ts';
 
 const worse = (text: string, span: LocalChange['span']): LocalChange => ({ effect: 'worse', kind: 'declaration', text, span });
@@ -135,7 +135,7 @@ function changedSides(match: SystemMatch, { old, now }: Versions<Service>): Loca
   const isSame = (before: readonly number[] | null, after: readonly number[] | null): boolean =>
     `${before && match.nodesInOther('old', before)}` === `${after?.toSorted((a, b) => a - b) ?? null}`;
   const sourceIn = ({ span }: PartitionGoal<unknown>, side: 'old' | 'now'): string =>
-    clauseOf(match.versions[side].text.slice(span.start, span.end));
+    onOneLine(match.versions[side].text.slice(span.start, span.end));
   const sides = (old.partitionGoals ?? []).filter(
     (before) =>
       !now.partitionGoals?.some(
@@ -232,7 +232,7 @@ export function propertyChanges(protocols: Versions<ProtocolCode>): LocalChange[
     const contentOf = (parts: unknown): string => meaningOf(parts, protocol);
     return [
       ...requirements.map(({ text, condition, outcomes }) => ({
-        what: `requirement \`${clauseOf(text)}\``,
+        what: `requirement \`${onOneLine(text)}\``,
         content: contentOf([condition, outcomes]),
       })),
       ...risks.map(({ outcomes, condition, trigger }) => ({

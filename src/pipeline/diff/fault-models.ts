@@ -1,4 +1,5 @@
 import { groupsAndNodes } from '../../analysis/wording/names.ts';
+import { onOneLine } from '../../analysis/wording/words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { formatDuration } from '../../base/units.ts';
 import { inBoth } from '../../base/versions.ts';
@@ -8,7 +9,6 @@ import type { StoreFault } from '../../language/model/service.ts';
 import type { FaultModel, System, Timing, Zone } from '../../language/model/system.ts';
 import { fitted, type LocalChange } from './change.ts';
 import { storeId } from './copies.ts';
-import { clauseOf } from './sentences.ts';
 import type { SystemMatch } from './system-match.ts';
 
 type Line = Budget | (CutBudget & { readonly kind: 'cut' });
@@ -30,7 +30,7 @@ export function faultModelChanges(match: SystemMatch): LocalChange[] {
     if (!after)
       return [{ effect: 'worse', kind: 'declaration', text: `The fault model \`${model.name}\` was deleted`, span: now.nameSpan }];
     return lost(model, after).map((line) => {
-      const source = clauseOf(match.versions.old.text.slice(line.span.start, line.span.end));
+      const source = onOneLine(match.versions.old.text.slice(line.span.start, line.span.end));
       const isReached = linesOf(after).some((other) => other.kind === line.kind && missedNodes(match, line, other).length === 0);
       const missed = linesOf(after).flatMap((other) =>
         other.kind === line.kind && !isReached ? [missedNodes(match, line, other)] : [],

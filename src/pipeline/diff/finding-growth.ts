@@ -1,6 +1,7 @@
 import { compareValues } from '../../analysis/scorecard/compare.ts';
 import type { Finding } from '../../base/finding.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
+import { phraseFacts } from '../../output/words/facts.ts';
 import { figuresOf, type Growth, type KnownFinding } from './findings.ts';
 
 /** The numbers of findings that measure the harm, so that more is worse. */
@@ -38,12 +39,17 @@ export function specificationGrowth(pair: Versions<KnownFinding>, keepsNames = f
   if (harms.some(grows)) return 'worse';
   if (harms.length > 0 || (isAboutFailures(old.finding) && isAboutFailures(now.finding))) return 'no';
   if (now.finding.severity === 'information' && !now.finding.expected) return 'no';
-  if (old.finding.message === now.finding.message) return 'no';
+  if (accountOf(old.finding) === accountOf(now.finding)) return 'no';
   const isSame = old.finding.requirementIndex === now.finding.requirementIndex && figuresOf(old.finding) === figuresOf(now.finding);
   const extent = inBoth(pair, ({ finding }) => extentOf(finding));
   if (!isSame || extent.now > extent.old) return 'unknown';
   // Without figures, only a new name or a smaller extent shows that the difference is harmless.
   return keepsNames && extent.now === extent.old && !now.finding.figures?.length ? 'unknown' : 'no';
+}
+
+/** All that a finding says. The message of a harm has only one of its facts. */
+function accountOf({ message, explanation, figures }: Finding): string {
+  return explanation ? `${message} ${phraseFacts(explanation.facts)} ${figures}` : message;
 }
 
 /** How many nodes and declarations a finding points to. */

@@ -1,9 +1,10 @@
 import { reasonSuffix } from '../../analysis/views/summary/accepted-gaps.ts';
+import { onOneLine } from '../../analysis/wording/words.ts';
 import type { Finding, Severities } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import type { Versions } from '../../base/versions.ts';
+import { headlineOf } from '../../output/words/findings.ts';
 import { fitted, type LocalChange, paired } from './change.ts';
-import { clauseOf, leadOf } from './sentences.ts';
 
 type Level = Severities[string];
 
@@ -88,9 +89,10 @@ function changeOf(
     effect,
     kind,
     label,
-    text: `${label}: ${(effect === 'better' ? leadOf : clauseOf)(finding.message)}${end}`,
+    text: `${label}: ${onOneLine(headlineOf(finding))}${end}`,
     span,
     code: finding.code,
+    ...(effect === 'worse' && { finding }),
     about: [finding.deployment ?? [], finding.workloads ?? []].flat(),
   };
 }
@@ -118,10 +120,8 @@ function difference(pair: Versions<KnownFinding>, growthOf: Growth): FindingChan
     return changeOf('worse', 'settings', 'No longer a warning in dsys.json', now);
   const growth = growthOf(pair);
   if (growth === 'no') return null;
-  const numbersOf = ({ finding }: KnownFinding): string[] =>
-    finding.message.match(/(?<![\w[])\d[\d.]*(?: ?(?:ms|s|min|h|%)(?!\w))?/g) ?? [];
-  const isAlike = old.finding.requirementIndex === now.finding.requirementIndex && numbersOf(old).length === numbersOf(now).length;
-  const replaced = isAlike ? numbersOf(old).filter((number, at) => number !== numbersOf(now)[at]) : [];
-  const before = replaced.length === 0 ? '' : ` (before: ${replaced.join(', ')})`;
-  return changeOf('worse', 'finding', growth === 'worse' ? 'Worse than before' : 'Changed, and possibly worse', now, before);
+  return {
+    ...changeOf('worse', 'finding', growth === 'worse' ? 'Worse than before' : 'Changed, and possibly worse', now),
+    before: old.finding,
+  };
 }

@@ -1,6 +1,7 @@
 import { inBoth, type Versions } from '../../base/versions.ts';
 import type { Workspace } from '../../language/frontend/workspace.ts';
 import { checkFile } from '../check.ts';
+import { keyOf } from '../summary.ts';
 import { type Change, inOrder, paired } from './change.ts';
 import type { Settings } from './settings.ts';
 import { specificationChanges } from './specifications.ts';
@@ -42,6 +43,17 @@ export function projectChanges(projects: Versions<Project>, effort: number): Cha
     ...specificationChanges({ old: checked(projects.old, deleted), now: checked(projects.now, added) }, effort),
     ...newlyUnused(projects),
   ]);
+}
+
+/** Adds the first fix of each error that is new or worse. Only the files that have one pay for the search. */
+export function addFixes({ workspace, files }: Project, changes: readonly Change[], effort: number): Change[] {
+  const failing = new Set(changes.flatMap(({ finding }) => (finding?.severity === 'error' ? finding.span.uri : [])));
+  const findings = files
+    .filter(({ uri }) => failing.has(uri))
+    .map(({ uri }) => checkFile(workspace, uri, { effort, fixes: true }))
+    .flatMap((report) => [...report.systems.flatMap((system) => system.findings), ...report.findings]);
+  const fixes = new Map(findings.map((finding) => [keyOf(finding), finding.fixes?.[0]?.title]));
+  return changes.map((change) => (change.finding?.severity === 'error' ? { ...change, fix: fixes.get(keyOf(change.finding)) } : change));
 }
 
 /** Nothing in a file is deployed if it has no system and no other file imports it. */

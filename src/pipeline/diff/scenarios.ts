@@ -1,5 +1,6 @@
 /* Compares what scenarios, explorations and workloads test. Nothing is run, so an edit that may test less counts as worse. */
 
+import { onOneLine } from '../../analysis/wording/words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { isSpan, type Span } from '../../base/source.ts';
 import type { Versions } from '../../base/versions.ts';
@@ -15,7 +16,6 @@ import type { Type } from '../../language/model/types.ts';
 import type { Value } from '../../language/model/values.ts';
 import type { Workload, WorkloadCall } from '../../language/model/workload.ts';
 import { fitted, type LocalChange } from './change.ts';
-import { clauseOf } from './sentences.ts';
 import type { Side, SystemMatch } from './system-match.ts';
 
 /** The attributes of which a higher value tests more. */
@@ -98,7 +98,7 @@ class TestComparison {
     const repairs = actions.added.filter(({ action }) => faultActionWords[action.kind].ends !== undefined);
     const calls = fitted({ old: old.calls, now: now.calls }, (before, after) => this.isSame(before, after));
     return [
-      ...[...unmet].map((text) => `\`expect ${clauseOf(text)}\` was weakened or deleted`),
+      ...[...unmet].map((text) => `\`expect ${onOneLine(text)}\` was weakened or deleted`),
       ...[...actions.deleted, ...calls.deleted].map(({ span }) => `${this.source('old', span)} was changed or deleted`),
       ...(actions.deleted.length > 0 ? [] : repairs).map(({ span }) => `${this.source('now', span)} ends a fault`),
       ...this.attributeLosses(test),
@@ -176,7 +176,7 @@ class TestComparison {
   }
 
   private source(side: Side, { start, end }: Span): string {
-    return `\`${clauseOf(this.match.versions[side].text.slice(start, end))}\``;
+    return `\`${onOneLine(this.match.versions[side].text.slice(start, end))}\``;
   }
 
   /** A line is the same if it still names the same nodes, or still the same positions in their groups. */

@@ -1,7 +1,7 @@
+import { onOneLine } from '../../analysis/wording/words.ts';
 import type { ByKind, NamedHarm, Statement, Topic } from '../../base/statement.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
 import { fitted, type LocalChange } from './change.ts';
-import { briefly, clauseOf } from './sentences.ts';
 
 /** How a statement that comes or goes is introduced. Results are compared in more detail elsewhere. */
 const labels: ByKind<{ readonly added: string; readonly gone?: string } | null> = {
@@ -10,7 +10,7 @@ const labels: ByKind<{ readonly added: string; readonly gone?: string } | null> 
   assumed: { added: 'Newly assumed' },
   risk: { added: 'New risk', gone: 'No longer a risk' },
   accepted: { added: 'Newly accepted', gone: 'No longer accepted' },
-  'not-checked': { added: 'Newly not checked', gone: 'Now checked' },
+  'not-checked': { added: 'Newly not checked', gone: 'No longer unchecked' },
 };
 
 /** Statements that repeat a finding are compared as findings. */
@@ -59,7 +59,7 @@ export function statementChanges(
       (each): LocalChange => ({
         effect: 'worse',
         kind: kindOf(each),
-        text: `${labels[each.kind]?.added}: ${clauseOf(each.text)}`,
+        text: `${labels[each.kind]?.added}: ${onOneLine(each.text)}`,
         span: each.span,
         about: identityOf(each).subjects,
         risk: each.risk,
@@ -69,7 +69,7 @@ export function statementChanges(
       (each): LocalChange => ({
         effect: 'better',
         kind: kindOf(each),
-        text: `${labels[each.kind]?.gone}: ${briefly(each.text)}`,
+        text: `${labels[each.kind]?.gone}: ${onOneLine(each.text)}`,
         span: null,
         about: identityOf(each).subjects,
         risk: each.risk,

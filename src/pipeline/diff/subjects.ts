@@ -121,7 +121,8 @@ export function folded(changes: readonly SubjectChange[]): LocalChange[] {
     const names = [...new Set(same.map((each) => each.subject.name))];
     const who = joined(names.length > maxNamed + 1 ? [...names.slice(0, maxNamed), `${names.length - maxNamed} more`] : names);
     const text = predicate.replaceAll('(s)', names.length > 1 ? '' : 's').replaceAll('(is|are)', names.length > 1 ? 'are' : 'is');
-    return { effect, kind, text: `${who} ${text}`, span: subject.span };
+    const weakened = same.map((each) => each.subject.deployment?.called ?? each.subject.name);
+    return { effect, kind, text: `${who} ${text}`, span: subject.span, ...(effect === 'worse' && kind === 'survival' && { weakened }) };
   });
 }
 

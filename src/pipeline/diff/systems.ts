@@ -15,6 +15,7 @@ import { acceptanceChanges, declarationChanges } from './declarations.ts';
 import { faultModelChanges } from './fault-models.ts';
 import { specificationGrowth } from './finding-growth.ts';
 import { findingChanges, type Growth, type KnownFinding, type LeveledFinding } from './findings.ts';
+import { linkChanges } from './links.ts';
 import { mapChanges } from './maps.ts';
 import { migrationChanges, pairedMigrations } from './migrations.ts';
 import { listWeakerGoals } from './network-goals.ts';
@@ -60,10 +61,12 @@ export function systemChanges(versions: Versions<CheckedVersion>, effort: number
       (old, now) => spreads(match, old, now),
     ),
   ];
+  const ofMaps = mapChanges(match);
   const declared = [
     ...declarationChanges(match),
     ...listWeakerGoals(match),
-    ...mapChanges(match),
+    ...ofMaps,
+    ...linkChanges(match, ofMaps.length > 0),
     ...bandwidthChanges(match),
     ...faultModelChanges(match),
     ...backupChanges(match),

@@ -32,7 +32,7 @@ const wholeMoveRound = 2;
 const costOfMove = 2;
 
 /** The share of its capacity that a group which has grown may need in the worst case. */
-const mostUtilization = 0.9;
+export const mostUtilization = 0.9;
 
 interface Context {
   readonly code: SystemCode;

@@ -37,7 +37,7 @@ export function* addMargins(search: Search, repair: Trial): Steps<Trial> {
 }
 
 /** Whether a placement has all zones of the chosen one. Undefined stands for the written placement. */
-function isSamePlace(zones: Option['zones'], chosen: Option['zones']): boolean {
+export function isSamePlace(zones: Option['zones'], chosen: Option['zones']): boolean {
   return zones && chosen ? chosen.every((zone) => zones.includes(zone)) : zones === chosen;
 }
 

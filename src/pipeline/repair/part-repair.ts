@@ -14,6 +14,7 @@ import { findObstacles, locateFigure, removeObstacles } from './obstacles.ts';
 import { createRepair } from './outcomes.ts';
 import { type Addition, acceptLostWrites, fixAdditions, limitWaits, loosenNeeds, retireRoles, zoneAdditions } from './proposals.ts';
 import { type Budget, type Openings, problemsOf, Search } from './search.ts';
+import { explainSize } from './sizes.ts';
 import { suspectsOf } from './suspects.ts';
 import { goalOf, hasProblem, type Subject, type Trial, Trials, tolerate, type Version, versionOf } from './trials.ts';
 import { listEdits } from './write-edits.ts';
@@ -38,6 +39,8 @@ interface Found {
   readonly decisions: readonly Decision[];
   readonly search: Search;
   readonly best: Trial;
+  /** Before its margins were added. */
+  readonly least: Trial;
 }
 
 export class PartRepairer {
@@ -187,10 +190,10 @@ export class PartRepairer {
     this.allTrials.add(trials);
     const found = yield* search.run();
     const best = found.errors.length > 0 ? found : yield* removeRisks(search, trials.start, decisions, yield* addMargins(search, found));
-    return { trials, decisions, search, best };
+    return { trials, decisions, search, best, least: found };
   }
 
-  private *describe({ search, best }: Found, proposals: readonly Proposal[]): Steps<SystemRepair> {
+  private *describe({ search, best, least }: Found, proposals: readonly Proposal[]): Steps<SystemRepair> {
     const changes: RepairChange[] = [];
     const inTextOrder = [...best.choice].sort(([, a], [, b]) => (a.edits[0]?.span.start ?? 0) - (b.edits[0]?.span.start ?? 0));
     for (const [decision, option] of inTextOrder) {
@@ -198,7 +201,8 @@ export class PartRepairer {
       const problems = undone ? problemsOf(undone) : [];
       const reason = problems.find(({ service }) => service !== undefined) ?? problems[0];
       const price = undone && describePrice(undone.system, best.system, option);
-      changes.push({ title: option.title, goal: reason ? goalOf(best.system, reason) : null, price });
+      const sizes = undone ? yield* explainSize(search, decision, { best, least, undone }) : [];
+      changes.push({ title: option.title, goal: reason ? goalOf(best.system, reason) : null, price, ...(sizes.length > 0 && { sizes }) });
     }
     const outcome = proposals.length > 0 || best.countConcessions() > 0 ? 'proposed' : 'repaired';
     return { ...this.describeUnchanged(outcome, best.risks), changes, proposals, ...growthOf(this.start.system, best.system) };

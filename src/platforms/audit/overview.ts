@@ -287,8 +287,7 @@ function cellOf(whole: WhatIfMap, { kind, place }: ColumnPlan): OverviewCell {
   return cases
     .map(({ selection, failure }): OverviewCell => {
       const { tone, text } = answersTo(map, selection)[0] as Answer;
-      const short =
-        tone === 'ok' ? 'up' : tone === 'unknown' ? 'not checked' : tone === 'stops' ? down('at worst') : text.replace(/^.*, but /, '');
+      const short = tone === 'ok' ? 'up' : tone === 'unknown' ? 'not checked' : tone === 'stops' ? down('at worst') : text;
       return { status: statuses[tone], text: short, outcomes: tone === 'stops' ? ['stops'] : [], isAccepted: false, pause: null, failure };
     })
     .reduce(worseCell);

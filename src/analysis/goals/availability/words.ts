@@ -10,13 +10,20 @@ export interface YearlyCause extends Pick<YearlyPart, 'failures' | 'time'> {
   readonly kind: 'outage' | 'failover';
   /** A noun phrase, such as "outages of zone `a`". */
   readonly text: string;
+  /** The same for zones with the same effect, unless the outage of one is enough: "failovers when any zone fails". */
+  readonly generalText: string;
 }
 
 /** The largest first. Throws OutOfWork. */
 export function yearlyCauses(yearly: YearlyDowntime, service: number): YearlyCause[] {
   return yearly.causes(service).map((part) => {
     const { kind, failures, time } = part;
-    return { kind: kind === 'switch' ? 'failover' : kind, text: partText(yearly.graph, part), failures, time };
+    const { graph } = yearly;
+    const { domains = [] } = failures;
+    const text = partText(graph, part, failuresText(graph, failures));
+    const isShared = domains.length === 1 && !(part.kind === 'outage' && part.isSingle);
+    const generalText = isShared ? partText(graph, part, `any ${graph.domains[domains[0] ?? -1]?.kind}`) : text;
+    return { kind: kind === 'switch' ? 'failover' : kind, text, generalText, failures, time };
   });
 }
 
@@ -25,18 +32,18 @@ export function yearlyOmissions(yearly: YearlyDowntime, service: number): string
   return [...new Set(yearly.omissions(service).map((omission) => omissionText(yearly.graph, omission)))];
 }
 
-function partText(graph: ServiceGraph, part: YearlyPart): string {
+function partText(graph: ServiceGraph, part: YearlyPart, place: string): string {
   const { failures } = part;
-  if (part.kind === 'outage') return outageText(graph, failures, part.isSingle);
-  const failed = failures.nodes ? `a node of \`${graph.nodes[failures.nodes[0] ?? -1]?.group}\`` : failuresText(graph, failures);
+  if (part.kind === 'outage') return outageText(graph, failures, part.isSingle, place);
+  const failed = failures.nodes ? `a node of \`${graph.nodes[failures.nodes[0] ?? -1]?.group}\`` : place;
   if (part.kind === 'switch') return `${graph.traffic ? 'switches and backlogs' : 'switches'} when ${failed} fails`;
   if (!failures.nodes) return `failovers when ${failed} fails`;
   return `failovers of ${listed(part.deployments.map((component) => componentAt(graph, component).name))} when ${failed} fails`;
 }
 
-function outageText(graph: ServiceGraph, failures: Failures, isSingle: boolean): string {
+function outageText(graph: ServiceGraph, failures: Failures, isSingle: boolean, place: string): string {
   const { domains = [], nodes = [], components = [] } = failures;
-  if (domains.length > 0) return `outages of ${failuresText(graph, failures)}${isSingle ? '' : ' together with another failure'}`;
+  if (domains.length > 0) return `outages of ${place}${isSingle ? '' : ' together with another failure'}`;
   if (nodes.length > 0) return `${isSingle ? '' : 'overlapping '}failures of ${nodesText(graph, nodes)}`;
   if (components.length === 0) return 'needs that are never met';
   return `outages of ${components.map((component) => nameOf(graph, component)).join(' and ')}${isSingle ? '' : ' at the same time'}`;

@@ -4,14 +4,11 @@ import { yearNs } from '../../../theory/probability/durability.ts';
 import type { YearlyDowntime } from '../../engine/index.ts';
 import { allowanceText, yearlyText } from '../../goals/availability/findings.ts';
 import { type YearlyCause, yearlyCauses, yearlyOmissions } from '../../goals/availability/words.ts';
-import type { ServiceGraph } from '../../services/graph.ts';
-import { failuresText } from '../../wording/service-words.ts';
 import type { ServiceSummary } from '../summary/service-summary.ts';
 import type { OverviewRow, YearlyOverview } from './system-overview.ts';
 
 /** Null if nothing that the row needs says how often it fails, or if it is never up. */
 export function yearlyOverview(
-  graph: ServiceGraph,
   yearly: YearlyDowntime,
   { id, name, component }: OverviewRow,
   availability: ServiceSummary['availability'],
@@ -26,19 +23,14 @@ export function yearlyOverview(
     low: down.low * yearNs,
     high: down.high * yearNs,
     goal: availability && { text: allowanceText(availability.goal), time: (1 - availability.goal) * yearNs, holds: availability.holds },
-    causes: merged(graph, ifDecided(() => yearlyCauses(yearly, component)) ?? []),
+    causes: merged(ifDecided(() => yearlyCauses(yearly, component)) ?? []),
     omissions,
   };
 }
 
 /** Zones share an entry, except where the outage of one is enough to stop the row. */
-function merged(graph: ServiceGraph, causes: readonly YearlyCause[]): YearlyOverview['causes'] {
-  const general = ({ text, failures: { domains = [] } }: YearlyCause): string => {
-    const zone = failuresText(graph, { domains });
-    if (domains.length !== 1 || text === `outages of ${zone}`) return text;
-    return text.replace(zone, `any ${graph.domains[domains[0] ?? -1]?.kind}`);
-  };
-  return [...groupBy(causes, general)]
+function merged(causes: readonly YearlyCause[]): YearlyOverview['causes'] {
+  return [...groupBy(causes, ({ generalText }) => generalText)]
     .map(([text, same]) => {
       const first = same[0] as YearlyCause;
       return { kind: first.kind, text: same.length === 1 ? first.text : text, time: same.reduce((sum, { time }) => sum + time, 0) };

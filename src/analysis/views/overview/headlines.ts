@@ -52,8 +52,8 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
     .filter(({ kind }) => kind === 'holds')
     .toSorted((a, b) => placeOf(a.service) - placeOf(b.service))
     .map((claim): Headline => {
-      const { text, span, service } = claim;
-      return { ...plainHeadline, verdict: signOf(claim, statements), text, span, row: rows[placeOf(service)]?.id ?? null };
+      const { text, span, service, namesSystem } = claim;
+      return { ...plainHeadline, verdict: signOf(claim, statements), text, namesSystem, span, row: rows[placeOf(service)]?.id ?? null };
     });
   // If the first service survives something, a file that passes leads with that, and not with a decision that it has made.
   const hasClaim = rows[0]?.kind === 'service' && claims[0]?.row === rows[0].id;

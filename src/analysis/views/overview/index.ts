@@ -44,15 +44,23 @@ export function buildOverview(input: OverviewInput): SystemOverview {
   const { code, system, reported, statements } = input;
   const span = fixedSpan(code.nameSpan);
   const premises = (wanted: StatementKind): Premise[] =>
-    statements.flatMap(({ kind, text, span, product, isDetail }) =>
+    statements.flatMap(({ kind, text, span, product, isDetail, briefText }) =>
       kind === wanted
-        ? [{ text, span: fixedSpan(span), ...(product && { product }), ...(isDetail === false && { isSpecific: true as const }) }]
+        ? [
+            {
+              text,
+              span: fixedSpan(span),
+              ...(product && { product }),
+              ...(kind === 'accepted' && briefText && { briefText }),
+              ...(isDetail === false && { isSpecific: true as const }),
+            },
+          ]
         : [],
     );
   const graph = system && ifDecided(() => serviceGraphOf(system));
   const { columns, rows } = system && graph ? tableOf({ ...input, system }, graph) : { columns: [], rows: [] };
   const notChecked = premises('not-checked');
-  const [first = uncheckedHeadline(code.name, span, notChecked), ...rest] = overviewHeadlines({
+  const [first = { ...uncheckedHeadline(code.name, span, notChecked), namesSystem: true }, ...rest] = overviewHeadlines({
     findings: reported,
     statements: statements.map((statement) => ({ ...statement, span: fixedSpan(statement.span) })),
     rows,
@@ -257,5 +265,5 @@ function downtimeOf(input: OverviewInput & CheckResults, graph: ServiceGraph, ro
     )
     .sort((a, b) => rank(a) - rank(b))
     .slice(0, mostDowntimes)
-    .flatMap((row) => yearlyOverview(graph, yearly, row, goals.get(row.component) ?? null) ?? []);
+    .flatMap((row) => yearlyOverview(yearly, row, goals.get(row.component) ?? null) ?? []);
 }

@@ -43,6 +43,8 @@ export interface Headline {
   readonly text: string;
   /** "`db` needs `Etcd`, and 1 of its 3 members is left" */
   readonly cause: string | null;
+  /** Whether `text` has the name of the system. */
+  readonly namesSystem?: boolean | undefined;
   readonly fix: Fix | null;
   /** Advice as full sentences, if there is no fix. */
   readonly help: string | null;
@@ -210,6 +212,8 @@ export interface TopologyUnderFaults {
 export interface Premise {
   readonly text: string;
   readonly span: Span;
+  /** Without the cause, which the table shows. */
+  readonly briefText?: string;
   /** Set if even a short report shows it. */
   readonly isSpecific?: true;
   /** Set if it only says what the model of this product leaves out. Short reports name the products in one line instead. */

@@ -44,7 +44,7 @@ export interface Claim {
 }
 
 /**
- * States the established guarantees as sentences: "`Bank` survives the outage of any 1 of 3 zones, and 1 crash". A
+ * States the established guarantees as sentences: "`Bank` survives the outage of any 1 of 3 zones, or else 1 crash". A
  * fault is named only if it reaches the deployments, and only if their requirements say something about its kind.
  * @param findings the system's findings, accepted or not.
  * @param risks a deployment that gives up a guarantee doesn't "survive", and the sentence says what can still happen to
@@ -83,8 +83,7 @@ export function survivedSentences(
   });
   if (claims.length > 0) {
     return [...groupBy(claims, ({ opening, ending }) => `${opening}${ending}`).values()].map((same) => {
-      const [last, ...others] = [...new Set(same.map(({ faults }) => faults))].reverse();
-      const text = `${same[0]?.opening} ${others.length === 0 ? last : `${others.reverse().join(', ')}, and ${last}`}${same[0]?.ending}`;
+      const text = `${same[0]?.opening} ${[...new Set(same.map(({ faults }) => faults))].join(', or else ')}${same[0]?.ending}`;
       const { deployments = [], ending } = same[0] ?? {};
       return {
         text,

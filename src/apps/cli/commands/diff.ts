@@ -4,7 +4,7 @@ import { type DiffReport, renderDiffJson, renderDiffMarkdown, renderDiffText } f
 import { SourceLocator } from '../../../output/report/sources.ts';
 import { thorough } from '../../../pipeline/api.ts';
 import { type Change, inOrder } from '../../../pipeline/diff/change.ts';
-import { projectChanges } from '../../../pipeline/diff/projects.ts';
+import { addFixes, projectChanges } from '../../../pipeline/diff/projects.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { displayPath, repositoryPath } from '../../api/files.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
@@ -29,7 +29,7 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
   const models = data && isTied ? (await import('../diff/models.ts')).modelChanges(data, library) : undefined;
   const hidden = models?.uncompared ?? [];
   const isIncomplete = data?.isIncomplete || hidden.length > 0;
-  const ofProjects = projectChanges(versions, thorough);
+  const ofProjects = addFixes(now, projectChanges(versions, thorough), thorough);
   // What a model's own values break is reported once.
   const ofSources = (models?.changes ?? []).filter((change) => !ofProjects.some((other) => isSameChange(change, other)));
   const changes = inOrder([...ofSources, ...ofProjects, ...(data?.changes ?? [])]);

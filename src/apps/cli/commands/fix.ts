@@ -1,8 +1,11 @@
 import { fileURLToPath } from 'node:url';
+import type { Finding } from '../../../base/finding.ts';
 import { printable } from '../../../base/printable.ts';
 import type { Repair } from '../../../base/repair.ts';
 import { lineDiff } from '../../../output/report/line-diff.ts';
 import { repairLines } from '../../../output/report/repair-words.ts';
+import { SourceLocator } from '../../../output/report/sources.ts';
+import { renderFinding } from '../../../output/report/text.ts';
 import { thorough } from '../../../pipeline/api.ts';
 import { errorsIn } from '../../../pipeline/check.ts';
 import { Checker } from '../../api/checker.ts';
@@ -22,6 +25,11 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
   const checker = new Checker(collectFiles(paths, options.stdinFilename));
   if (!dryRun && checker.uris.some(isInput)) throw new UsageError("can't change standard input; name a file, or add --dry-run");
   const tell = (text: string): void => (format === 'text' ? terminal.print(printable(text)) : terminal.complain(text));
+  const printErrors = (findings: readonly Finding[]): void => {
+    const places = new SourceLocator(checker.sources);
+    for (const error of findings.filter(({ severity }) => severity === 'error'))
+      terminal.print(renderFinding(error, places, terminal.style(options.color)));
+  };
   const unwritten: string[] = [];
   let isSound = true;
   for (const [uri, text] of checker.stored) {
@@ -41,18 +49,18 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
       continue;
     }
     checker.replaceText(uri, repair.text);
-    if (errors > 0)
-      tell(
-        `${displayPath(uri)} is left alone, because it has errors in its syntax, names or types.${dryRun ? ' To see them, run `dsys check`.' : ''}\n\n`,
-      );
+    if (dryRun) printErrors(checker.languageFindingsOf(uri));
+    if (errors > 0) tell(`${displayPath(uri)} is left alone, because it has errors in its syntax, names or types.\n\n`);
     tell(textOf(repair, !dryRun, checker.uris.length > 1 ? `${displayPath(uri)}: ` : ''));
     if (dryRun) terminal.print(lineDiff(displayPath(uri), text, repair.text));
   }
   if (unwritten.length > 0) throw new UsageError(unwritten.join('; '));
   if (!dryRun) return check(terminal, paths, options);
-  const passes = isSound && checker.uris.every((uri) => errorsIn(checker.check(uri, thorough, false).findings) === 0);
+  const remaining = isSound ? checker.uris.flatMap((uri) => checker.check(uri, thorough, false).findings) : [];
+  const passes = isSound && errorsIn(remaining) === 0;
+  printErrors(remaining);
   if (passes) tell('Nothing needs a repair.\n');
-  else if (isSound) tell('No change to a system removes the remaining errors. To see them, run `dsys check`.\n');
+  else if (isSound) tell('No change to a system removes these errors.\n');
   process.exitCode = passes ? ExitCode.good : ExitCode.specification;
 }
 

@@ -54,8 +54,8 @@ function switchOff({ system }: Scorecard, { name }: Service, faultModel: string 
     measure: {
       kind: 'downtime',
       subject: { kind: 'service', name },
-      predicted: 'unbounded',
-      goal: null,
+      predicted: null,
+      goal: 7e9,
       isHarm: true,
       hasTakeovers: false,
     },

@@ -1,0 +1,30 @@
+import { groupBy } from '../../base/group-by.ts';
+import type { Change } from '../../pipeline/diff/change.ts';
+import { describeFact } from '../words/facts.ts';
+import { describeWitness } from './witness.ts';
+
+/** A change with the sentences that are shown below it. */
+export type Entry<Shown extends Change> = Shown & { readonly details: readonly string[] };
+
+/** One entry for each harm: that something survives less is a detail of its error. */
+export function listEntries<Shown extends Change>(changes: readonly Shown[]): Entry<Shown>[] {
+  const errors = changes.filter(({ finding }) => finding?.severity === 'error' && finding.outcomes);
+  const findError = ({ system, weakened = [] }: Change): Change | undefined =>
+    errors.find((error) => error.system === system && weakened.includes(error.finding?.service ?? error.finding?.deployment ?? ''));
+  const byError = groupBy(changes, findError);
+  return (byError.get(undefined) ?? []).map((change) => ({
+    ...change,
+    details: [...(byError.get(change) ?? []).map(({ text }) => `${text}.`), ...listDetails(change)],
+  }));
+}
+
+/** A headline names the faults, but not who is cut off by them. */
+export function listDetails({ finding, before, fix }: Change): string[] {
+  const facts = finding?.explanation?.facts ?? [];
+  return [
+    ...(facts.length > 0 ? [`Why: ${facts.map(describeFact).join(' ')}`] : []),
+    ...(finding?.witness?.kind === 'cut' ? [`Witness: ${describeWitness(finding.witness)}.`] : []),
+    ...(before ? [`Before: ${before.message}`] : []),
+    ...(fix ? [`Fix: ${fix}.`] : []),
+  ];
+}

@@ -1,0 +1,41 @@
+import type { GapId, GapName } from '../../base/gap-names.ts';
+
+const maxNames = 5;
+const safetyLine = 'a `requires safety` line about that to its protocol';
+
+/** What to add to a file to close a gap. The other gaps name their line or command themselves, or no line closes them. */
+const additions: Partial<Record<GapName, (subjects: readonly string[]) => string>> = {
+  'no-system': () => 'a `system` that runs it',
+  'no-protocol': () => 'a `run` line',
+  'idle-nodes': () => 'a `run` line or a `service` that uses them',
+  'no-faults': () => '`faults OneDown { crash 1 of nodes }`',
+  'node-failure': (nodes) => writeBudget(`crash 1 of ${nodes.length > maxNames ? 'nodes' : nodes.join(' + ')}`),
+  'zone-outage': writeOutage,
+  'domain-failure': writeOutage,
+  'likely-outage': writeOutage,
+  'downtime-zones': writeOutage,
+  'likely-compromise': ([group]) => writeBudget(`byzantine 1 of ${group}`),
+  'partition-safety': () => writeBudget('partition'),
+  'unplaced-nodes': () => '`in [ZONE, …]` to their `node` lines',
+  'late-messages': () => 'a longer `delay` to the `timing` line',
+  'uncovered-fault': () => 'a `scenario` that injects it',
+  'uncovered-attribute': () => 'a `scenario`',
+  'lost-disks': () => safetyLine,
+  'byzantine-members': () => safetyLine,
+  'failover-downtime': ([deployment]) => `a \`service\` with \`needs ${deployment}\` and \`requires availability\``,
+  'unused-dependencies': () => 'a `service` that needs them',
+  'bypassed-failovers': (deployments) => `\`needs ${deployments.join(', ')}\``,
+};
+
+export function adviseOnGap({ name, subjects }: GapId): string | null {
+  const addition = additions[name]?.(subjects);
+  return addition === undefined ? null : `To check it, add ${addition}.`;
+}
+
+function writeBudget(line: string): string {
+  return `a \`faults\` block with \`${line}\``;
+}
+
+function writeOutage(zones: readonly string[]): string {
+  return writeBudget(`outage 1 of [${(zones.length > maxNames ? [...zones.slice(0, maxNames), '…'] : zones).join(', ')}]`);
+}
