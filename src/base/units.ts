@@ -44,6 +44,21 @@ export function formatShare(share: number, digits: number = 2 + Number(share >= 
   return share > 1e4 ? 'far over 100%' : `${Number((100 * share).toPrecision(digits))}%`;
 }
 
+/** Rounds down, so that a share never seems to meet a goal that it misses. */
+export function formatShareDown(share: number): string {
+  const steps = share > 0.99 || share < 0.01 ? 100 : 10;
+  return `${Math.floor(100 * steps * share + 1e-9) / steps}%`;
+}
+
+/** An availability, whose digits are counted in its distance to 100%: `99.9899%`. */
+export function formatNines(share: number, digits: number = 3): string {
+  return `${Number((100 - Number((100 * (1 - share)).toPrecision(digits))).toPrecision(14))}%`;
+}
+
+export function formatHops(hops: number): string {
+  return Number.isInteger(hops) ? counted(hops, 'hop') : `${formatNumber(hops)} hops`;
+}
+
 /** A value and the limit that it misses, with up to twice the usual digits if it takes them to tell the two apart. */
 export function formatApart(value: number, limit: number, format: (value: number, digits: number) => string): [string, string] {
   const digits = [3, 4, 5, 6].find((each) => format(value, each) !== format(limit, each)) ?? 3;
@@ -142,6 +157,12 @@ export function formatNumber(value: number): string {
 /** An integer with thousands separators: `12,345`. It avoids `Intl`, which takes longer to load than most checks take to run. */
 export function formatCount(count: number): string {
   return String(count).replace(/(?<=\d)(?=(\d{3})+$)/g, ',');
+}
+
+/** For a noun that the user has chosen. */
+export function pluralOf(noun: string): string {
+  if (/[^aeiou]y$/.test(noun)) return `${noun.slice(0, -1)}ies`;
+  return /(s|x|ch|sh)$/.test(noun) ? `${noun}es` : `${noun}s`;
 }
 
 /** `1 node`, `3 nodes`; the plural may be given. */

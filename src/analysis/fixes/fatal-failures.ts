@@ -1,5 +1,6 @@
+import { pluralOf } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
-import { pluralOf, sharedNoun, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
+import { sharedNoun, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { serviceGraphOf } from '../needs/service-graph.ts';

@@ -1,5 +1,5 @@
-import { describeParts, formatShare } from '../../base/network-text.ts';
-import { counted, formatCount, formatDuration, formatNumber, formatRatio, listed } from '../../base/units.ts';
+import { describeParts } from '../../base/network-text.ts';
+import { counted, formatCount, formatDuration, formatNumber, formatRatio, formatShareDown, listed } from '../../base/units.ts';
 import type { NetworkFigure } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
@@ -14,7 +14,7 @@ export interface JudgedHarm extends NetworkHarm {
 }
 
 export function formatFigure(figure: NetworkFigure, value: number): string {
-  if (figure === 'connected_share') return formatShare(value);
+  if (figure === 'connected_share') return formatShareDown(value);
   if (figure === 'worst_latency') return formatDuration(value);
   return Number.isInteger(value) ? counted(value, 'hop') : `${formatNumber(value)} hops`;
 }
@@ -40,7 +40,7 @@ export function describeHarm(system: System, harm: NetworkHarm, sides: readonly 
   const damage = describeDamage(system, harm);
   const condition = damage === null ? '' : `if ${damage}, `;
   if (figure === 'connected_share')
-    return `${condition}only ${formatShare(value)} of the ${damage ? 'survivors stay' : 'nodes are'} connected`;
+    return `${condition}only ${formatShareDown(value)} of the ${damage ? 'survivors stay' : 'nodes are'} connected`;
   if (!isSplit(harm)) return `${condition}${pair ? listed(nodeNames(system, pair)) : 'nodes'} are ${formatFigure(figure, value)} apart`;
   const sizes = sides.map(({ length }) => length).sort((a, b) => b - a);
   if (damage === null) return `it has ${describeParts(sizes)}`;

@@ -2,9 +2,15 @@
  * The one account of a harm, for checks and runs alike. It is plain data, whose only strings are names and the sentences of a
  * protocol's author. `src/output/words` has the sentences.
  */
-import type { Outcomes } from '../outcomes.ts';
+
 import type { Span } from '../source.ts';
+import type { CheckOutcome } from './check-outcomes.ts';
+import type { LoadFact } from './load-facts.ts';
+import type { NetworkFact } from './network-facts.ts';
+import type { QuorumFact } from './quorum-facts.ts';
+import type { RecoveryFact } from './recovery-facts.ts';
 import type { RunFact, RunOutcome } from './run-facts.ts';
+import type { ScopeFact } from './scope-facts.ts';
 import type { ServiceFact } from './service-facts.ts';
 import type { Trigger } from './trigger.ts';
 
@@ -16,18 +22,20 @@ export interface Explanation {
   readonly facts: readonly Fact[];
   /** What else the reader should know, although it is no cause. */
   readonly asides?: readonly Fact[];
+  /** Further harms that remain once this one is fixed, or that the same fix removes. */
+  readonly others?: readonly Explanation[];
 }
 
 export interface Subject {
-  readonly kind: 'service' | 'deployment' | 'network' | 'quorum' | 'operation' | 'scenario';
+  readonly kind: 'service' | 'deployment' | 'network' | 'quorum' | 'node' | 'operation' | 'scenario';
   readonly name: string;
+  /** Its nodes, if the name alone is ambiguous. */
+  readonly on?: readonly string[];
 }
 
-export type Outcome =
-  /** `isCertain` is set if the trigger always stops the subject, and not only with bad luck. */
-  { readonly kind: 'harmed'; readonly outcomes: Outcomes; readonly isCertain?: boolean } | RunOutcome;
+export type Outcome = CheckOutcome | RunOutcome;
 
-export type Fact = Whereabouts & (ServiceFact | RunFact);
+export type Fact = Whereabouts & (ServiceFact | QuorumFact | NetworkFact | RecoveryFact | LoadFact | ScopeFact | RunFact);
 
 /** What a view can point at. */
 export interface Whereabouts {
@@ -45,9 +53,13 @@ export function findFact<Kind extends Fact['kind']>(facts: readonly Fact[], kind
   return facts.find((fact): fact is FactOf<Kind> => fact.kind === kind);
 }
 
+export function addAsides(explanation: Explanation, asides: readonly Fact[]): Explanation {
+  return asides.length === 0 ? explanation : { ...explanation, asides: [...(explanation.asides ?? []), ...asides] };
+}
+
 /** A copy with `move` applied to all of its spans. */
 export function moveExplanation(explanation: Explanation, move: (span: Span) => Span): Explanation {
-  const { trigger, facts, asides } = explanation;
+  const { trigger, facts, asides, others } = explanation;
   const moveOne = <Placed extends Pick<Whereabouts, 'span'>>(each: Placed): Placed =>
     each.span ? { ...each, span: move(each.span) } : each;
   return {
@@ -55,5 +67,6 @@ export function moveExplanation(explanation: Explanation, move: (span: Span) => 
     trigger: trigger.lines ? { ...trigger, lines: trigger.lines.map(moveOne) } : trigger,
     facts: facts.map(moveOne),
     ...(asides && { asides: asides.map(moveOne) }),
+    ...(others && { others: others.map((other) => moveExplanation(other, move)) }),
   };
 }

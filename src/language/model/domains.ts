@@ -1,4 +1,4 @@
-import { listed } from '../../base/units.ts';
+import { listed, pluralOf } from '../../base/units.ts';
 import type { Budget, NodeFault } from './budget.ts';
 import type { System, Zone } from './system.ts';
 
@@ -37,10 +37,6 @@ export function zoneNoun(zone: Zone | undefined): string {
 export function sharedNoun({ zones }: Pick<System, 'zones'>, indices: readonly number[]): string {
   const [first = 'zone', ...others] = indices.map((zone) => zoneNoun(zones[zone]));
   return others.every((noun) => noun === first) ? first : 'domain';
-}
-
-export function pluralOf(noun: string): string {
-  return /[^aeiou]y$/.test(noun) ? `${noun.slice(0, -1)}ies` : /(s|x|ch|sh)$/.test(noun) ? `${noun}es` : `${noun}s`;
 }
 
 /** "zone `a`", "operators `acme` and `bolt`". */

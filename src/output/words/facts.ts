@@ -1,9 +1,22 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
 import { type FactTable, type FactWords, toSentence } from './grammar.ts';
+import { loadFacts } from './load-facts.ts';
+import { networkFacts } from './network-facts.ts';
+import { quorumFacts } from './quorum-facts.ts';
+import { recoveryFacts } from './recovery-facts.ts';
 import { runFacts } from './run-facts.ts';
+import { scopeFacts } from './scope-facts.ts';
 import { serviceFacts } from './service-facts.ts';
 
-const words: FactTable<Fact> = { ...serviceFacts, ...runFacts };
+const words: FactTable<Fact> = {
+  ...serviceFacts,
+  ...quorumFacts,
+  ...networkFacts,
+  ...recoveryFacts,
+  ...loadFacts,
+  ...scopeFacts,
+  ...runFacts,
+};
 
 /** To follow a colon: in lower case, and without a full stop. */
 export function phraseFact(fact: Fact): string {

@@ -1,5 +1,5 @@
 import type { Fault, FaultKind, FaultLine, Trigger } from '../../base/explanation/trigger.ts';
-import { counted, enumerated, formatNumber, formatTime, listed } from '../../base/units.ts';
+import { counted, enumerated, formatCount, formatNumber, formatTime, listed, pluralOf } from '../../base/units.ts';
 import { agree } from './grammar.ts';
 
 type Forms = readonly [one: string, many: string];
@@ -50,8 +50,8 @@ export function phraseFault(fault: Fault, naming: Naming = inFull): string {
 }
 
 function nameVictims({ names, noun }: Fault, { most, beyond }: Naming): string {
-  if (names.length > most && beyond === 'count') return counted(names.length, noun ?? 'node');
-  return noun === undefined ? listed(names, most) : `${agree(names, noun, `${noun}s`)} ${listed(names, most)}`;
+  if (names.length > most && beyond === 'count') return `${formatCount(names.length)} ${pluralOf(noun ?? 'node')}`;
+  return noun === undefined ? listed(names, most) : `${agree(names, noun, pluralOf(noun))} ${listed(names, most)}`;
 }
 
 function chooseVerb({ kind, names, noun, factor }: Fault): string {

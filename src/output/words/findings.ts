@@ -14,9 +14,9 @@ export function headlineOf({ explanation, message }: Pick<Finding, 'explanation'
   return explanation ? writeHeadline(explanation) : message.replace(/\.$/, '');
 }
 
-export function listLabels({ trigger, facts }: Explanation): Label[] {
+export function listLabels({ trigger, facts, asides = [] }: Explanation): Label[] {
   return [
-    ...facts.flatMap((fact) => (fact.span ? { span: fact.span, message: labelFact(fact) } : [])),
+    ...[...facts, ...asides].flatMap((fact) => (fact.span ? { span: fact.span, message: labelFact(fact) } : [])),
     ...(trigger.lines ?? []).map((line) => ({ span: line.span, message: labelFaultLine(line) })),
   ];
 }

@@ -1,20 +1,21 @@
 import type { Explanation, Outcome } from '../../base/explanation/explanation.ts';
-import { predicateOf } from '../../base/outcomes.ts';
+import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
 import { phraseFact } from './facts.ts';
 import { phraseFaults } from './faults.ts';
-import { measure, type OutcomeTable, quote } from './grammar.ts';
+import { listNames, measure, type OutcomeTable, quote } from './grammar.ts';
 import { runOutcomes } from './run-facts.ts';
 
 const maxLength = 80;
 
 const outcomeWords: OutcomeTable<Outcome> = {
   ...runOutcomes,
-  harmed: (subject, { outcomes, isCertain }) => `${subject} ${isCertain ? 'stops' : predicateOf(outcomes)}`,
+  ...checkOutcomes,
 };
 
 /** What happens, without saying when. */
 export function phraseOutcome({ subject, outcome }: Pick<Explanation, 'subject' | 'outcome'>): string {
-  return (outcomeWords[outcome.kind] as (subject: string, outcome: Outcome) => string)(quote(subject.name), outcome);
+  const name = subject.on ? `${quote(subject.name)} on ${listNames(subject.on)}` : quote(subject.name);
+  return (outcomeWords[outcome.kind] as (subject: string, outcome: Outcome) => string)(name, outcome);
 }
 
 /** What happens, and when. Faults that don't fit are counted, or left to the name of their model. */
@@ -22,7 +23,7 @@ export function writeHeadline(explanation: Explanation): string {
   const { trigger, outcome } = explanation;
   const what = phraseOutcome(explanation);
   const under = trigger.model === null ? what : `${what} under ${quote(trigger.model)}`;
-  if (trigger.faults.length === 0) return trigger.model === null && outcome.kind === 'harmed' ? `${what}, even without faults` : under;
+  if (trigger.faults.length === 0) return trigger.model === null ? `${what}${phraseAlways(outcome)}` : under;
   const headlines = [3, 1].map((most) => `${what} if ${phraseFaults(trigger, { most, beyond: 'count' })}`);
   return headlines.find((headline) => measure(headline) <= maxLength) ?? under;
 }

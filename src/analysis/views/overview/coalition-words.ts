@@ -1,6 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { formatCount, formatRatio, listed } from '../../../base/units.ts';
-import { pluralOf } from '../../../language/model/domains.ts';
+import { formatCount, formatRatio, listed, pluralOf } from '../../../base/units.ts';
 import type { Coalition, Coalitions, SystemOverview } from './system-overview.ts';
 
 /** For each ledger, a title and one sentence for each kind of domain. */

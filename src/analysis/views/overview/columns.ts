@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { counted } from '../../../base/units.ts';
+import { counted, pluralOf } from '../../../base/units.ts';
 import { linksAmong } from '../../../language/model/cut-links.ts';
-import { pluralOf, sharedNoun, zoneNoun, zonesOfBudget } from '../../../language/model/domains.ts';
+import { sharedNoun, zoneNoun, zonesOfBudget } from '../../../language/model/domains.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { listOf, noFaults } from '../../../theory/quorums/fault-sets.ts';

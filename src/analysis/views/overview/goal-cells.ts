@@ -1,4 +1,4 @@
-import { formatShare } from '../../../base/network-text.ts';
+import { formatShareDown } from '../../../base/units.ts';
 import { isRandom } from '../../../language/model/budget.ts';
 import { isExempt } from '../../../language/model/network-goal.ts';
 import type { Deployment } from '../../../language/model/system.ts';
@@ -27,6 +27,6 @@ export function describeGoal(outcome: RequirementOutcome): string {
   if (network?.value === Infinity) return 'splits';
   if (!network || network.figure === 'stays_connected') return 'missed';
   return network.figure === 'connected_share'
-    ? `only ${formatShare(network.value)}`
+    ? `only ${formatShareDown(network.value)}`
     : `missed (${formatFigure(network.figure, network.value)})`;
 }

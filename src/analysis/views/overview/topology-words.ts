@@ -1,5 +1,5 @@
-import { describeParts, formatShare } from '../../../base/network-text.ts';
-import { counted, formatCount, formatDuration } from '../../../base/units.ts';
+import { describeParts } from '../../../base/network-text.ts';
+import { counted, formatCount, formatDuration, formatShareDown } from '../../../base/units.ts';
 import type { Between } from '../../../theory/graphs/profile.ts';
 import type { TopologyOverview, TopologyUnderFaults } from './system-overview.ts';
 
@@ -56,15 +56,15 @@ function formatBetween({ least, most }: Between, format: (value: number) => stri
 }
 
 function describePercolation({ percolation: { random, hubs, draws }, hasOneWayLinks }: TopologyOverview): string {
-  const byLuck = `${formatShare(random[comparedLoss]!)} after ${comparedLoss}% fail at random (${draws} draws)`;
-  return `${byLuck}; ${formatShare(hubs[comparedLoss]!)} without the top ${comparedLoss}% of hubs${hasOneWayLinks ? '; both ignore directions' : ''}`;
+  const byLuck = `${formatShareDown(random[comparedLoss]!)} after ${comparedLoss}% fail at random (${draws} draws)`;
+  return `${byLuck}; ${formatShareDown(hubs[comparedLoss]!)} without the top ${comparedLoss}% of hubs${hasOneWayLinks ? '; both ignore directions' : ''}`;
 }
 
 function describeFaults({ share: { least, most }, damage, draws }: TopologyUnderFaults): string {
   if (draws) {
-    const mean = `${draws.isExact ? '' : 'at most '}${formatShare(draws.mean)} stay connected on average`;
-    return `${mean}, and ${formatShare(draws.worst)} in the worst of ${counted(draws.count, 'draw')}`;
+    const mean = `${draws.isExact ? '' : 'at most '}${formatShareDown(draws.mean)} stay connected on average`;
+    return `${mean}, and ${formatShareDown(draws.worst)} in the worst of ${counted(draws.count, 'draw')}`;
   }
   if (most === 1) return least === 1 ? 'stays connected' : 'not checked, because the search hit its work limit';
-  return `${formatShare(most)} stay connected${damage ? ` if ${damage}` : ''}${least < most ? '; other faults may do worse' : ''}`;
+  return `${formatShareDown(most)} stay connected${damage ? ` if ${damage}` : ''}${least < most ? '; other faults may do worse' : ''}`;
 }

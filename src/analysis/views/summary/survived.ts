@@ -1,10 +1,10 @@
 import type { Finding } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { outcomeNames, predicateOf } from '../../../base/outcomes.ts';
-import { counted, formatDuration, formatNumber, formatRatio } from '../../../base/units.ts';
+import { counted, formatDuration, formatNumber, formatRatio, pluralOf } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
 import { usesSync } from '../../../language/model/disk-writes.ts';
-import { isDomainBudget, pluralOf, sharedNoun, zonesPhrase } from '../../../language/model/domains.ts';
+import { isDomainBudget, sharedNoun, zonesPhrase } from '../../../language/model/domains.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { Budget, Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import type { ResilienceCard } from '../../checks/resilience.ts';

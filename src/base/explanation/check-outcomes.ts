@@ -1,0 +1,23 @@
+import type { Outcomes } from '../outcomes.ts';
+import type { LoadFigure } from './load-facts.ts';
+
+export type GoalName = 'rto' | 'rpo' | 'downtime' | 'availability' | 'network' | 'expectation' | LoadFigure;
+
+/** What a check predicts for its subject. Times are in ns. */
+export type CheckOutcome =
+  /** `isCertain` is set if the trigger always stops the subject, and not only with bad luck. */
+  | { readonly kind: 'harmed'; readonly outcomes: Outcomes; readonly isCertain?: boolean }
+  /** A `time` of null lasts until a repair. */
+  | { readonly kind: 'outage'; readonly time: number | null; readonly isBound?: boolean }
+  /** An `amount` of null isn't known. */
+  | { readonly kind: 'loss'; readonly store: string; readonly amount: number | null }
+  | { readonly kind: 'missed-goal'; readonly goals: readonly GoalName[] }
+  | { readonly kind: 'split' }
+  | { readonly kind: 'overloaded' }
+  /** The link between the subject and `to`, or its own line. */
+  | { readonly kind: 'saturated'; readonly line: 'link' | 'uplink' | 'downlink'; readonly to: string }
+  | { readonly kind: 'retry-storm' }
+  | { readonly kind: 'cold-start'; readonly caches: readonly string[] }
+  | { readonly kind: 'timeouts' }
+  | { readonly kind: 'stranded'; readonly afterFullRestart?: boolean }
+  | { readonly kind: 'unserved'; readonly side: readonly string[]; readonly from: readonly string[] };

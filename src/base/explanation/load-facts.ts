@@ -1,0 +1,41 @@
+/* What requests do to nodes and links. Rates are per second, and times in ns. */
+
+/** Nodes that share calls. With `isOfBusiest`, the figures are those of one of them. */
+export interface Servers {
+  readonly names: readonly string[];
+  readonly isOfBusiest?: boolean | undefined;
+}
+
+export type LoadFigure = 'mean' | 'p50' | 'p90' | 'p99' | 'p999' | 'max' | 'utilization' | 'failures';
+
+export type LoadFact =
+  | ({ readonly kind: 'busy'; readonly utilization: number; readonly usual?: number | undefined } & Servers)
+  | ({ readonly kind: 'backlog'; readonly utilization: number } & Servers)
+  /** `needed` is null if the answers never come. */
+  | ({ readonly kind: 'workers'; readonly workers: number; readonly needed: number | null } & Servers)
+  | { readonly kind: 'retries'; readonly rate: number; readonly tries: number }
+  | ({ readonly kind: 'storm'; readonly utilization: number; readonly recoversBelow: number | null } & Servers)
+  | ({ readonly kind: 'cold-cache'; readonly utilization: number } & Servers)
+  | { readonly kind: 'cache-misses' }
+  | { readonly kind: 'bursts'; readonly timeout: number }
+  /** A `share` of null stands for most. Without a `timeout`, limits reject calls too. */
+  | { readonly kind: 'timeouts'; readonly name: string; readonly share: number | null; readonly timeout: number | null }
+  | { readonly kind: 'slow-needs' }
+  | {
+      readonly kind: 'load-goal';
+      readonly figure: LoadFigure;
+      readonly value: number;
+      readonly limit: number;
+      readonly isEstimate: boolean;
+    }
+  /** The calls of an operation bring a node so many messages each, which take `cpu` each. */
+  | { readonly kind: 'work'; readonly operation: string; readonly rate: number; readonly messages: number; readonly cpu: number }
+  | {
+      readonly kind: 'ceiling';
+      readonly reader: string | null;
+      readonly offered: number;
+      readonly capacity: number;
+      readonly isEstimate: boolean;
+    }
+  /** In bits per second. */
+  | { readonly kind: 'line-load'; readonly offered: number; readonly capacity: number };

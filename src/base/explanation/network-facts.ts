@@ -1,0 +1,26 @@
+/* What faults leave of a network. A `limit` is null if the goal is more than a comparison. */
+
+export type NetworkFact =
+  /** The sizes of the parts, descending. `names` are the nodes outside the largest. */
+  | { readonly kind: 'split'; readonly sizes: readonly number[]; readonly names: readonly string[] }
+  | { readonly kind: 'no-side'; readonly name: string }
+  | { readonly kind: 'no-path'; readonly from: readonly string[]; readonly to: readonly string[] }
+  | { readonly kind: 'disconnected' }
+  | { readonly kind: 'one-way' }
+  | { readonly kind: 'unhealed' }
+  | { readonly kind: 'connected-share'; readonly share: number; readonly limit: number | null }
+  /** Without names, the distance is the mean of all pairs. */
+  | {
+      readonly kind: 'too-far';
+      readonly names: readonly string[];
+      readonly distance: number;
+      readonly limit: number | null;
+      readonly unit: 'hops' | 'duration';
+    }
+  /** Of so many random draws of the faults, `misses` do the harm. */
+  | { readonly kind: 'draws'; readonly misses: number; readonly total: number; readonly risk: number | null }
+  | { readonly kind: 'other-cuts'; readonly count: number; readonly noun: 'node' | 'link' }
+  /** Estimates of how a value spreads. */
+  | { readonly kind: 'spread-time'; readonly event: string; readonly share: number; readonly takes: number }
+  | { readonly kind: 'spread-upload'; readonly bytes: number }
+  | { readonly kind: 'spread-repeats'; readonly event: string; readonly share: number };

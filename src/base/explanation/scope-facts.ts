@@ -1,0 +1,11 @@
+/* How far a harm reaches. These are asides. */
+
+export type ScopeFact =
+  | { readonly kind: 'placement'; readonly name: string; readonly count: number; readonly total: number; readonly zones: readonly string[] }
+  | { readonly kind: 'single-points'; readonly names: readonly string[] }
+  | { readonly kind: 'also-lacks'; readonly name: string; readonly names: readonly string[] }
+  | { readonly kind: 'affected'; readonly names: readonly string[] }
+  | { readonly kind: 'other-models'; readonly names: readonly string[]; readonly isMet: boolean }
+  | { readonly kind: 'more-causes'; readonly count: number }
+  | { readonly kind: 'partly-accepted'; readonly accepted: readonly string[]; readonly open: readonly string[] }
+  | { readonly kind: 'unmodelled' };

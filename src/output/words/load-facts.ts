@@ -1,0 +1,91 @@
+import type { FactOf } from '../../base/explanation/explanation.ts';
+import type { LoadFact, Servers } from '../../base/explanation/load-facts.ts';
+import {
+  counted,
+  formatApart,
+  formatBandwidth,
+  formatCount,
+  formatNines,
+  formatNumber,
+  formatRate,
+  formatShare,
+  formatTime,
+} from '../../base/units.ts';
+import type { FactTable } from './grammar.ts';
+import { agree, listNames, quote } from './grammar.ts';
+
+export const loadFacts: FactTable<LoadFact> = {
+  busy: {
+    sentence(fact) {
+      const { utilization, usual } = fact;
+      const before = usual === undefined ? '' : `, instead of ${formatShare(usual)}`;
+      if (utilization < 1) return `${nameServers(fact)} ${agreeWith(fact, 'is', 'are')} ${formatShare(utilization)} busy${before}`;
+      return `${nameServers(fact)} ${agreeWith(fact, 'gets', 'get')} ${formatShare(utilization)} of the work that ${agreeWith(fact, 'it', 'they')} can do${before}`;
+    },
+  },
+  backlog: { sentence: (fact) => `${nameServers(fact)} must work off a backlog while ${formatShare(fact.utilization)} busy` },
+  workers: {
+    sentence(fact) {
+      const { workers, needed } = fact;
+      if (needed === null) return `every worker of ${nameServers(fact)} waits for an answer that doesn't come`;
+      return `requests that wait for answers need ${counted(Math.ceil(needed), 'worker')}, and ${nameServers(fact)} ${agreeWith(fact, 'has', 'have')} ${formatCount(workers)}`;
+    },
+  },
+  retries: {
+    sentence: ({ rate, tries }) =>
+      `once calls time out, ${counted(tries, 'try', 'tries')} × ${formatRate(rate)} = ${formatRate(tries * rate)} arrive`,
+  },
+  storm: {
+    sentence(fact) {
+      const until = fact.recoversBelow === null ? '' : ` until traffic falls below ${formatRate(fact.recoversBelow)}`;
+      return `retries keep ${nameServers(fact)} at about ${formatShare(fact.utilization)} load${until}`;
+    },
+  },
+  'cold-cache': {
+    sentence: (fact) => `the empty cache keeps ${nameServers(fact)} at ${formatShare(fact.utilization)} load, so it may never refill`,
+  },
+  'cache-misses': { sentence: () => 'this is the load while every call misses the cache' },
+  bursts: {
+    sentence: ({ timeout }) => `even without faults, random bursts make calls wait longer than their timeout of ${formatTime(timeout)}`,
+  },
+  timeouts: {
+    sentence({ name, share, timeout }) {
+      const calls = `${share === null ? 'most' : `about ${formatShare(share)} of the`} calls to ${quote(name)}`;
+      return timeout === null ? `${calls} time out or are rejected` : `${calls} take longer than their timeout of ${formatTime(timeout)}`;
+    },
+  },
+  'slow-needs': { sentence: () => 'its needs take too long although no node is busy' },
+  'load-goal': { sentence: describeLoadGoal },
+  work: {
+    sentence({ operation, rate, messages, cpu }) {
+      if (cpu === Infinity) return 'the mean of its `cpu` is infinite, so any rate is too high';
+      const product = `${formatRate(rate)} × ${formatNumber(messages)} ${agree(messages, 'message', 'messages')} × ${formatTime(cpu)}`;
+      return `${quote(operation)} alone takes ${product} = ${formatShare((rate * messages * cpu) / 1e9)} of its time`;
+    },
+  },
+  ceiling: {
+    sentence: ({ reader, offered, capacity, isEstimate }) =>
+      `it gets ${formatRate(offered)}, but ${reader === null ? 'can complete' : `${quote(reader)} can read`} ${isEstimate ? 'about' : 'at most'} ${formatRate(capacity)}`,
+  },
+  'line-load': {
+    sentence: ({ offered, capacity }) => `the traffic takes about ${formatBandwidth(offered)}, but only ${formatBandwidth(capacity)} fit`,
+  },
+};
+
+function nameServers({ names, isOfBusiest }: Servers): string {
+  return isOfBusiest ? `the busiest node of ${listNames(names)}` : listNames(names);
+}
+
+function agreeWith({ names, isOfBusiest }: Servers, one: string, many: string): string {
+  return isOfBusiest ? one : agree(names, one, many);
+}
+
+function describeLoadGoal({ figure, value, limit, isEstimate }: FactOf<'load-goal'>): string {
+  const about = isEstimate && value < Infinity ? 'about ' : '';
+  if (figure === 'failures') {
+    const [share, least] = formatApart(1 - value, 1 - limit, formatNines);
+    return `${about}${share} of its requests succeed, but the goal is ${least}`;
+  }
+  const [found, most] = formatApart(value, limit, figure === 'utilization' ? formatShare : formatTime);
+  return `its ${figure === 'utilization' ? figure : `${figure} latency`} is ${about}${found}, but the goal is ${most}`;
+}

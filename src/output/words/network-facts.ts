@@ -1,0 +1,54 @@
+import type { NetworkFact } from '../../base/explanation/network-facts.ts';
+import {
+  counted,
+  formatApart,
+  formatCount,
+  formatHops,
+  formatRatio,
+  formatShare,
+  formatShareDown,
+  formatSize,
+  formatTime,
+} from '../../base/units.ts';
+import type { FactTable } from './grammar.ts';
+import { agree, listNames, quote } from './grammar.ts';
+
+export const networkFacts: FactTable<NetworkFact> = {
+  split: {
+    sentence({ sizes, names }) {
+      const [largest = 0] = sizes;
+      const total = sizes.reduce((sum, size) => sum + size, 0);
+      if (sizes.length > 2)
+        return `${counted(total, 'node')} fall into ${counted(sizes.length, 'part')}, and the largest has ${formatCount(largest)}`;
+      return `${listNames(names)} ${agree(names, 'is', 'are')} cut off from the other ${agree(largest, 'node', counted(largest, 'node'))}`;
+    },
+  },
+  'no-side': { sentence: ({ name }) => `no side has everything that ${quote(name)} needs` },
+  'no-path': { sentence: ({ from, to }) => `${listNames(from)} can't reach ${to.length === 0 ? 'the other members' : listNames(to)}` },
+  disconnected: { sentence: () => "it needs every member to reach every other, and some can't" },
+  'one-way': { sentence: () => 'some links between members go only one way, so a flood has no fixed number of messages' },
+  unhealed: { sentence: () => 'a partition can last forever' },
+  'connected-share': {
+    sentence: ({ share, limit }) =>
+      `only ${formatShareDown(share)} of the working nodes stay connected${limit === null ? '' : `, and the goal is ${formatRatio(limit)}`}`,
+  },
+  'too-far': {
+    sentence({ names, distance, limit, unit }) {
+      const [apart, most] = formatApart(distance, limit ?? distance, unit === 'hops' ? formatHops : formatTime);
+      return `${names.length === 0 ? 'nodes' : listNames(names)} are ${apart} apart${limit === null ? '' : `, and the goal is ${most}`}`;
+    },
+  },
+  draws: {
+    sentence: ({ misses, total, risk }) =>
+      `this happens in ${formatCount(misses)} of ${counted(total, 'random draw')} of the faults${risk === null ? '' : `, and the accepted risk is ${formatRatio(risk)}`}`,
+  },
+  'other-cuts': { sentence: ({ count, noun }) => `${counted(count, `other ${noun}`)} can split it too` },
+  'spread-time': {
+    sentence: ({ event, share, takes }) =>
+      `${quote(event)} takes about ${formatTime(takes, 2)} to reach ${formatRatio(share)} of the members`,
+  },
+  'spread-upload': { sentence: ({ bytes }) => `each node uploads about ${formatSize(Number(bytes.toPrecision(2)))}` },
+  'spread-repeats': {
+    sentence: ({ event, share }) => `about ${formatShare(share, 2)} of the ${quote(event)} events repeat a value that is still spreading`,
+  },
+};
