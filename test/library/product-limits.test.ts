@@ -212,7 +212,7 @@ describe('pauses', () => {
   });
 
   test('that are not stated are called unknown', () => {
-    expect(checked(`${crash(6)}  run MinIO on d`).said('holds')).toContain("doesn't know how long a failover takes");
+    expect(checked(`${crash(6)}  run MinIO on d`).said('holds')).toContain('Pauses, if any, are not estimated');
   });
 });
 

@@ -10,7 +10,7 @@ const labels: ByKind<{ readonly added: string; readonly gone?: string } | null> 
   assumed: { added: 'Newly assumed' },
   risk: { added: 'New risk', gone: 'No longer a risk' },
   accepted: { added: 'Newly accepted', gone: 'No longer accepted' },
-  'not-checked': { added: 'Newly not checked', gone: 'No longer unchecked' },
+  'not-checked': { added: 'Newly not checked', gone: 'Gone from "Not checked"' },
 };
 
 /** Statements that repeat a finding are compared as findings. */

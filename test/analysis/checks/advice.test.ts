@@ -52,13 +52,13 @@ describe('advice', () => {
   it('attributes an accepted problem to its own deployment', () => {
     const body = 'node a[3]  node b[2]  faults F { crash 1 of nodes }  run Vote as big on a  run Vote as small on b';
     const { summary } = check(vote(''), `${body}  accept stops of small because "A test cluster."`);
-    expect(summary[0]).toBe("In `S`, `big` survives 1 crash. dsys doesn't know how long a failover takes");
+    expect(summary[0]).toBe('In `S`, `big` survives 1 crash. Pauses, if any, are not estimated');
   });
 
   it('names pauses, and vouches for no clock skew that no requirement reads', () => {
     const faults = 'faults F { timing 1 of n with (slowdown: 1, pause: 2s, skew: 1h) }';
     const { summary } = check(vote('requires safety longest_pause(members) < 5s'), `node n[3]  ${faults}  run Vote on n`);
-    expect(summary[0]).toBe("`S` survives 1 node with process freezes of up to 2s. dsys doesn't know how long a failover takes");
+    expect(summary[0]).toBe('`S` survives 1 node with process freezes of up to 2s. Pauses, if any, are not estimated');
     expect(summary).toContainEqual(expect.stringContaining('how `Vote` copes with clock skew'));
   });
 });

@@ -166,7 +166,7 @@ test('a risk limits the claim about a protocol that uses the risky one', () => {
       requires liveness available(majority(members))  risks lost_writes "it never syncs" }
     protocol App { uses log: Log  on start { call log.Append() }  requires liveness available(majority(members)) }`;
   const holds = check('node x[3]  faults F { crash 1 of x }  run Log on x  run App on x', code).said('holds');
-  expect(holds).toContain("`S` stays available through 1 crash, although it can lose writes. dsys doesn't know how long a failover takes");
+  expect(holds).toContain('`S` stays available through 1 crash, although it can lose writes. Pauses, if any, are not estimated');
   expect(holds).not.toContain('survives');
 });
 

@@ -231,7 +231,8 @@ describe('--watch', () => {
       stdout = '';
       return text;
     };
-    const clean = 'Not checked in `A`: what the nodes do, because no protocol runs on them.\n1 file checked: no problems\n';
+    const clean =
+      '? No guarantee is established for `A`.\n    not checked: what the nodes do, because no protocol runs on them\n      To check it, add a `run` line.\n1 file checked: no problems\n';
     expect(await checked()).toBe(clean);
     writeFileSync(join(folder, 'parts/new'), 'const n = "two"\n');
     renameSync(join(folder, 'parts/new'), join(folder, 'parts/n.dsys'));

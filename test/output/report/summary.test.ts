@@ -137,24 +137,22 @@ describe('a guarantee that a protocol gives up', () => {
 
   it('replaces "survives" only where its condition is true', () => {
     expect(summary(text)).toContain(
-      `\`Bank\` stays available through 1 crash, although it can return stale reads. dsys doesn't know how long a failover takes.\nRisk: ${risk}.\n`,
+      `\`Bank\` stays available through 1 crash, although it can return stale reads. Pauses, if any, are not estimated.\n    risk: ${risk}\n`,
     );
-    expect(summary(bank(`${restart}  run Vote on db`, store))).toBe(
-      "`Bank` survives 1 crash. dsys doesn't know how long a failover takes.\n",
-    );
+    expect(summary(bank(`${restart}  run Vote on db`, store))).toBe('✓ `Bank` survives 1 crash. Pauses, if any, are not estimated.\n');
   });
 
   it('limits only the claim about the fault model under which it applies', () => {
     const said = summary(bank(`${restart}  faults G { outage 1 of [a, b, c] }  run Vote on db`, store));
-    expect(said).toContain("`Bank` survives 1 crash. dsys doesn't know how long a failover takes.");
+    expect(said).toContain('✓ `Bank` survives 1 crash. Pauses, if any, are not estimated.');
     expect(said).toContain(
-      "the outage of any 1 of 3 zones, although it can lose writes and can lose stored data. dsys doesn't know how long a failover takes.",
+      'the outage of any 1 of 3 zones, although it can lose writes and can lose stored data. Pauses, if any, are not estimated.',
     );
   });
 
   it('applies if its condition has no value', () => {
     const protocol = 'protocol Vote { risks stale_reads "it is cut off" if longest_partition > 1h }';
-    expect(summary(bank('faults F { partition }  run Vote on db', protocol))).toContain('Risk');
+    expect(summary(bank('faults F { partition }  run Vote on db', protocol))).toContain('risk:');
   });
 
   it('reaches every format, and fails each with --strict', () => {
@@ -185,12 +183,12 @@ describe('a guarantee that a protocol gives up', () => {
 describe('what a check says that it covers', () => {
   it('names the faults of each model, and that the models are checked apart', () => {
     expect(verboseSummary(bank('faults Z { outage 1 of [a, b, c] }  faults N { crash 1 of db }  run Vote on db'))).toBe(
-      "`Bank` survives the outage of any 1 of 3 zones, and 1 crash. dsys doesn't know how long a failover takes.\nAssumed: `Z` and `N` never happen at the same time.\n",
+      '✓ `Bank` survives the outage of any 1 of 3 zones, or else 1 crash. Pauses, if any, are not estimated.\n    assumed: `Z` and `N` never happen at the same time\n',
     );
   });
 
   it.each([
-    ['no fault model', bank('run Vote on db'), 'Not checked: any faults, because there is no `faults` block.'],
+    ['no fault model', bank('run Vote on db'), 'not checked: any faults, because there is no `faults` block'],
     ['a zone that never fails', bank('faults F { outage 1 of [a, b] }  run Vote on db'), 'the failure of `db[2]`, which no fault model'],
     ['a budget of zero', bank('faults F { crash 0 of db }  run Vote on db'), 'the failure of `db`, which no fault model'],
     ['no deployment', bank('faults F { crash 1 of db }'), 'no protocol runs'],
@@ -204,7 +202,7 @@ describe('what a check says that it covers', () => {
     ['a kind of fault', bank('faults F { crash 1 of db  loss 90% }  run Vote on db'), 'how `Vote` copes with message loss'],
     ['scenarios', bank('run Vote on db  scenario S (duration: 1s) { }'), 'the scenarios, which `dsys test` runs'],
     ['no system', vote, 'the file has no `system`'],
-    ['a syntax error', bank('run on'), 'the whole system, until its errors are fixed'],
+    ['a syntax error', bank('run on'), 'is not checked until its errors are fixed'],
     [
       'a requirement without a value',
       bank('run P on db  expect finding DS3091', 'protocol P { requires liveness 1 / (n - 3) > 0 }'),
@@ -218,34 +216,34 @@ describe('what a check says that it covers', () => {
     expect(summary(bank('faults F { crash 3 of db }  run P on db', 'protocol P { requires liveness n > 1 }'))).not.toMatch(/` survives/);
     expect(summary(bank(`${withArbiter}  faults F { crash 1 of arbiter }  run Vote on db`))).not.toMatch(/` survives/);
     expect(summary(bank('faults F { crash 1 of db  loss 90% }  run Vote on db'))).toMatch(
-      /^`Bank` survives 1 crash\. dsys doesn't know how long a failover takes\.\n/,
+      /^✓ `Bank` survives 1 crash\. Pauses, if any, are not estimated\.\n/,
     );
   });
 
   it('does not contradict a warning that something stops', () => {
     expect(summary(bank('faults F { partition with (heals: 24h) }  run Vote on db[0] + db[1]'))).toMatch(
-      /^`Bank` meets its requirements, but has 1 warning/,
+      /^✓ `Bank` meets its requirements, but has 1 warning/,
     );
     expect(summary(bank('faults F { crash 1 of db }  run Vote on db  quorum Each = atleast(3, db)'))).toMatch(
-      /^In `Bank`, `Vote` survives 1 crash, but has 1 warning\. dsys doesn't know how long a failover takes/,
+      /^✓ In `Bank`, `Vote` survives 1 crash, but has 1 warning\. Pauses, if any, are not estimated/,
     );
   });
 
   it('does not say that several deployments "has" a warning', () => {
     const runs = 'run Vote as a on db  run Vote as b on db';
     expect(summary(bank(`faults F { crash 1 of db }  ${runs}  quorum Each = atleast(3, db)`))).toMatch(
-      /^In `Bank`, `a` and `b` survive 1 crash\. The check also found 1 warning/,
+      /^✓ In `Bank`, `a` and `b` survive 1 crash\. The check also found 1 warning/,
     );
   });
 
   it('lists accepted findings, and claims only the deployments that survive', () => {
     const text = bank('faults F { crash 1 of db }  run Vote as big on db  run Vote as small on db[0]');
     const expected = verboseSummary(text.replace(/}$/, 'accept stops of small because "It is a cache."\n}'));
-    expect(expected).toMatch(/^In `Bank`, `big` survives 1 crash\. dsys doesn't know how long a failover takes\.\n/);
-    expect(expected).toMatch(/^Accepted: .* \[DS3004\]\. Reason: "It is a cache"\.$/m);
-    expect(summary(text, { severities: { DS3004: 'off' } })).toMatch(/^Accepted: .* \[DS3004\], which dsys.json turns off\.$/m);
-    expect(summary(text, { severities: { DS3004: 'warning' } })).toMatch(/^Accepted: .* which dsys.json lowers to warning\.$/m);
-    expect(summary(text)).toMatch(/^`Bank` has 1 error\.\n/);
+    expect(expected).toMatch(/^✓ In `Bank`, `big` survives 1 crash\. Pauses, if any, are not estimated\.\n/);
+    expect(expected).toMatch(/^ {4}accepted: .* \[DS3004\]\. Reason: "It is a cache"$/m);
+    expect(summary(text, { severities: { DS3004: 'off' } })).toMatch(/^ {4}accepted: .* \[DS3004\], which dsys.json turns off$/m);
+    expect(summary(text, { severities: { DS3004: 'warning' } })).toMatch(/^ {4}accepted: .* which dsys.json lowers to warning$/m);
+    expect(summary(text)).toMatch(/^✓ `Bank` has 1 error\.\n/);
   });
 
   it('merges equal sentences, and is compact for many files unless it is verbose', () => {
@@ -259,7 +257,9 @@ describe('what a check says that it covers', () => {
       'For the summary of each system, add --verbose.',
       '',
     ]);
-    expect(renderStatements(report, places, { ...options, verbose: true })).toMatch(/^19\.dsys: `B19` meets.*\n.* and `B19`: any faults/m);
+    expect(renderStatements(report, places, { ...options, verbose: true })).toMatch(
+      /^\? 19\.dsys: `B19` meets.*\n.*not checked: any faults/m,
+    );
   });
 });
 
@@ -320,7 +320,7 @@ protocol P {
   });
 
   it('a failing scenario takes back what the requirements promised', () => {
-    expect(said('scenario A (duration: 1s) { expect messages >= 5 }')).toMatch(/^`S` fails in `A`\.\n(?!.*survives)/s);
+    expect(said('scenario A (duration: 1s) { expect messages >= 5 }')).toMatch(/^✗ `S` fails in `A`\.\n(?!.*survives)/s);
   });
 });
 
@@ -416,9 +416,9 @@ describe('what the fault models leave out', () => {
 
   it('names a zone with members that no outage includes', () => {
     expect(summaryWith('outage 1 of [b, c]  crash 0 of db')).not.toContain('the outage of zone `a`');
-    expect(summaryWith('outage 1 of [b, c] }  faults G { crash 1 of db')).toContain('Not checked: the outage of zone `a`, which no');
-    expect(summaryWith('outage 1 of [a, b, c]')).not.toContain('Not checked');
-    expect(summaryWith('crash 1 of db')).not.toContain('Not checked');
+    expect(summaryWith('outage 1 of [b, c] }  faults G { crash 1 of db')).toContain('not checked: the outage of zone `a`, which no');
+    expect(summaryWith('outage 1 of [a, b, c]')).not.toMatch(/not checked/i);
+    expect(summaryWith('crash 1 of db')).not.toMatch(/not checked/i);
   });
 
   it('assumes that nodes which are often down stay within their budget', () => {

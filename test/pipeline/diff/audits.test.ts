@@ -80,8 +80,8 @@ describe('manifests and listings', () => {
 it('counts a closed gap as better only if the answer is good', () => {
   const worse = linesOf([safe], placed('a', 'a', 'b'));
   expect(worse).toContain('worse: New error: Losing zone `a`');
-  expect(worse).not.toContain('Now checked');
-  expect(linesOf([safe], placed('a', 'b', 'c'))).toMatch(/^better: Now checked: what losing a zone does to `db`$/m);
+  expect(worse).not.toContain('Gone from "Not checked"');
+  expect(linesOf([safe], placed('a', 'b', 'c'))).toMatch(/^better: Gone from "Not checked": what losing a zone does to `db`/m);
 });
 
 describe('Terraform plans and the details of listings', () => {

@@ -68,7 +68,7 @@ it('reads imports from the revision, and changes neither the working tree nor th
 
 it('reads tables and dsys.json from the revision', async () => {
   rmSync(join(root, 'systems/delays.csv'));
-  expect((await diff('main')).stdout).toMatch(/^Worse:\n.*delays\.csv/s);
+  expect((await diff('main')).stdout).toMatch(/^Worse in `Web`:\n.*delays\.csv/s);
   git('checkout', '-q', '.');
   write('dsys.json', '{ "paths": ["systems"] }');
   expect((await diff('main')).stdout).toContain('dsys.json is no longer `strict`');

@@ -86,7 +86,7 @@ test('a file with a syntax error is left alone', async () => {
 
 test('--dry-run fails on an error that no system causes', async () => {
   const { code, stdout } = await fix(`${fixed}// expect finding DS3901\nconst unused = 1\n`, '--dry-run');
-  expect([code, stdout]).toEqual([1, expect.stringContaining('No change to a system removes the remaining errors')]);
+  expect([code, stdout]).toEqual([1, expect.stringMatching(/^error\[DS2090\].*No change to a system removes these errors/s)]);
 });
 
 test('another format keeps standard output to itself', async () => {

@@ -148,7 +148,7 @@ test.each(readdirSync(join(reported, 'drift/changes')))('a diff judges the goals
   const path = name.endsWith('plan.json') ? 'plan.json' : `k8s/${name.replace(/.*-/, '')}`;
   const result = await compared({ ...shop, 'plan.json': textOf('drift/plan.json') }, {}, { [path]: textOf(`drift/changes/${name}`) });
   if (name.startsWith('harmless')) expect(result).toEqual({ code: 0, text: expect.not.stringContaining('shop.dsys') });
-  else expect(result).toEqual({ code: 1, text: expect.stringMatching(/^Worse:[\s\S]*(Checkout|OrderRecords|Billing)/) });
+  else expect(result).toEqual({ code: 1, text: expect.stringMatching(/^Worse( in `\w+`)?:[\s\S]*(Checkout|OrderRecords|Billing)/) });
 });
 
 test('a diff is incomplete if a source that it lacks may have changed', async () => {

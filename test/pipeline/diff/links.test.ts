@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { renderDiffMarkdown } from '../../../src/output/report/diff.ts';
+import { headlineOf } from '../../../src/output/words/findings.ts';
+import { addFixes } from '../../../src/pipeline/diff/projects.ts';
+import { workspace } from '../../support/library.ts';
+import { changesOf, linesOf } from './compare.ts';
+
+const chain = (links: string) => `import CometBFT from "dsys/products"
+system Chain {
+  node v[7]
+  ${links}
+  faults TwoDown { crash 2 of v }
+  run CometBFT on v
+}`;
+const weak = 'link ring(v)  link v[0] -- v[3]  link v[2] -- v[4]  link v[2] -- v[6]';
+const sound = `${weak}  link v[1] -- v[5]`;
+
+test('a comment names the system, the edit, the witness and the fix, and counts the harm once', () => {
+  const files = [{ uri: 'file:///now/main.dsys', path: 'main.dsys', settings: {} }];
+  const changes = addFixes({ workspace, files }, changesOf(chain(sound), chain(weak)), 1).map((change) => ({ ...change, location: null }));
+  const comment = renderDiffMarkdown({ version: '', names: { old: '', now: '' }, changes, notCompared: [] });
+  const error = changes.find(({ finding }) => finding)!;
+  expect(error.text).toBe(`New error: ${headlineOf(error.finding!)}`);
+  expect(comment).toContain('1 change for the worse');
+  expect(comment).toContain('Worse in `Chain`');
+  expect(comment).toContain('loses 1 link (`v[1] -- v[5]`)');
+  expect(comment).toMatch(/Witness: .*\{v\\\[1\\\]\}/);
+  expect(comment).toMatch(/Fix: .*v\[1\]/);
+});
+
+test.each([
+  [weak, sound, 'gains 1 link (`v[1] -- v[5]`)'],
+  [`${sound} with (latency: 20ms)`, `${sound} with (latency: 25ms)`, 'changes the latency from 20ms to 25ms on 1 link (`v[1] -- v[5]`)'],
+  [sound, `${sound} with (loss: 1%)`, 'changes `loss` on 1 link'],
+  ['link mesh(v) with (latency: 20ms)', 'link mesh(v) with (latency: 25ms)', 'changes the latency from 20ms to 25ms on 21 links'],
+  ['', sound, 'loses 10 links'],
+])('an edit of links is listed: %#', (old, now, edit) => {
+  expect(linesOf(chain(old), chain(now)).join('\n')).toContain(`neutral: The network ${edit}`);
+});
+
+test('neither a new name nor another order changes a link', () => {
+  expect(linesOf(chain(sound), chain(`link v[5] -- v[1]  ${weak}`).replace(/\bv\b/g, 'peer'))).toEqual([]);
+});
