@@ -1,4 +1,5 @@
-import { type Explanation, moveExplanation } from './explanation/explanation.ts';
+import type { Fact } from './explanation/explanation.ts';
+import { addAsides, type Explanation, moveExplanation } from './explanation/explanation.ts';
 import type { FindingCode } from './generated/finding-codes.ts';
 import type { OutcomeName, Outcomes } from './outcomes.ts';
 import type { Replay } from './replay.ts';
@@ -18,6 +19,8 @@ export interface Fix {
   readonly edits: readonly TextEdit[];
   /** Whether the editor may apply it without asking. This marks the smallest change that was verified to fix the finding. */
   readonly preferred?: boolean;
+  /** Set if the finding takes its other fixes too. */
+  readonly isPartial?: true;
 }
 
 type AuditTrigger = 'member' | 'primary' | 'machine' | 'rack' | 'zone' | 'drain' | 'update' | 'scheduling' | 'next failure' | 'replacement';
@@ -31,6 +34,8 @@ export interface TextEdit {
 export interface Label {
   readonly span: Span;
   readonly message: string;
+  /** Set if the terminal shows it for a harm only with `--verbose`. */
+  readonly isDetail?: true;
 }
 
 /** Evidence for a finding, with nodes given by name. It is minimal, and deterministic for a given file. */
@@ -95,10 +100,6 @@ export interface Finding {
   /** The bound's source: authors, year, theorem or section. */
   readonly source?: string;
   readonly notes?: readonly string[];
-  /** Those of the notes about a service or product that are shown without `--verbose`. */
-  readonly keyNotes?: readonly string[];
-  /** The key note that names the other single points of failure. Headlines show it too. */
-  readonly singlePointsNote?: string;
   /** The other services and deployments that the same cause affects. */
   readonly affected?: readonly string[];
   /** Set on a finding about what happens to a service or product, with the name of its system. */
@@ -126,8 +127,6 @@ export interface Finding {
   readonly requirementIndex?: number;
   /** Findings with the same text here stem from one mistake, and a report shows them as one. */
   readonly sharedCause?: string;
-  /** Those of its notes that are shown even if another finding with the same cause stands for it. */
-  readonly sharedNotes?: readonly string[];
   /** Set on a finding with a `sharedCause` that `expect finding` covers. Unlike `accept`, that line names no deployment or service. */
   readonly isExpectedByCode?: true;
   /** Among findings with one cause, the error with the highest rank is shown. The default is 0. */
@@ -163,4 +162,9 @@ export function movedFinding(finding: Finding, move: (span: Span) => Span): Find
       fixes: finding.fixes.map((fix) => ({ ...fix, edits: fix.edits.map((edit) => ({ ...edit, span: move(edit.span) })) })),
     }),
   };
+}
+
+/** A finding that describes no harm has no place for them. */
+export function withAsides(finding: Finding, asides: readonly Fact[]): Finding {
+  return finding.explanation ? { ...finding, explanation: addAsides(finding.explanation, asides) } : finding;
 }

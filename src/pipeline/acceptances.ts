@@ -4,6 +4,7 @@ import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { acceptanceOfFinding } from '../analysis/rules/accept.ts';
 import { acceptanceOfRisk, risksOf } from '../analysis/views/summary/risks.ts';
 import type { Finding } from '../base/finding.ts';
+import { withAsides } from '../base/finding.ts';
 import { alwaysPhrase, isLoss, outcomes } from '../base/outcomes.ts';
 import type { RecoveryRow } from '../base/recovery-row.ts';
 import { listed } from '../base/units.ts';
@@ -68,8 +69,7 @@ function withAcceptances(finding: Finding, acceptances: readonly Acceptance[]): 
   const { notes = [], outcomes: possible = [] } = finding;
   if (open.length > 0) {
     const accepted = possible.filter((outcome) => !open.includes(outcome));
-    const note = `${listed(accepted)} ${accepted.length === 1 ? 'is' : 'are'} accepted, but ${listed(open)} ${open.length === 1 ? "isn't" : "aren't"}.`;
-    return { ...finding, notes: [...notes, note], keyNotes: [...(finding.keyNotes ?? []), note] };
+    return withAsides(finding, [{ kind: 'partly-accepted', accepted, open }]);
   }
   const because = reasonsOf(lines);
   const severity = finding.severity === 'hint' ? 'hint' : 'information';

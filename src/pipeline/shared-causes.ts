@@ -1,6 +1,6 @@
 import type { Finding, Label } from '../base/finding.ts';
+import { withAsides } from '../base/finding.ts';
 import { getOrInsert } from '../base/get-or-insert.ts';
-import { formatRatio, listed } from '../base/units.ts';
 import { spanKey } from '../language/model/span-key.ts';
 
 /**
@@ -35,29 +35,22 @@ function merged(first: Finding, group: readonly Finding[]): Finding {
   const most = first.service === undefined ? Number.POSITIVE_INFINITY : 10;
   const places = new Map(group.map(({ span }) => [spanKey(span), span]));
   for (const { span } of [first, ...(first.service === undefined ? [] : (first.labels ?? []))]) places.delete(spanKey(span));
-  const labels = [...places.values()].slice(0, most).map((span): Label => ({ span, message: 'affected too' }));
+  const labels = [...places.values()].slice(0, most).map((span): Label => ({ span, message: 'affected too', isDetail: true }));
   const names = new Set(group.flatMap(({ deployment, service }) => deployment ?? service ?? []));
   names.delete(first.deployment ?? first.service ?? '');
-  const note = `This also affects ${listed([...names], most)}.`;
   // The fixes of a stop remove one trigger of a restart cycle, but leave the cycle.
   const fixes = (first.code === 'DS3905' ? [first] : [first, ...group]).find((finding) => finding.fixes?.length)?.fixes;
   // A service stops with its first partition, so only the deployment's finding says how much of the data is affected.
-  const sharded = group.filter((finding) => finding !== first && finding.numbers?.affected_share !== undefined);
-  const shares = sharded.flatMap(({ message, notes = [] }) => [message, ...notes.slice(0, 1)]);
-  const kept = new Set(group.flatMap(({ sharedNotes = [] }) => sharedNotes).filter((each) => !first.sharedNotes?.includes(each)));
+  const others = group.filter((finding) => finding !== first);
+  const kept = others
+    .flatMap(({ explanation }) => explanation?.asides ?? [])
+    .filter(({ kind }) => kind === 'partitions' || kind === 'implied-role');
+  const examples = others.flatMap(({ numbers, notes = [] }) => (numbers?.affected_share === undefined ? [] : notes.slice(0, 1)));
+  const notes = [...examples, ...(first.notes ?? [])];
   return {
-    ...first,
+    ...withAsides(first, kept),
     ...(labels.length > 0 && { labels: [...(first.labels ?? []), ...labels] }),
-    ...(names.size > 0 && {
-      notes: [note, ...shares, ...kept, ...(first.notes ?? [])],
-      keyNotes: [...sharded.flatMap(shareNote), ...kept, ...(first.keyNotes ?? [])],
-      affected: [...names],
-    }),
+    ...(names.size > 0 && { notes, affected: [...names] }),
     ...(fixes && { fixes }),
   };
-}
-
-function shareNote({ deployment, numbers }: Finding): string[] {
-  const share = numbers?.affected_share ?? 1;
-  return share < 1 ? [`This affects about ${formatRatio(Number(share.toPrecision(2)))} of the data in \`${deployment}\`.`] : [];
 }

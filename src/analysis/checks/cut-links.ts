@@ -2,10 +2,11 @@ import type { Finding } from '../../base/finding.ts';
 import { gapId } from '../../base/gap-names.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
+import { tell } from '../../output/words/findings.ts';
 import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import type { Gap } from '../engine/index.ts';
-import { breachText, modelLabels } from '../goals/staying-up/findings.ts';
 import { acceptHead, orAccept } from '../harms/accept-lines.ts';
+import { explainBreach } from '../harms/breach.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { stopReplay } from '../replay/replays.ts';
 import type { SystemUnderCheck } from './system-check.ts';
@@ -19,7 +20,6 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
       const component = componentOf(system, deployment);
       const { stop, gaps } = engine.assess(component, model);
       const breach = stop?.cause.kind === 'needs' ? stop.cause.breach : null;
-      const name = `\`${deployment.called}\``;
       // A stop that needs no cut link has a finding of its own.
       if (!breach?.cut) {
         if (!gaps.some(isAboutCuts)) return [];
@@ -37,14 +37,13 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
           code: 'DS3910',
           severity: 'error',
           span: deployment.nameSpan,
-          message: `${name} stops ${breachText(engine, component, breach, model)}.`,
+          ...tell(explainBreach(engine, component, model, breach)),
           deployment: deployment.called,
           faultModel: model.name,
           outcome: 'stops',
           outcomes: ['stops'],
           why: 'No quorum is connected, even if the members relay messages for each other.',
           ...orAccept('Add members or links', acceptHead('stops', deployment.called, model.name)),
-          labels: modelLabels(model),
           witness: { kind: 'cut', nodes: nodeNames(system, goneNodes(system, breach.faults)), sides },
           replay: stopReplay(system, { kind: 'deployment', name: deployment.called }, model, breach, null),
           sharedCause: `${system.name} ${model.name} ${breach.how} ${breach.sides[0]}`,

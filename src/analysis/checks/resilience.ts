@@ -1,3 +1,4 @@
+import { noTrigger } from '../../base/explanation/trigger.ts';
 import { once } from '../../base/once.ts';
 import { type OutcomeName, outcomesOf } from '../../base/outcomes.ts';
 import { counted, formatDuration } from '../../base/units.ts';
@@ -8,15 +9,19 @@ import { canCutBetween } from '../../language/model/cut-links.ts';
 import { isExempt } from '../../language/model/network-goal.ts';
 import { displayName } from '../../language/model/product.ts';
 import type { Deployment, FaultModel, NodeFault, System } from '../../language/model/system.ts';
+import { phraseFacts } from '../../output/words/facts.ts';
+import { phraseFaults } from '../../output/words/faults.ts';
+import { writeForCard } from '../../output/words/headline.ts';
 import { FaultFamily, unresponsive } from '../../theory/quorums/fault-sets.ts';
 import { Engine, type Gap, type Harm } from '../engine/index.ts';
 import type { Facts } from '../facts/facts.ts';
-import { headlineOf } from '../goals/requirements/headline.ts';
 import { reportedNumbers } from '../goals/requirements/reported-numbers.ts';
 import { gapReason } from '../harms/gap-words.ts';
-import { describeHarm, harmText } from '../harms/harm-words.ts';
+import { explainHarm } from '../harms/harm.ts';
+import { explainViolation, listViolationFacts } from '../harms/violation.ts';
 import { componentOf } from '../needs/service-graph.ts';
-import { breakingPhrase, failurePhrase } from '../rules/breaking-faults.ts';
+import type { RequirementFailure } from '../rules/breaking-faults.ts';
+import { failsWithoutFaults, listBreakingFaults } from '../rules/breaking-faults.ts';
 import { type EvaluatedRequirement, type RequirementOutcome, requirementEnvironment } from '../rules/evaluate.ts';
 import { modelsOf } from '../rules/fault-models.ts';
 import { coversByzantine } from '../rules/gaps/unknown-safety.ts';
@@ -110,13 +115,13 @@ function makeCard(engine: Engine, deployment: Deployment, model: FaultModel | nu
 
 /** Why a deployment doesn't survive, in a few words. */
 export function harmSummary(engine: Engine, { system, deployment, model }: Facts, harm: Harm): string {
-  const { cause, origin } = harm;
+  const { cause } = harm;
   const component = componentOf(system, deployment);
   if (cause.kind === 'no-quorum') return `\`${cause.quorum}\` can never form a quorum`;
-  if (cause.kind !== 'requirement' || origin !== component) return harmText(describeHarm(engine, component, model, harm), model);
-  const { requirement, failure, facts } = cause;
-  if (deployment.goal) return headlineOf(requirement, failure, facts).detail;
-  return `${failurePhrase(requirement, failure, facts)}: ${headlineOf(requirement, failure, facts).detail}`;
+  const explanation = explainHarm(engine, component, model, harm);
+  const isAlways =
+    cause.kind === 'requirement' && explanation.trigger.faults.length === 0 && failsWithoutFaults(cause.requirement, cause.facts);
+  return writeForCard(isAlways ? { ...explanation, trigger: noTrigger } : explanation);
 }
 
 /** Why it is unknown whether a deployment survives, in a few words. */
@@ -147,28 +152,7 @@ export function verdictOf({ requirement, outcome }: EvaluatedRequirement, facts:
 function detailOf(requirement: Requirement, outcome: RequirementOutcome, facts: Facts): string {
   if (outcome.holds === 'undecided') return outcome.reason;
   if (outcome.holds === 'unknown') return outcome.error?.message ?? 'it has no value';
-  if (outcome.holds === false) {
-    switch (outcome.cause.kind) {
-      case 'available': {
-        const phrase = breakingPhrase(outcome, facts);
-        return phrase === null ? 'no quorum is connected' : `no quorum is left if ${phrase}`;
-      }
-      case 'intersect':
-        return outcome.cause.split.shared.length === 0
-          ? 'two quorums can have no member in common'
-          : 'two quorums can overlap only in Byzantine members';
-      case 'no-quorum':
-        return 'no quorum can ever form';
-      case 'explained':
-        return outcome.cause.explanation.short;
-      case 'no-delay':
-        return 'message delay has no limit';
-      case 'cut-off':
-        return "some members can't reach each other";
-      case 'numbers':
-        return headlineOf(requirement, outcome, facts).detail;
-    }
-  }
+  if (outcome.holds === false) return describeFailure(requirement, outcome, facts);
   const { condition } = requirement;
   if (condition.kind === 'intrinsic' && condition.name === 'available') {
     const wait = waitForHealing(requirement, facts);
@@ -249,4 +233,27 @@ function marginOf(facts: Facts): string | null {
 function tolerated(system: System, deployment: Deployment, kind: NodeFault): number | null {
   const found = toleranceAlone(system, deployment, kind);
   return found === null || found.next.kind === 'open' ? null : found.count;
+}
+
+function describeFailure(requirement: Requirement, outcome: RequirementFailure, facts: Facts): string {
+  switch (outcome.cause.kind) {
+    case 'available': {
+      const faults = listBreakingFaults(outcome, facts);
+      return faults.length === 0 ? 'no quorum is connected' : `no quorum is left if ${phraseFaults({ faults })}`;
+    }
+    case 'intersect':
+      return outcome.cause.split.shared.length === 0
+        ? 'two quorums can have no member in common'
+        : 'two quorums can overlap only in Byzantine members';
+    case 'no-quorum':
+      return 'no quorum can ever form';
+    case 'explained':
+      return outcome.cause.refutation.short ?? writeForCard(explainViolation(requirement, outcome, facts));
+    case 'no-delay':
+      return 'message delay has no limit';
+    case 'cut-off':
+      return "some members can't reach each other";
+    case 'numbers':
+      return phraseFacts(listViolationFacts(requirement, outcome, facts).slice(-1));
+  }
 }

@@ -1,18 +1,23 @@
+import { certainStop } from '../../base/explanation/check-outcomes.ts';
+import { noTrigger } from '../../base/explanation/trigger.ts';
 import type { Finding } from '../../base/finding.ts';
 import { gapId } from '../../base/gap-names.ts';
 import { listed } from '../../base/units.ts';
 import { OutOfWork, Work } from '../../base/work.ts';
 import type { FaultModel, NamedQuorum, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
+import { tell } from '../../output/words/findings.ts';
 import type { Availability } from '../../theory/quorums/availability.ts';
-import { hasFaults } from '../../theory/quorums/fault-sets.ts';
 import { defaultLimit } from '../facts/facts.ts';
 import { mentioned } from '../facts/mentions.ts';
+import { listFaults, partitionFault } from '../facts/named-faults.ts';
 import { NodeSubset } from '../facts/node-subset.ts';
 import { availability } from '../facts/quorum-facts.ts';
+import { explainQuorumLoss } from '../harms/quorums.ts';
+import { createTrigger } from '../harms/trigger.ts';
 import { disruptionsOf } from '../rules/disruptions.ts';
+import { lackingPart } from '../rules/questions/available.ts';
 import { faultSetWitness } from '../wording/witnesses.ts';
-import { faultPhrase, joined } from '../wording/words.ts';
 import type { SystemCheck, SystemUnderCheck } from './system-check.ts';
 import { reportStop } from './temporary-stops.ts';
 
@@ -54,7 +59,7 @@ function findingsUnder(checked: SystemUnderCheck, quorum: NamedQuorum, model: Fa
   for (const disruption of disruptionsOf(model)) {
     const loss = ask(disruption.frozen);
     if (loss.verdict !== 'fails') continue;
-    return reportStop(checked, { name: `\`${quorum.name}\``, span: quorum.nameSpan }, { disruption, quorums: [quorum.name], breach: loss });
+    return reportStop(checked, { name: quorum.name, span: quorum.nameSpan }, { disruption, quorums: [quorum.name], breach: loss });
   }
   return [];
 }
@@ -66,25 +71,28 @@ function stopFinding(system: System, quorum: NamedQuorum, model: FaultModel, los
     span: quorum.nameSpan,
     why: 'A `quorum` of the system says which nodes it needs, and the fault model can take too many of them away.',
   } as const;
+  const subject = { kind: 'quorum', name: quorum.name } as const;
   if (loss.verdict === 'no-quorum') {
-    const message = `\`${quorum.name}\` is never available: not even all nodes together form a quorum (fault model \`${model.name}\`).`;
-    return { ...common, message, help: 'Add nodes, or correct its thresholds.' };
+    const told = tell({ subject, outcome: certainStop, trigger: noTrigger, facts: [{ kind: 'no-quorum', quorum: null }] });
+    return { ...common, ...told, help: 'Add nodes, or correct its thresholds.' };
   }
   const { faults, how, left, sides } = loss;
   const names = (nodes: readonly number[]): string[] => nodeNames(system, nodes);
-  const causes = [...(hasFaults(faults) ? [faultPhrase(system, faults)] : []), ...(how === 'partition' ? ['a partition never heals'] : [])];
-  const verb = faults.byzantine.length + faults.omitting.length === 0 ? 'stops' : 'can stop';
-  const when = causes.length === 0 ? 'even with no faults' : `if ${joined(causes)}`;
+  const named = [...listFaults(system, faults), ...(how === 'partition' ? [{ ...partitionFault, lasts: Infinity }] : [])];
   const isTooFew = how === 'too-few';
   return {
     ...common,
-    message: `\`${quorum.name}\` ${verb} ${when}${isTooFew ? '' : ": the nodes that it needs can't reach each other"} (fault model \`${model.name}\`).`,
+    ...tell({
+      subject,
+      outcome: { kind: 'harmed', outcomes: ['stops'], isCertain: faults.byzantine.length + faults.omitting.length === 0 },
+      trigger: named.length > 0 ? createTrigger(system, model, named) : noTrigger,
+      facts: explainQuorumLoss(system, how === 'too-few' ? lackingPart(quorum.system, new Set(left)) : quorum.system, null, loss),
+    }),
     help:
       how === 'apart'
         ? 'Add links between the nodes that it needs.'
         : 'Replicate each part that it needs on nodes that fail independently.',
     notes: isTooFew ? [] : [`Still connected to each other: ${sides.map((side) => listed(names(side), 8)).join(' | ')}.`],
-    labels: [{ span: model.nameSpan, message: 'allows these faults' }],
     witness: { ...faultSetWitness(system, faults), left: names(left) },
   };
 }

@@ -1,19 +1,28 @@
+import type { Fact } from '../../base/explanation/explanation.ts';
+import type { Trigger } from '../../base/explanation/trigger.ts';
 import type { Finding } from '../../base/finding.ts';
 import { gapId } from '../../base/gap-names.ts';
-import { formatDuration, listed } from '../../base/units.ts';
+import { formatDuration } from '../../base/units.ts';
 import { OutOfWork } from '../../base/work.ts';
+import { nodesOfQuorum } from '../../language/model/quorum-values.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
-import { goneNodes, hasFaults } from '../../theory/quorums/fault-sets.ts';
+import { phraseFaults } from '../../output/words/faults.ts';
+import { tell } from '../../output/words/findings.ts';
+import { quote } from '../../output/words/grammar.ts';
+import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import type { TemporaryStop } from '../engine/index.ts';
+import { listFaults, listNodeFaults, partitionFault } from '../facts/named-faults.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
+import { explainSplit } from '../harms/network.ts';
+import { explainQuorumLoss } from '../harms/quorums.ts';
+import { createTrigger } from '../harms/trigger.ts';
+import { nameDeployment } from '../harms/violation.ts';
 import { stopReplay } from '../replay/replays.ts';
 import { maxBriefStop } from '../rules/disruptions.ts';
 import { shortName } from '../wording/names.ts';
-import { consequence, deploymentName, faultPhrase } from '../wording/words.ts';
+import { consequence } from '../wording/words.ts';
 import type { SystemCheck, SystemUnderCheck } from './system-check.ts';
-
-const day = 86_400e9;
 
 /** DS3013: a partition that heals or a pause that ends satisfies liveness in the end, but until then there can be no quorum. */
 export const temporaryStops: SystemCheck = (checked) => {
@@ -30,7 +39,7 @@ export const temporaryStops: SystemCheck = (checked) => {
         );
         return [];
       }
-      return stop ? reportStop(checked, { name: deploymentName(system, deployment), span: deployment.nameSpan, deployment }, stop) : [];
+      return stop ? reportStop(checked, { name: deployment.called, span: deployment.nameSpan, deployment }, stop) : [];
     }),
   );
 };
@@ -50,19 +59,17 @@ export function longerFailover(longestPause: number, stop: number): string {
 export function reportStop({ system, assumedHere }: SystemUnderCheck, subject: Subject, stop: TemporaryStop): Finding[] {
   const { quorums, breach, disruption } = stop;
   const { model, length, causes } = disruption;
-  const forever = causes.length === 0 ? 'until the route is repaired' : 'permanently';
-  const duration = length === null ? forever : `for up to ${length === day ? '24h' : formatDuration(length)}`;
+  const trigger = explainDisruption(system, stop);
   if (length !== null && length <= maxBriefStop) {
-    const name = subject.deployment ? shortName(system, subject.deployment) : subject.name;
+    const name = subject.deployment ? shortName(system, subject.deployment) : quote(subject.name);
     const failover = longerFailover(subject.deployment ? pauseBound(system, subject.deployment) : 0, length);
     assumedHere(
-      `you can tolerate short outages (${name} stops for up to ${formatDuration(length)} if ${causeOf(system, stop)}${failover})`,
+      `you can tolerate short outages (${name} stops for up to ${formatDuration(length)} if ${phraseFaults(trigger)}${failover})`,
       subject.deployment,
     );
     return [];
   }
   const isSplit = breach.how === 'partition' || (breach.how === 'apart' && quorums.length > 1);
-  const missing = `${isSplit ? 'neither side has' : 'the other nodes lack'} ${quorums.length === 1 ? 'a quorum' : 'quorums'} of ${listed(quorums)}`;
   const nodes = nodeNames(system, goneNodes(system, breach.faults));
   return [
     {
@@ -70,10 +77,14 @@ export function reportStop({ system, assumedHere }: SystemUnderCheck, subject: S
       severity: 'warning',
       span: subject.span,
       ...(subject.deployment && consequence(subject.deployment, ['stops'], model)),
-      message: `${subject.name} stops ${duration} if ${causeOf(system, stop)}: ${missing} (fault model \`${model.name}\`).`,
+      ...tell({
+        subject: subject.deployment ? nameDeployment(system, subject.deployment) : { kind: 'quorum', name: subject.name },
+        outcome: { kind: 'outage', time: length ?? (causes.length === 0 ? null : Infinity), isBound: true },
+        trigger,
+        facts: explainQuorums(system, subject, stop),
+      }),
       why: `Operations that need a quorum wait until the ${causes.length === 0 ? 'nodes are connected again' : breach.how === 'partition' ? 'partition heals' : 'pause ends'}.`,
       help: helpOf(stop),
-      labels: causes.map(({ span }) => ({ span, message: 'allows these faults' })),
       witness: isSplit ? { kind: 'cut', nodes, sides: breach.sides.map((side) => nodeNames(system, side)) } : { kind: 'nodes', nodes },
       ...(subject.deployment && {
         replay: stopReplay(system, { kind: 'deployment', name: subject.deployment.called }, model, breach, length ?? Infinity),
@@ -83,15 +94,21 @@ export function reportStop({ system, assumedHere }: SystemUnderCheck, subject: S
   ];
 }
 
-function causeOf(system: System, { breach: { faults, how }, disruption }: TemporaryStop): string {
+function explainDisruption(system: System, { breach: { faults, how }, disruption }: TemporaryStop): Trigger {
   const mayPause = (node: number): boolean => disruption.causes.some((budget) => budget.kind === 'timing' && budget.nodes.includes(node));
-  const paused = nodeNames(system, faults.crashed.filter(mayPause));
-  const others = { ...faults, crashed: faults.crashed.filter((node) => !mayPause(node)) };
-  return [
-    ...(hasFaults(others) ? [faultPhrase(system, others)] : []),
-    ...(paused.length > 0 ? [`${listed(paused)} ${paused.length === 1 ? 'is' : 'are'} paused or down`] : []),
-    ...(how === 'partition' ? ['the network splits'] : []),
-  ].join(' and ');
+  return createTrigger(system, disruption.model, [
+    ...listFaults(system, { ...faults, crashed: faults.crashed.filter((node) => !mayPause(node)) }),
+    ...listNodeFaults(system, 'pause', faults.crashed.filter(mayPause)),
+    ...(how === 'partition' ? [partitionFault] : []),
+  ]);
+}
+
+function explainQuorums(system: System, { deployment }: Subject, { quorums, breach }: TemporaryStop): Fact[] {
+  const quorum = quorums.length === 1 ? (deployment ?? system).quorums.find(({ name }) => name === quorums[0])?.system : null;
+  if (!quorum)
+    return breach.how === 'too-few' ? [{ kind: 'quorum-away' }] : [...explainSplit(system, breach.sides, false), { kind: 'quorum-split' }];
+  const gone = new Set(goneNodes(system, breach.faults));
+  return explainQuorumLoss(system, quorum, null, { ...breach, left: nodesOfQuorum(quorum).filter((node) => !gone.has(node)) });
 }
 
 function helpOf({ breach, quorums }: TemporaryStop): string {

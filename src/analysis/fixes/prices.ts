@@ -7,7 +7,7 @@ import { walkExpression } from '../../language/model/walk.ts';
 import { Engine } from '../engine/index.ts';
 import { Facts, type FactsOptions } from '../facts/facts.ts';
 import { mentioned } from '../facts/mentions.ts';
-import { interpolated } from '../goals/requirements/headline.ts';
+import { interpolated } from '../harms/clauses.ts';
 import { hintsOf } from '../rules/hints.ts';
 import { applies, chancesIn } from '../rules/risk-lines.ts';
 import { quorumsOf } from '../rules/unformable-quorums.ts';

@@ -1,6 +1,6 @@
 import type { Finding } from '../../base/finding.ts';
 import { stringLiteral } from '../../base/source-text.ts';
-import type { System } from '../../language/model/system.ts';
+import type { FaultModel, System } from '../../language/model/system.ts';
 import type { Acceptance, SystemCode } from '../../language/model/system-code.ts';
 import { acceptanceOf } from '../rules/accept.ts';
 import { joined } from '../wording/words.ts';
@@ -62,4 +62,9 @@ export function acceptLines(code: SystemCode, findings: readonly Problem[], beca
 /** The reasons of some lines as one text. */
 export function reasonsOf(lines: readonly Acceptance[]): string {
   return [...new Set(lines.map((line) => line.because))].reduce((all, next) => `${all.replace(/\.$/, '')}; ${next}`);
+}
+
+/** The name to write after `under` in an `accept` line, so that it hides nothing under the other fault models. */
+export function narrowest({ faultModels }: System, model: FaultModel | null): string | null {
+  return model !== null && faultModels.length > 1 ? model.name : null;
 }

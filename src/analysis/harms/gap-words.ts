@@ -2,13 +2,13 @@ import type { Proviso } from '../../base/recovery-row.ts';
 import { listed } from '../../base/units.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { Engine, Gap } from '../engine/index.ts';
-import { openSequenceText } from '../goals/staying-up/sequence-findings.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';
 import { componentAt } from '../services/graph.ts';
 import { primaryOf } from '../services/stores.ts';
 import { loadDoubtText } from '../wording/load-words.ts';
 import { provisoText, timeText } from '../wording/recovery-words.ts';
 import { nameOf, nodesText } from '../wording/service-words.ts';
+import { openSequenceText } from './sequence.ts';
 
 /** Why the conditions of a deployment may be incomplete, as a clause. */
 export function unmodelledText({ name, unmodelled }: Component): string {

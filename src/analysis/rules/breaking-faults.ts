@@ -1,13 +1,13 @@
-import { alwaysPhrase, type OutcomeName, predicateOf } from '../../base/outcomes.ts';
+import type { Fault } from '../../base/explanation/trigger.ts';
+import { type OutcomeName, predicateOf } from '../../base/outcomes.ts';
 import type { Requirement } from '../../language/model/code.ts';
 import { isNetworkFigure } from '../../language/model/network-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { withDomains } from '../../theory/quorums/domain-faults.ts';
-import { type FaultKinds, type FaultSet, hasFaults, noFaults, unresponsive } from '../../theory/quorums/fault-sets.ts';
+import { type FaultKinds, type FaultSet, noFaults, unresponsive } from '../../theory/quorums/fault-sets.ts';
 import { Facts, kindsCounted } from '../facts/facts.ts';
 import { budgetsThatLose, type DataLoss, type DiskLoss, diskLosses } from '../facts/lost-disks.ts';
-import { describeDamage } from '../wording/network-words.ts';
-import { faultPhrase, joined, lossPhrase } from '../wording/words.ts';
+import { listDamage, listFaults, listLosses, partitionFault } from '../facts/named-faults.ts';
 import { evaluateRequirement, type RequirementOutcome } from './evaluate.ts';
 import { neededFaults } from './needed-faults.ts';
 import { namesNetwork } from './network-notes.ts';
@@ -18,8 +18,7 @@ export type RequirementFailure = RequirementOutcome & { readonly holds: false };
 export function breakingFaults({ cause, used, partition, network }: RequirementFailure, whole: Facts): FaultSet | null {
   const facts = partition ?? whole;
   if (cause.kind === 'available') return cause.loss.faults;
-  if (cause.kind === 'explained')
-    return cause.explanation.faults?.sets.length === 1 ? (cause.explanation.faults.sets[0] as FaultSet) : null;
+  if (cause.kind === 'explained') return cause.refutation.faults?.sets.length === 1 ? (cause.refutation.faults.sets[0] as FaultSet) : null;
   if (cause.kind !== 'numbers') return null;
   if (network) return network.faults;
   // For network clauses, the fault counts say how many nodes may fail, but not which nodes form the cut.
@@ -37,19 +36,21 @@ export function fewestBreakingFaults(requirement: Requirement, failure: Requirem
   return needed && withDomains(facts.system, facts.model, needed);
 }
 
-/** Describes the faults behind a violation, to follow "if". Null if no faults can be named. */
-export function breakingPhrase(
+/** The faults behind a violation, by name. */
+export function listBreakingFaults(
   failure: RequirementFailure,
   facts: Facts,
   faults: FaultSet | null = breakingFaults(failure, facts),
-): string | null {
-  const { cause } = failure;
-  if (failure.network && cause.kind !== 'available') return describeDamage(facts.system, failure.network);
-  const parts = faults === null || !hasFaults(faults) ? [] : [faultPhrase(facts.system, faults)];
+): Fault[] {
+  const { cause, network } = failure;
+  const { system } = facts;
+  if (network && cause.kind !== 'available') return listDamage(system, network);
   const lost = lossOf(failure, facts);
-  if (lost !== null) parts.push(lossPhrase(lost.loss, facts.system, lost.faults));
-  if (cause.kind === 'available' && cause.loss.how === 'partition') parts.push('a partition never heals');
-  return parts.length === 0 ? null : joined(parts);
+  return [
+    ...listFaults(system, faults ?? noFaults),
+    ...(lost ? listLosses(system, lost.loss, lost.faults) : []),
+    ...(cause.kind === 'available' && cause.loss.how === 'partition' ? [{ ...partitionFault, lasts: Infinity }] : []),
+  ];
 }
 
 /** The lost disks or writes that a requirement is about, if any. */
@@ -57,25 +58,14 @@ export function lossOf(
   { cause, used }: RequirementFailure,
   facts: Facts,
 ): { readonly loss: DiskLoss | DataLoss; readonly faults: FaultSet } | null {
-  if (cause.kind === 'explained') return cause.explanation.forgotten ?? null;
+  if (cause.kind === 'explained') return cause.refutation.forgotten ?? null;
   const loss = cause.kind === 'numbers' ? diskLosses.find((name) => used.has(name)) : undefined;
   if (loss === undefined) return null;
   const { faults, value } = facts.lostDisks(loss);
   return value === 0 ? null : { loss, faults };
 }
 
-/** "stops if zone `a` fails", "can lose writes under `M`", "can stop even with no faults". */
-export function failurePhrase(requirement: Requirement, failure: RequirementFailure, facts: Facts): string {
-  const phrase = breakingPhrase(failure, facts, fewestBreakingFaults(requirement, failure, facts));
-  if (phrase !== null) return `${breakWords(requirement, failure)} if ${phrase}`;
-  const breaks = outcomeWords(requirement.outcomes);
-  const { model } = facts;
-  return model === null || failsWithoutFaults(requirement, facts)
-    ? `${breaks} ${alwaysPhrase(requirement.outcomes)}`
-    : `${breaks} under \`${model.name}\``;
-}
-
-function failsWithoutFaults(requirement: Requirement, { system, deployment }: Facts): boolean {
+export function failsWithoutFaults(requirement: Requirement, { system, deployment }: Facts): boolean {
   return evaluateRequirement(requirement, new Facts(system, deployment, null)).holds === false;
 }
 
@@ -116,7 +106,7 @@ export function spentBudgets(failure: RequirementFailure, facts: Facts, model: F
 /** The fault sets that a finding's numbers and text refer to. */
 function shownSets(failure: RequirementFailure, facts: Facts): readonly FaultSet[] {
   const { cause, used } = failure;
-  if (cause.kind === 'explained') return cause.explanation.faults?.sets ?? [];
+  if (cause.kind === 'explained') return cause.refutation.faults?.sets ?? [];
   const faults = breakingFaults(failure, facts) ?? (cause.kind === 'numbers' ? facts.reaching(used) : null);
   return faults === null ? separateSets(failure, facts) : [faults];
 }
@@ -132,7 +122,7 @@ export function separateSets({ cause, used, network }: RequirementFailure, facts
 
 function kindsBehind({ cause, used }: RequirementFailure): FaultKinds {
   if (cause.kind === 'available') return unresponsive;
-  if (cause.kind === 'explained') return cause.explanation.faults?.kinds ?? [];
+  if (cause.kind === 'explained') return cause.refutation.faults?.kinds ?? [];
   return [...used].flatMap((name) => (isNetworkFigure(name) ? unresponsive : (kindsCounted(name) ?? [])));
 }
 

@@ -1,41 +1,35 @@
 import type { Witness } from '../../base/finding.ts';
-import { counted, formatRatio, listed } from '../../base/units.ts';
+import { listed } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { goneNodes, unresponsive } from '../../theory/quorums/fault-sets.ts';
 import type { Facts } from '../facts/facts.ts';
 import { articulationOf } from '../facts/network-facts.ts';
 import { isSplit, listSides, type NetworkHarm } from '../facts/network-figures.ts';
-import { describeDamage, describeDraws, describeHarm, formatLink, type JudgedHarm } from '../wording/network-words.ts';
+import { formatLink, type JudgedHarm } from '../wording/network-words.ts';
 import { faultSetWitness } from '../wording/witnesses.ts';
-import type { Explanation } from './questions/answer.ts';
+import type { Refutation } from './questions/answer.ts';
 
 type Sides = readonly (readonly number[])[];
 
 /** Explains how faults split a network, or make it miss the goal of its system. */
-export function explainHarm(harm: JudgedHarm, facts: Facts): Explanation {
+export function refuteConnection(harm: JudgedHarm, facts: Facts): Refutation {
   const { system, deployment } = facts;
   const sides = isSplit(harm) ? listSides(system, deployment.members, harm) : [];
-  const words = deployment.goal ? wordsForGoal(harm, sides, facts) : wordsForProtocol(harm, sides, facts);
-  const draws = harm.sample && `${describeDraws(harm)}, above the accepted ${formatRatio(harm.sample.risk)}`;
   return {
     code: 'DS3005',
-    ...words,
-    ...(draws && { detail: draws, short: draws, notes: [`For example, ${words.detail}.`] }),
+    fact: null,
+    ...(deployment.goal ? wordsForGoal(harm) : wordsForProtocol(harm, sides, facts)),
     witness: buildWitness(harm, sides, facts),
     faults: { sets: [harm.faults], kinds: unresponsive },
   };
 }
 
-type Words = Omit<Explanation, 'code'>;
+type Words = Omit<Refutation, 'code' | 'fact'>;
 
 function wordsForProtocol(harm: NetworkHarm, sides: Sides, { system }: Facts): Words {
   const names = (nodes: readonly number[]): string => listed(nodeNames(system, nodes), 5);
-  const apart = `there is no path between ${names(sides.slice(0, 2).map(([first]) => first!))}`;
-  const damage = describeDamage(system, harm);
   return {
-    detail: damage ? `if ${damage}, ${apart}` : apart,
-    short: damage ? `members are cut off if ${damage}` : "some members can't reach each other",
     why:
       harm.figure === 'stays_connected'
         ? 'Members stay connected only if no allowed faults cut all paths between them.'
@@ -46,19 +40,11 @@ function wordsForProtocol(harm: NetworkHarm, sides: Sides, { system }: Facts): W
   };
 }
 
-function wordsForGoal(harm: NetworkHarm, sides: Sides, facts: Facts): Words {
-  const detail = describeHarm(facts.system, harm, sides);
-  const { nodes, links } = harm.value === Infinity ? countSinglePoints(facts) : { nodes: 0, links: 0 };
-  const [count, noun] = harm.cut.length > 0 ? [links, 'other link'] : [nodes, 'other node'];
+function wordsForGoal(harm: NetworkHarm): Words {
   return {
-    detail,
-    short: detail,
-    why: 'Failed nodes relay nothing, so the survivors have only the links between them.',
+    why: 'A message needs a path of working nodes and links.',
     help: adviseOn(harm),
-    notes: [
-      ...(count > 1 ? [`${counted(count - 1, noun)} can split it too.`] : []),
-      ...(harm.value === harm.bound ? [] : ['Other allowed faults may do worse.']),
-    ],
+    notes: harm.value === harm.bound ? [] : ['Other allowed faults may do worse.'],
   };
 }
 

@@ -15,7 +15,7 @@ import { Facts } from '../facts/facts.ts';
 import { dependsOnPlacement, partitionOn, shardingOf } from '../facts/shards/partitions.ts';
 import { asWritten } from '../wording/expression-text.ts';
 import type { JudgedHarm } from '../wording/network-words.ts';
-import { explainHarm } from './cut-off.ts';
+import { refuteConnection } from './cut-off.ts';
 import { forEveryPartition } from './every-partition.ts';
 import { judgeNetworkClause, listFigures } from './network-clause.ts';
 import { type Answer, type AskedQuestion, BadArgument, NoAnswer, NoDelayBound, type QuestionCause } from './questions/answer.ts';
@@ -106,7 +106,7 @@ export function evaluateRequirement(requirement: Requirement, facts: Facts): Req
         used = observed.used.reduce(withItem, used);
         continue;
       }
-      if (error instanceof NoAnswer) return failed({ kind: 'explained', explanation: error.explanation }, part, observed);
+      if (error instanceof NoAnswer) return failed({ kind: 'explained', refutation: error.refutation }, part, observed);
       if (error instanceof NoDelayBound) return failed({ kind: 'no-delay' }, part, observed);
       if (error instanceof EvaluationError) return { holds: 'unknown', error: error.kind === 'missing' ? null : error };
       throw error;
@@ -121,7 +121,7 @@ function failedOnNetwork(network: JudgedHarm, part: Expression, observed: Observ
   const isApart = network.value === Infinity;
   const hasValue = !isApart || network.figure === 'stays_connected';
   const isExplained = isApart || (isGoal && network.figure !== 'stays_connected');
-  const own: FailureCause = isExplained ? { kind: 'explained', explanation: explainHarm(network, facts) } : { kind: 'numbers' };
+  const own: FailureCause = isExplained ? { kind: 'explained', refutation: refuteConnection(network, facts) } : { kind: 'numbers' };
   return { ...failed((hasValue && observed.cause) || own, part, observed, hasValue || isGoal), network };
 }
 

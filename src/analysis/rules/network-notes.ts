@@ -5,12 +5,9 @@ import { networkNames } from '../../language/model/network-goal.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { leastLinks } from '../../theory/graphs/degree.ts';
 import type { Link } from '../../theory/graphs/edge-connectivity.ts';
-import { hasFaults } from '../../theory/quorums/fault-sets.ts';
 import type { Facts } from '../facts/facts.ts';
 import { degreesOf, edgeConnectivityOf, graphOfFacts } from '../facts/network-facts.ts';
 import { isSplit, listSides } from '../facts/network-figures.ts';
-import { describeHarm, formatFigure } from '../wording/network-words.ts';
-import { capitalised } from '../wording/words.ts';
 import type { RequirementOutcome } from './evaluate.ts';
 
 type RequirementFailure = RequirementOutcome & { readonly holds: false };
@@ -21,7 +18,7 @@ export function namesNetwork(used: ReadonlySet<GivenName>): boolean {
 }
 
 /** Notes for a violated network clause: the cut and its sides, the member with the fewest neighbors, or the most distant pair. */
-export function networkNotes({ used, cause, network }: RequirementFailure, facts: Facts): string[] {
+export function networkNotes({ used }: RequirementFailure, facts: Facts): string[] {
   const { system } = facts;
   const names = (nodes: readonly number[]): string => listed(nodeNames(system, nodes), 8);
   const sidesText = (sides: readonly (readonly number[])[]): string => sides.map(names).join(' | ');
@@ -46,14 +43,6 @@ export function networkNotes({ used, cause, network }: RequirementFailure, facts
         `\`${system.nodes[leastNode]?.name}\` has the fewest direct neighbors: ${least}. Even with a high degree, a network can split.`,
       );
     }
-  }
-  if (network && cause.kind === 'numbers' && network.figure !== 'stays_connected') {
-    const { figure, value, bound, pair, faults, cut } = network;
-    const when = hasFaults(faults) ? ' then' : ', and no allowed faults make any distance longer';
-    const isPlain = pair && cut.length === 0 && value === bound;
-    notes.push(
-      isPlain ? `${names(pair)} are ${formatFigure(figure, value)} apart${when}.` : `${capitalised(describeHarm(system, network, []))}.`,
-    );
   }
   if (used.has('connectivity') && !system.network.complete && facts.deployment.members.length === system.nodes.length) {
     const wanted = (facts.quantity('faulty')?.value ?? 0) + 1;

@@ -8,12 +8,12 @@ export function throwWhereUnhealed(facts: Facts): void {
 }
 
 export function isUnhealed(error: unknown): boolean {
-  return error instanceof NoAnswer && error.explanation === unhealed;
+  return error instanceof NoAnswer && error.refutation === unhealed;
 }
 
 const unhealed = {
   code: 'DS3005',
-  detail: 'a partition can last forever',
+  fact: { kind: 'unhealed' },
   short: 'a partition can last forever',
   why: 'Both sides can diverge without limit until the partition heals.',
   help: 'No setting outlasts a partition that never ends. Use a protocol that tolerates one, or accept the risk.',

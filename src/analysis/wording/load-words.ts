@@ -1,10 +1,11 @@
 import type { LoadDoubt } from '../../base/traffic.ts';
-import { counted, formatRate } from '../../base/units.ts';
+import { formatRate } from '../../base/units.ts';
 import type { LoadGoal } from '../../language/model/traffic.ts';
+import { phraseServers } from '../../output/words/load-facts.ts';
 import type { ServiceGraph } from '../services/graph.ts';
 import type { Station } from '../services/traffic/hops.ts';
-import type { Jam } from '../services/traffic/queues.ts';
-import { nodesText, shareText } from './service-words.ts';
+import { nameServers } from '../services/traffic/jam-facts.ts';
+import { shareText } from './service-words.ts';
 
 export { shareText };
 
@@ -47,29 +48,8 @@ export function figureText(measure: Measure, { value, isEstimate }: { readonly v
 }
 
 /** "`db`", "the busiest node of `shard`" */
-export function stationText(graph: ServiceGraph, { pool, nodes, pinned, slowdowns }: Station): string {
-  if (slowdowns && pool.choices === undefined) return nodesText(graph, nodes.slice(0, 1));
-  const isReplaced = nodes.some((node) => !pool.nodes.includes(node));
-  const names = nodesText(graph, isReplaced ? nodes : pool.nodes);
-  return pinned > 0 && nodes.length > 1 && pool.routing !== 'cache' ? `the busiest node of ${names}` : names;
-}
-
-/** All workers of a station, if they spend time waiting. */
-export function countWaitingWorkers({ loads = [], slowdowns }: Station): number {
-  const isWaiting = !slowdowns && loads.some(({ cores, held }) => held && held.cost > 1.01 * cores.cost);
-  return isWaiting ? loads.reduce((sum, { held }) => sum + (held?.workers ?? 0), 0) : 0;
-}
-
-/** Why a jam doesn't end, as a clause. */
-export function jamText(graph: ServiceGraph, { station, utilization, cause }: Jam): string {
-  const [nodes, share] = [stationText(graph, station), shareText(utilization)];
-  const workers = countWaitingWorkers(station);
-  if (workers > 0 && utilization > 1e3) return `all ${counted(workers, 'worker')} of ${nodes} wait for answers that don't come`;
-  if (workers > 0 && cause.kind === 'overload')
-    return `requests that wait for answers need ${rounded(utilization * workers, 3)} workers, and ${nodes} has ${workers}`;
-  if (cause.kind === 'retries') return `retries keep ${nodes} at about ${share} until traffic falls below ${rateText(cause.recoversBelow)}`;
-  if (cause.kind === 'cold') return `the empty cache keeps ${nodes} at ${share}, so it never refills`;
-  return `${nodes} is ${share} busy${cause.kind === 'backlog' ? ' and has to work off a backlog' : ''}`;
+export function stationText(graph: ServiceGraph, station: Station): string {
+  return phraseServers(nameServers(graph, station));
 }
 
 /** Why some nodes may get more requests than dsys counts, as a clause. */

@@ -1,12 +1,11 @@
-import { describeParts } from '../../base/network-text.ts';
-import { counted, formatCount, formatDuration, formatNumber, formatRatio, formatShareDown, listed } from '../../base/units.ts';
+import { counted, formatCount, formatDuration, formatHops, formatRatio, formatShareDown } from '../../base/units.ts';
 import type { NetworkFigure } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
+import { phraseFaults } from '../../output/words/faults.ts';
 import type { Link } from '../../theory/graphs/edge-connectivity.ts';
-import { hasFaults } from '../../theory/quorums/fault-sets.ts';
-import { isSplit, type NetworkHarm } from '../facts/network-figures.ts';
-import { faultPhrase, joined } from './words.ts';
+import { listDamage } from '../facts/named-faults.ts';
+import type { NetworkHarm } from '../facts/network-figures.ts';
 
 export interface JudgedHarm extends NetworkHarm {
   /** In how many draws the clause is false. */
@@ -16,7 +15,7 @@ export interface JudgedHarm extends NetworkHarm {
 export function formatFigure(figure: NetworkFigure, value: number): string {
   if (figure === 'connected_share') return formatShareDown(value);
   if (figure === 'worst_latency') return formatDuration(value);
-  return Number.isInteger(value) ? counted(value, 'hop') : `${formatNumber(value)} hops`;
+  return formatHops(value);
 }
 
 export function formatLink(system: System, link: Link): string {
@@ -24,28 +23,9 @@ export function formatLink(system: System, link: Link): string {
 }
 
 /** To follow "if". Null if nothing fails. */
-export function describeDamage(system: System, { faults, cut, sides }: NetworkHarm): string | null {
-  if (sides) return 'a partition separates two halves';
-  const links = listed(
-    cut.map((link) => formatLink(system, link)),
-    3,
-  );
-  const ofLinks = cut.length === 1 ? `the link ${links} is cut` : `the links ${links} are cut`;
-  return joined([...(hasFaults(faults) ? [faultPhrase(system, faults)] : []), ...(cut.length > 0 ? [ofLinks] : [])]) || null;
-}
-
-/** What the damage does: "if `a` crashes, it cuts off 3 nodes". */
-export function describeHarm(system: System, harm: NetworkHarm, sides: readonly (readonly number[])[]): string {
-  const { figure, value, pair } = harm;
-  const damage = describeDamage(system, harm);
-  const condition = damage === null ? '' : `if ${damage}, `;
-  if (figure === 'connected_share')
-    return `${condition}only ${formatShareDown(value)} of the ${damage ? 'survivors stay' : 'nodes are'} connected`;
-  if (!isSplit(harm)) return `${condition}${pair ? listed(nodeNames(system, pair)) : 'nodes'} are ${formatFigure(figure, value)} apart`;
-  const sizes = sides.map(({ length }) => length).sort((a, b) => b - a);
-  if (damage === null) return `it has ${describeParts(sizes)}`;
-  const cutOff = sizes.slice(1).reduce((sum, size) => sum + size, 0);
-  return `${condition}it cuts off ${counted(cutOff, 'node')}`;
+export function describeDamage(system: System, harm: NetworkHarm): string | null {
+  const faults = listDamage(system, harm);
+  return faults.length === 0 ? null : phraseFaults({ faults });
 }
 
 /** "none of 300 draws failed" */

@@ -1,11 +1,11 @@
 import type { Proviso } from '../../base/recovery-row.ts';
-import { enumerated, listed } from '../../base/units.ts';
+import { listed } from '../../base/units.ts';
+import { phraseFact } from '../../output/words/facts.ts';
 import { yearlyTimeText } from '../../theory/probability/downtime.ts';
-import type { Condition } from '../services/graph.ts';
-import { leavesOf, type ServiceGraph } from '../services/graph.ts';
+import type { Condition, ServiceGraph } from '../services/graph.ts';
 import { openEnded } from '../services/timeline/incident.ts';
+import { explainStep, nameCondition } from '../services/timeline/step-facts.ts';
 import { criticalPath, type RecoveryAction, type Wait } from '../services/timeline/steps.ts';
-import { failuresText, nameOf, nodesText } from './service-words.ts';
 
 /** "53 min", for a time in ns. */
 export function timeText(time: number): string {
@@ -40,33 +40,17 @@ export function downText(time: number): string {
 
 /** "`orders_us` takes over" */
 export function stepText(graph: ServiceGraph, step: RecoveryAction): string {
-  switch (step.kind) {
-    case 'failover':
-      return `${nameOf(graph, step.component)} fails over`;
-    case 'restart':
-      return `${nameOf(graph, step.component)} starts again`;
-    case 'switch':
-      if (step.to === null) return 'a switch begins';
-      return step.among.failover?.active === 'any'
-        ? `${conditionText(graph, step.among)} fails over`
-        : `it switches to ${conditionText(graph, step.to)}`;
-    case 'backlog':
-      return `${nodesText(graph, step.nodes)} works off its backlog`;
-    case 'repair':
-      return `${failuresText(graph, step.failures)} is repaired`;
-    case 'reconnect':
-      return `${failuresText(graph, step.failures)} answers again`;
-    case 'copy': {
-      const { kind, name, original } = step.copy;
-      if (kind === 'rebuild') return `${nameOf(graph, original)} is rebuilt`;
-      return kind === 'standby' ? `\`${name}\` takes over` : `${nameOf(graph, original)} is restored from \`${name}\``;
-    }
-  }
+  return phraseFact(explainStep(graph, step));
 }
 
 export function conditionText(graph: ServiceGraph, condition: Condition): string {
-  const { nodes, components } = leavesOf([condition]);
-  return enumerated([...components.map((component) => nameOf(graph, component)), ...(nodes.length > 0 ? [nodesText(graph, nodes)] : [])]);
+  return listed(nameCondition(graph, condition));
+}
+
+/** "the last 5 s", to follow "loses". An amount that isn't a time is unknown. */
+export function amountText({ amount }: { readonly amount: unknown }): string {
+  if (typeof amount !== 'number') return 'some writes';
+  return amount === Infinity ? 'all' : `the last ${hoursText(amount)}`;
 }
 
 /** "`vault` is restored from `keys`, and then `orders` is restored from `nightly`" */

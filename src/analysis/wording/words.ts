@@ -1,13 +1,11 @@
 import type { Finding } from '../../base/finding.ts';
 import type { Outcomes } from '../../base/outcomes.ts';
-import type { Slowness } from '../../base/traffic.ts';
-import { counted, formatNumber, listed } from '../../base/units.ts';
-import { zonesPhrase } from '../../language/model/domains.ts';
-import type { StoreFault } from '../../language/model/service.ts';
-import type { Deployment, FaultModel, NodeFault, NodeGroup, System } from '../../language/model/system.ts';
-import { nodeNames, zoneNames } from '../../language/model/text/node-names.ts';
-import { type FaultSet, listOf } from '../../theory/quorums/fault-sets.ts';
-import type { DataLoss, DiskLoss } from '../facts/lost-disks.ts';
+import { counted, listed } from '../../base/units.ts';
+import type { Deployment, FaultModel, NodeGroup, System } from '../../language/model/system.ts';
+import { nodeNames } from '../../language/model/text/node-names.ts';
+import { phraseFault, phraseFaults } from '../../output/words/faults.ts';
+import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
+import { listFaults } from '../facts/named-faults.ts';
 
 /** The fields of a finding that say what happens to which deployment. `accept` lines are matched against them. */
 export function consequence(
@@ -30,55 +28,7 @@ export function deploymentName(system: System, deployment: Deployment, name: str
 
 /** Describes a fault set, to follow "if": "zone `us` fails and `replica[0]` crashes", or "nothing fails". */
 export function faultPhrase(system: System, faults: FaultSet): string {
-  const parts = [...(faults.outages.length === 0 ? [] : [outagePhrase(system, faults.outages)]), ...nodeFaultPhrases(system, faults)];
-  return parts.length === 0 ? 'nothing fails' : joined(parts);
-}
-
-function outagePhrase(system: System, zones: readonly number[]): string {
-  const faultOf = (zone: number): StoreFault | undefined => system.zones[zone]?.fault;
-  const plain = zones.filter((zone) => !faultOf(zone));
-  const ofStores = zones
-    .flatMap((zone) => faultOf(zone) ?? [])
-    .map(({ kind, name }) => `\`${name}\` ${kind === 'outage' ? 'fails' : 'is corrupted'}`);
-  return joined([...(plain.length > 0 ? [`${zonesPhrase(system, plain)} ${plain.length === 1 ? 'fails' : 'fail'}`] : []), ...ofStores]);
-}
-
-/** The verbs for each kind of fault, in the singular and the plural. */
-const faultVerbs: Readonly<Record<NodeFault, readonly [string, string]>> = {
-  crash: ['crashes', 'crash'],
-  omission: ['drops messages', 'drop messages'],
-  byzantine: ['is Byzantine', 'are Byzantine'],
-  timing: ['is slow', 'are slow'],
-};
-
-function describeSlowness(system: System, { nodes, externals, factor }: Slowness): string {
-  const names = [...nodeNames(system, nodes), ...externals];
-  return `${listed(names)} ${names.length === 1 ? 'is' : 'are'} ${formatNumber(factor)} times slower`;
-}
-
-/** @param namesNodes whether the nodes of a faulty domain are listed too. */
-function nodeFaultPhrases(system: System, faults: FaultSet, namesNodes = false): string[] {
-  return (Object.keys(faultVerbs) as NodeFault[]).flatMap((kind) => {
-    if (kind === 'timing' && faults.slowness) return faults.slowness.map((each) => describeSlowness(system, each));
-    const say = (subject: string, count: number, [one, many] = faultVerbs[kind]): string[] =>
-      count === 0 ? [] : [`${subject} ${count === 1 ? one : many}`];
-    const ofNodes = (nodes: readonly number[]): string[] => say(listed(nodeNames(system, nodes)), nodes.length);
-    const zones = (faults.domains ?? []).flatMap((domain) => (domain.kind === kind ? [domain.zone] : []));
-    const inside = new Set(zones.flatMap((zone) => system.zones[zone]?.nodes ?? []));
-    const failed = faults[listOf[kind]];
-    const wholes = say(zonesPhrase(system, zones), zones.length, kind === 'byzantine' ? ['is compromised', 'are compromised'] : undefined);
-    const theirs = namesNodes ? ofNodes(failed.filter((node) => inside.has(node))) : [];
-    return [...wholes.map((whole) => [whole, ...theirs].join(', so ')), ...ofNodes(failed.filter((node) => !inside.has(node)))];
-  });
-}
-
-/** "`replica[0]` and `replica[1]` lose their disks", or "their last writes" */
-export function lossPhrase(loss: DiskLoss | DataLoss, system: System, { crashed, outages }: FaultSet, verb?: 'can lose'): string {
-  const zones = outages.length === 0 ? [] : [`all nodes in ${listed(zoneNames(system, outages))}`];
-  const who = joined([...(crashed.length === 0 ? [] : [listed(nodeNames(system, crashed))]), ...zones]);
-  const isOne = crashed.length === 1 && outages.length === 0;
-  const what = loss === 'unsynced' ? 'last writes' : isOne ? 'disk' : 'disks';
-  return `${who} ${verb ?? (isOne ? 'loses' : 'lose')} ${isOne ? 'its' : 'their'} ${what}`;
+  return phraseFaults({ faults: listFaults(system, faults) });
 }
 
 /** Describes a fault set with the members of each zone: "Zone `us` fails and takes down `replica[3]`: 1 of 5 members." */
@@ -86,10 +36,11 @@ export function faultNote(system: System, faults: FaultSet, members: readonly nu
   const inside = new Set(members);
   const outages = faults.outages.map((zone) => {
     const taken = (system.zones[zone]?.nodes ?? []).filter((node) => inside.has(node));
-    const fails = outagePhrase(system, [zone]);
+    const fails = faultPhrase(system, { ...noFaults, outages: [zone] });
     return taken.length > 0 ? `${fails} and takes down ${listed(nodeNames(system, taken))}` : fails;
   });
-  const parts = [...outages, ...nodeFaultPhrases(system, faults, true)];
+  const ofNodes = listFaults(system, { ...faults, outages: [], domains: [] });
+  const parts = [...outages, ...ofNodes.map((fault) => phraseFault(fault))];
   if (parts.length === 0) return null;
   const touched = new Set([...faults.crashed, ...faults.omitting, ...faults.byzantine, ...faults.slow]);
   for (const zone of faults.outages) for (const node of system.zones[zone]?.nodes ?? []) touched.add(node);

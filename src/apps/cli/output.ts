@@ -1,5 +1,7 @@
 import type { Finding } from '../../base/finding.ts';
-import { briefFindings, isServiceError } from '../../output/report/brief-findings.ts';
+import { briefFindings, foldRepeats } from '../../output/report/brief-findings.ts';
+import type { FindingLayout } from '../../output/report/finding-text.ts';
+import { renderFinding, renderRepeats } from '../../output/report/finding-text.ts';
 import { renderGithub } from '../../output/report/github.ts';
 import { renderJson } from '../../output/report/json.ts';
 import { renderJunit } from '../../output/report/junit.ts';
@@ -8,7 +10,7 @@ import { renderMarkdown } from '../../output/report/report-markdown.ts';
 import { renderScenario, renderScenarioBriefly } from '../../output/report/scenario-text.ts';
 import { SourceLocator, type Sources } from '../../output/report/sources.ts';
 import { failureOf } from '../../output/report/statements.ts';
-import { isShown, renderCards, renderFinding, renderStatements, renderSummary, type TextOptions } from '../../output/report/text.ts';
+import { isShown, renderCards, renderStatements, renderSummary, type TextOptions } from '../../output/report/text.ts';
 import { renderVary, type VarySeries } from '../../output/report/vary.ts';
 import { ExitCode } from '../api/exit-code.ts';
 import { pages } from '../api/installation.ts';
@@ -134,8 +136,10 @@ export class Output extends Results {
   private printFindings({ findings }: Pick<FileReport, 'findings'>): void {
     const { text } = this;
     if (!text || this.options.renderText) return;
-    for (const finding of text.verbose ? findings : briefFindings(findings))
-      if (isShown(finding, text))
-        this.terminal.print(renderFinding(finding, this.places, text.style, !text.verbose && isServiceError(finding)));
+    const wanted = (text.verbose ? findings : briefFindings(findings)).filter((finding) => isShown(finding, text));
+    const { shown, folded } = text.verbose ? { shown: wanted, folded: [] } : foldRepeats(wanted);
+    const layout: FindingLayout = { form: text.verbose ? 'full' : 'brief', width: process.stdout.columns };
+    for (const finding of shown) this.terminal.print(renderFinding(finding, this.places, text.style, layout));
+    for (const repeats of folded) this.terminal.print(renderRepeats(repeats, this.places, text.style));
   }
 }

@@ -21,3 +21,5 @@ export type CheckOutcome =
   | { readonly kind: 'timeouts' }
   | { readonly kind: 'stranded'; readonly afterFullRestart?: boolean }
   | { readonly kind: 'unserved'; readonly side: readonly string[]; readonly from: readonly string[] };
+
+export const certainStop: CheckOutcome = { kind: 'harmed', outcomes: ['stops'], isCertain: true };

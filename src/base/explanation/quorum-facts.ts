@@ -1,19 +1,22 @@
 /* Why a requirement of a protocol isn't met. A `quorum` is null unless the user has named it. */
 
 /** What a requirement can limit about the faults. */
-export type FaultFigure =
-  | 'crashed'
-  | 'omitting'
-  | 'byzantine'
-  | 'timing'
-  | 'wiped'
-  | 'lost'
-  | 'faulty'
-  | 'ever_faulty'
-  | 'message_duplication'
-  | 'message_loss'
-  | 'longest_partition'
-  | 'drift';
+export const faultFigures = [
+  'crashed',
+  'omitting',
+  'byzantine',
+  'timing',
+  'wiped',
+  'lost',
+  'faulty',
+  'ever_faulty',
+  'message_duplication',
+  'message_loss',
+  'longest_partition',
+  'drift',
+] as const;
+
+export type FaultFigure = (typeof faultFigures)[number];
 
 export type Comparator = '==' | '!=' | '<' | '<=' | '>' | '>=';
 
@@ -29,6 +32,7 @@ export type QuorumFact =
   /** For a quorum system that isn't a plain threshold. */
   | { readonly kind: 'quorum-lost'; readonly quorum: string | null; readonly left: number; readonly total: number }
   | { readonly kind: 'quorum-split' }
+  | { readonly kind: 'quorum-away' }
   | { readonly kind: 'no-quorum'; readonly quorum: string | null }
   | { readonly kind: 'not-running'; readonly names: readonly string[]; readonly protocol: string }
   /** Quorums of these sizes share only nodes that can be Byzantine, at once or `inTurn`. */
@@ -49,7 +53,7 @@ export type QuorumFact =
   | { readonly kind: 'delay'; readonly delay: number }
   | { readonly kind: 'no-delay'; readonly hasTiming: boolean }
   | { readonly kind: 'forgotten'; readonly isUnsynced: boolean; readonly isAlone: boolean }
-  | { readonly kind: 'copies-behind'; readonly names: readonly string[]; readonly lose: 'service' | 'data' }
+  | { readonly kind: 'copies-behind'; readonly names: readonly string[]; readonly isPermanent: boolean }
   | { readonly kind: 'copies-lost' }
   | { readonly kind: 'outrun'; readonly share: number; readonly limit: number; readonly blocksPerDelay: number }
   | { readonly kind: 'deceived'; readonly names: readonly string[] }

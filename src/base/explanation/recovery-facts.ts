@@ -5,7 +5,7 @@ export type StepKind = 'failover' | 'restart' | 'switch' | 'backlog' | 'repair' 
 export type CopyObstacle = 'corrupted' | 'down' | 'late' | 'unused' | 'no-capacity' | 'lost' | 'unreachable' | 'no-zone';
 
 export type RecoveryFact =
-  /** `source` is the backup of a restore, and `noun` says what the names are if they are failure domains. */
+  /** `source` is what the data comes from, and `noun` says what the names are if they are failure domains. */
   | {
       readonly kind: 'step';
       readonly step: StepKind;
@@ -22,9 +22,16 @@ export type RecoveryFact =
       readonly name: string;
       readonly obstacle: CopyObstacle;
     }
+  | {
+      readonly kind: 'weak-standby';
+      readonly name: string;
+      readonly has: number;
+      readonly needed: number;
+      readonly unit: 'rate' | 'node-rate' | 'nodes';
+    }
   | { readonly kind: 'no-backup'; readonly name: string }
   | { readonly kind: 'replicated-damage' }
-  /** `names` can't do this without `awaited`, which is empty if it isn't known. */
+  /** `names` can't do this without `awaited`. */
   | {
       readonly kind: 'waits';
       readonly names: readonly string[];
@@ -32,7 +39,10 @@ export type RecoveryFact =
       readonly awaited: readonly string[];
     }
   | { readonly kind: 'stuck-leader'; readonly name: string; readonly leader: string | null; readonly awaited: readonly string[] }
+  | { readonly kind: 'late-restart' }
   | { readonly kind: 'freeze' }
+  | { readonly kind: 'plan-step'; readonly number: number; readonly step: string }
+  | { readonly kind: 'absent'; readonly names: readonly string[]; readonly reason: 'catch-up' | 'restart' | 'down' }
   | { readonly kind: 'too-slow'; readonly goal: 'rto' | 'downtime'; readonly takes: number; readonly limit: number }
   | { readonly kind: 'too-lossy'; readonly store: string; readonly loses: number; readonly limit: number }
   /** Recovering from these copies instead would make `names` miss their goals. */

@@ -6,6 +6,7 @@ export type ScopeFact =
   | { readonly kind: 'also-lacks'; readonly name: string; readonly names: readonly string[] }
   | { readonly kind: 'affected'; readonly names: readonly string[] }
   | { readonly kind: 'other-models'; readonly names: readonly string[]; readonly isMet: boolean }
+  | { readonly kind: 'other-steps'; readonly numbers: readonly number[] }
   | { readonly kind: 'more-causes'; readonly count: number }
   | { readonly kind: 'partly-accepted'; readonly accepted: readonly string[]; readonly open: readonly string[] }
   | { readonly kind: 'unmodelled' };

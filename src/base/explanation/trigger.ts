@@ -6,6 +6,8 @@ export interface Trigger {
   readonly model: string | null;
   /** Set if the faults do the harm only in this order. */
   readonly isOrdered?: boolean;
+  /** Set for a migration: the number of a step, or the name of the whole change. */
+  readonly phase?: { readonly step: number | string; readonly isDone: boolean };
   /** The lines that allow the faults. */
   readonly lines?: readonly FaultLine[];
 }

@@ -3,12 +3,13 @@ import { uniqueBy } from '../../base/group-by.ts';
 import { printableLine } from '../../base/printable.ts';
 import type { Statement, StatementKind } from '../../base/statement.ts';
 import { citation, citedLabel } from './citation.ts';
+import { renderFinding } from './finding-text.ts';
 import { allFindings, type Report } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { statementSentence } from './statement-lines.ts';
 import { statementsOf } from './statements.ts';
 import type { Style } from './style.ts';
-import { isShown, paintedLines, renderFinding, renderStatements, renderSummary, type TextOptions } from './text.ts';
+import { isShown, paintedLines, renderStatements, renderSummary, type TextOptions } from './text.ts';
 
 /** The number of causes that are listed, for all applications together. */
 const maxCauses = 12;
@@ -93,7 +94,9 @@ export function renderAnswers(answers: readonly Finding[], places: SourceLocator
       const { labels = [], notes = [] } = finding;
       const causes = labels.slice(0, most).map((label) => citedLabel(label, places));
       const more = labels.length > most ? [`and ${labels.length - most} more`] : [];
-      return renderFinding({ ...finding, labels: [], notes: [[...causes, ...more].join('\n'), ...notes] }, places, style, true);
+      return renderFinding({ ...finding, labels: [], notes: [[...causes, ...more].join('\n'), ...notes] }, places, style, {
+        form: 'short',
+      });
     })
     .join('');
 }

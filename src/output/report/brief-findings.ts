@@ -1,27 +1,40 @@
-import type { Finding } from '../../base/finding.ts';
+import type { Finding, Fix } from '../../base/finding.ts';
+import { withAsides } from '../../base/finding.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
-import { listed } from '../../base/units.ts';
 import { spanKey } from '../../language/model/span-key.ts';
+import { rankFixes } from '../words/findings.ts';
 
 const maxFixes = 3;
 
-/**
- * The findings as the terminal shows them without `--verbose`. Those about services and products lose their theory and the library's
- * code, and there is one error for each cause. Those of services come first.
- */
+/** The findings as the terminal shows them without `--verbose`: one for each cause, and those of services first. */
 export function briefFindings(findings: readonly Finding[]): Finding[] {
-  const brief = [...groupBy(findings, causeOf).values()].map(merged);
+  const brief = [...groupBy(forEditor(findings), remedyOf).values()].map(joinFacts);
   return brief.sort((a, b) => Number(isServiceError(b)) - Number(isServiceError(a)));
 }
 
-/** One error for each cause. An editor shows that of a service above the service's table, so it must be short. */
+/** One error for each cause. Fixes play no part, because an editor gets them later. */
 export function forEditor(findings: readonly Finding[]): Finding[] {
-  return [...groupBy(findings, causeOf).values()].flatMap((group) =>
-    group.length > 1 || group.some(isServiceError) ? merged(group) : group,
-  );
+  return [...groupBy(findings, causeOf).values()].map(merged);
 }
 
-export function isServiceError({ service, severity }: Finding): boolean {
+/** Harms with the same subject, outcome and fix are one mistake. */
+function remedyOf(finding: Finding): Finding | string {
+  const { explanation, span, severity, faultModel } = finding;
+  const [fix] = rankFixes(finding);
+  return explanation && fix ? JSON.stringify([spanKey(span), severity, faultModel, explanation.outcome, fix.title]) : finding;
+}
+
+function joinFacts(group: readonly Finding[]): Finding {
+  const [first, ...others] = group as [Finding, ...Finding[]];
+  if (first.explanation === undefined) return first;
+  const told = new Set(first.explanation.facts.map(({ kind }) => kind));
+  const further = others
+    .flatMap(({ explanation }) => explanation?.facts.slice(-1) ?? [])
+    .filter(({ kind }) => kind === 'authored' || !told.has(kind));
+  return { ...withAsides(first, further), fixes: rankFixes(first).slice(0, maxFixes) };
+}
+
+function isServiceError({ service, severity }: Finding): boolean {
   return service !== undefined && severity === 'error';
 }
 
@@ -39,24 +52,34 @@ function causeOf(finding: Finding): Finding | string {
 function merged(group: readonly Finding[]): Finding {
   const rankOf = ({ service, sharedRank = 0 }: Finding): number => (service === undefined ? -Infinity : sharedRank);
   const leader = group.reduce((best, next) => (rankOf(next) > rankOf(best) ? next : best));
-  if (leader.operatedIn === undefined) return leader;
-  const { why: _why, witness: _witness, source: _source, labels: _labels, keyNotes = [], fixes = [], ...kept } = leader;
+  if (group.length === 1) return leader;
   const others = group.filter((each) => each !== leader);
   const names = new Set(group.flatMap(({ service, deployment, affected = [] }) => [service ?? deployment ?? '', ...affected]));
   names.delete(leader.service ?? leader.deployment ?? '');
   const models = [...new Set(others.flatMap(({ faultModel }) => (faultModel === leader.faultModel ? [] : (faultModel ?? []))))];
-  const notes = [
-    ...keyNotes,
-    ...(leader.sharedNotes ?? []),
-    ...(names.size > 0 ? [`This also affects ${listed([...names], 12)}.`] : []),
-    ...(models.length > 0 ? [`It also happens under ${listed(models)}.`] : []),
-  ];
+  const kept = {
+    ...withAsides(leader, models.length > 0 ? [{ kind: 'other-models', names: models, isMet: false }] : []),
+    affected: [...names],
+  };
   // Each part needs a fix of its own, so the alternatives for one of them would mislead.
   const firsts = uniqueBy(
     [leader, ...others].flatMap((each) => each.fixes?.slice(0, 1) ?? []),
     ({ title }) => title,
   );
-  if (firsts.length <= 1 || fixes.length === 0) return { ...kept, notes, fixes: fixes.slice(0, maxFixes) };
-  const partial = firsts.slice(0, maxFixes).map((fix) => ({ ...fix, title: `For one part: ${fix.title}` }));
-  return { ...kept, notes, fixes: partial, help: undefined };
+  if (firsts.length <= 1 || !leader.fixes?.length) return kept;
+  const partial = firsts.slice(0, maxFixes).map((fix): Fix => ({ ...fix, title: `For one part: ${fix.title}`, isPartial: true }));
+  return { ...kept, fixes: partial, help: undefined };
+}
+
+const maxRepeats = 3;
+
+/** After three harms with one code and cause, only the places of the others matter. */
+export function foldRepeats(findings: readonly Finding[]): { readonly shown: Finding[]; readonly folded: Finding[][] } {
+  const keyOf = (finding: Finding): Finding | string => {
+    const cause = finding.explanation?.facts.at(-1);
+    return cause ? JSON.stringify([finding.code, finding.severity, finding.outcomes, { ...cause, span: null }]) : finding;
+  };
+  const folded = [...groupBy(findings, keyOf).values()].map((group) => group.slice(maxRepeats)).filter(({ length }) => length > 1);
+  const hidden = new Set(folded.flat());
+  return { shown: findings.filter((finding) => !hidden.has(finding)), folded };
 }

@@ -1,6 +1,7 @@
 import stringWidth from 'fast-string-width';
 import { printable } from '../../base/printable.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
+import { sameSpan } from '../../base/source.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
 
@@ -26,6 +27,7 @@ interface Underline {
 /**
  * Renders the source around a finding in the style of rustc: its location, the numbered lines, carets under the span
  * and dashes under the labels. Labels in other files follow, each file with its own location.
+ * @param widestLine a further line number for which the gutter must have room.
  */
 export function codeFrame(
   primary: Span,
@@ -33,16 +35,18 @@ export function codeFrame(
   places: SourceLocator,
   style: Style,
   paint: (text: string) => string,
+  widestLine: number = 0,
 ): string[] {
+  const own = labels.find(({ span }) => sameSpan(span, primary));
   const marks: Mark[] = [
-    { span: primary, message: '', primary: true },
-    ...labels.map((label) => ({ span: label.span, message: label.message, primary: false })),
+    { span: primary, message: own?.message ?? '', primary: true },
+    ...labels.filter((label) => label !== own).map((label) => ({ span: label.span, message: label.message, primary: false })),
   ];
   const uris = [...new Set(marks.map((mark) => mark.span.uri))];
   const underlines = new Map(
     uris.map((uri) => [uri, marks.filter((mark) => mark.span.uri === uri).flatMap((mark) => underlinesOf(mark, places.lines(uri)))]),
   );
-  const lastLine = Math.max(...[...underlines.values()].flat().map((underline) => underline.line + 1));
+  const lastLine = Math.max(widestLine, ...[...underlines.values()].flat().map((underline) => underline.line + 1));
   const gutter = ' '.repeat(String(lastLine).length);
   const bar = style.cyan('|');
   const output: string[] = [];
@@ -82,7 +86,7 @@ function frameOfFile(
       const drawn = (underline.primary ? '^' : '-').repeat(width);
       const message = underline.message === '' ? '' : ` ${printable(underline.message)}`;
       output.push(
-        `${gutter} ${bar} ${' '.repeat(lead + (offset > 0 ? 3 : 0))}${underline.primary ? paint(drawn) : style.cyan(drawn + message)}`,
+        `${gutter} ${bar} ${' '.repeat(lead + (offset > 0 ? 3 : 0))}${underline.primary ? paint(drawn + message) : style.cyan(drawn + message)}`,
       );
     }
   }
@@ -90,10 +94,12 @@ function frameOfFile(
 }
 
 function sourceLine(line: number, lines: LineIndex, offset: number, gutter: string, style: Style): string {
-  const text = lines.line(line);
+  return `${style.cyan(String(line + 1).padStart(gutter.length))} ${style.cyan('|')} ${showLine(lines.line(line), offset)}`.trimEnd();
+}
+
+export function showLine(text: string, offset: number = 0): string {
   const cut = text.length > offset + maxLineLength;
-  const shown = `${offset > 0 ? '...' : ''}${expand(text.slice(offset, offset + maxLineLength))}${cut ? '...' : ''}`;
-  return `${style.cyan(String(line + 1).padStart(gutter.length))} ${style.cyan('|')} ${shown}`.trimEnd();
+  return `${offset > 0 ? '...' : ''}${expand(text.slice(offset, offset + maxLineLength))}${cut ? '...' : ''}`;
 }
 
 /** The column from which to show a line that is too long to show in full. */

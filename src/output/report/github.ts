@@ -3,6 +3,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { printable } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
 import type { ByKind } from '../../base/statement.ts';
+import { writeWhy } from '../words/findings.ts';
 import { allFindings, type Report, reducedRunOf, scenarioName } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { statementLines, statementSentence } from './statement-lines.ts';
@@ -23,7 +24,7 @@ export function renderGithub(report: Report, places: SourceLocator): string {
     const reduced = reducedRunOf(report, finding);
     const message = [
       finding.message,
-      finding.why,
+      writeWhy(finding),
       finding.witness && `Witness: ${describeWitness(finding.witness)}`,
       finding.help && `Help: ${finding.help}`,
       ...report.scenarios.filter(({ result }) => result === scenario).map(({ repeat }) => `Repeat: ${repeat}`),

@@ -1,3 +1,4 @@
+import type { Fact } from '../../base/explanation/explanation.ts';
 import type { Finding, Fix, Label } from '../../base/finding.ts';
 import { jsonText } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
@@ -5,6 +6,8 @@ import type { Statement } from '../../base/statement.ts';
 import { sentenceText } from '../../execution/simulator/cause/cause.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { resultOfScenario, resultOfVerdict } from '../../execution/simulator/verdicts/not-checked.ts';
+import { describeFact } from '../words/facts.ts';
+import { headlineOf, listNotes, writeWhy } from '../words/findings.ts';
 import type * as json from './json-report.ts';
 import { allFindings, countFindings, countWarnedScenarios, type Report } from './report.ts';
 import type { SourceLocator } from './sources.ts';
@@ -79,16 +82,17 @@ function findingOf(finding: Finding, scenario: ScenarioResult | null, places: So
     code: finding.code,
     severity: finding.severity,
     message: finding.message,
+    ...(finding.explanation && { headline: headlineOf(finding), facts: finding.explanation.facts.map(factOf) }),
     ...locationOf(finding.span, places),
     deployment: finding.deployment ?? null,
     service: finding.service ?? null,
     outcome: finding.outcome ?? null,
     outcomes: finding.outcomes ?? [],
     faultModel: finding.faultModel ?? null,
-    why: finding.why ?? null,
+    why: writeWhy(finding) ?? null,
     help: finding.help ?? null,
     source: finding.source ?? null,
-    notes: finding.notes ?? [],
+    notes: listNotes(finding),
     labels: (finding.labels ?? []).map((label: Label) => ({ message: label.message, ...locationOf(label.span, places) })),
     witness: finding.witness ?? null,
     ...(finding.replay && { replay: finding.replay }),
@@ -97,6 +101,11 @@ function findingOf(finding: Finding, scenario: ScenarioResult | null, places: So
     fixes: (finding.fixes ?? []).map((fix) => fixJson(fix, places)),
     scenario: scenario && { system: scenario.system, scenario: scenario.scenario, variant: scenario.variant },
   };
+}
+
+function factOf(fact: Fact): json.Fact {
+  const { span: _, ...fields } = fact;
+  return { ...fields, text: describeFact(fact) };
 }
 
 function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scenario, 'repeat' | 'searched' | 'shrunk'> {

@@ -4,6 +4,7 @@ import type { ByKind, Statement } from '../../base/statement.ts';
 import { isOpen } from '../../execution/simulator/result.ts';
 import { sizesText } from '../../execution/simulator/shrink/report.ts';
 import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
+import { listNotes, writeWhy } from '../words/findings.ts';
 import { type FileReport, type Report, type ScenarioReport, scenarioName } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { statementSentence } from './statement-lines.ts';
@@ -164,9 +165,9 @@ function oneFinding(finding: Finding, places: SourceLocator): string {
   const place = places.of(finding.span);
   return [
     `${place.path}:${place.line}:${place.column}: ${finding.severity}[${finding.code}]: ${finding.message}`,
-    finding.why && `why: ${finding.why}`,
+    ...[writeWhy(finding)].map((why) => why && `why: ${why}`),
     finding.witness && `witness: ${describeWitness(finding.witness)}`,
-    ...(finding.notes ?? []).map((note) => `note: ${note}`),
+    ...listNotes(finding).map((note) => `note: ${note}`),
     finding.help && `help: ${finding.help}`,
     finding.source && `source: ${finding.source}`,
   ]

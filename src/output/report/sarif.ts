@@ -4,6 +4,7 @@ import { jsonText } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
 import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
+import { listNotes, writeWhy } from '../words/findings.ts';
 import { lineHashes } from './line-hashes.ts';
 import { allFindings, type Report, type ReportedFinding, reducedRunOf, scenarioName } from './report.ts';
 import type { SourceLocator } from './sources.ts';
@@ -182,9 +183,9 @@ function firstParagraph(page: string | undefined): string | undefined {
 function messageOf(finding: Finding, inLibrary: readonly Label[], places: SourceLocator): string {
   const text = [
     sentence(finding.message),
-    finding.why && sentence(finding.why),
+    ...[writeWhy(finding)].map((why) => why && sentence(why)),
     finding.witness && sentence(`Witness: ${describeWitness(finding.witness)}`),
-    ...(finding.notes ?? []).map(sentence),
+    ...listNotes(finding).map(sentence),
     ...inLibrary.map(({ span, message }) => {
       const { path, line } = places.of(span);
       return sentence(`In ${path}, line ${line}: ${message}`);

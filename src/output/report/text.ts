@@ -4,8 +4,6 @@ import { printable, printableLine } from '../../base/printable.ts';
 import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { briefFindings } from './brief-findings.ts';
-import { citedLabel } from './citation.ts';
-import { codeFrame } from './code-frame.ts';
 import { recoveryTable } from './recovery-text.ts';
 import {
   allFindings,
@@ -21,7 +19,6 @@ import type { SourceLocator } from './sources.ts';
 import { compactLines, foldedStatements, type StatementLine, statementLines } from './statement-lines.ts';
 import { failureOf, statementsOf, strictFailure } from './statements.ts';
 import type { Style } from './style.ts';
-import { describeWitness } from './witness.ts';
 
 export interface TextOptions {
   readonly style: Style;
@@ -35,36 +32,7 @@ export interface TextOptions {
   readonly isOneSystem?: boolean;
 }
 
-const words: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', information: 'info', hint: 'hint' };
-
 const order: readonly Severity[] = ['error', 'warning', 'information'];
-
-/** A finding as a block of text that ends with an empty line. The short form quotes no code, and has its advice in the third line. */
-export function renderFinding(finding: Finding, places: SourceLocator, style: Style, isShort = false): string {
-  const paint = painter(finding.severity, style);
-  const head = `${paint(style.bold(`${words[finding.severity]}[${finding.code}]`))}${style.bold(`: ${printable(finding.message)}`)}`;
-  const { labels = [] } = finding;
-  const [framed, cited] = places.sources.isConfidential ? [[], labels] : [labels, []];
-  const lines = [head, ...codeFrame(finding.span, framed, places, style, paint)];
-  const gutter = ' '.repeat(/^ */.exec(lines[1] as string)?.[0].length ?? 1);
-  const part = (name: string, text: string | undefined): string[] => (text ? entry(name, text, gutter, style) : []);
-  const citations = cited.map((label) => citedLabel(label, places)).join('\n');
-  const notes = [citations, ...(finding.notes ?? [])].flatMap((note) => part('note', note));
-  const advice = [
-    ...(fixesSayIt(finding) ? [] : part('help', finding.help)),
-    ...(finding.fixes ?? []).flatMap((fix) => part('fix', fix.title + fixPreview(finding, fix.edits, places))),
-  ];
-  if (isShort) return `${[...lines.slice(0, 2), ...advice, ...notes].join('\n')}\n\n`;
-  const trailer = [
-    ...part('why', finding.why),
-    ...part('witness', finding.witness && describeWitness(finding.witness)),
-    ...notes,
-    ...advice,
-    ...part('source', finding.source?.replace(/\s+/g, ' ')),
-  ];
-  if (trailer.length > 0 && !places.sources.isConfidential) trailer.unshift(`${gutter} ${style.cyan('|')}`);
-  return `${[...lines, ...trailer].join('\n')}\n\n`;
-}
 
 /** Whether a finding is shown under these options. */
 export function isShown(finding: Finding, options: TextOptions): boolean {
@@ -177,46 +145,6 @@ export function describeCounts(counts: Counts): string {
   ]
     .filter((text) => text !== '')
     .join(', ');
-}
-
-function painter(severity: Severity, style: Style): (text: string) => string {
-  return { error: style.red, warning: style.yellow, information: style.blue, hint: style.green }[severity];
-}
-
-/** ` = note: text`, further lines of it indented below. */
-function entry(name: string, text: string, gutter: string, style: Style): string[] {
-  const indent = `${gutter} ${' '.repeat(name.length + 4)}`;
-  return printable(text)
-    .split('\n')
-    .map((line, index) => (index === 0 ? `${gutter} ${style.cyan('=')} ${style.bold(`${name}:`)} ${line}` : `${indent}${line}`));
-}
-
-/** Whether the help only repeats the fixes, which say where as well. */
-function fixesSayIt({ help = '', fixes = [] }: Finding): boolean {
-  const rest = fixes.reduce((text, fix) => text.replace(fix.title.toLowerCase(), ''), help.toLowerCase());
-  return fixes.length > 0 && /^((or|[\s.,;])*|did you mean .*\?)$/.test(rest);
-}
-
-/** ` (line 4: \`[3]\` → \`[5]\`)` for a fix that changes one short stretch. */
-function fixPreview(
-  finding: Finding,
-  edits: readonly { readonly span: Finding['span']; readonly text: string }[],
-  places: SourceLocator,
-): string {
-  const [edit] = edits;
-  if (!edit || edits.length !== 1) return '';
-  const old = places.sources.textOf(edit.span.uri)?.slice(edit.span.start, edit.span.end) ?? '';
-  // A manifest has no quick fix on the command line, so its reader needs the lines.
-  if (old === '' && edit.text.includes('\n') && !edit.span.uri.endsWith('.dsys')) {
-    const indent = edit.text.slice(edit.text.lastIndexOf('\n'));
-    return `. Insert before line ${places.of(edit.span).line}:\n${edit.text.replaceAll(indent, '\n').trimEnd()}`;
-  }
-  if (old.length > 40 || edit.text.length > 40 || /\n/.test(old + edit.text)) return '';
-  const place = places.of(edit.span);
-  const where = edit.span.uri === finding.span.uri ? `line ${place.line}` : `${place.path}:${place.line}`;
-  if (old === '') return ` (${where}: insert \`${edit.text.trim()}\`)`;
-  if (places.sources.isConfidential) return ` (${where})`;
-  return edit.text === '' ? ` (${where}: remove \`${old}\`)` : ` (${where}: \`${old}\` → \`${edit.text}\`)`;
 }
 
 /** What each deployment of a file survives. */

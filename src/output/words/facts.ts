@@ -1,5 +1,5 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
-import { type FactTable, type FactWords, toSentence } from './grammar.ts';
+import { capitalise, type FactTable, type FactWords, toSentence } from './grammar.ts';
 import { loadFacts } from './load-facts.ts';
 import { networkFacts } from './network-facts.ts';
 import { quorumFacts } from './quorum-facts.ts';
@@ -35,4 +35,9 @@ export function phraseFacts(facts: readonly Fact[]): string {
 /** What stands below the line of a fact. */
 export function labelFact(fact: Fact): string {
   return (words[fact.kind] as FactWords<Fact>).label?.(fact) ?? phraseFact(fact);
+}
+
+/** Several sentences, to follow a label such as "Why:". The last has no full stop. */
+export function phraseReasons(facts: readonly Fact[]): string {
+  return facts.map((fact, at) => (at === 0 ? phraseFact(fact) : capitalise(phraseFact(fact)))).join('. ');
 }

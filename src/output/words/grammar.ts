@@ -33,8 +33,12 @@ export function agree(count: number | readonly unknown[], one: string, many: str
   return (typeof count === 'number' ? count : count.length) === 1 ? one : many;
 }
 
+export function capitalise(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 export function toSentence(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+  return `${capitalise(text)}.`;
 }
 
 /** The length of a text with each name counted as 10, so that renaming changes no wording. */

@@ -1,8 +1,9 @@
 import type { Explanation, Outcome } from '../../base/explanation/explanation.ts';
+import type { Trigger } from '../../base/explanation/trigger.ts';
 import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
-import { phraseFact } from './facts.ts';
+import { phraseFact, phraseFacts } from './facts.ts';
 import { phraseFaults } from './faults.ts';
-import { listNames, measure, type OutcomeTable, quote } from './grammar.ts';
+import { listNames, measure, type OutcomeTable, quote, toSentence } from './grammar.ts';
 import { runOutcomes } from './run-facts.ts';
 
 const maxLength = 80;
@@ -21,9 +22,9 @@ export function phraseOutcome({ subject, outcome }: Pick<Explanation, 'subject' 
 /** What happens, and when. Faults that don't fit are counted, or left to the name of their model. */
 export function writeHeadline(explanation: Explanation): string {
   const { trigger, outcome } = explanation;
-  const what = phraseOutcome(explanation);
+  const what = `${phrasePhase(trigger)}${phraseOutcome(explanation)}`;
   const under = trigger.model === null ? what : `${what} under ${quote(trigger.model)}`;
-  if (trigger.faults.length === 0) return trigger.model === null ? `${what}${phraseAlways(outcome)}` : under;
+  if (trigger.faults.length === 0) return trigger.model === null && !trigger.phase ? `${what}${phraseAlways(outcome)}` : under;
   const headlines = [3, 1].map((most) => `${what} if ${phraseFaults(trigger, { most, beyond: 'count' })}`);
   return headlines.find((headline) => measure(headline) <= maxLength) ?? under;
 }
@@ -32,4 +33,36 @@ export function writeHeadline(explanation: Explanation): string {
 export function writeLine(explanation: Explanation): string {
   const last = explanation.facts.at(-1);
   return last ? `${writeHeadline(explanation)}: ${phraseFact(last)}` : writeHeadline(explanation);
+}
+
+/** All of an explanation in one line, for a table that has no room for a list. */
+export function writeInFull(explanation: Explanation): string {
+  return explanation.facts.length > 0 ? `${writeHeadline(explanation)}: ${phraseFacts(explanation.facts)}` : writeHeadline(explanation);
+}
+
+/** "stops if zone `a` fails: …", for a card whose title is the subject. */
+export function writeForCard({ outcome, trigger, facts }: Explanation): string {
+  const under = trigger.model === null ? phraseAlways(outcome) : ` under ${quote(trigger.model)}`;
+  const what = `${phrasePredicate(outcome)}${trigger.faults.length > 0 ? ` if ${phraseFaults(trigger)}` : under}`;
+  return facts.length > 0 ? `${what}: ${phraseFacts(facts.slice(-1))}` : what;
+}
+
+/** "can lose writes" */
+export function phrasePredicate(outcome: Outcome): string {
+  return (outcomeWords[outcome.kind] as (subject: string, outcome: Outcome) => string)('', outcome).trimStart();
+}
+
+function phrasePhase({ phase }: Trigger): string {
+  if (phase === undefined) return '';
+  return `${phase.isDone ? 'After' : 'During'} ${typeof phase.step === 'number' ? `step ${phase.step}` : quote(phase.step)}, `;
+}
+
+/** The faults by name, if the headline has no room for them. It can always count a large set. */
+export function describeUntoldFaults(explanation: Explanation): string[] {
+  const { trigger } = explanation;
+  const [first, ...others] = trigger.faults;
+  if (first === undefined || (others.length === 0 && first.names.length > 5)) return [];
+  const named = `${phrasePhase(trigger)}${phraseOutcome(explanation)} if ${phraseFaults(trigger)}`;
+  const fits = measure(named) <= maxLength && trigger.faults.every(({ names }) => names.length <= 3);
+  return fits ? [] : [toSentence(phraseFaults(trigger))];
 }

@@ -19,16 +19,16 @@ export const loadFacts: FactTable<LoadFact> = {
     sentence(fact) {
       const { utilization, usual } = fact;
       const before = usual === undefined ? '' : `, instead of ${formatShare(usual)}`;
-      if (utilization < 1) return `${nameServers(fact)} ${agreeWith(fact, 'is', 'are')} ${formatShare(utilization)} busy${before}`;
-      return `${nameServers(fact)} ${agreeWith(fact, 'gets', 'get')} ${formatShare(utilization)} of the work that ${agreeWith(fact, 'it', 'they')} can do${before}`;
+      if (utilization < 1) return `${phraseServers(fact)} ${agreeWith(fact, 'is', 'are')} ${formatShare(utilization)} busy${before}`;
+      return `${phraseServers(fact)} ${agreeWith(fact, 'gets', 'get')} ${formatShare(utilization)} of the work that ${agreeWith(fact, 'it', 'they')} can do${before}`;
     },
   },
-  backlog: { sentence: (fact) => `${nameServers(fact)} must work off a backlog while ${formatShare(fact.utilization)} busy` },
+  backlog: { sentence: (fact) => `${phraseServers(fact)} must work off a backlog while ${formatShare(fact.utilization)} busy` },
   workers: {
     sentence(fact) {
       const { workers, needed } = fact;
-      if (needed === null) return `every worker of ${nameServers(fact)} waits for an answer that doesn't come`;
-      return `requests that wait for answers need ${counted(Math.ceil(needed), 'worker')}, and ${nameServers(fact)} ${agreeWith(fact, 'has', 'have')} ${formatCount(workers)}`;
+      if (needed === null) return `every worker of ${phraseServers(fact)} waits for an answer that doesn't come`;
+      return `requests that wait for answers need ${counted(Math.ceil(needed), 'worker')}, and ${phraseServers(fact)} ${agreeWith(fact, 'has', 'have')} ${formatCount(workers)}`;
     },
   },
   retries: {
@@ -38,11 +38,11 @@ export const loadFacts: FactTable<LoadFact> = {
   storm: {
     sentence(fact) {
       const until = fact.recoversBelow === null ? '' : ` until traffic falls below ${formatRate(fact.recoversBelow)}`;
-      return `retries keep ${nameServers(fact)} at about ${formatShare(fact.utilization)} load${until}`;
+      return `retries keep ${phraseServers(fact)} at about ${formatShare(fact.utilization)} load${until}`;
     },
   },
   'cold-cache': {
-    sentence: (fact) => `the empty cache keeps ${nameServers(fact)} at ${formatShare(fact.utilization)} load, so it may never refill`,
+    sentence: (fact) => `the empty cache keeps ${phraseServers(fact)} at ${formatShare(fact.utilization)} load, so it may never refill`,
   },
   'cache-misses': { sentence: () => 'this is the load while every call misses the cache' },
   bursts: {
@@ -72,7 +72,7 @@ export const loadFacts: FactTable<LoadFact> = {
   },
 };
 
-function nameServers({ names, isOfBusiest }: Servers): string {
+export function phraseServers({ names, isOfBusiest }: Servers): string {
   return isOfBusiest ? `the busiest node of ${listNames(names)}` : listNames(names);
 }
 

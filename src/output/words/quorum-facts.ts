@@ -44,6 +44,7 @@ export const quorumFacts: FactTable<QuorumFact> = {
       `${formatCount(left)} of ${counted(total, 'node')} ${agree(left, 'is', 'are')} left, not enough for ${quorum ? `the quorum ${quote(quorum)}` : 'a quorum'}`,
   },
   'quorum-split': { sentence: () => 'no part of the network has the quorums that it needs' },
+  'quorum-away': { sentence: () => 'it has no quorum until a partition heals or a pause ends' },
   'no-quorum': {
     sentence: ({ quorum }) => `${quorum ? quote(quorum) : 'it'} can never form a quorum, even with every node up`,
   },
@@ -85,8 +86,8 @@ export const quorumFacts: FactTable<QuorumFact> = {
     },
   },
   'copies-behind': {
-    sentence: ({ names, lose }) =>
-      `${listNames(names)} can ${lose === 'data' ? 'lose data' : 'fail'} while the other copies are still catching up`,
+    sentence: ({ names, isPermanent }) =>
+      `${listNames(names)} can fail ${isPermanent ? 'permanently with the only up-to-date copy' : 'while the other copies are still catching up'}`,
   },
   'copies-lost': { sentence: () => 'every member that stores its data can fail permanently' },
   outrun: {

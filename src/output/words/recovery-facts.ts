@@ -1,6 +1,6 @@
 import type { FactOf } from '../../base/explanation/explanation.ts';
 import type { CopyObstacle, RecoveryFact, StepKind } from '../../base/explanation/recovery-facts.ts';
-import { formatApart, formatNines, formatRatio, formatTime, pluralOf } from '../../base/units.ts';
+import { counted, formatApart, formatCount, formatNines, formatRate, formatRatio, formatTime, pluralOf } from '../../base/units.ts';
 import type { FactTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
 
@@ -26,6 +26,12 @@ const obstacles: Readonly<Record<CopyObstacle, string>> = {
   'no-zone': 'has no zone left for its new nodes',
 };
 
+const absences: Readonly<Record<FactOf<'absent'>['reason'], readonly [one: string, many: string]>> = {
+  'catch-up': ['catches up', 'catch up'],
+  restart: ['restarts', 'restart'],
+  down: ['is down', 'are down'],
+};
+
 const awaiting = { start: 'start', 'fail-over': 'fail over', restore: 'be restored', rebuild: 'be rebuilt' } as const;
 
 const yearlyCauses = {
@@ -47,11 +53,17 @@ export const recoveryFacts: FactTable<RecoveryFact> = {
   'useless-copy': {
     sentence: ({ copy, name, obstacle }) => `the ${copy === 'rebuild' ? 'rebuild of' : copy} ${quote(name)} ${obstacles[obstacle]}`,
   },
+  'weak-standby': {
+    sentence({ name, has, needed, unit }) {
+      if (unit === 'nodes')
+        return `the standby ${quote(name)} has only ${formatCount(has)} of the ${counted(needed, 'node')} that it takes`;
+      return `the standby ${quote(name)} would have to serve ${formatRate(needed)}${unit === 'rate' ? ', but' : ' on one node, which'} can serve ${formatRate(has)}`;
+    },
+  },
   'no-backup': { sentence: ({ name }) => `${quote(name)} has no backup` },
   'replicated-damage': { sentence: () => 'replication copies the damage' },
   waits: {
-    sentence: ({ names, to, awaited }) =>
-      `${listNames(names)} can't ${awaiting[to]} ${awaited.length === 0 ? 'while a `starts_after` item is down' : `without ${listNames(awaited)}`}`,
+    sentence: ({ names, to, awaited }) => `${listNames(names)} can't ${awaiting[to]} without ${listNames(awaited)}`,
   },
   'stuck-leader': {
     sentence({ name, leader, awaited }) {
@@ -59,6 +71,9 @@ export const recoveryFacts: FactTable<RecoveryFact> = {
       return `${quote(leader)} can go on leading ${quote(name)}, although it can't work without ${listNames(awaited)}`;
     },
   },
+  'late-restart': { sentence: () => 'the restart has to wait until a `starts_after` item is back' },
+  'plan-step': { sentence: ({ number, step }) => `step ${number} is ${quote(step)}` },
+  absent: { sentence: ({ names, reason }) => `meanwhile ${listNames(names)} ${agree(names, ...absences[reason])}` },
   freeze: { sentence: () => 'it waits for the pause to end, and longer if a failover starts' },
   'too-slow': {
     sentence({ goal, takes, limit }) {

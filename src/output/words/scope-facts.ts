@@ -1,5 +1,5 @@
 import type { ScopeFact } from '../../base/explanation/scope-facts.ts';
-import { counted, formatCount, listed } from '../../base/units.ts';
+import { counted, enumerated, formatCount, listed } from '../../base/units.ts';
 import type { FactTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
 
@@ -18,6 +18,10 @@ export const scopeFacts: FactTable<ScopeFact> = {
   'also-lacks': { sentence: ({ name, names }) => `${quote(name)} also needs ${listNames(names)}, of which too few are left` },
   affected: { sentence: ({ names }) => `this also affects ${listed(names)}` },
   'other-models': { sentence: ({ names, isMet }) => `${isMet ? 'the goal is met' : 'it also happens'} under ${listed(names)}` },
+  'other-steps': {
+    sentence: ({ numbers }) =>
+      `${agree(numbers, 'step', 'steps')} ${enumerated(numbers.map(String))} of this line ${agree(numbers, 'is', 'are')} exposed too`,
+  },
   'more-causes': { sentence: ({ count }) => `it has ${counted(count, 'more cause')}` },
   'partly-accepted': {
     sentence: ({ accepted, open }) =>

@@ -37,6 +37,7 @@ export const serviceFacts: FactTable<ServiceFact> = {
   },
   cycle: {
     sentence({ names }) {
+      if (names.length === 0) return 'a cycle of needs keeps a part of it down';
       if (names.length === 1) return `${listNames(names)} needs its own nodes to start`;
       return `${listNames(names)} wait for each other${names.length > 2 ? ' in a cycle' : ''}, so none of them can start`;
     },

@@ -87,11 +87,11 @@ export function blamed(
     ...kept,
     span: first.at,
     labels: [
+      ...differences.map((each) => ({ span: each.at, message: sidesOf(each)[0] })),
       ...differences.map((each) => ({ span: each.modelAt, message: sidesOf(each)[1] })),
       { span: finding.span, message: 'the goal' },
     ],
     notes: [...notes, ...(finding.notes ?? [])],
-    keyNotes: [...notes, ...(finding.keyNotes ?? [])],
     help: advice.join(' '),
     fixes,
   };

@@ -1,8 +1,8 @@
 import { type Assessment, Engine, isWorkLimit } from '../../analysis/engine/index.ts';
 import { pauseBound } from '../../analysis/facts/worst-pause.ts';
-import { headlineOf } from '../../analysis/goals/requirements/headline.ts';
 import { figuresIn } from '../../analysis/goals/requirements/reported-numbers.ts';
-import { describeHarm } from '../../analysis/harms/harm-words.ts';
+import { explainHarm } from '../../analysis/harms/harm.ts';
+import { listViolationFacts } from '../../analysis/harms/violation.ts';
 import { modelOf, nodeBudget } from '../../analysis/rules/fault-models.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy } from '../../base/group-by.ts';
@@ -14,6 +14,7 @@ import { Workspace } from '../../language/frontend/workspace.ts';
 import { conjuncts } from '../../language/model/conjuncts.ts';
 import { expand } from '../../language/model/expand/expand.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import { phraseFacts } from '../../output/words/facts.ts';
 import type { Cluster, Member, ReplicaSet } from './cluster.ts';
 import { type Clause, clause } from './statements.ts';
 import { type Deployed, nodeLine, type ProductRoles, rolesOf, ruleProtocol, runLine, usedLines } from './system-text.ts';
@@ -327,7 +328,9 @@ function violationsOf(system: System, loss: Loss): readonly Violation[] | Clause
     else if (outcome.holds === 'unknown')
       gap = clause(`no-value ${requirement.text}`, [], `the requirement \`${requirement.text}\` has no value`);
     else if (!outcome.holds) {
-      const { detail } = headlineOf(requirement, outcome, facts);
+      const causes = listViolationFacts(requirement, outcome, facts);
+      // The nodes have names of our own, so the rule says more than a count of them.
+      const detail = phraseFacts(requirement.sentences.length > 0 ? causes.slice(0, 1) : causes.slice(-1));
       const part = conjuncts(requirement.condition).indexOf(outcome.part);
       const sentence = requirement.sentences[part] ?? requirement.sentences[0];
       const figures = [part, ...(sentence ? figuresIn([sentence], facts) : figuresIn([], facts, outcome.part))];
@@ -335,7 +338,7 @@ function violationsOf(system: System, loss: Loss): readonly Violation[] | Clause
     }
   }
   for (const harm of listedRisks) {
-    const reason = asReason(describeHarm(engine, harm.origin, model, harm).detail);
+    const reason = asReason(phraseFacts(explainHarm(engine, harm.origin, model, harm).facts));
     const line = harm.cause.kind === 'risk' ? harm.cause.risk?.text.sentence : undefined;
     violations.push({ outcomes: harm.outcomes, reason, topic: { name: `risk ${line ?? harm.outcomes}`, subjects: [] }, isRisk: true });
   }

@@ -1,19 +1,24 @@
+import type { Explanation, Fact, FactOf } from '../../../base/explanation/explanation.ts';
+import type { Trigger } from '../../../base/explanation/trigger.ts';
+import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding, Fix, Label } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
-import { formatBandwidth, formatDuration, listed } from '../../../base/units.ts';
+import { formatBandwidth, formatDuration } from '../../../base/units.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { tell } from '../../../output/words/findings.ts';
 import { timeBetweenBursts } from '../../../theory/probability/queueing.ts';
 import type { CallLoad, LineLoad, NodeLoad, SystemLoad } from '../../facts/load.ts';
 import type { Outage } from '../../facts/outage.ts';
 import { closeIn, decisiveLoad, dependsOnHits, lastingLoad, loadsAfter, overloadedIn, skipsOutages } from '../../facts/overload.ts';
 import { sizeFixes } from '../../fixes/candidates.ts';
+import { explainTrigger } from '../../harms/trigger.ts';
 import { backlogReplay } from '../../replay/backlog-replay.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
-import { arithmetic, callName, heaviest, lineName, nodeName, percent } from '../../wording/capacity-words.ts';
+import { arithmetic, callName, heaviest, messagesAt } from '../../wording/capacity-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
-import { faultNote, faultPhrase, finiteOnes } from '../../wording/words.ts';
+import { faultNote, finiteOnes } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { exceededCeilings } from './ceilings.ts';
 import { reportCloseLoads, unknownLoads } from './unknown-load.ts';
@@ -52,7 +57,7 @@ export function overloads(checked: SystemUnderCheck): Finding[] {
       const left = decisiveLoad(warm);
       reportCloseLoads(checked, left, { before: load, model });
       findings.push(...overloadedAfter(checked, left, load, model, outage, findings));
-      if (findings.every(({ code }) => code !== 'DS3603')) findings.push(...saturatedLines(system, left, { before: load, model, outage }));
+      if (findings.every(({ code }) => code !== 'DS3603')) findings.push(...saturatedLines(system, left, { model, outage }));
     }
   }
   return findings;
@@ -74,22 +79,18 @@ function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[]
     const place = placeOf(system, load.calls[cause]);
     if (worst === undefined || place === null) return [];
     const certain = worst.certain() >= 1;
-    const share = certain ? worst.certain() : worst.utilisation;
     const search = fixesOf(checked, load.calls[cause], worst.node, (tried) => isStable(tried, checked));
     return checked.withFixes(search, (fixes) => ({
       code: 'DS3601',
       severity: certain ? 'error' : 'warning',
       span: place.span,
-      message: Number.isFinite(share)
-        ? `${nodeName(system, worst.node)} is overloaded${missesClause(worst, load, 'if')}: it gets ${certain ? 'at least' : 'about'} ${percent(share)} of the work that it can do, and its queue grows without limit.`
-        : `${nodeName(system, worst.node)} is overloaded at any rate: the mean of its \`cpu\` is infinite.`,
+      ...tell(explainOverload(system, load, nodes, noTrigger, { utilization: worst.utilisation }), place.labels),
       why: `${arithmetic(worst, load)}. A node keeps up only if each second brings less than a second of work.${
         certain && !worst.isRated ? ' The messages that the code always sends are enough to overload it.' : ''
       }`,
       source: queueSource,
       help: helpOf(fixes, worst, place.call),
-      notes: [...othersNote(system, nodes), assumptions],
-      labels: place.labels,
+      notes: [assumptions],
       witness: { kind: 'nodes', nodes: nodeNames(system, [worst.node]) },
       ...backlogReplay(system, load.calls[cause], worst.open),
       fixes,
@@ -118,17 +119,18 @@ function overloadedAfter(
       code: 'DS3602',
       severity: 'warning',
       span: place.span,
-      message: `${nodeName(system, worst.node)} is overloaded if ${faultPhrase(system, outage.faults)}${missesClause(worst, left, 'and')}: it gets about ${percent(worst.utilisation)} of the work that it can do, instead of ${percent(now)} (fault model \`${model.name}\`).`,
+      ...tell(
+        explainOverload(system, left, nodes, explainTrigger(system, model, outage), { utilization: worst.utilisation, usual: now }),
+        place.labels,
+      ),
       why: `${arithmetic(worst, left)}. The nodes that are left carry the whole load. If f of n nodes are down, a load of ρ each becomes ρ·n/(n − f). From 100% on, the queue grows until calls time out.`,
       source: `${queueSource}; capacity for n − f`,
       help: helpOf(fixes, worst, place.call),
       notes: [
         ...optional(faultNote(system, outage.faults, outage.of.find((nodes) => nodes.includes(worst.node)) ?? targetsOf(left, cause))),
-        ...othersNote(system, nodes),
         ...lostCallsNote(left.calls[cause]),
         assumptions,
       ],
-      labels: [...place.labels, { span: model.nameSpan, message: 'allows these faults' }],
       witness: { ...faultSetWitness(system, outage.faults), left: nodeNames(system, [worst.node]) },
       ...backlogReplay(system, left.calls[cause], worst.open, { model, faults: outage.faults }),
       fixes,
@@ -137,12 +139,8 @@ function overloadedAfter(
   });
 }
 
-/** @param after the outage that leaves this load, and the load before; left out: nothing has failed. */
-function saturatedLines(
-  system: System,
-  load: SystemLoad,
-  after?: { readonly before: SystemLoad; readonly model: FaultModel; readonly outage: Outage },
-): Finding[] {
+/** @param after the outage that leaves this load; left out: nothing has failed. */
+function saturatedLines(system: System, load: SystemLoad, after?: { readonly model: FaultModel; readonly outage: Outage }): Finding[] {
   const reported = new Set<number>();
   const saturated = load.lines().filter((line) => line.utilisation >= 1);
   return saturated.flatMap((line) => {
@@ -151,20 +149,22 @@ function saturatedLines(
     if (reported.has(cause) || place === null) return [];
     reported.add(cause);
     const others = saturated.length - 1;
-    const now =
-      after?.before.lines().find(({ kind, from, to }) => kind === line.kind && from === line.from && to === line.to)?.utilisation ?? 0;
-    const when = after ? ` if ${faultPhrase(system, after.outage.faults)}` : '';
-    const then = after ? `, instead of ${percent(now)} (fault model \`${after.model.name}\`)` : ', and its queue grows without limit';
+    const [name = '', to = ''] = nodeNames(system, [line.from, line.to]);
+    const explanation: Explanation = {
+      subject: { kind: 'node', name },
+      outcome: { kind: 'saturated', line: line.kind, to },
+      trigger: after ? explainTrigger(system, after.model, after.outage) : noTrigger,
+      facts: [{ kind: 'line-load', offered: line.utilisation * line.bandwidth, capacity: line.bandwidth, links: [[name, to]] }],
+    };
     return {
       code: 'DS3603',
       severity: 'warning',
       span: place.span,
-      message: `The ${lineName(system, line)} is overloaded${when}: it gets about ${percent(line.utilisation)} of what it can carry${then}.`,
+      ...tell(explanation, place.labels),
       why: `${lineArithmetic(line, load)}. The ${line.kind} carries ${formatBandwidth(line.bandwidth)}, one message at a time.`,
       source: queueSource,
       help: `Give the ${line.kind} more than ${formatBandwidth(Math.ceil(line.utilisation * line.bandwidth))}, or send less for each call.`,
       notes: [...(others > 0 ? [`${others} more ${others === 1 ? 'link is' : 'links are'} overloaded too.`] : []), assumptions],
-      labels: after ? [...place.labels, { span: after.model.nameSpan, message: 'allows these faults' }] : place.labels,
       witness: { kind: 'nodes', nodes: nodeNames(system, [...new Set([line.from, line.to])]) },
       numbers: { utilisation: line.utilisation, bandwidth: line.bandwidth },
     };
@@ -206,21 +206,28 @@ function amplified(system: System, load: SystemLoad): Finding[] {
   const { call } = place.call;
   const bursts = timeToOverload(worst.node, worst.amplified, place.call);
   const isSoon = bursts < soon;
-  const name = nodeName(system, worst.node.node);
-  const growth = `its load grows from ${percent(worst.node.utilisation)} to ${percent(worst.amplified)}`;
+  const names = nodeNames(system, [worst.node.node]);
+  const explanation: Explanation = {
+    subject: { kind: 'node', name: names[0] as string },
+    outcome: { kind: 'retry-storm' },
+    trigger: noTrigger,
+    facts: [
+      { kind: 'busy', names, utilization: worst.node.utilisation },
+      ...(isSoon ? [{ kind: 'bursts', timeout: call.timeout ?? 0 } as const] : []),
+      { kind: 'retries', rate: place.call.rate, tries: call.retries + 1 },
+      { kind: 'storm', names, utilization: worst.amplified, recoversBelow: null },
+    ],
+  };
   return [
     {
       code: 'DS3604',
       severity: isSoon ? 'warning' : 'information',
       span: place.span,
-      message: isSoon
-        ? `Retries will overload ${name}, even with no faults: random bursts make calls wait longer than their timeout of ${formatDuration(call.timeout ?? 0)}, and then ${growth}.`
-        : `Retries can keep ${name} overloaded once these calls time out: ${growth}.`,
+      ...tell(explanation, place.labels),
       why: `Each call without an answer after ${formatDuration(call.timeout ?? 0)} is sent again, up to ${call.retries + 1} times in all, and the node works on every attempt. So an overload (an outage, a burst) can last after its cause is gone.`,
       source:
         'Bronson, Aghayev, Charapko & Zhu 2021, Metastable failures in distributed systems; Beyer et al. 2016, Site reliability engineering, ch. 22',
       help: 'Retry less, allow retries for only a small share of the calls (a retry budget), or use exponential backoff. This is the worst case: every call times out.',
-      labels: place.labels,
       numbers: finiteOnes({ utilisation: worst.node.utilisation, amplified: worst.amplified, attempts: call.retries + 1, bursts }),
     },
   ];
@@ -263,22 +270,34 @@ function targetsOf(load: SystemLoad, cause: number): readonly number[] {
   return load.calls[cause]?.call.targets ?? [];
 }
 
-function othersNote(system: System, nodes: readonly NodeLoad[]): string[] {
-  if (nodes.length < 2) return [];
-  const names = nodeNames(
+/** @param nodes the overloaded ones, the worst first. */
+function explainOverload(
+  system: System,
+  load: SystemLoad,
+  nodes: readonly NodeLoad[],
+  trigger: Trigger,
+  figures: Pick<FactOf<'busy'>, 'utilization' | 'usual'>,
+): Explanation {
+  const worst = nodes[0] as NodeLoad;
+  const [name = '', ...others] = nodeNames(
     system,
-    nodes.slice(1).map(({ node }) => node),
+    nodes.map(({ node }) => node),
   );
-  return [`The same is true of ${listed(names)}.`];
+  const cause = heaviest(worst);
+  const call = load.calls[cause];
+  const facts: Fact[] = dependsOnHits(worst, load) ? [{ kind: 'cache-misses' }] : [];
+  if (call && !worst.isRated) {
+    const messages = messagesAt(worst, call, worst.shares[cause] ?? 0);
+    facts.push({ kind: 'work', operation: call.call.operation, rate: call.rate, messages, cpu: worst.service.mean });
+  }
+  facts.push({ kind: 'busy', names: [name], ...figures, nodes: [name] });
+  const asides: Fact[] = others.length > 0 ? [{ kind: 'affected', names: others }] : [];
+  return { subject: { kind: 'node', name }, outcome: { kind: 'overloaded' }, trigger, facts, asides };
 }
 
 function lostCallsNote(load: CallLoad | undefined): string[] {
   if (!load || load.targets.length === load.call.targets.length || (load.call.timeout !== null && load.call.retries > 0)) return [];
   return ['This counts the calls that went to the failed nodes. In a run, those calls fail instead, because they have no `retries`.'];
-}
-
-function missesClause(node: NodeLoad, load: SystemLoad, word: 'if' | 'and'): string {
-  return dependsOnHits(node, load) ? ` ${word} every call misses the cache` : '';
 }
 
 function optional(note: string | null): string[] {

@@ -1,3 +1,4 @@
+import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { Outcomes } from '../../../base/outcomes.ts';
 import { listed } from '../../../base/units.ts';
 import type { Work } from '../../../base/work.ts';
@@ -5,10 +6,10 @@ import type { Configuration } from '../../../language/model/expand/change-states
 import { goalUnder } from '../../../language/model/service.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
+import type { FaultSet } from '../../../theory/quorums/fault-sets.ts';
 import { type Assessment, Engine, type Gap, type Harm, isRisk, type Recovery } from '../../engine/index.ts';
 import type { FactsOptions } from '../../facts/facts.ts';
-import type { Description } from '../../harms/harm-words.ts';
-import { describeHarm } from '../../harms/harm-words.ts';
+import { explainHarm, findHarmFaults } from '../../harms/harm.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { componentOf, deploymentAt, serviceGraphOf } from '../../needs/service-graph.ts';
 import { type Accepted, acceptanceOf } from '../../rules/accept.ts';
@@ -35,7 +36,8 @@ export interface Exposure {
   /** Null if it takes no fault. */
   readonly model: FaultModel | null;
   /** The search doesn't need the words, so they are put together on demand. */
-  readonly describe: () => Description;
+  readonly explain: () => Explanation;
+  readonly findFaults: () => FaultSet;
 }
 
 /** Whether this is an outage that takes no further fault. Only `accept downtime` covers that. */
@@ -211,7 +213,8 @@ function exposuresOf(
           subject,
           outcomes: harm.outcomes,
           model,
-          describe: () => describeHarm(engine, component, faults, harm),
+          explain: () => explainHarm(engine, component, faults, harm),
+          findFaults: () => findHarmFaults(faults, harm),
         });
       }
       for (const gap of gaps.filter((each) => !('isTested' in each && each.isTested))) open.add(doubtOf(subject, component, gap));

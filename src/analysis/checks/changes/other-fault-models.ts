@@ -1,7 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { Configuration } from '../../../language/model/expand/change-states.ts';
 import type { System } from '../../../language/model/system.ts';
-import { harmText } from '../../harms/harm-words.ts';
+import { tell } from '../../../output/words/findings.ts';
 import type { Assessor, PhaseResult } from './exposure.ts';
 import type { Migration } from './migration.ts';
 
@@ -23,12 +23,12 @@ export function otherFaultModels(
     );
     if (!worst) continue;
 
-    const subject = worst.kind === 'service' ? worst.subject : `\`${worst.subject}\``;
+    const explanation = worst.explain();
     missed.push({
       code: 'DS3950',
       severity: 'error',
       span,
-      message: `After \`${name}\`, ${subject} ${harmText(worst.describe(), model)}.`,
+      ...tell({ ...explanation, trigger: { ...explanation.trigger, phase: { step: name, isDone: true } } }),
       help: `\`under\` applies only to the steps. Choose final members that also survive \`${model.name}\`.`,
     });
   }

@@ -1,9 +1,15 @@
+import type { Explanation, Fact, FactOf } from '../../../base/explanation/explanation.ts';
+import { addAsides } from '../../../base/explanation/explanation.ts';
+import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { type OutcomeName, type Outcomes, predicateOf } from '../../../base/outcomes.ts';
 import { spanAfter } from '../../../base/source.ts';
 import { stringLiteral } from '../../../base/source-text.ts';
 import type { StepCode } from '../../../language/model/system-code.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { tell } from '../../../output/words/findings.ts';
+import { writeInFull } from '../../../output/words/headline.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { isPlaceholderReason, missingReason } from '../../harms/accept-lines.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
@@ -94,20 +100,27 @@ export function absencesText(migration: Migration, step: Step, phase: Phase): st
 export const oldProblemHelp = ({ subject, outcomes }: Exposure): string =>
   `\`${subject}\` ${predicateOf(outcomes)} even before the change, so first fix or accept that problem in the system itself.`;
 
-/** "During step 2 (`add fresh`), `Etcd` stops if `etcd[0]` crashes while `fresh` catches up: 2 of its 4 members are left" */
-export function exposureText(migration: Migration, { step, number, exposures }: ReviewedStep): string | null {
-  const [worst] = exposures;
-  if (worst === undefined) return null;
-  const { kind, subject, model, phase } = worst;
-  const { predicate, cause, detail } = worst.describe();
-  const meanwhile = absencesText(migration, step, phase);
-  const condition = cause !== null ? ` if ${cause}` : model !== null ? ` under \`${model.name}\`` : '';
-  // A risk can apply whatever the fault model says, and still take a fault to come true.
-  const when =
-    `${condition}${meanwhile && ` while ${meanwhile}`}` ||
-    (kind !== 'risk' && worst.outcomes.join() === 'stops' ? ' even with no faults' : '');
-  const head = `${phase === step.phases.at(-1) ? 'After' : 'During'} step ${number} (\`${stepText(migration, step)}\`)`;
-  return `${head}, ${kind === 'service' ? subject : `\`${subject}\``} ${predicate}${when}${detail && `: ${detail}`}`;
+/** The worst exposure of a step in one line. */
+export function exposureText(migration: Migration, reviewed: ReviewedStep): string | null {
+  return reviewed.exposures.length === 0 ? null : writeInFull(explainExposure(migration, reviewed));
+}
+
+function explainExposure(migration: Migration, { step, number, exposures }: ReviewedStep): Explanation {
+  const { model, phase, explain } = exposures[0] as StepExposure;
+  const { subject, outcome, trigger, facts } = explain();
+  const absent = (nodes: readonly number[], reason: FactOf<'absent'>['reason']): Fact[] =>
+    nodes.length === 0 ? [] : [{ kind: 'absent', names: nodeNames(migration.system, nodes), reason }];
+  return {
+    subject,
+    outcome,
+    trigger: { ...(model ? trigger : noTrigger), faults: trigger.faults, phase: { step: number, isDone: phase === step.phases.at(-1) } },
+    facts: [
+      { kind: 'plan-step', number, step: stepText(migration, step), span: step.line?.span },
+      ...absent(phase.absent === null ? [] : [phase.absent], step.kind === 'add' ? 'catch-up' : 'restart'),
+      ...absent(downIn(migration, phase.configuration), 'down'),
+      ...facts,
+    ],
+  };
 }
 
 const outcomesOf = (steps: readonly ReviewedStep[]): OutcomeName[] => [
@@ -142,17 +155,14 @@ export function stepFindings(migration: Migration, reviewed: readonly ReviewedSt
       const message = "This `accept` isn't needed: no check finds that the step is exposed.";
       return [{ code: 'DS2091', severity: 'warning', span: acceptance.span, message, fixes, tags: ['unnecessary'] }];
     }
-    const { model, describe, subject, key, isPermanent } = shown.exposures[0] as StepExposure;
-    const { faults } = describe();
+    const { model, findFaults, subject, key, isPermanent } = shown.exposures[0] as StepExposure;
+    const faults = findFaults();
     const outcomes = outcomesOf([shown, ...exposed]) as unknown as Outcomes;
-    const others = exposed.filter((each) => each !== shown).map(({ number }) => String(number));
+    const others = exposed.filter((each) => each !== shown).map(({ number }) => number);
     const affected = [...new Set(shown.exposures.map((each) => each.subject))].filter((name) => name !== subject);
-    const notes = [
-      ...(others.length > 0
-        ? [`${others.length === 1 ? 'Step' : 'Steps'} ${joined(others)} of this line ${others.length === 1 ? 'is' : 'are'} exposed too.`]
-        : []),
-      ...(affected.length > 0 ? [`This step puts ${joined(affected.map((name) => `\`${name}\``))} at risk too.`] : []),
-    ];
+    const asides: Fact[] = [];
+    if (others.length > 0) asides.push({ kind: 'other-steps', numbers: others });
+    if (affected.length > 0) asides.push({ kind: 'affected', names: affected });
     const final = steps.filter(({ number }) => number === reviewed.length).flatMap(exposuresAfter);
     const labels = migration.code.acceptances
       .filter((line) => final.some((each) => !isDowntime(each) && acceptanceOfExposure(migration.code, each).lines.includes(line)))
@@ -161,12 +171,10 @@ export function stepFindings(migration: Migration, reviewed: readonly ReviewedSt
       code: 'DS3950',
       severity: 'error',
       span,
-      message: `${exposureText(migration, shown)}.`,
+      ...tell(addAsides(explainExposure(migration, shown), asides), labels),
       why: 'A fault can happen during any step, and a change that stalls can stay in this state for a long time.',
       outcome: outcomes[0],
       outcomes,
-      notes,
-      ...(labels.length > 0 && { labels }),
       ...(model && { faultModel: model.name }),
       ...(hasFaults(faults) && { witness: faultSetWitness(migration.system, faults) }),
     };
@@ -179,7 +187,7 @@ export function stepFindings(migration: Migration, reviewed: readonly ReviewedSt
     if (because !== null && acceptance !== null) {
       const message = 'The reason of this `accept` is still a placeholder.';
       return [
-        { ...finding, severity: 'information', notes: [...notes, `accepted: ${because}`], expected: { because } },
+        { ...finding, severity: 'information', notes: [`accepted: ${because}`], expected: { because } },
         ...(isPlaceholderReason(because) ? [{ code: 'DS2093', severity: 'warning', span: acceptance.span, message } as const] : []),
       ];
     }

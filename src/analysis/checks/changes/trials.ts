@@ -58,9 +58,7 @@ export function trialsOf(migration: Migration, assessor: Assessor, { step, expos
   return [...phases.values()].flatMap((phase) => {
     const system = migration.states.systemAt(startOf(migration, step, phase), { isForRuns: true });
     if ('severity' in system) return [];
-    const found = exposures
-      .filter((each) => each.phase === phase)
-      .map(({ describe }) => ({ ...noFaults, ...pickCrashes(describe().faults) }));
+    const found = exposures.filter((each) => each.phase === phase).map(({ findFaults }) => ({ ...noFaults, ...pickCrashes(findFaults()) }));
     const allowed = simulatedModels(migration, assessor).flatMap((model) => spread(faultSetsOf(migration, model, phase), maxFaultSets));
     const sets = [...new Map([...found, ...allowed].map((set) => [`${set.outages} ${set.crashed}`, set])).values()];
     // A fault that races with the membership change meets the old members or the new ones, so both must be safe.

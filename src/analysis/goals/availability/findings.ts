@@ -1,15 +1,20 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { Replay } from '../../../base/replay.ts';
 import { formatRatio } from '../../../base/units.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
+import { tell } from '../../../output/words/findings.ts';
 import { shareText } from '../../../theory/probability/downtime.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import type { Engine } from '../../engine/index.ts';
+import { foldNodeNames } from '../../services/chain-facts.ts';
+import type { ServiceGraph } from '../../services/graph.ts';
 import { componentAt } from '../../services/graph.ts';
+import { nameFailures } from '../../services/timeline/step-facts.ts';
 import type { Interval } from '../../services/unavailability.ts';
 import { timeText } from '../../wording/recovery-words.ts';
 import { nameOf } from '../../wording/service-words.ts';
-import { capitalised } from '../../wording/words.ts';
 import type { YearlyCause } from './words.ts';
 
 /** "down 53 min a year (99.99%)". Bounds that differ by more than 1% are shown as bounds. */
@@ -20,11 +25,6 @@ export function yearlyText({ low, high }: Interval, isComplete: boolean): string
   if (high <= 1.01 * low) return `down ${timeText(high * yearNs)} a year (${share(high)})`;
   if (high > 10 * low) return `down at most ${timeText(high * yearNs)} a year (at least ${share(high)})`;
   return `down between ${timeText(low * yearNs)} and ${timeText(high * yearNs)} a year (at least ${share(high)})`;
-}
-
-/** The same for a missed goal, for which the lower bound matters. */
-export function missedText(down: Interval, isComplete: boolean): string {
-  return yearlyText(down, isComplete && down.high <= 1.01 * down.low);
 }
 
 /** "99.99% allows 52 min 34 s" */
@@ -45,13 +45,13 @@ export function availabilityFinding(
   const [external] = causes.flatMap(({ failures: { components = [], nodes = [] }, time }) =>
     components.length === 1 && nodes.length === 0 && time > allowed ? components : [],
   );
-  const [largest] = causes;
-  const reason =
-    external !== undefined
-      ? `: it needs ${nameOf(graph, external)}, which is only ${formatRatio(componentAt(graph, external).chance?.up ?? 1)} available`
-      : largest === undefined
-        ? ''
-        : `: ${largest.text} cause ${largest.time > 0.99 * down.high * yearNs ? `${causes.length === 1 ? '' : 'nearly '}all` : timeText(largest.time)} of it`;
+  const [largest, ...smaller] = causes.slice(0, 3).map((cause) => explainYearlyCause(graph, cause));
+  const provider = external === undefined ? undefined : componentAt(graph, external);
+  const reason: Fact | undefined = provider
+    ? { kind: 'availability', name: provider.name, value: provider.chance?.up ?? 1, limit }
+    : largest;
+  const isLeast = !isComplete || down.high > 1.01 * down.low;
+  const total: Fact = { kind: 'yearly-downtime', time: (isLeast ? down.low : down.high) * yearNs, limit: allowed, goal: limit, isLeast };
   const help =
     limit === 1
       ? 'Lower the goal. Nothing that can fail is up all the time.'
@@ -62,14 +62,25 @@ export function availabilityFinding(
     code: 'DS3903',
     severity: 'error',
     span,
-    message: `${service.name} is ${missedText(down, isComplete)}, but ${allowanceText(limit)}${reason}.`,
+    ...tell({
+      subject: { kind: 'service', name: service.name },
+      outcome: { kind: 'missed-goal', goals: ['availability'] },
+      trigger: noTrigger,
+      facts: reason ? [reason, total] : [total],
+      asides: smaller,
+    }),
     service: service.name,
     why: 'Yearly downtime is the time during which a need is down, plus the failovers. Nodes and zones are assumed to fail independently.',
     help,
-    notes: causes.slice(1, 3).map(({ text, time }) => `${capitalised(text)} cause ${timeText(time)} a year.`),
     replay: yearlyReplay,
     numbers: { availability: 1 - down.low, goal: limit, downtime: down.low * yearNs },
   };
 }
 
 const yearlyReplay: Replay = { faults: [], measure: { kind: 'none', reason: 'yearly' }, faultModel: null };
+
+function explainYearlyCause(graph: ServiceGraph, { kind, isOverlap, failures, time }: YearlyCause): Fact {
+  const { nodes = [], ...others } = failures;
+  const names = [...nameFailures(graph, others).names, ...foldNodeNames(graph, nodes)];
+  return { kind: 'yearly-cause', cause: isOverlap ? 'overlap' : kind, names, time };
+}

@@ -16,7 +16,7 @@ import { UncountedOutages } from '../downtime/uncounted-outages.ts';
 import { listCases } from '../staying-up/cases.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { riskedStopsOf } from '../staying-up/words.ts';
-import { allowanceText, availabilityFinding, missedText, yearlyText } from './findings.ts';
+import { availabilityFinding, yearlyText } from './findings.ts';
 import { type Availability, type AvailabilityGap, allowedDowntime, availabilityOf } from './verdict.ts';
 import { omissionText, yearlyCauses } from './words.ts';
 
@@ -73,8 +73,7 @@ function explainMiss({ card, report, remarks }: Sheet, service: Service, { goal,
   const causes = hasManyServices(card.system) && cause ? [] : (ifDecided(() => yearlyCauses(yearly, service.index)) ?? []);
   const finding = availabilityFinding(card.engine, causes, service, goal, down, isComplete);
   remarks.findings.push(finding);
-  const note = `It is ${missedText(down, isComplete)}, but its goal of ${allowanceText(goal.limit)}.`;
-  if (cause) report.use(Stops).addConsequence(service, cause.faults, finding, note);
+  if (cause) report.use(Stops).addConsequence(service, cause.faults, finding);
 }
 
 function describeGap(card: Scorecard, { index }: Service, gap: AvailabilityGap): GapItem {

@@ -8,6 +8,8 @@ import { failuresText, nameOf, nodesText } from '../../wording/service-words.ts'
 export interface YearlyCause extends Pick<YearlyPart, 'failures' | 'time'> {
   /** `outage`: too little is left until a repair. `failover`: a deployment pauses. */
   readonly kind: 'outage' | 'failover';
+  /** Set for outages that take several failures at once. */
+  readonly isOverlap?: boolean;
   /** A noun phrase, such as "outages of zone `a`". */
   readonly text: string;
 }
@@ -16,7 +18,13 @@ export interface YearlyCause extends Pick<YearlyPart, 'failures' | 'time'> {
 export function yearlyCauses(yearly: YearlyDowntime, service: number): YearlyCause[] {
   return yearly.causes(service).map((part) => {
     const { kind, failures, time } = part;
-    return { kind: kind === 'switch' ? 'failover' : kind, text: partText(yearly.graph, part), failures, time };
+    return {
+      kind: kind === 'switch' ? 'failover' : kind,
+      text: partText(yearly.graph, part),
+      failures,
+      time,
+      ...(part.kind === 'outage' && !part.isSingle && { isOverlap: true }),
+    };
   });
 }
 

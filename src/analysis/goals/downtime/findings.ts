@@ -1,39 +1,49 @@
+import type { Explanation } from '../../../base/explanation/explanation.ts';
+import type { Trigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
-import { formatDuration, listed } from '../../../base/units.ts';
+import { listed } from '../../../base/units.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import { type FaultSet, hasFaults } from '../../../theory/quorums/fault-sets.ts';
+import { tell } from '../../../output/words/findings.ts';
 import { type Breach, breachOf, type Course, type Engine, type Overrun } from '../../engine/index.ts';
 import { mentioned, withDependencies } from '../../facts/mentions.ts';
-import { describeHarm } from '../../harms/harm-words.ts';
+import { listFaults, listNodeFaults } from '../../facts/named-faults.ts';
+import { explainBreach, nameComponent } from '../../harms/breach.ts';
+import { explainPath } from '../../harms/course.ts';
+import { explainHarm } from '../../harms/harm.ts';
+import { createTrigger, explainSequenceTrigger, explainTrigger } from '../../harms/trigger.ts';
 import { failuresIn } from '../../needs/what-if.ts';
 import { replayNote } from '../../replay/replays.ts';
 import { componentAt } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { criticalPath, waitsToStart } from '../../services/timeline/steps.ts';
-import { pathText, timeText } from '../../wording/recovery-words.ts';
 import { nameOf } from '../../wording/service-words.ts';
-import { faultPhrase, finiteOnes, joined } from '../../wording/words.ts';
-import { breachPhrase, breachText, breachWitness, disruptionCause, modelLabels } from '../staying-up/findings.ts';
-import { sequenceText, sequenceWitness } from '../staying-up/sequence-findings.ts';
+import { finiteOnes } from '../../wording/words.ts';
+import { breachWitness, disruptionCause } from '../staying-up/findings.ts';
+import { sequenceWitness } from '../staying-up/sequence-findings.ts';
 
-/** The message continues "… misses its downtime goal of 5s". */
-type Explanation = Pick<Finding, 'message' | 'why' | 'help' | 'notes' | 'witness' | 'sharedCause'>;
+type Account = Pick<Explanation, 'trigger' | 'facts' | 'asides'> & Pick<Finding, 'why' | 'help' | 'notes' | 'witness' | 'sharedCause'>;
 
 /** DS3904: one outage can last longer than the downtime goal. */
 export function downtimeFinding(engine: Engine, service: Service, goal: Goal<number>, model: FaultModel | null, outage: Overrun): Finding {
-  const explanation = explain(engine, service.index, goal.limit, model, outage);
+  const { trigger, facts, asides, ...details } = explain(engine, service.index, goal.limit, model, outage);
+  const takes = outage.length < openEnded ? outage.length : Infinity;
   return {
     code: 'DS3904',
     severity: 'error',
     span: goal.span,
     service: service.name,
     ...(model && { faultModel: model.name }),
-    labels: modelLabels(model),
     numbers: finiteOnes({ downtime: outage.length, goal: goal.limit }),
-    ...explanation,
-    message: `${service.name} misses its downtime goal of ${formatDuration(goal.limit)}${explanation.message}.`,
+    ...details,
+    ...tell({
+      subject: nameComponent(engine, service.index),
+      outcome: { kind: 'missed-goal', goals: ['downtime'] },
+      trigger,
+      facts: [...facts, { kind: 'too-slow', goal: 'downtime', takes, limit: goal.limit }],
+      asides,
+    }),
   };
 }
 
@@ -43,66 +53,64 @@ export function endsByFailover(course: Course): boolean {
   return course.time < openEnded && (kind === 'failover' || kind === 'switch' || kind === 'backlog');
 }
 
-function explain(engine: Engine, service: number, limit: number, model: FaultModel | null, { cause, length }: Overrun): Explanation {
+function explain(engine: Engine, service: number, limit: number, model: FaultModel | null, { cause }: Overrun): Account {
   const { system } = engine;
-  if (cause.kind === 'sequence') return waitWords(length, sequenceText(system, cause.sequence), sequenceWitness(system, cause.sequence));
-  if (cause.kind !== 'timeline') return stopWords(engine, service, model, length, model && cause.kind === 'needs' ? cause.breach : null);
+  if (cause.kind === 'sequence')
+    return explainWait(explainSequenceTrigger(system, model, cause.sequence), sequenceWitness(system, cause.sequence));
+  if (cause.kind !== 'timeline') return explainStop(engine, service, model, model && cause.kind === 'needs' ? cause.breach : null);
   const { course } = cause;
-  if (endsByFailover(course)) return failoverWords(engine, limit, model, course);
+  if (endsByFailover(course)) return explainFailover(engine, limit, model, course);
   const breach = breachOf(course);
-  const when = breachPhrase(system, breach, model);
-  if (when === null) return stopWords(engine, service, model, length, null);
+  const trigger = explainTrigger(system, model, breach);
+  if (trigger.faults.length === 0) return explainStop(engine, service, model, null);
   const timeline = course.details?.().timeline;
-  if (timeline && waitsToStart(timeline, service)) return waitWords(length, when, breachWitness(system, model, breach));
-  const words = stopWords(engine, service, model, length, breach);
+  if (timeline && waitsToStart(timeline, service)) return explainWait(trigger, breachWitness(system, model, breach));
+  const stop = explainStop(engine, service, model, breach);
   const lacksNeeds = course.time < Infinity && !engine.outageOf(failuresIn(system, course.faults)).isUp(service);
-  if (lacksNeeds || course.sides) return words;
+  if (lacksNeeds || course.sides) return stop;
   if (course.time < openEnded && criticalPath(course).at(-1)?.kind === 'reconnect') {
-    const message = ` if ${pausePhrase(system, model, course)}: it waits ${timeText(length)} for the freeze to end, and longer if a failover starts`;
-    return { message, help: 'Make that failover faster, or relax the goal.', witness: words.witness };
+    const help = 'Make that failover faster, or relax the goal.';
+    return { trigger: explainPause(system, model, course), facts: [{ kind: 'freeze' }], help, witness: stop.witness };
   }
-  const { detail } = describeHarm(engine, service, model, { outcomes: ['stops'], origin: service, cause });
-  return { ...words, message: `. It stops ${lengthText(length)} if ${when}: ${detail}` };
+  return { ...stop, facts: explainHarm(engine, service, model, { outcomes: ['stops'], origin: service, cause }).facts };
 }
 
-function failoverWords({ system, graph }: Engine, limit: number, model: FaultModel | null, course: Course): Explanation {
-  const breach = breachOf(course);
-  const when = ` if ${pausePhrase(system, model, course)}`;
-  const witness = breachWitness(system, model, breach);
+function explainFailover(engine: Engine, limit: number, model: FaultModel | null, course: Course): Account {
+  const { system, graph } = engine;
+  const common = {
+    trigger: explainPause(system, model, course),
+    facts: explainPath(engine, course),
+    witness: breachWitness(system, model, breachOf(course)),
+  };
   const path = criticalPath(course);
   const last = path.at(-1);
-  if (last?.kind !== 'failover' || path.some(({ kind }) => kind !== 'failover')) {
-    const help = `Shorten that ${course.stops ? 'outage' : 'failover'}, or relax the goal.`;
-    return { message: `${when}: it waits ${timeText(course.time)} until ${pathText(graph, course)}`, help, witness };
-  }
-  const name = nameOf(graph, last.component);
+  if (last?.kind !== 'failover' || path.some(({ kind }) => kind !== 'failover'))
+    return { ...common, help: `Shorten that ${course.stops ? 'outage' : 'failover'}, or relax the goal.` };
   return {
-    message: `${when}: it waits up to ${timeText(course.time)} for ${name} to fail over`,
+    ...common,
     why: 'A service is down while a deployment that it needs fails over. The figure is the 99th percentile.',
-    help: `Make ${name} fail over faster, or relax the goal.${failoverSettings(system, componentAt(graph, last.component).index)}`,
+    help: `Make ${nameOf(graph, last.component)} fail over faster, or relax the goal.${failoverSettings(system, componentAt(graph, last.component).index)}`,
     notes: [replayNote],
-    witness,
     sharedCause: `${system.name} failover ${last.component} ${limit} ${JSON.stringify([course.faults, course.sides])}`,
   };
 }
 
-/** "`etcd[0]` freezes for 4s". A failover needs only one node to be cut off, so that node is named. */
-function pausePhrase(system: System, model: FaultModel | null, course: Course): string {
+/** A failover needs only one node to be cut off or frozen, so that node is named. */
+function explainPause(system: System, model: FaultModel | null, course: Course): Trigger {
   const { faults, sides = [] } = course;
-  const unreachable = course.details?.().timeline.incident.unreachable;
   const lone = sides.find(({ length }) => length === 1);
   const [frozen = -1, ...others] = faults.omitting;
-  const freeze = sides.length === 0 && others.length === 0 ? (unreachable?.get(frozen) ?? Infinity) : Infinity;
-  const after = (rest: FaultSet, nodes: readonly number[], verb: string): string =>
-    joined([...(hasFaults(rest) ? [faultPhrase(system, rest)] : []), `${listed(nodeNames(system, nodes))} ${verb}`]);
-  if (lone && faults.omitting.length === 0) return after(faults, lone, 'is cut off');
-  if (freeze < Infinity) return after({ ...faults, omitting: [] }, [frozen], `freezes for ${formatDuration(freeze)}`);
-  return breachPhrase(system, breachOf(course), model) ?? 'nothing fails';
+  const rest = listFaults(system, { ...faults, omitting: [] });
+  if (lone && frozen < 0) return createTrigger(system, model, [...rest, ...listNodeFaults(system, 'isolation', lone)]);
+  const lasts = course.details?.().timeline.incident.unreachable?.get(frozen) ?? Infinity;
+  if (sides.length + others.length > 0 || lasts === Infinity) return explainTrigger(system, model, breachOf(course));
+  return createTrigger(system, model, [...rest, { kind: 'pause', names: nodeNames(system, [frozen]), lasts }]);
 }
 
-function waitWords(length: number, when: string, witness: Finding['witness']): Explanation {
+function explainWait(trigger: Trigger, witness: Finding['witness']): Account {
   return {
-    message: `. It stops ${lengthText(length)} if ${when}: the restart has to wait until a \`starts_after\` item is back`,
+    trigger,
+    facts: [{ kind: 'late-restart' }],
     why: 'A stopped component restarts only while its `starts_after` items are up, so the outage lasts until they have been repaired too.',
     help: 'Give the `starts_after` item an alternative that survives these faults, or raise the goal.',
     witness,
@@ -110,18 +118,22 @@ function waitWords(length: number, when: string, witness: Finding['witness']): E
   };
 }
 
-function stopWords(engine: Engine, service: number, model: FaultModel | null, length: number, breach: Breach | null): Explanation {
+function explainStop(engine: Engine, service: number, model: FaultModel | null, breach: Breach | null): Account {
   const { system } = engine;
-  return {
-    message: `. It stops ${lengthText(length)}${breach === null ? '' : ` ${breachText(engine, service, breach, model)}`}`,
+  const details = {
     why: 'An outage lasts until the first repair (`mttr`), or until the partition heals. Without an `mttr`, or with `recovers: false`, it can last for any time.',
     help: 'Make the service survive these faults, or raise the goal.',
-    ...(breach && { witness: breachWitness(system, model, breach), sharedCause: disruptionCause(system, model, breach) }),
   };
-}
-
-function lengthText(length: number): string {
-  return Number.isFinite(length) ? `for ${timeText(length)}` : 'with no time limit';
+  if (breach === null) return { ...details, trigger: createTrigger(system, model, []), facts: [] };
+  const { trigger, facts, asides } = explainBreach(engine, service, model, breach);
+  return {
+    ...details,
+    trigger,
+    facts,
+    asides,
+    witness: breachWitness(system, model, breach),
+    sharedCause: disruptionCause(system, model, breach),
+  };
 }
 
 /** A sentence that names the settings from which a deployment's failover time is computed, if it has any. */

@@ -4,11 +4,11 @@ import type { FaultModel } from '../../../language/model/system.ts';
 import type { Engine, OutageDoubt } from '../../engine/index.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { gapReason, serviceDoubt } from '../../harms/gap-words.ts';
+import { openSequenceText } from '../../harms/sequence.ts';
 import { type GapItem, gapUnder } from '../../scorecard/sheet.ts';
 import { timeText } from '../../wording/recovery-words.ts';
 import { nameOf } from '../../wording/service-words.ts';
 import { goalGapText } from '../recovery/findings.ts';
-import { openSequenceText } from '../staying-up/sequence-findings.ts';
 import { describeStopGap, riskedStopsOf } from '../staying-up/words.ts';
 import type { DowntimeGap } from './verdict.ts';
 

@@ -96,7 +96,7 @@ function explainOutages({ card, report, remarks, assumed }: Sheet, service: Serv
     const finding = { ...downtimeFinding(card.engine, service, goal, model, outage), replay };
     remarks.findings.push(finding);
     if (outage.cause.kind === 'timeline' && endsByFailover(outage.cause.course)) continue;
-    stops.addConsequence(service, model, finding, `The outage also breaks its downtime goal of ${formatDuration(goal.limit)}.`);
+    stops.addConsequence(service, model, finding);
   }
   if (score.verdict.kind !== 'holds') return;
   const stop = stops.find(service, score.faults);

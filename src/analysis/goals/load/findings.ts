@@ -1,20 +1,23 @@
+import type { Explanation, Fact, Outcome } from '../../../base/explanation/explanation.ts';
+import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { LoadMeasure, Replay, ReplayFault } from '../../../base/replay.ts';
-import { formatDuration, formatRate } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { LoadGoal } from '../../../language/model/traffic.ts';
+import { tell } from '../../../output/words/findings.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { breachOf, type Engine, type LoadMiss, type LoadRisk, type LoadSample } from '../../engine/index.ts';
+import { explainTrigger } from '../../harms/trigger.ts';
 import { WitnessFaults } from '../../replay/witness-faults.ts';
+import { foldNodeNames } from '../../services/chain-facts.ts';
 import type { Station } from '../../services/traffic/hops.ts';
+import { nameServers } from '../../services/traffic/jam-facts.ts';
 import { timeoutsInQueue } from '../../services/traffic/node-waits.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
-import { figureText, goalName, limitText, rateText, shareText, stationText } from '../../wording/load-words.ts';
-import { nodesText } from '../../wording/service-words.ts';
+import { stationText } from '../../wording/load-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
-import { breachPhrase, modelLabels } from '../staying-up/findings.ts';
 
 /** A stall that fills the queues. Unlike a pause, it starts no failover that would take the load away. */
 const stall = { factor: 20, timeouts: 5 };
@@ -28,7 +31,7 @@ const mildOverload = 1.2;
 /** Above this utilization, queues are the likely cause of a delay. */
 const busy = 0.7;
 
-/** Words the findings about the load of one service under one fault model. */
+/** The findings about the load of one service under one fault model. */
 export class LoadFindings {
   constructor(
     private readonly engine: Engine,
@@ -39,12 +42,11 @@ export class LoadFindings {
   /** DS3907 */
   missed(goal: LoadGoal<number>, miss: LoadMiss): Finding {
     const { graph } = this.engine;
-    const { name } = this.service;
     const { measure, limit, span } = goal;
     const { sample, value } = miss;
     const busiest = bottleneckOf(graph, sample.hops);
-    const cause = busiest ? `${stationText(graph, busiest.station)} is ${shareText(busiest.utilization)} busy` : '';
-    const detail = measure === 'utilization' ? cause : [`it is ${figureText(measure, miss)}`, cause].filter(Boolean).join(', and ');
+    const cause: Fact[] = busiest ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: busiest.utilization }] : [];
+    const compared: Fact = { kind: 'load-goal', figure: measure, value, limit, isEstimate: miss.isEstimate };
     const figure =
       measure === 'failures'
         ? ({ metric: 'success', predicted: 1 - value, goal: 1 - limit } as const)
@@ -54,7 +56,7 @@ export class LoadFindings {
       code: 'DS3907',
       severity: 'error',
       span,
-      message: `${name} misses its ${goalName(measure)} goal of ${limitText(measure, limit)} ${this.whenText(sample)}: ${detail}.`,
+      ...tell(this.explain(sample, { kind: 'missed-goal', goals: [measure] }, [...cause, compared])),
       help: adviseOnMiss(measure, busiest?.utilization ?? 0),
       numbers: { [measure]: value, goal: limit },
       replay: this.replayOf(this.faultsOf(sample), { ...figure, ...(sample.phase && { phase: sample.phase }) }),
@@ -67,7 +69,7 @@ export class LoadFindings {
     const { name, nameSpan } = this.service;
     const { sample, station, utilization } = risk;
     const nodes = stationText(graph, station);
-    const when = hasFaults(sample.faults) || sample.sides ? ` ${this.whenText(sample)}` : '';
+    const load = { ...nameServers(graph, station), utilization };
     const faults = this.faultsOf(sample);
     const common = { ...this.about(sample), code: 'DS3908', severity: 'warning', numbers: { utilization } } as const;
     const staysDown = { metric: 'downtime', predicted: null, goal: null } as const;
@@ -79,7 +81,7 @@ export class LoadFindings {
       return {
         ...common,
         span: nameSpan,
-        message: `${name} can stay down after ${nodesText(graph, risk.caches)} is emptied: ${nodes} then has ${shareText(utilization)} of its capacity, so the cache may never refill.`,
+        ...tell(this.explain(sample, { kind: 'cold-start', caches: foldNodeNames(graph, risk.caches) }, [{ kind: 'cold-cache', ...load }])),
         why: 'A cache only refills from answers that arrive in time.',
         help: `Give ${nodes} the capacity for all calls.`,
         replay: this.replayOf([...stalls, restart], staysDown),
@@ -88,13 +90,13 @@ export class LoadFindings {
     const { span, timeout } = risk.source;
     if (risk.kind === 'timeouts') {
       const isBusy = utilization > busy;
-      const cause = isBusy ? `${nodes} is ${shareText(utilization)} busy` : 'its needs take too long although no node is busy';
+      const cause: Fact = isBusy ? { kind: 'busy', ...load } : { kind: 'slow-needs' };
       return {
         ...common,
         code: 'DS3909',
         severity: risk.late >= 0.5 ? 'error' : 'warning',
         span,
-        message: `About ${shareText(risk.late)} of the attempts to call ${name} time out${when}: ${cause}, and the timeout is ${formatDuration(timeout ?? 0)}.`,
+        ...tell(this.explain(sample, { kind: 'timeouts' }, [cause, { kind: 'timeouts', name, share: risk.late, timeout }])),
         help: isBusy ? 'Raise the `timeout`, or add nodes.' : 'Raise the `timeout`, make fewer calls, or shorten their `cpu` or `latency`.',
         numbers: { utilization, late: risk.late },
         replay: this.replayOf(faults, { metric: 'success', predicted: 1 - risk.failures, goal: null }),
@@ -103,8 +105,13 @@ export class LoadFindings {
     return {
       ...common,
       span,
-      message: `${name} can stay down after a stall${when}: retries keep ${nodes} at about ${shareText(utilization)} until traffic falls below ${rateText(risk.recoversBelow)}.`,
-      why: `Each request that times out comes back, so ${formatRate(risk.source.rate)} become ${formatRate(risk.source.rate * (risk.source.retries + 1))}.`,
+      ...tell(
+        this.explain(sample, { kind: 'retry-storm' }, [
+          { kind: 'retries', rate: risk.source.rate, tries: risk.source.retries + 1 },
+          { kind: 'storm', ...load, recoversBelow: risk.recoversBelow },
+        ]),
+      ),
+      why: 'Each request that times out comes back.',
       help: `Retry less often, or give ${nodes} the capacity for all attempts.`,
       numbers: { utilization, recovers_below: risk.recoversBelow },
       replay: this.replayOf([...faults, this.stallAt(station, timeout ?? 0, 0)], staysDown),
@@ -115,15 +122,20 @@ export class LoadFindings {
     return { kind: 'slow', nodes: nodeNames(this.engine.system, nodes), amount: stall.factor, at, lasts: stall.timeouts * timeout };
   }
 
-  private about({ faults }: LoadSample): Pick<Finding, 'service' | 'faultModel' | 'labels' | 'witness'> {
+  private about({ faults }: LoadSample): Pick<Finding, 'service' | 'faultModel' | 'witness'> {
     const { service, model, engine } = this;
     if (model === null || !hasFaults(faults)) return { service: service.name };
-    return { service: service.name, faultModel: model.name, labels: modelLabels(model), witness: faultSetWitness(engine.system, faults) };
+    return { service: service.name, faultModel: model.name, witness: faultSetWitness(engine.system, faults) };
   }
 
-  private whenText(sample: LoadSample): string {
-    const phrase = breachPhrase(this.engine.system, breachOf(sample), this.model);
-    return phrase === null ? 'even with no faults' : `if ${phrase}`;
+  private explain(sample: LoadSample, outcome: Outcome, facts: readonly Fact[]): Explanation {
+    const trigger = explainTrigger(this.engine.system, this.model, breachOf(sample));
+    return {
+      subject: { kind: 'service', name: this.service.name },
+      outcome,
+      trigger: trigger.faults.length > 0 ? trigger : noTrigger,
+      facts,
+    };
   }
 
   private faultsOf(sample: LoadSample): ReplayFault[] {

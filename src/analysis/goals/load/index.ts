@@ -14,7 +14,7 @@ import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import { combineScores, type Score } from '../../scorecard/scorecard.ts';
 import type { GapItem, Sheet } from '../../scorecard/sheet.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
-import { figureText, goalName, limitText, stationText } from '../../wording/load-words.ts';
+import { figureText, goalName, stationText } from '../../wording/load-words.ts';
 import { untimedText } from '../../wording/service-words.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { describeLoadChanges, listLoadCases, listLoadLimits, measureLoad } from './figures.ts';
@@ -62,9 +62,8 @@ function explainMisses(sheet: Sheet, service: Service, { goal, cases }: LoadScor
     const nodes = bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? [];
     const missed = new LoadFindings(engine, service, faults).missed(goal, miss);
     const finding = addFinding(sheet, missed, addNodes(nodes, listLoadCases(sheet.card, service), isMet));
-    const note = `That also breaks its ${goalName(goal.measure)} goal of ${limitText(goal.measure, goal.limit)}.`;
     const isOverloaded = !miss.sample.serves && engine.assess(service.index, faults).stop?.cause.kind === 'needs';
-    if (isOverloaded) sheet.report.use(Stops).addConsequence(service, faults, finding, note);
+    if (isOverloaded) sheet.report.use(Stops).addConsequence(service, faults, finding);
   }
 }
 

@@ -1,12 +1,15 @@
+import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { spanAfter } from '../../../base/source.ts';
-import { counted, listed } from '../../../base/units.ts';
+import { listed } from '../../../base/units.ts';
 import type { System } from '../../../language/model/system.ts';
+import { tell } from '../../../output/words/findings.ts';
 import type { Facts } from '../../facts/facts.ts';
-import { isSplit, listSides } from '../../facts/network-figures.ts';
-import { countSinglePoints } from '../../rules/cut-off.ts';
+import { listDamage } from '../../facts/named-faults.ts';
+import { isSplit } from '../../facts/network-figures.ts';
+import { explainDamage, listOtherCuts } from '../../harms/network.ts';
+import { createTrigger } from '../../harms/trigger.ts';
 import { factsOfNetwork } from '../../rules/whole-network.ts';
-import { describeHarm } from '../../wording/network-words.ts';
 import { isBareTopology, networkReplay } from './replays.ts';
 
 /** What the faults do to a system that has only nodes and links. It has no goal to miss, so a split is only a note. */
@@ -32,7 +35,7 @@ function reportSplit(facts: Facts): Finding {
     code: 'DS3005',
     severity: 'information',
     span: (model ?? system).nameSpan,
-    message: `\`${system.name}\` ${model ? `splits under \`${model.name}\`` : 'is split even with no faults'}: ${describeSplit(facts)}.`,
+    ...tell(explainBareSplit(facts)),
     why: "Nodes in different parts can't exchange messages, even though they are up.",
     ...(model && { faultModel: model.name }),
     replay: networkReplay(facts, facts.figures.get('stays_connected'), true),
@@ -40,11 +43,15 @@ function reportSplit(facts: Facts): Finding {
   };
 }
 
-function describeSplit(facts: Facts): string {
+function explainBareSplit(facts: Facts): Explanation {
+  const { system, model } = facts;
   const harm = facts.figures.get('stays_connected');
-  const { values } = harm.sample ?? {};
-  if (values) return `${values.filter((value) => value > 0).length} of ${counted(values.length, 'draw')} cut nodes off`;
-  const { nodes, links } = countSinglePoints(facts);
-  if (nodes > 1 || links > 1) return `any of ${nodes > 1 ? counted(nodes, 'node') : counted(links, 'link')} cuts it`;
-  return describeHarm(facts.system, harm, listSides(facts.system, facts.deployment.members, harm));
+  const misses = harm.sample?.values.filter((value) => value > 0).length ?? 0;
+  return {
+    subject: { kind: 'network', name: system.name },
+    outcome: { kind: 'split' },
+    trigger: createTrigger(system, model, listDamage(system, harm)),
+    facts: explainDamage(facts, { ...harm, misses }, null),
+    asides: listOtherCuts(facts, harm),
+  };
 }

@@ -1,3 +1,4 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { BrokenRequirement } from '../../fixes/directions.ts';
 import type { FixDirection, FixTrials } from '../../fixes/fixes.ts';
@@ -20,7 +21,13 @@ export const networkGoal: GoalKind<Deployment, RequirementScore> = {
   explain(sheet, deployment, scores) {
     if (scores[0] === undefined) return;
     const met = listMetCases(scores);
-    explainRequirements(sheet, deployment, scores, { listDirections: listLinkDirections, notes: met.map((where) => `It holds ${where}.`) });
+    const names = scores.flatMap(({ faults, outcome }) => (faults && outcome.holds === true ? faults.name : []));
+    const asides: Fact[] = names.length > 0 ? [{ kind: 'other-models', names, isMet: true }] : [];
+    explainRequirements(sheet, deployment, scores, {
+      asides,
+      listDirections: listLinkDirections,
+      notes: met.map((where) => `It holds ${where}.`),
+    });
     const { condition, text } = scores[0].requirement;
     const claim = condition.kind === 'given' ? 'stays connected' : `meets \`${text}\``;
     sheet.remarks.claims.push(...met.map((where) => `${nameNetwork(deployment)} ${claim} ${where}`));

@@ -1,14 +1,19 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fault } from '../../../base/explanation/trigger.ts';
+import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { Replay, ReplayFault } from '../../../base/replay.ts';
+import { listed, pluralOf } from '../../../base/units.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import type { PartitionGoal, Service } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { tell } from '../../../output/words/findings.ts';
 import type { Engine, Harm } from '../../engine/index.ts';
-import { describeHarm } from '../../harms/harm-words.ts';
+import { explainHarm } from '../../harms/harm.ts';
 import { measureDowntime, measureOverload, replayNote } from '../../replay/replays.ts';
-import { chainText, nameOf, nodesText } from '../../wording/service-words.ts';
-import { joined } from '../../wording/words.ts';
+import { explainChain, foldNodeNames } from '../../services/chain-facts.ts';
+import { nodesText } from '../../wording/service-words.ts';
 import { nodesBeyond, type UnservedSide } from './verdict.ts';
 
 type Goal = PartitionGoal<readonly number[]>;
@@ -22,7 +27,12 @@ export function unservedFinding(engine: Engine, service: Service, goal: Goal, un
     code: 'DS3911',
     severity: 'error',
     span: goal.span,
-    message: `${service.name} doesn't serve ${cutOffText(engine, goal)}: ${causeText(engine, service, unserved)}.`,
+    ...tell({
+      subject: { kind: 'service', name: service.name },
+      outcome: { kind: 'unserved', side: namePlace(engine, goal.side).names, from: namePlace(engine, goal.from ?? []).names },
+      trigger: noTrigger,
+      facts: listCauses(engine, service, unserved),
+    }),
     service: service.name,
     why: 'During a partition, a side can use only its own nodes, so it needs a quorum of every deployment.',
     help: 'Move a quorum of each need to that side, give the side an alternative of its own, or move the need to `prefers`.',
@@ -32,14 +42,11 @@ export function unservedFinding(engine: Engine, service: Service, goal: Goal, un
   };
 }
 
-function causeText(engine: Engine, { index }: Service, { lost, stop }: UnservedSide): string {
-  const { graph, outageOf } = engine;
-  const outage = outageOf({ nodes: lost });
-  if (stop === null || !outage.isUp(index))
-    return `on that side, ${chainText(graph, outage.chainOf(index), 'is unreachable', 'is unreachable')}`;
-  if (stop.cause.kind === 'requirement') return `a liveness requirement of ${nameOf(graph, stop.origin)} doesn't hold on that side`;
-  if (stop.cause.kind === 'needs') return "the nodes on that side can't all reach each other";
-  return `on that side, ${describeHarm(engine, index, null, stop).detail}`;
+function listCauses(engine: Engine, { index }: Service, { lost, stop }: UnservedSide): readonly Fact[] {
+  const outage = engine.outageOf({ nodes: lost });
+  if (stop !== null && outage.isUp(index)) return explainHarm(engine, index, null, stop).facts;
+  const facts = explainChain(engine.graph, outage.chainOf(index), 'unreachable');
+  return facts.map((fact) => (fact.kind === 'too-few' ? { ...fact, part: 'own' } : fact));
 }
 
 /** "zone `b` when cut off from zone `a`" */
@@ -48,13 +55,18 @@ export function cutOffText(engine: Engine, { side, from }: Goal): string {
 }
 
 /** "zones `a` and `b`" if the nodes are exactly those of some zones, and otherwise their names. */
-export function placeText({ system, graph }: Engine, nodes: readonly number[]): string {
+export function placeText(engine: Engine, nodes: readonly number[]): string {
+  const { names, noun } = namePlace(engine, nodes);
+  return noun ? `${names.length === 1 ? noun : pluralOf(noun)} ${listed(names, Infinity)}` : listed(names);
+}
+
+function namePlace({ system, graph }: Engine, nodes: readonly number[]): Pick<Fault, 'names' | 'noun'> {
   const inside = system.zones.filter(
     (zone) => !isDomain(zone) && zone.nodes.length > 0 && zone.nodes.every((node) => nodes.includes(node)),
   );
   const zones = inside.filter(({ parent }) => !inside.some(({ index }) => index === parent));
-  if (zones.flatMap((zone) => zone.nodes).length < nodes.length) return nodesText(graph, nodes);
-  return `${zones.length === 1 ? 'zone' : 'zones'} ${joined(zones.map(({ name }) => `\`${name}\``))}`;
+  if (zones.flatMap((zone) => zone.nodes).length < nodes.length) return { names: foldNodeNames(graph, nodes) };
+  return { names: zones.map(({ name }) => name), noun: 'zone' };
 }
 
 /** A run counts a service as up while any side of a partition serves, so the side that needn't serve is crashed. */

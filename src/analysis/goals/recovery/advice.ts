@@ -1,10 +1,13 @@
-import { durationLiteral, listed } from '../../../base/units.ts';
+import { durationLiteral, formatTime, listed } from '../../../base/units.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { RecoveryGoal } from '../../../language/model/service.ts';
 import type { Deployment } from '../../../language/model/system.ts';
+import { phraseFacts } from '../../../output/words/facts.ts';
 import { type Course, type Engine, exceeds, type Harm, type LostData } from '../../engine/index.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
+import { findLastingCongestion } from '../../harms/congestion.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
+import { explainChain } from '../../services/chain-facts.ts';
 import { componentAt, type ServiceGraph, type Source } from '../../services/graph.ts';
 import { copiesOf, primaryOf, standbysOf } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
@@ -12,11 +15,10 @@ import { chainOf, criticalPath, findAwaitedStart, outageAtStart } from '../../se
 import type { Jam } from '../../services/traffic/queues.ts';
 import type { Reason } from '../../services/what-if.ts';
 import { stationText } from '../../wording/load-words.ts';
-import { conditionText, timeText } from '../../wording/recovery-words.ts';
-import { chainText, nameOf, nodesText } from '../../wording/service-words.ts';
+import { conditionText } from '../../wording/recovery-words.ts';
+import { nameOf, nodesText } from '../../wording/service-words.ts';
 import { uncapitalised } from '../../wording/words.ts';
 import { failoverSettings } from '../downtime/findings.ts';
-import { findLastingCongestion } from './course-words.ts';
 
 export type GoalHarm = Harm & { readonly cause: { readonly kind: 'rto' | 'rpo' } };
 
@@ -74,7 +76,7 @@ function failoverHelp({ system, graph }: Engine, course: Course, component: numb
   const own = { part: component, time: length - Math.max(0, ...used.map(({ time }) => time)) };
   const slow = [own, ...used].sort((a, b) => b.time - a.time).filter(({ time }, at) => at === 0 || (time > rto && time > length / 10));
   const waits = slow.flatMap(({ part, time }) =>
-    part === component ? [] : `${nameOf(graph, component)} waits ${timeText(time)} for ${nameOf(graph, part)}. `,
+    part === component ? [] : `${nameOf(graph, component)} waits ${formatTime(time)} for ${nameOf(graph, part)}. `,
   );
   const deployments = slow.map(({ part }) => deploymentAt(system, part) as Deployment);
   const { index, assumed } = deployments[0] as Deployment;
@@ -98,7 +100,7 @@ function standbyHelp({ system, graph }: Engine, course: Course, stores: readonly
   const lost = [...stores, ...restored].filter((store) => ![store, ...standbysOf(graph, store)].some(outage.isUp));
   const [standby] = lost.flatMap((store) => standbysOf(graph, store));
   if (standby === undefined) return null;
-  return `The standby ${nameOf(graph, standby)} can't take over: ${chainText(graph, outage.chainOf(standby))}. Put it and its needs in a place that survives this.`;
+  return `The standby ${nameOf(graph, standby)} can't take over: ${phraseFacts(explainChain(graph, outage.chainOf(standby)))}. Put it and its needs in a place that survives this.`;
 }
 
 /** @param stateless a node group that the service lacks, and that may hold no data. */

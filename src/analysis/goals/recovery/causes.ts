@@ -1,37 +1,53 @@
+import type { Finding } from '../../../base/finding.ts';
+import { withAsides } from '../../../base/finding.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
-import { counted } from '../../../base/units.ts';
 import type { RecoveryGoal } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Course, type Engine, exceeds, type Harm, type Recovery } from '../../engine/index.ts';
-import { describeHarm } from '../../harms/harm-words.ts';
+import { traceBreach } from '../../harms/breach.ts';
+import { explainHarm } from '../../harms/harm.ts';
 import { componentAt } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
-import { chainOf } from '../../services/timeline/steps.ts';
+import { explainStep } from '../../services/timeline/step-facts.ts';
+import { chainOf, criticalPath } from '../../services/timeline/steps.ts';
 import type { Link } from '../../services/what-if.ts';
-import { pathText } from '../../wording/recovery-words.ts';
-import { chainOf as chainOfBreach } from '../staying-up/findings.ts';
 import { adviseOnMiss, type GoalHarm } from './advice.ts';
 
 /** Further causes are only counted. */
 const maxCauses = 8;
 
 /**
- * A note for each need that is out for too long, or each store that loses too much, with its own advice.
+ * A harm for each other need that is out for too long, or each store that loses too much.
  * @param shown the harm that the message describes.
  * @param miss the harm whose causes are listed, if the finding stands for that one too.
  */
-export function describeOtherCauses(engine: Engine, service: number, model: FaultModel, shown: Harm, miss: Harm = shown): string[] {
+export function listOtherCauses(engine: Engine, service: number, model: FaultModel, shown: Harm, miss: Harm = shown): GoalHarm[] {
   const recovery = engine.assess(service, model).recovery as Recovery;
   const causes = miss.cause.kind === 'rpo' ? listLosses(recovery, miss) : listLateNeeds(recovery, miss);
-  const others = uniqueBy([...new Set([shown, miss]), ...causes], (harm) => identifyCause(engine, service, harm)).slice(1) as GoalHarm[];
-  if (others.length === 0) return [];
-  const { cause: when } = describeHarm(engine, service, model, shown);
-  const notes = others.slice(0, maxCauses).map((harm) => {
-    const { predicate, cause, detail } = describeHarm(engine, service, model, harm);
-    const condition = cause === null || cause === when ? '' : ` if ${cause}`;
-    return `Besides, it ${predicate}${condition}${detail && `: ${detail}`}. ${adviseOnMiss(engine, service, harm)}`;
-  });
-  return others.length > maxCauses ? [...notes, `It has ${counted(others.length - maxCauses, 'more cause')}.`] : notes;
+  return uniqueBy([...new Set([shown, miss]), ...causes], (harm) => identifyCause(engine, service, harm)).slice(1) as GoalHarm[];
+}
+
+/**
+ * Adds further causes to a finding, each with its own advice.
+ * @param told the one among them that its explanation has already.
+ */
+export function addCauses(
+  engine: Engine,
+  service: number,
+  model: FaultModel,
+  finding: Finding,
+  causes: readonly GoalHarm[],
+  told?: Harm,
+): Finding {
+  if (causes.length === 0 || !finding.explanation) return finding;
+  const shown = causes.slice(0, maxCauses);
+  const others = shown.filter((harm) => harm !== told).map((harm) => explainHarm(engine, service, model, harm));
+  const help = [...new Set([finding.help, ...shown.map((harm) => adviseOnMiss(engine, service, harm))])].join('\n');
+  const count = causes.length - shown.length;
+  return withAsides(
+    { ...finding, help, explanation: { ...finding.explanation, others } },
+    count > 0 ? [{ kind: 'more-causes', count }] : [],
+  );
 }
 
 function listLosses(recovery: Recovery, miss: Harm): GoalHarm[] {
@@ -59,8 +75,11 @@ function identifyCause(engine: Engine, service: number, { cause, origin }: Harm)
     return isOfService && last.reason.kind === 'nodes' ? `nodes ${last.reason.nodes}` : `part ${last.component}`;
   };
   if (cause.kind === 'rpo') return `loss ${cause.course.losses.find((loss) => exceeds(loss, cause.goal))?.store}`;
-  if (cause.kind === 'needs') return identifyEnd(chainOfBreach(engine, service, cause.breach)) ?? '';
+  if (cause.kind === 'needs') return identifyEnd(traceBreach(engine, service, cause.breach)) ?? '';
   if (!('course' in cause)) return `part ${origin}`;
   const { details, line } = cause.course;
-  return identifyEnd(details ? chainOf(details().timeline, service, line) : []) ?? pathText(engine.graph, cause.course);
+  return (
+    identifyEnd(details ? chainOf(details().timeline, service, line) : []) ??
+    JSON.stringify(criticalPath(cause.course).map((step) => explainStep(engine.graph, step)))
+  );
 }

@@ -7,9 +7,8 @@ import { describeWeakerGoal, type GoalChange } from '../../scorecard/goal-kind.t
 import type { Figure, Scorecard } from '../../scorecard/scorecard.ts';
 import { type Condition, componentAt, leavesOf, type ServiceGraph } from '../../services/graph.ts';
 import { primaryOf, reliedOnBy } from '../../services/stores.ts';
-import { conditionText, downText, hoursText } from '../../wording/recovery-words.ts';
+import { amountText, conditionText, downText, hoursText } from '../../wording/recovery-words.ts';
 import { nameOf } from '../../wording/service-words.ts';
-import { amountText } from './course-words.ts';
 
 type RecoveryMeasure = Figure & { readonly recovery: Recovery } & (
     | { readonly kind: 'time' }

@@ -1,22 +1,24 @@
+import type { Explanation, Fact, Outcome } from '../../../base/explanation/explanation.ts';
+import { addAsides } from '../../../base/explanation/explanation.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { isLoss } from '../../../base/outcomes.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
+import { phraseFacts } from '../../../output/words/facts.ts';
+import { tell } from '../../../output/words/findings.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { breachOf, type Conflict, type Course, type Engine, exceeds, type Gap, type Harm } from '../../engine/index.ts';
 import { pausesOf } from '../../facts/pauses.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { gapReason } from '../../harms/gap-words.ts';
-import { describeHarm, harmText } from '../../harms/harm-words.ts';
+import { explainHarm } from '../../harms/harm.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { componentAt, type ServiceGraph } from '../../services/graph.ts';
 import { copiesOf } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
-import { hoursText, stepText } from '../../wording/recovery-words.ts';
-import { joined } from '../../wording/words.ts';
 import { breachWitness, type StopReport } from '../staying-up/findings.ts';
 import { adviseOnMiss, type GoalHarm, traceMiss } from './advice.ts';
-import { describeOtherCauses } from './causes.ts';
+import { addCauses, listOtherCauses } from './causes.ts';
 
 export function isGoalHarm(harm: Harm): harm is GoalHarm {
   return 'goal' in harm.cause;
@@ -27,7 +29,7 @@ export function goalGapText(engine: Engine, gap: Gap): string {
   const { system, graph } = engine;
   const reason = gapReason(graph, gap);
   // The goal judges this risk, so nothing else describes it.
-  if (gap.kind === 'risked-stop') return `${reason}: ${describeHarm(engine, gap.origin, null, gap.risk).detail}`;
+  if (gap.kind === 'risked-stop') return `${reason}: ${phraseFacts(explainHarm(engine, gap.origin, null, gap.risk).facts)}`;
   const origin = gap.kind === 'condition' ? gap.origins[0] : 'origin' in gap && gap.origin;
   const deployment = typeof origin === 'number' ? deploymentAt(system, origin) : undefined;
   if (deployment === undefined) return reason;
@@ -44,7 +46,6 @@ export function goalGapText(engine: Engine, gap: Gap): string {
 export function goalReport(engine: Engine, service: Service, model: FaultModel, harm: GoalHarm, all: readonly Finding[]): StopReport {
   const { system, graph } = engine;
   const { kind, goal, course } = harm.cause;
-  const described = describeHarm(engine, service.index, model, harm);
   const limit = goal[kind];
   const loss = kind === 'rpo' ? course.losses.find((each) => exceeds(each, goal)) : undefined;
   const amount = loss ? loss.amount : course.time;
@@ -58,23 +59,23 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
     .assess(service.index, model)
     .problems.filter(isGoalHarm)
     .find((each) => each.cause.kind !== kind && isSameDisaster(each.cause.course, course));
-  const notes = [
-    ...describeOtherCauses(engine, service.index, model, harm),
-    ...(other ? describeOtherCauses(engine, service.index, model, harm, other) : []),
-    ...(details?.conflict ? [conflictText(graph, details.conflict)] : []),
+  const own = explainMiss(engine, service.index, model, harm);
+  const both = other ? joinMisses(own, explainMiss(engine, service.index, model, other)) : null;
+  const causes = [
+    ...listOtherCauses(engine, service.index, model, harm),
+    ...(other ? listOtherCauses(engine, service.index, model, harm, other) : []),
   ];
+  const explanation = addAsides(both ?? own, details?.conflict ? [explainConflict(graph, details.conflict)] : []);
   const finding: Finding = {
     code: 'DS3906',
     severity: 'error',
     span: goal.span,
-    message: `${service.name} ${harmText(described, model)}.${isBounded && limit !== null ? ` Its \`${kind}\` is ${hoursText(limit)}.` : ''}`,
+    ...tell(explanation),
     service: service.name,
     outcome: harm.outcomes[0],
     outcomes: harm.outcomes,
     faultModel: model.name,
     help: adviseOnMiss(engine, service.index, harm),
-    notes,
-    keyNotes: notes,
     ...((hasFaults(course.faults) || course.sides) && { witness: breachWitness(system, model, breachOf(course)) }),
     numbers: { ...(isBounded && { [loss ? 'loss' : 'downtime']: amount }), ...(limit !== null && { goal: limit }) },
     sharedCause: `${system.name} ${model.name} goal ${service.name} ${other ? '' : kind}`,
@@ -87,17 +88,39 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
       outcomes.length > 0 &&
       outcomes.every((each) => (loss ? isLoss(each) : each === 'stops')),
   );
-  return { finding, related, nodes: root?.kind === 'nodes' && !hasCopies ? root.nodes : [], course };
+  const complete = addCauses(engine, service.index, model, finding, causes, both ? other : undefined);
+  return { finding: complete, related, nodes: root?.kind === 'nodes' && !hasCopies ? root.nodes : [], course };
 }
 
 function isSameDisaster(first: Course, second: Course): boolean {
   return JSON.stringify([first.faults, first.sides]) === JSON.stringify([second.faults, second.sides]);
 }
 
-function conflictText(graph: ServiceGraph, { copies, misses }: Conflict): string {
-  const way = copies.length === 0 ? 'nothing takes over' : joined(copies.map((copy) => stepText(graph, { kind: 'copy', copy })));
-  const harms = misses.map(
-    ({ service, goal }) => `${componentAt(graph, service).name} ${goal === 'rto' ? 'is down too long' : 'loses too much'}`,
-  );
-  return `No recovery meets all goals, because a store recovers in one way for all its users: if ${way} instead, ${joined([...new Set(harms)])}.`;
+/** A miss by a known amount ends with that amount beside the goal. */
+function explainMiss(engine: Engine, service: number, model: FaultModel, harm: GoalHarm): Explanation {
+  const explanation = explainHarm(engine, service, model, harm);
+  const { kind, goal } = harm.cause;
+  const compared = compareWithGoal(explanation.outcome, goal[kind]);
+  if (compared === null) return explanation;
+  return { ...explanation, outcome: { kind: 'missed-goal', goals: [kind] }, facts: [...explanation.facts, compared] };
+}
+
+function compareWithGoal(outcome: Outcome, limit: number | null): Fact | null {
+  const isKnown = (amount: number | null): amount is number => amount !== null && amount < Infinity;
+  if (limit === null) return null;
+  if (outcome.kind === 'outage' && isKnown(outcome.time)) return { kind: 'too-slow', goal: 'rto', takes: outcome.time, limit };
+  if (outcome.kind === 'loss' && isKnown(outcome.amount)) return { kind: 'too-lossy', store: outcome.store, loses: outcome.amount, limit };
+  return null;
+}
+
+/** Null unless both are misses by a known amount. */
+function joinMisses(first: Explanation, second: Explanation): Explanation | null {
+  if (first.outcome.kind !== 'missed-goal' || second.outcome.kind !== 'missed-goal') return null;
+  const facts = [...first.facts.slice(0, -1), ...second.facts, ...first.facts.slice(-1)];
+  return { ...first, outcome: { kind: 'missed-goal', goals: ['rto', 'rpo'] }, facts };
+}
+
+function explainConflict(graph: ServiceGraph, { copies, misses }: Conflict): Fact {
+  const names = new Set(misses.map(({ service }) => componentAt(graph, service).name));
+  return { kind: 'conflict', copies: copies.map(({ name }) => name), names: [...names] };
 }

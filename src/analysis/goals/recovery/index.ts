@@ -3,6 +3,7 @@ import { listed } from '../../../base/units.ts';
 import { allOf, verdictOn } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
+import type { Harm } from '../../engine/index.ts';
 import { type Assessment, isWorkLimit, type Recovery } from '../../engine/index.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score, Scorecard } from '../../scorecard/scorecard.ts';
@@ -13,7 +14,7 @@ import { isJudgedByRecovery, listCases, listRiskyNeeds } from '../staying-up/cas
 import type { StopReport } from '../staying-up/findings.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { apartFrom } from '../staying-up/words.ts';
-import { describeOtherCauses } from './causes.ts';
+import { addCauses, listOtherCauses } from './causes.ts';
 import { describeRecoveryChanges, listRecoveryLimits, measureRecovery } from './figures.ts';
 import { goalGapText, goalReport, isGoalHarm } from './findings.ts';
 import { listRecoveryRows, provisoOf } from './rows.ts';
@@ -75,7 +76,7 @@ function explainLine(sheet: Sheet, service: Service, { assessment, faults }: Rec
   for (const harm of assessment.problems) {
     const described = isGoalHarm(harm)
       ? goalReport(engine, service, faults, harm, report.findings)
-      : withNotes(stops.describe(service, faults, harm), describeOtherCauses(engine, service.index, faults, harm));
+      : describeStop(sheet, service, faults, harm);
     stops.explain(sheet, service, faults, harm, described);
   }
   const { gaps } = assessment.recovery as Recovery;
@@ -87,7 +88,8 @@ function explainLine(sheet: Sheet, service: Service, { assessment, faults }: Rec
   remarks.gaps.push(...findUntimedSwitches(card, assessment).map((gap) => describeDowntimeGap(engine, gap)));
 }
 
-function withNotes(stop: StopReport, added: readonly string[]): StopReport {
-  const { notes = [], keyNotes = [] } = stop.finding;
-  return { ...stop, finding: { ...stop.finding, notes: [...added, ...notes], keyNotes: [...added, ...keyNotes] } };
+function describeStop({ card: { engine }, report }: Sheet, service: Service, model: FaultModel, harm: Harm): StopReport {
+  const stop = report.use(Stops).describe(service, model, harm);
+  const causes = listOtherCauses(engine, service.index, model, harm);
+  return { ...stop, finding: addCauses(engine, service.index, model, stop.finding, causes) };
 }

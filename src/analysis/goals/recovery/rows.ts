@@ -8,9 +8,8 @@ import { conditionOf } from '../../harms/gap-words.ts';
 import type { Scorecard } from '../../scorecard/scorecard.ts';
 import { componentAt, type ServiceGraph } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
-import { downText, pathText, provisoText, stepText, timeText } from '../../wording/recovery-words.ts';
+import { amountText, downText, pathText, provisoText, stepText, timeText } from '../../wording/recovery-words.ts';
 import { joined } from '../../wording/words.ts';
-import { amountText } from './course-words.ts';
 
 /** One row for each fault model. */
 export function listRecoveryRows({ system, engine }: Scorecard, { index }: Service): RecoveryRow[] {

@@ -9,25 +9,16 @@ import { countUnmeasuredLinks, findLatencyDoubt, findLossDoubt } from '../../fac
 import { moreZonesAdvice } from '../../fixes/fatal-failures.ts';
 import { goalsOf } from '../../fixes/goals.ts';
 import { type Advice, acceptHead, canGrow, noSingleChange, orAccept } from '../../harms/accept-lines.ts';
+import { limitsByzantine, ruledOut } from '../../harms/clauses.ts';
+import { needsAll } from '../../harms/violation.ts';
 import type { RequirementFailure } from '../../rules/breaking-faults.ts';
 import { namesNetwork } from '../../rules/network-notes.ts';
 import { asWritten } from '../../wording/expression-text.ts';
-import { haveWeights, limitsByzantine, ruledOut } from './headline.ts';
 
 /* What to do about a violated requirement. */
 
 export const noQuorumHelp =
   'Add nodes to the quorum system, or correct its threshold. A lower threshold takes fewer nodes to make a decision.';
-
-/** Whether a quorum is defined to need all its nodes. A majority of two doesn't count, since adding a third node helps. */
-export function needsAll(name: string, { system, deployment }: Facts): boolean {
-  const quorum = deployment.quorums.find((each) => each.name === name)?.system;
-  if (quorum?.kind !== 'atleast' || quorum.count < 2 || quorum.count !== quorum.of.length) return false;
-  const written = system.protocols[deployment.protocol]?.quorums.find((each) => each.name === name)?.value;
-  const [count] = written?.kind === 'intrinsic' && written.name === 'atleast' ? written.arguments : [];
-  const countsNodes = (count?.kind === 'given' && count.name === 'n') || (count?.kind === 'method' && count.method === 'size');
-  return countsNodes && quorum.of.every(({ kind }) => kind === 'node');
-}
 
 /** The clause that fixes the size of the role that these nodes have, such as `broker.size == 1`. */
 function sizeClause(nodes: readonly number[], { system, deployment }: Facts): string | null {
@@ -87,7 +78,7 @@ export function helpOf(requirement: Requirement, failure: RequirementFailure, fa
     case 'no-quorum':
       return noQuorumHelp;
     case 'explained':
-      return cause.explanation.help;
+      return cause.refutation.help;
     case 'no-delay':
       return facts.system.timing.span === null
         ? "Declare your network's bound on message delay: `timing partially_synchronous(delay: …, gst: …)`."
@@ -140,7 +131,7 @@ function lastResort({ outcomes }: Requirement, { deployment }: Facts, remedy: st
 
 /** Replaces the general advice to add members or copies, once the search for fixes has tried it in vain. */
 export function unfixedAdvice(requirement: Requirement, { cause }: RequirementFailure, facts: Facts): Advice | null {
-  const lacksCopies = cause.kind === 'explained' && cause.explanation.forgotten !== undefined;
+  const lacksCopies = cause.kind === 'explained' && cause.refutation.forgotten !== undefined;
   const lacksMembers =
     cause.kind === 'available' && cause.loss.how === 'too-few' && !needsAll(cause.quorum, facts) && sizeClause(cause.nodes, facts) === null;
   return (lacksCopies || lacksMembers) && canGrow(facts.system, facts.deployment.members)
@@ -160,4 +151,9 @@ export function adviseOnUndecided({ condition }: Requirement, facts: Facts): str
   }
   if (model) return 'Use equal weights and whole groups in the fault budgets, or fewer nodes while you design.';
   return 'Use equal weights, quorums that share fewer nodes, or fewer nodes while you design.';
+}
+
+/** Equal weights tell nothing apart. */
+export function haveWeights(nodes: readonly number[], { system }: Facts): boolean {
+  return new Set(nodes.map((node) => system.nodes[node]?.weight)).size > 1;
 }

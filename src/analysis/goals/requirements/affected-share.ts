@@ -1,4 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
+import { withAsides } from '../../../base/finding.ts';
 import { formatCount, formatRatio, listed } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Requirement } from '../../../language/model/code.ts';
@@ -11,7 +12,6 @@ import { otherReplicas, type PartitionClass, shardingOf } from '../../facts/shar
 import { fewestBreakingFaults, type RequirementFailure } from '../../rules/breaking-faults.ts';
 import { restrictedTo } from '../../rules/needed-faults.ts';
 import { listViolatingClasses, type ViolatingClass } from '../../rules/violating-classes.ts';
-import { faultPhrase } from '../../wording/words.ts';
 import { failureFinding } from './findings.ts';
 import { reproduction } from './reproduction.ts';
 
@@ -33,14 +33,14 @@ export function findingWithShare(requirement: Requirement, failure: RequirementF
   const { partition } = failure;
   const sharding = shardingOf(facts.deployment);
   if (partition === undefined || sharding === undefined) return failureFinding(requirement, failure, facts);
-  const findingOf = (of: RequirementFailure): Finding => failureFinding(requirement, of, of.partition ?? facts);
+  const findingOf = (of: RequirementFailure, named?: FaultSet): Finding => failureFinding(requirement, of, of.partition ?? facts, named);
   if (otherReplicas(facts.system, sharding) === null) return findingOf(failure);
   const violations = ifDecided(() => listViolatingClasses(requirement, facts)) ?? [];
   const exposed = totalShare(violations);
   const damages = violations.slice(0, maxCompared).map((violation) => damageOf(requirement, violation, facts, exposed));
   // Named faults come first, because a share that no single fault set causes says less.
   const [worst] = damages.sort((a, b) => Number(b.faults !== null) - Number(a.faults !== null) || b.share - a.share);
-  const finding = findingOf(worst?.violation.failure ?? failure);
+  const finding = findingOf(worst?.violation.failure ?? failure, worst?.faults ?? undefined);
   const replicas = worst?.violation.replicas ?? partition.deployment.sharding?.replicas ?? [];
   const notes = [
     `One affected ${sharding.unit ?? 'partition'} ${sharding.assignment ? 'is' : 'can be'} on ${listed(nodeNames(facts.system, replicas), 12)}.`,
@@ -49,11 +49,10 @@ export function findingWithShare(requirement: Requirement, failure: RequirementF
     reproduction(worst?.violation.facts ?? partition, worst?.violation.failure.cause.kind === 'available' ? worst.faults : null),
   ];
   if (worst === undefined) return { ...finding, notes };
-  const isNamed = worst.faults === null || finding.message.includes(faultPhrase(facts.system, worst.faults));
-  const subject = isNamed || worst.faults === null ? 'This' : `If ${faultPhrase(facts.system, worst.faults)}, this`;
+  const { count, assignment, unit = 'partition' } = sharding;
+  const extent = { count, unit, share: rounded(worst.share), isAssigned: assignment !== null, isAtOnce: worst.faults !== null };
   return {
-    ...finding,
-    message: `${finding.message} ${shareSentence(subject, worst, sharding)}`,
+    ...withAsides(finding, [{ kind: 'partitions', name: facts.deployment.called, ...extent }]),
     notes,
     numbers: { ...finding.numbers, affected_share: rounded(worst.share), exposed_share: rounded(exposed) },
   };
@@ -67,16 +66,6 @@ function exposedSentence(model: string, share: number, sharding: Sharding): stri
   }
   const where = rounded(share) === 1 ? `Whichever nodes hold the ${unit}` : `For ${shareText(share, sharding)}`;
   return `${where}, ${model} allows a fault that affects it.`;
-}
-
-/** Without a named fault set, the share is that of the partitions that are exposed, and they needn't be hit at once. */
-function shareSentence(subject: string, { faults, share }: Damage, sharding: Sharding): string {
-  const { count, assignment, unit = 'partition' } = sharding;
-  if (count === 1 && assignment === null && rounded(share) < 1) {
-    return `${subject} happens in ${formatRatio(rounded(share))} of the ways in which the ${unit} can be placed.`;
-  }
-  if (faults !== null || count === 1) return `${subject} affects ${shareText(share, sharding)}.`;
-  return `${subject} can affect ${shareText(share, sharding).replace(/^all /, 'any of the ')}.`;
 }
 
 function totalShare(classes: readonly PartitionClass[]): number {

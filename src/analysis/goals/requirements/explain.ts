@@ -1,4 +1,6 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { Finding } from '../../../base/finding.ts';
+import { withAsides } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { declaredChance } from '../../../theory/probability/uptimes.ts';
@@ -6,6 +8,7 @@ import type { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import type { BrokenRequirement } from '../../fixes/directions.ts';
 import type { FixDirection, FixTrials } from '../../fixes/fixes.ts';
+import { ruledOut } from '../../harms/clauses.ts';
 import { type RequirementFailure, spentBudgets } from '../../rules/breaking-faults.ts';
 import { sidesApart } from '../../rules/network-notes.ts';
 import { quorumsThatCannotForm } from '../../rules/unformable-quorums.ts';
@@ -14,7 +17,6 @@ import type { NetworkViolation } from '../network/added-links.ts';
 import { settingsBehind, trustHelp, unfixedAdvice, zonesHelp } from './advice.ts';
 import { findingWithShare } from './affected-share.ts';
 import { noQuorumFinding, notEvaluatedFinding, undecidedFinding } from './findings.ts';
-import { ruledOut } from './headline.ts';
 import { type Failed, Violations, violationKey } from './remedies.ts';
 import type { RequirementScore } from './scores.ts';
 
@@ -22,6 +24,7 @@ import type { RequirementScore } from './scores.ts';
 export interface RequirementAdvice {
   listDirections(trials: FixTrials, broken: BrokenRequirement, violation?: NetworkViolation): FixDirection[];
   readonly notes: readonly string[];
+  readonly asides?: readonly Fact[];
 }
 
 /** Reports each violation with the faults that cause it. What happens even without faults is reported once. */
@@ -96,7 +99,7 @@ function describeViolation(
   const broken = brokenOf(facts, failure, index);
   return {
     keys: [],
-    finding: { ...finding, notes: [...(finding.notes ?? []), ...advice.notes] },
+    finding: { ...withAsides(finding, advice.asides ?? []), notes: [...(finding.notes ?? []), ...advice.notes] },
     broken,
     listDirections: (trials) => advice.listDirections(trials, broken, { requirement, failure, facts }),
     formless: null,

@@ -1,18 +1,22 @@
+import { certainStop } from '../../../base/explanation/check-outcomes.ts';
+import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding, FindingCode, Label, Witness } from '../../../base/finding.ts';
 import { outcomes, predicateOf } from '../../../base/outcomes.ts';
 import { contains, spanNear } from '../../../base/source.ts';
-import { formatDuration, listed } from '../../../base/units.ts';
+import { listed } from '../../../base/units.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import { displayName, hiddenParameters } from '../../../language/model/product.ts';
 import { isMet } from '../../../language/model/quorum-values.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { isQuorum } from '../../../language/model/value-operations.ts';
+import { tell } from '../../../output/words/findings.ts';
 import { type FaultSet, goneNodes, noFaults, unresponsive } from '../../../theory/quorums/fault-sets.ts';
 import { silentNodes } from '../../facts/answering.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import { explainViolation, listSilent, nameDeployment, nameQuorum } from '../../harms/violation.ts';
 import { requirementReplay, stopReplay } from '../../replay/replays.ts';
-import { breakingFaults, type RequirementFailure, separateSets, spentBudgets } from '../../rules/breaking-faults.ts';
+import { breakingFaults, type RequirementFailure, separateSets } from '../../rules/breaking-faults.ts';
 import { requirementEnvironment } from '../../rules/evaluate.ts';
 import { namesNetwork, networkNotes, networkTheory, networkWitness } from '../../rules/network-notes.ts';
 import { loadNotes } from '../../wording/capacity-notes.ts';
@@ -31,36 +35,35 @@ import {
   quorumExample,
 } from '../../wording/words.ts';
 import { nameNetwork } from '../network/words.ts';
-import { adviseOnUndecided, helpOf, needsAll, noQuorumHelp, zonesHelp } from './advice.ts';
-import { haveWeights, headlineOf } from './headline.ts';
+import { adviseOnUndecided, haveWeights, helpOf, noQuorumHelp, zonesHelp } from './advice.ts';
 import { figuresIn, reportedNumbers } from './reported-numbers.ts';
 
-/** The finding for a violated requirement, without its fixes. */
-export function failureFinding(requirement: Requirement, failure: RequirementFailure, facts: Facts): Finding {
+/**
+ * The finding for a violated requirement, without its fixes.
+ * @param named the faults for the headline, if not those of the failure.
+ */
+export function failureFinding(requirement: Requirement, failure: RequirementFailure, facts: Facts, named?: FaultSet): Finding {
   const { system, deployment } = facts;
   const code = codeOf(requirement, failure);
   const faults = breakingFaults(failure, facts);
   // A note lists the faults if the message doesn't: arithmetic names no nodes, and an outage names only the zone.
   const isSaid = faults === null || (failure.cause.kind !== 'numbers' && faults.outages.length === 0 && !faults.domains);
-  const headline = headlineOf(requirement, failure, facts);
-  const reason = headline.quotesReason ? null : requirement.because;
+  // An author's reason is about the comparison, which a split network doesn't get to.
+  const reason = failure.isFalse || !failure.network ? requirement.because : null;
   const meaning = requirement.outcomes.map((outcome) => outcomes[outcome].summary).join(' ');
-  const sharedNotes = impliedRoleNotes(failure, facts);
   const notes = [
-    ...(headline.displaced === null || isAboutAnyFailure(requirement, failure, facts) ? [] : [sentence(headline.displaced)]),
     ...formulaNotes(requirement, failure, facts),
     ...(isSaid ? [] : [faultNote(system, faults, deployment.members)].filter((note) => note !== null)),
     ...extraNotes(failure, facts),
-    ...sharedNotes,
     ...failure.remarks,
   ];
-  const explained = failure.cause.kind === 'explained' ? failure.cause.explanation.numbers : undefined;
+  const explained = failure.cause.kind === 'explained' ? failure.cause.refutation.numbers : undefined;
   const help = zonesHelp(requirement, failure, facts) ?? helpOf(requirement, failure, facts);
   return {
     code,
     severity: 'error',
     span: deployment.nameSpan,
-    message: withFullStop(headline.text),
+    ...tell(explainViolation(requirement, failure, facts, named), labelsOf(requirement, failure, facts)),
     ...consequence(deployment, requirement.outcomes, facts.model),
     requirementKind: requirement.kind,
     requirementIndex: system.protocols[deployment.protocol]?.requirements.indexOf(requirement),
@@ -69,8 +72,6 @@ export function failureFinding(requirement: Requirement, failure: RequirementFai
     source: sourceOf(code, requirement, failure, facts),
     ...(failure.cause.kind === 'no-delay' ? { sharedCause: noDelayLimit(system) } : {}),
     notes,
-    ...(sharedNotes.length > 0 && { sharedNotes }),
-    labels: labelsOf(requirement, failure, facts),
     witness: witnessOf(failure, faults, facts),
     ...((!deployment.goal || failure.network) && { replay: requirementReplay(requirement, failure, facts) }),
     figures: [
@@ -84,30 +85,14 @@ export function failureFinding(requirement: Requirement, failure: RequirementFai
   };
 }
 
-/** A lost quorum is a riddle if it consists of a role that the user's file never mentions. */
-function impliedRoleNotes({ cause }: RequirementFailure, { system, deployment }: Facts): string[] {
-  const protocol = system.protocols[deployment.protocol];
-  const quorum = protocol?.quorums.find(({ name }) => cause.kind === 'available' && name === cause.quorum);
-  const counted = mentioned(quorum, 'role');
-  return deployment.roles.flatMap(({ name, nodes, implied }) => {
-    if (implied === undefined || nodes.length === 0 || !counted.has(name)) return [];
-    return `\`${deployment.called}\` needs a quorum of its role \`${implied}\`, which runs on ${listed(nodeNames(system, nodes))} because the \`run\` line doesn't place it.`;
-  });
-}
-
 /** The longest requirement, in characters, that a note quotes. */
 const maxClauseLength = 80;
-
-/** Whether a quorum of all nodes only stands for "nothing fails" in a safety requirement, so that its numbers explain nothing. */
-function isAboutAnyFailure({ kind }: Requirement, { cause }: RequirementFailure, facts: Facts): boolean {
-  return kind === 'safety' && cause.kind === 'available' && needsAll(cause.quorum, facts);
-}
 
 function codeOf(requirement: Requirement, { cause, used }: RequirementFailure): FindingCode {
   if (cause.kind === 'intersect') return 'DS3003';
   if (cause.kind === 'available') return 'DS3004';
   if (cause.kind === 'no-quorum') return 'DS3007';
-  if (cause.kind === 'explained') return cause.explanation.code;
+  if (cause.kind === 'explained') return cause.refutation.code;
   if (cause.kind === 'no-delay') return 'DS3006';
   if (cause.kind === 'cut-off' || namesNetwork(used)) return 'DS3005';
   if (used.has('delay') || used.has('slow_delay') || used.has('gst')) return 'DS3006';
@@ -145,7 +130,7 @@ function othersLeft({ loss }: RequirementFailure['cause'] & { readonly kind: 'av
 function extraNotes(failure: RequirementFailure, facts: Facts): string[] {
   const { cause, used } = failure;
   const { system } = facts;
-  const notes: string[] = cause.kind === 'explained' ? [...(cause.explanation.notes ?? [])] : [];
+  const notes: string[] = cause.kind === 'explained' ? [...(cause.refutation.notes ?? [])] : [];
   if (cause.kind === 'no-delay') notes.push(...slowestNotes(facts));
   if (cause.kind === 'intersect') notes.push(quorumExample(system, cause.split.first, cause.split.second));
   if (cause.kind === 'available') {
@@ -155,8 +140,6 @@ function extraNotes(failure: RequirementFailure, facts: Facts): string[] {
     else if (cause.loss.how === 'too-few') notes.push(`Still working: ${names(cause.loss.left)}.`);
     else notes.push(`Still connected to each other: ${cause.loss.sides.map(names).join(' | ')}.`);
     if (!cause.isWeighted && haveWeights(cause.nodes, facts)) notes.push(`\`${cause.quorum}\` counts nodes, whatever their weights.`);
-    if (cause.silent.length > 0)
-      notes.push(`${silentWords(cause.silent, facts)}, so ${cause.silent.length === 1 ? 'it never answers' : 'they never answer'}.`);
     if (cause.loss.how === 'partition') {
       const linked = system.network.complete ? '' : ' Members on the same side still need a path to each other there.';
       notes.push(`A partition can split the nodes into any two sides.${linked}`);
@@ -174,7 +157,7 @@ function ruleLabel({ kind, span, condition }: Requirement): Label {
   return { span: spanNear(span, { end: condition.span.end }), message: `required for ${kind}` };
 }
 
-/** The requirement, the quorums that it is about, and the budgets that allow the faults shown. */
+/** The requirement, and the quorums that it is about. */
 function labelsOf(requirement: Requirement, failure: RequirementFailure, facts: Facts): Label[] {
   const labels = facts.deployment.goal ? [] : [ruleLabel(requirement)];
   for (const quorum of facts.deployment.quorums) {
@@ -182,29 +165,18 @@ function labelsOf(requirement: Requirement, failure: RequirementFailure, facts: 
       labels.push({ span: quorum.span, message: `the quorums of \`${quorum.name}\`` });
     }
   }
-  const { delay, delaySpan } = facts.system.timing;
-  if (delay !== null && delaySpan && failure.cause.kind === 'numbers' && (failure.used.has('delay') || failure.used.has('slow_delay'))) {
-    labels.push({ span: delaySpan, message: `messages can take ${formatDuration(delay)}` });
-  }
-  const { model } = facts;
-  if (model === null) return labels;
-  for (const index of spentBudgets(failure, facts, model)) {
-    const budget = model.budgets[index];
-    if (budget !== undefined) labels.push({ span: budget.span, message: 'allows these faults' });
-  }
-  if (failure.network?.cut.length) labels.push(...(model.cuts ?? []).map(({ span }) => ({ span, message: 'allows these cuts' })));
   return labels;
 }
 
 function quorumsAtFault({ cause }: RequirementFailure): readonly string[] {
   if (cause.kind === 'intersect') return cause.quorums;
-  return cause.kind === 'explained' ? (cause.explanation.quorums ?? []) : [];
+  return cause.kind === 'explained' ? (cause.refutation.quorums ?? []) : [];
 }
 
 function witnessOf({ cause, used }: RequirementFailure, faults: FaultSet | null, facts: Facts): Witness | undefined {
   const { system } = facts;
   const names = (nodes: readonly number[]): string[] => nodeNames(system, nodes);
-  if (cause.kind === 'explained' && cause.explanation.witness !== undefined) return cause.explanation.witness;
+  if (cause.kind === 'explained' && cause.refutation.witness !== undefined) return cause.refutation.witness;
   if (cause.kind === 'intersect') return quorumsWitness(system, cause.split);
   const cut = networkWitness(used, facts);
   if (cut !== null) return cut;
@@ -236,7 +208,7 @@ function sourceOf(code: string, requirement: Requirement, failure: RequirementFa
 /** The default explanation of a bound and its assumptions, used if the protocol's author gives none. */
 function theory(code: string, { cause, used }: RequirementFailure, facts: Facts): { readonly why?: string; readonly source?: string } {
   if (cause.kind === 'explained')
-    return { why: cause.explanation.why, ...(cause.explanation.source === undefined ? {} : { source: cause.explanation.source }) };
+    return { why: cause.refutation.why, ...(cause.refutation.source === undefined ? {} : { source: cause.refutation.source }) };
   switch (code) {
     case 'DS3003':
       if (cause.kind === 'intersect' && cause.split.faulty.length > 0) {
@@ -319,12 +291,6 @@ export function notEvaluatedFinding(requirement: Requirement, error: { message: 
 /** The explanation for a quorum system in which no quorum can form. */
 export const noQuorumWhy = 'Without a quorum, nothing can ever be decided. Requirements about overlapping quorums are then vacuously true.';
 
-/** "`b[0]` and `b[1]` don't run `P`" */
-function silentWords(silent: readonly number[], { system, deployment }: Facts): string {
-  const protocol = displayName(system.protocols[deployment.protocol]);
-  return `${listed(nodeNames(system, silent))} ${silent.length === 1 ? "doesn't" : "don't"} run \`${protocol}\``;
-}
-
 /** The finding of a quorum system that has no quorum. */
 export function noQuorumFinding(name: string, facts: Facts): Finding {
   const { system, deployment } = facts;
@@ -341,22 +307,21 @@ export function noQuorumFinding(name: string, facts: Facts): Finding {
     ...consequence(deployment, ['stops'], null),
     replay,
   } as const;
+  const about = { subject: nameDeployment(system, deployment), outcome: certainStop, trigger: noTrigger };
   if (silent.length > 0) {
     const protocol = displayName(system.protocols[deployment.protocol]);
     return {
       ...finding,
-      message: `\`${name}\` can never form a quorum in ${deploymentName(system, deployment)}: ${silentWords(silent, facts)}.`,
+      ...tell({ ...about, facts: listSilent(silent, facts) }, span ? [{ span, message: 'needs nodes that never answer' }] : []),
       why: 'Only nodes that run the protocol answer. An operation that needs this quorum never succeeds.',
       help: `Run \`${protocol}\` on ${silent.length === 1 ? 'it' : 'them'} too, or build the quorum from nodes that run it.`,
-      labels: span ? [{ span, message: 'needs nodes that never answer' }] : [],
     };
   }
   return {
     ...finding,
-    message: `\`${name}\` can never form a quorum in ${deploymentName(system, deployment)}, even with every node up.`,
+    ...tell({ ...about, facts: [{ kind: 'no-quorum', quorum: nameQuorum(name, facts), span: span ?? undefined }] }),
     // Byzantine nodes can satisfy slices that no correct nodes do, so intersection isn't vacuously true for slices.
     why: quorum?.kind === 'slices' ? 'Without a quorum, nothing can ever be decided.' : noQuorumWhy,
     help: noQuorumHelp,
-    labels: span ? [{ span, message: "can't be satisfied even with every node up" }] : [],
   };
 }

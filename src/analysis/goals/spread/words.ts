@@ -1,7 +1,10 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
-import { formatBandwidth, formatQuantity, formatRatio, formatSize } from '../../../base/units.ts';
+import { formatBandwidth, formatQuantity, formatSize } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
+import { tell } from '../../../output/words/findings.ts';
 import type { EstimatedLine } from '../../scorecard/sheet.ts';
 import { joined } from '../../wording/words.ts';
 import type { Estimate, Figure } from './estimate.ts';
@@ -48,7 +51,12 @@ export function missedFinding({ spread, scenario, expectation, figures, findUpli
     code: 'DS3620',
     severity: 'error',
     span: expectation.span,
-    message: `In \`${scenario.name}\`, ${joined(figures.map((figure) => effectOf(figure, spread)))}, so \`${expectation.text}\` fails.`,
+    ...tell({
+      subject: { kind: 'scenario', name: scenario.name },
+      outcome: { kind: 'missed-goal', goals: ['expectation'] },
+      trigger: noTrigger,
+      facts: figures.map((figure) => explainFigure(figure, spread)),
+    }),
     why: `This is an estimate from the \`spreads\` line of \`${spread.deployment.called}\`, and it misses the limit by more than its margin of error.`,
     help: uplink
       ? `Give \`${uplink.group}\` an \`uplink\` of about ${formatBandwidth(uplink.bandwidth)} or more, and confirm it with a run.`
@@ -56,12 +64,10 @@ export function missedFinding({ spread, scenario, expectation, figures, findUpli
   };
 }
 
-function effectOf(figure: Figure, { code, source }: Estimate['spread']): string {
-  const { question } = figure;
-  const about = `about ${roughly(figure)}`;
-  if (question.kind === 'upload') return `each node uploads ${about}`;
-  if (question.kind === 'repeats') return `${about} of the \`${source}\` events repeat a value that is still spreading`;
-  return `\`${code.event}\` takes ${about} to reach ${formatRatio(question.share)} of the members`;
+function explainFigure({ question, value }: Figure, { code, source }: Estimate['spread']): Fact {
+  if (question.kind === 'upload') return { kind: 'spread-upload', bytes: value };
+  if (question.kind === 'repeats') return { kind: 'spread-repeats', event: source ?? code.event, share: value };
+  return { kind: 'spread-time', event: code.event, share: question.share, takes: value };
 }
 
 export function contradictionFinding({ spread, expectation }: Estimate, figure: Figure, measured: number): Finding {

@@ -1,33 +1,36 @@
-import type { Finding, Label, Witness } from '../../../base/finding.ts';
+import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
+import { addAsides } from '../../../base/explanation/explanation.ts';
+import type { Finding, Witness } from '../../../base/finding.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { sameSpan } from '../../../base/source.ts';
 import { hottestShare } from '../../../base/traffic.ts';
-import { formatDuration, listed } from '../../../base/units.ts';
-import { ifDecided } from '../../../base/work.ts';
+import { listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
 import { hasGoal } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { tell } from '../../../output/words/findings.ts';
 import { goneNodes, hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { Breach, Course, Engine, Violation } from '../../engine/index.ts';
 import { mentioned, withDependencies } from '../../facts/mentions.ts';
 import { moreZonesAdvice } from '../../fixes/fatal-failures.ts';
-import { type Advice, acceptHead, adviseRepair, canGrow, orAccept } from '../../harms/accept-lines.ts';
-import { hasOtherPartitions } from '../../needs/service-graph.ts';
+import { type Advice, acceptHead, adviseRepair, canGrow, narrowest, orAccept } from '../../harms/accept-lines.ts';
+import { explainBreach, findBrokenRule, nameComponent, traceBreach } from '../../harms/breach.ts';
+import { adviseSharing } from '../../harms/shared-load.ts';
+import { explainViolation } from '../../harms/violation.ts';
 import { failuresIn } from '../../needs/what-if.ts';
 import { replayNote } from '../../replay/replays.ts';
-import { failurePhrase } from '../../rules/breaking-faults.ts';
 import type { Disruption } from '../../rules/disruptions.ts';
+import { explainNeeds, foldNodeNames } from '../../services/chain-facts.ts';
 import { componentAt, deploymentsNeededBy, directNeedsOf, isMet, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { copiesOf, primaryOf } from '../../services/stores.ts';
 import { poolsBehind } from '../../services/traffic/pools.ts';
 import type { Link } from '../../services/what-if.ts';
 import { neededFirst } from '../../services/what-if.ts';
 import { rateText } from '../../wording/load-words.ts';
-import { chainText, nameOf, nodesText } from '../../wording/service-words.ts';
+import { nameOf } from '../../wording/service-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
-import { faultNote, faultPhrase, joined, nodesOfGroup } from '../../wording/words.ts';
-import { headlineOf } from '../requirements/headline.ts';
+import { faultNote, nodesOfGroup } from '../../wording/words.ts';
 import { staysUp } from './cases.ts';
 import { otherSinglePoints } from './single-points.ts';
 
@@ -53,81 +56,6 @@ export function serviceStops(
   model: FaultModel | null,
 ): Pick<Finding, 'service' | 'outcome' | 'outcomes' | 'faultModel'> {
   return { service: name, outcome: 'stops', outcomes: ['stops'], ...(model && { faultModel: model.name }) };
-}
-
-/** The name to write after `under` in an `accept` line, so that it hides nothing under the other fault models. */
-export function narrowest({ faultModels }: System, model: FaultModel | null): string | null {
-  return model !== null && faultModels.length > 1 ? model.name : null;
-}
-
-export function modelLabels(model: FaultModel | null): Label[] {
-  return model === null ? [] : [{ span: model.nameSpan, message: 'allows these faults' }];
-}
-
-export function chainOf({ system, outageOf }: Engine, component: number, { faults }: Breach): Link[] {
-  const outage = outageOf(failuresIn(system, faults));
-  return outage.isUp(component) ? [] : outage.chainOf(component);
-}
-
-/**
- * If a deployment can't spare a single one of some nodes, or its conditions cover all placements of its partitions, a count doesn't
- * explain why it stops. The sentence of its requirement does.
- */
-function brokenRule(engine: Engine, chain: readonly Link[], model: FaultModel | null): Violation | null {
-  const last = chain.at(-1);
-  if (chain.length < 2 || last?.reason.kind !== 'nodes') return null;
-  const isSharded = hasOtherPartitions(engine.system, last.component);
-  if (!isSharded && last.reason.needed !== last.reason.total) return null;
-  const { kind, members } = componentAt(engine.graph, last.component);
-  const isOwn = members.length > 1 && last.reason.nodes.every((node) => members.includes(node));
-  if (kind !== 'deployment' || !isOwn) return null;
-  const [only, ...others] = ifDecided(() => engine.violationsOf(last.component, model)) ?? [];
-  if (isSharded) return only ?? null;
-  return only !== undefined && others.length === 0 && only.requirement.sentences.length > 0 ? only : null;
-}
-
-/** "if zone `a` fails: `db` needs `etcd`, and 1 of its 3 members is left" */
-export function breachText(engine: Engine, service: number, breach: Breach, model: FaultModel | null, chain?: readonly Link[]): string {
-  const phrase = breachPhrase(engine.system, breach, model);
-  return `${phrase === null ? 'even with no faults' : `if ${phrase}`}: ${breachDetail(engine, service, breach, model, chain)}`;
-}
-
-/** "zone `a` fails", or null if nothing has to fail. */
-export function breachPhrase(system: System, breach: Breach, model: FaultModel | null): string | null {
-  const { faults, how } = breach;
-  const mayPause = (node: number): boolean => {
-    const budgets = model?.budgets.filter((budget) => 'nodes' in budget && budget.nodes?.includes(node)) ?? [];
-    return budgets.some(({ kind }) => kind === 'timing') && !budgets.some(({ kind }) => kind === 'omission');
-  };
-  const paused = faults.omitting.filter(mayPause);
-  const others = { ...faults, omitting: faults.omitting.filter((node) => !mayPause(node)) };
-  const causes = [
-    ...(hasFaults(others) ? [faultPhrase(system, others)] : []),
-    ...(paused.length > 0 ? [`${listed(nodeNames(system, paused))} ${paused.length === 1 ? 'pauses' : 'pause'}`] : []),
-    ...(how === 'partition' ? ['the network splits'] : []),
-    ...(breach.cut ?? []).map((link) => `the link between ${joined(nodeNames(system, link).map((name) => `\`${name}\``))} is cut`),
-  ];
-  return causes.length === 0 ? null : joined(causes);
-}
-
-/** "`db` needs `etcd`, and 1 of its 3 members is left" */
-export function breachDetail(
-  engine: Engine,
-  component: number,
-  breach: Breach,
-  model: FaultModel | null,
-  chain: readonly Link[] = chainOf(engine, component, breach),
-): string {
-  const { graph } = engine;
-  const rule = brokenRule(engine, chain, model);
-  if (rule !== null) {
-    const { detail } = headlineOf(rule.requirement, rule.failure, rule.facts);
-    return chainText(graph, chain.with(-1, { component: rule.component, reason: { kind: 'failed' } }), `stops because ${detail}`);
-  }
-  if (chain.length > 0) return chainText(graph, chain);
-  const [first = [], ...rest] = breach.sides;
-  const apart = `${nodesText(graph, first)} can't reach ${nodesText(graph, rest.flat())}`;
-  return `${first.length > 0 && rest.flat().length > 0 ? `${apart}, and ` : ''}no side has everything that it needs`;
 }
 
 /** Of the services that one cause stops, those with goals matter most, and then those at the top. */
@@ -156,7 +84,7 @@ export function breachReport(
 ): StopReport {
   const { system, graph } = engine;
   const { faults, how, sides } = breach;
-  const chain = chainOf(engine, service.index, breach);
+  const chain = traceBreach(engine, service.index, breach);
   const rootOf = (links: readonly Link[]): readonly number[] => {
     const reason = links.at(-1)?.reason;
     return reason?.kind === 'nodes' ? reason.nodes : [];
@@ -165,35 +93,31 @@ export function breachReport(
   const under = hasFaults(faults) || how === 'partition' || breach.cut ? model : null;
   const stopped = chain.length === 0 ? [] : deploymentsNeededBy(graph, service.index);
   const spans = stopped
-    .filter((component) => nodes.length > 0 && `${rootOf(chainOf(engine, component, breach))}` === `${nodes}`)
+    .filter((component) => nodes.length > 0 && `${rootOf(traceBreach(engine, component, breach))}` === `${nodes}`)
     .flatMap((component) => system.deployments[componentAt(graph, component).index]?.nameSpan ?? []);
   const related = all.filter(
     (other) => isOnlyStop(other, under) && other.witness?.kind === 'fault-set' && spans.some((span) => sameSpan(span, other.span)),
   );
   const accept = acceptHead('stops', service.name, narrowest(system, under));
-  const rule = brokenRule(engine, chain, model);
+  const rule = findBrokenRule(engine, chain, model);
   const cause = rule && related.find(({ span }) => sameSpan(span, rule.facts.deployment.nameSpan));
   // A single node is counted among its group, so that the note shows how much of the group is lost.
   const group = nodes.length === 1 ? system.groups[system.nodes[nodes[0] ?? -1]?.group ?? -1] : undefined;
   const note = faults.outages.length === 0 && !faults.domains ? null : faultNote(system, faults, group ? nodesOfGroup(group) : nodes);
-  const mistake = allNodesHelp(chain, engine) ?? storeHelp(chain, graph, under);
+  const mistake = allNodesHelp(chain, engine) ?? sharedLoadHelp(chain, graph) ?? storeHelp(chain, graph, under);
   const remedy =
     mistake ?? overloadHelp(chain, graph) ?? settingsHelp(rule) ?? independenceHelp(chain, graph) ?? remedyFor(system, model, how);
   const adviceWith = (text: string): Advice => orAccept(`${text}${narrowerGoals(engine, service, under)}`, accept);
-  const singlePoints = otherSinglePoints(engine, service.index, under, faults);
-  const keyNotes = [...otherLosses(engine, service, chain, breach), ...singlePoints];
+  const asides = [...otherLosses(engine, service, chain, breach), ...otherSinglePoints(engine, service.index, under, faults)];
   const finding: Finding = {
     code: 'DS3901',
     severity: 'error',
     span: service.nameSpan,
-    message: `${service.name} ${faults.omitting.length + faults.byzantine.length > 0 ? 'can stop' : 'stops'} ${breachText(engine, service.index, breach, model, chain)}.`,
+    ...tell(addAsides(explainBreach(engine, service.index, model, breach), asides)),
     ...serviceStops(service, under),
     why: cause?.why ?? 'A service is down as soon as one of its needs is, and it must survive every fault model.',
     ...adviceWith(remedy ?? 'Add redundancy in other failure domains'),
-    keyNotes,
-    singlePointsNote: singlePoints[0],
-    notes: [...(note === null || nodes.length === 0 ? [] : [note]), ...keyNotes, ...(under ? [replayNote] : [])],
-    labels: modelLabels(under),
+    notes: [...(note === null || nodes.length === 0 ? [] : [note]), ...(under ? [replayNote] : [])],
     witness: breachWitness(system, under, breach),
     sharedCause: `${system.name} ${under?.name} ${how} ${chain.length === 0 ? sides[0] : nodes.length === 0 ? service.name : nodes}`,
     sharedRank: heightOf(graph, service.index) + 1 + (hasGoal(service) ? goalRank : 0),
@@ -224,6 +148,13 @@ function overloadHelp(chain: readonly Link[], graph: ServiceGraph): string | nul
   return load.isOfBusiest && !keys ? 'One node serves all calls, so raise its `capacity`, or put a cache in front' : 'Add capacity';
 }
 
+/** Alternatives don't share calls: one of them gets all. */
+function sharedLoadHelp(chain: readonly Link[], graph: ServiceGraph): string | null {
+  const last = chain.at(-1);
+  if (last?.reason.kind !== 'nodes' || !last.reason.load?.capacity) return null;
+  return adviseSharing(graph, last.component, last.reason.nodes);
+}
+
 /** Offers to require only the fault models that the service survives. */
 function narrowerGoals(engine: Engine, { index, survives }: Service, model: FaultModel | null): string {
   const others = survives || model === null ? [] : engine.system.faultModels.filter((each) => staysUp(engine.assess(index, each)) === true);
@@ -231,7 +162,7 @@ function narrowerGoals(engine: Engine, { index, survives }: Service, model: Faul
 }
 
 /** The chain names one need that is lost. Repairing it isn't enough if the same faults take other nodes from the same service. */
-function otherLosses({ system, graph, outageOf }: Engine, service: Service, chain: readonly Link[], { faults }: Breach): string[] {
+function otherLosses({ system, graph, outageOf }: Engine, service: Service, chain: readonly Link[], { faults }: Breach): Fact[] {
   // A `survives` line lists its own causes.
   if (service.survives && hasFaults(faults)) return [];
   const last = chain.at(-1);
@@ -240,7 +171,9 @@ function otherLosses({ system, graph, outageOf }: Engine, service: Service, chai
   const { isNodeUp } = outageOf(failuresIn(system, faults));
   const lost = componentAt(graph, last.component).needs.filter((need) => !isMet(need, isNodeUp, () => true));
   const others = leavesOf(lost).nodes.filter((node) => !named.has(node));
-  return others.length === 0 ? [] : [`${nameOf(graph, last.component)} also needs ${nodesText(graph, others)}, of which too few are left.`];
+  return others.length === 0
+    ? []
+    : [{ kind: 'also-lacks', name: componentAt(graph, last.component).name, names: foldNodeNames(graph, others) }];
 }
 
 /** More nodes don't help against a failed provider or damaged data, and a copy only counts with an `rto`. */
@@ -302,7 +235,6 @@ export function violationReport(engine: Engine, service: Service, violation: Vio
   const calm = engine.outageOf({});
   const links = (calm.isUp(service.index) ? engine.outageOf({ components: [component] }) : calm).chainOf(service.index);
   const chain: Link[] = [...links.slice(0, -1), { component, reason: { kind: 'failed' } }];
-  const { detail } = headlineOf(requirement, failure, facts);
 
   const index = system.protocols[facts.deployment.protocol]?.requirements.indexOf(requirement);
   const own = all.filter(({ span, requirementKind }) => requirementKind === requirement.kind && sameSpan(span, facts.deployment.nameSpan));
@@ -310,17 +242,23 @@ export function violationReport(engine: Engine, service: Service, violation: Vio
   const candidates = own.filter(({ faultModel = facts.model?.name }) => faultModel === facts.model?.name);
   const cause = candidates.find(({ requirementIndex }) => requirementIndex === index) ?? candidates[0];
   const model = cause !== undefined && cause.faultModel === undefined ? null : facts.model;
+  const ofPart = cause?.explanation ?? explainViolation(requirement, failure, facts);
+  const explanation: Explanation = {
+    ...ofPart,
+    subject: nameComponent(engine, service.index),
+    outcome: { kind: 'harmed', outcomes: ['stops'] },
+    facts: [...explainNeeds(graph, chain), ...ofPart.facts],
+  };
   const finding: Finding = {
     code: 'DS3901',
     severity: 'error',
     span: service.nameSpan,
-    message: `${service.name} can stop: ${chainText(graph, chain, failurePhrase(requirement, failure, facts))}: ${detail}.`,
+    ...tell(explanation),
     ...serviceStops(service, model),
     why: cause?.why ?? 'A service is down as soon as one of its needs is.',
     help: cause?.help ?? `Fix \`${facts.deployment.called}\`.`,
     acceptedHelp: cause?.acceptedHelp,
     notes: cause?.notes ?? [],
-    labels: cause?.labels ?? modelLabels(model),
     ...(cause?.witness && { witness: cause.witness }),
     sharedCause: cause?.sharedCause ?? `${system.name} ${model?.name} requirement of ${component}`,
     // A mistake in the settings, or one that also loses data, is better explained at the deployment.
@@ -341,14 +279,13 @@ export function disruptionFinding(engine: Engine, service: Service, { model, len
     code: 'DS3902',
     severity: 'warning',
     span: service.nameSpan,
-    message: `${service.name} stops for up to ${formatDuration(length ?? Infinity)} ${breachText(engine, service.index, breach, model)}.`,
+    ...tell({ ...explainBreach(engine, service.index, model, breach), outcome: { kind: 'outage', time: length, isBound: true } }),
     ...serviceStops(service, model),
     why: 'A service works only where all of its needs can reach each other.',
     ...orAccept(
       breach.how === 'partition' ? 'Give each side everything that it needs' : 'Add nodes',
       acceptHead('stops', service.name, model.name),
     ),
-    labels: modelLabels(model),
     witness: {
       kind: 'cut',
       nodes: nodeNames(system, goneNodes(system, breach.faults)),

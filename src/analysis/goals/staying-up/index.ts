@@ -1,13 +1,14 @@
 import { formatDuration, listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
+import { phraseFaults } from '../../../output/words/faults.ts';
 import { longerFailover } from '../../checks/temporary-stops.ts';
 import { type Assessment, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
 import { serviceDoubt } from '../../harms/gap-words.ts';
+import { explainTrigger } from '../../harms/trigger.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
 import { findBriefStop, isJudgedByRecovery, listCases, listRiskyNeeds, stopVerdict } from './cases.ts';
-import { breachPhrase } from './findings.ts';
 import { Stops } from './stops.ts';
 import { apartFrom, describeStopGap } from './words.ts';
 
@@ -47,6 +48,6 @@ function explainBriefStop({ card, assumedHere }: Sheet, service: Service, { disr
   const length = disruption.length ?? 0;
   // An outage that exceeds the downtime goal is known to be intolerable, and that goal reports it.
   if (length > (service.goals.downtime?.limit ?? length)) return;
-  const stop = `\`${service.name}\` stops for up to ${formatDuration(length)} if ${breachPhrase(card.system, breach, disruption.model)}`;
+  const stop = `\`${service.name}\` stops for up to ${formatDuration(length)} if ${phraseFaults(explainTrigger(card.system, disruption.model, breach))}`;
   assumedHere(`you can tolerate short outages (${stop}${longerFailover(card.use(OutageLengths).boundFailover(service.index), length)})`);
 }

@@ -11,9 +11,10 @@ import { nodeMoves } from '../../fixes/moves.ts';
 import { withPlacement } from '../../fixes/placement.ts';
 import { placementFixes, zoneFixes, zonesThatFail } from '../../fixes/placement-fixes.ts';
 import { isStaked } from '../../fixes/stake-moves.ts';
+import { traceBreach } from '../../harms/breach.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { primaryOf } from '../../services/stores.ts';
-import { chainOf, type StopReport } from './findings.ts';
+import type { StopReport } from './findings.ts';
 
 /** The number of moves that are tried for each half of a pair. */
 const maxPairedMoves = 3;
@@ -36,7 +37,7 @@ function* pairedMoves(
     const moved = Object.entries(placements).reduce((changed, [group, zones]) => withPlacement(changed, group, zones), system);
     const engine = new Engine(moved, { limit: maxTrialWork });
     const cause = engine.assess(service, model).stop?.cause;
-    const lacking = cause?.kind === 'needs' ? chainOf(engine, service, cause.breach).at(-1)?.reason : null;
+    const lacking = cause?.kind === 'needs' ? traceBreach(engine, service, cause.breach).at(-1)?.reason : null;
     const others =
       lacking?.kind === 'nodes' ? lacking.nodes.filter((node) => !Object.hasOwn(placements, engine.graph.nodes[node]?.group ?? '')) : [];
     for (const second of plainMoves(code, moved, others, model)) {

@@ -1,6 +1,6 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
-import { listed } from '../../../base/units.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../../theory/quorums/fault-sets.ts';
@@ -19,16 +19,15 @@ interface SingleFailure {
 
 const known = new WeakMemo<ServiceGraph, Map<FaultModel, readonly SingleFailure[]>>();
 
-/** A note with the zones and nodes of a fault model, besides the `shown` ones, that each stop a service alone. */
-export function otherSinglePoints({ system, graph }: Engine, service: number, model: FaultModel | null, shown: FaultSet): string[] {
+/** The zones and nodes of a fault model, besides the `shown` ones, that each stop a service alone. */
+export function otherSinglePoints({ system, graph }: Engine, service: number, model: FaultModel | null, shown: FaultSet): Fact[] {
   if (model === null) return [];
   const byModel = known.get(graph, () => new Map());
   const fatal = getOrInsert(byModel, model, () => singleFailures(graph, model)).filter(({ outage }) => !outage.isUp(service));
   const zones = fatal.flatMap(({ domains }) => domains).filter((zone) => !shown.outages.includes(zone));
   const nodes = fatal.flatMap(({ nodes }) => nodes).filter((node) => !shown.crashed.includes(node));
   const names = [...zoneNames(system, zones), ...nodeNames(system, nodes)];
-  if (names.length === 0) return [];
-  return [`${listed(names, 20)} ${names.length === 1 ? 'is a single point' : 'are single points'} of failure too.`];
+  return names.length === 0 ? [] : [{ kind: 'single-points', names }];
 }
 
 function singleFailures(graph: ServiceGraph, { budgets }: FaultModel): SingleFailure[] {

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
+import { withAsides } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Service } from '../../../language/model/service.ts';
@@ -55,13 +56,13 @@ export class Stops {
     return this.firsts.get(`${service.index} ${model?.name}`);
   }
 
-  /** Reports a missed goal as a note on the stop that causes it. If the stop is accepted, the goal keeps its own finding. */
-  addConsequence(service: Service, model: FaultModel | null, missed: Finding, note: string): void {
+  /** Reports a missed goal as an aside of the stop that causes it. If the stop is accepted, the goal keeps its own finding. */
+  addConsequence(service: Service, model: FaultModel | null, missed: Finding): void {
     const { report } = this;
     const cause = this.find(service, model)?.finding;
     if (!cause || report.isAccepted(cause)) return;
-    const { notes = [], sharedCause } = report.current(cause);
-    report.amend(cause, { notes: [...new Set([...notes, note])] });
+    const { explanation, sharedCause } = withAsides(report.current(cause), missed.explanation?.facts.slice(-1) ?? []);
+    report.amend(cause, { explanation });
     report.amend(missed, { sharedCause: sharedCause as string, sharedRank: -2 });
   }
 

@@ -1,3 +1,4 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { FindingCode, Witness } from '../../../base/finding.ts';
 import { NoValue } from '../../../base/work.ts';
 import { isQuorum, nodesOf } from '../../../language/model/value-operations.ts';
@@ -25,7 +26,7 @@ export class NoDelayBound extends NoValue {}
 
 /** Thrown if a question has no numeric answer, such as a distance between disconnected nodes. The clause then fails. */
 export class NoAnswer extends NoValue {
-  constructor(readonly explanation: Explanation) {
+  constructor(readonly refutation: Refutation) {
     super('explained');
     this.name = 'NoAnswer';
   }
@@ -58,7 +59,7 @@ export type QuestionCause =
       readonly quorum: string;
       /** All nodes of the quorum system; where it needs several parts, those of the first part that falls short. */
       readonly nodes: readonly number[];
-      readonly isPart: boolean;
+      readonly part: QuorumSystem;
       /** Whether the quorum system counts weights rather than nodes. */
       readonly isWeighted: boolean;
       /** The nodes that never answer because they don't run the protocol. */
@@ -66,15 +67,15 @@ export type QuestionCause =
       readonly loss: Availability & { readonly verdict: 'fails' };
     }
   | { readonly kind: 'no-quorum'; readonly quorum: string }
-  | { readonly kind: 'explained'; readonly explanation: Explanation };
+  | { readonly kind: 'explained'; readonly refutation: Refutation };
 
 /** A predicate's own explanation of why it is false, with everything that its finding shows. */
-export interface Explanation {
+export interface Refutation {
   readonly code: FindingCode;
-  /** Completes "`P` on x is unsafe under `F`: …", without a full stop. */
-  readonly detail: string;
-  /** A short form of `detail`, for the resilience card. */
-  readonly short: string;
+  /** Null for a harm to the network, which has facts of its own. */
+  readonly fact: Fact | null;
+  /** For the table of requirements, if the fact is too long. */
+  readonly short?: string;
   /** The theory and its assumptions, in full sentences. It is shown if the author gives no `because`. */
   readonly why: string;
   readonly source?: string;
@@ -102,6 +103,6 @@ export function nodesAt(asked: AskedQuestion, index: number): readonly number[] 
 }
 
 /** The answer of a predicate that is false. */
-export function explained(explanation: Explanation): Answer {
-  return { value: false, cause: { kind: 'explained', explanation } };
+export function explained(refutation: Refutation): Answer {
+  return { value: false, cause: { kind: 'explained', refutation } };
 }

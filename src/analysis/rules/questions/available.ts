@@ -16,7 +16,7 @@ export function available(asked: AskedQuestion): Answer {
   const silent = silentNodes(asked.facts, quorum).filter((node) => nodes.includes(node));
   return {
     value: false,
-    cause: { kind: 'available', quorum: name, nodes, isPart: part !== quorum, isWeighted: countsWeights(part), silent, loss },
+    cause: { kind: 'available', quorum: name, nodes, part, isWeighted: countsWeights(part), silent, loss },
   };
 }
 
@@ -25,7 +25,7 @@ function countsWeights(quorum: QuorumSystem): boolean {
 }
 
 /** If a quorum needs each of several quorums (one per key, say), finds the first that the remaining nodes don't contain. */
-function lackingPart(quorum: QuorumSystem, left: ReadonlySet<number>): QuorumSystem {
+export function lackingPart(quorum: QuorumSystem, left: ReadonlySet<number>): QuorumSystem {
   if (quorum.kind !== 'atleast' || quorum.count !== quorum.of.length || quorum.of.every((part) => part.kind === 'node')) return quorum;
   const lacking = quorum.of.find((part) => !isMet(part, (node) => left.has(node)));
   return lacking === undefined ? quorum : lackingPart(lacking, left);

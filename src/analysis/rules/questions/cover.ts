@@ -3,12 +3,11 @@ import type { System } from '../../../language/model/system.ts';
 import { type FaultKinds, type FaultSet, unresponsive } from '../../../theory/quorums/fault-sets.ts';
 import { coverWitness } from '../../wording/witnesses.ts';
 import { faultNote, faultPhrase } from '../../wording/words.ts';
-import { type Answer, type Answerer, type AskedQuestion, type Explanation, explained, nodesAt } from './answer.ts';
+import { type Answer, type Answerer, type AskedQuestion, explained, nodesAt, type Refutation } from './answer.ts';
 
 /** One of the Q^k conditions: the number and kind of fault sets, with the explanation and its source. */
 interface Condition {
   readonly times: number;
-  readonly words: string;
   readonly kinds: FaultKinds;
   readonly why: string;
   readonly source: string;
@@ -17,7 +16,6 @@ interface Condition {
 /** `q2(s)`: no two fault sets cover s. Every unresponsive member counts, whether it is crashed, omitting, Byzantine or in a failed zone. */
 export const q2: Answerer = covers({
   times: 2,
-  words: 'two',
   kinds: unresponsive,
   why:
     'One operation may miss the nodes of the first fault set, and another those of the second. Then they share no node, so no ' +
@@ -28,7 +26,6 @@ export const q2: Answerer = covers({
 /** `q3(s)`: no three sets of Byzantine members cover s. Outages don't count, because they only crash nodes. */
 export const q3: Answerer = covers({
   times: 3,
-  words: 'three',
   kinds: ['byzantine'],
   why:
     'Byzantine agreement is impossible if three allowed sets of Byzantine members cover all nodes (Q³): without signatures always, with ' +
@@ -39,7 +36,6 @@ export const q3: Answerer = covers({
 /** `q4(s)`: no four sets of Byzantine members cover s. */
 export const q4: Answerer = covers({
   times: 4,
-  words: 'four',
   kinds: ['byzantine'],
   why:
     'A masking quorum system (unsigned data, read in one round) can stay available only if no four allowed sets of Byzantine members cover ' +
@@ -63,10 +59,9 @@ function setNotes(system: System, sets: readonly FaultSet[], nodes: readonly num
   return [`The sets: ${sets.map((set) => faultPhrase(system, set)).join('; ')}.`];
 }
 
-function explain(asked: AskedQuestion, nodes: readonly number[], sets: readonly FaultSet[], condition: Condition): Explanation {
+function explain(asked: AskedQuestion, nodes: readonly number[], sets: readonly FaultSet[], condition: Condition): Refutation {
   const { system, family } = asked.facts;
-  const name = asked.texts[0] ?? '';
-  const { words, kinds, why, source } = condition;
+  const { kinds, why, source } = condition;
   const isStopping = kinds === unresponsive;
   const phrases = sets.map((set) => faultPhrase(system, set));
   const help =
@@ -77,10 +72,7 @@ function explain(asked: AskedQuestion, nodes: readonly number[], sets: readonly 
         : "Add nodes that can't be Byzantine at the same time as these.";
   return {
     code: 'DS3103',
-    detail:
-      nodes.length === 0
-        ? `\`${name}\` has no nodes`
-        : `${words} ${isStopping ? 'allowed fault sets take out' : 'allowed sets of Byzantine members cover'} all of \`${name}\` between them`,
+    fact: { kind: 'cover', sets: sets.length, total: nodes.length, isByzantine: !isStopping },
     short:
       nodes.length === 0
         ? 'there are no nodes'

@@ -1,9 +1,11 @@
+import type { FactOf } from '../../../base/explanation/explanation.ts';
 import { listed } from '../../../base/units.ts';
+import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { withDomains } from '../../../theory/quorums/domain-faults.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { Split } from '../../../theory/quorums/intersection.ts';
-import { type Answer, type AskedQuestion, type Explanation, explained, quorumAt } from './answer.ts';
+import { type Answer, type AskedQuestion, explained, quorumAt, type Refutation } from './answer.ts';
 
 /**
  * `intersect(Q)` and `intersect(Q1, Q2)`: any two quorums share a member that isn't Byzantine. `intersect(Q1, Q2, Q3)`
@@ -21,17 +23,13 @@ export function intersect(asked: AskedQuestion): Answer {
   return { value: false, cause: { kind: 'intersect', quorums: asked.texts, split: answer.split } };
 }
 
-function explainThree({ facts, texts }: AskedQuestion, split: Split): Explanation {
+function explainThree({ facts, texts }: AskedQuestion, split: Split): Refutation {
   const { first, second, third = [], shared, faulty } = split;
   const names = (nodes: readonly number[]): string[] => nodeNames(facts.system, nodes);
-  const whose = `three quorums (${listed(texts)})`;
   const faults = withDomains(facts.system, facts.model, { ...noFaults, byzantine: faulty });
   return {
     code: 'DS3101',
-    detail:
-      shared.length === 0
-        ? `${whose} can have no member in common`
-        : `${whose} can overlap only in ${listed(names(shared))}, which can ${shared.length === 1 ? '' : 'all '}be Byzantine`,
+    fact: explainOverlap(facts.system, split),
     short: shared.length === 0 ? 'three quorums can have no member in common' : 'three quorums can overlap only in Byzantine members',
     why:
       'A recovering leader asks one quorum which of two values a fast quorum may have chosen. Only a member of all three quorums rules ' +
@@ -43,4 +41,9 @@ function explainThree({ facts, texts }: AskedQuestion, split: Split): Explanatio
     quorums: texts,
     ...(faulty.length === 0 ? {} : { faults: { sets: [faults], kinds: ['byzantine'] } }),
   };
+}
+
+export function explainOverlap(system: System, { first, second, third, shared }: Split): FactOf<'overlap'> {
+  const sizes = [first, second, ...(third ? [third] : [])].map(({ length }) => length);
+  return { kind: 'overlap', sizes, shared: shared.length, nodes: nodeNames(system, shared) };
 }

@@ -1,7 +1,7 @@
-import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { phraseFaults } from '../../../output/words/faults.ts';
 import { canLoseQuorum, type DataLoss, remembering } from '../../facts/lost-disks.ts';
+import { listLosses } from '../../facts/named-faults.ts';
 import { behindAtOnce } from '../../facts/over-time.ts';
-import { lossPhrase } from '../../wording/words.ts';
 import { type Answer, type AskedQuestion, explained, nodesAt, quorumAt } from './answer.ts';
 
 /** `keeps_disks(Q)`: after any allowed disk losses, some quorum still has all its disks. */
@@ -56,17 +56,12 @@ function answer(asked: AskedQuestion, loss: DataLoss, words: { readonly why: str
   const kept = remembering(loss, quorum, facts, facts.work());
   if (kept.verdict === 'no-quorum') return { value: false, cause: { kind: 'no-quorum', quorum: name } };
   if (kept.verdict === 'holds') return { value: true };
-  const lost = lossPhrase(loss, facts.system, kept.faults, 'can lose');
-  const [node] = nodeNames(facts.system, kept.faults.crashed);
-  const alone = loss === 'unsynced' ? `\`${node}\` can crash before its latest changes reach the disk` : lost;
+  const isAlone = kept.faults.crashed.length === 1 && kept.faults.outages.length === 0;
   return explained({
     ...words,
     code: 'DS3004',
-    detail:
-      kept.faults.crashed.length === 1 && kept.faults.outages.length === 0
-        ? alone
-        : `${lost}, and too few nodes keep their data to form a quorum of \`${name}\``,
-    short: lossPhrase(loss, facts.system, kept.faults),
+    fact: { kind: 'forgotten', isUnsynced: loss === 'unsynced', isAlone },
+    short: phraseFaults({ faults: listLosses(facts.system, loss, kept.faults) }),
     forgotten: { loss, faults: kept.faults },
   });
 }

@@ -1,12 +1,10 @@
-import { listed } from '../../../base/units.ts';
-import { zonesPhrase } from '../../../language/model/domains.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { Budget, System } from '../../../language/model/system.ts';
-import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { type FaultSet, unresponsive } from '../../../theory/quorums/fault-sets.ts';
 import { Facts } from '../../facts/facts.ts';
 import { longestPartition } from '../../facts/longest-partition.ts';
+import { listFaults } from '../../facts/named-faults.ts';
 import { behindAtOnce } from '../../facts/over-time.ts';
-import { joined } from '../../wording/words.ts';
 import { type Answer, type AskedQuestion, explained, nodesAt } from './answer.ts';
 
 /** `keeps_last(copies)`: the last up-to-date copy can't be lost permanently after all others have fallen behind. */
@@ -22,7 +20,7 @@ export function keepsLast(asked: AskedQuestion): Answer {
   if (isCalm && ever.value === 1 && members.length > 1) return { value: true };
   const [zone] = gone.faults.outages;
   const last: FaultSet = { ...gone.faults, crashed: gone.faults.crashed.slice(0, 1), outages: zone === undefined ? [] : [zone] };
-  return behind(`${namesOf(asked.facts.system, last)} can fail permanently with the only up-to-date copy`, [ever.faults, gone.faults], {
+  return behind(explainLag(asked.facts.system, last, true), [ever.faults, gone.faults], {
     why: 'Only the last up-to-date replica can continue.',
     help: 'Keep more than one copy up to date at all times, at the cost of refusing writes while too few are.',
   });
@@ -39,7 +37,7 @@ export function latestUp(asked: AskedQuestion): Answer {
   // A copy that never fails has everything. If all copies can be down at once, `available` reports it.
   const isOneCurrent = ever.value < copies.deployment.members.length || ever.value === down.value;
   if (isOneCurrent && longestPartition(copies) === 0 && !isSlow) return { value: true };
-  return behind(`${namesOf(asked.facts.system, down.faults)} can fail`, [ever.faults, down.faults], {
+  return behind(explainLag(asked.facts.system, down.faults, false), [ever.faults, down.faults], {
     why: 'Only an up-to-date replica can continue.',
     help: 'Use more copies that fail independently, or wait for more of them. For planned restarts, use a `rolling` budget.',
   });
@@ -67,13 +65,10 @@ function countSequentialFaults({ family, deployment }: Facts): number {
   return (model?.budgets ?? []).reduce((sum, budget, index) => sum + (reaching.has(index) && 'count' in budget ? budget.count : 0), 0);
 }
 
-function namesOf(system: System, { crashed, omitting, byzantine, outages }: FaultSet): string {
-  const zones = outages.length === 0 ? [] : [zonesPhrase(system, outages)];
-  const nodes = [...crashed, ...omitting, ...byzantine];
-  return joined([...zones, ...(nodes.length === 0 ? [] : [listed(nodeNames(system, nodes))])]);
+function explainLag(system: System, faults: FaultSet, isPermanent: boolean): Fact {
+  return { kind: 'copies-behind', names: listFaults(system, faults).flatMap(({ names }) => names), isPermanent };
 }
 
-function behind(fails: string, sets: readonly FaultSet[], words: { readonly why: string; readonly help: string }): Answer {
-  const short = `${fails} while the other copies are still catching up`;
-  return explained({ ...words, code: 'DS3002', detail: short, short, faults: { sets, kinds: unresponsive } });
+function behind(fact: Fact, sets: readonly FaultSet[], words: { readonly why: string; readonly help: string }): Answer {
+  return explained({ ...words, code: 'DS3002', fact, faults: { sets, kinds: unresponsive } });
 }

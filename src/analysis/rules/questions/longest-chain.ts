@@ -65,7 +65,7 @@ export function chainSecureAsked(asked: AskedQuestion): Answer {
   const least = formatRatio(tolerance);
   return explained({
     code: 'DS3501',
-    detail: `the adversary has ${formatRatio(share)} of the power, and a longest chain with ${formatNumber(delay)} ${delay === 1 ? 'block' : 'blocks'} per maximum delay only withstands less than ${least}`,
+    fact: { kind: 'outrun', share, limit: tolerance, blocksPerDelay: delay },
     short: `the adversary has ${formatRatio(share)}, not less than ${least}`,
     why: 'Honest blocks found within one delay of each other fork the chain and count only once, while the adversary builds on its own blocks at once. Blocks are assumed to come as a Poisson process, and messages to arrive within the delay.',
     source: 'Dembo et al. 2020; Gaži, Kiayias & Russell 2020 (tight)',

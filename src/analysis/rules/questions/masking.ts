@@ -1,11 +1,10 @@
-import { listed } from '../../../base/units.ts';
-import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { splitFaults } from '../../../theory/quorums/domain-faults.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { Split } from '../../../theory/quorums/intersection.ts';
 import { quorumsWitness } from '../../wording/witnesses.ts';
 import { faultPhrase, quorumExample } from '../../wording/words.ts';
-import { type Answer, type AskedQuestion, type Explanation, explained, quorumAt } from './answer.ts';
+import { type Answer, type AskedQuestion, explained, quorumAt, type Refutation } from './answer.ts';
+import { explainOverlap } from './intersect.ts';
 
 /**
  * `masking(Q)`, `masking(Q1, Q2)`: for any two quorums and any two allowed sets of Byzantine members, some member of
@@ -19,18 +18,12 @@ export function masking(asked: AskedQuestion): Answer {
   return answer.verdict === 'fails' ? explained(explain(asked, answer.split)) : { value: true };
 }
 
-function explain({ facts, texts }: AskedQuestion, split: Split): Explanation {
+function explain({ facts, texts }: AskedQuestion, split: Split): Refutation {
   const { system, family } = facts;
-  const names = (nodes: readonly number[]): string[] => nodeNames(system, nodes);
-  const whose = texts.length < 2 ? `two quorums of \`${texts[0]}\`` : `quorums of ${listed(texts)}`;
-  const shared = listed(names(split.shared));
   const sets = splitFaults(family, 2, ['byzantine'], { ...noFaults, byzantine: split.faulty });
   return {
     code: 'DS3102',
-    detail:
-      split.shared.length === 0
-        ? `${whose} can have no member in common`
-        : `${whose} can overlap only in ${shared}, ${sets.length < 2 ? `which can ${split.shared.length === 1 ? '' : 'all '}be Byzantine` : 'which can all be Byzantine at the write or at the read'}`,
+    fact: { ...explainOverlap(system, split), inTurn: sets.length > 1 },
     short: split.shared.length === 0 ? 'two quorums can have no member in common' : 'two quorums can overlap only in Byzantine members',
     why:
       'A reader believes unsigned data only if more members report it than can be Byzantine at once. So a write quorum and a read quorum must ' +

@@ -1,5 +1,5 @@
 import { BoundedMemo } from '../../../base/memo.ts';
-import { counted, formatNumber, formatRatio, listed } from '../../../base/units.ts';
+import { counted, formatNumber, formatRatio } from '../../../base/units.ts';
 import type { networkQuestions } from '../../../language/model/builtins/questions.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { eccentricity } from '../../../theory/graphs/eccentricity.ts';
@@ -16,7 +16,7 @@ import {
 import type { Facts } from '../../facts/facts.ts';
 import { lossInARow } from '../../facts/message-loss.ts';
 import { graphOfFacts } from '../../facts/network-facts.ts';
-import { type Answer, type Answerer, type AskedQuestion, type Explanation, NoAnswer } from './answer.ts';
+import { type Answer, type Answerer, type AskedQuestion, NoAnswer, type Refutation } from './answer.ts';
 import { amountAt, numberAt } from './numbers.ts';
 
 /** The implementations of the questions that `network-questions.ts` declares. */
@@ -36,12 +36,12 @@ function eccentricityAsked(asked: AskedQuestion): Answer {
   const found = eccentricity(graphOfFacts(facts), node, deployment.members, facts.work());
   const name = system.nodes[node]?.name ?? `node ${node}`;
   if (found.unreached.length > 0) {
-    const unreached = listed(nodeNames(system, found.unreached));
+    const unreached = nodeNames(system, found.unreached);
     throw new NoAnswer({
       ...cutOff,
-      detail: `\`${name}\` has no path to ${unreached}`,
+      fact: { kind: 'no-path', from: [name], to: unreached },
       short: "some members can't be reached",
-      witness: { kind: 'cut', nodes: [], sides: [[name], nodeNames(system, found.unreached)] },
+      witness: { kind: 'cut', nodes: [], sides: [[name], unreached] },
     });
   }
   return {
@@ -50,7 +50,7 @@ function eccentricityAsked(asked: AskedQuestion): Answer {
   };
 }
 
-const cutOff: Omit<Explanation, 'detail' | 'short'> = {
+const cutOff: Omit<Refutation, 'fact' | 'short'> = {
   code: 'DS3005',
   why: 'Without a path to a member, a message never arrives.',
   help: 'Add links until every member can be reached.',
@@ -122,16 +122,16 @@ function floodMessagesAsked({ facts }: AskedQuestion): Answer {
   if (found.kind === 'one-way') {
     throw new NoAnswer({
       ...cutOff,
-      detail: 'some links between members go only one way, so a flood has no fixed number of messages',
+      fact: { kind: 'one-way' },
       short: 'links go one way',
       why: 'A member does not send a flood back to where it came from. With one-way links, whether that saves a message depends on which message arrives first.',
       help: 'Make the links go both ways (`--`), or count messages in a scenario (`messages_per`).',
     });
   }
-  const reached = listed(nodeNames(system, found.reached));
+  const reached = nodeNames(system, found.reached);
   throw new NoAnswer({
     ...cutOff,
-    detail: `no link leads from ${reached} to another member`,
+    fact: { kind: 'no-path', from: reached, to: [] },
     short: "the links between members don't connect them all",
     why: 'Only members forward a flood. Other nodes just relay messages to their receiver.',
     help: 'Link the members to each other, or run the protocol on the nodes between them too.',

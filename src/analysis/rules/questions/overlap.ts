@@ -20,10 +20,9 @@ export function overlap(asked: AskedQuestion): Answer {
   const name = asked.texts[0] ?? '';
   const most = Math.max(first.list.length, second.list.length);
   const whose = `the lists of ${listed(names([first.node, second.node]))}`;
-  const byzantineWords = byzantineCount === 0 ? 'none of which can be Byzantine' : `${byzantineCount} of which can be Byzantine`;
   return explained({
     code: 'DS3201',
-    detail: `${whose} share ${counted(shared.length, 'validator')}, ${byzantineWords}, but need ${needed} to rule out a fork`,
+    fact: { kind: 'list-overlap', names: names([first.node, second.node]), shared: shared.length, byzantine: byzantineCount, needed },
     short: `${whose} share ${counted(shared.length, 'validator')}, but need ${needed}`,
     why:
       'Two nodes can validate different ledgers (a fork) unless their lists share more than n_j/2 + n_i − q_i + t_ij validators. With ' +

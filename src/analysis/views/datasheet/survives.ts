@@ -4,13 +4,16 @@ import { ifDecided } from '../../../base/work.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../../language/model/text/node-names.ts';
+import { phraseFacts } from '../../../output/words/facts.ts';
+import { phraseFaults } from '../../../output/words/faults.ts';
+import { phrasePredicate } from '../../../output/words/headline.ts';
 import { type FaultSet, hasFaults, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { gapSummary, harmSummary, type RequirementVerdict, verdictOf } from '../../checks/resilience.ts';
 import { Engine, type Gap, type Harm } from '../../engine/index.ts';
-import { headlineOf as violationHeadline } from '../../goals/requirements/headline.ts';
-import { describeHarm } from '../../harms/harm-words.ts';
+import { explainHarm, findHarmFaults } from '../../harms/harm.ts';
+import { listViolationFacts } from '../../harms/violation.ts';
 import { componentOf } from '../../needs/service-graph.ts';
-import { breakingPhrase, breakWords, fewestBreakingFaults, outcomeWords } from '../../rules/breaking-faults.ts';
+import { breakWords, fewestBreakingFaults, listBreakingFaults, outcomeWords } from '../../rules/breaking-faults.ts';
 import { coversByzantine } from '../../rules/gaps/unknown-safety.ts';
 import { memberBudget, withBudget, zoneBudget } from '../../rules/tolerance.ts';
 import { deploymentVerdict, marginEngine, partialVerdict, type Tolerance, toleranceAlone, toleranceOf } from '../../scorecard/tolerance.ts';
@@ -123,8 +126,14 @@ function failureOf(subject: CardSubject, harm: Harm): FirstFailure {
       breaks: breakWords(requirement, failure),
     };
   }
-  const { faults, detail, predicate } = describeHarm(marginEngine(system, subject), component, null, harm);
-  return { kind: outcomes.includes('stops') ? 'liveness' : 'safety', requirement: null, clause: detail, faults, breaks: predicate };
+  const { facts, outcome } = explainHarm(marginEngine(system, subject), component, null, harm);
+  return {
+    kind: outcomes.includes('stops') ? 'liveness' : 'safety',
+    requirement: null,
+    clause: phraseFacts(facts),
+    faults: findHarmFaults(null, harm),
+    breaks: phrasePredicate(outcome),
+  };
 }
 
 interface Margins {
@@ -297,13 +306,13 @@ function firstRow(subject: CardSubject, engine: Engine, kind: Requirement['kind'
     const [harm] = verdict.harms;
     const { cause } = harm;
     const first = failureOf(subject, harm);
-    const phrase =
+    const trigger =
       cause.kind === 'requirement'
-        ? breakingPhrase(cause.failure, cause.facts, first.faults)
-        : describeHarm(engine, componentOf(subject.system, subject.deployment), subject.model, harm).cause;
+        ? { faults: listBreakingFaults(cause.failure, cause.facts, first.faults) }
+        : explainHarm(engine, componentOf(subject.system, subject.deployment), subject.model, harm).trigger;
     return {
       label,
-      value: `faults within the fault model${phrase === null ? '' : `: ${phrase}`}`,
+      value: `faults within the fault model${trigger.faults.length === 0 ? '' : `: ${phraseFaults(trigger)}`}`,
       notes: [causeNote(first)],
       data: { beyond: false, more: 0, fault: null, ...(failureData(subject, first) as object) },
     };
@@ -374,7 +383,7 @@ function brokenHeadline({ deployment, model, facts }: CardSubject, engine: Engin
   if (first === undefined) return harmSummary(engine, facts, harm);
   const outcomes = [...new Set(broken.flatMap(({ requirement }) => requirement.outcomes))];
   const when = model === null ? alwaysPhrase(outcomes) : `under ${model.name}`;
-  return `${outcomeWords(outcomes)} ${when}: ${violationHeadline(first.requirement, first.failure, facts).detail}`;
+  return `${outcomeWords(outcomes)} ${when}: ${phraseFacts(listViolationFacts(first.requirement, first.failure, facts).slice(-1))}`;
 }
 
 /** The short summary for the inlay hint on the `run` line. */

@@ -6,7 +6,7 @@ import { conjuncts } from '../../../language/model/conjuncts.ts';
 import { isDomain, type NodeBudget, zoneNoun } from '../../../language/model/domains.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { Engine } from '../../engine/index.ts';
-import { ruledOut } from '../../goals/requirements/headline.ts';
+import { ruledOut } from '../../harms/clauses.ts';
 import { modelOf, nodeBudget } from '../../rules/fault-models.ts';
 import type { Coalition, Coalitions } from './system-overview.ts';
 

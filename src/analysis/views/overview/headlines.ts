@@ -1,7 +1,10 @@
+import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { GapId } from '../../../base/gap-names.ts';
 import type { OutcomeName } from '../../../base/outcomes.ts';
 import type { Statement } from '../../../base/statement.ts';
+import { phraseReasons } from '../../../output/words/facts.ts';
+import { headlineOf } from '../../../output/words/findings.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { joined, onOneLine } from '../../wording/words.ts';
 import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from './system-overview.ts';
@@ -194,7 +197,20 @@ function riskOf({ text, span, risk }: Statement, { rows, columns }: HeadlineInpu
 }
 
 function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Headline {
-  const { code, severity, span, message, fixes = [], help = null, service, deployment, outcomes, faultModel, witness } = finding;
+  const {
+    code,
+    severity,
+    span,
+    message,
+    explanation,
+    fixes = [],
+    help = null,
+    service,
+    deployment,
+    outcomes,
+    faultModel,
+    witness,
+  } = finding;
   const named = rows.filter(({ name, kind }) => (service === undefined ? kind === 'deployment' && name === deployment : name === service));
   const row = [...named, ...rows.filter(({ isGoal }) => isGoal)].find((each) => each.span.start === span.start) ?? named[0];
   // A finding about a restart cycle has no outcome of its own.
@@ -206,10 +222,10 @@ function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Head
   const zones = witness?.kind === 'fault-set' ? witness.outages : [];
   const column = showing.find(({ failure }) => zones.length > 0 && `${failure.zones}` === `${zones}`) ?? showing[0];
   const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0] ?? null;
-  const sentence = faultModel === undefined ? message : message.replace(` (fault model \`${faultModel}\`).`, '.');
   return {
     verdict: severity === 'error' ? 'breaks' : 'at-risk',
-    ...split(finding.singlePointsNote ? `${sentence} ${finding.singlePointsNote}` : sentence),
+    text: onOneLine(headlineOf(finding)),
+    cause: explanation ? phraseCause(explanation) : null,
     ...(finding.lead !== undefined && { text: finding.lead, cause: onOneLine(message).replace(/\.$/, '') }),
     ...(outcomes && { harm: { subject: deployment ?? service, outcomes } }),
     fix,
@@ -219,6 +235,11 @@ function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Head
     row: row?.id ?? null,
     column: (column ?? columns.find((_, at) => isSlowdownOf(finding, row?.cells[at]?.failure)))?.id ?? null,
   };
+}
+
+/** The other single points of failure belong to the cause, because a fix for the one that is named wouldn't be enough. */
+function phraseCause({ facts, asides = [] }: Explanation): string | null {
+  return phraseReasons([...facts, ...asides.filter(({ kind }) => kind === 'single-points')]) || null;
 }
 
 /** A service that only gets too slow has no outcome in its cell. */

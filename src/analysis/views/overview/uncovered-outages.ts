@@ -4,14 +4,15 @@ import { listed } from '../../../base/units.ts';
 import { isDomain, zoneNoun, zonesOfBudget } from '../../../language/model/domains.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
+import { phraseFacts } from '../../../output/words/facts.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { acceptsOutagesOf, externalFailures } from '../../needs/external-failures.ts';
 import { nodesBehind } from '../../needs/needed-nodes.ts';
+import { explainChain } from '../../services/chain-facts.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import { Outage } from '../../services/what-if.ts';
 import { timeText } from '../../wording/recovery-words.ts';
-import { chainText } from '../../wording/service-words.ts';
 import { plainHeadline, subjectOf } from './headlines.ts';
 import type { Headline, OverviewRow, YearlyOverview } from './system-overview.ts';
 
@@ -67,7 +68,7 @@ export function unplannedZoneOutage(system: System, graph: ServiceGraph, rows: r
     const row = tops.find(({ component }) => !outage.isUp(component) && nodesBehind(graph, component).some((node) => !inside.has(node)));
     if (row === undefined) continue;
     const text = `${subjectOf(row)} stops if ${zoneNoun(zone)} \`${zone.name}\` fails, which no fault model covers`;
-    const cause = chainText(graph, outage.chainOf(row.component));
+    const cause = phraseFacts(explainChain(graph, outage.chainOf(row.component)));
     const help = `Add an \`outage\` of \`${zone.name}\` to a fault model, and dsys suggests a placement that survives it.`;
     return [{ ...plainHeadline, verdict: 'at-risk', text, cause, help, span: row.span, row: row.id }];
   }

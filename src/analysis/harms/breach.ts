@@ -1,0 +1,82 @@
+import type { Explanation, Fact, Subject } from '../../base/explanation/explanation.ts';
+import { findFact } from '../../base/explanation/explanation.ts';
+import { noTrigger } from '../../base/explanation/trigger.ts';
+import { ifDecided } from '../../base/work.ts';
+import type { FaultModel } from '../../language/model/system.ts';
+import type { Breach, Engine, Violation } from '../engine/index.ts';
+import { deploymentAt, hasOtherPartitions } from '../needs/service-graph.ts';
+import { failuresIn } from '../needs/what-if.ts';
+import { explainChain, explainNeeds } from '../services/chain-facts.ts';
+import { componentAt } from '../services/graph.ts';
+import type { Link } from '../services/what-if.ts';
+import { explainSplit } from './network.ts';
+import { explainPlacement, stateAfter } from './quorums.ts';
+import { explainTrigger } from './trigger.ts';
+import { listViolationFacts, nameDeployment } from './violation.ts';
+
+/** Why faults leave a component too few nodes, or separate them. */
+export function explainBreach(engine: Engine, component: number, model: FaultModel | null, breach: Breach): Explanation {
+  const { system } = engine;
+  const { faults } = breach;
+  const chain = traceBreach(engine, component, breach);
+  const root = chain.at(-1)?.reason;
+  const trigger = explainTrigger(system, model, breach);
+  const facts = listBreachFacts(engine, component, model, breach, chain);
+  const isCertain = faults.omitting.length + faults.byzantine.length === 0;
+  return {
+    subject: nameComponent(engine, component),
+    outcome:
+      isCertain && findFact(facts, 'overload')?.capacity ? { kind: 'overloaded' } : { kind: 'harmed', outcomes: ['stops'], isCertain },
+    trigger: trigger.faults.length > 0 ? trigger : noTrigger,
+    facts,
+    asides: root?.kind === 'nodes' ? explainPlacement(system, root.nodes, faults) : [],
+  };
+}
+
+export function nameComponent({ system, graph }: Engine, component: number): Subject {
+  const deployment = deploymentAt(system, component);
+  return deployment ? nameDeployment(system, deployment) : { kind: 'service', name: componentAt(graph, component).name };
+}
+
+/** Empty if the component has all of its needs, but on different sides. */
+export function traceBreach({ system, outageOf }: Engine, component: number, { faults }: Breach): Link[] {
+  const outage = outageOf(failuresIn(system, faults));
+  return outage.isUp(component) ? [] : outage.chainOf(component);
+}
+
+function listBreachFacts(engine: Engine, component: number, model: FaultModel | null, breach: Breach, chain: readonly Link[]): Fact[] {
+  const { system, graph } = engine;
+  const rule = findBrokenRule(engine, chain, model);
+  if (rule !== null) return [...explainNeeds(graph, chain), ...listViolationFacts(rule.requirement, rule.failure, rule.facts)];
+  if (chain.length > 0) return explainChain(graph, chain, stateAfter(breach.faults));
+  return [...explainSplit(system, breach.sides, breach.how === 'apart'), explainSides(engine, component, breach.sides)];
+}
+
+/** The numbers of the largest side, if no side has enough of the same nodes. */
+export function explainSides({ graph, outageOf }: Engine, component: number, sides: Breach['sides']): Fact {
+  const [largest = [], ...others] = sides.toSorted((a, b) => b.length - a.length);
+  const inside = new Set(largest);
+  const outage = outageOf({ nodes: [...graph.nodes.keys()].filter((node) => !inside.has(node)) });
+  const { name, kind, members } = componentAt(graph, component);
+  const [only, ...rest] = kind === 'deployment' && !outage.isUp(component) ? explainChain(graph, outage.chainOf(component)) : [];
+  const isMost = (left: number): boolean => others.every((side) => side.filter((node) => members.includes(node)).length <= left);
+  if (only?.kind === 'too-few' && only.unit === 'nodes' && rest.length === 0 && isMost(only.left)) return { ...only, part: 'largest' };
+  return { kind: 'no-side', name };
+}
+
+/**
+ * If a deployment can't spare a single one of some nodes, or its conditions cover all placements of its partitions, a count doesn't
+ * explain why it stops. The sentence of its requirement does.
+ */
+export function findBrokenRule(engine: Engine, chain: readonly Link[], model: FaultModel | null): Violation | null {
+  const last = chain.at(-1);
+  if (chain.length < 2 || last?.reason.kind !== 'nodes') return null;
+  const isSharded = hasOtherPartitions(engine.system, last.component);
+  if (!isSharded && last.reason.needed !== last.reason.total) return null;
+  const { kind, members } = componentAt(engine.graph, last.component);
+  const isOwn = members.length > 1 && last.reason.nodes.every((node) => members.includes(node));
+  if (kind !== 'deployment' || !isOwn) return null;
+  const [only, ...others] = ifDecided(() => engine.violationsOf(last.component, model)) ?? [];
+  if (isSharded) return only ?? null;
+  return only !== undefined && others.length === 0 && only.requirement.sentences.length > 0 ? only : null;
+}

@@ -1,0 +1,52 @@
+import type { Fact } from '../../base/explanation/explanation.ts';
+import type { Span } from '../../base/source.ts';
+import type { System } from '../../language/model/system.ts';
+import { nodeNames } from '../../language/model/text/node-names.ts';
+import type { Facts } from '../facts/facts.ts';
+import type { NetworkHarm } from '../facts/network-figures.ts';
+import { isSplit, listSides } from '../facts/network-figures.ts';
+import { countSinglePoints } from '../rules/cut-off.ts';
+import type { JudgedHarm } from '../wording/network-words.ts';
+
+type Sides = readonly (readonly number[])[];
+
+/**
+ * What faults do to a network.
+ * @param limit the goal for the figure of the harm, if it is a plain comparison.
+ */
+export function explainDamage({ system, deployment }: Facts, harm: JudgedHarm, limit: number | null): Fact[] {
+  const { figure, value, pair = [], sample, misses } = harm;
+  const draws: Fact[] = sample ? [{ kind: 'draws', misses, total: sample.values.length, risk: deployment.goal ? sample.risk : null }] : [];
+  const split = isSplit(harm) ? explainSplit(system, listSides(system, deployment.members, harm), !harm.sides) : [];
+  if (figure === 'connected_share') return [...split, { kind: 'connected-share', share: value, limit }, ...draws];
+  if (isSplit(harm)) return [...split, ...draws];
+  const names = nodeNames(system, pair ?? []);
+  const unit = figure === 'worst_latency' ? 'duration' : 'hops';
+  return [{ kind: 'too-far', names, distance: value, limit, unit, nodes: names, span: findLinkLine(system, pair ?? []) }, ...draws];
+}
+
+/** @param blamesLinks false for a partition, which no links prevent. */
+export function explainSplit(system: System, sides: Sides, blamesLinks: boolean): Fact[] {
+  const parts = sides.filter(({ length }) => length > 0).sort((a, b) => b.length - a.length);
+  if (parts.length < 2) return [];
+  const cutOff = parts.slice(1).flat();
+  const names = nodeNames(system, cutOff);
+  const span = blamesLinks ? findLinkLine(system, cutOff) : undefined;
+  return [{ kind: 'split', sizes: parts.map(({ length }) => length), names, nodes: names, span }];
+}
+
+/** The line that declares the first link of one of these nodes. */
+function findLinkLine({ network }: System, nodes: readonly number[]): Span | undefined {
+  const ends = new Set(nodes);
+  const link = network.from.findIndex((from, at) => ends.has(from) || ends.has(network.to[at] as number));
+  return network.classes[network.linkClass[link] ?? -1]?.span ?? undefined;
+}
+
+/** The other nodes or links of which each alone splits the members. */
+export function listOtherCuts(facts: Facts, harm: NetworkHarm): Fact[] {
+  if (harm.value < Infinity) return [];
+  const { nodes, links } = countSinglePoints(facts);
+  const noun = harm.cut.length > 0 ? 'link' : 'node';
+  const count = (noun === 'link' ? links : nodes) - 1;
+  return count > 0 ? [{ kind: 'other-cuts', count, noun }] : [];
+}

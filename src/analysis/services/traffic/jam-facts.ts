@@ -1,0 +1,31 @@
+import type { Fact, Whereabouts } from '../../../base/explanation/explanation.ts';
+import type { Servers } from '../../../base/explanation/load-facts.ts';
+import { foldNodeNames, listNodeNames } from '../chain-facts.ts';
+import type { ServiceGraph } from '../graph.ts';
+import type { Station } from './hops.ts';
+import type { Jam } from './queues.ts';
+
+export function nameServers(graph: ServiceGraph, { pool, nodes, pinned, slowdowns }: Station): Servers & Whereabouts {
+  const isOne = slowdowns && pool.choices === undefined;
+  const shown = nodes.some((node) => !pool.nodes.includes(node)) ? nodes : pool.nodes;
+  const named = isOne ? nodes.slice(0, 1) : shown;
+  const isOfBusiest = !isOne && pinned > 0 && nodes.length > 1 && pool.routing !== 'cache';
+  return { names: foldNodeNames(graph, named), isOfBusiest, nodes: listNodeNames(graph, named) };
+}
+
+/** All workers of a station, if they spend time waiting. */
+export function countWaitingWorkers({ loads = [], slowdowns }: Station): number {
+  const isWaiting = !slowdowns && loads.some(({ cores, held }) => held && held.cost > 1.01 * cores.cost);
+  return isWaiting ? loads.reduce((sum, { held }) => sum + (held?.workers ?? 0), 0) : 0;
+}
+
+/** Why a jam doesn't end. */
+export function explainJam(graph: ServiceGraph, { station, utilization, cause }: Jam): Fact {
+  const servers = nameServers(graph, station);
+  const workers = countWaitingWorkers(station);
+  if (workers > 0 && utilization > 1e3) return { kind: 'workers', ...servers, workers, needed: null };
+  if (workers > 0 && cause.kind === 'overload') return { kind: 'workers', ...servers, workers, needed: utilization * workers };
+  if (cause.kind === 'retries') return { kind: 'storm', ...servers, utilization, recoversBelow: cause.recoversBelow };
+  if (cause.kind === 'cold') return { kind: 'cold-cache', ...servers, utilization };
+  return { kind: cause.kind === 'backlog' ? 'backlog' : 'busy', ...servers, utilization };
+}
