@@ -73,11 +73,15 @@ export function rowMarkdown(overview: RowOverview): string[] {
 /** Only our extension can open the details. */
 export function detailsLink(params: DetailsParams, isExtension: boolean): string {
   if (!isExtension) return 'For formulas and margins, run `dsys analyze --verbose`.';
+  return commandLink('Formulas, margins and sources', showDetailsCommand, params);
+}
+
+export function commandLink(text: string, command: string, params: object): string {
   // Parentheses would end the link.
   const query = encodeURIComponent(JSON.stringify([params]))
     .replaceAll('(', '%28')
     .replaceAll(')', '%29');
-  return `[Formulas, margins and sources](command:${showDetailsCommand}?${query})`;
+  return `[${text}](command:${command}?${query})`;
 }
 
 /** A section's rows, excluding the verdicts on requirements. */

@@ -5,6 +5,7 @@ import { predicateOf } from '../../src/base/outcomes.ts';
 import { type LineIndex, spanNear } from '../../src/base/source.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
+import type { FailureScenarioParams } from '../../src/output/editor-api/messages.ts';
 import { repairCommand, simulateCommand } from '../../src/output/editor-api/messages.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
 import { predictionText } from '../../src/output/report/replay-words.ts';
@@ -33,8 +34,14 @@ export function codeActions(session: Session, uri: string, range: Range): CodeAc
   return [...distinct.values()];
 }
 
-/** An action that replays each open harm in a range. If there are several, their titles tell them apart. */
-export function simulationActions(session: Session, uri: string, range: Range): CodeAction[] {
+interface Simulation {
+  readonly finding: Finding;
+  readonly params: FailureScenarioParams;
+  readonly title: string;
+}
+
+/** A replay of each open harm in a range. If there are several, their titles tell them apart. */
+export function listSimulations(session: Session, uri: string, range: Range): Simulation[] {
   const all = replayable(findingsAt(session, uri, range)).flatMap((finding) => {
     const params = replayParams(session, uri, finding);
     return params ? { finding, params } : [];
@@ -42,6 +49,12 @@ export function simulationActions(session: Session, uri: string, range: Range): 
   return all.map(({ finding, params }) => {
     const under = finding.faultModel ? ` under \`${finding.faultModel}\`` : '';
     const title = `Simulate this failure${all.length > 1 ? `: ${predictionText(finding.replay)}${under}` : ''}`;
+    return { finding, params, title };
+  });
+}
+
+export function simulationActions(session: Session, uri: string, range: Range): CodeAction[] {
+  return listSimulations(session, uri, range).map(({ finding, params, title }) => {
     const diagnostic = toDiagnostic(finding, session.linesOf, session.pages);
     const command = { title, command: simulateCommand, arguments: [params] };
     return { title, kind: CodeActionKind.QuickFix, command, diagnostics: diagnostic && [diagnostic] };

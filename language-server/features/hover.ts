@@ -22,6 +22,7 @@ import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import { deploymentMarkdown, detailsLink } from './card-markdown.ts';
 import { changeHover } from './changes.ts';
+import { hoverHarms } from './harm-hover.ts';
 import { modelsOf } from './inlay-hints.ts';
 import { keywordAt } from './keyword-hover.ts';
 import { provedHover } from './proofs.ts';
@@ -76,6 +77,7 @@ export async function hover(
   const keyword = parts.length === 0 ? keywordAt(session.file(uri).text, offset) : null;
   if (!name?.declaration.uri) parts.push(...topologyAt(session, uri, offset));
   if (keyword) parts.push(keyword.markdown);
+  parts.unshift(...hoverHarms(session, uri, offset, isExtension));
   if (parts.length === 0) return null;
   const span = name?.span ?? typed?.span ?? (keyword ? { uri, ...keyword.range } : undefined);
   return { contents: { kind: 'markdown', value: parts.join('\n\n') }, range: span && toRange(span, lines) };

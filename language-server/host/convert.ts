@@ -2,6 +2,7 @@ import type { Diagnostic, Location, Range, TextEdit } from 'vscode-languageserve
 import type { Finding, TextEdit as FixEdit, Severity } from '../../src/base/finding.ts';
 import type { LineIndex, Span } from '../../src/base/source.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
+import { listNotes } from '../../src/output/words/findings.ts';
 
 /** Looks up a file's line index. Returns undefined if the file is unavailable. */
 export type LinesOf = (uri: string) => LineIndex | undefined;
@@ -23,15 +24,10 @@ export function toTextEdit(edit: FixEdit, lines: LineIndex): TextEdit {
   return { range: toRange(edit.span, lines), newText: edit.text };
 }
 
-/** Converts a finding to a diagnostic, whose text is the message followed by the reason, notes, help and source. */
+/** Converts a finding to a diagnostic. That of a harm has one line, and the hover has the rest. */
 export function toDiagnostic(finding: Finding, linesOf: LinesOf, pages: Pages): Diagnostic | undefined {
   const lines = linesOf(finding.span.uri);
   if (!lines) return undefined;
-  const text = [finding.message];
-  if (finding.why) text.push(`Why: ${finding.why}`);
-  for (const note of finding.notes ?? []) text.push(note);
-  if (finding.help) text.push(`Help: ${finding.help}`);
-  if (finding.source) text.push(`Source: ${finding.source}`);
   const related = (finding.labels ?? []).flatMap((label) => {
     const location = toLocation(label.span, linesOf);
     return location ? [{ location, message: label.message }] : [];
@@ -44,10 +40,17 @@ export function toDiagnostic(finding: Finding, linesOf: LinesOf, pages: Pages): 
     code: finding.code,
     codeDescription: link === undefined ? undefined : { href: link },
     source: 'dsys',
-    message: text.join('\n'),
+    message: finding.explanation ? finding.message : writePlainMessage(finding),
     tags: finding.tags?.map((tag) => (tag === 'unnecessary' ? 1 : 2)),
     relatedInformation: related.length > 0 ? related : undefined,
   };
+}
+
+function writePlainMessage(finding: Finding): string {
+  const { message, why, help, source } = finding;
+  return [message, why && `Why: ${why}`, ...listNotes(finding), help && `Help: ${help}`, source && `Source: ${source}`]
+    .filter(Boolean)
+    .join('\n');
 }
 
 /** Whether a cursor is in a span or at one of its ends. */

@@ -16,11 +16,15 @@ export type Severities = Readonly<Record<string, Severity | 'off'>>;
 export interface Fix {
   /** An imperative sentence: "Raise `replica` from 3 to 5 nodes". */
   readonly title: string;
+  /** Takes the place of a title that would only repeat the diff below it. */
+  readonly caption?: string | undefined;
   readonly edits: readonly TextEdit[];
   /** Whether the editor may apply it without asking. This marks the smallest change that was verified to fix the finding. */
   readonly preferred?: boolean;
   /** Set if the finding takes its other fixes too. */
   readonly isPartial?: true;
+  /** Set if a better fix puts as many nodes into each zone. */
+  readonly isRedundant?: true;
 }
 
 type AuditTrigger = 'member' | 'primary' | 'machine' | 'rack' | 'zone' | 'drain' | 'update' | 'scheduling' | 'next failure' | 'replacement';

@@ -1,4 +1,4 @@
-import type { TextEdit } from '../../base/finding.ts';
+import type { Fix, TextEdit } from '../../base/finding.ts';
 import { type Span, spanAfter, spanBefore } from '../../base/source.ts';
 import { counted, durationLiteral } from '../../base/units.ts';
 import type { Expression } from '../../language/model/code.ts';
@@ -14,8 +14,7 @@ import { uncapitalised } from '../wording/words.ts';
 import { goalsOf, isLeftAlone } from './goals.ts';
 
 /** Another value of a decision, for quick fixes and repairs alike: its edits, and how to apply it to the system for a trial. */
-export interface FixCandidate {
-  readonly title: string;
+export interface FixCandidate extends Pick<Fix, 'title' | 'caption'> {
   readonly edits: readonly TextEdit[];
   /** The size of the change, where one more node counts as 1. The cheapest fix is offered first. */
   readonly cost: number;

@@ -161,13 +161,23 @@ export class FixTrials {
         Number(settings.has(b)) - Number(settings.has(a)) ||
         a.cost - b.cost,
     );
+    const placements = new Set<string>();
     const best = found.find((candidate) => !candidate.isTradeOff);
     return found
       .filter(({ isLastResort, cost }) => !isLastResort || !found.some((other) => !other.isTradeOff && other.cost < cost))
       .slice(0, 5)
       .map((candidate) => {
-        const fix: Fix = { title: candidate.title, edits: candidate.edits, ...(candidate === best ? { preferred: true } : {}) };
+        const { title, caption, edits, overrides } = candidate;
         const tried = this.tried.get(candidate.key);
+        const placement = tried && Object.keys(overrides ?? {}).join() === 'placements' ? identifyPlacement(tried) : candidate.key;
+        const fix: Fix = {
+          title,
+          edits,
+          ...(caption && { caption }),
+          ...(candidate === best && { preferred: true }),
+          ...(placements.has(placement) && { isRedundant: true }),
+        };
+        placements.add(placement);
         if (tried) this.results.set(fix, tried);
         return fix;
       });
@@ -262,6 +272,11 @@ export class FixTrials {
   }
 }
 
+/** Equal if only nodes that are alike have changed places. */
+function identifyPlacement({ nodes }: System): string {
+  return `${nodes.map(({ group, zone, weight }) => `${group} ${zone} ${weight}`).sort()}`;
+}
+
 /** The titles of the first fixes, as one sentence. */
 export function helpWith(fixes: readonly Fix[]): string {
   const [first, ...others] = fixes.slice(0, 3).map(({ title }) => title);
@@ -280,17 +295,20 @@ function withPrice(candidate: FixCandidate, original: System, tried: System, nar
   if (costs.length === 0) return candidate;
   return {
     ...candidate,
+    caption: undefined,
     title: `${title}, at the cost of ${costs.join(' and ')}`,
     ...(price?.isRisk ? { isTradeOff: true } : {}),
   };
 }
 
 function withChance(candidate: FixCandidate, chance: number | null): FixCandidate {
-  return chance === null ? candidate : { ...candidate, title: `${candidate.title}, which leaves a risk of ${formatRatio(chance)}` };
+  return chance === null
+    ? candidate
+    : { ...candidate, caption: undefined, title: `${candidate.title}, which leaves a risk of ${formatRatio(chance)}` };
 }
 
 function withRemainder(candidate: FixCandidate, remainder: string | null): FixCandidate {
-  return remainder === null ? candidate : { ...candidate, title: `${candidate.title} (${remainder})` };
+  return remainder === null ? candidate : { ...candidate, caption: undefined, title: `${candidate.title} (${remainder})` };
 }
 
 function sameEdits(a: readonly TextEdit[], b: readonly TextEdit[]): boolean {

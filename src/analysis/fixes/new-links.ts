@@ -1,4 +1,5 @@
 import { spanAfter, spanBefore } from '../../base/source.ts';
+import { counted } from '../../base/units.ts';
 import type { Expression } from '../../language/model/code.ts';
 import { pairOf } from '../../language/model/cut-links.ts';
 import type { LinkCode, SystemCode } from '../../language/model/system-code.ts';
@@ -24,9 +25,11 @@ export function writeNewLinks(code: SystemCode, { title, lines, links, overlaps 
   const added = links.map(
     ([from, to]): LinkCode => ({ edges: { kind: 'pairs', from: nodeAt(from), to: nodeAt(to), directed: false }, attributes, span }),
   );
+  const assumption = text ? ', assumed to be like your slowest link' : '';
   const written = lines.map((line) => (text ? `link ${line} with (${text})` : `link ${line}`)).join('\n  ');
   return {
-    title: text ? `${title}, assumed to be like your slowest link` : title,
+    title: title + assumption,
+    ...(lines.length > 1 && { caption: `Add ${counted(links.length, 'link')}${assumption}` }),
     edits: [{ span, text: next ? `${written}\n  ` : `\n  ${written}` }],
     cost: links.length,
     key: `links ${links

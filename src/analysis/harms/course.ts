@@ -56,7 +56,16 @@ function explainDelay(engine: Engine, service: number, course: Course, timeline:
   const waiting = explainWaiting(timeline, service);
   if (waiting) return [waiting, ...jammed.filter(({ kind }) => kind === 'storm')];
   if (jammed.length > 0 && course.time === Infinity) return jammed;
-  return course.steps.length > 0 && course.time < Infinity ? explainPath(engine, course) : explainStuck(timeline, service);
+  if (course.steps.length === 0 || course.time === Infinity) return explainStuck(timeline, service);
+  return [...explainReplaced(timeline, service, course), ...explainPath(engine, course)];
+}
+
+/** Why a copy has to take over in the first place. */
+function explainReplaced(timeline: Timeline, service: number, course: Course): Fact[] {
+  const { graph } = timeline.scope;
+  const last = criticalPath(course).findLast(({ kind }) => kind === 'copy');
+  if (last?.kind !== 'copy' || last.copy.original === service) return [];
+  return [{ kind: 'lost-need', name: componentAt(graph, service).name, need: componentAt(graph, last.copy.original).name }];
 }
 
 /** The steps that decide the length of an outage. */

@@ -39,7 +39,7 @@ export function explainSplit(system: System, sides: Sides, blamesLinks: boolean)
 function findLinkLine({ network }: System, nodes: readonly number[]): Span | undefined {
   const ends = new Set(nodes);
   const link = network.from.findIndex((from, at) => ends.has(from) || ends.has(network.to[at] as number));
-  return network.classes[network.linkClass[link] ?? -1]?.span ?? undefined;
+  return network.lines?.findLast(({ first }) => first <= link)?.span;
 }
 
 /** The other nodes or links of which each alone splits the members. */

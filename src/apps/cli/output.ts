@@ -138,7 +138,7 @@ export class Output extends Results {
     if (!text || this.options.renderText) return;
     const wanted = (text.verbose ? findings : briefFindings(findings)).filter((finding) => isShown(finding, text));
     const { shown, folded } = text.verbose ? { shown: wanted, folded: [] } : foldRepeats(wanted);
-    const layout: FindingLayout = { form: text.verbose ? 'full' : 'brief', width: process.stdout.columns };
+    const layout: FindingLayout = { form: text.verbose ? 'full' : 'brief', width: this.terminal.width };
     for (const finding of shown) this.terminal.print(renderFinding(finding, this.places, text.style, layout));
     for (const repeats of folded) this.terminal.print(renderRepeats(repeats, this.places, text.style));
   }

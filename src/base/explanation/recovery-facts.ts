@@ -29,6 +29,7 @@ export type RecoveryFact =
       readonly needed: number;
       readonly unit: 'rate' | 'node-rate' | 'nodes';
     }
+  | { readonly kind: 'lost-need'; readonly name: string; readonly need: string }
   | { readonly kind: 'no-backup'; readonly name: string }
   | { readonly kind: 'replicated-damage' }
   /** `names` can't do this without `awaited`. */

@@ -9,4 +9,5 @@ export type ScopeFact =
   | { readonly kind: 'other-steps'; readonly numbers: readonly number[] }
   | { readonly kind: 'more-causes'; readonly count: number }
   | { readonly kind: 'partly-accepted'; readonly accepted: readonly string[]; readonly open: readonly string[] }
+  | { readonly kind: 'planned-outage' }
   | { readonly kind: 'unmodelled' };

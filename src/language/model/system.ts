@@ -172,6 +172,8 @@ export interface Network {
   readonly kind: Int32Array;
   readonly kinds: number;
   readonly pairClass: Int32Array;
+  /** The `link` lines, each with the index of the first edge that it adds. */
+  readonly lines?: readonly { readonly span: Span; readonly first: number }[];
 }
 
 export interface LinkAttributes {

@@ -214,6 +214,16 @@ export interface DetailsParams {
 /** The target of the link in a deployment's hover. Its argument is a `DetailsParams`. */
 export const showDetailsCommand: string = 'dsys.showDetails';
 
+/** Runs a code action from a link in a hover. Comments can hold links too, so a link only names an action that the server offers. */
+export const runActionCommand: string = 'dsys.runAction';
+
+export interface ActionParams {
+  readonly uri: string;
+  readonly line: number;
+  readonly character: number;
+  readonly title: string;
+}
+
 /** `dsys/libraryText`: the text of a built-in file. */
 export interface LibraryTextParams {
   readonly uri: string;

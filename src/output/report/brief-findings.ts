@@ -31,7 +31,7 @@ function joinFacts(group: readonly Finding[]): Finding {
   const further = others
     .flatMap(({ explanation }) => explanation?.facts.slice(-1) ?? [])
     .filter(({ kind }) => kind === 'authored' || !told.has(kind));
-  return { ...withAsides(first, further), fixes: rankFixes(first).slice(0, maxFixes) };
+  return withAsides(first, further);
 }
 
 function isServiceError({ service, severity }: Finding): boolean {

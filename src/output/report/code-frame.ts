@@ -79,11 +79,13 @@ function frameOfFile(
     const here = underlines.filter((underline) => underline.line === line).sort((a, b) => Number(b.primary) - Number(a.primary));
     const offset = windowStart(lines.line(line), here[0] as Underline);
     output.push(sourceLine(line, lines, offset, gutter, style));
-    for (const underline of here) {
+    for (const [at, underline] of here.entries()) {
       const text = lines.line(line);
       const lead = displayWidth(text.slice(offset, Math.max(offset, underline.from)));
       const width = Math.max(1, displayWidth(text.slice(Math.max(offset, underline.from), Math.min(underline.to, offset + maxLineLength))));
-      const drawn = (underline.primary ? '^' : '-').repeat(width);
+      const isRepeated = here[at - 1]?.from === underline.from && here[at - 1]?.to === underline.to;
+      const stroke = underline.primary ? '^' : '-';
+      const drawn = (isRepeated ? ' ' : stroke).repeat(width);
       const message = underline.message === '' ? '' : ` ${printable(underline.message)}`;
       output.push(
         `${gutter} ${bar} ${' '.repeat(lead + (offset > 0 ? 3 : 0))}${underline.primary ? paint(drawn + message) : style.cyan(drawn + message)}`,

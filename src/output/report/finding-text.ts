@@ -45,7 +45,7 @@ export function renderFinding(
 
   const citations = isConfidential ? labels.map((label) => citedLabel(label, places)).join('\n') : '';
   const notes = [citations, ...(hasDetails ? listNotes(finding) : listBriefNotes(finding))].flatMap((note) => part('note', note));
-  const advice = renderAdvice(finding, renderDiff(diff, gutter, style), places, part);
+  const advice = renderAdvice(hasDetails ? finding : withBestFixes(finding), renderDiff(diff, gutter, style), places, part);
   if (form === 'short') return `${[head, frame[0], ...advice, ...notes].join('\n')}\n\n`;
   const reasons = listReasons(finding, ({ span }) => !span || !labels.some((label) => sameSpan(label.span, span)));
   const { why, witness, source }: Partial<Finding> = hasDetails ? finding : {};
@@ -73,6 +73,11 @@ function listBriefNotes(finding: Finding): string[] {
   return [...listRemarks(finding), expected.because ? `expected: ${expected.because}` : 'expected'];
 }
 
+function withBestFixes(finding: Finding): Finding {
+  const fixes = rankFixes(finding).filter(({ isRedundant }) => !isRedundant);
+  return { ...finding, fixes: fixes.slice(0, 3), help: fixesSayIt(finding) ? undefined : finding.help };
+}
+
 /** Empty if the fix touches another file, because the diff wouldn't be all of it. */
 function diffOwnFile(fix: Fix, { span: { uri } }: Finding, places: SourceLocator): DiffLine[] {
   const isOwn = places.sources.textOf(uri) !== undefined && fix.edits.every(({ span }) => span.uri === uri);
@@ -94,7 +99,7 @@ function renderAdvice(finding: Finding, diff: readonly string[], places: SourceL
   const [best, ...others] = rankFixes(finding);
   return [
     ...help,
-    ...part('fix', `${best?.title}.`),
+    ...part('fix', `${best?.caption ?? best?.title}.`),
     ...diff,
     ...others.flatMap(({ title, isPartial }) => part(isPartial ? 'and' : 'or', `${title}.`)),
   ];

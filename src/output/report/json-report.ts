@@ -95,11 +95,20 @@ export interface Service {
   readonly recovery?: readonly RecoveryRow[];
 }
 
+/** Its other fields depend on the kind. */
+export interface Fact {
+  readonly kind: string;
+  readonly text: string;
+}
+
 export interface Finding extends Location {
   /** Such as `DS3004`. */
   readonly code: string;
   readonly severity: Severity;
   readonly message: string;
+  /** Set for a harm: what happens and when, and why, from the subject down to the root cause. */
+  readonly headline?: string;
+  readonly facts?: readonly Fact[];
   readonly why: string | null;
   readonly help: string | null;
   readonly source: string | null;

@@ -23,10 +23,8 @@ const verbs: Readonly<Record<FaultKind, Forms>> = {
 
 const nouns: Readonly<Partial<Record<FaultKind, Forms>>> = {
   crash: ['crash', 'crashes'],
-  outage: ['outage', 'outages'],
   omission: ['node to drop messages', 'nodes to drop messages'],
   byzantine: ['Byzantine node', 'Byzantine nodes'],
-  slow: ['slow node', 'slow nodes'],
   cut: ['cut link', 'cut links'],
 };
 
@@ -62,5 +60,5 @@ function chooseVerb({ kind, names, noun, factor }: Fault): string {
 
 export function labelFaultLine({ kind, count }: FaultLine): string {
   const noun = kind && nouns[kind];
-  return noun && count !== null ? `allows ${counted(count, ...noun)}` : 'allows this';
+  return noun && count !== null ? `allows ${counted(count, ...noun)}` : `allows this ${kind === 'partition' ? 'split' : 'failure'}`;
 }

@@ -60,6 +60,7 @@ export const recoveryFacts: FactTable<RecoveryFact> = {
       return `the standby ${quote(name)} would have to serve ${formatRate(needed)}${unit === 'rate' ? ', but' : ' on one node, which'} can serve ${formatRate(has)}`;
     },
   },
+  'lost-need': { sentence: ({ name, need }) => `${quote(name)} needs ${quote(need)}, so it waits until that is replaced` },
   'no-backup': { sentence: ({ name }) => `${quote(name)} has no backup` },
   'replicated-damage': { sentence: () => 'replication copies the damage' },
   waits: {

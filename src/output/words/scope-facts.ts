@@ -27,5 +27,6 @@ export const scopeFacts: FactTable<ScopeFact> = {
     sentence: ({ accepted, open }) =>
       `${listed(accepted)} ${agree(accepted, 'is', 'are')} accepted, but ${listed(open)} ${agree(open, "isn't", "aren't")}`,
   },
+  'planned-outage': { sentence: () => 'this step causes an outage even if nothing else fails, which `accept stops` does not cover' },
   unmodelled: { sentence: () => 'no fault model allows this, but a power cut or a bad rollout can cause it' },
 };

@@ -2,6 +2,7 @@ import type { Explanation, Fact, FactOf } from '../../../base/explanation/explan
 import { addAsides } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
+import { withAsides } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { type OutcomeName, type Outcomes, predicateOf } from '../../../base/outcomes.ts';
 import { spanAfter } from '../../../base/source.ts';
@@ -199,10 +200,15 @@ export function stepFindings(migration: Migration, reviewed: readonly ReviewedSt
       title: 'Accept the risk of this step',
       edits: [{ span: spanAfter(span), text: ` ${head} ${stringLiteral(missingReason)}` }],
     };
-    if (isCertain && acceptance?.outcomes.includes('stops') && !acceptance.downtime)
-      notes.push('This step causes an outage even if nothing else fails, which `accept stops` does not cover.');
+    const isUncovered = isCertain && acceptance?.outcomes.includes('stops') && !acceptance.downtime;
     const how = acceptance ? `replacing the \`accept\` of step ${shown.number} with \`${head} "…"\`` : `adding \`${head} "…"\` to the step`;
     const help = capitalised(`${advice.help ? `${advice.help} Or ` : ''}accept the ${isCertain ? 'outage' : 'risk'} by ${how}.`);
-    return [{ ...finding, help, fixes: [...(advice.fixes ?? []), ...(acceptance === null ? [accepting] : [])] }];
+    return [
+      {
+        ...withAsides(finding, isUncovered ? [{ kind: 'planned-outage' }] : []),
+        help,
+        fixes: [...(advice.fixes ?? []), ...(acceptance === null ? [accepting] : [])],
+      },
+    ];
   });
 }

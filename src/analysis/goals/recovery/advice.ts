@@ -121,7 +121,7 @@ function timeHelp(engine: Engine, course: Course, { rto }: RecoveryGoal, statele
   if (step.copy.kind === 'rebuild')
     return `Keep nodes running in a place that survives this, rebuild \`${step.copy.name}\` faster, or raise the \`rto\`.`;
   if (step.copy.kind === 'standby')
-    return `Let ${nameOf(graph, step.copy.original)} survive this by itself, promote \`${step.copy.name}\` sooner, or raise the \`rto\`.`;
+    return `Let ${nameOf(graph, step.copy.original)} survive this by itself, promote \`${step.copy.name}\` ${course.time === step.end - step.start ? `within ${formatTime(rto, 6)}` : 'sooner'}, or raise the \`rto\`.`;
   const isCorrupt = course.faults.outages.some((zone) => system.zones[zone]?.fault?.kind === 'corruption');
   return `${isCorrupt ? 'Restore' : 'Add a `standby` in a place that survives this, restore'} faster, or raise the \`rto\`.`;
 }
@@ -134,7 +134,7 @@ function lossHelp(graph: ServiceGraph, { store, amount, copies = [] }: LostData,
   if (amount < Infinity) {
     if (rpo === null)
       return `Without an \`rpo\`, no write may be lost. If this loss is acceptable, add \`rpo: ${durationLiteral(amount)}\`.`;
-    if (copies[0]?.kind !== 'backup') return 'Lower the lag, or raise the `rpo`.';
+    if (copies[0]?.kind !== 'backup') return `Lower the lag${copies.length > 1 ? '' : ` to ${formatTime(rpo, 6)}`}, or raise the \`rpo\`.`;
     if (copies.length > 1) return 'Back up more often, lower the lag, or raise the `rpo`.';
     const stateless =
       kind === 'group' && standbysOf(graph, store).length === 0

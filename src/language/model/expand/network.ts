@@ -83,7 +83,9 @@ export function expandNetwork(context: ExpandContext): Network {
       addEdge(edges, seen, group.first + from, group.first + (map.to[link] as number), map.isOneWay, layers.length + at);
     });
   }
+  const lines: { span: Span; first: number }[] = [];
   context.code.links.forEach((link, declaration) => {
+    lines.push({ span: link.span, first: edges.length });
     links.push(writtenLink(context, link.attributes, link.span));
     const layer = layers[declaration];
     const planned = layer ? pairsOf(context, layer, link.span) : shapeOf(context, declaration);
@@ -97,7 +99,7 @@ export function expandNetwork(context: ExpandContext): Network {
   });
 
   const classes = new LinkClasses(context, [...links, ...maps.map(() => ({}))], channels, measured, kinds);
-  const network = withClasses(edges, classes, kinds);
+  const network: Network = { ...withClasses(edges, classes, kinds), lines };
   reportUnusedChannels(context, channels);
   return maps.reduce((timed, { map, group }) => withMapLatencies(context, timed, group, map), network);
 }
