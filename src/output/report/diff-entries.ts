@@ -1,7 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { Change } from '../../pipeline/diff/change.ts';
 import { describeFact } from '../words/facts.ts';
-import { describeWitness } from './witness.ts';
 
 /** A change with the sentences that are shown below it. */
 export type Entry<Shown extends Change> = Shown & { readonly details: readonly string[] };
@@ -18,12 +17,10 @@ export function listEntries<Shown extends Change>(changes: readonly Shown[]): En
   }));
 }
 
-/** A headline names the faults, but not who is cut off by them. */
 export function listDetails({ finding, before, fix }: Change): string[] {
   const facts = finding?.explanation?.facts ?? [];
   return [
     ...(facts.length > 0 ? [`Why: ${facts.map(describeFact).join(' ')}`] : []),
-    ...(finding?.witness?.kind === 'cut' ? [`Witness: ${describeWitness(finding.witness)}.`] : []),
     ...(before ? [`Before: ${before.message}`] : []),
     ...(fix ? [`Fix: ${fix}.`] : []),
   ];

@@ -102,11 +102,20 @@ export interface Service {
   }[];
 }
 
+/** Its other fields depend on the kind. */
+export interface Fact {
+  readonly kind: string;
+  readonly text: string;
+}
+
 export interface Finding extends Location {
   /** Such as `DS3004`. */
   readonly code: string;
   readonly severity: Severity;
   readonly message: string;
+  /** Set for a harm: what happens and when, and why, from the subject down to the root cause. */
+  readonly headline?: string;
+  readonly facts?: readonly Fact[];
   readonly why: string | null;
   readonly help: string | null;
   readonly source: string | null;
@@ -301,7 +310,7 @@ export interface Diff {
     /** A place in the new version, if there is one. */
     readonly path: string | null;
     readonly line: number | null;
-    /** For a finding: sentences with its cause, its witness and its first fix. */
+    /** For a finding: sentences with its cause and its first fix. */
     readonly details?: readonly string[];
   }[];
   readonly notCompared: readonly string[];

@@ -24,7 +24,7 @@ test('a comment names the system, the edit, the witness and the fix, and counts 
   expect(comment).toContain('1 change for the worse');
   expect(comment).toContain('Worse in `Chain`');
   expect(comment).toContain('loses 1 link (`v[1] -- v[5]`)');
-  expect(comment).toMatch(/Witness: .*\{v\\\[1\\\]\}/);
+  expect(comment).toMatch(/Why: .*`v\[1\]`/);
   expect(comment).toMatch(/Fix: .*v\[1\]/);
 });
 

@@ -8,6 +8,8 @@ import { failuresText, nameOf, nodesText } from '../../wording/service-words.ts'
 export interface YearlyCause extends Pick<YearlyPart, 'failures' | 'time'> {
   /** `outage`: too little is left until a repair. `failover`: a deployment pauses. */
   readonly kind: 'outage' | 'failover';
+  /** Set for outages that take several failures at once. */
+  readonly isOverlap?: boolean;
   /** A noun phrase, such as "outages of zone `a`". */
   readonly text: string;
   /** The same for zones with the same effect, unless the outage of one is enough: "failovers when any zone fails". */
@@ -23,7 +25,14 @@ export function yearlyCauses(yearly: YearlyDowntime, service: number): YearlyCau
     const text = partText(graph, part, failuresText(graph, failures));
     const isShared = domains.length === 1 && !(part.kind === 'outage' && part.isSingle);
     const generalText = isShared ? partText(graph, part, `any ${graph.domains[domains[0] ?? -1]?.kind}`) : text;
-    return { kind: kind === 'switch' ? 'failover' : kind, text, generalText, failures, time };
+    return {
+      kind: kind === 'switch' ? 'failover' : kind,
+      text,
+      generalText,
+      failures,
+      time,
+      ...(part.kind === 'outage' && !part.isSingle && { isOverlap: true }),
+    };
   });
 }
 

@@ -3,6 +3,7 @@ import { listed } from '../../../base/units.ts';
 import { allOf, verdictOn } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
+import type { Harm } from '../../engine/index.ts';
 import { type Assessment, isWorkLimit, type Recovery } from '../../engine/index.ts';
 import { harmReplay } from '../../replay/replays.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
@@ -15,7 +16,7 @@ import type { StopReport } from '../staying-up/findings.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { apartFrom } from '../staying-up/words.ts';
 import { toMissedCase } from '../staying-up/worst-outage.ts';
-import { describeOtherCauses } from './causes.ts';
+import { addCauses, listOtherCauses } from './causes.ts';
 import { listBackupDecisions } from './decisions.ts';
 import { describeRecoveryChanges, listRecoveryLimits, measureRecovery } from './figures.ts';
 import { goalGapText, goalReport, isGoalHarm } from './findings.ts';
@@ -87,7 +88,7 @@ function explainLine(sheet: Sheet, service: Service, { assessment, faults }: Rec
   for (const harm of assessment.problems) {
     const described = isGoalHarm(harm)
       ? goalReport(engine, service, faults, harm, report.findings)
-      : withNotes(stops.describe(service, faults, harm), describeOtherCauses(engine, service.index, faults, harm));
+      : describeStop(sheet, service, faults, harm);
     stops.explain(sheet, service, faults, harm, described);
   }
   const { gaps } = assessment.recovery as Recovery;
@@ -99,7 +100,8 @@ function explainLine(sheet: Sheet, service: Service, { assessment, faults }: Rec
   remarks.gaps.push(...findUntimedSwitches(card, assessment).map((gap) => describeDowntimeGap(engine, gap)));
 }
 
-function withNotes(stop: StopReport, added: readonly string[]): StopReport {
-  const { notes = [], keyNotes = [] } = stop.finding;
-  return { ...stop, finding: { ...stop.finding, notes: [...added, ...notes], keyNotes: [...added, ...keyNotes] } };
+function describeStop({ card: { engine }, report }: Sheet, service: Service, model: FaultModel, harm: Harm): StopReport {
+  const stop = report.use(Stops).describe(service, model, harm);
+  const causes = listOtherCauses(engine, service.index, model, harm);
+  return { ...stop, finding: addCauses(engine, service.index, model, stop.finding, causes) };
 }

@@ -1,14 +1,15 @@
 import { formatDuration, listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
+import { phraseFaults } from '../../../output/words/faults.ts';
 import { type Assessment, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
 import { serviceDoubt } from '../../harms/gap-words.ts';
+import { explainTrigger } from '../../harms/trigger.ts';
 import { harmReplay } from '../../replay/replays.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
 import { longerFailover } from '../../wording/recovery-words.ts';
 import { findBriefStop, isJudgedByRecovery, listCases, listRiskyNeeds, stopVerdict } from './cases.ts';
-import { breachPhrase } from './findings.ts';
 import { Stops } from './stops.ts';
 import { apartFrom, describeStopGap } from './words.ts';
 import { findWorstOutage, toMissedCase } from './worst-outage.ts';
@@ -57,6 +58,6 @@ function explainBriefStop({ card, assumedHere }: Sheet, service: Service, { disr
   const length = disruption.length ?? 0;
   // An outage that exceeds the downtime goal is known to be intolerable, and that goal reports it.
   if (length > (service.goals.downtime?.limit ?? length)) return;
-  const stop = `\`${service.name}\` stops for up to ${formatDuration(length)} if ${breachPhrase(card.system, breach, disruption.model)}`;
+  const stop = `\`${service.name}\` stops for up to ${formatDuration(length)} if ${phraseFaults(explainTrigger(card.system, disruption.model, breach))}`;
   assumedHere(`you can tolerate short outages (${stop}${longerFailover(card.use(OutageLengths).boundFailover(service.index), length)})`);
 }
