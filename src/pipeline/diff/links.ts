@@ -3,7 +3,7 @@ import { nodeLabel } from '../../base/node-label.ts';
 import { counted, enumerated, formatTime, listed } from '../../base/units.ts';
 import { inBoth, sides, type Versions } from '../../base/versions.ts';
 import { mean } from '../../language/model/distributions.ts';
-import type { LinkAttributes, SystemNode } from '../../language/model/system.ts';
+import type { LinkAttributes, System, SystemNode } from '../../language/model/system.ts';
 import { type LocalChange, paired } from './change.ts';
 import type { Side, SystemMatch } from './system-match.ts';
 
@@ -33,6 +33,7 @@ export function linkChanges(match: SystemMatch, skipsMaps: boolean): LocalChange
 
 function describeLinks(match: SystemMatch, skipsMaps: boolean): string[] {
   const { old, now } = match.systems;
+  if (summarizeNetwork(old) === summarizeNetwork(now)) return [];
   const staysMesh = old.network.complete && now.network.complete;
   if ([old, now].some(({ network, nodes }) => network.complete && nodes.length > maxMeshNodes))
     return staysMesh ? [] : [`is ${now.network.complete ? 'now' : 'no longer'} a full mesh`];
@@ -50,6 +51,12 @@ function describeLinks(match: SystemMatch, skipsMaps: boolean): string[] {
         ),
   );
   return [...ofEnds, ...ofAttributes];
+}
+
+/** Most edits leave the network alone, which is much quicker to tell. */
+function summarizeNetwork({ nodes, network: { classes, ...tables } }: System): string {
+  const attributes = classes.map((each) => comparedAttributes.map((name) => each[name]));
+  return [nodes.map(({ name }) => name), ...Object.values(tables), JSON.stringify(attributes)].join(' ');
 }
 
 function describeSome(verb: string, links: readonly Link[]): string[] {

@@ -126,7 +126,7 @@ describe('an old finding', () => {
   });
 
   it('is worse once a line or a comment suppresses it', () => {
-    expect(worseIn(broken, edited(broken, 'const', 'expect finding DS3901\n const')).join()).toContain('Newly accepted: Checkout stops');
+    expect(worseIn(broken, edited(broken, 'const', 'expect finding DS3901\n const')).join()).toContain('Newly accepted: `Checkout` stops');
     expect(worseIn(broken, edited(broken, 'service Checkout', '// expect finding DS3901\n service Checkout')).join()).toContain(
       'Newly accepted',
     );
