@@ -89,6 +89,8 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
       ? [
           {
             ...say('breaks', `\`${code.name}\` has ${counted(errors, 'error')}`),
+            // The terminal shows the errors with one cause as one.
+            briefText: `\`${code.name}\` fails the check`,
             namesSystem: true as const,
             ...(findings.some((each) => each.operatedIn && isError(each)) && { isDetail: true }),
           },
@@ -104,7 +106,7 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
       ...(!parts.has(claim.service ?? '') && briefClaim(checked, system, claim)),
       ...(parts.has(claim.service ?? '') && { isDetail: true }),
     })),
-    ...(errors > 0 ? [] : (checked.claims ?? [])).map((claim) => say('holds', claim)),
+    ...(errors > 0 ? [] : (checked.claims ?? [])).map((claim): Statement => ({ ...say('holds', claim), namesSystem: true })),
     ...(errors > 0 ? [] : estimatesIn(checked, scenarios, 'holds')).map(({ text }) => say('holds', text)),
     ...(errors > 0 ? [] : (checked.changes ?? [])).flatMap(({ claim }) => (claim === null ? [] : say('holds', claim))),
     ...reportedRisks(system, code.acceptances).map((risk) => {
@@ -117,9 +119,13 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
         risk: { outcomes, faultModels, deployment: deployment.called },
       };
       if (isAccepted) return acceptedFor(statement, reasonsOf(lines));
-      // Beside an error of the same deployment, the reason can wait.
-      const hasError = checked.findings.some((each) => isError(each) && each.deployment === deployment.called);
-      return errors > 0 && hasError ? { ...statement, briefText: `${risk.parts.subject} ${predicateOf(outcomes)}, too` } : statement;
+      // An error of the same deployment has already said what these faults take away.
+      const hasError = checked.findings.some(
+        (each) => isError(each) && each.deployment === deployment.called && faultModels.includes(each.faultModel ?? null),
+      );
+      return errors > 0 && hasError && risk.isDerived
+        ? { ...statement, briefText: `${risk.parts.subject} ${predicateOf(outcomes)}, too` }
+        : statement;
     }),
     ...code.acceptances.flatMap((line) => {
       const names = checked.services.flatMap(({ name, externals }) =>

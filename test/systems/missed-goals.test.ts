@@ -20,7 +20,9 @@ function compareViews(text: string): string[] {
   const harms = worstCases(system).filter(({ measure }) => predictsHarm(measure));
   return system.faultModels.flatMap(({ name: model }) => {
     const required = checked.services.filter(({ service }) => !findDemand(system, service, model).isExempt).map(({ name }) => name);
-    const findings = checked.findings.filter(({ code, faultModel = model }) => codes.includes(code) && faultModel === model);
+    const findings = checked.findings.filter(
+      ({ code, replay, faultModel = replay?.faultModel ?? model }) => codes.includes(code) && faultModel === model,
+    );
     const ofCheck = required.filter((name) => findings.some(({ service }) => service === name));
 
     const ofRuns = required.filter((name) =>

@@ -42,9 +42,7 @@ function groupLines({ files }: Report, statements: readonly Statement[], pathOf:
 }
 
 function briefClaim(statement: Statement): Statement {
-  return statement.kind === 'holds' || statement.kind === 'risk'
-    ? { ...statement, text: statement.briefText ?? statement.text }
-    : statement;
+  return ['holds', 'breaks', 'risk'].includes(statement.kind) ? { ...statement, text: statement.briefText ?? statement.text } : statement;
 }
 
 export function paintedLines(lines: readonly StatementLine[], style: Style, strict: boolean): string {
