@@ -34,7 +34,7 @@ export function formatTime(nanoseconds: number, digits: number = 3): string {
     const inUnit = nanoseconds / length;
     if (name === 'd') return inUnit > 3;
     if (length <= 1e9) return inUnit >= 1;
-    return inUnit >= 10 || Number.isInteger(inUnit) || (name === 'h' && inUnit >= 3);
+    return inUnit >= 3 || Number.isInteger(inUnit);
   }) as (typeof durations)[number];
   return `${Number((nanoseconds / size).toPrecision(digits))}${unit}`;
 }

@@ -1,5 +1,4 @@
 import { spanAfter, spanBefore } from '../../base/source.ts';
-import { counted } from '../../base/units.ts';
 import type { Expression } from '../../language/model/code.ts';
 import { pairOf } from '../../language/model/cut-links.ts';
 import type { LinkCode, SystemCode } from '../../language/model/system-code.ts';
@@ -10,6 +9,7 @@ import type { FixCandidate } from './candidates.ts';
 export interface NewLinks {
   readonly title: string;
   /** What follows `link` on each new line. */
+  readonly caption?: string;
   readonly lines: readonly string[];
   readonly links: readonly Link[];
   /** Set if some of them exist already. The new lines then come first, because a later link replaces an earlier one. */
@@ -17,7 +17,7 @@ export interface NewLinks {
 }
 
 /** The new links have the attributes of the slowest `link` line. */
-export function writeNewLinks(code: SystemCode, { title, lines, links, overlaps }: NewLinks): FixCandidate {
+export function writeNewLinks(code: SystemCode, { title, caption, lines, links, overlaps }: NewLinks): FixCandidate {
   const { attributes = [], text } = findSlowestLink(code) ?? {};
   const next = overlaps ? code.links[0] : undefined;
   const span = next ? spanBefore(next.span) : spanAfter((code.links.at(-1) ?? code.groups.at(-1)!).span);
@@ -29,7 +29,7 @@ export function writeNewLinks(code: SystemCode, { title, lines, links, overlaps 
   const written = lines.map((line) => (text ? `link ${line} with (${text})` : `link ${line}`)).join('\n  ');
   return {
     title: title + assumption,
-    ...(lines.length > 1 && { caption: `Add ${counted(links.length, 'link')}${assumption}` }),
+    ...(caption && { caption: caption + assumption }),
     edits: [{ span, text: next ? `${written}\n  ` : `\n  ${written}` }],
     cost: links.length,
     key: `links ${links

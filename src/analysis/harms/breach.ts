@@ -25,8 +25,7 @@ export function explainBreach(engine: Engine, component: number, model: FaultMod
   const isCertain = faults.omitting.length + faults.byzantine.length === 0;
   return {
     subject: nameComponent(engine, component),
-    outcome:
-      isCertain && findFact(facts, 'overload')?.capacity ? { kind: 'overloaded' } : { kind: 'harmed', outcomes: ['stops'], isCertain },
+    outcome: isCertain && findFact(facts, 'overload') ? { kind: 'overloaded' } : { kind: 'harmed', outcomes: ['stops'], isCertain },
     trigger: trigger.faults.length > 0 ? trigger : noTrigger,
     facts,
     asides: root?.kind === 'nodes' ? explainPlacement(system, root.nodes, faults) : [],

@@ -14,7 +14,7 @@ import { jamsOf } from '../services/traffic/congestion.ts';
 import { explainJam } from '../services/traffic/jam-facts.ts';
 import { explainCongestion, explainWaiting } from './congestion.ts';
 import { explainShortfall, explainUselessCopies, findCopyLine } from './copies.ts';
-import { explainPlacement } from './quorums.ts';
+import { explainPlacement, stateAfter } from './quorums.ts';
 
 type Account = Pick<Explanation, 'outcome' | 'facts' | 'asides'>;
 
@@ -41,7 +41,7 @@ export function explainOutage(engine: Engine, service: number, course: Course, e
   const cause =
     stop && last.reason.kind !== 'nodes'
       ? [...explainNeeds(graph, chain), ...explainPart(stop)]
-      : explainChain(graph, chain, isCutOff ? 'silent' : 'down');
+      : explainChain(graph, chain, isCutOff && faults.byzantine.length === 0 ? 'silent' : stateAfter(faults));
   const nodes = last.reason.kind === 'nodes' ? last.reason.nodes : [];
   const stores = new Set([...chain.map(({ component }) => component), graph.nodes[nodes[0] ?? -1]?.component ?? -1]);
   const copies = time < openEnded ? [] : [...stores].flatMap((store) => explainUselessCopies(course, service, store));

@@ -65,7 +65,11 @@ export function explainHarm(engine: Engine, component: number, model: PlannedFau
     case 'disruption':
     case 'needs':
       if (cause.kind === 'disruption' && cause.quorums.length > 0) return { ...plain, facts: [...needs, { kind: 'quorum-away' }] };
-      return { ...explainBreach(engine, component, model, cause.breach), trigger: triggerOf(cause.breach) };
+      return {
+        ...explainBreach(engine, component, model, cause.breach),
+        ...(cause.kind === 'disruption' && { outcome: { kind: 'outage', time: cause.disruption.length, isBound: true } }),
+        trigger: triggerOf(cause.breach),
+      };
   }
 }
 

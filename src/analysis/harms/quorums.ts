@@ -26,10 +26,14 @@ export function explainQuorumLoss(system: System, quorum: QuorumSystem, name: st
   if (all.length === 1 && !isSplit) return [{ kind: 'down', names, state: stateAfter(loss.faults), nodes }];
   if (threshold !== null) {
     const { weights, needed, unit } = threshold;
+    const areFaulty = loss.faults.byzantine.length > 0;
     const weigh = (some: readonly number[]): number => some.reduce((sum, node) => sum + (weights.get(node) ?? 0), 0);
     const left = isSplit ? loss.sides.reduce((most, side) => Math.max(most, weigh(side)), 0) : weigh(loss.left);
     if (left < needed)
-      return [...split, { kind: 'too-few', names, left, total: weigh(all), needed, unit, nodes, ...(isSplit && { part: 'largest' }) }];
+      return [
+        ...split,
+        { kind: 'too-few', names, left, total: weigh(all), needed, unit, nodes, areFaulty, ...(isSplit && { part: 'largest' }) },
+      ];
   }
   if (isSplit) return [...split, { kind: 'quorum-split' }];
   const up = new Set(loss.left);
@@ -38,7 +42,8 @@ export function explainQuorumLoss(system: System, quorum: QuorumSystem, name: st
 
 /** A node that lies or drops messages isn't down. */
 export function stateAfter({ byzantine, omitting }: FaultSet): DownState {
-  return byzantine.length + omitting.length > 0 ? 'silent' : 'down';
+  if (byzantine.length > 0) return 'faulty';
+  return omitting.length > 0 ? 'silent' : 'down';
 }
 
 interface Threshold {

@@ -68,10 +68,10 @@ function allowsFault(system: System, budget: Budget, { kind, names }: Fault): bo
   return targets.some((name) => hit.has(name));
 }
 
-/** A line that counts something else than nodes gets no number. */
+/** A line that counts something else than nodes, or that loses disks, gets no number. */
 function toFaultLine(budget: Budget): FaultLine {
   const { span, kind } = budget;
-  const countsNodes = (kind === 'crash' || kind === 'byzantine' || kind === 'omission') && !budget.whole;
+  const countsNodes = (kind === 'crash' || kind === 'byzantine' || kind === 'omission') && !budget.whole && !budget.loses;
   return { span, kind: allowedBy[kind][0] ?? null, count: countsNodes ? budget.count : null };
 }
 

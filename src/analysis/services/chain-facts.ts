@@ -24,11 +24,20 @@ export function explainChain(graph: ServiceGraph, chain: readonly Link[], state:
 /** How the first component of a chain depends on the last, and through that on `beyond`. */
 export function explainNeeds(graph: ServiceGraph, chain: readonly Link[], beyond: readonly string[] = []): Fact[] {
   const path = chain.map(({ component }) => componentAt(graph, component).name);
-  const choices = chain.flatMap(({ reason }, at): Fact[] =>
-    reason.kind === 'needs' && reason.among ? [{ kind: 'alternatives', name: path[at] as string, ...reason.among }] : [],
-  );
-  const names = beyond.length > 0 ? beyond : path.splice(-1);
-  return path.length === 0 ? [] : [...choices.slice(0, 1), { kind: 'needs', chain: path, names }];
+  const choice = chain.findIndex(({ reason }) => reason.kind === 'needs' && reason.among !== null);
+  const { reason } = chain[choice] ?? {};
+  const [name, example] = path.slice(choice);
+  if (reason?.kind !== 'needs' || !reason.among || name === undefined || example === undefined) return explainPath(path, beyond);
+  return [
+    ...explainPath(path.slice(0, choice + 1), []),
+    { kind: 'alternatives', name, example, ...reason.among },
+    ...explainPath(path.slice(choice + 1), beyond),
+  ];
+}
+
+function explainPath(path: readonly string[], beyond: readonly string[]): Fact[] {
+  const chain = beyond.length > 0 ? path : path.slice(0, -1);
+  return chain.length === 0 ? [] : [{ kind: 'needs', chain, names: beyond.length > 0 ? beyond : path.slice(-1) }];
 }
 
 function explainShortfall(
@@ -39,12 +48,22 @@ function explainShortfall(
 ): Fact {
   const { left, total, needed, load, isWeighted } = reason;
   const nodes = listNodeNames(graph, reason.nodes);
+  if (load?.capacity === 0 && nodes.length > 0) return { kind: 'down', names, state, nodes };
   if (load) {
     const { rate, ...rest } = load;
     return { kind: 'overload', names, offered: rate, ...rest, nodes };
   }
   if (nodes.length === 1 && needed <= total) return { kind: 'down', names, state, nodes };
-  return { kind: 'too-few', names, left, total, needed, unit: isWeighted && total !== nodes.length ? 'weight' : 'nodes', nodes };
+  return {
+    kind: 'too-few',
+    names,
+    left,
+    total,
+    needed,
+    unit: isWeighted && total !== nodes.length ? 'weight' : 'nodes',
+    nodes,
+    ...(state === 'faulty' && { areFaulty: true }),
+  };
 }
 
 export function listNodeNames(graph: ServiceGraph, nodes: readonly number[]): string[] {

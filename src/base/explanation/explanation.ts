@@ -18,7 +18,7 @@ export interface Explanation {
   readonly subject: Subject;
   readonly outcome: Outcome;
   readonly trigger: Trigger;
-  /** From the subject down to the root cause. The last one decides, so a view with room for one shows that. */
+  /** From the subject down to the root cause. */
   readonly facts: readonly Fact[];
   /** What else the reader should know, although it is no cause. */
   readonly asides?: readonly Fact[];
@@ -69,4 +69,10 @@ export function moveExplanation(explanation: Explanation, move: (span: Span) => 
     ...(asides && { asides: asides.map(moveOne) }),
     ...(others && { others: others.map((other) => moveExplanation(other, move)) }),
   };
+}
+
+/** The last fact. That a need is down goes without saying, so the need itself then decides. */
+export function findDecisiveFact({ facts }: Pick<Explanation, 'facts'>): Fact | undefined {
+  const last = facts.at(-1);
+  return last?.kind === 'down' && last.state === 'down' ? (facts.at(-2) ?? last) : last;
 }

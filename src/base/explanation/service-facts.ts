@@ -1,11 +1,18 @@
 /* Why a component lacks what it needs. In `names`, a group stands for all of its nodes. */
 
-export type DownState = 'down' | 'unreachable' | 'silent' | 'corrupted' | 'destroyed' | 'starting' | 'blocked';
+export type DownState = 'down' | 'unreachable' | 'silent' | 'faulty' | 'corrupted' | 'destroyed' | 'starting' | 'blocked';
 
 export type ServiceFact =
   /** Each needs the next, and the last one needs `names`. */
   | { readonly kind: 'needs'; readonly chain: readonly string[]; readonly names: readonly string[] }
-  | { readonly kind: 'alternatives'; readonly name: string; readonly left: number; readonly total: number; readonly needed: number }
+  | {
+      readonly kind: 'alternatives';
+      readonly name: string;
+      readonly example: string;
+      readonly left: number;
+      readonly total: number;
+      readonly needed: number;
+    }
   | { readonly kind: 'down'; readonly names: readonly string[]; readonly state: DownState }
   | { readonly kind: 'unsatisfiable'; readonly name: string }
   /** `part` is set if it counts only those in one part of a split network. */
@@ -16,6 +23,8 @@ export type ServiceFact =
       readonly total: number;
       readonly needed: number;
       readonly unit: 'nodes' | 'weight';
+      /** Set if some of the others are up, but Byzantine. */
+      readonly areFaulty?: boolean | undefined;
       readonly part?: 'largest' | 'own' | undefined;
     }
   /** Rates are per second. `usual` is the utilization without faults. */

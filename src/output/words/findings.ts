@@ -1,4 +1,5 @@
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
+import { findDecisiveFact } from '../../base/explanation/explanation.ts';
 import type { Finding, Fix, Label } from '../../base/finding.ts';
 import { describeFact, labelFact } from './facts.ts';
 import { labelFaultLine, phraseFaults } from './faults.ts';
@@ -44,7 +45,8 @@ export function listNotes(finding: Finding): string[] {
 
 /** What the message leaves out, for a format that shows it with one paragraph of reasons. */
 export function writeWhy(finding: Finding): string | undefined {
-  const reasons = listReasons(finding, (fact) => fact !== finding.explanation?.facts.at(-1));
+  const decisive = finding.explanation && findDecisiveFact(finding.explanation);
+  const reasons = listReasons(finding, (fact) => fact !== decisive);
   return [...new Set([...reasons, ...(finding.why ? [finding.why] : [])])].join(' ') || undefined;
 }
 

@@ -1,4 +1,5 @@
 import type { Explanation, Outcome } from '../../base/explanation/explanation.ts';
+import { findDecisiveFact } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
 import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
 import { phraseFact, phraseFacts } from './facts.ts';
@@ -31,7 +32,7 @@ export function writeHeadline(explanation: Explanation): string {
 
 /** The headline and the fact that decides, for a view that has one line. It has no full stop. */
 export function writeLine(explanation: Explanation): string {
-  const last = explanation.facts.at(-1);
+  const last = findDecisiveFact(explanation);
   return last ? `${writeHeadline(explanation)}: ${phraseFact(last)}` : writeHeadline(explanation);
 }
 
@@ -44,7 +45,8 @@ export function writeInFull(explanation: Explanation): string {
 export function writeForCard({ outcome, trigger, facts }: Explanation): string {
   const under = trigger.model === null ? phraseAlways(outcome) : ` under ${quote(trigger.model)}`;
   const what = `${phrasePredicate(outcome)}${trigger.faults.length > 0 ? ` if ${phraseFaults(trigger)}` : under}`;
-  return facts.length > 0 ? `${what}: ${phraseFacts(facts.slice(-1))}` : what;
+  const decisive = findDecisiveFact({ facts });
+  return decisive ? `${what}: ${phraseFact(decisive)}` : what;
 }
 
 /** "can lose writes" */

@@ -17,7 +17,11 @@ import { agree, listNames, quote } from './grammar.ts';
 export const loadFacts: FactTable<LoadFact> = {
   busy: {
     sentence(fact) {
-      const { utilization, usual } = fact;
+      const { utilization, usual, limit } = fact;
+      if (limit !== undefined) {
+        const [busy, most] = formatApart(utilization, limit, formatShare);
+        return `${phraseServers(fact)} ${agreeWith(fact, 'is', 'are')} ${busy} busy, but the goal is ${most}`;
+      }
       const before = usual === undefined ? '' : `, instead of ${formatShare(usual)}`;
       if (utilization < 1) return `${phraseServers(fact)} ${agreeWith(fact, 'is', 'are')} ${formatShare(utilization)} busy${before}`;
       return `${phraseServers(fact)} ${agreeWith(fact, 'gets', 'get')} ${formatShare(utilization)} of the work that ${agreeWith(fact, 'it', 'they')} can do${before}`;

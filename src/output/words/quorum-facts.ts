@@ -72,7 +72,7 @@ export const quorumFacts: FactTable<QuorumFact> = {
     },
   },
   comparison: { sentence: (fact) => `${nameValue(fact)} is ${fact.value}, but must ${comparators[fact.must]} ${fact.limit}` },
-  setting: { sentence: ({ name, value }) => `${quote(name)} is ${value}`, label: () => 'depends on this setting' },
+  setting: { sentence: ({ name, value }) => `${quote(name)} is ${value}`, label: ({ name }) => `the result depends on ${quote(name)}` },
   unmet: { sentence: ({ requirement }) => `a ${requirement} requirement isn't met` },
   delay: { sentence: ({ delay }) => `messages can take ${formatTime(delay)}` },
   'no-delay': {
@@ -92,7 +92,7 @@ export const quorumFacts: FactTable<QuorumFact> = {
   'copies-lost': { sentence: () => 'every member that stores its data can fail permanently' },
   outrun: {
     sentence: ({ share, limit, blocksPerDelay }) =>
-      `the adversary has ${formatRatio(share)} of the power, and ${formatRatio(limit)} is enough at ${formatNumber(blocksPerDelay)} ${agree(blocksPerDelay, 'block', 'blocks')} per message delay`,
+      `the adversary has ${formatRatio(share)} of the power, and needs only ${formatRatio(limit)} at ${formatNumber(blocksPerDelay)} ${agree(blocksPerDelay, 'block', 'blocks')} per delay`,
   },
   deceived: { sentence: ({ names }) => `${listNames(names)} can act on wrong answers` },
   'implied-role': {
@@ -107,9 +107,9 @@ function describeOverlap({ sizes, shared, inTurn }: FactOf<'overlap'>): string {
   const sized =
     new Set(sizes).size === 1
       ? `${quorums} of ${counted(sizes[0] ?? 0, 'node')}`
-      : `quorums of ${enumerated(sizes.map(formatCount))} nodes`;
+      : `quorums of ${enumerated(sizes.toSorted((a, b) => a - b).map(formatCount))} nodes`;
   if (shared === 0) return `${sized} can have no member in common`;
-  return `${sized} may share only ${formatCount(shared)}, which can be Byzantine${inTurn ? ' at the write or at the read' : ''}`;
+  return `${sized} can overlap in just ${counted(shared, 'node')}, which can ${agree(shared, '', 'all ')}be Byzantine${inTurn ? ' in turn' : ''}`;
 }
 
 function nameValue({ of, name }: NamedValue): string {

@@ -7,6 +7,7 @@ const states: Readonly<Record<DownState, readonly [one: string, many: string]>> 
   down: ['is down', 'are down'],
   unreachable: ['is out of reach', 'are out of reach'],
   silent: ["doesn't answer", "don't answer"],
+  faulty: ['can refuse to answer', 'can refuse to answer'],
   corrupted: ['is corrupted', 'are corrupted'],
   destroyed: ['has lost its data', 'have lost their data'],
   starting: ['is starting again', 'are starting again'],
@@ -22,8 +23,8 @@ export const serviceFacts: FactTable<ServiceFact> = {
     },
   },
   alternatives: {
-    sentence: ({ name, left, total, needed }) =>
-      `${quote(name)} has ${left || 'none'} of its ${total} alternatives left, and needs ${needed}`,
+    sentence: ({ name, example, left, total, needed }) =>
+      `${quote(name)} needs ${needed} of ${total} alternatives, such as ${quote(example)}, and ${left || 'none'} ${left > 1 ? 'are' : 'is'} left`,
   },
   down: { sentence: ({ names, state }) => `${listNames(names)} ${agree(names, ...states[state])}` },
   unsatisfiable: { sentence: ({ name }) => `${quote(name)} can't be satisfied, even with every node up` },
@@ -46,12 +47,13 @@ export const serviceFacts: FactTable<ServiceFact> = {
 
 const parts = { largest: 'the largest part', own: 'that side' } as const;
 
-function describeNodesLeft({ names, left, total, needed, part }: FactOf<'too-few'>): string {
+function describeNodesLeft({ names, left, total, needed, part, areFaulty }: FactOf<'too-few'>): string {
   const need = `${formatCount(needed)} ${agree(needed, 'is', 'are')} needed`;
   const has = `${listNames(names)} ${agree(names, 'has', 'have')}`;
   if (needed > total) return `${has} only ${counted(total, 'node')}, and ${need}`;
   const share = `${formatCount(left)} of ${counted(total, 'node')}`;
   if (part) return `${parts[part]} has ${share}, and ${need}`;
+  if (areFaulty) return `${has} ${share} that work correctly, and ${need}`;
   if (names.length === total) return `of ${listNames(names)}, ${formatCount(left)} ${agree(left, 'is', 'are')} left, and ${need}`;
   return `${has} ${share} left, and ${need}`;
 }

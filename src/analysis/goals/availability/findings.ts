@@ -45,7 +45,10 @@ export function availabilityFinding(
   const [external] = causes.flatMap(({ failures: { components = [], nodes = [] }, time }) =>
     components.length === 1 && nodes.length === 0 && time > allowed ? components : [],
   );
-  const [largest, ...smaller] = causes.slice(0, 3).map((cause) => explainYearlyCause(graph, cause));
+  const [largest, ...smaller] = causes
+    .filter(({ time }, at) => at === 0 || time > 0.01 * down.low * yearNs)
+    .slice(0, 3)
+    .map((cause) => explainYearlyCause(graph, cause));
   const provider = external === undefined ? undefined : componentAt(graph, external);
   const reason: Fact | undefined = provider
     ? { kind: 'availability', name: provider.name, value: provider.chance?.up ?? 1, limit }

@@ -4,7 +4,7 @@ import { gapsOf, harmsOf, type Verdict, verdictOn } from '../../../base/verdict.
 import type { Deployment } from '../../../language/model/system.ts';
 import { type Assessment, type DeploymentRules, type Gap, type Harm, isWorkLimit, witnessOf } from '../../engine/index.ts';
 import { gapReason } from '../../harms/gap-words.ts';
-import { harmFinding } from '../../harms/harm-words.ts';
+import { harmFinding } from '../../harms/harm-finding.ts';
 import { componentOf } from '../../needs/service-graph.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';

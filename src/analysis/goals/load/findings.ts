@@ -56,7 +56,15 @@ export class LoadFindings {
       code: 'DS3907',
       severity: 'error',
       span,
-      ...tell(this.explain(sample, { kind: 'missed-goal', goals: [measure] }, [...cause, compared])),
+      ...tell(
+        this.explain(
+          sample,
+          { kind: 'missed-goal', goals: [measure] },
+          measure === 'utilization' && busiest
+            ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: value, limit }]
+            : [...cause, compared],
+        ),
+      ),
       help: adviseOnMiss(measure, busiest?.utilization ?? 0),
       numbers: { [measure]: value, goal: limit },
       replay: this.replayOf(this.faultsOf(sample), { ...figure, ...(sample.phase && { phase: sample.phase }) }),

@@ -131,7 +131,7 @@ function writeLinks(code: SystemCode, system: System, unsorted: readonly Link[],
   const texts = links.map((link) => formatLink(system, link));
   const length = links.reduce((sum, link) => sum + measureLink(system, link), 0);
   const size = length < Infinity ? ` of ${formatCount(Math.round(length))} km` : '';
-  const title =
-    links.length === 1 ? `Add \`link ${texts[0]}\`${size}` : `Add ${counted(links.length, 'link')}${size}${praise}: ${listed(texts, 4)}`;
-  return writeNewLinks(code, { title, lines: texts, links });
+  if (links.length === 1) return writeNewLinks(code, { title: `Add \`link ${texts[0]}\`${size}`, lines: texts, links });
+  const caption = `Add ${counted(links.length, 'link')}${size}${praise}`;
+  return writeNewLinks(code, { title: `${caption}: ${listed(texts, 4)}`, caption, lines: texts, links });
 }

@@ -2,7 +2,7 @@ import { durationLiteral, formatTime, listed } from '../../../base/units.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { RecoveryGoal } from '../../../language/model/service.ts';
 import type { Deployment } from '../../../language/model/system.ts';
-import { phraseFacts } from '../../../output/words/facts.ts';
+import { phraseReasons } from '../../../output/words/facts.ts';
 import { type Course, type Engine, exceeds, type Harm, type LostData } from '../../engine/index.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { findLastingCongestion } from '../../harms/congestion.ts';
@@ -100,7 +100,7 @@ function standbyHelp({ system, graph }: Engine, course: Course, stores: readonly
   const lost = [...stores, ...restored].filter((store) => ![store, ...standbysOf(graph, store)].some(outage.isUp));
   const [standby] = lost.flatMap((store) => standbysOf(graph, store));
   if (standby === undefined) return null;
-  return `The standby ${nameOf(graph, standby)} can't take over: ${phraseFacts(explainChain(graph, outage.chainOf(standby)))}. Put it and its needs in a place that survives this.`;
+  return `The standby ${nameOf(graph, standby)} can't take over: ${phraseReasons(explainChain(graph, outage.chainOf(standby)))}. Put it and its needs in a place that survives this.`;
 }
 
 /** @param stateless a node group that the service lacks, and that may hold no data. */

@@ -6,7 +6,7 @@ import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Harm } from '../../engine/index.ts';
 import { type FixTrials, helpWith } from '../../fixes/fixes.ts';
-import { harmFinding } from '../../harms/harm-words.ts';
+import { harmFinding } from '../../harms/harm-finding.ts';
 import { harmReplay } from '../../replay/replays.ts';
 import type { CheckFindings } from '../../scorecard/check-findings.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
