@@ -57,7 +57,11 @@ function loadVerdict({ load }: Assessment, goal: LoadGoal<number>): Verdict<Load
 function explainMisses(sheet: Sheet, service: Service, { goal, cases }: LoadScore): void {
   const { engine } = sheet.card;
   const misses = cases.flatMap(({ faults, verdict }) => harmsOf(verdict).map((miss) => ({ faults, miss })));
-  const isMet = (assessment: Assessment): boolean => loadVerdict(assessment, goal).kind !== 'breaks';
+  const isMet = (assessment: Assessment): boolean => {
+    const verdict = loadVerdict(assessment, goal);
+    // A trial has less work than a check, which may still find the miss.
+    return verdict.kind !== 'breaks' && !gapsOf(verdict).some((gap) => gap.kind === 'other' && isWorkLimit(gap.gap));
+  };
   for (const { faults, miss } of misses[0]?.faults === null ? misses.slice(0, 1) : misses) {
     const nodes = bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? [];
     const missed = new LoadFindings(engine, service, faults).missed(goal, miss);

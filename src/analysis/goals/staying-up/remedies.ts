@@ -93,7 +93,7 @@ export function survivalFixes(
   { nodes, related, course }: StopReport,
 ): { fixes: readonly Fix[]; isEnough: boolean } {
   const { code, system } = trials;
-  const survives = (tried: System | undefined): boolean => {
+  const survives = (tried: System | undefined, maySaveData: boolean = true): boolean => {
     if (tried === undefined) return false;
     const changed = tried.faultModels.find(({ name }) => name === model?.name) ?? null;
     // The graph of a grown cluster has a condition for every replica set, so the cluster's own rules are asked first.
@@ -109,7 +109,10 @@ export function survivalFixes(
       // Saving the data is worth offering even if the restore then misses a goal.
       return (
         assessment.problems.length === 0 ||
-        (tried.backups !== system.backups && tried.nodes === system.nodes && destroyedIn(assessment.recovery?.lossiest).length === 0)
+        (maySaveData &&
+          tried.backups !== system.backups &&
+          tried.nodes === system.nodes &&
+          destroyedIn(assessment.recovery?.lossiest).length === 0)
       );
     };
     return ifDecided(() => isFixed(trials.harm.engineOf(tried).assess(service, changed))) ?? false;
@@ -122,9 +125,10 @@ export function survivalFixes(
   const isSpecial = lacksStake || model?.budgets.some(({ kind }) => kind === 'byzantine');
   const isSettled = enough.some(({ preferred }) => preferred || isSpecial);
   const ofNodes = isSettled ? [] : directionsFor(code, system, service, nodes, model);
-  const own = trials.find([{ candidates: backups, monotone: false }, ...ofNodes], survives, 1);
+  const own = trials.find([{ candidates: backups, monotone: false }, ...ofNodes], (tried) => survives(tried), 1);
   if (isSettled) return { fixes: [...enough, ...own.map(({ title, edits }) => ({ title, edits }))], isEnough: true };
-  if (own.length > 0) return { fixes: own, isEnough: true };
+  const isComplete = (fix: Fix): boolean => backups.length === 0 || survives(trials.systemAfter(fix), false);
+  if (own.length > 0) return { fixes: own.map((fix) => (isComplete(fix) ? fix : { ...fix, preferred: false })), isEnough: true };
   return { fixes: enough.length > 0 ? enough : (related.find(({ fixes }) => fixes?.length)?.fixes ?? []), isEnough: enough.length > 0 };
 }
 
