@@ -123,7 +123,7 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
       const hasError = checked.findings.some(
         (each) => isError(each) && each.deployment === deployment.called && faultModels.includes(each.faultModel ?? null),
       );
-      return errors > 0 && hasError && risk.isDerived
+      return errors > 0 && hasError && risk.isOfFaults
         ? { ...statement, briefText: `${risk.parts.subject} ${predicateOf(outcomes)}, too` }
         : statement;
     }),

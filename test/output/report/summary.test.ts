@@ -243,7 +243,7 @@ describe('what a check says that it covers', () => {
     expect(expected).toMatch(/^ {4}accepted: .* \[DS3004\]\. Reason: "It is a cache"$/m);
     expect(summary(text, { severities: { DS3004: 'off' } })).toMatch(/^ {4}accepted: .* \[DS3004\], which dsys.json turns off$/m);
     expect(summary(text, { severities: { DS3004: 'warning' } })).toMatch(/^ {4}accepted: .* which dsys.json lowers to warning$/m);
-    expect(summary(text)).toMatch(/^✗ `Bank` has 1 error\.\n/);
+    expect(summary(text)).toMatch(/^✗ `Bank` fails the check\.\n/);
   });
 
   it('merges equal sentences, and is compact for many files unless it is verbose', () => {

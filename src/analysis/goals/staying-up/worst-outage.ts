@@ -29,7 +29,7 @@ export function findWorstOutage(card: Scorecard, component: number, model: Fault
   const mayWait = isReplaced(course) && isExempt;
   const isTooLong = goal === null ? !mayWait && (course?.stops ?? stop !== null) : time > goal;
   const isHarm = isTooLong && (isExempt || isMissed(card, assessment, goal));
-  const isOpen = !isHarm && (isTooLong || isLeftOpen(card.use(DowntimeGoals), assessment, time, goal));
+  const isOpen = !isHarm && ((isTooLong && assessment.briefStop === null) || isLeftOpen(card.use(DowntimeGoals), assessment, time, goal));
   const hasFigure = isKnown && !(isOpen && time === 0);
   const figure = hasFigure ? time : null;
   const measure: DurationMeasure = {
@@ -72,12 +72,12 @@ function isReplaced(course: Course | null): boolean {
   return course !== null && course.time < openEnded && course.steps.some(({ kind }) => kind === 'copy');
 }
 
-/** A timeline can be too long although the checks aren't sure of it. */
+/** A timeline can be too long although the checks aren't sure of it, or count its brief stop as survived. */
 function isMissed(card: Scorecard, assessment: Assessment, goal: number | null): boolean {
-  const { recovery, stop, briefStop } = assessment;
+  const { recovery, stop } = assessment;
   if (recovery?.goal) return recovery.missesTime;
   if (stop !== null) return true;
-  return goal === null ? briefStop !== null : card.use(DowntimeGoals).under(assessment, goal).kind === 'breaks';
+  return goal !== null && card.use(DowntimeGoals).under(assessment, goal).kind === 'breaks';
 }
 
 function isLeftOpen(goals: DowntimeGoals, assessment: Assessment, time: number, goal: number | null): boolean {

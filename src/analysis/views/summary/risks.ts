@@ -24,8 +24,8 @@ export interface TakenRisk {
   readonly faultModels: readonly (string | null)[];
   /** Whether any of them triggers it. Otherwise it takes faults that the system leaves out, and no goal judges it. */
   readonly isTriggered: boolean;
-  /** Whether it follows from the faults alone, without a `risks` line. */
-  readonly isDerived: boolean;
+  /** Whether the fault models cause it, and not the settings alone. */
+  readonly isOfFaults: boolean;
   /** "`carts` can lose writes under `ZoneLoss`: …", without a full stop. */
   readonly text: string;
   readonly parts: SentenceParts;
@@ -56,13 +56,14 @@ function risksOfDeployment(engine: Engine, deployment: Deployment): TakenRisk[] 
     const parts = { subject: shortName(system, deployment), predicate: `${phrasePredicate(outcome)}${under}: ${phraseFacts(facts)}` };
     const figures = line ? figuresIn([line.sentence], engine.rulesOf(deployment, model).facts) : [];
     const topic = { name: `risk ${index} ${harm.outcomes}`, subjects: [deployment.called], figures };
+    const isOfFaults = !engine.rulesOf(deployment, null).listedRisks.some(({ cause }) => cause.kind === 'risk' && cause.risk === line);
     const isTriggered = same.some((each) => engine.rulesOf(deployment, each.model).risks.includes(each.harm));
     return {
       deployment,
       outcomes: harm.outcomes,
       faultModels,
       isTriggered,
-      isDerived: line === null,
+      isOfFaults,
       text: `${parts.subject} ${parts.predicate}`,
       parts,
       topic,
