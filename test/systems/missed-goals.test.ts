@@ -23,7 +23,11 @@ function compareViews(text: string): string[] {
     const findings = checked.findings.filter(
       ({ code, replay, faultModel = replay?.faultModel ?? model }) => codes.includes(code) && faultModel === model,
     );
-    const ofCheck = required.filter((name) => findings.some(({ service }) => service === name));
+    // A stop that several fault models share is reported once.
+    const stopped = checked.services
+      .filter(({ recovery, faultModels }) => !recovery && faultModels.some((each) => each.name === model && each.survives === false))
+      .map(({ name }) => name);
+    const ofCheck = required.filter((name) => stopped.includes(name) || findings.some(({ service }) => service === name));
 
     const ofRuns = required.filter((name) =>
       harms.some(({ faultModel, measure }) => faultModel === model && measure.subject?.name === name),

@@ -167,7 +167,7 @@ test("a diff takes a model's inputs from the environments in dsys.json", async (
   const source = `variable "standby" {}\n${textOf('drift/infra/main.tf').replace('true # orders', 'var.standby')}`;
   const common = { ...shop, 'infra/main.tf': source, 'dsys.json': JSON.stringify({ environments }) };
   const result = await compared(common, { 'infra/live.tfvars': 'standby = true' }, { 'infra/live.tfvars': 'standby = false' });
-  expect(result).toEqual({ code: 1, text: expect.stringMatching(/Checkout is down for 15 min.*live.tfvars:1/) });
+  expect(result).toEqual({ code: 1, text: expect.stringMatching(/Checkout.*DS3906.*live.tfvars:1.*\n.*15min/) });
 });
 
 test('a model says how many pods are enough', async () => {

@@ -13,23 +13,21 @@ import type { Scorecard } from '../../scorecard/scorecard.ts';
 import { componentAt, deploymentsNeededBy } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { DowntimeGoals } from '../downtime/verdict.ts';
-import { findDemand } from './cases.ts';
+import { type Demand, findDemand } from './cases.ts';
 
 /** The longest outage of a service or deployment. */
 export function findWorstOutage(card: Scorecard, component: number, model: FaultModel): WorstCase {
   const { system, engine } = card;
   const assessment = engine.assess(component, model);
   const { recovery, stop } = assessment;
-  const { stated, limit: goal, isExempt } = findDemand(system, component, model.name);
+  const demand = findDemand(system, component, model.name);
+  const { stated, limit: goal, isExempt } = demand;
   const faults = new WitnessFaults(system, model);
   const course = chooseCourse(assessment, Boolean(stated));
   const witness = (stop ? witnessOf(stop) : assessment.pause.witness) ?? null;
   const time = course?.time ?? (stop ? Infinity : assessment.pause.least);
   const isKnown = recovery ? recovery.untimed.length === 0 : assessment.pause.time !== 'unknown';
-  const mayWait = isReplaced(course) && isExempt;
-  const isTooLong = goal === null ? !mayWait && (course?.stops ?? stop !== null) : time > goal;
-  const isHarm = isTooLong && (isExempt || isMissed(card, assessment, goal));
-  const isOpen = !isHarm && ((isTooLong && assessment.briefStop === null) || isLeftOpen(card.use(DowntimeGoals), assessment, time, goal));
+  const { isHarm, isOpen } = judgeOutage(card, assessment, demand, course, time);
   const hasFigure = isKnown && !(isOpen && time === 0);
   const figure = hasFigure ? time : null;
   const measure: DurationMeasure = {
@@ -70,6 +68,21 @@ function chooseCourse({ recovery, stop }: Assessment, hasGoal: boolean): Course 
 
 function isReplaced(course: Course | null): boolean {
   return course !== null && course.time < openEnded && course.steps.some(({ kind }) => kind === 'copy');
+}
+
+function judgeOutage(
+  card: Scorecard,
+  assessment: Assessment,
+  { limit: goal, isExempt }: Demand,
+  course: Course | null,
+  time: number,
+): { isHarm: boolean; isOpen: boolean } {
+  const { stop } = assessment;
+  const mayWait = isReplaced(course) && isExempt;
+  const isTooLong = goal === null ? !mayWait && (course?.stops ?? stop !== null) : time > goal;
+  const isHarm = isTooLong && (isExempt || isMissed(card, assessment, goal));
+  const isOpen = !isHarm && ((isTooLong && assessment.briefStop === null) || isLeftOpen(card.use(DowntimeGoals), assessment, time, goal));
+  return { isHarm, isOpen };
 }
 
 /** A timeline can be too long although the checks aren't sure of it, or count its brief stop as survived. */
