@@ -42,6 +42,11 @@ export interface Label {
   readonly isDetail?: true;
 }
 
+export interface FurtherHarm {
+  readonly explanation: Explanation;
+  readonly help: string;
+}
+
 /** Evidence for a finding, with nodes given by name. It is minimal, and deterministic for a given file. */
 export type Witness =
   | {
@@ -95,6 +100,8 @@ export interface Finding {
   readonly message: string;
   /** Set on a finding about a harm. Its `message` and `labels` then come from `tell`, and `why`, `notes` and `source` are details. */
   readonly explanation?: Explanation;
+  /** The harms that remain once this one is fixed, each with its own advice. */
+  readonly further?: readonly FurtherHarm[];
   /** Why it matters: the protocol author's `because`, or the theory with its assumptions. */
   readonly why?: string;
   /** What to do, in words. */
@@ -161,6 +168,7 @@ export function movedFinding(finding: Finding, move: (span: Span) => Span): Find
     ...finding,
     span: move(finding.span),
     ...(finding.explanation && { explanation: moveExplanation(finding.explanation, move) }),
+    ...(finding.further && { further: finding.further.map((each) => ({ ...each, explanation: moveExplanation(each.explanation, move) })) }),
     ...(finding.labels && { labels: finding.labels.map((label) => ({ ...label, span: move(label.span) })) }),
     ...(finding.fixes && {
       fixes: finding.fixes.map((fix) => ({ ...fix, edits: fix.edits.map((edit) => ({ ...edit, span: move(edit.span) })) })),

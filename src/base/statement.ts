@@ -135,4 +135,6 @@ export function distinct(statements: readonly Statement[]): Statement[] {
 export interface SentenceParts {
   readonly subject: string;
   readonly predicate: string;
+  /** The same sentence, divided for a headline. */
+  readonly claim?: { readonly text: string; readonly cause: string };
 }

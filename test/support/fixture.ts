@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Finding } from '../../src/base/finding.ts';
 import { LineIndex } from '../../src/base/source.ts';
+import { told } from './told.ts';
 
 /**
  * Literate tests: a Markdown file whose headings are tests and whose ```dsys blocks are files. What is expected stands in
@@ -10,7 +11,7 @@ import { LineIndex } from '../../src/base/source.ts';
  *     //           ^^^^^ error DS1003: expected Int
  *
  * Without carets the finding may stand anywhere in the line (`// error DS1003: …`). A finding of several lines is marked
- * in its first. Every finding must be expected; the text behind the colon is part of its message. A block's name follows
+ * in its first. Every finding must be expected; the text behind the colon is part of what it says. A block's name follows
  * the word dsys (```dsys a.dsys); without one it is `main.dsys`, of which a test has one at most.
  */
 export interface Fixture {
@@ -125,7 +126,7 @@ function matches(expectation: Expectation, finding: Finding, index: LineIndex): 
     expectation.line === line &&
     expectation.severity === finding.severity &&
     expectation.code === finding.code &&
-    finding.message.includes(expectation.message) &&
+    told(finding).includes(expectation.message) &&
     (expectation.from === null || (expectation.from === from && expectation.to === Math.max(to, from + 1)))
   );
 }
@@ -134,7 +135,7 @@ function matches(expectation: Expectation, finding: Finding, index: LineIndex): 
 function describe(finding: Finding, index: LineIndex): string {
   const { from, to } = extent(finding, index);
   const carets = from < 2 ? '// ' : `//${' '.repeat(from - 2)}${'^'.repeat(Math.max(1, to - from))} `;
-  return `${carets}${finding.severity} ${finding.code}: ${finding.message}`;
+  return `${carets}${finding.severity} ${finding.code}: ${told(finding)}`;
 }
 
 /** Rewrites the expectations of a Markdown file to what is found. */

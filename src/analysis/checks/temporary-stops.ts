@@ -17,7 +17,7 @@ import { pauseBound } from '../facts/worst-pause.ts';
 import { explainSplit } from '../harms/network.ts';
 import { explainQuorumLoss } from '../harms/quorums.ts';
 import { createTrigger } from '../harms/trigger.ts';
-import { nameDeployment } from '../harms/violation.ts';
+import { nameDeployment, nameQuorum } from '../harms/violation.ts';
 import { stopReplay } from '../replay/replays.ts';
 import { maxBriefStop } from '../rules/disruptions.ts';
 import { shortName } from '../wording/names.ts';
@@ -108,7 +108,8 @@ function explainQuorums(system: System, { deployment }: Subject, { quorums, brea
   if (!quorum)
     return breach.how === 'too-few' ? [{ kind: 'quorum-away' }] : [...explainSplit(system, breach.sides, false), { kind: 'quorum-split' }];
   const gone = new Set(goneNodes(system, breach.faults));
-  return explainQuorumLoss(system, quorum, null, { ...breach, left: nodesOfQuorum(quorum).filter((node) => !gone.has(node)) });
+  const name = deployment ? nameQuorum(quorums[0] as string, { deployment }) : null;
+  return explainQuorumLoss(system, quorum, name, { ...breach, left: nodesOfQuorum(quorum).filter((node) => !gone.has(node)) });
 }
 
 function helpOf({ breach, quorums }: TemporaryStop): string {

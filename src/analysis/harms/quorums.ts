@@ -32,7 +32,18 @@ export function explainQuorumLoss(system: System, quorum: QuorumSystem, name: st
     if (left < needed)
       return [
         ...split,
-        { kind: 'too-few', names, left, total: weigh(all), needed, unit, nodes, areFaulty, ...(isSplit && { part: 'largest' }) },
+        {
+          kind: 'too-few',
+          names,
+          left,
+          total: weigh(all),
+          needed,
+          unit,
+          nodes,
+          areFaulty,
+          quorum: name,
+          ...(isSplit && { part: 'largest' }),
+        },
       ];
   }
   if (isSplit) return [...split, { kind: 'quorum-split' }];

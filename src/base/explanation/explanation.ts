@@ -22,8 +22,6 @@ export interface Explanation {
   readonly facts: readonly Fact[];
   /** What else the reader should know, although it is no cause. */
   readonly asides?: readonly Fact[];
-  /** Further harms that remain once this one is fixed, or that the same fix removes. */
-  readonly others?: readonly Explanation[];
 }
 
 export interface Subject {
@@ -59,7 +57,7 @@ export function addAsides(explanation: Explanation, asides: readonly Fact[]): Ex
 
 /** A copy with `move` applied to all of its spans. */
 export function moveExplanation(explanation: Explanation, move: (span: Span) => Span): Explanation {
-  const { trigger, facts, asides, others } = explanation;
+  const { trigger, facts, asides } = explanation;
   const moveOne = <Placed extends Pick<Whereabouts, 'span'>>(each: Placed): Placed =>
     each.span ? { ...each, span: move(each.span) } : each;
   return {
@@ -67,7 +65,6 @@ export function moveExplanation(explanation: Explanation, move: (span: Span) => 
     trigger: trigger.lines ? { ...trigger, lines: trigger.lines.map(moveOne) } : trigger,
     facts: facts.map(moveOne),
     ...(asides && { asides: asides.map(moveOne) }),
-    ...(others && { others: others.map((other) => moveExplanation(other, move)) }),
   };
 }
 

@@ -25,6 +25,8 @@ export type ServiceFact =
       readonly unit: 'nodes' | 'weight';
       /** Set if some of the others are up, but Byzantine. */
       readonly areFaulty?: boolean | undefined;
+      /** Set if the user has named it. */
+      readonly quorum?: string | null;
       readonly part?: 'largest' | 'own' | undefined;
     }
   /** Rates are per second. `usual` is the utilization without faults. */

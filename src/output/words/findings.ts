@@ -1,6 +1,6 @@
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import { findDecisiveFact } from '../../base/explanation/explanation.ts';
-import type { Finding, Fix, Label } from '../../base/finding.ts';
+import type { Finding, Fix, FurtherHarm, Label } from '../../base/finding.ts';
 import { describeFact, labelFact } from './facts.ts';
 import { labelFaultLine, phraseFaults } from './faults.ts';
 import { describeUntoldFaults, phrasePredicate, writeHeadline, writeLine } from './headline.ts';
@@ -31,11 +31,11 @@ export function listReasons({ explanation }: Pick<Finding, 'explanation'>, isWan
 }
 
 /** What every view shows besides the reasons. An aside with a span is a label instead. */
-export function listRemarks({ explanation, affected = [] }: Pick<Finding, 'explanation' | 'affected'>): string[] {
-  const { asides = [], others = [] } = explanation ?? {};
+export function listRemarks({ explanation, affected = [], further = [] }: Finding): string[] {
+  const { asides = [] } = explanation ?? {};
   const facts = asides.filter(({ span }) => span === undefined);
   if (affected.length > 0) facts.push({ kind: 'affected', names: affected });
-  return [...new Set([...others.map((other) => describeOther(other, explanation as Explanation)), ...facts.map(describeFact)])];
+  return [...new Set([...further.map((other) => describeOther(other, explanation as Explanation)), ...facts.map(describeFact)])];
 }
 
 /** The remarks and the details. */
@@ -51,10 +51,10 @@ export function writeWhy(finding: Finding): string | undefined {
 }
 
 /** It repeats neither the subject nor the trigger of the first harm. */
-function describeOther({ outcome, trigger, facts }: Explanation, first: Explanation): string {
+function describeOther({ explanation: { outcome, trigger, facts }, help }: FurtherHarm, first: Explanation): string {
   const isSame = trigger.faults.length === 0 || JSON.stringify(trigger.faults) === JSON.stringify(first.trigger.faults);
   const lead = `Besides, it ${phrasePredicate(outcome)}${isSame ? '' : ` if ${phraseFaults(trigger)}`}.`;
-  return [lead, ...facts.map(describeFact)].join(' ');
+  return [lead, ...facts.map(describeFact), help].join(' ');
 }
 
 /** The preferred fix comes first. */

@@ -46,7 +46,8 @@ export function writeForCard({ outcome, trigger, facts }: Explanation): string {
   const under = trigger.model === null ? phraseAlways(outcome) : ` under ${quote(trigger.model)}`;
   const what = `${phrasePredicate(outcome)}${trigger.faults.length > 0 ? ` if ${phraseFaults(trigger)}` : under}`;
   const decisive = findDecisiveFact({ facts });
-  return decisive ? `${what}: ${phraseFact(decisive)}` : what;
+  const shown = facts.filter((fact) => fact === decisive || fact.kind === 'needs');
+  return decisive ? `${what}: ${phraseFacts(shown)}` : what;
 }
 
 /** "can lose writes" */

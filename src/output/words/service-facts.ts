@@ -47,8 +47,8 @@ export const serviceFacts: FactTable<ServiceFact> = {
 
 const parts = { largest: 'the largest part', own: 'that side' } as const;
 
-function describeNodesLeft({ names, left, total, needed, part, areFaulty }: FactOf<'too-few'>): string {
-  const need = `${formatCount(needed)} ${agree(needed, 'is', 'are')} needed`;
+function describeNodesLeft({ names, left, total, needed, part, areFaulty, quorum }: FactOf<'too-few'>): string {
+  const need = quorum ? `${quote(quorum)} needs ${formatCount(needed)}` : `${formatCount(needed)} ${agree(needed, 'is', 'are')} needed`;
   const has = `${listNames(names)} ${agree(names, 'has', 'have')}`;
   if (needed > total) return `${has} only ${counted(total, 'node')}, and ${need}`;
   const share = `${formatCount(left)} of ${counted(total, 'node')}`;

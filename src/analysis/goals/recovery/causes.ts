@@ -27,27 +27,13 @@ export function listOtherCauses(engine: Engine, service: number, model: FaultMod
   return uniqueBy([...new Set([shown, miss]), ...causes], (harm) => identifyCause(engine, service, harm)).slice(1) as GoalHarm[];
 }
 
-/**
- * Adds further causes to a finding, each with its own advice.
- * @param told the one among them that its explanation has already.
- */
-export function addCauses(
-  engine: Engine,
-  service: number,
-  model: FaultModel,
-  finding: Finding,
-  causes: readonly GoalHarm[],
-  told?: Harm,
-): Finding {
-  if (causes.length === 0 || !finding.explanation) return finding;
-  const shown = causes.slice(0, maxCauses);
-  const others = shown.filter((harm) => harm !== told).map((harm) => explainHarm(engine, service, model, harm));
-  const help = [...new Set([finding.help, ...shown.map((harm) => adviseOnMiss(engine, service, harm))])].join('\n');
-  const count = causes.length - shown.length;
-  return withAsides(
-    { ...finding, help, explanation: { ...finding.explanation, others } },
-    count > 0 ? [{ kind: 'more-causes', count }] : [],
-  );
+export function addCauses(engine: Engine, service: number, model: FaultModel, finding: Finding, causes: readonly GoalHarm[]): Finding {
+  if (causes.length === 0) return finding;
+  const further = causes
+    .slice(0, maxCauses)
+    .map((harm) => ({ explanation: explainHarm(engine, service, model, harm), help: adviseOnMiss(engine, service, harm) }));
+  const count = causes.length - further.length;
+  return withAsides({ ...finding, further }, count > 0 ? [{ kind: 'more-causes', count }] : []);
 }
 
 function listLosses(recovery: Recovery, miss: Harm): GoalHarm[] {

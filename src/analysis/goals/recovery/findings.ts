@@ -65,6 +65,7 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
     ...listOtherCauses(engine, service.index, model, harm),
     ...(other ? listOtherCauses(engine, service.index, model, harm, other) : []),
   ];
+  const told = both && other ? [harm, other] : [harm];
   const explanation = addAsides(both ?? own, details?.conflict ? [explainConflict(graph, details.conflict)] : []);
   const finding: Finding = {
     code: 'DS3906',
@@ -75,7 +76,7 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
     outcome: harm.outcomes[0],
     outcomes: harm.outcomes,
     faultModel: model.name,
-    help: adviseOnMiss(engine, service.index, harm),
+    help: [...new Set(told.map((each) => adviseOnMiss(engine, service.index, each)))].join(' '),
     ...((hasFaults(course.faults) || course.sides) && { witness: breachWitness(system, model, breachOf(course)) }),
     numbers: { ...(isBounded && { [loss ? 'loss' : 'downtime']: amount }), ...(limit !== null && { goal: limit }) },
     sharedCause: `${system.name} ${model.name} goal ${service.name} ${other ? '' : kind}`,
@@ -88,7 +89,13 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
       outcomes.length > 0 &&
       outcomes.every((each) => (loss ? isLoss(each) : each === 'stops')),
   );
-  const complete = addCauses(engine, service.index, model, finding, causes, both ? other : undefined);
+  const complete = addCauses(
+    engine,
+    service.index,
+    model,
+    finding,
+    causes.filter((each) => !told.includes(each)),
+  );
   return { finding: complete, related, nodes: root?.kind === 'nodes' && !hasCopies ? root.nodes : [], course };
 }
 

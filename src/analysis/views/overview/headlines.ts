@@ -2,9 +2,11 @@ import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { GapId } from '../../../base/gap-names.ts';
 import type { OutcomeName } from '../../../base/outcomes.ts';
+import { predicateOf } from '../../../base/outcomes.ts';
 import type { Statement } from '../../../base/statement.ts';
 import { phraseReasons } from '../../../output/words/facts.ts';
 import { headlineOf } from '../../../output/words/findings.ts';
+import { quote } from '../../../output/words/grammar.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { joined, onOneLine } from '../../wording/words.ts';
 import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from './system-overview.ts';
@@ -45,9 +47,9 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
   const accepted = worstFirst
     .filter(({ expected, outcomes, service }) => expected && (outcomes ?? service))
     .map((finding): Headline => ({ ...problemOf(finding, input), verdict: 'accepted', help: null }));
-  const acceptedRisks = statements.flatMap(({ risk, openText, span }): Headline[] => {
+  const acceptedRisks = statements.flatMap(({ risk, openText, parts, span }): Headline[] => {
     const row = rows.find((each) => each.span.start === span.start && each.cells.some(({ isAccepted }) => isAccepted));
-    return risk && openText && row ? [{ ...plainHeadline, ...split(openText), verdict: 'accepted', span, row: row.id }] : [];
+    return risk && openText && row ? [{ ...plainHeadline, text: openText, ...parts?.claim, verdict: 'accepted', span, row: row.id }] : [];
   });
   const places = new Map(rows.flatMap(({ kind, name }, at) => (kind === 'service' ? [[name, at]] : [])));
   const placeOf = (service: string = ''): number => places.get(service) ?? rows.length;
@@ -109,11 +111,14 @@ export function overviewHeadlines(input: HeadlineInput): Headline[] {
   const [node] = cell.failure.crashed;
   if (column.faultModels.length === 0 && node !== undefined && cell.outcomes.includes('stops'))
     return [nodeOutage(row, column.id, node), ...headlines];
-  const text = `${subjectOf(row)} ${isOpen ? 'is not fully checked' : cell.status === 'stops' ? 'can stop' : 'can be unsafe'}`;
+  const harm = cell.outcomes.length > 0 ? predicateOf(cell.outcomes) : 'misses a goal';
+  const text = `${subjectOf(row)} ${isOpen ? 'is not fully checked' : harm}`;
   const failure = column.id.startsWith('model:')
     ? `the faults that \`${column.id.slice('model:'.length)}\` allows`
     : `the failure "${column.title}"`;
-  const cause = isOpen ? `dsys couldn't determine whether it survives ${failure}` : `under ${failure}, the result is "${cell.text}"`;
+  const cause = isOpen
+    ? `dsys couldn't determine whether it survives ${failure}`
+    : `this takes ${failure}${column.faultModels.length === 0 ? ', which no fault model allows' : ''}`;
   const verdict = isOpen ? 'not-checked' : 'at-risk';
   return [{ ...plainHeadline, verdict, text, cause, span: row.span, row: row.id, column: column.id }, ...headlines];
 }
@@ -124,8 +129,8 @@ export function withWarnings(headlines: readonly Headline[], warnings: readonly 
   return headlines.toSpliced(at, 0, ...warnings);
 }
 
-export function subjectOf({ kind, name }: OverviewRow): string {
-  return kind === 'service' ? name : `\`${name}\``;
+export function subjectOf({ name }: OverviewRow): string {
+  return quote(name);
 }
 
 /** A node that stops a top-level row, and that the fault models leave out. */
@@ -172,15 +177,9 @@ function problemKindOf({ outcomes, service }: Finding, rows: readonly OverviewRo
   return service === undefined ? 'other' : 'goal';
 }
 
-function split(message: string): Pick<Headline, 'text' | 'cause'> {
-  const sentence = onOneLine(message).replace(/\.$/, '');
-  const [, text = sentence, cause = null] = /^((?:[^`:]|`[^`]*`)+): (.*)$/.exec(sentence) ?? [];
-  return { text, cause };
-}
-
-function riskOf({ text, span, risk }: Statement, { rows, columns }: HeadlineInput): Headline {
+function riskOf({ text, parts, span, risk }: Statement, { rows, columns }: HeadlineInput): Headline {
   const row = rows.find((each) => each.span.start === span.start);
-  const headline: Headline = { ...plainHeadline, ...split(text), verdict: 'at-risk', span, row: row?.id ?? null };
+  const headline: Headline = { ...plainHeadline, text, ...parts?.claim, verdict: 'at-risk', span, row: row?.id ?? null };
   if (!risk) return headline;
   const { deployment, outcomes, faultModels } = risk;
   const under = faultModels.length === 1 ? faultModels[0] : null;

@@ -51,7 +51,10 @@ function risksOfDeployment(engine: Engine, deployment: Deployment): TakenRisk[] 
     const { outcome, facts } = explainHarm(engine, harm.origin, model, harm);
     const faultModels = same.map((each) => each.model?.name ?? null);
     const under = same.length < models.length ? ` under ${listed(faultModels.flatMap((name) => name ?? []))}` : '';
-    const parts = { subject: shortName(system, deployment), predicate: `${phrasePredicate(outcome)}${under}: ${phraseFacts(facts)}` };
+    const subject = shortName(system, deployment);
+    const what = `${phrasePredicate(outcome)}${under}`;
+    const cause = phraseFacts(facts);
+    const parts = { subject, predicate: `${what}: ${cause}`, claim: { text: `${subject} ${what}`, cause } };
     const figures = line ? figuresIn([line.sentence], engine.rulesOf(deployment, model).facts) : [];
     const topic = { name: `risk ${index} ${harm.outcomes}`, subjects: [deployment.called], figures };
     const isTriggered = same.some((each) => engine.rulesOf(deployment, each.model).risks.includes(each.harm));

@@ -5,7 +5,7 @@ import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../../src/pipeline/check.ts';
 import { examplesOf } from '../../../support/check-pages.ts';
-import { linesOf, sectionsOf } from '../../datasheet/card-of.ts';
+import { linesOf, sectionsOf } from '../../views/datasheet/card-of.ts';
 import { librarySystem, simulate } from '../simulated.ts';
 
 /** What is said of the waits along a chain of calls, held against runs of the same text. */

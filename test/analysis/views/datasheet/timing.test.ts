@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CardSection } from '../../../src/analysis/views/datasheet/section.ts';
+import type { CardSection } from '../../../../src/analysis/views/datasheet/section.ts';
 import { linesOf, sectionsOf } from './card-of.ts';
 
 const section = (text: string): CardSection | undefined => sectionsOf(text).find(({ id }) => id === 'timing');

@@ -1,9 +1,9 @@
 // The hint of a `run` line and the cells of the table say what the assessment says.
 import { expect, test } from 'vitest';
-import { cardSections } from '../../../src/analysis/views/datasheet/index.ts';
-import type { Deployment } from '../../../src/language/model/system.ts';
+import { cardSections } from '../../../../src/analysis/views/datasheet/index.ts';
+import type { Deployment } from '../../../../src/language/model/system.ts';
+import { analyze, check } from '../../engine/commands.ts';
 import { linesOf } from '../datasheet/card-of.ts';
-import { analyze, check } from '../engine/commands.ts';
 import { reported } from './reported.ts';
 
 /** The mark of the tooltip, and the section that has the hint. */

@@ -1,7 +1,7 @@
 // A goal is never greener than the assessment of its service, and an open goal is always listed as not checked.
 import { describe, expect, test } from 'vitest';
-import { summaryOf } from '../../../src/pipeline/summary.ts';
-import { analyze, check } from '../engine/commands.ts';
+import { summaryOf } from '../../../../src/pipeline/summary.ts';
+import { analyze, check } from '../../engine/commands.ts';
 import { reported } from './reported.ts';
 
 function resultOf(text: string) {

@@ -1,11 +1,11 @@
 import { fileURLToPath } from 'node:url';
-import { cardSections } from '../../../src/analysis/views/datasheet/index.ts';
-import type { CardSection } from '../../../src/analysis/views/datasheet/section.ts';
-import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
-import { Workspace } from '../../../src/language/frontend/workspace.ts';
-import { expand } from '../../../src/language/model/expand/expand.ts';
+import { cardSections } from '../../../../src/analysis/views/datasheet/index.ts';
+import type { CardSection } from '../../../../src/analysis/views/datasheet/section.ts';
+import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
+import { Workspace } from '../../../../src/language/frontend/workspace.ts';
+import { expand } from '../../../../src/language/model/expand/expand.ts';
 
-const library = nodeLibrary(fileURLToPath(new URL('../../../package.json', import.meta.url)));
+const library = nodeLibrary(fileURLToPath(new URL('../../../../package.json', import.meta.url)));
 
 /** The card sections of the first deployment of a text's first system under its first fault model. */
 export function sectionsOf(text: string, effort = 1): readonly CardSection[] {

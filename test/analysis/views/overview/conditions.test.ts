@@ -2,16 +2,16 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { Engine } from '../../../src/analysis/engine/engine.ts';
-import { modelOf, nodeBudget } from '../../../src/analysis/rules/fault-models.ts';
-import { answersTo } from '../../../src/analysis/services/what-if-answers.ts';
-import type { WhatIfMap } from '../../../src/analysis/services/what-if-map.ts';
-import { failsStrict } from '../../../src/base/statement.ts';
-import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
-import { mappedOverview } from '../../../src/pipeline/mapped-overview.ts';
-import { audit } from '../../../src/platforms/audit/audit.ts';
-import { audited } from '../../platforms/audit/audited.ts';
-import { check } from '../engine/commands.ts';
+import { Engine } from '../../../../src/analysis/engine/engine.ts';
+import { modelOf, nodeBudget } from '../../../../src/analysis/rules/fault-models.ts';
+import { answersTo } from '../../../../src/analysis/services/what-if-answers.ts';
+import type { WhatIfMap } from '../../../../src/analysis/services/what-if-map.ts';
+import { failsStrict } from '../../../../src/base/statement.ts';
+import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
+import { mappedOverview } from '../../../../src/pipeline/mapped-overview.ts';
+import { audit } from '../../../../src/platforms/audit/audit.ts';
+import { audited } from '../../../platforms/audit/audited.ts';
+import { check } from '../../engine/commands.ts';
 
 const read = (name: string) => readFileSync(new URL(`reported/${name}`, import.meta.url), 'utf8');
 const [yearly, overload, goals] = ['yearly', 'overload', 'goals'].map((name) => read(`${name}.dsys`)) as [string, string, string];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { cardSections } from '../../../src/analysis/views/datasheet/index.ts';
-import type { Deployment } from '../../../src/language/model/system.ts';
-import { summaryOf } from '../../../src/pipeline/summary.ts';
-import { checkText, systemIn } from '../../support/pauses.ts';
-import { isSoak } from '../../support/tries.ts';
+import { cardSections } from '../../../../src/analysis/views/datasheet/index.ts';
+import type { Deployment } from '../../../../src/language/model/system.ts';
+import { summaryOf } from '../../../../src/pipeline/summary.ts';
+import { checkText, systemIn } from '../../../support/pauses.ts';
+import { isSoak } from '../../../support/tries.ts';
 
 function availabilityOf(text: string) {
   const system = systemIn(text);

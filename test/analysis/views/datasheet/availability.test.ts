@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import type { CardSection } from '../../../src/analysis/views/datasheet/section.ts';
-import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
-import { Workspace } from '../../../src/language/frontend/workspace.ts';
-import { deploymentCards } from '../../../src/pipeline/cards.ts';
-import { failoversNotCounted } from '../../../src/theory/probability/downtime.ts';
+import type { CardSection } from '../../../../src/analysis/views/datasheet/section.ts';
+import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
+import { Workspace } from '../../../../src/language/frontend/workspace.ts';
+import { deploymentCards } from '../../../../src/pipeline/cards.ts';
+import { failoversNotCounted } from '../../../../src/theory/probability/downtime.ts';
 import { linesOf } from './card-of.ts';
 
-const library = nodeLibrary(fileURLToPath(new URL('../../../package.json', import.meta.url)));
+const library = nodeLibrary(fileURLToPath(new URL('../../../../package.json', import.meta.url)));
 
 /** With comparisons, as `dsys analyze` makes it. */
 function section(text: string): CardSection | undefined {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CardSection } from '../../../src/analysis/views/datasheet/section.ts';
+import type { CardSection } from '../../../../src/analysis/views/datasheet/section.ts';
 import { linesOf, sectionsOf } from './card-of.ts';
 
 function quorums(text: string): CardSection | undefined {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CardSection } from '../../../src/analysis/views/datasheet/section.ts';
+import type { CardSection } from '../../../../src/analysis/views/datasheet/section.ts';
 import { linesOf, sectionsOf } from './card-of.ts';
 
 const protocol = 'protocol P(trust: Quorum) { requires safety intersect(trust) }';

@@ -1,0 +1,36 @@
+// page.md has every sentence about a harm. It is the page to proofread.
+import { expect, test } from 'vitest';
+import type { Outcome } from '../../../src/base/explanation/explanation.ts';
+import { groupBy } from '../../../src/base/group-by.ts';
+import { describeFact } from '../../../src/output/words/facts.ts';
+import { writeHeadline } from '../../../src/output/words/headline.ts';
+import { judgeFact, judgeHeadline } from './rules.ts';
+import { factSamples, nameNodes, outcomeSamples } from './samples.ts';
+
+const counts = [0, 1, 2, 200];
+const facts = counts.flatMap(factSamples);
+
+function writeSample(outcome: Outcome, count: number): string {
+  const trigger =
+    count === 0 ? { faults: [], model: null } : { faults: [{ kind: 'crash', names: nameNodes(count) } as const], model: 'Crashes' };
+  return writeHeadline({ subject: { kind: 'service', name: 'Shop' }, outcome, trigger, facts: [] });
+}
+
+const headlines = outcomeSamples.flatMap((outcome) => counts.map((count) => writeSample(outcome, count)));
+
+test('each sample follows the rules', () => {
+  expect([...headlines.flatMap(judgeHeadline), ...facts.flatMap(judgeFact)]).toEqual([]);
+});
+
+test('the rules reject what they are about', () => {
+  expect(judgeHeadline('`a` stops if `b` fails: it needs `c`')).toHaveLength(1);
+  expect(judgeFact({ kind: 'too-slow', goal: 'rto', takes: 1e9, limit: 2e9 })).toEqual([expect.stringContaining('false comparison')]);
+  expect(judgeFact({ kind: 'authored', sentence: 'it waits 5 min, and fails, so it stops' })).toHaveLength(2);
+});
+
+test('the page is up to date', async () => {
+  const section = (title: string, lines: readonly string[]) =>
+    `## ${title}\n\n${[...new Set(lines)].map((line) => `- ${line}\n`).join('')}`;
+  const sections = [...groupBy(facts, ({ kind }) => kind)].map(([kind, same]) => section(kind, same.map(describeFact)));
+  await expect([section('Headlines', headlines), ...sections].join('\n')).toMatchFileSnapshot('page.md');
+});
