@@ -23,10 +23,10 @@ function compareViews(text: string): string[] {
     const findings = checked.findings.filter(
       ({ code, replay, faultModel = replay?.faultModel ?? model }) => codes.includes(code) && faultModel === model,
     );
-    // A stop that several fault models share is reported once.
-    const stopped = checked.services
-      .filter(({ recovery, faultModels }) => !recovery && faultModels.some((each) => each.name === model && each.survives === false))
-      .map(({ name }) => name);
+    // A stop that takes no faults is reported under the first fault model only.
+    const stopped = checked.findings
+      .filter(({ code, replay }) => code === 'DS3901' && replay?.faults.length === 0)
+      .map(({ service }) => service);
     const ofCheck = required.filter((name) => stopped.includes(name) || findings.some(({ service }) => service === name));
 
     const ofRuns = required.filter((name) =>
