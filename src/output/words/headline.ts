@@ -27,7 +27,7 @@ export function writeHeadline(explanation: Explanation): string {
   const under = trigger.model === null ? what : `${what} under ${quote(trigger.model)}`;
   if (trigger.faults.length === 0) return trigger.model === null && !trigger.phase ? `${what}${phraseAlways(outcome)}` : under;
   const headlines = [3, 1].map((most) => `${what} if ${phraseFaults(trigger, { most, beyond: 'count' })}`);
-  return headlines.find((headline) => measure(headline) <= maxLength) ?? under;
+  return [...headlines, under].find((headline) => measure(headline) <= maxLength) ?? what;
 }
 
 /** The headline and the fact that decides, for a view that has one line. It has no full stop. */

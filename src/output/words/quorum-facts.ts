@@ -96,7 +96,7 @@ export const quorumFacts: FactTable<QuorumFact> = {
   },
   deceived: { sentence: ({ names }) => `${listNames(names)} can act on wrong answers` },
   'implied-role': {
-    sentence: ({ role, names }) => `the \`run\` line doesn't place the role ${quote(role)}, so it runs on ${listNames(names)}`,
+    sentence: ({ role, names }) => `the role ${quote(role)} isn't placed, so it runs on ${listNames(names)}`,
   },
   partitions: { sentence: describePartitions },
 };

@@ -6,7 +6,7 @@ import { agree, listNames, quote } from './grammar.ts';
 export const scopeFacts: FactTable<ScopeFact> = {
   placement: {
     sentence: ({ name, count, total, zones }) =>
-      `${quote(name)} has ${formatCount(count)} of its ${counted(total, 'node')} in ${listNames(zones)}`,
+      `${quote(name)} has ${formatCount(count)} of ${counted(total, 'node')} in ${listNames(zones)}`,
     label({ count, total, zones }) {
       if (count === total) return `${agree(total, 'the only node is', `all ${counted(total, 'node')} are`)} in ${listNames(zones)}`;
       return `${formatCount(count)} of the ${counted(total, 'node')} ${agree(count, 'is', 'are')} in ${listNames(zones)}`;

@@ -32,7 +32,7 @@ export const serviceFacts: FactTable<ServiceFact> = {
   overload: {
     sentence({ names, offered, capacity, isOfBusiest }) {
       const gets = isOfBusiest ? `the busiest node of ${listNames(names)} gets` : `${listNames(names)} ${agree(names, 'gets', 'get')}`;
-      const serves = offered > capacity ? 'but can serve only' : 'with no room to spare at';
+      const serves = offered > capacity ? 'but can serve only' : 'which uses up the capacity of';
       return `${gets} ${formatRate(offered)}, ${serves} ${formatRate(capacity)}`;
     },
   },

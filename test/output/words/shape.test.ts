@@ -55,7 +55,7 @@ const listHarms = ({ findings }: CheckReport) => findings.filter(({ explanation 
 function judgeRenamed(path: string, report: CheckReport): string[] {
   const { text } = report;
   const models = report.systems.flatMap(({ system }) => system ?? []);
-  const kept = new Set([...language, ...listWords(text.match(/^import .*|"[^"\n]*"|\w+:|\.\w+/gm)?.join() ?? '')]);
+  const kept = new Set([...language, ...listWords(text.match(/^import .*|"[^"\n]*"|\w+:|\w*\.\w+/gm)?.join() ?? '')]);
   const declared = models.flatMap((system) => [system, ...system.groups, ...system.zones, ...system.services, ...system.faultModels]);
   const names = [...new Set(declared.map(({ name }) => name))].filter((name) => !kept.has(name)).sort();
   const renamed = text.replace(/(?<![\w/.])[A-Za-z]\w*/g, (word) =>

@@ -47,3 +47,21 @@ test('the hover over the protocol of a run shows what each failure does, and lin
   assert.match(details()?.getText() ?? '', /What it survives/);
   await vscode.commands.executeCommand('workbench.action.closeAllEditors');
 });
+
+test('the hover over a harm has its reasons and its fix, which a link applies', async () => {
+  const content = 'system S {\n  node db[2]\n  faults One { crash 1 of db }\n  service Shop { needs majority(db) }\n}\n';
+  const document = await vscode.workspace.openTextDocument({ language: 'dsys', content });
+  await vscode.window.showTextDocument(document);
+  const position = document.positionAt(content.indexOf('Shop'));
+  let text = '';
+  for (const end = Date.now() + waitMs; !text.includes('[Apply]') && Date.now() < end; ) {
+    await new Promise((resolve) => setTimeout(resolve, 200));
+    const hovers = await vscode.commands.executeCommand<vscode.Hover[]>('vscode.executeHoverProvider', document.uri, position);
+    text = hovers.flatMap(({ contents }) => contents.map((each) => (typeof each === 'string' ? each : each.value))).join('\n');
+  }
+  assert.match(text, /- `Shop` needs `db`.*```diff\n- node db\[2\]\n\+ node db\[3\].*\[Simulate\]/s);
+  const [, query = ''] = /\[Apply\]\(command:dsys\.runAction\?(.*?)\)/.exec(text) ?? [];
+  await vscode.commands.executeCommand('dsys.runAction', ...JSON.parse(decodeURIComponent(query)));
+  assert.match(document.getText(), /node db\[3\]/);
+  await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+});

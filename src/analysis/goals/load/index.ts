@@ -8,6 +8,7 @@ import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { type Assessment, type Engine, isWorkLimit, type LoadGap, type LoadMiss, type LoadRisk } from '../../engine/index.ts';
 import { groupsOf, sizeFixes } from '../../fixes/candidates.ts';
 import { gapReason } from '../../harms/gap-words.ts';
+import { adviseSharing } from '../../harms/shared-load.ts';
 import { isClose, isWithinError } from '../../needs/load-figures.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
@@ -65,7 +66,8 @@ function explainMisses(sheet: Sheet, service: Service, { goal, cases }: LoadScor
   for (const { faults, miss } of misses[0]?.faults === null ? misses.slice(0, 1) : misses) {
     const nodes = bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? [];
     const missed = new LoadFindings(engine, service, faults).missed(goal, miss);
-    const finding = addFinding(sheet, missed, addNodes(nodes, listLoadCases(sheet.card, service), isMet));
+    const search = addNodes(nodes, listLoadCases(sheet.card, service), isMet);
+    const finding = addFinding(sheet, missed, search, adviseSharing(engine.graph, service.index, nodes));
     const isOverloaded = !miss.sample.serves && engine.assess(service.index, faults).stop?.cause.kind === 'needs';
     if (isOverloaded) sheet.report.use(Stops).addConsequence(service, faults, finding);
   }
@@ -93,7 +95,9 @@ function explainRisks(sheet: Sheet, service: Service): void {
     }
     const isGone = ({ load }: Assessment): boolean =>
       risk.kind === 'cold' ? !load?.coldRisk() : !load?.risks().some(({ kind }) => kind === risk.kind);
-    addFinding(sheet, new LoadFindings(engine, service, faults).risk(risk), addNodes(risk.station.pool.nodes, asked, isGone));
+    const { nodes } = risk.station.pool;
+    const finding = new LoadFindings(engine, service, faults).risk(risk);
+    addFinding(sheet, finding, addNodes(nodes, asked, isGone), adviseSharing(engine.graph, service.index, nodes));
   }
 }
 
@@ -102,8 +106,12 @@ function describeOpenRisk({ graph }: Engine, { station }: LoadRisk): GapItem {
   return { id: gapId('service-load'), lead: 'whether', rest: ` can recover from an overload of ${stationText(graph, station)}: ${reason}` };
 }
 
-function addFinding({ report, remarks }: Sheet, finding: Finding, search: FixSearch): Finding {
-  const added = report.fixing('load')(search, ([fix]) => (fix ? { ...finding, help: `${fix.title}.` } : finding));
+/** @param advice what to do about a likely mistake, which no fix replaces. */
+function addFinding({ report, remarks }: Sheet, finding: Finding, search: FixSearch, advice: string | null): Finding {
+  const added = report.fixing('load')(search, ([fix]) => {
+    const help = advice ?? fix?.title;
+    return help ? { ...finding, help: `${help}.` } : finding;
+  });
   remarks.findings.push(added);
   return added;
 }

@@ -6,6 +6,7 @@ import { phraseReasons } from '../../../output/words/facts.ts';
 import { type Course, type Engine, exceeds, type Harm, type LostData } from '../../engine/index.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { findLastingCongestion } from '../../harms/congestion.ts';
+import { adviseSharing } from '../../harms/shared-load.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { explainChain } from '../../services/chain-facts.ts';
 import { componentAt, type ServiceGraph, type Source } from '../../services/graph.ts';
@@ -52,7 +53,7 @@ export function adviseOnMiss(engine: Engine, service: number, harm: GoalHarm): s
   const ofLoad = congestion && adviseOnCongestion(graph, congestion, root !== undefined);
   if (ofLoad) return ofLoad;
   if (root?.kind === 'nodes' && root.load && root.load.capacity > 0)
-    return `Add capacity to ${nodesText(graph, root.nodes)} in a place that survives this.`;
+    return `${adviseSharing(graph, service, root.nodes) ?? `Add capacity to ${nodesText(graph, root.nodes)} in a place that survives this`}.`;
   const help = timeHelp(engine, course, goal, plainGroupOf(engine, root));
   const awaited = course.details && findAwaitedStart(course.details().timeline, service, course);
   if (!awaited) return help;
