@@ -9,9 +9,9 @@ export function normalized(text: string): string {
   return text.replaceAll('`', '').replace(/\s+/g, ' ').trim().replace(/\.$/, '');
 }
 
-/** A "Not checked" sentence without its explanation. Lists of names have commas too, so a comma alone doesn't end it. */
+/** A "Not checked" sentence without its explanation or sequence of faults. A comma alone doesn't end it, because lists have commas. */
 function itemOf(sentence: string): string {
-  return normalized(sentence).replace(/(, (which|because|whose) |; ).*/, '');
+  return normalized(sentence).replace(/(, (which|because|whose) |; | if (?!.* if ).*, (and )?then ).*/, '');
 }
 
 /** The sentences that a line quotes, in full or without their explanation, which a later release may have reworded. */
