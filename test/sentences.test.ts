@@ -27,8 +27,6 @@ type Exceptions = Readonly<Record<string, readonly [lines: number, reason: strin
 const wording: Exceptions = {
   'analysis/checks/changes/migration.ts': [1, 'turns a message into a clause'],
   'analysis/goals/requirements/findings.ts': [1, 'punctuation'],
-  'analysis/checks/shards/affected-share.ts': [1, 'avoids repeating the faults'],
-  'analysis/overview/headlines.ts': [2, 'splits a message into headline and cause'],
   'execution/explorer/output/headline.ts': [1, 'chooses an ending'],
   'execution/simulator/verdicts/findings.ts': [2, 'shortens a measurement'],
   'output/report/scenario-text.ts': [1, 'avoids repeating the seed'],
@@ -39,7 +37,7 @@ const otherText: Exceptions = {
   'pipeline/repair/write-edits.ts': [1, 'source text'],
   'apps/panel/editor.ts': [1, 'an error of the browser'],
   'output/report/proof-text.ts': [1, 'source text'],
-  'output/report/text.ts': [1, 'an edit'],
+  'output/report/finding-text.ts': [1, 'an edit'],
   'output/report/trace-text.ts': [1, 'a value'],
   'pipeline/diff/audits.ts': [1, 'the text of a manifest'],
   'pipeline/diff/edited-files.ts': [1, 'the text of a template'],

@@ -143,6 +143,7 @@ export function updateFixtures(path: string, findingsOf: FindingsOf): void {
   const lines = readFileSync(path, 'utf8').split('\n');
   const replaced = new Map<number, { count: number; with: string[] }>();
   for (const fixture of readFixtures(lines.join('\n'))) {
+    if (differences(fixture, findingsOf).length === 0) continue;
     const found = findingsOf(new Map(fixture.blocks.map((block) => [block.name, block.text])));
     for (const block of fixture.blocks) {
       const index = new LineIndex(block.text);

@@ -3,7 +3,7 @@ import { findFact } from '../../base/explanation/explanation.ts';
 import { noTrigger } from '../../base/explanation/trigger.ts';
 import { isLibraryUri } from '../../base/source.ts';
 import type { Budget } from '../../language/model/budget.ts';
-import type { Requirement } from '../../language/model/code.ts';
+import type { Expression, Requirement } from '../../language/model/code.ts';
 import { conjuncts } from '../../language/model/conjuncts.ts';
 import { isDomainBudget } from '../../language/model/domains.ts';
 import { displayName } from '../../language/model/product.ts';
@@ -87,7 +87,7 @@ export function listViolationFacts(requirement: Requirement, failure: Requiremen
   const isArithmetic = failure.cause.kind === 'numbers';
   const sentence = findSentence(requirement, failure, facts, !isArithmetic);
   if (sentence !== null && isArithmetic) return [...found, { kind: 'authored', sentence }];
-  if (sentence !== null) return [{ kind: 'authored', sentence }, ...(isAboutAnyFailure(requirement, failure, facts) ? [] : found)];
+  if (sentence !== null) return [{ kind: 'authored', sentence }, ...(isBesideThePoint(requirement, failure, facts) ? [] : found)];
   if (found.length > 0 && (!isArithmetic || facts.deployment.goal)) return found;
   const because = requirement.because?.trim().replace(/\.$/, '');
   const reason: Fact[] = because ? [{ kind: 'authored', sentence: because }] : [];
@@ -143,9 +143,12 @@ export function nameQuorum(quorum: string, { deployment }: Pick<Facts, 'deployme
   return /[\s(]/.test(quorum) || (declared && isLibraryUri(declared.span.uri)) ? null : quorum;
 }
 
-/** Whether a quorum of all nodes only stands for "nothing fails" in a safety requirement, so that its numbers explain nothing. */
-function isAboutAnyFailure({ kind }: Requirement, { cause }: RequirementFailure, facts: Facts): boolean {
-  return kind === 'safety' && cause.kind === 'available' && needsAll(cause.quorum, facts);
+/** The numbers of a quorum decide nothing if another quorum would do, or if it only stands for "nothing fails". */
+function isBesideThePoint({ kind }: Requirement, { cause, part }: RequirementFailure, facts: Facts): boolean {
+  if (cause.kind !== 'available') return false;
+  const asksForQuorum = (side: Expression): boolean => mentioned(side, 'intrinsic').has('available');
+  const isChoice = part.kind === 'binary' && part.operator === 'or' && asksForQuorum(part.left) && asksForQuorum(part.right);
+  return isChoice || (kind === 'safety' && needsAll(cause.quorum, facts));
 }
 
 /** Whether a quorum is defined to need all its nodes. A majority of two doesn't count, since adding a third node helps. */

@@ -29,6 +29,8 @@ export interface Subject {
   readonly name: string;
   /** Its nodes, if the name alone is ambiguous. */
   readonly on?: readonly string[];
+  /** Set if the model has been filled with the facts of one of several environments. */
+  readonly environment?: string;
 }
 
 export type Outcome = CheckOutcome | RunOutcome;

@@ -130,9 +130,9 @@ export class LoadFindings {
     return { kind: 'slow', nodes: nodeNames(this.engine.system, nodes), amount: stall.factor, at, lasts: stall.timeouts * timeout };
   }
 
-  private about({ faults }: LoadSample): Pick<Finding, 'service' | 'faultModel' | 'witness'> {
+  private about({ faults, sides }: LoadSample): Pick<Finding, 'service' | 'faultModel' | 'witness'> {
     const { service, model, engine } = this;
-    if (model === null || !hasFaults(faults)) return { service: service.name };
+    if (model === null || !hasFaults(faults)) return { service: service.name, ...(model && sides && { faultModel: model.name }) };
     return { service: service.name, faultModel: model.name, witness: faultSetWitness(engine.system, faults) };
   }
 

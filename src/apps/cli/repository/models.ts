@@ -8,6 +8,7 @@ import { expand } from '../../../language/model/expand/expand.ts';
 import { addressesOf, sourcesOf } from '../../../language/model/sources.ts';
 import { canonicalUri } from '../../../language/project/read-file.ts';
 import type { Sources } from '../../../output/report/sources.ts';
+import { headlineOf, tell } from '../../../output/words/findings.ts';
 import { thorough } from '../../../pipeline/api.ts';
 import { soundSystems } from '../../../pipeline/check.ts';
 import { auditModel } from '../../../pipeline/sources/compare.ts';
@@ -59,7 +60,7 @@ function auditModels(workspace: Workspace, uris: readonly string[], audits: read
     return environmentsFor(file, audits).map(({ name, inventory }) => ({ name, ...auditModel(file, inventory, options) }));
   });
   const findings = results.flatMap(({ name, findings: own }) =>
-    own.map((finding) => (name === null ? finding : { ...finding, message: finding.message.replace(/\.?$/, () => ` (in \`${name}\`).`) })),
+    own.map((finding) => (name === null ? finding : placeInEnvironment(finding, name))),
   );
   const judged = new Set(results.flatMap((each) => each.judged).map(({ address }) => address));
   return {
@@ -94,4 +95,10 @@ export function environmentsFor(file: CheckedFile, audits: readonly EnvironmentA
     name,
     inventory: new SourceInventory([...inventory.all, ...loose]),
   }));
+}
+
+function placeInEnvironment(finding: Finding, environment: string): Finding {
+  if (!finding.explanation) return { ...finding, message: `${headlineOf(finding)} (in \`${environment}\`).` };
+  const { explanation, message } = tell({ ...finding.explanation, subject: { ...finding.explanation.subject, environment } });
+  return { ...finding, explanation, message };
 }
