@@ -25,8 +25,6 @@ type Exceptions = Readonly<Record<string, readonly [lines: number, reason: strin
 
 /** These only turn one sentence into another. */
 const wording: Exceptions = {
-  'analysis/checks/changes/migration.ts': [1, 'turns a message into a clause'],
-  'analysis/goals/requirements/findings.ts': [1, 'punctuation'],
   'execution/explorer/output/headline.ts': [1, 'chooses an ending'],
   'execution/simulator/verdicts/findings.ts': [2, 'shortens a measurement'],
   'output/report/scenario-text.ts': [1, 'avoids repeating the seed'],

@@ -1,12 +1,13 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
 import type { Comparator, NamedValue } from '../../base/explanation/quorum-facts.ts';
 import { faultFigures } from '../../base/explanation/quorum-facts.ts';
+import { isLibraryUri } from '../../base/source.ts';
 import { formatRatio } from '../../base/units.ts';
 import type { GivenName } from '../../language/model/builtins/names.ts';
 import type { Expression, Sentence } from '../../language/model/code.ts';
 import type { Facts } from '../facts/facts.ts';
 import { requirementEnvironment } from '../rules/evaluate.ts';
-import { formatValue, valueIfAny } from '../wording/expression-text.ts';
+import { asWritten, formatValue, valueIfAny } from '../wording/expression-text.ts';
 
 /* Reads the violated part of a requirement as facts, so that no message has to show a formula. */
 
@@ -81,7 +82,23 @@ export function explainValues(part: Expression, facts: Facts): Fact[] {
   const value = showValue(reading.subject, facts);
   const limit = showValue(reading.bound, facts);
   if (value === null || limit === null) return [];
-  return [{ kind: 'comparison', of: 'value', name: null, ...nameValue(reading.subject), value, must: reading.operator, limit }];
+  return [
+    {
+      kind: 'comparison',
+      of: 'value',
+      name: quoteOwn(reading.subject),
+      ...nameValue(reading.subject),
+      value,
+      must: reading.operator,
+      limit,
+    },
+  ];
+}
+
+/** A short expression of the user's own protocol can stand for itself. */
+function quoteOwn(expression: Expression): string | null {
+  const text = asWritten(expression);
+  return text.length <= 50 && !isLibraryUri(expression.span.uri) ? text : null;
 }
 
 function nameValue(expression: Expression): NamedValue | null {

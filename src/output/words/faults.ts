@@ -55,6 +55,7 @@ function nameVictims({ names, noun }: Fault, { most, beyond }: Naming): string {
 function chooseVerb({ kind, names, noun, factor }: Fault): string {
   if (factor !== undefined) return `${agree(names, 'is', 'are')} ${formatNumber(factor)} times slower`;
   if (kind === 'byzantine' && noun !== undefined) return `${agree(names, 'is', 'are')} compromised`;
+  if (kind === 'disk-loss' && noun !== undefined) return agree(names, 'loses its disks', 'lose their disks');
   return agree(names, ...verbs[kind]);
 }
 

@@ -54,6 +54,7 @@ function describeNodesLeft({ names, left, total, needed, part, areFaulty, quorum
   const share = `${formatCount(left)} of ${counted(total, 'node')}`;
   if (part) return `${parts[part]} has ${share}, and ${need}`;
   if (areFaulty) return `${has} ${share} that work correctly, and ${need}`;
+  if (names.length > 3) return `${share} ${agree(left, 'is', 'are')} left, and ${need}`;
   if (names.length === total) return `of ${listNames(names)}, ${formatCount(left)} ${agree(left, 'is', 'are')} left, and ${need}`;
   return `${has} ${share} left, and ${need}`;
 }

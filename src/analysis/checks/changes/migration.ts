@@ -11,6 +11,8 @@ import type { ChangeCode, SystemCode } from '../../../language/model/system-code
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { nodesOf } from '../../../language/model/value-operations.ts';
 import type { ListValue, Value } from '../../../language/model/values.ts';
+import { headlineOf } from '../../../output/words/findings.ts';
+import { uncapitalised } from '../../wording/words.ts';
 
 /** Thrown if a change can't be carried out as it is written. The message is a sentence without a full stop. */
 export class ImpossibleChange extends Error {
@@ -125,7 +127,7 @@ export class Migration {
   systemAt(configuration: Configuration): System | string {
     return getOrInsert(this.systems, JSON.stringify([configuration.voters, configuration.settings]), () => {
       const system = this.states.systemAt(configuration);
-      return 'severity' in system ? system.message.replace(/\.$/, '').replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase()) : system;
+      return 'severity' in system ? uncapitalised(headlineOf(system)) : system;
     });
   }
 

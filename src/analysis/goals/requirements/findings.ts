@@ -10,6 +10,7 @@ import { isMet } from '../../../language/model/quorum-values.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { isQuorum } from '../../../language/model/value-operations.ts';
 import { tell } from '../../../output/words/findings.ts';
+import { toSentence } from '../../../output/words/grammar.ts';
 import { type FaultSet, goneNodes, noFaults, unresponsive } from '../../../theory/quorums/fault-sets.ts';
 import { silentNodes } from '../../facts/answering.ts';
 import type { Facts } from '../../facts/facts.ts';
@@ -24,7 +25,6 @@ import { asWritten, namedValues } from '../../wording/expression-text.ts';
 import { slowestNotes } from '../../wording/slowest-note.ts';
 import { faultSetWitness, quorumsWitness } from '../../wording/witnesses.ts';
 import {
-  capitalised,
   consequence,
   deploymentName,
   faultNote,
@@ -67,7 +67,7 @@ export function failureFinding(requirement: Requirement, failure: RequirementFai
     ...consequence(deployment, requirement.outcomes, facts.model),
     requirementKind: requirement.kind,
     requirementIndex: system.protocols[deployment.protocol]?.requirements.indexOf(requirement),
-    why: reason === null ? (theory(code, failure, facts).why ?? meaning) : sentence(reason),
+    why: reason === null ? (theory(code, failure, facts).why ?? meaning) : toSentence(reason.trim().replace(/\.$/, '')),
     ...(typeof help === 'string' ? { help } : help),
     source: sourceOf(code, requirement, failure, facts),
     ...(failure.cause.kind === 'no-delay' ? { sharedCause: noDelayLimit(system) } : {}),
@@ -240,14 +240,6 @@ function theory(code: string, { cause, used }: RequirementFailure, facts: Facts)
     default:
       return {};
   }
-}
-
-function sentence(text: string): string {
-  return withFullStop(capitalised(text));
-}
-
-function withFullStop(text: string): string {
-  return /[.!?]$/.test(text) ? text : `${text}.`;
 }
 
 /** The finding for a requirement whose evaluation exceeded its work limit. */
