@@ -91,6 +91,15 @@ export class NamesAt {
     return this.ofSystem('service').filter(({ name, detail }) => detail === `service ${name}`);
   }
 
+  /** The protocols that the enclosing system runs, under the names of their deployments. */
+  deployments(): Declaration[] {
+    const { runs = [] } = this.file.systems.find(({ name }) => name === this.systemAround()?.name) ?? {};
+    return runs.flatMap(({ called }) => {
+      const protocol = this.protocolCalled(called);
+      return protocol ? { ...protocol, name: called } : [];
+    });
+  }
+
   forExamples(): ExampleNames {
     return {
       groups: this.ofSystem('group').map(({ name, type }) => ({ name, isSingle: type?.kind === 'Node' })),

@@ -139,7 +139,11 @@ function wordItem(word: ExpectationWord, names: NamesAt): CompletionItem {
 const alsoOfServices = ['downtime', 'success', 'throughput', 'latency'];
 
 function subjectsOf({ declaration, of }: ExpectationWord, names: NamesAt): Declaration[] {
-  return [...(alsoOfServices.includes(declaration.name) ? subjects('Service', names) : []), ...subjects(of, names)];
+  return [
+    ...(alsoOfServices.includes(declaration.name) ? subjects('Service', names) : []),
+    ...subjects(of, names),
+    ...(declaration.name === 'downtime' ? names.deployments() : []),
+  ];
 }
 
 function subjects(of: ExpectationWord['of'], names: NamesAt): Declaration[] {

@@ -154,6 +154,10 @@ describe('disaster recovery', () => {
     expect(await labels(system('service Shop { requires downtime <= 1s | }'))).not.toContain('under');
   });
 
+  test('`downtime` offers deployments', async () => {
+    expect(await labels(system('scenario Drill { expect downtime(|) <= 1s }'))).toContain('kv');
+  });
+
   const whole = system(`node edge[2] across [a, b] (capacity: 9/s)
   external Vault in a (failover: 1s)
   standby web of kv (lag: 5s, failover: 1min)

@@ -61,7 +61,8 @@ test('a failure is simulated without a scenario in the file, which can then be s
   expect(JSON.stringify(run)).not.toContain('~');
 
   const saved = edited(text, edit ? [edit] : []);
-  expect(saved).toContain('before the end\n\n  service ZoneAFailsProbe { needs second }\n  scenario ZoneAFails (');
+  expect(saved).toContain('before the end\n\n  scenario ZoneAFails (');
+  expect(saved).toContain('expect downtime(second)');
   const diagnostics = await client.change(uri, saved);
   expect(diagnostics.filter(({ code }) => /^DS[012]/.test(`${code}`))).toEqual([]);
   expect(await client.request(requests.failureScenario, params)).toEqual({ scenario, edit: null });

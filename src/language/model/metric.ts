@@ -9,7 +9,7 @@ interface MeasuredRun {
   readonly of?: string;
 }
 
-/** `downtime(Checkout)` or `lost_data(Checkout)`. `service` is an index into the services of the system. */
+/** `downtime(Checkout)` or `lost_data(Checkout)`. `service` counts through the services of the system, and then its deployments. */
 export type ServiceMetric = (OfService & { readonly kind: 'downtime' | 'lost_data' }) | RequestMetric;
 
 /** What the requests to a service show. */

@@ -16,7 +16,7 @@ import { goalUnder } from '../../language/model/service.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { replayScenarios } from './replay-scenarios.ts';
-import { linesOf, type WrittenScenario, wordsOf } from './scenario-text.ts';
+import { linesOf, type WrittenScenario, wordsOf, writeSubject } from './scenario-text.ts';
 import { canAffordWorkloads, fitsProbes, isReachedByWorkloads } from './workloads.ts';
 import { lastWrites } from './write-calls.ts';
 
@@ -86,12 +86,7 @@ export function failureScenarios(
   const seeds = limit > longRun ? 1 : 5;
   const measured = service?.index ?? watchedRow;
   const isReached = isReachedByWorkloads(system, measured);
-  const scenario = (
-    watched: string,
-    options: readonly string[],
-    declarations: readonly string[] = [],
-    under: string | null = null,
-  ): WrittenScenario => ({
+  const scenario = (watched: string, options: readonly string[], under: string | null = null): WrittenScenario => ({
     name,
     predicted,
     omitsWorkloads: isReached && options.length > 0,
@@ -103,7 +98,6 @@ export function failureScenarios(
       duration,
       seeds,
       options,
-      declarations,
       actions: loss?.actions ?? [],
       faults,
       expectations: [...(loss ? [loss.expectation] : losesData), `downtime(${watched}) <= ${durationLiteral(limit)}`],
@@ -116,13 +110,12 @@ export function failureScenarios(
   const idle = system.workloads.length === 0 || keepsWorkloads ? [] : ['workloads: none'];
   // The click may go beyond the fault model that has the goal.
   if (service !== undefined)
-    return [scenario(service.name, idle, [], stated && !loss ? stated.faultModel : null), scenario(service.name, idle)];
+    return [scenario(service.name, idle, stated && !loss ? stated.faultModel : null), scenario(service.name, idle)];
   if (deployment === undefined) return [];
   const call = system.workloads.flatMap(({ calls }) => calls).find((each) => each.deployment === deployment.index);
   const operations = call === undefined ? [] : [call.operation, `${deployment.called}.${call.operation}`];
-  const probe = `${name}Probe`;
-  const needs = componentAt(graph, componentOf(system, deployment)).name;
-  return [...operations.map((operation) => scenario(operation, [])), scenario(probe, idle, [`service ${probe} { needs ${needs} }`])];
+  const itself = writeSubject(system, { kind: 'deployment', name: deployment.called });
+  return [...operations.map((operation) => scenario(operation, [])), scenario(itself, idle)];
 }
 
 /** The harm other than a stop that the checks report for a row. Of accepted harms, a row shows only its own as its result. */

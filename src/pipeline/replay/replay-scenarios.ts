@@ -6,23 +6,14 @@ import { componentAt } from '../../analysis/services/graph.ts';
 import { servingNodesOf } from '../../analysis/services/stores.ts';
 import { scopeOf } from '../../analysis/services/timeline/scope.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
-import type {
-  Attack,
-  BacklogMeasure,
-  DurationMeasure,
-  LoadMeasure,
-  NetworkMeasure,
-  Replay,
-  ReplayFault,
-  Subject,
-} from '../../base/replay.ts';
+import type { Attack, BacklogMeasure, DurationMeasure, LoadMeasure, NetworkMeasure, Replay, ReplayFault } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { mostRequests, needsRequests, requestRateOf } from '../../execution/simulator/traffic/requests.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { draftDrill } from './drill-scenario.ts';
-import { type Draft, linesOf, type WrittenScenario, wordsOf } from './scenario-text.ts';
+import { type Draft, linesOf, type WrittenScenario, wordsOf, writeSubject } from './scenario-text.ts';
 import { draftTrial } from './trial-scenario.ts';
 import { canAffordWorkloads, fitsProbes, isReachedByWorkloads } from './workloads.ts';
 import { lastWrites, writesOfAll } from './write-calls.ts';
@@ -144,14 +135,13 @@ class ReplayWriter {
   }
 
   private downtime(measure: DurationMeasure, component: number): Written {
-    const { watched, declarations } = this.watching(measure.subject);
-    const { predicted, goal, needsLoad } = measure;
+    const { subject, predicted, goal, needsLoad } = measure;
     const limit = goal ?? this.limitWithoutGoal(measure, component);
     const graces = this.scopeOf(component).graces.reduce((sum, { grace = 0 }) => sum + grace, 0);
     // An overload can begin with the repair, when the requests that have waited arrive.
     const repairs = needsLoad ? this.replay.faults.map(({ lasts }) => (typeof lasts === 'number' ? lasts : 0)) : [];
     const wait = graces + Math.max(limit + Math.max(0, ...repairs), typeof predicted === 'number' ? predicted : 0);
-    const source = `dsys's choice. To set your own, add \`requires downtime <= …\` to ${declarations.length > 0 ? 'a service' : `\`${watched}\``}`;
+    const source = `dsys's choice. To set your own, add \`requires downtime <= …\` to ${subject.kind === 'deployment' ? 'a service' : `\`${subject.name}\``}`;
     // How long a failover takes depends on who leads, whereas a stop shows in every seed.
     const isChancy = (typeof predicted === 'number' || this.replay.leader) && wait <= longRun && this.system.deployments.length > 0;
     const graph = serviceGraphOf(this.system);
@@ -166,8 +156,7 @@ class ReplayWriter {
       seeds: isChancy && !(hasLoad && 5 * requests > mostRequests) ? 5 : 1,
       options: hasLoad ? ['deployments: affected'] : sliced,
       hasUncountedCopies: !measure.hasTakeovers && this.listTakeovers(component).length > 0,
-      declarations,
-      expectations: [`downtime(${watched}) <= ${durationLiteral(limit)}`],
+      expectations: [`downtime(${writeSubject(this.system, subject)}) <= ${durationLiteral(limit)}`],
       limitNote: goal === null ? `The downtime limit of ${durationLiteral(limit)} is ${source}.` : undefined,
     };
   }
@@ -281,10 +270,9 @@ class ReplayWriter {
   }
 
   private lostData({ subject, goal, takes = 0 }: DurationMeasure): Written {
-    const { watched, declarations } = this.watching(subject);
-    const expectations = [`lost_data(${watched}) <= ${durationLiteral(goal ?? 0)}`];
+    const expectations = [`lost_data(${writeSubject(this.system, subject)}) <= ${durationLiteral(goal ?? 0)}`];
     const timed = this.lasting(takes > longestShownRecovery ? 0 : takes);
-    return { ...timed, seeds: 1, options: this.chooseOptions(timed.duration), declarations, expectations };
+    return { ...timed, seeds: 1, options: this.chooseOptions(timed.duration), expectations };
   }
 
   private lostWrites(deployment: Deployment, component: number): Written | null {
@@ -334,19 +322,6 @@ class ReplayWriter {
   private lasting(wait: number): { name: string; start: number; duration: number; faults: readonly ReplayFault[] } {
     const { name, start, warmUp, lastFault, replay } = this;
     return { name, start, duration: start + (1 + Math.ceil((lastFault + wait) / warmUp)) * warmUp, faults: replay.faults };
-  }
-
-  /** Only a service can be measured without calls, so a deployment gets one, which its saved replays share. */
-  private watching({ kind, name }: Subject): { watched: string; declarations: string[] } {
-    if (kind === 'service') return { watched: name, declarations: [] };
-    const { services, deployments } = this.system;
-    const short = `${name}Probe`;
-    const own = services.find((each) => each.name === short);
-    const [need, ...others] = own ? [...own.needs, ...own.startsAfter] : [];
-    if (need?.kind === 'deployment' && deployments[need.deployment]?.called === name && others.length === 0)
-      return { watched: short, declarations: [] };
-    const watched = own ? `${this.name}Probe` : short;
-    return { watched, declarations: [`service ${watched} { needs ${name} }`] };
   }
 
   private failoverOf(component: number): number {

@@ -1,12 +1,13 @@
-import type { ReplayFault } from '../../base/replay.ts';
+import type { ReplayFault, Subject } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
+import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { faultText } from './fault-text.ts';
 
 /** A scenario that dsys has written, for a finding or for a click in the system view. */
 export interface WrittenScenario {
   readonly name: string;
-  /** Declarations for the end of the system, without indentation. */
+  /** Lines for the end of the system, without indentation. */
   readonly lines: readonly string[];
   /** The `import` lines that it needs, and that the file lacks. */
   readonly imports?: readonly string[] | undefined;
@@ -30,32 +31,20 @@ export interface Draft {
   readonly duration: number;
   readonly seeds: number;
   readonly options: readonly string[];
-  /** Other declarations that it needs, and other lines of its own. */
-  readonly declarations?: readonly string[];
+  /** Its other lines. */
   readonly actions?: readonly string[];
   readonly faults: readonly ReplayFault[];
   readonly expectations: readonly string[];
 }
 
-export function linesOf({
-  name,
-  under,
-  start,
-  duration,
-  seeds,
-  options,
-  declarations = [],
-  actions = [],
-  faults,
-  expectations,
-}: Draft): string[] {
+export function linesOf({ name, under, start, duration, seeds, options, actions = [], faults, expectations }: Draft): string[] {
   const attributes = [`duration: ${durationLiteral(duration)}`, `seeds: ${seeds}`, ...options].join(', ');
   const body = [
     ...actions,
     ...faults.map((fault) => `at ${durationLiteral(start + fault.at)} ${faultText(fault)}`),
     ...expectations.map((condition) => `expect ${condition}`),
   ];
-  return [...declarations, `scenario ${name}${under ? ` under ${under}` : ''} (${attributes}) {`, ...body.map((line) => `  ${line}`), '}'];
+  return [`scenario ${name}${under ? ` under ${under}` : ''} (${attributes}) {`, ...body.map((line) => `  ${line}`), '}'];
 }
 
 /** Adds the scenario without a line break, so that all other lines keep their numbers. */
@@ -69,17 +58,9 @@ export interface Insertion {
   readonly text: string;
 }
 
-/** The edit that saves scenarios at the end of their system, and their imports after it. They can share a service. */
+/** The edit that saves scenarios at the end of their system, and their imports after it. */
 export function insertionOf(text: string, { span }: Pick<SystemCode, 'span'>, scenarios: readonly WrittenScenario[]): Insertion {
-  const declared = new Set<string>();
-  const isNew = (line: string): boolean => !line.startsWith('service ') || (!declared.has(line) && Boolean(declared.add(line)));
-  const added = scenarios.map(
-    ({ lines }) =>
-      `\n${lines
-        .filter(isNew)
-        .map((line) => `  ${line}\n`)
-        .join('')}`,
-  );
+  const added = scenarios.map(({ lines }) => `\n${lines.map((line) => `  ${line}\n`).join('')}`);
   const start = text.slice(0, span.end - 1).trimEnd().length;
   const present = new Set(text.split('\n'));
   const missing = [...new Set(scenarios.flatMap(({ imports = [] }) => imports))].filter((line) => !present.has(line));
@@ -87,7 +68,13 @@ export function insertionOf(text: string, { span }: Pick<SystemCode, 'span'>, sc
   return { start, end: span.end, text: `\n${added.join('')}}\n\n${missing.join('\n')}` };
 }
 
+/** The argument of a metric that measures the subject. */
+export function writeSubject({ services, protocols }: System, { kind, name }: Subject): string {
+  const isHidden = [...services, ...protocols.flatMap(({ operations }) => operations)].some((each) => each.name === name);
+  return kind === 'deployment' && isHidden ? `deployment: ${name}` : name;
+}
+
 /** `zone_a` becomes `ZoneA`. */
 export function wordsOf(name: string): string {
-  return name.replace(/(?:^|[\W_]+)(\w?)/g, (_, first: string) => first.toUpperCase());
+  return name.replace(/(?:^|[^a-zA-Z0-9\u00a1-\uffff]+)([a-z]?)/g, (_, first: string) => first.toUpperCase());
 }

@@ -111,7 +111,8 @@ export class InjectedDisaster {
   /** What a service has lost through this disaster, given how the run ended. */
   lossesOfService(service: number, ending: Ending): LostData[] {
     const { system, scope, model } = this.operators;
-    const rpo = goalUnder(system.services[service] as Service, model?.name)?.rpo ?? null;
+    const declared: Service | undefined = system.services[service];
+    const rpo = (declared && goalUnder(declared, model?.name)?.rpo) ?? null;
     return storesWithData(ending.state, this.planner.clusters.dataOf(service))
       .flatMap((store) => this.lossesOfStore(store, ending))
       .map((loss) => ({ ...loss, isAccepted: isLossAccepted(system, scope.graph, loss, rpo, model?.name ?? '') }));

@@ -112,7 +112,7 @@ export function observe(
       .sort((a, b) => a.deployment - b.deployment),
     services: [...(sample.estimates ?? [])].flatMap(([key, { outages, cause, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
-      const service = system.services.findIndex((each) => each.name === name);
+      const service = listMeasurable(system).indexOf(name);
       return outages ? [{ name, outages, cause, doubt, faults: faultsBehind(system, graph, service, faults) }] : [];
     }),
     requests: (sent?.listServices() ?? []).map((requests) => {
@@ -137,9 +137,14 @@ export function observe(
   };
 }
 
+/** The name for each `service` of a metric. */
+function listMeasurable({ services, deployments }: System): string[] {
+  return [...services.map(({ name }) => name), ...deployments.map(({ called }) => called)];
+}
+
 /** By service, the store of which nothing is left, if `lost_data` has found one. */
-export function listLostStores({ services }: System, sample: RunSample): (string | undefined)[] {
-  return services.map(({ name }, service) => estimateIn({ kind: 'lost_data', service, name }, sample)?.lostStore);
+export function listLostStores(system: System, sample: RunSample): (string | undefined)[] {
+  return listMeasurable(system).map((name, service) => estimateIn({ kind: 'lost_data', service, name }, sample)?.lostStore);
 }
 
 function observeSpreads({ kernel }: Calls): ObservedSpread[] {

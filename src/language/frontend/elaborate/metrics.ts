@@ -32,7 +32,7 @@ import { builtinDeclaration, type Declaration, errorExpression, withExample } fr
 import { elaborateExpression } from './expressions.ts';
 import { yieldsToSystem } from './precedence.ts';
 import type { NamedSymbol, Scope, UseSite } from './scope.ts';
-import { runMember, type SystemContext } from './system-context.ts';
+import { calledAs, type Qualifier, runMember, type SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
 import { oneOffered, resolveOffered } from './workload.ts';
 
@@ -182,6 +182,8 @@ function metricOf(
     const event = subject(node, 'events', system);
     return event && { kind: name, event: event.name, ...event.run };
   }
+  const deployment = name === 'downtime' || name === 'lost_data' ? deploymentOf(node, system) : null;
+  if (deployment !== null) return { kind: name, ...deployment } as Metric;
   const isOfBoth = name === 'downtime' || ((name === 'success' || name === 'throughput') && !namesOperation(node, system));
   const service = isOfBoth || has(serviceMetrics, name) ? serviceOf(node, system) : null;
   if (service !== null) return { kind: name, ...service } as Metric;
@@ -199,12 +201,28 @@ function metricOf(
 
 /** Null unless the argument names a service. An operation with the same name needs its qualifier, as in `db.Write`. */
 function serviceOf(node: NameUse, { services, context }: SystemContext): Pick<ServiceMetric, 'service' | 'name'> | null {
-  const [first, ...others] = node.arguments?.items ?? [];
-  const named = runMember(first?.value);
-  const declaration = named && !named.of && others.length === 0 ? services.get(named.name) : undefined;
+  const named = findOnlyName(node);
+  const declaration = named && services.get(named.name);
   if (!named || !declaration) return null;
   context.use(named.span, declaration);
   return { service: [...services.keys()].indexOf(named.name), name: named.name };
+}
+
+/** Null unless the argument names a deployment. A service or operation of the same name hides it, except after `deployment:`. */
+function deploymentOf(node: NameUse, system: SystemContext): Pick<ServiceMetric, 'service' | 'name'> | null {
+  const named = findOnlyName(node);
+  if (!named || !(system.runNames.has(named.name) || system.deployments.some(({ local }) => local === named.name))) return null;
+  const isHidden = system.services.has(named.name) || namesOperation(node, system);
+  if (isHidden && node.arguments?.items[0]?.name !== 'deployment') return null;
+  const deployed = system.resolveRun(named);
+  return deployed ? { service: system.services.size + deployed.run, name: calledAs(deployed) } : null;
+}
+
+/** The only argument, if it is a name without a qualifier. */
+function findOnlyName(node: NameUse): Qualifier | null {
+  const [first, ...others] = node.arguments?.items ?? [];
+  const named = runMember(first?.value);
+  return named && !named.of && others.length === 0 ? named : null;
 }
 
 function namesOperation(node: NameUse, system: SystemContext): boolean {

@@ -78,13 +78,8 @@ export class NeedReader {
   /** Null if no deployment has this name, or runs a protocol with this name. */
   deployment(name: string, span: Span): Extract<NeedCode, { kind: 'deployment' }> | null {
     if (!this.isDeployment(name)) return null;
-    const [first, ...others] = this.system.runsCalled({ name, span });
-    if (first !== undefined && others.length > 0) {
-      this.system.context.error('DS1270', span, `\`${name}\` can mean ${others.length + 1} deployments`, {
-        help: `Give each deployment a name, as in \`run ${first.local} as orders on …\`, and use that name here.`,
-      });
-    }
-    return first === undefined ? null : { kind: 'deployment', deployment: first.run };
+    const named = this.system.resolveRun({ name, span });
+    return named ? { kind: 'deployment', deployment: named.run } : null;
   }
 
   reportUnknown(name: string, span: Span, what: string): void {

@@ -153,6 +153,17 @@ export class SystemContext {
     return among.filter((deployed) => deployed.protocol.environment[kind].has(name));
   }
 
+  /** Like `runsCalled`, but also reports a name that can mean several deployments. */
+  resolveRun({ name, span }: Qualifier): ElaboratedRun | undefined {
+    const [first, ...others] = this.runsCalled({ name, span });
+    if (first !== undefined && others.length > 0) {
+      this.context.error('DS1270', span, `\`${name}\` can mean ${others.length + 1} deployments`, {
+        help: `Give each deployment a name, as in \`run ${first.local} as orders on …\`, and use that name here.`,
+      });
+    }
+    return first;
+  }
+
   /** Resolves a qualifier to the deployment with that name, or to the deployments of that protocol. Reports an unknown one. */
   runsCalled({ name, span }: Qualifier): readonly ElaboratedRun[] {
     const { deployments, context } = this;

@@ -60,7 +60,8 @@ export const operationMetrics = {
 export const failoverMetrics = {
   downtime: {
     signature: 'downtime(operation: Operation): Duration',
-    summary: 'The longest time in which calls were waiting and none was answered, after the cold start. For a service, its longest outage.',
+    summary:
+      'The longest time in which calls were waiting and none was answered, after the cold start. For a service or deployment, its longest outage.',
     example: 'expect downtime(Submit) <= 5s',
     unit: 'duration',
   },
@@ -83,7 +84,7 @@ export const serviceMetrics = {
   lost_data: {
     signature: 'lost_data(service: Service): Duration',
     summary:
-      'The longest span of writes that a store of the service loses through a promotion, a restore or its destruction. Losses that an `accept` line covers are left out.',
+      'The longest span of writes that a store of the service or deployment loses through a promotion, a restore or its destruction. Losses that an `accept` line covers are left out.',
     example: 'expect lost_data(Checkout) <= 1min',
     unit: 'duration',
   },
