@@ -2,4 +2,9 @@
 
 export type RunOutcome = { readonly kind: 'recovers' };
 
-export type RunFact = { readonly kind: 'unanswered'; readonly name: string; readonly operation: string };
+export type RunFact =
+  | { readonly kind: 'unanswered'; readonly name: string; readonly operation: string }
+  | { readonly kind: 'backlog'; readonly names: readonly string[] }
+  | { readonly kind: 'timing-out'; readonly names: readonly string[] }
+  | { readonly kind: 'awaits-start'; readonly name: string }
+  | { readonly kind: 'weak-standby'; readonly name: string };

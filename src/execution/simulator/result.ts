@@ -1,3 +1,4 @@
+import type { MeasuredOutage } from '../../base/explanation/measured-outage.ts';
 import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import type { Unit } from '../../base/units.ts';
@@ -31,6 +32,8 @@ export interface RunResult {
     /** The time to show, in ns, if there is one. */
     readonly at?: number;
     readonly gap?: ExpectationGap;
+    /** Set if its first metric is a `downtime` with an outage. */
+    readonly outage?: MeasuredOutage;
   }[];
   readonly metrics: RunMetrics;
   /** Null unless a trace was asked for. */
@@ -227,6 +230,8 @@ export interface Verdict {
   readonly rate?: Frequency;
   /** The measured values, in that seed or over all runs, if there are any. */
   readonly measured?: readonly Quantity[];
+  /** The longest outage in that seed, if the first metric is a `downtime`. Campaigns up to 0.6 don't have it. */
+  readonly outage?: MeasuredOutage | undefined;
   /** The bound, if the expectation compares one metric with a constant. */
   readonly limit?: Limit | undefined;
 }

@@ -140,7 +140,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
       delivered: shown.delivered,
       error: shown.error && { ...withoutSpan(shown.error), ...locationOf(shown.error.span, places) },
       violations: shown.violations.map((violation) => ({ ...withoutSpan(violation), ...locationOf(violation.span, places) })),
-      expectations: shown.expectations,
+      expectations: shown.expectations.map(({ outage: _, ...rest }) => rest),
       metrics: shown.metrics,
     },
   };

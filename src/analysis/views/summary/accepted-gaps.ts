@@ -11,7 +11,7 @@ export function normalized(text: string): string {
 
 /** A "Not checked" sentence without its explanation. Lists of names have commas too, so a comma alone doesn't end it. */
 function itemOf(sentence: string): string {
-  return normalized(sentence).replace(/(, (which|because|whose) |; ).*/, '');
+  return normalized(sentence).replace(/(, (which|(mostly |partly )?because|whose|requests pile up) |; ).*/, '');
 }
 
 /** The sentences that a line quotes, in full or without their explanation, which a later release may have reworded. */

@@ -1,3 +1,4 @@
+import { explainChain, explainNeeds, foldNodeNames, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import {
   activeParts,
   type Condition,
@@ -10,10 +11,12 @@ import { needOn } from '../../../analysis/services/stores.ts';
 import { type Congested, type State, View } from '../../../analysis/services/timeline/state.ts';
 import { Outage } from '../../../analysis/services/what-if.ts';
 import { always } from '../../../analysis/services/what-if-map.ts';
-import { chainText, cycleText, nodesText } from '../../../analysis/wording/service-words.ts';
-import { groupBy } from '../../../base/group-by.ts';
-import { formatDuration, listed } from '../../../base/units.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
+import type { DownState } from '../../../base/explanation/service-facts.ts';
+import { uniqueBy } from '../../../base/group-by.ts';
 import type { ProbeAnswers } from './probe-answers.ts';
+import { placeOnSide } from './side-facts.ts';
 import type { Situation } from './situations.ts';
 
 interface Side {
@@ -34,7 +37,7 @@ export interface DownPhase {
 
 /** Why a service is down during a phase. */
 interface Cause {
-  readonly text: string;
+  readonly facts: readonly Fact[];
   /** The components from the service to the root cause. */
   readonly chain: readonly number[];
   isUp(component: number): boolean;
@@ -44,7 +47,7 @@ export function lengthOf(phases: readonly DownPhase[]): number {
   return phases.reduce((sum, { from, until }) => sum + until - from, 0);
 }
 
-/** Puts into words why the stepper had a service down. It decides nothing. */
+/** Explains why the stepper had a service down. It decides nothing. */
 export class OutageCauses {
   constructor(
     private readonly graph: ServiceGraph,
@@ -53,20 +56,23 @@ export class OutageCauses {
   ) {}
 
   /** @param outage consecutive phases, at least one. */
-  of(service: number, outage: readonly DownPhase[], end: number): string {
-    const explained = outage.map((phase) => ({ ...phase, ...this.causeIn(phase, service) }));
-    const causes = groupBy(explained, ({ text }) => text);
-    // A phase names only the first need that is down, so a cause also counts while another need hides it.
-    const lengths = [...causes].map(([text, [first]]) => {
-      const root = first?.chain.at(-1) ?? service;
-      const isHidden = (phase: Cause): boolean => !phase.chain.includes(root) && !phase.isUp(root);
-      return { text, length: lengthOf(explained.filter((phase) => phase.text === text || isHidden(phase))) };
+  of(service: number, outage: readonly DownPhase[], end: number): Pick<MeasuredOutage, 'facts' | 'extent' | 'later'> {
+    const explained = outage.map((phase) => {
+      const cause = this.causeIn(phase, service);
+      return { ...phase, ...cause, key: JSON.stringify(cause.facts) };
     });
-    const cause = lengths.reduce((worst, each) => (each.length > worst.length ? each : worst)).text;
+    // A phase names only the first need that is down, so a cause also counts while another need hides it.
+    const causes = uniqueBy(explained, ({ key }) => key).map(({ key, facts, chain }) => {
+      const root = chain.at(-1) ?? service;
+      const isHidden = (phase: Cause): boolean => !phase.chain.includes(root) && !phase.isUp(root);
+      return { key, facts, length: lengthOf(explained.filter((phase) => phase.key === key || isHidden(phase))) };
+    });
+    const { key, facts } = causes.reduce((worst, each) => (each.length > worst.length ? each : worst));
+    if (causes.length === 1) return { facts };
     // A failover can hide another need that is down for even longer.
-    const last = explained.at(-1)?.text;
-    const ending = last !== cause && outage.at(-1)?.until === end ? `. At the end, it was still down because ${last}` : '';
-    return `from ${formatDuration(outage[0]?.from ?? 0)}, ${causes.size > 1 ? 'mostly ' : ''}because ${cause}${ending}`;
+    const last = explained[explained.findLastIndex((phase) => phase.key !== explained.at(-1)?.key) + 1];
+    if (!last || last.key === key || outage.at(-1)?.until !== end) return { facts, extent: 'mostly' };
+    return { facts, extent: 'mostly', later: { from: last.from, facts: last.facts } };
   }
 
   /** In a partition, it is explained for a side that has enough nodes, or else for the largest. */
@@ -79,11 +85,12 @@ export class OutageCauses {
     const graph = this.inUse(state, false);
     const unhindered = new Outage(graph, { nodes: this.outside(side), domains: situation.domains, components: [...situation.destroyed] });
     const waiting = [...state.stopped].filter(unhindered.isUp);
-    const alone = (text: string): Cause => ({ text, chain: [service], isUp: () => true });
-    if (new View(state, 'flowing').isUp(service)) return alone(describeCongested(graph, state.congested));
+    const nameOf = (component: number): string => componentAt(graph, component).name;
+    const alone = (fact: Fact): Cause => ({ facts: [fact], chain: [service], isUp: () => true });
+    if (new View(state, 'flowing').isUp(service)) return alone(explainCongested(graph, state.congested));
     if (waiting.includes(service)) {
       const cycle = new Outage(graph, { nodes: phase.hit }).cycleOf(service);
-      return alone(cycle.length > 0 ? `it can't start again: ${cycleText(graph, cycle)}` : 'it waits for something that it needs to start');
+      return alone(cycle.length > 0 ? { kind: 'cycle', names: cycle.map(nameOf) } : { kind: 'awaits-start', name: nameOf(service) });
     }
     // The election of a deployment that has stopped is still to come.
     const pausing = [...state.pauses.keys()].filter((component) => !state.stopped.has(component));
@@ -92,7 +99,7 @@ export class OutageCauses {
       nodes: [...this.outside(side), ...state.stoppedNodes],
       components: [...pausing, ...(state.observed?.silent ?? []), ...waiting, ...state.incident.components.keys(), ...situation.destroyed],
     });
-    if (outage.isUp(service)) return alone("what has taken over can't carry the load");
+    if (outage.isUp(service)) return alone({ kind: 'weak-standby', name: nameOf(service) });
     const measured = outage.chainOf(service);
     const root = measured.at(-1)?.component ?? service;
     const lacking = this.byNodes(chosen, situation);
@@ -101,24 +108,42 @@ export class OutageCauses {
     const chain = lacking.isUp(root) || this.servesLater(root, situation) ? measured : [...measured.slice(0, -1), ...lacking.chainOf(root)];
     const operation = (this.probes.silentKey(root, new Set(side), from) ?? this.probes.answers.get(root)?.[0])?.operation;
     const isStarting = state.pauses.get(root)?.kind === 'restart' && !state.stopped.has(root);
-    const ending = waiting.includes(root) ? "can't start again" : this.endingOf(root, situation, isStarting, operation);
-    const isWorking = componentAt(graph, root).kind === 'deployment' && lacking.isUp(root);
-    const where = phase.sides.length > 1 && !isWorking ? `the network is split, and on ${this.sideText(chosen, phase)} ` : '';
-    return { text: `${where}${chainText(graph, chain, ending)}`, chain: chain.map(({ component }) => component), isUp: outage.isUp };
+    const ending = waiting.includes(root) ? 'blocked' : this.stateOf(root, situation, isStarting);
+    const hasFailed = chain.at(-1)?.reason.kind !== 'nodes';
+    const { kind, name } = componentAt(graph, root);
+    const facts: Fact[] =
+      hasFailed && ending === null && operation !== undefined
+        ? [...explainNeeds(graph, chain), { kind: 'unanswered', name, operation }]
+        : explainChain(graph, chain, (hasFailed && ending) || 'down');
+    const isWorking = kind === 'deployment' && lacking.isUp(root);
+    return {
+      facts: isWorking ? facts : this.place(facts, chosen, phase),
+      chain: chain.map(({ component }) => component),
+      isUp: outage.isUp,
+    };
   }
 
-  private sideText({ side }: Side, { sides }: DownPhase): string {
-    return sides.every((other) => other.side.length <= side.length) ? 'the largest side' : 'one side';
+  private place(facts: readonly Fact[], { side }: Side, { sides }: DownPhase): Fact[] {
+    const part = sides.every((other) => other.side.length <= side.length) ? 'largest' : 'own';
+    const working = new Set(sides.flatMap((other) => other.side));
+    return placeOnSide(
+      facts,
+      part,
+      listNodeNames(
+        this.graph,
+        this.outside(side).filter((node) => working.has(node)),
+      ),
+    );
   }
 
-  private endingOf(root: number, { domains, destroyed }: Situation, isStarting: boolean, operation: string | undefined): string {
+  /** Null if no fault has hit the component itself. */
+  private stateOf(root: number, { domains, destroyed }: Situation, isStarting: boolean): DownState | null {
     const { sites } = componentAt(this.graph, root);
     const corrupt = domains.filter((domain) => this.graph.domains[domain]?.fault?.kind === 'corruption');
-    if (!hasWorkingSite(sites, corrupt)) return 'is corrupted';
-    if (!hasWorkingSite(sites, domains)) return 'is down';
-    if (destroyed.has(root)) return 'has lost its data';
-    if (isStarting) return 'is starting again';
-    return operation === undefined ? 'is down' : `didn't answer \`${operation}\` calls`;
+    if (!hasWorkingSite(sites, corrupt)) return 'corrupted';
+    if (!hasWorkingSite(sites, domains)) return 'down';
+    if (destroyed.has(root)) return 'destroyed';
+    return isStarting ? 'starting' : null;
   }
 
   private byNodes({ side, state }: Side, { domains }: Situation): Outage {
@@ -158,11 +183,14 @@ export class OutageCauses {
   }
 }
 
-function describeCongested(graph: ServiceGraph, { jammed, timingOut }: Congested): string {
-  if (jammed.size > 0)
-    return `requests pile up at ${nodesText(
-      graph,
-      [...jammed].sort((a, b) => a - b),
-    )}`;
-  return `most calls of ${listed([...timingOut].map((each) => componentAt(graph, each).name))} time out`;
+function explainCongested(graph: ServiceGraph, { jammed, timingOut }: Congested): Fact {
+  if (jammed.size === 0) return { kind: 'timing-out', names: [...timingOut].map((each) => componentAt(graph, each).name) };
+  return explainBacklog(
+    graph,
+    [...jammed].sort((a, b) => a - b),
+  );
+}
+
+export function explainBacklog(graph: ServiceGraph, nodes: readonly number[]): Fact {
+  return { kind: 'backlog', names: foldNodeNames(graph, nodes), nodes: listNodeNames(graph, nodes) };
 }

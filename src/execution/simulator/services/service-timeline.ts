@@ -133,7 +133,8 @@ export class ServiceTimeline {
     if (periods[0] === undefined) return estimate;
     const causes = new OutageCauses(graph, this.probes, this.phases);
     const declared = declaredPart(graph, service, this.playback.steps, periods[0]);
-    return { ...estimate, cause: causes.of(service, longest, this.end), ...(declared && { declared }) };
+    const outage = { ...periods[0], isUnfinished: isUnfinished && periods[0].to === this.end, ...causes.of(service, longest, this.end) };
+    return { ...estimate, outage, ...(declared && { declared }) };
   }
 
   /** A pause at the end doesn't count if the service keeps recovering from longer ones, as a chain does that skips failed proposers. */

@@ -21,7 +21,7 @@ export function outagesIn({ part }: UnmetPart, { estimates }: RunSample): (Perio
   return metricsOf(part).flatMap((metric) => {
     if (!isFailoverMetric(metric) || metric.kind !== 'downtime') return [];
     const estimate = estimates?.get(estimateKey(metric));
-    return [estimate?.value ? (estimate.longest ?? estimate.outages?.[0]) : undefined];
+    return [estimate?.value ? estimate.outage : undefined];
   });
 }
 

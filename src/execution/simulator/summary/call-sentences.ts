@@ -7,6 +7,7 @@ import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { ServiceMetric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
+import { phraseFacts } from '../../../output/words/facts.ts';
 import { statistic } from '../verdicts/metrics.ts';
 import type { InjectedFault } from './fault-periods.ts';
 import { type InferredOutage, periodOfOutage } from './inferred-outages.ts';
@@ -88,7 +89,7 @@ export function serviceSentences(run: ObservedRun, service: ObservedService, lim
 
 /** `Api was down from 5s to the end of the run: Etcd had no quorum after n[0] crashed and n[1] crashed.` */
 export function inferredSentence(run: ObservedRun, outage: InferredOutage): string {
-  const { name, origin, reason, from, to } = outage;
+  const { name, origin, facts, from, to } = outage;
   const [period, after] = [periodOfOutage(outage), afterFault(outage, { from, to: from }, '', '')];
   if (origin?.name === name) return `${name} ${origin.lack} ${period}${after && `,${after}`}.`;
   const others = run.outages.filter((each) => each.isService && each.name !== name && each.from === from && each.to === to);
@@ -96,7 +97,7 @@ export function inferredSentence(run: ObservedRun, outage: InferredOutage): stri
   const down = `${subject} ${others.length > 0 ? 'were' : 'was'} down ${period}`;
   return origin
     ? `${down}: ${origin.name} ${origin.lack}${after}.`
-    : `${down}${after && `,${after}`}${others.length > 0 ? '' : `: ${reason}`}.`;
+    : `${down}${after && `,${after}`}${others.length > 0 ? '' : `: ${phraseFacts(facts)}`}.`;
 }
 
 /** `23% of the Submit calls failed, from 5.02s to 8.97s, after replica[0] crashed.` */

@@ -2,9 +2,11 @@
 
 import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import { componentOf, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
+import { explainChain } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { type Link, Outage } from '../../../analysis/services/what-if.ts';
-import { chainText, nodesText } from '../../../analysis/wording/service-words.ts';
+import { nodesText } from '../../../analysis/wording/service-words.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
@@ -27,8 +29,7 @@ export interface InferredOutage extends Period {
   readonly deployments: readonly number[];
   /** The deployment in which the outage starts, if it starts in one, and what it lacked: `had no quorum`. */
   readonly origin: { readonly name: string; readonly lack: string } | null;
-  /** "it needs `Etcd`, and 1 of its 3 members is left" */
-  readonly reason: string;
+  readonly facts: readonly Fact[];
 }
 
 /** A state costs up to the square of the number of nodes. Beyond this total, the later faults of a run aren't followed. */
@@ -110,7 +111,7 @@ function viewsOf(graph: ServiceGraph, sides: NonNullable<NodeStates['sides']>): 
   });
 }
 
-function causeOf(graph: ServiceGraph, chain: readonly Link[]): Pick<InferredOutage, 'deployments' | 'origin' | 'reason'> {
+function causeOf(graph: ServiceGraph, chain: readonly Link[]): Pick<InferredOutage, 'deployments' | 'origin' | 'facts'> {
   const components = chain.map(({ component }) => componentAt(graph, component));
   const [root, reason] = [components.at(-1), chain.at(-1)?.reason];
   const lack = reason?.kind === 'nodes' && reason.needed > 1 && reason.needed < reason.total ? 'had no quorum' : 'had too few members';
@@ -120,7 +121,7 @@ function causeOf(graph: ServiceGraph, chain: readonly Link[]): Pick<InferredOuta
   return {
     deployments: components.flatMap(({ kind, index }) => (kind === 'deployment' ? [index] : [])),
     origin: root?.kind === 'deployment' ? { name: root.name, lack: lack + among } : null,
-    reason: chainText(graph, chain).replaceAll('`', ''),
+    facts: explainChain(graph, chain),
   };
 }
 

@@ -4,6 +4,7 @@ import { groupBy } from '../../../base/group-by.ts';
 import { excessOf } from '../../../language/model/fault-budget.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
+import { phraseOutage } from '../../../output/words/run-outage.ts';
 import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { ServiceRequests } from '../result.ts';
@@ -110,10 +111,12 @@ export function observe(
     operations: [...byOperation.values()]
       .map((made) => observedOperation(calls, sample, made, targets, firstFault, faultsOf(made)))
       .sort((a, b) => a.deployment - b.deployment),
-    services: [...(sample.estimates ?? [])].flatMap(([key, { outages, cause, doubt }]) => {
+    services: [...(sample.estimates ?? [])].flatMap(([key, { outages, outage, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
       const service = system.services.findIndex((each) => each.name === name);
-      return outages ? [{ name, outages, cause, doubt, faults: faultsBehind(system, graph, service, faults) }] : [];
+      return outages
+        ? [{ name, outages, cause: outage && phraseOutage(outage), doubt, faults: faultsBehind(system, graph, service, faults) }]
+        : [];
     }),
     requests: (sent?.listServices() ?? []).map((requests) => {
       const service = system.services.findIndex(({ name }) => name === requests.service);

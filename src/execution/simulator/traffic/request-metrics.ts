@@ -4,12 +4,13 @@ import { latencyOf, type Untimed } from '../../../analysis/services/traffic/late
 import { isLayered } from '../../../analysis/services/traffic/pools.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
 import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
+import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { formatDuration } from '../../../base/units.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
 import type { Digest } from '../digest.ts';
 import type { ServiceRequests } from '../result.ts';
 import type { RunCourse } from '../services/course.ts';
+import { explainBacklog } from '../services/outage-causes.ts';
 import type { Period } from '../summary/summary.ts';
 import { type Estimate, measureLatency, statistic } from '../verdicts/metrics.ts';
 import type { NodeQueue } from './node-queue.ts';
@@ -98,24 +99,32 @@ export class RequestMetrics {
       isUnfinished,
       outages,
       doubt: ofNeeds.doubt ?? (isUnfinished ? 'an outage is unfinished at the end of the run' : null),
-      cause: this.describeCause(longest, jams, isIncluded ? ofNeeds : null),
+      outage: {
+        ...this.explain(longest, jams, isIncluded ? ofNeeds.outage : undefined),
+        ...longest,
+        isUnfinished: longest.to === this.end,
+      },
       ...(isIncluded && ofNeeds.declared && { declared: ofNeeds.declared }),
     };
   }
 
-  /** @param part an estimate whose longest outage is a part of this one. */
-  private describeCause(outage: Period, jams: readonly Jam[], part: Estimate | null): string {
+  /** @param part the part of it that needs cause. */
+  private explain(
+    outage: Period,
+    jams: readonly Jam[],
+    part: MeasuredOutage | undefined,
+  ): Pick<MeasuredOutage, 'facts' | 'extent' | 'later'> {
     const own: Jam[] = jams.filter((jam) => measureOverlap(outage, [jam]) > 0);
     const { node = -1 } = own.find(({ to }) => to === outage.to) ?? own[0] ?? jams[0] ?? {};
-    const jam: string = `requests pile up at ${nodesText(this.graph, [node])}`;
-    const start: string = `from ${formatDuration(outage.from)}`;
+    const facts = [explainBacklog(this.graph, [node])];
     const jammed: Period[] = joined([], own);
     const isMostlyJammed = (period: Period): boolean => 2 * measureOverlap(period, jammed) > period.to - period.from;
-    const [explained] = part?.outages ?? [];
-    if (part?.cause && explained && !isMostlyJammed(explained))
-      return explained.from === outage.from ? `${part.cause}; then ${jam}` : `${start}, partly because ${jam}, and ${part.cause}`;
-    if (jammed.some(({ from, to }) => from <= outage.from && to >= outage.to)) return `${start}, ${jam}`;
-    return `${start}, ${isMostlyJammed(outage) ? 'mostly' : 'partly'} because ${jam}`;
+    if (part && !isMostlyJammed(part)) {
+      if (part.from === outage.from) return { ...part, later: { from: part.to, facts } };
+      return { facts, extent: 'partly', later: { from: part.from, facts: part.facts } };
+    }
+    if (jammed.some(({ from, to }) => from <= outage.from && to >= outage.to)) return { facts };
+    return { facts, extent: isMostlyJammed(outage) ? 'mostly' : 'partly' };
   }
 
   /** Requests take no routes, so more of them may fail in a real network. */

@@ -8,6 +8,7 @@ import { isNetworkMetric, isSpreadMetric } from '../../../language/model/metric.
 import type { System } from '../../../language/model/system.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
+import { phraseOutage } from '../../../output/words/run-outage.ts';
 import { type Declared, estimateIn, overRuns, type RunSample, sampleKey, spreadsOverRuns, valueIn } from './metrics.ts';
 
 /** A metric as it was measured; null where there was nothing to measure. */
@@ -52,8 +53,8 @@ export function judge(condition: Expression, samples: readonly RunSample[], syst
 export function judgeRun(condition: Expression, run: RunSample, system: System): Judgement & { readonly decided: boolean } {
   const judgement = judge(condition, [run], system);
   const measured = judgement.measured.map((each) => {
-    const { doubt = null, cause, declared } = estimateIn(each.metric, run) ?? {};
-    return { ...each, doubt, cause: cause ?? firstRepeated(each, run), declared };
+    const { doubt = null, cause, outage, declared } = estimateIn(each.metric, run) ?? {};
+    return { ...each, doubt, cause: outage?.facts.length ? phraseOutage(outage) : (cause ?? firstRepeated(each, run)), declared };
   });
   const gaps = measured.map(({ metric }) => gapIn(metric, run));
   const gap = judgement.held && !spansRuns(condition) && gaps.find(Boolean)?.text;

@@ -93,7 +93,8 @@ function estimate(
   const doubt = isUnfinished ? 'an outage is unfinished at the end of the run' : null;
   const period = { from: endedAt - longest, to: endedAt };
   const declared = kernel.services?.declaredPartOf(host, period);
-  return { value: longest, doubt, isUnfinished, longest: period, ...(declared && { declared }) };
+  const outage = { ...period, isUnfinished: isUnfinished && !awaited.some(({ answeredAt }) => answeredAt >= endedAt), facts: [] };
+  return { value: longest, doubt, isUnfinished, outage, ...(declared && { declared }) };
 }
 
 /** @param made all calls of the operation. */

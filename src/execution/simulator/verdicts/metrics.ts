@@ -1,3 +1,4 @@
+import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import {
   type CallDuration,
   type EventMetric,
@@ -70,12 +71,11 @@ export interface Estimate {
   readonly doubt: string | null;
   /** Whether an outage goes on at the end of the run. */
   readonly isUnfinished?: boolean;
-  /** When the longest outage of a service began, and why. */
+  /** What the report adds to the value. */
   readonly cause?: string;
   /** The outages of a service, the longest first. */
   readonly outages?: readonly Period[];
-  /** The longest outage of an operation. */
-  readonly longest?: Period;
+  readonly outage?: MeasuredOutage;
   readonly declared?: Declared;
   /** The name of the store of which nothing is left. */
   readonly lostStore?: string;

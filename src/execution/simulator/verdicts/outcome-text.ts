@@ -1,3 +1,4 @@
+import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import type { RunningCode } from '../../../language/model/running-code.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
@@ -40,6 +41,7 @@ interface Rest {
   readonly violations: readonly (readonly [number, string, number])[];
   /** Detail of each, and the moment to look at where there is one. */
   readonly expectations: readonly (readonly [string, number?])[];
+  readonly outages?: readonly (MeasuredOutage | null)[];
   readonly metrics: RunMetrics;
   readonly early: SeedOutcome['early'];
   readonly stuck?: SeedOutcome['stuck'];
@@ -51,6 +53,7 @@ export function encodeOutcome(scenario: Scenario, outcome: SeedOutcome, code: Ru
     error: error && [error.message, error.node, error.time],
     violations: violations.map(({ time, detail, event }) => [time, detail, event]),
     expectations: expectations.map(({ detail, at }) => (at === undefined ? [detail] : [detail, at])),
+    ...(expectations.some(({ outage }) => outage) && { outages: expectations.map(({ outage }) => outage ?? null) }),
     metrics,
     early: outcome.early,
     stuck: outcome.stuck,
@@ -75,7 +78,15 @@ export function decodeOutcome({ seed, digest, kind, numbers, rest }: EncodedOutc
       const measured = others[index] as number;
       const [detail, at] = details.expectations[index] ?? [''];
       const gap = gaps?.[index] ?? releasedGap(detail);
-      return { held, measured: Number.isNaN(measured) ? null : measured, detail, ...(at === undefined ? {} : { at }), ...(gap && { gap }) };
+      const outage = details.outages?.[index];
+      return {
+        held,
+        measured: Number.isNaN(measured) ? null : measured,
+        detail,
+        ...(at === undefined ? {} : { at }),
+        ...(gap && { gap }),
+        ...(outage && { outage }),
+      };
     }),
     metrics: details.metrics,
     trace: null,

@@ -211,6 +211,7 @@ function expectationVerdict(
     seed: worst.result.seed,
     rate: frequency('failures', seedsOf(failing), seeds - seedsOf(open)),
     measured: quantities(measuredAs(expect.condition, of(worst).measured)),
+    outage: of(worst).outage,
     ...(open.some((outcome) => of(outcome).gap === 'unfinished-outage') && { endsInOutage: true as const }),
   };
   return { verdict, undecided: false };
