@@ -4,7 +4,7 @@ export type RunOutcome = { readonly kind: 'recovers' };
 
 export type RunFact =
   | { readonly kind: 'unanswered'; readonly name: string; readonly operation: string }
-  | { readonly kind: 'backlog'; readonly names: readonly string[] }
+  | { readonly kind: 'pile-up'; readonly names: readonly string[] }
   | { readonly kind: 'timing-out'; readonly names: readonly string[] }
   | { readonly kind: 'awaits-start'; readonly name: string }
   | { readonly kind: 'weak-standby'; readonly name: string };

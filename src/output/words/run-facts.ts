@@ -7,7 +7,7 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
 
 export const runFacts: FactTable<RunFact> = {
   unanswered: { sentence: ({ name, operation }) => `${quote(name)} answers no ${quote(operation)} calls` },
-  backlog: { sentence: ({ names }) => `requests pile up at ${listNames(names)}` },
+  'pile-up': { sentence: ({ names }) => `requests pile up at ${listNames(names)}` },
   'timing-out': { sentence: ({ names }) => `most calls of ${listNames(names)} time out` },
   'awaits-start': { sentence: ({ name }) => `${quote(name)} waits for something that it needs to start` },
   'weak-standby': { sentence: ({ name }) => `what has taken over can't carry the load of ${quote(name)}` },

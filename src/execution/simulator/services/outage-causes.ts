@@ -192,5 +192,5 @@ function explainCongested(graph: ServiceGraph, { jammed, timingOut }: Congested)
 }
 
 export function explainBacklog(graph: ServiceGraph, nodes: readonly number[]): Fact {
-  return { kind: 'backlog', names: foldNodeNames(graph, nodes), nodes: listNodeNames(graph, nodes) };
+  return { kind: 'pile-up', names: foldNodeNames(graph, nodes), nodes: listNodeNames(graph, nodes) };
 }
