@@ -21,6 +21,8 @@ export interface WorkingFigure extends Pick<FigureRange, 'value' | 'pair'> {
   /** The members that are up, and those of them outside the largest part. */
   readonly survivors: number;
   readonly cutOff: number;
+  /** The largest first. */
+  readonly sides: readonly (readonly number[])[];
 }
 
 export interface NetworkState {
@@ -43,6 +45,6 @@ export function measureWorkingNetwork(
   if (value !== bound) throw new OutOfWork('the search hit its work limit');
   const doubt = figure === 'worst_latency' && value < Infinity && findLatencyDoubt({ system, model: null });
   if (doubt) throw new OutOfWork(doubt);
-  const largest = sidesOf(graph, left, []).reduce((most, { length }) => Math.max(most, length), 0);
-  return { value, pair, survivors: left.length, cutOff: left.length - largest };
+  const sides = sidesOf(graph, left, []).toSorted((a, b) => b.length - a.length);
+  return { value, pair, survivors: left.length, cutOff: left.length - (sides[0]?.length ?? 0), sides };
 }

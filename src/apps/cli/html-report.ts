@@ -142,8 +142,8 @@ export function withoutSystem({ uri, findings }: Pick<CheckReport, 'uri' | 'find
 
 /** The values of a sweep share one entry. */
 function runsOf({ scenarios = [], played }: ReportedSystem): NamedRun[] {
-  // The links of a summary have absolute paths.
-  const unlinked = (summary: RunSummary): RunSummary => ({ ...summary, links: [] });
+  // The spans of a summary have absolute paths.
+  const unlinked = (summary: RunSummary): RunSummary => ({ ...summary, links: [], explanation: undefined });
   return [...groupBy(scenarios, ({ result }) => `${result.scenario} ${result.schedule}`).values()].flatMap((same): NamedRun[] => {
     const sweep = sweepSummary(same.map(({ result }) => result));
     if (sweep) return [{ title: same[0]?.result.scenario ?? '', summary: unlinked(sweep) }];

@@ -170,7 +170,7 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
 /** What users saw while a liveness property broke, if that says more than the property does. */
 function describeDelay({ summary }: RunView, film: Film | null): string | undefined {
   if (film?.wave && film.isWaveStuck) return describeWave(film.wave, film);
-  return summary?.isInferred || summary?.explainsDelay ? summary.sentence : undefined;
+  return summary?.isInferred || summary?.explainsDelay ? `${summary.sentence} ${summary.reason ?? ''}`.trim() : undefined;
 }
 
 function openingChoices(run: RunView, index: MessageIndex, story: TimeView | undefined, openingMs: number): Choices {

@@ -1,10 +1,96 @@
-/* What only a run can tell. */
+/* What only a run can tell. Times are in ns. */
+import type { Unit } from '../units.ts';
+import type { Fault } from './trigger.ts';
 
-export type RunOutcome = { readonly kind: 'recovers' };
+/** The bound that an expectation such as `p99(latency(Put)) <= 20ms` sets for its only metric. */
+export interface Limit {
+  readonly value: number;
+  readonly unit: Unit;
+  readonly operator: '<' | '<=' | '>' | '>=' | '==';
+}
 
-export type RunFact =
+/** A measured time, which is never rounded onto its `limit`. With `isLeast`, the true one may be longer. */
+export interface MeasuredTime {
+  readonly time: number;
+  readonly limit: number | null;
+  readonly isLeast?: boolean;
+}
+
+/** The calls of the subject, the requests to it, or the calls of all operations. */
+export interface CountedCalls {
+  readonly of: 'operation' | 'service' | 'all';
+  readonly total: number;
+}
+
+export type RunOutcome =
+  | { readonly kind: 'recovers' }
+  | ({ readonly kind: 'down-for' } & MeasuredTime)
+  /** It is down only if Byzantine nodes withhold their work. */
+  | { readonly kind: 'may-stop' }
+  | { readonly kind: 'stays-up'; readonly isCertain: boolean }
+  /** An `operation` of null stands for writes. */
+  | ({ readonly kind: 'stalls'; readonly operation: string | null } & MeasuredTime)
+  | ({ readonly kind: 'calls-fail'; readonly count: number } & CountedCalls)
+  | ({ readonly kind: 'calls-overdue'; readonly count: number } & CountedCalls)
+  | ({ readonly kind: 'calls-answered'; readonly slowest: number } & CountedCalls)
+  | ({ readonly kind: 'latency'; readonly statistic: string } & MeasuredTime)
+  | { readonly kind: 'loses-writes'; readonly count: number }
+  /** The time is infinite if nothing is left of `store`. */
+  | ({ readonly kind: 'loses-data'; readonly store: string | null } & MeasuredTime)
+  | { readonly kind: 'reaches'; readonly count: number; readonly total: number; readonly by: number }
+  /** `share` is source text. */
+  | ({ readonly kind: 'spreads'; readonly share: string; readonly statistic: string } & MeasuredTime)
+  | { readonly kind: 'repeats'; readonly share: number }
+  | { readonly kind: 'happens'; readonly count: number }
+  | { readonly kind: 'messages-per-call'; readonly count: number }
+  | { readonly kind: 'connected'; readonly share: number }
+  | { readonly kind: 'diameter'; readonly value: number; readonly limit: Limit }
+  /** The subject is the text of a metric. */
+  | { readonly kind: 'figure'; readonly value: number; readonly limit: Limit }
+  | { readonly kind: 'unbroken'; readonly isOnlyAfterFaults: boolean };
+
+/** Why a scenario passes in spite of a harm. */
+export type UnjudgedHarm = 'lost-writes' | 'service' | 'no-call' | 'no-workload' | 'failover' | 'stuck-client' | 'latency' | 'no-expectation';
+
+export type RunFact = RunCause | RunCourse | RunJudgement;
+
+/** Through what the faults do their harm. */
+type RunCause =
   | { readonly kind: 'unanswered'; readonly name: string; readonly operation: string }
   | { readonly kind: 'pile-up'; readonly names: readonly string[] }
+  | { readonly kind: 'held-workers'; readonly names: readonly string[]; readonly workers: number; readonly awaited: readonly string[] }
   | { readonly kind: 'timing-out'; readonly names: readonly string[] }
   | { readonly kind: 'awaits-start'; readonly name: string }
-  | { readonly kind: 'weak-standby'; readonly name: string };
+  | { readonly kind: 'weak-standby'; readonly name: string }
+  | { readonly kind: 'wrong-side'; readonly client: string; readonly name: string }
+  | { readonly kind: 'faulty-target'; readonly names: readonly string[]; readonly count: number; readonly failed: number }
+  | { readonly kind: 'failover-setting'; readonly name: string; readonly value: number }
+  /** The node that completes the share of a spread, and how long the fastest path to it is. */
+  | { readonly kind: 'last-reached'; readonly name: string; readonly origin: string; readonly distance: number | null }
+  /** For each value, on average over the members that send anything. */
+  | { readonly kind: 'uplink-time'; readonly time: number };
+
+/** What happens when. */
+type RunCourse =
+  | { readonly kind: 'injected'; readonly fault: Fault }
+  | { readonly kind: 'outage-period'; readonly from: number; readonly to: number; readonly isUnfinished: boolean }
+  | { readonly kind: 'no-answers'; readonly from: number; readonly to: number; readonly isUnfinished: boolean }
+  | { readonly kind: 'other-causes'; readonly from: number | null }
+  | { readonly kind: 'failure-period'; readonly from: number; readonly to: number }
+  | { readonly kind: 'slow-calls'; readonly count: number; readonly total: number; readonly limit: number; readonly from: number }
+  | { readonly kind: 'failed-requests'; readonly count: number; readonly total: number }
+  /** Without an event, the fault has ended. */
+  | { readonly kind: 'resumes'; readonly event: { readonly name: string; readonly node: string } | null }
+  | { readonly kind: 'lost-writes'; readonly count: number }
+  | { readonly kind: 'usual-latency'; readonly median: number }
+  | { readonly kind: 'activity'; readonly calls: number; readonly answered: number; readonly messages: number; readonly duration: number };
+
+/** What the scenario makes of it. */
+type RunJudgement =
+  | { readonly kind: 'expected'; readonly value: number; readonly limit: Limit; readonly isMet: boolean }
+  | { readonly kind: 'missed-deadline'; readonly property: string; readonly due: number; readonly isExpected: boolean }
+  | { readonly kind: 'failing-seeds'; readonly count: number; readonly total: number; readonly seed: number }
+  | { readonly kind: 'worst-run'; readonly seed: number; readonly value: number; readonly limit: Limit }
+  | { readonly kind: 'unjudged'; readonly harm: UnjudgedHarm; readonly name: string }
+  | { readonly kind: 'allowed-outage'; readonly names: readonly string[]; readonly model: string }
+  | { readonly kind: 'beyond-models' };

@@ -8,7 +8,8 @@ import type { ProgramFault } from './foreign-program.ts';
 import type { ForkSides } from './monitors/forks.ts';
 import type { RunCourse } from './services/course.ts';
 import type { ShrinkReport } from './shrink/report.ts';
-import type { Limit, RunSummary } from './summary/summary.ts';
+import type { RunSummary } from './summary/summary.ts';
+import type { Limit } from '../../base/explanation/run-facts.ts';
 import type { Trace } from './trace/trace.ts';
 
 /** The result of one run, which is a function of the system, the scenario and the seed. */
@@ -218,6 +219,8 @@ export interface Verdict {
   readonly isUntriggered?: true;
   /** Set if a run leaves it open and ends during an outage. */
   readonly endsInOutage?: true;
+  /** Set if `detail` qualifies the value in a way that the explanation of its finding doesn't. */
+  readonly hasCaveats?: true;
   /** Set if it only describes the runs, and makes no claim that could hold or break. */
   readonly isNote?: true;
   /** When a property that passed was violated before a later fault, which doesn't count. */

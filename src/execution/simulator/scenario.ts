@@ -4,6 +4,8 @@
  * its trace is wanted.
  */
 
+import { explainFindings } from './summary/explain-findings.ts';
+import { getOrInsert } from '../../base/get-or-insert.ts';
 import { asksForOneRun } from '../../language/model/scenario.ts';
 import { scheduleText } from '../../language/model/text/schedule-text.ts';
 import type { SequentialModel } from '../history/model.ts';
@@ -169,7 +171,7 @@ export function concludeScenario(runner: SeedRunner, runs: FinishedRuns): Scenar
     shown,
     cause: causeOf(system, again?.result ?? null, ({ property, deployment }) => isExpected(scenario, property, deployment)),
   };
-  const result = summarizes ? { ...judged, ...describe(runner, judged, again, outcomes, trace === 'described') } : judged;
+  const result = summarizes ? { ...judged, ...describe(runner, judged, again, outcomes, trace === 'described'), ...explain(runner, judged, again, outcomes) } : judged;
   if (!runs.shrink || runs.cancelled || isErratic || (foreign.length > 0 && !hasPrograms)) return result;
   return shrinkResult(runner.setup, tallied, result, runs.shrink, { shouldStop: runner.shouldStop, onProgress: runs.onShrink });
 }
@@ -198,6 +200,16 @@ function describe(
   const isOther = showsWorst && found.worst.result.seed !== shown.seed && result.cause === undefined;
   const played = (isOther && repeated(runner, found.worst.result, true, true)?.result) || shown;
   return { shown: played, summary: summarizeWorst(system, scenario.expectations, { ...result, shown: played }, found) };
+}
+
+/** Each failed expectation is explained by its own worst seed. */
+function explain(runner: SeedRunner, result: ScenarioResult, again: RunOutcome | null, outcomes: readonly SeedOutcome[]): Pick<ScenarioResult, 'findings' | 'verdicts'> {
+  const observed = new Map([[result.shown?.seed, again]]);
+  const observe = (seed: number): RunOutcome | null => {
+    const stored = outcomes.find((outcome) => outcome.result.seed === seed);
+    return stored ? getOrInsert(observed, seed, () => repeated(runner, stored.result, false, true)) : null;
+  };
+  return explainFindings(runner.setup.system, runner.setup.scenario, result, observe);
 }
 
 /** Repeats a run to record more of it. Null if it was stopped, or if it now has a different digest than its stored outcome. */

@@ -1,3 +1,4 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { measureWorkingNetwork, type WorkingFigure } from '../../../analysis/rules/whole-network.ts';
 import { valueIfAny } from '../../../analysis/wording/expression-text.ts';
 import { counted, formatCount, formatDuration } from '../../../base/units.ts';
@@ -56,7 +57,7 @@ export class NetworkMonitor {
   /** By the text of each metric. */
   listEstimates(): [string, Estimate][] {
     if (this.isDue) this.measure();
-    return this.watched.map((each) => [metricText(each.metric), this.estimate(each)]);
+    return this.watched.map((each) => [metricText(each.metric), { ...this.estimate(each), explain: () => this.explain(each) }]);
   }
 
   private measure(): void {
@@ -69,6 +70,15 @@ export class NetworkMonitor {
       if (found instanceof OutOfWork) each.doubt = found.reason;
       else if (found && (!worst || isWorse(metric, found, worst))) each.worst = { ...found, at: now };
     }
+  }
+
+  private explain({ metric, worst }: Watched): Fact[] {
+    if (worst === null) return [];
+    const { sides, pair, value, at } = worst;
+    const names = nodeNames(this.kernel.system, sides.length > 1 ? sides.slice(1).flat() : (pair ?? []));
+    if (sides.length > 1) return [{ kind: 'split', sizes: sides.map(({ length }) => length), names, nodes: names, at }];
+    const unit = metric.kind === 'worst_latency' ? 'duration' : 'hops';
+    return pair ? [{ kind: 'too-far', names, nodes: names, distance: value, limit: null, unit, at }] : [];
   }
 
   private estimate({ metric, worst, doubt }: Watched): Estimate {

@@ -1,3 +1,5 @@
+import { explainSpread } from './spread-facts.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { valueIfAny } from '../../../analysis/wording/expression-text.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { formatRatio } from '../../../base/units.ts';
@@ -62,13 +64,18 @@ function timeToReach({ kernel, members }: DeploymentHost, { values }: EventLog, 
   const spreads = [...values.values()].map(({ nodes, times }) => {
     const [start = 0] = times;
     const reached = times.filter((_, at) => correct.has(nodes[at] as number));
-    return { start, reached: reached.length, time: (reached[needed - 1] ?? Infinity) - start };
+    return { nodes, start, reached: reached.length, time: (reached[needed - 1] ?? Infinity) - start };
   });
   const longest = spreads.reduce((most, { time }) => (time < Infinity ? Math.max(most, time) : most), -1);
   // A value that has had no more time than another one needed is still on its way.
   const judged = spreads.filter(({ start, time }) => time < Infinity || kernel.end - start > longest);
   const value = statistic(Float64Array.from(judged, ({ time }) => time).sort(), kind);
-  if (value !== Infinity) return { value, doubt: null };
+  const explain = (): Fact[] => {
+    const [typical] = judged.filter(({ time }) => time >= (value ?? 0)).sort((a, b) => a.time - b.time);
+    const last = typical?.nodes.filter((node) => correct.has(node))[needed - 1];
+    return last === undefined ? [] : explainSpread(kernel, members, [typical?.nodes[0] ?? last, last], values.size);
+  };
+  if (value !== Infinity) return { value, doubt: null, explain };
   const fewest = judged.reduce((least, { reached }) => Math.min(least, reached), needed);
   return { value, doubt: null, cause: `(a value had reached ${formatRatio(fewest / correct.size)} when the run ended)` };
 }

@@ -69,6 +69,11 @@ export class AccessLines {
     return this.lines[node * Line.count + Line.uploaded] as number;
   }
 
+  /** How long those have occupied its uplink. */
+  uploadTimeOf(node: number): number {
+    return this.uploadOf(node) * (this.lines[node * Line.count + Line.upPerByte] as number);
+  }
+
   /** When the first byte of the node's latest message leaves. */
   startOf(node: number): number {
     return this.lines[node * Line.count + Line.startsAt] as number;

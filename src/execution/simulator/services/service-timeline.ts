@@ -1,3 +1,4 @@
+import { type Estimate, unfinishedOutage } from '../verdicts/metrics.ts';
 import type { Operators } from '../../../analysis/engine/index.ts';
 import { settlingTime } from '../../../analysis/needs/settling-time.ts';
 import { componentAt, isMet } from '../../../analysis/services/graph.ts';
@@ -7,7 +8,6 @@ import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
-import type { Estimate } from '../verdicts/metrics.ts';
 import type { RunCourse } from './course.ts';
 import { declaredPart } from './declared-times.ts';
 import { type DownPhase, lengthOf, OutageCauses } from './outage-causes.ts';
@@ -121,7 +121,7 @@ export class ServiceTimeline {
     }
     const longest = outages.reduce((worst, outage) => (lengthOf(outage) > lengthOf(worst) ? outage : worst));
     const isUnfinished = this.endsInOutage(outages);
-    const unfinished = isUnfinished ? 'an outage is unfinished at the end of the run' : null;
+    const unfinished = isUnfinished ? unfinishedOutage : null;
     const unmeasured = measuredFor(graph, service).find((component) => this.probes.doubts.has(component)) ?? -1;
     const periods = outages.flatMap((outage) => (outage[0] ? [{ from: outage[0].from, to: outage[0].from + lengthOf(outage) }] : []));
     periods.sort((a, b) => b.to - b.from - (a.to - a.from));

@@ -1,3 +1,6 @@
+import type { Fault, FaultKind } from '../../../base/explanation/trigger.ts';
+import type { Span } from '../../../base/source.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { counted, enumerated } from '../../../base/units.ts';
 import { faultActionWords, type PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { zoneNoun } from '../../../language/model/domains.ts';
@@ -6,12 +9,11 @@ import type { System } from '../../../language/model/system.ts';
 import type { FaultPeriod } from './summary.ts';
 
 export interface InjectedFault extends FaultPeriod {
-  /** Its beginning, as a clause: `zone a failed`. */
-  readonly onset: string;
+  readonly fault: Fault;
+  /** The line that injects it. */
+  readonly span: Span;
   /** The nodes that it takes down or cuts off. */
   readonly nodes: readonly number[];
-  /** Their condition, to follow "which was": `down`. */
-  readonly condition: string;
   /** Whether it takes down a whole failure domain. */
   readonly isOutage?: boolean;
   /** Whether its nodes count as failed, but may still do their work. */
@@ -22,7 +24,7 @@ export interface InjectedFault extends FaultPeriod {
 export function faultPeriods(system: System, applied: readonly FaultAction[], end: number): InjectedFault[] {
   const periods: InjectedFault[] = [];
   let open: { readonly index: number; readonly action: PlainAction; readonly waiting: Set<number> }[] = [];
-  for (const { at, action } of applied) {
+  for (const { at, action, span } of applied) {
     const { band, ends } = faultActionWords[action.kind];
     if (ends) {
       open = open.filter(({ index, action: begun, waiting }) => {
@@ -36,74 +38,87 @@ export function faultPeriods(system: System, applied: readonly FaultAction[], en
       });
     }
     if (!band) continue;
-    const words = wordsOf(system, action, end - at);
-    open.push({ index: periods.length, action, waiting: new Set(words.nodes) });
-    periods.push({ from: at, to: 'for' in action && action.for !== null ? Math.min(end, at + action.for) : end, ...words });
+    const effect = describeAction(system, action, end - at);
+    open.push({ index: periods.length, action, waiting: new Set(effect.nodes) });
+    periods.push({ from: at, to: 'for' in action && action.for !== null ? Math.min(end, at + action.for) : end, ...effect, fault: { ...effect.fault, at }, span });
   }
   return periods;
 }
 
+type Effect = Omit<InjectedFault, 'from' | 'to' | 'span'>;
+type Victims = Pick<Fault, 'names' | 'noun'>;
+
+/** A cut of more links counts as a partition. */
+const maxNamedLinks = 100;
+
 /** `left` is the time from the action to the end of the run. */
-function wordsOf(system: System, action: PlainAction, left: number): Omit<InjectedFault, 'from' | 'to'> {
-  const named = (nodes: readonly number[]): string =>
-    nodes.length > 3 ? counted(nodes.length, 'node') : enumerated(nodes.map((node) => system.nodes[node]?.name ?? ''));
-  const of = (nodes: readonly number[], condition: string, verb?: string, name?: string): Omit<InjectedFault, 'from' | 'to'> => {
-    const [is, was] = name !== undefined || nodes.length === 1 ? ['is', 'was'] : ['are', 'were'];
-    const subject = name ?? named(nodes);
-    return { label: `${subject} ${is} ${condition}`, onset: `${subject} ${verb ?? `${was} ${condition}`}`, nodes, condition };
-  };
-  const other = (label: string, onset: string): Omit<InjectedFault, 'from' | 'to'> => ({ label, onset, nodes: [], condition: '' });
-  const zoneOf = (nodes: readonly number[]): string | undefined => {
-    const all = nodes.toSorted((a, b) => a - b).join();
-    const zone =
-      nodes.length > 1 ? system.zones.find((each) => each.nodes.length === nodes.length && each.nodes.join() === all) : undefined;
-    return zone && `${zoneNoun(zone)} ${zone.name}`;
-  };
+function describeAction(system: System, action: PlainAction, left: number): Effect {
+  const name = (nodes: readonly number[]): string => listVictims({ names: nodeNames(system, nodes) });
+  const hit = (nodes: readonly number[], kind: FaultKind, condition: string, victims: Victims = { names: nodeNames(system, nodes) }): Effect => ({
+    label: `${listVictims(victims)} ${victims.names.length === 1 ? 'is' : 'are'} ${condition}`,
+    fault: { kind, ...victims },
+    nodes,
+  });
+  const other = (label: string, fault: Fault): Effect => ({ label, fault, nodes: [] });
   switch (action.kind) {
-    case 'crash':
+    case 'crash': {
       // A crash that waits for messages or syncs is only certain to have happened once its `within` has passed.
-      if ((action.after_sends || action.after_syncs) && (action.within ?? Infinity) >= left)
-        return of(
-          action.nodes,
-          'down',
-          `${action.nodes.length === 1 ? 'was' : 'were'} scheduled to crash after ${action.after_sends ? `sending ${counted(action.after_sends, 'more message')}` : counted(action.after_syncs ?? 0, 'more sync')}`,
-        );
-      return zoneOf(action.nodes) ? of(action.nodes, 'down', 'failed', zoneOf(action.nodes)) : of(action.nodes, 'down', 'crashed');
+      if ((action.after_sends || action.after_syncs) && (action.within ?? Infinity) >= left) return hit(action.nodes, 'due-crash', 'down');
+      const zone = findZone(system, action.nodes);
+      return hit(action.nodes, zone ? 'outage' : 'crash', 'down', zone);
+    }
     case 'leave':
-      return of(action.nodes, 'gone', 'left');
+      return hit(action.nodes, 'leave', 'gone');
     case 'outage': {
       const zone = system.zones[action.zone];
-      if (zone?.fault?.kind === 'corruption') return { ...of([], 'corrupted', undefined, zone.fault.name), isOutage: true };
-      return { ...of(zone?.nodes ?? [], 'down', 'failed', `${zoneNoun(zone)} ${zone?.name}`), isOutage: true };
+      if (zone?.fault?.kind === 'corruption') return { ...hit([], 'corruption', 'corrupted', { names: [zone.fault.name] }), isOutage: true };
+      return { ...hit(zone?.nodes ?? [], 'outage', 'down', { noun: zoneNoun(zone), names: [zone?.name ?? ''] }), isOutage: true };
     }
     case 'isolate':
-      return of(action.nodes, 'cut off');
+      return hit(action.nodes, 'isolation', 'cut off');
     case 'partition': {
       const [side = [], ...rest] = action.sides;
-      if (rest.length === 0) return of(side, 'cut off', undefined, zoneOf(side));
-      const isInTwo = rest.length === 1 && action.sides.flat().length === system.nodes.length;
-      const zone = isInTwo && action.sides.toSorted((a, b) => a.length - b.length).map(zoneOf)[0];
-      return other('the network is split', zone ? `${zone} was cut off` : 'the network split');
+      if (rest.length === 0) return hit(side, 'isolation', 'cut off', findZone(system, side));
+      return other('the network is split', describePartition(system, action.sides));
     }
     case 'disconnect':
-      return other(
-        `no link from ${named(action.from)} to ${named(action.to)}`,
-        `${named(action.from)} lost the link to ${named(action.to)}`,
-      );
+      return other(`no link from ${name(action.from)} to ${name(action.to)}`, describeCut(system, action.from, action.to));
     case 'pause':
-      return of(action.nodes, 'paused');
+      return hit(action.nodes, 'pause', 'paused');
     case 'slow':
-      return of(action.nodes, 'slow', 'slowed down', action.external);
+      return hit(action.nodes, 'slow', 'slow', action.external === undefined ? undefined : { names: [action.external] });
     case 'byzantine':
-      return {
-        ...of(action.nodes, 'Byzantine', 'turned Byzantine'),
-        mayWork: action.behavior.kind !== 'built-in' || action.behavior.name !== 'silent',
-      };
+      return { ...hit(action.nodes, 'byzantine', 'Byzantine'), mayWork: action.behavior.kind !== 'built-in' || action.behavior.name !== 'silent' };
     case 'omit':
-      return of(action.nodes, 'dropping messages', 'began to drop messages');
+      return hit(action.nodes, 'omission', 'dropping messages');
     case 'drift':
-      return other(`clock drift at ${named(action.nodes)}`, `clocks began to drift at ${named(action.nodes)}`);
+      return other(`clock drift at ${name(action.nodes)}`, { kind: 'drift', names: nodeNames(system, action.nodes) });
     default:
-      return other(`links ${action.kind} messages`, `links began to ${action.kind} messages`);
+      return other(`links ${action.kind} messages`, { kind: 'messages', names: [action.kind] });
   }
+}
+
+function describePartition(system: System, sides: readonly (readonly number[])[]): Fault {
+  const [smaller = [], larger = []] = sides.toSorted((a, b) => a.length - b.length);
+  const isMinority = smaller.length < larger.length && smaller.length + larger.length === system.nodes.length;
+  const zone = isMinority && findZone(system, smaller);
+  return zone ? { kind: 'isolation', ...zone } : { kind: 'partition', names: [] };
+}
+
+function describeCut(system: System, from: readonly number[], to: readonly number[]): Fault {
+  if (from.length * to.length > maxNamedLinks) return { kind: 'partition', names: [] };
+  const names = nodeNames(system, from).flatMap((one) => nodeNames(system, to).map((other) => `${one} -- ${other}`));
+  return { kind: 'cut', noun: 'link', names };
+}
+
+/** The zone that consists of exactly these nodes, if they are several. */
+function findZone({ zones }: System, nodes: readonly number[]): Victims | undefined {
+  const all = nodes.toSorted((a, b) => a - b).join();
+  const zone = nodes.length > 1 ? zones.find((each) => each.nodes.length === nodes.length && each.nodes.join() === all) : undefined;
+  return zone && { noun: zoneNoun(zone), names: [zone.name] };
+}
+
+function listVictims({ names, noun }: Victims): string {
+  if (noun !== undefined) return `${noun} ${enumerated(names)}`;
+  return names.length > 3 ? counted(names.length, 'node') : enumerated(names);
 }

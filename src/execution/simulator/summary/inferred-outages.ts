@@ -1,8 +1,9 @@
 // The outages that follow from which nodes were up and connected during a run, whether or not a client noticed them.
 
+import { placeOnSide } from '../services/side-facts.ts';
 import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import { componentOf, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
-import { explainChain } from '../../../analysis/services/chain-facts.ts';
+import { explainChain, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { type Link, Outage } from '../../../analysis/services/what-if.ts';
 import { nodesText } from '../../../analysis/wording/service-words.ts';
@@ -15,9 +16,9 @@ import type { Kernel } from '../kernel.ts';
 import { type NodeStates, nodeStatesOf } from '../services/node-states.ts';
 import { faultsBehind } from './bystanders.ts';
 import type { InjectedFault } from './fault-periods.ts';
-import type { Period } from './summary.ts';
+import type { ExplainedPeriod } from './summary.ts';
 
-export interface InferredOutage extends Period {
+export interface InferredOutage extends ExplainedPeriod {
   readonly name: string;
   readonly isService: boolean;
   /** Whether no other service or deployment needs or prefers it. */
@@ -27,10 +28,9 @@ export interface InferredOutage extends Period {
   readonly faults: readonly InjectedFault[];
   /** The deployments on the way to the cause, including its own. */
   readonly deployments: readonly number[];
-  /** The deployment in which the outage starts, if it starts in one, and what it lacked: `had no quorum`. */
-  readonly origin: { readonly name: string; readonly lack: string } | null;
-  readonly facts: readonly Fact[];
 }
+
+type Sides = NonNullable<NodeStates['sides']>;
 
 /** A state costs up to the square of the number of nodes. Beyond this total, the later faults of a run aren't followed. */
 const maxWork = 20e6;
@@ -68,6 +68,26 @@ export class OutageLog {
     return viewsOf(graph, sides).every((view) => !view.isUp(component)) && new Outage(graph, {}).isUp(component);
   }
 
+  /** The time around a call during which a split kept its client from a deployment that worked elsewhere. */
+  findStranding(deployment: Deployment, client: number, time: number): ExplainedPeriod | null {
+    const { graph, states, kernel } = this;
+    const at = states.findLastIndex((state) => state.time <= time);
+    const sides = states[at]?.sides ?? [];
+    const own = sides.filter((side) => side.includes(client));
+    if (graph === null || own.length === 0 || own.length === sides.length || time >= this.knownUntil) return null;
+    const component = componentOf(kernel.system, deployment);
+    const isUp = (view: Outage): boolean => view.isUp(component);
+    const views = viewsOf(graph, own);
+    if (views.some(isUp) || !viewsOf(graph, sides).some(isUp)) return null;
+    const nodes = listNodeNames(graph, [client]);
+    const facts = placeOnSide(explainChain(graph, views[0]?.chainOf(component) ?? []), 'own', listBeyond(graph, sides, own));
+    return {
+      from: states[at]?.time ?? 0,
+      to: states[at + 1]?.time ?? kernel.now,
+      facts: [{ kind: 'wrong-side', client: nodes[0] ?? '', name: deployment.called, nodes }, ...facts],
+    };
+  }
+
   /** The outages of all services and deployments, the longest first. */
   outages(faults: readonly InjectedFault[]): InferredOutage[] {
     const { graph, states, kernel } = this;
@@ -94,7 +114,7 @@ export class OutageLog {
           const labels = { name, isService: kind === 'service', isTop: !below.has(component) };
           const own = getOrInsert(behind, component, () => faultsBehind(kernel.system, graph, component, faults));
           latest.set(component, found.length);
-          found.push({ ...labels, from, to, isUnfinished, faults: own, ...causeOf(graph, views[0]?.chainOf(component) ?? []) });
+          found.push({ ...labels, from, to, isUnfinished, faults: own, ...causeOf(graph, views[0]?.chainOf(component) ?? [], sides) });
         }
       }
     }
@@ -103,7 +123,7 @@ export class OutageLog {
 }
 
 /** What is up on each side, the largest first. */
-function viewsOf(graph: ServiceGraph, sides: NonNullable<NodeStates['sides']>): Outage[] {
+function viewsOf(graph: ServiceGraph, sides: Sides): Outage[] {
   const largestFirst = sides.length === 0 ? [[]] : sides.toSorted((a, b) => b.length - a.length);
   return largestFirst.map((side) => {
     const inside = new Set(side);
@@ -111,23 +131,16 @@ function viewsOf(graph: ServiceGraph, sides: NonNullable<NodeStates['sides']>): 
   });
 }
 
-function causeOf(graph: ServiceGraph, chain: readonly Link[]): Pick<InferredOutage, 'deployments' | 'origin' | 'facts'> {
+function causeOf(graph: ServiceGraph, chain: readonly Link[], sides: Sides): Pick<InferredOutage, 'deployments' | 'facts'> {
   const components = chain.map(({ component }) => componentAt(graph, component));
-  const [root, reason] = [components.at(-1), chain.at(-1)?.reason];
-  const lack = reason?.kind === 'nodes' && reason.needed > 1 && reason.needed < reason.total ? 'had no quorum' : 'had too few members';
-  // A deployment with several roles lacks the members of only one.
-  const nodes = reason?.kind === 'nodes' && reason.nodes.length < (root?.members.length ?? 0) ? reason.nodes : [];
-  const among = nodes.length === 0 ? '' : ` among ${nodesText(graph, nodes).replaceAll('`', '')}`;
   return {
     deployments: components.flatMap(({ kind, index }) => (kind === 'deployment' ? [index] : [])),
-    origin: root?.kind === 'deployment' ? { name: root.name, lack: lack + among } : null,
-    facts: explainChain(graph, chain),
+    facts: placeOnSide(explainChain(graph, chain), 'largest', listBeyond(graph, sides, sides)),
   };
 }
 
-/** `from 5s to the end of the run` */
-export function periodOfOutage({ from, to, isUnfinished }: InferredOutage): string {
-  const moment = (time: number): string => formatDuration(Number(time.toPrecision(3)));
-  if (!isUnfinished && moment(from) === moment(to)) return `for ${moment(to - from)} at ${moment(from)}`;
-  return `from ${moment(from)} to ${isUnfinished ? 'the end of the run' : moment(to)}`;
+/** The working nodes outside the largest of the `chosen` sides. */
+function listBeyond(graph: ServiceGraph, sides: Sides, chosen: Sides): string[] {
+  const inside = new Set(chosen.toSorted((a, b) => b.length - a.length)[0]);
+  return listNodeNames(graph, sides.flat().filter((node) => !inside.has(node)));
 }

@@ -6,10 +6,10 @@ import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricsOf } from '../verdicts/expectations.ts';
-import type { Limit } from './summary.ts';
+import type { Limit } from '../../../base/explanation/run-facts.ts';
 
 const mirrored = { '<': '>', '<=': '>=', '>': '<', '>=': '<=', '==': '==' } as const;
-const words = { '<': 'less than', '<=': 'at most', '>': 'more than', '>=': 'at least', '==': 'exactly' } as const;
+
 
 /** The metric and the bound of an expectation that compares one metric with a constant. Null for any other expectation. */
 export function limitOf(system: System, { expect }: Expectation): { readonly metric: Metric; readonly limit: Limit } | null {
@@ -31,13 +31,6 @@ export function limitOf(system: System, { expect }: Expectation): { readonly met
     if (error instanceof EvaluationError) return null;
     throw error;
   }
-}
-
-/** `at most 15s` */
-export function limitText({ operator, value, unit }: Limit): string {
-  return value === 0 && unit === 'number' && (operator === '==' || operator === '<=')
-    ? 'none'
-    : `${words[operator]} ${formatQuantity(value, unit)}`;
 }
 
 /** A measurement in two significant digits, or in more if rounding would move it onto or across its limit. */

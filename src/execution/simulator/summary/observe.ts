@@ -1,5 +1,8 @@
 // Collects, at the end of a run, what its summary needs beyond the result: how each operation and service fared over time.
 
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { excessOf } from '../../../language/model/fault-budget.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
@@ -10,13 +13,13 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { ServiceRequests } from '../result.ts';
 import { longestOutage } from '../verdicts/downtime.ts';
 import { lostWritesOf } from '../verdicts/failover-metrics.ts';
-import { estimateIn, estimateKey, type RunSample, sampleKey } from '../verdicts/metrics.ts';
+import { estimateIn, estimateKey, type RunSample, sampleKey, unfinishedOutage } from '../verdicts/metrics.ts';
 import { faultsBehind } from './bystanders.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
 import type { Conflict } from './history.ts';
-import type { InferredOutage } from './inferred-outages.ts';
+import type { InferredOutage, OutageLog } from './inferred-outages.ts';
 import { isOutage } from './noticed-outage.ts';
-import type { Period } from './summary.ts';
+import type { ExplainedPeriod, Period } from './summary.ts';
 
 export interface Observations {
   readonly operations: readonly ObservedOperation[];
@@ -33,6 +36,10 @@ export interface Observations {
   readonly events: readonly { readonly time: number; readonly deployment: number; readonly node: string; readonly name: string }[];
   /** For each expectation, the calls that violate its consistency criterion. */
   readonly conflicts: readonly (Conflict | undefined)[];
+  /** What decides the value of a metric of a network or a spread. */
+  explainMetric(metric: Metric): readonly Fact[];
+  /** Whether the verdict on a metric qualifies its value in a way that no fact does. */
+  hasCaveats(metric: Metric): boolean;
 }
 
 export interface ObservedOperation {
@@ -53,6 +60,8 @@ export interface ObservedOperation {
   readonly longestWait: Period & { readonly isUnfinished: boolean };
   /** Whether that wait stands out from the time that calls take anyway. */
   readonly hasOutage: boolean;
+  /** Set if a split kept a typical victim from the nodes that could have answered. */
+  readonly stranding: ExplainedPeriod | null;
   /** Null if it is unknown. */
   readonly lostWrites: number | null;
   /** The faults of the run that can have affected it. */
@@ -63,7 +72,7 @@ export interface ObservedService {
   readonly name: string;
   /** The longest first. */
   readonly outages: readonly Period[];
-  readonly cause: string | undefined;
+  readonly outage: MeasuredOutage | undefined;
   /** Why the longest outage may be longer. */
   readonly doubt: string | null;
   /** The faults of the run that can have affected it. */
@@ -73,6 +82,8 @@ export interface ObservedService {
 export interface ObservedRequests extends ServiceRequests {
   /** When the first and the last request without an answer arrived. */
   readonly failures: Period | undefined;
+  /** The longest time during which a node on their way was behind. */
+  readonly jam: ExplainedPeriod | undefined;
   /** The faults of the run that can have affected the service. */
   readonly faults: readonly InjectedFault[];
 }
@@ -105,22 +116,23 @@ export function observe(
     return faultsBehind(system, graph, component, faults, new Set(made.map(({ client }) => client)));
   };
   const sent = kernel.services?.sent;
+  const log = changesMembers(calls, applied) ? null : kernel.outageLog;
   return {
-    outages: changesMembers(calls, applied) ? [] : (kernel.outageLog?.outages(faults) ?? []),
+    outages: log?.outages(faults) ?? [],
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
     operations: [...byOperation.values()]
-      .map((made) => observedOperation(calls, sample, made, targets, firstFault, faultsOf(made)))
+      .map((made) => observedOperation(calls, sample, made, targets, firstFault, faultsOf(made), log))
       .sort((a, b) => a.deployment - b.deployment),
     services: [...(sample.estimates ?? [])].flatMap(([key, { outages, outage, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
       const service = listMeasurable(system).indexOf(name);
       return outages
-        ? [{ name, outages, cause: outage && phraseOutage(outage), doubt, faults: faultsBehind(system, graph, service, faults) }]
+        ? [{ name, outages, outage, doubt, faults: faultsBehind(system, graph, service, faults) }]
         : [];
     }),
     requests: (sent?.listServices() ?? []).map((requests) => {
       const service = system.services.findIndex(({ name }) => name === requests.service);
-      return { ...requests, failures: sent?.requests.log.failures.get(service), faults: faultsBehind(system, graph, service, faults) };
+      return { ...requests, failures: sent?.requests.log.failures.get(service), jam: sent?.findJam(service), faults: faultsBehind(system, graph, service, faults) };
     }),
     lostStores: listLostStores(system, sample),
     spreads: observeSpreads(calls),
@@ -137,6 +149,18 @@ export function observe(
       )
       .sort((a, b) => a.time - b.time),
     conflicts,
+    ...observeMetrics(calls, sample),
+  };
+}
+
+function observeMetrics({ kernel }: Calls, sample: RunSample): Pick<Observations, 'explainMetric' | 'hasCaveats'> {
+  return {
+    explainMetric: (metric) => estimateIn(metric, sample)?.explain?.() ?? [],
+    hasCaveats(metric) {
+      const { doubt = null, declared, cause, explain } = estimateIn(metric, sample) ?? {};
+      const hasExample = metric.kind === 'repeated_results' || (cause !== undefined && !explain);
+      return hasExample || declared !== undefined || kernel.services?.inflates(metric) || (doubt !== null && doubt !== unfinishedOutage);
+    },
   };
 }
 
@@ -177,6 +201,7 @@ function observedOperation(
   targets: ReadonlyMap<Call, number>,
   firstFault: number,
   faults: readonly InjectedFault[],
+  log: OutageLog | null,
 ): ObservedOperation {
   const { kernel } = calls;
   const { deployment, operation: index } = made[0] as Call;
@@ -194,6 +219,9 @@ function observedOperation(
   const due = awaited.filter((call) => calls.counts(call) || kernel.now - call.invokedAt > slowest);
   const wait = { from: endedAt - longest, to: endedAt, isUnfinished: isUnfinished || endedAt === kernel.now };
   const lost = kernel.error ? null : lostWritesOf(host, index, made).value;
+  const hasOutage = isOutage(due, wait, faults);
+  const victims = counting.filter(({ invokedAt, answeredAt }) => answeredAt < 0 || (hasOutage && invokedAt >= wait.from && invokedAt < wait.to));
+  const victim = victims[victims.length >> 1];
   return {
     deployment,
     operation,
@@ -204,7 +232,8 @@ function observedOperation(
     overdue: due.length - counting.length,
     isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
     longestWait: wait,
-    hasOutage: isOutage(due, wait, faults),
+    hasOutage,
+    stranding: (victim && log?.findStranding(host.deployment, victim.client, victim.invokedAt)) ?? null,
     lostWrites: lost,
     faults,
   };

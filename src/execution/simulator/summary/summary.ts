@@ -1,6 +1,8 @@
 // What happened in a run or a sweep, as one sentence and one picture. It is plain data that the terminal, the panel and HTML reports
 // all render. Times are simulated nanoseconds.
 
+import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
+import type { Limit } from '../../../base/explanation/run-facts.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Result } from '../../../base/statement.ts';
 import type { Unit } from '../../../base/units.ts';
@@ -9,7 +11,13 @@ export interface RunSummary {
   readonly result: Result['kind'];
   /** Set if it passes only because no expectation covers the harm that the sentence describes. */
   readonly isWarning?: boolean;
+  /** What `sentence`, `reason` and `detail` say. Violations, histories and sweeps have none. */
+  readonly explanation?: Explanation | undefined;
   readonly sentence: string;
+  /** The sentence of `detail` with the root cause. */
+  readonly reason?: string | undefined;
+  /** Set if it is about a failed expectation, whose finding says the same. */
+  readonly repeatsFinding?: boolean;
   /** Set if the sentence describes an outage that follows from which nodes were up. */
   readonly isInferred?: boolean;
   /** Set if the sentence describes a measured outage, during which a liveness property broke. */
@@ -29,16 +37,13 @@ export interface RunSummary {
   readonly picture: Timeline | HistoryPicture | Sweep | null;
 }
 
-/** The bound that an expectation such as `p99(latency(Put)) <= 20ms` sets for its only metric. */
-export interface Limit {
-  readonly value: number;
-  readonly unit: Unit;
-  readonly operator: '<' | '<=' | '>' | '>=' | '==';
-}
-
 export interface Period {
   readonly from: number;
   readonly to: number;
+}
+
+export interface ExplainedPeriod extends Period {
+  readonly facts: readonly Fact[];
 }
 
 export interface FaultPeriod extends Period {

@@ -1,3 +1,4 @@
+import type { Hop } from '../../../analysis/services/traffic/hops.ts';
 import type { Scheduler, Suspension } from './scheduler.ts';
 
 interface Waiter {
@@ -12,6 +13,8 @@ export class HeldWorkers {
   /** The time for which they have been taken before the end of the run. */
   busy: number = 0;
   taken: number = 0;
+  /** The time that they have spent waiting for each later hop of their requests. */
+  readonly waits = new Map<Hop, number>();
   private first: Waiter | null = null;
   private last: Waiter | null = null;
 

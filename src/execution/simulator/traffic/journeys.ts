@@ -81,6 +81,8 @@ export class Journeys {
     for (let at = 0; at < hops.length && !attempt.failure; at++) {
       const hop = hops[at] as Hop;
       const from = entrance < 0 ? caller : entrance;
+      const start = attempt.now;
+      const holders = taken.length;
       let reached = -1;
       if (hop.kind === 'station') {
         if (hop.pool.choices !== undefined) yield attempt.now;
@@ -90,10 +92,16 @@ export class Journeys {
         const { name, latency } = componentAt(this.graph, hop.component);
         attempt.now = this.slowdowns.endOf(name, attempt.now, this.draw(latency));
       } else reached = yield* this.repeat(hop, attempt, from);
+      for (let each = 0; each < holders; each++) this.countWait(taken[each] as number, hop, attempt.now - start);
       if (at === 0 && entranceOf(hops)) entrance = reached;
     }
     if (taken.length > 0) yield* this.release(taken, attempt);
     return entrance;
+  }
+
+  private countWait(node: number, hop: Hop, time: number): void {
+    const held = this.queues.get(node)?.held;
+    if (held) addCount(held.waits, hop, time);
   }
 
   private *repeat(hop: CallHop, attempt: Attempt, caller: number): Journey {
@@ -274,6 +282,6 @@ function addWait(attempt: Attempt, wait: number): void {
   attempt.longestWait = Math.max(attempt.longestWait, wait);
 }
 
-function addCount(counts: Map<number, number>, key: number, added: number): void {
+function addCount<Key>(counts: Map<Key, number>, key: Key, added: number): void {
   counts.set(key, (counts.get(key) ?? 0) + added);
 }

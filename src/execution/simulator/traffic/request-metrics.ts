@@ -1,3 +1,6 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import { addHeldWorkers } from './jam-facts.ts';
+import { unfinishedOutage } from '../verdicts/metrics.ts';
 import { componentAt, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { createJamTest } from '../../../analysis/services/traffic/congestion.ts';
 import { latencyOf, type Untimed } from '../../../analysis/services/traffic/latency.ts';
@@ -11,7 +14,7 @@ import type { Digest } from '../digest.ts';
 import type { ServiceRequests } from '../result.ts';
 import type { RunCourse } from '../services/course.ts';
 import { explainBacklog } from '../services/outage-causes.ts';
-import type { Period } from '../summary/summary.ts';
+import type { ExplainedPeriod, Period } from '../summary/summary.ts';
 import { type Estimate, measureLatency, statistic } from '../verdicts/metrics.ts';
 import type { NodeQueue } from './node-queue.ts';
 import type { Requests } from './requests.ts';
@@ -80,16 +83,11 @@ export class RequestMetrics {
 
   /** Adds the times during which a node of the service was behind to the outages that its needs cause. */
   withQueues(service: number, ofNeeds: Estimate, warmUp: number): Estimate {
-    const queues = this.queuesOf(service, true);
-    const jams = queues.flatMap(({ node, queue, from, to }) =>
-      queue.behind.flatMap((jam) => {
-        const end = queue.isBehind && jam === queue.behind.at(-1) ? this.end : jam.to;
-        return jam.from < to && end > Math.max(from, warmUp) ? { node, from: Math.max(from, jam.from), to: Math.min(to, end) } : [];
-      }),
-    );
+    const jams = this.listJams(service, warmUp);
     const outages = joined(ofNeeds.outages ?? [], jams).sort((a, b) => b.to - b.from - (a.to - a.from));
     const [longest] = outages;
-    if (ofNeeds.value === null || longest === undefined || longest.to - longest.from <= ofNeeds.value) return ofNeeds;
+    if (ofNeeds.value === null || longest === undefined || longest.to - longest.from <= ofNeeds.value)
+ return ofNeeds.outage ? { ...ofNeeds, outage: { ...ofNeeds.outage, facts: this.addWorkers(ofNeeds.outage.facts) } } : ofNeeds;
     const isUnfinished = outages.some(({ to }) => to === this.end);
     // The cause and the declared part of `ofNeeds` describe only its own longest outage.
     const [explained] = ofNeeds.outages ?? [];
@@ -98,7 +96,7 @@ export class RequestMetrics {
       value: longest.to - longest.from,
       isUnfinished,
       outages,
-      doubt: ofNeeds.doubt ?? (isUnfinished ? 'an outage is unfinished at the end of the run' : null),
+      doubt: ofNeeds.doubt ?? (isUnfinished ? unfinishedOutage : null),
       outage: {
         ...this.explain(longest, jams, isIncluded ? ofNeeds.outage : undefined),
         ...longest,
@@ -108,6 +106,31 @@ export class RequestMetrics {
     };
   }
 
+  /** The longest time during which a node of the service was behind. */
+  findJam(service: number): ExplainedPeriod | undefined {
+    const jams = this.listJams(service, 0);
+    const [longest] = joined([], jams).sort((a, b) => b.to - b.from - (a.to - a.from));
+    return longest && { ...longest, facts: this.explainJams(jams.filter((jam) => measureOverlap(longest, [jam]) > 0)) };
+  }
+
+  private listJams(service: number, warmUp: number): Jam[] {
+    return this.queuesOf(service, true).flatMap(({ node, queue, from, to }) =>
+      queue.behind.flatMap((jam) => {
+        const end = queue.isBehind && jam === queue.behind.at(-1) ? this.end : jam.to;
+        return jam.from < to && end > Math.max(from, warmUp) ? { node, from: Math.max(from, jam.from), to: Math.min(to, end) } : [];
+      }),
+    );
+  }
+
+  private explainJams(jams: readonly Jam[]): readonly Fact[] {
+    const nodes = [...new Set(jams.map(({ node }) => node))].sort((a, b) => a - b);
+    return this.addWorkers([explainBacklog(this.graph, nodes)]);
+  }
+
+  private addWorkers(facts: readonly Fact[]): readonly Fact[] {
+    return addHeldWorkers(this.graph, this.requests.journeys.queues, facts);
+  }
+
   /** @param part the part of it that needs cause. */
   private explain(
     outage: Period,
@@ -115,8 +138,7 @@ export class RequestMetrics {
     part: MeasuredOutage | undefined,
   ): Pick<MeasuredOutage, 'facts' | 'extent' | 'later'> {
     const own: Jam[] = jams.filter((jam) => measureOverlap(outage, [jam]) > 0);
-    const { node = -1 } = own.find(({ to }) => to === outage.to) ?? own[0] ?? jams[0] ?? {};
-    const facts = [explainBacklog(this.graph, [node])];
+    const facts = this.explainJams(own.length > 0 ? own : jams);
     const jammed: Period[] = joined([], own);
     const isMostlyJammed = (period: Period): boolean => 2 * measureOverlap(period, jammed) > period.to - period.from;
     if (part && !isMostlyJammed(part)) {

@@ -1,3 +1,4 @@
+import { unfinishedOutage } from './metrics.ts';
 import { missingPause } from '../../../analysis/needs/missing-pause.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { RequestMetric, ServiceMetric } from '../../../language/model/metric.ts';
@@ -90,7 +91,7 @@ function estimate(
   const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.end, firstFault, calls.grace, (call) =>
     calls.isOnSchedule(call),
   );
-  const doubt = isUnfinished ? 'an outage is unfinished at the end of the run' : null;
+  const doubt = isUnfinished ? unfinishedOutage : null;
   const period = { from: endedAt - longest, to: endedAt };
   const declared = kernel.services?.declaredPartOf(host, period);
   const outage = { ...period, isUnfinished: isUnfinished && !awaited.some(({ answeredAt }) => answeredAt >= endedAt), facts: [] };

@@ -98,7 +98,7 @@ function propertyFinding(system: System, scenario: Scenario, { violation, seed, 
     span,
     message: `${guarantee ? `${guarantee}. ` : ''}${propertyMessage(scenario, violation, seed)}`,
     why,
-    help: `Run seed ${seed} again to see what happened. If the property should break here, add \`expect violated(${violation.property})\`.`,
+    help: `If the property should break here, add \`expect violated(${violation.property})\`.`,
     notes: [failsWith(seeds, runs)],
     labels,
     witness: { kind: 'run', scenario: scenario.name, seed, time: violation.time },
@@ -137,15 +137,12 @@ function expectationFinding(scenario: Scenario, { index, detail, seed, at, hasCo
           : 'Use a longer run or harsher faults, or remove the expectation.',
     };
   }
-  // If the expectation compares one metric with a limit, the message doesn't name that metric twice.
-  const [, metric, value] = /^(\S+) (?:=|is(?= at least)) ((?:at least )?\d.*)/s.exec(detail) ?? [];
-  const isOnlyMetric = expect.kind === 'metric' && metricsOf(expect.condition).length === 1 && text.split(/ [<>=]/, 1)[0] === metric;
   return {
     code: 'DS5005',
     severity: 'error',
     span,
-    message: `expected ${text}, but ${isOnlyMetric ? `measured ${value}` : detail.replace(/^seed \d+:/, 'that fails in $&')}`,
-    help: seed === null ? undefined : `Run seed ${seed} again to see what happened.`,
+    message: `expected ${text}, but ${expect.kind === 'history' && !expect.negated ? 'that fails in ' : ''}${detail}`,
+    help: 'Change the system, or relax the expectation.',
     witness: seed === null ? undefined : { kind: 'run', scenario: scenario.name, seed, time: at },
   };
 }

@@ -1,3 +1,4 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import {
   type CallDuration,
@@ -73,6 +74,8 @@ export interface Estimate {
   readonly isUnfinished?: boolean;
   /** What the report adds to the value. */
   readonly cause?: string;
+  /** What decides the value. It is computed on demand, because few runs are explained. */
+  readonly explain?: () => readonly Fact[];
   /** The outages of a service, the longest first. */
   readonly outages?: readonly Period[];
   readonly outage?: MeasuredOutage;
@@ -82,6 +85,8 @@ export interface Estimate {
   /** The calls that show an anomaly. */
   readonly conflict?: Conflict;
 }
+
+export const unfinishedOutage: string = 'an outage is unfinished at the end of the run';
 
 /** The part of a duration that comes from figures in the specification, rather than from running a protocol. */
 export interface Declared {

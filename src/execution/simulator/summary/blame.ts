@@ -1,0 +1,100 @@
+// Finds the faults behind a harm. A cause is named only if it follows from which nodes were up, or from where the calls went.
+
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { FaultKind } from '../../../base/explanation/trigger.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
+import type { Blame, ObservedRun } from './account.ts';
+import type { InjectedFault } from './fault-periods.ts';
+import type { InferredOutage } from './inferred-outages.ts';
+import type { Observations, ObservedOperation } from './observe.ts';
+import type { Period } from './summary.ts';
+
+type Calls = ObservedOperation['calls'];
+
+const cuts: readonly FaultKind[] = ['partition', 'isolation', 'cut'];
+/** These leave every node up and in reach. */
+const hindrances: readonly FaultKind[] = ['slow', 'drift', 'messages'];
+
+/** A fault explains failed calls if it has hit at least this share of them. */
+const tellingShare = 0.25;
+
+/** The faults with which a period began. Calls that were in flight when a fault began start slightly before it. */
+export function listFaultsAtStart(faults: readonly InjectedFault[], { from, to }: Period): InjectedFault[] {
+  const slack = Math.min(1e9, (to - from) / 10);
+  return faults.filter((fault) => fault.from <= from + slack && fault.to >= from);
+}
+
+/** The faults during which many of these calls were under way, or else those before the first call. */
+export function listFaultsDuring(faults: readonly InjectedFault[], calls: Calls): InjectedFault[] {
+  const countHit = ({ from, to }: Period): number =>
+    calls.filter(({ invokedAt, answeredAt }) => invokedAt < to && Math.max(invokedAt, answeredAt) >= from).length;
+  const telling = faults.filter((fault) => countHit(fault) >= tellingShare * calls.length);
+  return telling.length > 0 ? telling : listFaultsAtStart(faults, periodOf(calls));
+}
+
+/** Keeps those of the faults that have taken away what the root cause lacks. */
+export function blameFor({ system }: ObservedRun, causes: readonly Fact[], faults: readonly InjectedFault[]): Blame {
+  const root = causes.at(-1);
+  if (root?.kind !== 'too-few' && root?.kind !== 'down' && root?.kind !== 'split') return { faults, causes };
+  const stopping = faults.filter(({ fault }) => !hindrances.includes(fault.kind));
+  const isSplit = root.kind === 'split' || (root.kind === 'too-few' ? root.part !== undefined : root.state === 'unreachable');
+  const isCut = ({ fault }: InjectedFault): boolean => isSplit && cuts.includes(fault.kind);
+  // Any node may have been a relay.
+  if (root.kind === 'split' || (isSplit && !stopping.some(isCut))) return { faults: stopping, causes };
+  const needed = new Set(root.nodes);
+  const guilty = stopping.filter((each) => isCut(each) || nodeNames(system, each.nodes).some((node) => needed.has(node)));
+  return { faults: guilty.length > 0 ? guilty : faults, causes };
+}
+
+export function blameAt(run: ObservedRun, causes: readonly Fact[], faults: readonly InjectedFault[], time: number): Blame {
+  return blameFor(run, causes, faults.filter(({ from, to }) => from <= time && time < to));
+}
+
+export function blameOutage(run: ObservedRun, { facts, faults, from }: InferredOutage): Blame {
+  return blameAt(run, facts, faults, from);
+}
+
+export function listOutagesOf({ outages }: Observations, deployment: number): InferredOutage[] {
+  return outages.filter(({ isService, deployments }) => !isService && deployments[0] === deployment);
+}
+
+/** Why an operation gave no answer during its longest wait. */
+export function blameWait(run: ObservedRun, { deployment, longestWait, stranding, faults }: ObservedOperation): Blame {
+  const outage = listOutagesOf(run, deployment).find((each) => coversMost(each, longestWait));
+  if (outage) return blameOutage(run, outage);
+  if (stranding && coversMost(stranding, longestWait)) return blameAt(run, stranding.facts, faults, stranding.from);
+  return { faults: listFaultsAtStart(faults, longestWait), causes: [] };
+}
+
+/** Why these calls failed or were slow. */
+export function blameCalls(run: ObservedRun, { deployment, stranding, faults }: ObservedOperation, calls: Calls): Blame {
+  const hasMost = ({ from, to }: Period): boolean =>
+    2 * calls.filter(({ invokedAt }) => from <= invokedAt && invokedAt < to).length > calls.length;
+  const outage = listOutagesOf(run, deployment).find(hasMost);
+  if (outage) return blameOutage(run, outage);
+  if (stranding && hasMost(stranding)) return blameAt(run, stranding.facts, faults, stranding.from);
+  return blameTargets(run, calls.filter(({ answeredAt }) => answeredAt < 0)) ?? { faults: listFaultsDuring(faults, calls), causes: [] };
+}
+
+function blameTargets(run: ObservedRun, failed: Calls): Blame | null {
+  const hit = groupBy(failed, ({ target, invokedAt }) => faultAt(run, target, invokedAt));
+  const faults = run.faults.filter((fault) => (hit.get(fault)?.length ?? -1) >= tellingShare * failed.length);
+  if (faults.length === 0) return null;
+  const calls = faults.flatMap((fault) => hit.get(fault) ?? []);
+  const names = nodeNames(run.system, [...new Set(calls.map(({ target }) => target))].sort((a, b) => a - b));
+  return { faults, causes: [{ kind: 'faulty-target', names, nodes: names, count: calls.length, failed: failed.length }] };
+}
+
+/** The fault that affects a node at some time of a call. */
+export function faultAt({ faults }: Observations, node: number, from: number, to: number = from): InjectedFault | undefined {
+  return faults.find((fault) => fault.from <= to && from < fault.to && fault.nodes.includes(node));
+}
+
+export function coversMost(period: Period, { from, to }: Period): boolean {
+  return 2 * (Math.min(period.to, to) - Math.max(period.from, from)) > to - from;
+}
+
+export function periodOf(calls: Calls): Period {
+  return { from: calls[0]?.invokedAt ?? 0, to: calls.at(-1)?.invokedAt ?? 0 };
+}

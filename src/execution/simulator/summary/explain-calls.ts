@@ -1,0 +1,97 @@
+// How the calls of an operation fared.
+
+import type { Explanation, Fact, FactOf, Outcome, Subject } from '../../../base/explanation/explanation.ts';
+import type { Statistic } from '../../../language/model/builtins/metrics.ts';
+import type { System } from '../../../language/model/system.ts';
+import { walkExpression } from '../../../language/model/walk.ts';
+import { statistic } from '../verdicts/metrics.ts';
+import { explainHarm, explainHarmless, type ObservedRun } from './account.ts';
+import { blameCalls, blameWait, periodOf } from './blame.ts';
+import type { ObservedOperation } from './observe.ts';
+
+export function explainStall(run: ObservedRun, operation: ObservedOperation, limit: number | null): Explanation {
+  const { longestWait: wait, deployment, lostWrites, isWrite } = operation;
+  if (operation.latencies.length === 0) return explainFailures(run, operation);
+  const time = wait.to - wait.from;
+  const outcome: Outcome = { kind: 'stalls', operation: isWrite ? null : operation.operation, time, limit, isLeast: wait.isUnfinished };
+  const { faults, causes } = blameWait(run, operation);
+  const resumption = findResumption(run, operation);
+  // No timeout shortens an outage during which too few members were up.
+  const settings = resumption?.event && causes.length === 0 ? findDecisiveSetting(run.system, deployment, time) : [];
+  const course: Fact[] = [{ kind: 'outage-period', ...wait }];
+  if (resumption) course.push(resumption);
+  if (lostWrites !== null) course.push({ kind: 'lost-writes', count: lostWrites });
+  return explainHarm(run, nameDeployment(run, operation), outcome, { faults, causes: [...causes, ...settings] }, course);
+}
+
+function findResumption(run: ObservedRun, { longestWait: wait, deployment, faults }: ObservedOperation): FactOf<'resumes'> | null {
+  if (wait.isUnfinished) return null;
+  const event = run.events.findLast(({ time, deployment: of }) => of === deployment && time > wait.from && time <= wait.to);
+  const isHealed = faults.some(({ to }) => to > wait.from && to <= wait.to && to > (event?.time ?? 0));
+  if (isHealed) return { kind: 'resumes', event: null, at: wait.to };
+  return event ? { kind: 'resumes', event: { name: event.name, node: event.node }, at: wait.to } : null;
+}
+
+export function explainFailures(run: ObservedRun, operation: ObservedOperation): Explanation {
+  const { calls, name, longestWait, hasOutage } = operation;
+  const failed = calls.filter(({ answeredAt }) => answeredAt < 0);
+  if (failed.length === 0) return explainAnswers(run, [operation]);
+  const outcome: Outcome = { kind: 'calls-fail', of: 'operation', count: failed.length, total: calls.length };
+  const period = periodOf(failed);
+  const course: Fact[] = [{ kind: 'failure-period', ...period }];
+  if (hasOutage && failed.length < calls.length) course.push({ kind: 'no-answers', ...longestWait });
+  return explainHarm(run, { kind: 'operation', name }, outcome, blameCalls(run, operation, failed), course);
+}
+
+export function explainLatency(run: ObservedRun, operation: ObservedOperation, kind: Statistic, limit: number): Explanation {
+  const { calls, latencies, name } = operation;
+  const time = statistic(latencies, kind);
+  if (time === null) return explainFailures(run, operation);
+  const subject: Subject = { kind: 'operation', name };
+  const outcome: Outcome = { kind: 'latency', statistic: kind, time, limit };
+  const slow = calls.filter(({ invokedAt, answeredAt }) => answeredAt >= 0 && answeredAt - invokedAt > limit);
+  if (slow.length === 0) return explainHarm(run, subject, outcome, { faults: [], causes: [] });
+  // If every call is too slow, a later fault isn't to blame.
+  const { from } = periodOf(slow);
+  const isAlwaysSlow = slow.length === latencies.length && operation.faults.every((fault) => fault.from > (slow[0]?.answeredAt ?? 0));
+  const blame = isAlwaysSlow ? { faults: [], causes: [] } : blameCalls(run, operation, slow);
+  return explainHarm(run, subject, outcome, blame, [{ kind: 'slow-calls', count: slow.length, total: latencies.length, limit, from }]);
+}
+
+export function explainLostWrites(run: ObservedRun, operation: ObservedOperation): Explanation {
+  const outcome: Outcome = { kind: 'loses-writes', count: operation.lostWrites ?? 0 };
+  return explainHarm(run, nameDeployment(run, operation), outcome, { faults: operation.faults, causes: [] });
+}
+
+/** For operations of which no call has failed. */
+export function explainAnswers(run: ObservedRun, operations: readonly ObservedOperation[]): Explanation {
+  const latencies = Float64Array.from(operations.flatMap((each) => [...each.latencies])).sort();
+  const only = operations.length === 1 ? operations[0] : undefined;
+  const subject: Subject = only ? { kind: 'operation', name: only.name } : { kind: 'scenario', name: run.scenario };
+  const count = operations.reduce((sum, { overdue }) => sum + overdue, 0);
+  const calls = { of: only ? 'operation' : 'all', total: latencies.length + count } as const;
+  const usual: Fact[] = latencies.length < 10 ? [] : [{ kind: 'usual-latency', median: statistic(latencies, 'p50') ?? 0 }];
+  if (count > 0) return explainHarm(run, subject, { kind: 'calls-overdue', ...calls, count }, { faults: run.faults, causes: [] }, usual);
+  return explainHarmless(run, subject, { kind: 'calls-answered', ...calls, slowest: latencies.at(-1) ?? 0 }, usual);
+}
+
+function nameDeployment({ system }: ObservedRun, { deployment }: ObservedOperation): Subject {
+  return { kind: 'deployment', name: system.deployments[deployment]?.called ?? '' };
+}
+
+/** The longest duration that the protocol's `pauses` lines depend on, provided that it is about as long as the outage. */
+function findDecisiveSetting(system: System, index: number, outage: number): Fact[] {
+  const deployment = system.deployments[index];
+  const names = new Set<string>();
+  for (const { attributes } of system.protocols[deployment?.protocol ?? -1]?.pauses?.own ?? []) {
+    if (!attributes.mean) continue;
+    walkExpression(attributes.mean, (part) => {
+      if (part.kind === 'parameter' && part.type.kind === 'Duration') names.add(part.name);
+    });
+  }
+  const [setting] = (deployment?.arguments ?? [])
+    .flatMap(({ name, value, span }) => (names.has(name) && typeof value === 'number' ? [{ name, value, span }] : []))
+    .filter(({ value }) => value >= outage / 2 && value <= outage * 1.5)
+    .sort((a, b) => b.value - a.value);
+  return setting ? [{ kind: 'failover-setting', ...setting, span: setting.span ?? deployment?.nameSpan }] : [];
+}

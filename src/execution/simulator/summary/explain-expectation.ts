@@ -1,0 +1,68 @@
+import { addAsides, type Explanation } from '../../../base/explanation/explanation.ts';
+import type { Expectation } from '../../../language/model/scenario.ts';
+import type { System } from '../../../language/model/system.ts';
+import type { RunResult, Verdict } from '../result.ts';
+import { spansRuns } from '../verdicts/expectations.ts';
+import type { ObservedRun } from './account.ts';
+import { explainFailures, explainLatency, explainLostWrites, explainStall } from './explain-calls.ts';
+import { explainFigure, explainReach, type Figure } from './explain-figures.ts';
+import { explainDowntime, explainLostData, explainRequests, explainSlowRequests } from './explain-services.ts';
+import { limitOf } from './limit.ts';
+import { isAbout } from './timeline.ts';
+
+/** An expectation with its verdict over all seeds and its outcome in one run. */
+export interface MeasuredExpectation {
+  readonly expectation: Expectation;
+  readonly verdict: Verdict | undefined;
+  readonly outcome: RunResult['expectations'][number] | undefined;
+}
+
+/** Null unless the expectation is about one metric, and that has a value. */
+export function findFigure(system: System, { expectation, verdict, outcome }: MeasuredExpectation): Figure | null {
+  const { expect } = expectation;
+  if (expect.kind !== 'metric') return null;
+  const { condition } = expect;
+  const value = (spansRuns(condition) ? verdict?.measured?.[0]?.value : outcome?.measured) ?? null;
+  if (value === null) return null;
+  if (condition.kind === 'metric') return { metric: condition.metric, value, limit: { operator: '==', value: 1, unit: 'number' } };
+  const bounded = limitOf(system, expectation);
+  return bounded && { ...bounded, value };
+}
+
+/** Why a run misses an expectation. */
+export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectation): Explanation {
+  const { metric, value, limit } = figure;
+  const isTooHigh = !limit.operator.startsWith('>') && value >= limit.value;
+  const specific = isTooHigh ? explainExcess(run, figure) : explainShortage(run, figure);
+  const explanation = specific ?? explainReach(run, metric) ?? explainFigure(run, figure, false);
+  return metric.kind === 'stays_connected' ? explanation : addAsides(explanation, [{ kind: 'expected', value, limit, isMet: false, span }]);
+}
+
+function explainExcess(run: ObservedRun, { metric, value, limit }: Figure): Explanation | null {
+  const operation = run.operations.find((each) => isAbout(metric, each));
+  if (operation && metric.kind === 'downtime') return explainStall(run, operation, limit.value);
+  if (operation && metric.kind === 'latency') return explainLatency(run, operation, metric.statistic, limit.value);
+  if (operation && metric.kind === 'lost_writes') return explainLostWrites(run, operation);
+  if (!('service' in metric)) return null;
+  const service = run.services.find(({ name }) => name === metric.name);
+  if (service && metric.kind === 'downtime') return explainDowntime(run, service, limit.value);
+  const requests = run.requests.find((each) => each.service === metric.name);
+  if (requests && metric.kind === 'latency') return explainSlowRequests(run, requests, metric.statistic, value, limit.value);
+  return metric.kind === 'lost_data' ? explainLostData(run, metric, value, limit.value) : null;
+}
+
+function explainShortage(run: ObservedRun, { metric }: Figure): Explanation | null {
+  if (metric.kind !== 'success') return null;
+  const operation = run.operations.find((each) => isAbout(metric, each));
+  if (operation) return explainFailures(run, operation);
+  const requests = run.requests.find((each) => 'service' in metric && each.service === metric.name);
+  return requests ? explainRequests(run, requests) : null;
+}
+
+/** Names the worst seed for an expectation, unless that is the shown one. */
+export function addWorstRun(explanation: Explanation, verdict: Verdict | undefined, shownSeed: number): Explanation {
+  const { seed = null, limit, rate, measured } = verdict ?? {};
+  const value = measured?.[0]?.value ?? null;
+  if (seed === null || seed === shownSeed || value === null || !limit || !rate) return explanation;
+  return addAsides(explanation, [{ kind: 'worst-run', seed, value, limit }]);
+}

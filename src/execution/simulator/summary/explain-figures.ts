@@ -1,0 +1,65 @@
+// What a figure of a network, a spread or a whole run says.
+
+import type { Explanation, Outcome, Subject } from '../../../base/explanation/explanation.ts';
+import type { Limit } from '../../../base/explanation/run-facts.ts';
+import { isNetworkMetric, type Metric } from '../../../language/model/metric.ts';
+import { metricText } from '../../../language/model/text/metric-text.ts';
+import { type Blame, explainHarm, explainHarmless, type ObservedRun } from './account.ts';
+import { blameAt, blameOutage, listOutagesOf } from './blame.ts';
+
+/** The only metric of an expectation, with its value. */
+export interface Figure {
+  readonly metric: Metric;
+  readonly limit: Limit;
+  readonly value: number;
+}
+
+export function explainFigure(run: ObservedRun, figure: Figure, isMet: boolean): Explanation {
+  const [subject, outcome] = interpret(run, figure);
+  const isPartial = outcome.kind === 'connected' && outcome.share < 1;
+  return isMet && !isPartial ? explainHarmless(run, subject, outcome) : explainHarm(run, subject, outcome, blameFigure(run, figure));
+}
+
+/** Null unless the metric is the `reach` of an event among several members. */
+export function explainReach(run: ObservedRun, metric: Metric): Explanation | null {
+  if (metric.kind !== 'reach') return null;
+  const spread = run.spreads.find(({ deployment, event }) => deployment === metric.deployment && event === metric.event);
+  if (!spread || spread.members < 2) return null;
+  const subject: Subject = { kind: 'event', name: metric.event };
+  const outcome: Outcome = { kind: 'reaches', count: spread.reached, total: spread.members, by: spread.reachedAt };
+  if (spread.reached === spread.members) return explainHarmless(run, subject, outcome);
+  return explainHarm(run, subject, outcome, { faults: run.faults, causes: [] });
+}
+
+function interpret({ system }: ObservedRun, { metric, value, limit }: Figure): [Subject, Outcome] {
+  const network: Subject = { kind: 'network', name: (isNetworkMetric(metric) && metric.on) || system.name };
+  const event: Subject = { kind: 'event', name: 'event' in metric ? metric.event : '' };
+  switch (metric.kind) {
+    case 'stays_connected':
+      return [network, value === 1 ? { kind: 'connected', share: 1 } : { kind: 'split' }];
+    case 'connected_share':
+      return [network, { kind: 'connected', share: value }];
+    case 'worst_diameter':
+    case 'worst_latency':
+      return [network, value === Infinity ? { kind: 'split' } : { kind: 'diameter', value, limit }];
+    case 'time_to_reach':
+      return [event, { kind: 'spreads', share: metric.share, statistic: metric.statistic, time: value, limit: limit.value }];
+    case 'repeats':
+      return [event, { kind: 'repeats', share: value }];
+    case 'count':
+      return [event, { kind: 'happens', count: value }];
+    case 'messages_per':
+      return [{ kind: 'operation', name: metric.operation }, { kind: 'messages-per-call', count: value }];
+    default:
+      return [{ kind: 'metric', name: metricText(metric) }, { kind: 'figure', value, limit }];
+  }
+}
+
+function blameFigure(run: ObservedRun, { metric, value, limit }: Figure): Blame {
+  const causes = run.explainMetric(metric);
+  if (isNetworkMetric(metric)) return blameAt(run, causes, run.faults, causes[0]?.at ?? 0);
+  if (metric.kind === 'time_to_reach') return { faults: value === Infinity ? run.faults : [], causes };
+  const lacksWork = (metric.kind === 'count' || metric.kind === 'throughput') && value <= limit.value && limit.operator !== '<';
+  const [outage] = lacksWork && 'deployment' in metric ? listOutagesOf(run, metric.deployment) : [];
+  return outage ? blameOutage(run, outage) : { faults: [], causes };
+}

@@ -1,0 +1,50 @@
+// Gives the finding of a failed expectation the explanation of its worst run.
+
+import { addAsides, type Explanation } from '../../../base/explanation/explanation.ts';
+import type { Span } from '../../../base/source.ts';
+import type { Scenario } from '../../../language/model/scenario.ts';
+import { spanKey } from '../../../language/model/span-key.ts';
+import type { System } from '../../../language/model/system.ts';
+import { tell } from '../../../output/words/findings.ts';
+import { writeRunHelp } from '../../../output/words/run-help.ts';
+import type { ScenarioResult, Verdict } from '../result.ts';
+import { explainMiss, findFigure } from './explain-expectation.ts';
+import type { ObservedSeed } from './worst-seed.ts';
+
+interface Explained {
+  readonly explanation: Explanation;
+  readonly hasCaveats: boolean;
+}
+
+/** @param observe repeats a seed, or returns null if it can't. */
+export function explainFindings(
+  system: System,
+  scenario: Scenario,
+  result: ScenarioResult,
+  observe: (seed: number) => ObservedSeed | null,
+): Pick<ScenarioResult, 'findings' | 'verdicts'> {
+  const explain = (verdict: Verdict): Explained | null => {
+    const { seed, rate, span, passed, measured } = verdict;
+    const at = scenario.expectations.findIndex((each) => spanKey(each.span) === spanKey(span));
+    const expectation = scenario.expectations[at];
+    if (passed || !measured || seed === null || !expectation) return null;
+    const { result: run, observations } = observe(seed) ?? {};
+    const figure = findFigure(system, { expectation, verdict, outcome: run?.expectations[at] });
+    if (!figure || !observations || observations.conflicts[at]) return null;
+    const explanation = explainMiss({ ...observations, system, scenario: scenario.name }, figure, expectation);
+    const total = result.seeds.count;
+    return {
+      explanation: addAsides(explanation, rate && total > 1 ? [{ kind: 'failing-seeds', count: rate.seen, total, seed }] : []),
+      hasCaveats: !rate || observations.hasCaveats(figure.metric),
+    };
+  };
+  const explained = new Map(result.verdicts.map((verdict) => [spanKey(verdict.span), explain(verdict)]));
+  const find = (span: Span): Explained | null | undefined => explained.get(spanKey(span));
+  return {
+    verdicts: result.verdicts.map((verdict) => (find(verdict.span)?.hasCaveats ? { ...verdict, hasCaveats: true } : verdict)),
+    findings: result.findings.map((finding) => {
+      const explanation = finding.code === 'DS5005' && find(finding.span)?.explanation;
+      return explanation ? { ...finding, ...tell(explanation), help: writeRunHelp(explanation) } : finding;
+    }),
+  };
+}

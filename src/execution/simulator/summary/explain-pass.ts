@@ -1,0 +1,73 @@
+// The worst that happened in a run that met its expectations.
+
+import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
+import { isNetworkMetric } from '../../../language/model/metric.ts';
+import type { RunResult } from '../result.ts';
+import { explainHarmless, type ObservedRun } from './account.ts';
+import { explainAnswers, explainFailures, explainLostWrites, explainStall } from './explain-calls.ts';
+import { addWorstRun, findFigure, type MeasuredExpectation } from './explain-expectation.ts';
+import { explainFigure, explainReach, type Figure } from './explain-figures.ts';
+import { explainDowntime, explainRequests } from './explain-services.ts';
+import type { ObservedOperation, ObservedService } from './observe.ts';
+import type { Period } from './summary.ts';
+import { isAbout, type Watched } from './timeline.ts';
+
+export interface PassedRun extends ObservedRun {
+  readonly shown: RunResult;
+  readonly judged: readonly MeasuredExpectation[];
+  readonly watched: readonly Watched[];
+  readonly faultModel: string | null;
+  /** Whether a property broke before the last fault, which doesn't count. */
+  readonly brokeEarly: boolean;
+}
+
+type Goal = Figure & MeasuredExpectation;
+
+export function explainPass(run: PassedRun): Explanation {
+  const operations = run.operations.filter(({ calls }) => calls.length > 0);
+  const goals = run.judged.flatMap((judged): Goal[] => {
+    const figure = findFigure(run.system, judged);
+    return figure ? [{ ...figure, ...judged }] : [];
+  });
+  const harm = explainOutageOrLoss(run, operations, goals);
+  if (harm) return harm;
+  const failedShare = ({ calls, latencies }: ObservedOperation): number => 1 - latencies.length / calls.length;
+  const [failing] = operations.filter((each) => failedShare(each) > 0).sort((a, b) => failedShare(b) - failedShare(a));
+  if (failing) return explainFailures(run, failing);
+  const [requests] = run.requests.toSorted((a, b) => a.succeeded / a.calls - b.succeeded / b.calls);
+  if (!requests?.failures && operations.some(({ overdue }) => overdue > 0)) return explainAnswers(run, operations);
+  if (requests) return explainRequests(run, requests);
+  const [reach] = run.watched.flatMap(({ metric }) => explainReach(run, metric) ?? []);
+  if (reach) return reach;
+  const figure = goals.find(({ metric }) => isNetworkMetric(metric) || metric.kind === 'time_to_reach' || metric.kind === 'repeats');
+  if (figure) return explainFigure(run, figure, true);
+  return operations.length > 0 ? explainAnswers(run, operations) : explainActivity(run);
+}
+
+function explainOutageOrLoss(run: PassedRun, operations: readonly ObservedOperation[], goals: readonly Goal[]): Explanation | null {
+  const lengthOf = (period: Period | undefined): number => (period ? period.to - period.from : 0);
+  const lossy = operations.find(({ lostWrites }) => lostWrites);
+  if (lossy) return explainLostWrites(run, lossy);
+  const [service] = run.services.toSorted((a, b) => lengthOf(b.outage) - lengthOf(a.outage));
+  if (service) return explainMetDowntime(run, service, goals);
+  const [stalled] = operations.filter(({ hasOutage }) => hasOutage).sort((a, b) => lengthOf(b.longestWait) - lengthOf(a.longestWait));
+  if (!stalled) return null;
+  const goal = goals.find(({ metric }) => metric.kind === 'downtime' && isAbout(metric, stalled));
+  return addWorstRun(explainStall(run, stalled, goal?.limit.value ?? null), goal?.verdict, run.shown.seed);
+}
+
+function explainMetDowntime(run: PassedRun, service: ObservedService, goals: readonly Goal[]): Explanation {
+  const goal = goals.find(({ metric }) => metric.kind === 'downtime' && 'service' in metric && metric.name === service.name);
+  const explanation = explainDowntime(run, service, goal?.limit.value ?? null);
+  const isMet = goal && service.outage && service.doubt === null;
+  const met: Fact[] = isMet ? [{ kind: 'expected', value: goal.value, limit: goal.limit, isMet: true }] : [];
+  return addWorstRun(addAsides(explanation, met), goal?.verdict, run.shown.seed);
+}
+
+function explainActivity(run: PassedRun): Explanation {
+  const { shown, brokeEarly, scenario } = run;
+  const sum = (of: 'calls' | 'succeeded'): number => shown.metrics.operations.reduce((total, each) => total + each[of], 0);
+  const activity: Fact = { kind: 'activity', calls: sum('calls'), answered: sum('succeeded'), messages: shown.delivered, duration: shown.end };
+  const faults = brokeEarly ? [] : run.faults;
+  return explainHarmless({ ...run, faults }, { kind: 'scenario', name: scenario }, { kind: 'unbroken', isOnlyAfterFaults: brokeEarly }, [activity]);
+}

@@ -1,0 +1,122 @@
+// A pass says nothing about what no expectation covers. Such harm leads the summary, and makes it a warning.
+
+import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
+import type { UnjudgedHarm } from '../../../base/explanation/run-facts.ts';
+import { asksForOneRun } from '../../../language/model/scenario.ts';
+import { goalUnder } from '../../../language/model/service.ts';
+import { isOpen } from '../result.ts';
+import { metricsOf } from '../verdicts/expectations.ts';
+import { explainFailures, explainLostWrites, explainStall } from './explain-calls.ts';
+import { explainPass, type PassedRun } from './explain-pass.ts';
+import { explainDowntime, explainInferred } from './explain-services.ts';
+import type { InferredOutage } from './inferred-outages.ts';
+import type { ObservedOperation } from './observe.ts';
+import { isAbout } from './timeline.ts';
+
+export interface Account {
+  readonly explanation: Explanation;
+  readonly isWarning?: boolean;
+  /** Set if the explanation is about it. */
+  readonly outage?: InferredOutage;
+}
+
+export function accountForPass(run: PassedRun): Account {
+  const hasNoGoal = run.judged.length === 0;
+  const isDeliberate = run.judged.some(({ expectation }) => asksForOneRun(expectation));
+  if (isDeliberate) return findUncheckedOutage(run) ?? { explanation: explainPass(run) };
+  const lossy = run.operations.find((operation) => operation.lostWrites && !listWatched(run, operation).includes('lost_writes'));
+  if (lossy) return warn(explainLostWrites(run, lossy), 'lost-writes');
+  const unjudged = run.outages.filter((each) => each.isTop && !isMeasured(run, each) && (hasNoGoal || each.isService));
+  const outage = unjudged.find((each) => hasNoGoal || !mayStop(run, each));
+  if (outage) return warnOfOutage(run, outage);
+  const stuck = run.operations.find(({ isStuck }) => isStuck);
+  if (stuck) return warn(explainFailures(run, stuck), 'stuck-client', stuck.name);
+  if (hasNoGoal) return accountWithoutGoal(run);
+  const account = findUncheckedOutage(run) ?? findOmittedOutage(run) ?? { explanation: explainPass(run) };
+  const names = [...new Set(unjudged.map(({ name }) => name))];
+  if (names.length === 0) return account;
+  return { ...account, explanation: addAsides(account.explanation, [{ kind: 'allowed-outage', names, model: run.faultModel ?? '' }]) };
+}
+
+function warn(explanation: Explanation, harm: UnjudgedHarm, name: string = explanation.subject.name): Account {
+  return { explanation: addAsides(explanation, [{ kind: 'unjudged', harm, name }]), isWarning: true };
+}
+
+function warnOfOutage(run: PassedRun, outage: InferredOutage): Account {
+  const others = hasCalls(run) || run.judged.length > 0 ? [explainPass(run)] : [];
+  const explanation = addAsides({ ...explainInferred(run, outage), others }, listExcess(run));
+  const lack = hasCalls(run) ? 'no-call' : 'no-workload';
+  const harm = outage.isService ? 'service' : lack;
+  const isDoubtful = outage.faults.some(({ mayWork, from, to }) => mayWork && from < outage.to && to > outage.from);
+  if (!isDoubtful) return { ...warn(explanation, harm), outage };
+  const asides = explanation.asides?.filter(({ kind }) => kind !== 'outage-period');
+  return warn({ ...explanation, outcome: { kind: 'may-stop' }, asides }, harm);
+}
+
+function accountWithoutGoal(run: PassedRun): Account {
+  const explanation = explainPass(run);
+  if (!hasCalls(run) && run.exceedsModels) return warn(addAsides(explanation, listExcess(run)), 'no-workload');
+  if (!hasCalls(run) && run.faults.length > 0 && run.system.services?.length) return { ...warn(explanation, 'failover'), isWarning: false };
+  const isFailing = run.operations.some(
+    ({ calls, latencies, hasOutage, longestWait }) => (calls.length > 0 && latencies.length === 0) || (hasOutage && longestWait.isUnfinished),
+  );
+  return isFailing ? warn(explanation, 'no-expectation') : { explanation };
+}
+
+/** An outage whose calls were never answered, if the expectations about them only measure answered calls. */
+function findOmittedOutage(run: PassedRun): Account | null {
+  const operation = run.operations.find((each) => {
+    const { hasOutage, longestWait, calls } = each;
+    const kinds = listWatched(run, each);
+    return (
+      hasOutage &&
+      (longestWait.isUnfinished ||
+        calls.some(({ invokedAt, answeredAt }) => answeredAt < 0 && invokedAt >= longestWait.from && invokedAt < longestWait.to)) &&
+      kinds.includes('latency') &&
+      !kinds.some((kind) => kind === 'success' || kind === 'downtime' || kind === 'throughput') &&
+      run.services.length === 0
+    );
+  });
+  return operation ? warn(explainStall(run, operation, null), 'latency', operation.name) : null;
+}
+
+/** An outage whose `downtime` or `success` expectation could not be checked, for example because the run ended during it. */
+function findUncheckedOutage(run: PassedRun): Account | null {
+  const metrics = run.judged.flatMap(({ expectation: { expect }, verdict }) =>
+    verdict && isOpen(verdict) && expect.kind === 'metric' ? metricsOf(expect.condition) : [],
+  );
+  for (const metric of metrics) {
+    const service = run.services.find(({ name }) => 'service' in metric && metric.kind === 'downtime' && metric.name === name);
+    if (service?.outage) return { explanation: explainDowntime(run, service, null), isWarning: true };
+    const operation = run.operations.find((each) => (metric.kind === 'downtime' || metric.kind === 'success') && isAbout(metric, each));
+    if (operation?.hasOutage && operation.longestWait.isUnfinished) return { explanation: explainStall(run, operation, null), isWarning: true };
+  }
+  return null;
+}
+
+function isMeasured({ services, requests, operations, watched }: PassedRun, { name, deployments, from, to }: InferredOutage): boolean {
+  const isSuccessWatched = watched.some(({ metric }) => metric.kind === 'success' && 'service' in metric && metric.name === name);
+  return (
+    services.some((service) => service.name === name) ||
+    (isSuccessWatched && requests.some(({ service }) => service === name)) ||
+    operations.some(({ deployment, calls }) => deployments.includes(deployment) && calls.some(({ invokedAt }) => invokedAt >= from && invokedAt < to))
+  );
+}
+
+/** Whether the `survives` lines of a service ask nothing of it under the scenario's fault model. */
+function mayStop({ system, faultModel }: PassedRun, { name, isService }: InferredOutage): boolean {
+  const service = isService ? system.services.find((each) => each.name === name) : undefined;
+  return faultModel !== null && service?.survives !== undefined && goalUnder(service, faultModel) === null;
+}
+
+function listWatched({ watched }: PassedRun, operation: ObservedOperation): string[] {
+  return watched.flatMap(({ metric }) => (isAbout(metric, operation) ? [metric.kind] : []));
+}
+
+function listExcess({ exceedsModels }: PassedRun): Fact[] {
+  return exceedsModels ? [{ kind: 'beyond-models' }] : [];
+}
+
+function hasCalls({ operations }: PassedRun): boolean {
+  return operations.some(({ calls }) => calls.length > 0);
+}

@@ -1,0 +1,39 @@
+import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
+import { listNames, quote } from './grammar.ts';
+
+/** What to change about the root cause of a failed expectation. */
+export function writeRunHelp({ facts, trigger }: Explanation): string {
+  const forSide = facts.filter(({ kind }) => kind === 'wrong-side');
+  const help = [...facts, ...forSide].map(helpWith).findLast(Boolean);
+  if (help) return help;
+  const survive = trigger.faults.length > 0 ? 'Make the system recover sooner from this fault' : 'Change the system';
+  return `${survive}, or relax the expectation.`;
+}
+
+function helpWith(fact: Fact): string | null {
+  switch (fact.kind) {
+    case 'faulty-target':
+      return 'A call to a faulty node fails unless it tries another. Give it more `retries`, and several targets.';
+    case 'wrong-side':
+      return `Put ${quote(fact.client)} where most of ${quote(fact.name)} is, or let its \`retries\` outlast the split.`;
+    case 'held-workers':
+      return `Give the need of ${listNames(fact.awaited)} a \`timeout\` or a \`concurrency\`, or add \`workers\`.`;
+    case 'pile-up':
+    case 'overload':
+      return `Give ${listNames(fact.names)} more nodes or more \`capacity\`.`;
+    case 'too-few':
+      return fact.part ? 'Add links or move nodes, so that one part keeps enough of them.' : "Add nodes that these faults don't hit.";
+    case 'down':
+      return `Add a replacement for ${listNames(fact.names)}, or let it take over sooner.`;
+    case 'split':
+      return 'Add a link between the parts.';
+    case 'failover-setting':
+      return `Lower ${quote(fact.name)}, or relax the expectation.`;
+    case 'last-reached':
+      return 'Add links or lower their `latency`.';
+    case 'uplink-time':
+      return 'Raise `uplink`, or send smaller or fewer copies.';
+    default:
+      return null;
+  }
+}

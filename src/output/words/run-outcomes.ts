@@ -1,0 +1,51 @@
+import type { CountedCalls, RunOutcome } from '../../base/explanation/run-facts.ts';
+import { counted, formatCount, formatNumber, formatRatio, formatTime } from '../../base/units.ts';
+import { agree, type OutcomeTable, quote } from './grammar.ts';
+import { phraseMeasured, phraseTime } from './run-figures.ts';
+
+const statistics: Readonly<Record<string, string>> = { max: 'highest', p50: 'median' };
+
+export const runOutcomes: OutcomeTable<RunOutcome> = {
+  recovers: (subject) => `${subject} recovers`,
+  'down-for': (subject, outcome) => `${subject} is down for ${phraseTime(outcome)}`,
+  'may-stop': (subject) => `${subject} can stop`,
+  'stays-up': (subject, { isCertain }) => `${subject} ${isCertain ? 'stays up' : 'has no measured outage'}`,
+  stalls: (subject, outcome) =>
+    `${subject} ${outcome.operation === null ? 'takes no writes' : `answers no ${quote(outcome.operation)} calls`} for ${phraseTime(outcome)}`,
+  'calls-fail': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'fails', 'fail')}`,
+  'calls-overdue': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'stays', 'stay')} unanswered`,
+  'calls-answered': (subject, calls) =>
+    `${countCalls(subject, calls, calls.total)} ${agree(calls.total, 'succeeds in', 'succeed within')} ${formatTime(calls.slowest)}`,
+  latency: (subject, outcome) => `the ${statistics[outcome.statistic] ?? outcome.statistic} latency of ${subject} is ${phraseTime(outcome)}`,
+  'loses-writes': (subject, { count }) => `${subject} loses ${counted(count, 'acknowledged write')}`,
+  'loses-data'(subject, outcome) {
+    if (outcome.time < Infinity) return `${subject} loses the last ${phraseTime(outcome)} of its writes`;
+    return `${subject} loses all data of ${outcome.store === null ? 'a store' : quote(outcome.store)}`;
+  },
+  reaches(subject, { count, total, by }) {
+    if (count < total) return `${subject} reaches ${formatCount(count)} of ${counted(total, 'member')}`;
+    return `${subject} reaches ${agree(total, 'the only member', `all ${counted(total, 'member')}`)} by ${formatTime(by)}`;
+  },
+  spreads(subject, outcome) {
+    const { time, share, statistic } = outcome;
+    if (time === Infinity) return `${subject} doesn't always reach ${share} of the members`;
+    const takes = statistic === 'max' ? 'up to' : `a ${statistics[statistic] ?? statistic} of`;
+    return `${subject} takes ${takes} ${phraseTime(outcome)} to reach ${share} of the members`;
+  },
+  repeats: (subject, { share }) => `${formatRatio(share)} of the ${subject} events repeat an earlier value`,
+  happens: (subject, { count }) => (count === 0 ? `${subject} never happens` : `${subject} happens ${counted(count, 'time')}`),
+  'messages-per-call': (subject, { count }) =>
+    `each ${subject} call takes ${formatNumber(count)} ${agree(count, 'message', 'messages')} on average`,
+  connected: (subject, { share }) => `${share === 1 ? '' : `${formatRatio(share)} of `}${subject} stays connected`,
+  diameter: (_, { value, limit }) =>
+    `the farthest nodes are ${limit.unit === 'duration' ? phraseMeasured(value, limit) : counted(value, 'hop')} apart`,
+  figure: (subject, { value, limit }) => `${subject} is ${phraseMeasured(value, limit)}`,
+  unbroken: (_, { isOnlyAfterFaults }) => `no property breaks${isOnlyAfterFaults ? ' after the last fault' : ''}`,
+};
+
+function countCalls(subject: string, { of, total }: CountedCalls, count: number): string {
+  const calls = agree(total, 'call', 'calls');
+  const noun = { operation: `${subject} ${calls}`, service: `${agree(total, 'request', 'requests')} to ${subject}`, all: calls }[of];
+  if (count < total) return `${formatCount(count)} of ${formatCount(total)} ${noun}`;
+  return `${agree(total, 'the only', `all ${formatCount(total)}`)} ${noun}`;
+}

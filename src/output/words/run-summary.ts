@@ -1,0 +1,35 @@
+/* The parts of a run's explanation that the panel and the terminal show below its headline. */
+import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
+import { describeFact } from './facts.ts';
+import { phraseFault } from './faults.ts';
+import { toSentence } from './grammar.ts';
+import { writeHeadline } from './headline.ts';
+
+/** A row of a timeline. Without a time, it goes on from the row before. */
+export interface Moment {
+  readonly at: number | null;
+  readonly text: string;
+}
+
+const maxFaults = 3;
+
+/** For a view whose picture shows when the faults happen. */
+export function listDetails({ facts, asides = [] }: Explanation): Fact[] {
+  return [...facts, ...asides].filter(({ kind }) => kind !== 'injected');
+}
+
+export function describeOthers({ others = [] }: Explanation): string[] {
+  return others.map((other) => toSentence(writeHeadline(other)));
+}
+
+/** The faults of a harm, what they cause, and the end of its outage. The `notes` are all other sentences. */
+export function writeTimeline(explanation: Explanation): { readonly moments: Moment[]; readonly notes: string[] } {
+  const { trigger, facts } = explanation;
+  const details = listDetails(explanation);
+  const others = describeOthers(explanation);
+  if (trigger.faults.length === 0 || trigger.run?.isHarmless) return { moments: [], notes: [...details.map(describeFact), ...others] };
+  const faults = trigger.faults.slice(-maxFaults).map((fault) => ({ at: fault.at ?? null, text: toSentence(phraseFault(fault)) }));
+  const isRow = (fact: Fact): boolean => facts.slice(-2).includes(fact) || fact.kind === 'resumes';
+  const rows = details.filter(isRow).map((fact) => ({ at: fact.kind === 'resumes' ? (fact.at ?? null) : null, text: describeFact(fact) }));
+  return { moments: [...faults, ...rows], notes: [...details.filter((fact) => !isRow(fact)).map(describeFact), ...others] };
+}
