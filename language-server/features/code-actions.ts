@@ -7,7 +7,7 @@ import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { repairCommand, simulateCommand } from '../../src/output/editor-api/messages.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
-import { predictionText } from '../../src/output/report/replay-words.ts';
+import { predictionText } from '../../src/output/words/replays.ts';
 import { replayable } from '../../src/pipeline/replay/replays.ts';
 import { toDiagnostic, toTextEdit } from '../host/convert.ts';
 import { replayParams } from '../runs/failure-scenarios.ts';

@@ -14,11 +14,12 @@ import type {
 } from '../../src/output/editor-api/messages.ts';
 import { rangeIn } from '../../src/output/editor-api/system-view.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
-import { describeOmission, measurementText, obstacleText, predictionText } from '../../src/output/report/replay-words.ts';
+import { headlineOf } from '../../src/output/words/findings.ts';
+import { describeOmission, measurementText, obstacleText, predictionText } from '../../src/output/words/replays.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { type ChosenScenario, chooseScenario, type SystemSource } from '../../src/pipeline/replay/choose-scenario.ts';
 import { failureScenarios } from '../../src/pipeline/replay/clicked-failure.ts';
-import { judgeReplay, replayable, scenarioOfReplay, worstCases } from '../../src/pipeline/replay/replays.ts';
+import { judgeReplay, limitEvents, listOffers, scenarioOfReplay } from '../../src/pipeline/replay/replays.ts';
 import { insertionOf, type WrittenScenario, withScenario } from '../../src/pipeline/replay/scenario-text.ts';
 import { awaitHarm, type Tried } from '../../src/pipeline/replay/search.ts';
 import { summaryOf } from '../features/summaries.ts';
@@ -46,17 +47,17 @@ export class FailureScenarios {
   offers(uri: string): ReplaysResult {
     const { session } = this;
     const { findings, systems } = session.report(uri);
-    const ofFindings = replayable(forEditor(findings)).flatMap((finding) => {
-      const params = replayParams(session, uri, finding);
-      return params ? { title: finding.message, params } : [];
-    });
-    const ofModels = systems.flatMap(({ code, system, runnable }) =>
-      (system && runnable ? worstCases(system) : []).map((replay) => ({
+    const offers = [{ findings: true }, { worstCases: true }].flatMap((wanted) => listOffers(systems, forEditor(findings), wanted));
+    return offers.flatMap(({ code, finding, replay }) => {
+      if (finding) {
+        const params = replayParams(session, uri, finding);
+        return params ? { title: headlineOf(finding), params } : [];
+      }
+      return {
         title: `The worst case of \`${replay.faultModel}\`: ${predictionText(replay)}.`,
         params: { uri, system: code.name, failure: noFailure, row: null, replay, isWorstCase: true },
-      })),
-    );
-    return [...ofFindings, ...ofModels];
+      };
+    });
   }
 
   write(params: FailureScenarioParams): FailureScenarioResult {
@@ -158,7 +159,7 @@ export class FailureScenarios {
   private async runInCopy(params: RunParams, code: SystemCode, scenario: WrittenScenario, run: Run): Promise<RunResult> {
     const { session } = this;
     const text = withScenario(session.workspace.text(params.uri) ?? '', code, scenario);
-    return { ...(await runEditedCopy(session, params, text, run)), limitNote: scenario.limitNote };
+    return { ...(await runEditedCopy(session, { ...params, maxEvents: limitEvents(scenario) }, text, run)), limitNote: scenario.limitNote };
   }
 }
 
@@ -190,7 +191,7 @@ function withPrediction(system: System, replay: Replay, scenario: WrittenScenari
   const isMissed = replayed.outcome !== 'harm' && predictsHarm(measure);
   return {
     ...result,
-    comparison: { predicted, measured: measurementText(measure, replayed) },
+    comparison: { predicted, measured: measurementText(replay, replayed) },
     ...(scenario.omitsWorkloads && { notChecked: [...(result.notChecked ?? []), describeOmission(replay)] }),
     ...(isMissed && { unreproduced: predicted }),
   };

@@ -68,6 +68,7 @@ export async function run(
   if (!checked.system || !checked.runnable) throw refuse(`fix the errors in ${checked.code.name} first`);
   if (!scenario) throw refuse(`${checked.code.name} has nothing to run`);
   const protocols = elaboratedProtocols(checked.system, session.workspace);
+  const { maxEvents: events = defaultLimits.events } = params;
   const abort = new AbortController();
   token.onCancellationRequested(() => abort.abort());
   const request: RunRequest = {
@@ -81,7 +82,7 @@ export async function run(
     after: params.after,
     constants: {},
     programs: await programsOf(checked.code, params),
-    limits: { ...defaultLimits, keepsValues: params.keepsEvents === true },
+    limits: { ...defaultLimits, events, keepsValues: params.keepsEvents === true },
     // By default, don't shrink if the user asked for a specific seed, because they want to see that exact run.
     shrink: (params.shrinks ?? params.seed === undefined) ? { runs: shrinkRunsDefault, expected: false } : undefined,
   };

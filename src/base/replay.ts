@@ -1,5 +1,7 @@
 /* The witness of a finding as a run needs it. Nodes, zones and stores are given by name, and times are in ns. */
 
+import type { Unit } from './units.ts';
+
 /** How a run can show a harm. */
 export interface Replay {
   readonly faults: readonly ReplayFault[];
@@ -96,6 +98,7 @@ export type Measure =
   | LoadMeasure
   | BacklogMeasure
   | NetworkMeasure
+  | SpreadMeasure
   /** The acknowledged writes that the protocol of a deployment loses, or the violation of one of its invariants. */
   | { readonly kind: 'lost_writes' | 'invariants'; readonly subject: Subject; readonly isHarm?: boolean; readonly attack?: Attack }
   /** No run can show it: the harm only shows in a history of calls, or it is a figure for a whole year. */
@@ -122,6 +125,15 @@ export interface NetworkMeasure {
   readonly subject: Subject;
   readonly expectations: readonly string[];
   readonly isHarm: boolean;
+}
+
+/** An `expect` line of a scenario in the file, which fails by an estimate. */
+export interface SpreadMeasure {
+  readonly kind: 'spread';
+  readonly subject: Subject;
+  readonly scenario: string;
+  readonly expectation: string;
+  readonly estimates: readonly { readonly text: string; readonly value: number; readonly unit: Unit }[];
 }
 
 export interface DurationMeasure {

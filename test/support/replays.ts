@@ -1,5 +1,7 @@
 /* Replays findings in the calling thread, by the parts that `dsys run --findings` uses. */
 
+import type { MeasuredOutage } from '../../src/base/explanation/measured-outage.ts';
+import type { ReplayEvent } from '../../src/base/explanation/replay-events.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import type { Replay } from '../../src/base/replay.ts';
 import { isOpen } from '../../src/execution/simulator/result.ts';
@@ -7,12 +9,13 @@ import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { briefFindings } from '../../src/output/report/brief-findings.ts';
-import { measurementText, obstacleText } from '../../src/output/report/replay-words.ts';
+import { measurementText, obstacleText } from '../../src/output/words/replays.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
-import { judgeReplay, replayable, scenarioOfReplay } from '../../src/pipeline/replay/replays.ts';
+import { judgeReplay, limitEvents, replayable, scenarioOfReplay } from '../../src/pipeline/replay/replays.ts';
 import { withScenario } from '../../src/pipeline/replay/scenario-text.ts';
 import { searchHarm, type Tried } from '../../src/pipeline/replay/search.ts';
+import { listEvents } from '../../src/pipeline/replay/timeline.ts';
 import { library } from './library.ts';
 import { readMap } from './map-files.ts';
 import { runScenarios } from './run-scenarios.ts';
@@ -32,6 +35,8 @@ export function resultsOf(code: SystemCode, scenarios: readonly string[] = [], l
 export interface ReplayRun extends Tried {
   readonly measured: number | null;
   readonly detail: string;
+  readonly outage?: MeasuredOutage | undefined;
+  readonly events?: readonly ReplayEvent[];
   readonly scenario: string;
   /** Set if only this variant of the replay has shown the harm. */
   readonly variant?: Replay;
@@ -95,14 +100,19 @@ export function runOnce(
   const chosen = scenarioOfReplay({ text, code, fileAs: fileWith }, system, replay, isWorstCase);
   if (chosen.kind === 'none')
     return { outcome: 'not-checked', isAborted: true, measured: null, detail: obstacleText(replay.measure, chosen.error), scenario: '' };
-  const [result] = resultsOf(chosen.code, [chosen.scenario.name], limits);
+  const [result] = resultsOf(chosen.code, [chosen.scenario.name], {
+    ...limits,
+    events: Math.min(limits.events, limitEvents(chosen.scenario)),
+  });
   const replayed = judgeReplay(system, replay, chosen.scenario, result!.verdicts, isOpen);
   const measured = replayed.verdict?.measured?.[0]?.value ?? null;
   return {
     outcome: replayed.outcome,
     isAborted: replayed.isAborted,
     measured,
-    detail: measurementText(replay.measure, replayed),
+    detail: measurementText(replay, replayed),
+    outage: replayed.verdict?.outage,
+    events: listEvents(system, replay, chosen.scenario, replayed, result!.shown),
     scenario: chosen.scenario.lines.join('\n'),
   };
 }

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { predictsHarm } from '../../src/base/replay.ts';
-import { predictionText } from '../../src/output/report/replay-words.ts';
+import { predictionText } from '../../src/output/words/replays.ts';
 import { worstCases } from '../../src/pipeline/replay/replays.ts';
 import { replaysOf } from '../support/replays.ts';
 import { casesOf } from '../support/tries.ts';

@@ -220,7 +220,7 @@ export function lossMeasure(
   loss: LostData | undefined,
   goal: number | null,
   takes: number,
-): Exclude<Measure, { readonly kind: 'none' | 'load' | 'backlog' | 'network' }> {
+): Exclude<Measure, { readonly kind: 'none' | 'load' | 'backlog' | 'network' | 'spread' }> {
   if (loss && typeof loss.amount !== 'number') return { kind: 'lost_writes', subject: subjectAt(system, loss.store) };
   const amount = (loss?.amount ?? null) as number | null;
   const predicted = amount === Infinity ? 'unbounded' : amount;

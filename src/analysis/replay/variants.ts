@@ -11,7 +11,7 @@ import { poolsBehind } from '../services/traffic/pools.ts';
 import { Outage } from '../services/what-if.ts';
 import { buildDrillControl, listDrills } from './drills.ts';
 import { listTrials } from './trials.ts';
-import { nodesHitBy } from './witness-faults.ts';
+import { briefFault, nodesHitBy } from './witness-faults.ts';
 
 /* The checks assume the worst leader, the worst moment and endless patience. A run has to be told each of them. */
 
@@ -87,7 +87,8 @@ function varyProtocols(engine: Engine, replay: Replay): Replay[] {
   const isTimed = measure.kind === 'downtime' && (measure.goal !== null || typeof measure.predicted === 'number');
   const blamed = own ?? findStopped(engine, replay, component, needed);
   if (!blamed || isTimed) return [...patient, ...led];
-  return [...patient, ...led, ...listDrills(engine, replay, blamed), ...listTrials(engine, replay, blamed)];
+  const replaced = replaceLostNodes(engine, replay, component);
+  return [...patient, ...led, ...listDrills(engine, replay, blamed), ...listTrials(engine, replay, blamed), ...replaced];
 }
 
 /** A trial without the faults of the finding. If that shows the harm too, the trial says nothing about them. Null if there are none. */
@@ -112,6 +113,17 @@ export const longRun: number = 300e9;
 function waitForRepairs(replay: Replay): Replay[] {
   const wait = Math.max(0, ...replay.faults.map(({ lasts }) => (typeof lasts === 'number' && lasts <= longestWait ? lasts : 0)));
   return replay.measure.kind === 'lost_writes' && wait > longRun ? [{ ...replay, wait }] : [];
+}
+
+/** A deployment that has stopped for good has no primary that could lack a write, until empty nodes replace the lost ones. */
+function replaceLostNodes({ system, graph }: Engine, replay: Replay, component: number): Replay[] {
+  const lost = replay.faults.filter((fault) => 'loses' in fault && fault.lasts === null);
+  if (replay.measure.kind !== 'lost_writes' || lost.length === 0) return [];
+  const hit = nodesHitBy(system, lost);
+  const nodes = system.nodes.flatMap(({ index, name }) => (hit.includes(name) ? index : []));
+  if (new Outage(graph, { nodes, domains: [] }).isUp(component)) return [];
+  const faults = replay.faults.map((fault) => (lost.includes(fault) ? { ...fault, loses: 'all' as const, lasts: briefFault } : fault));
+  return [{ ...replay, faults }];
 }
 
 /** The first candidate usually leads, so the others only get their turn if it stands aside. */

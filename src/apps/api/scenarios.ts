@@ -1,8 +1,6 @@
 import type { Finding } from '../../base/finding.ts';
-import { shellWord } from '../../base/shell-word.ts';
 import { contains, type Span } from '../../base/source.ts';
 import type { CheckedSystem, CheckReport } from '../../pipeline/api.ts';
-import { replayable } from '../../pipeline/replay/replays.ts';
 import type { SimulationPool } from '../../pipeline/workers/pool.ts';
 import { type Checker, suggestion } from './checker.ts';
 import { UsageError } from './exit-code.ts';
@@ -73,18 +71,7 @@ export function chosenSystems(
   if (scenario !== undefined && !scenarios.includes(scenario)) {
     throw new UsageError(`${path} has no scenario \`${scenario}\`${suggestion(scenario, scenarios)}`);
   }
-  if (scenarios.length === 0) throw new UsageError(`${path} has no scenarios${replayAdvice(wanted, path)}`);
+  if (scenarios.length === 0) throw new UsageError(`${path} has no scenarios`);
   const chosen = wanted.filter((system) => system.code.scenarios.some((code) => scenario === undefined || code.name === scenario));
   return chosen.every((system) => system.runnable) ? chosen : null;
-}
-
-/** Points to the runs that dsys can write itself. */
-function replayAdvice(systems: readonly CheckedSystem[], path: string): string {
-  const command = (option: string): string => `\`dsys run ${option} ${shellWord(path)}\``;
-  const hasFindings = systems.some(({ findings }) => replayable(findings).length > 0);
-  const hasModels = systems.some(({ system }) => system?.faultModels.length && system.services.length + system.deployments.length > 0);
-  return [
-    hasFindings ? `; to replay its findings, run ${command('--findings')}` : '',
-    hasModels ? `; for the worst case of each fault model, run ${command('--worst-cases')}` : '',
-  ].join('');
 }

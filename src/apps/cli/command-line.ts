@@ -139,7 +139,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       .option('--export <format=file>', 'save one run as `dsys export` does, such as chrome=run.json (repeatable)', exportChoice, [])
       .option('--findings', 'replay the findings about harms instead, and compare each with its prediction')
       .option('--worst-cases', 'run the worst case of each fault model instead')
-      .option('--save', 'add the scenarios of --findings or --worst-cases to the file')
+      .option('--save', 'add the replayed findings or worst cases to the file, as scenarios')
       .addHelpText('after', '\nExample: dsys run bank.dsys Outage --seed 7 --runs 1')
       .action(async (file: string, scenario: string | undefined, options: RunOptions) =>
         (await import('./commands/run.ts')).run(terminal, file, scenario, options),

@@ -1,7 +1,6 @@
 import { basename, dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { standInEnding } from '../../base/map-stand-in.ts';
-import { shellWord } from '../../base/shell-word.ts';
 import { areColumns } from '../../language/frontend/elaborate/maps.ts';
 import { isDataFile, mapExtensions } from '../../language/frontend/maps/formats.ts';
 import { isSpecialFile } from '../../language/project/read-file.ts';
@@ -10,13 +9,6 @@ import { Checker, disk } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { collectFiles, isInput, readNamed, singleFile } from '../api/files.ts';
 import type { AnalyzeOptions, ImportOptions } from './options.ts';
-
-/** The command that checks a file which `checkerWithMaps` has loaded. */
-export function checkCommand(path: string, { columns }: AnalyzeOptions): string {
-  if (!path.endsWith(standInEnding)) return `dsys check ${path}`;
-  const words = [path.slice(0, -standInEnding.length), ...(columns === undefined ? [] : ['--columns', columns])];
-  return `dsys import graph ${words.map((word) => shellWord(word)).join(' ')} | dsys check -`;
-}
 
 /** Loads the files of `dsys analyze`. A map stands for the specification that `dsys import graph` would write. */
 export function checkerWithMaps(paths: readonly string[], { stdinFilename, columns }: AnalyzeOptions): Checker {

@@ -10,6 +10,8 @@ export interface MeasuredOutage {
   readonly facts: readonly Fact[];
   /** Set if that cause doesn't explain all of it. */
   readonly extent?: 'mostly' | 'partly';
+  /** How much of it comes from times that the file declares. */
+  readonly declared?: number;
   /** Another cause, which prolongs it. */
   readonly later?: { readonly from: number; readonly facts: readonly Fact[] };
 }

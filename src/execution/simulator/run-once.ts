@@ -344,6 +344,6 @@ function judgeExpectation(
   const conflict = measured.map(({ metric }) => estimateIn(metric, sample)?.conflict).find(Boolean);
   const endsInOutage = !decided && measured.some(({ metric }) => estimateIn(metric, sample)?.isUnfinished);
   const of: Judged = { held, measured: measured[0]?.value ?? null, detail, ...(endsInOutage && { gap: 'unfinished-outage' }) };
-  const outage = measured[0] && estimateIn(measured[0].metric, sample)?.outage;
-  return { of: outage ? { ...of, outage } : of, decided, conflict };
+  const { outage, declared } = (measured[0] && estimateIn(measured[0].metric, sample)) ?? {};
+  return { of: outage ? { ...of, outage: { ...outage, ...(declared && { declared: declared.amount }) } } : of, decided, conflict };
 }

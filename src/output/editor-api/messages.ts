@@ -97,6 +97,8 @@ export interface RunParams {
   readonly runs?: number;
   /** Whether to shrink a failing run, which takes time. The default is true unless a seed is given. */
   readonly shrinks?: boolean;
+  /** Ends a seed after so many events. */
+  readonly maxEvents?: number;
   /** Whether to keep the run's events for `dsys/exportRun`, replacing those of the previous run. Set it for runs that will be shown. */
   readonly keepsEvents?: boolean;
   /** The path of the program for each of `ScenarioInfo.programs`. Send only files that the user has picked, because they are executed. */

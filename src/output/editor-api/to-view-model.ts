@@ -130,6 +130,7 @@ function verdictView(system: System, result: ScenarioResult, verdict: Verdict, p
     ...(verdict.isNote && { isNote: true }),
     detail: verdict.detail,
     seed: verdict.seed,
+    ...(verdict.measured && { measured: verdict.measured, outage: verdict.outage, rate: verdict.rate }),
     place: placeOf(verdict.span),
     timeMs: broken ? toMs(broken.time) : null,
     ...(broken && { broken: broken.property }),

@@ -2,6 +2,7 @@
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
 import type { FaultKind } from '../../base/replay.ts';
+import type { Judged } from '../../base/replayed.ts';
 import type { SentencePart } from '../../execution/simulator/cause/cause.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
@@ -84,7 +85,7 @@ export interface TopologyView {
 }
 
 /** One expectation, or one property of a protocol, over all seeds that were tried. */
-export interface VerdictView {
+export interface VerdictView extends Pick<Judged, 'measured' | 'outage' | 'rate'> {
   /** As written: `p99(latency(Submit)) <= 500ms`, or the property's name. */
   readonly text: string;
   readonly kind: 'expectation' | 'invariant' | 'eventually' | 'leads_to' | 'always' | 'when' | 'run';

@@ -1,11 +1,19 @@
+import type { Explanation } from '../../base/explanation/explanation.ts';
+import type { ReplayEvent } from '../../base/explanation/replay-events.ts';
 import type { Finding } from '../../base/finding.ts';
-import { injectedFaults, isCall, type Leader, predictsHarm, type Replay } from '../../base/replay.ts';
-import { counted, listed } from '../../base/units.ts';
-import { faultText } from '../../pipeline/replay/fault-text.ts';
-import type { Replayed } from '../../pipeline/replay/replays.ts';
+import { printableLine } from '../../base/printable.ts';
+import { predictsHarm, type Replay } from '../../base/replay.ts';
+import type { Replayed } from '../../base/replayed.ts';
+import { counted, formatCount, formatTime, listed } from '../../base/units.ts';
+import type { Offer } from '../../pipeline/replay/replays.ts';
 import type { WrittenScenario } from '../../pipeline/replay/scenario-text.ts';
+import { phraseFact, phraseFacts } from '../words/facts.ts';
+import { headlineOf } from '../words/findings.ts';
+import { agree, quote, toSentence } from '../words/grammar.ts';
+import { writeHeadline } from '../words/headline.ts';
+import { phraseEvent } from '../words/replay-events.ts';
+import { describeOmission, predictionText } from '../words/replays.ts';
 import { locationOf } from './json.ts';
-import { describeOmission, predictionText } from './replay-words.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
 
@@ -21,74 +29,109 @@ export interface ReplayReport extends Pick<Replayed, 'outcome'> {
   readonly scenario: WrittenScenario | null;
   /** What was measured, or why nothing was. */
   readonly detail: string;
+  /** What the runs show, which may differ from the finding. */
+  readonly explanation: Explanation;
+  readonly events: readonly ReplayEvent[];
+  /** The limit on events, if it has stopped a run. */
+  readonly limit?: number;
   readonly isAborted?: Replayed['isAborted'];
   /** How many other scenarios haven't shown the harm either. */
   readonly retries?: number;
 }
 
-export function renderReplay(report: ReplayReport, places: SourceLocator, style: Style, verbose: boolean): string {
-  const { finding, replay, scenario, outcome, detail, retries } = report;
-  const subject = finding
-    ? `[${finding.code}]: ${finding.message}`
-    : `: the worst case of \`${replay.faultModel}\` in \`${report.system}\``;
-  const location = finding && places.of(finding.span);
-  const row = (label: string, text: string): string => `   = ${style.bold(`${label}:`)} ${text}`;
+export interface ReplayTextOptions {
+  readonly places: SourceLocator;
+  readonly style: Style;
+  readonly verbose: boolean;
+  readonly save: boolean;
+  /** Set if several systems are replayed. */
+  readonly namesSystem: boolean;
+}
+
+const results = {
+  harm: { head: 'FAIL', color: 'red', summary: 'with harm' },
+  harmless: { head: 'pass', color: 'green', summary: 'without harm' },
+  unseen: { head: 'open', color: 'yellow', summary: "with no harm seen, which doesn't rule it out" },
+  unreproduced: { head: 'open', color: 'yellow', summary: "not reproduced, which doesn't rule out the harm" },
+  unchecked: { head: 'skip', color: 'yellow', summary: 'not replayed' },
+} as const;
+
+function classify({ outcome, replay }: ReplayReport): keyof typeof results {
+  if (outcome === 'harm') return 'harm';
+  if (outcome === 'not-checked') return 'unchecked';
+  if (replay.isOpen) return 'unseen';
+  return predictsHarm(replay.measure) ? 'unreproduced' : 'harmless';
+}
+
+/** Says what runs in place of scenarios. */
+export function renderChoice(path: string, offers: readonly Offer[]): string {
+  const models = [...new Set(offers.flatMap(({ finding, replay }) => (finding ? [] : (replay.faultModel ?? []))))];
+  const what =
+    models.length > 0 ? `the worst ${agree(offers, 'case', 'cases')} of ${listed(models)}` : agree(offers, 'its finding', 'its findings');
+  return `${printableLine(`${path} has no scenarios, so dsys plays ${what}.`)}\n\n`;
+}
+
+export function renderReplay(report: ReplayReport, options: ReplayTextOptions): string {
+  const { finding, explanation, replay, scenario, system } = report;
+  const { style, verbose, namesSystem } = options;
+  const { head, color } = results[classify(report)];
+  const origin = `${finding?.code ?? `worst case of ${quote(replay.faultModel ?? '')}`}${namesSystem ? ` in ${quote(system)}` : ''}`;
+  const headline = printableLine(finding ? headlineOf(finding) : writeHeadline(explanation));
   const lines = [
-    `${headOf(report, style)}${style.bold(subject)}`,
-    ...(location ? [`  --> ${location.path}:${location.line}:${location.column}`] : []),
-    ...(scenario ? [row('faults', describeFaults(replay)), row('predicted', predictionText(replay))] : []),
-    ...(replay.leader ? [row('leader', describeLeader(replay.leader))] : []),
-    ...(scenario?.omitsWorkloads ? [row('left out', describeOmission(replay))] : []),
-    row(outcome === 'not-checked' ? 'reason' : 'measured', detail),
-    ...(retries ? [row('also tried', counted(retries, 'other scenario'))] : []),
-    ...(scenario ? [row('scenario', verbose ? ['', ...scenario.lines].join('\n       ') : scenario.name)] : []),
+    `${style.bold(`${style[color](head)}  ${headline}`)} (${printableLine(origin)})`,
+    ...renderTimeline(report.events),
+    ...listNotes(report, options).map(([label, text]) => `  = ${style.bold(`${label}:`)} ${printableLine(text)}`),
+    ...(verbose && scenario ? scenario.lines.map((line) => `      ${printableLine(line)}`) : []),
   ];
   return `${lines.join('\n')}\n\n`;
 }
 
-function describeFaults(replay: Replay): string {
-  if (replay.trial?.hasChaos) return `random ones that \`${replay.faultModel}\` allows`;
-  const { steps = [], faults: scheduled = [] } = replay.trial?.drill ?? {};
-  const faults = [...injectedFaults(replay).map(faultText), ...scheduled, ...steps.filter((step) => !isCall(step))].join(', ');
-  if (faults === '') return 'none';
-  return replay.trial?.start === 0 && replay.faults.length > 0 ? `${faults}, from the start` : faults;
+function renderTimeline(events: readonly ReplayEvent[]): string[] {
+  const times = events.map(({ at }) => (at === undefined ? '' : formatTime(at)));
+  const width = Math.max(0, ...times.map(({ length }) => length));
+  return events.map((event, row) => {
+    const time = times[row] === times[row - 1] ? '' : (times[row] as string);
+    return `  ${time.padStart(width)}  ${printableLine(toSentence(phraseEvent(event)))}`;
+  });
 }
 
-function describeLeader({ deployment, among, absent }: Leader): string {
-  return `${among.map((name) => `\`${name}\``).join(' or ')} has to lead \`${deployment}\`, so the run first takes ${listed(absent)} out for a while`;
+function listNotes(report: ReplayReport, { places, verbose, save }: ReplayTextOptions): [label: string, text: string][] {
+  const { finding, explanation, replay, scenario, outcome, detail, retries, limit } = report;
+  const notes: [string, string][] = [];
+  if (scenario) notes.push(['predicted', predictionText(replay)]);
+  notes.push([outcome === 'not-checked' ? 'not replayed' : 'measured', detail]);
+  const cause = finding?.explanation?.facts.at(-1);
+  if (cause && outcome === 'harm' && explanation.facts.length === 0) notes.push(['why', phraseFact(cause)]);
+  if (limit) notes.push(['help', `a replay stops after ${formatCount(limit)} events; to run it in full, --save it as a scenario`]);
+  if (scenario?.omitsWorkloads) notes.push(['left out', describeOmission(replay)]);
+  if (retries) notes.push(['also tried', counted(retries, 'other scenario')]);
+  const location = verbose && finding && places.of(finding.span);
+  if (location) notes.push(['finding', `${location.path}:${location.line}:${location.column}`]);
+  if (scenario && (verbose || save)) notes.push(['scenario', scenario.name]);
+  return notes;
 }
 
-function headOf({ outcome, finding, replay }: ReplayReport, { bold, red, green, yellow }: Style): string {
-  if (outcome === 'not-checked') return bold(yellow('not replayed'));
-  if (outcome === 'harm') return bold(red(finding ? 'reproduced' : 'harm'));
-  if (replay.isOpen) return bold(yellow('no harm seen'));
-  return bold(predictsHarm(replay.measure) ? yellow('not reproduced') : green('no harm'));
+/** For an error without a replay. */
+export function renderUnplayable(finding: Finding, { bold, yellow }: Style): string {
+  const head = bold(`${yellow(results.unchecked.head)}  ${printableLine(headlineOf(finding))}`);
+  return `${head} (${finding.code})\n  = ${bold('not replayed:')} the check names no faults to inject, and no figure that a run measures\n\n`;
 }
 
-export function renderReplaySummary(reports: readonly ReplayReport[], hasWorstCases: boolean): string {
-  if (reports.length === 0) {
-    if (hasWorstCases) return 'Nothing to replay: there is no fault model, or no service or deployment to measure.\n';
-    return 'No finding describes a harm. To run the worst case of each fault model, use --worst-cases.\n';
-  }
-  const count = (test: (report: ReplayReport) => boolean, words: string): string[] => {
-    const { length } = reports.filter(test);
-    return length === 0 ? [] : [`${length} ${words}`];
-  };
-  const parts = [
-    ...count(({ outcome }) => outcome === 'harm', 'with harm'),
-    ...count(({ outcome, replay }) => outcome === 'no-harm' && !predictsHarm(replay.measure) && !replay.isOpen, 'without harm'),
-    ...count(({ outcome, replay }) => outcome === 'no-harm' && replay.isOpen === true, "with no harm seen, which doesn't rule it out"),
-    ...count(
-      ({ outcome, replay }) => outcome === 'no-harm' && predictsHarm(replay.measure),
-      "not reproduced, which doesn't rule out the harm",
-    ),
-    ...count(({ outcome }) => outcome === 'not-checked', 'not replayed'),
-  ];
-  return `${counted(reports.length, 'replay')}: ${parts.join('; ')}\n`;
+/** @param planned how many replays were to run. */
+export function renderReplaySummary(reports: readonly ReplayReport[], planned: number, canSave: boolean): string {
+  const parts = Object.entries(results).flatMap(([result, { summary }]) => {
+    const { length } = reports.filter((report) => classify(report) === result);
+    return length === 0 ? [] : `${length} ${summary}`;
+  });
+  if (reports.length < planned) parts.push(`${planned - reports.length} without a result, because dsys was interrupted`);
+  const isConfirmed = reports.length === planned && reports.every(({ finding, outcome }) => finding && outcome === 'harm');
+  const confirmation = agree(planned, 'The run confirms the finding', `The runs confirm the ${planned} findings`);
+  const advice = canSave ? ` To keep ${agree(planned, 'it as a scenario', 'them as scenarios')}, add --save.` : '';
+  return `${isConfirmed ? confirmation : `${counted(planned, 'replay')}: ${parts.join('; ')}`}.${advice}\n`;
 }
 
 export function replayJson(reports: readonly ReplayReport[], places: SourceLocator, version: string): string {
-  const replays = reports.map(({ system, finding, replay, scenario, outcome, measured, detail }) => ({
+  const replays = reports.map(({ system, finding, replay, scenario, outcome, measured, detail, explanation: { facts } }) => ({
     system,
     finding: finding && { code: finding.code, message: finding.message, ...locationOf(finding.span, places) },
     ...replay,
@@ -100,7 +143,7 @@ export function replayJson(reports: readonly ReplayReport[], places: SourceLocat
     },
     outcome,
     measured,
-    detail,
+    detail: facts.length > 0 && outcome !== 'not-checked' ? `${detail}: ${phraseFacts(facts)}` : detail,
   }));
   return `${JSON.stringify({ format: 'dsys-replays', version: 1, tool: { name: 'dsys', version }, replays }, null, 2)}\n`;
 }

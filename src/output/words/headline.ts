@@ -3,11 +3,13 @@ import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
 import { phraseFact } from './facts.ts';
 import { phraseFaults } from './faults.ts';
 import { listNames, measure, type OutcomeTable, quote } from './grammar.ts';
+import { replayOutcomes } from './replay-events.ts';
 import { runOutcomes } from './run-facts.ts';
 
 const maxLength = 80;
 
 const outcomeWords: OutcomeTable<Outcome> = {
+  ...replayOutcomes,
   ...runOutcomes,
   ...checkOutcomes,
 };

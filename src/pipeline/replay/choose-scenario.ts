@@ -42,6 +42,14 @@ export function chooseScenario(
   }
 }
 
+/** A scenario that the user has written. */
+export function findScenario({ text, code }: SystemSource, name: string): ChosenScenario {
+  const span = code.scenarios.find((each) => each.name === name)?.span;
+  if (!span) return { kind: 'none', error: null };
+  const indentation = new RegExp(`\\r?\\n[ \\t]{0,${span.start - text.lastIndexOf('\n', span.start) - 1}}`);
+  return { kind: 'saved', scenario: { name, lines: text.slice(span.start, span.end).split(indentation) }, code };
+}
+
 function firstSound(source: SystemSource, file: CheckedFile, candidates: readonly WrittenScenario[]): ChosenScenario {
   const known = errorsOf(file);
   let error: string | null = null;

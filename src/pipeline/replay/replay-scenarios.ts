@@ -56,6 +56,7 @@ export function replayScenarios(system: System, replay: Replay, name: string): W
       omitsWorkloads,
       hasUncountedCopies,
       imports,
+      plan: { start: draft.start, duration: draft.duration, faults: draft.faults },
       lines: linesUnder(under),
     }));
   });
@@ -63,6 +64,7 @@ export function replayScenarios(system: System, replay: Replay, name: string): W
 
 /** `CheckoutLosesDataUnderRegionLoss` */
 export function nameOfReplay({ measure, faultModel }: Replay, isWorstCase: boolean): string {
+  if (measure.kind === 'spread') return measure.scenario;
   const isOfOutage = measure.kind === 'downtime' && isWorstCase;
   if (isOfOutage || !measure.subject) return `WorstOf${wordsOf(faultModel ?? '')}`;
   if (isWorstCase) return `WorstOf${wordsOf(faultModel ?? '')}For${wordsOf(measure.subject.name)}`;

@@ -3,10 +3,12 @@ import { buildControl, listVariants } from '../../analysis/replay/variants.ts';
 import { worstCasesOf } from '../../analysis/replay/worst-case.ts';
 import type { Finding } from '../../base/finding.ts';
 import { attackOf, injectedFaults, predictsHarm, type Replay } from '../../base/replay.ts';
+import type { Judged, Replayed } from '../../base/replayed.ts';
 import { ifDecided } from '../../base/work.ts';
-import type { Verdict } from '../../execution/simulator/result.ts';
 import type { System } from '../../language/model/system.ts';
-import { type ChosenScenario, chooseScenario, type SystemSource } from './choose-scenario.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+import { type CheckedSystem, defaultLimits } from '../api.ts';
+import { type ChosenScenario, chooseScenario, findScenario, type SystemSource } from './choose-scenario.ts';
 import { nameOfReplay, replayScenarios } from './replay-scenarios.ts';
 import type { WrittenScenario } from './scenario-text.ts';
 import { findWrite } from './write-calls.ts';
@@ -23,6 +25,47 @@ export function worstCases(system: System): Replay[] {
   return system.faultModels.flatMap((model) => ifDecided(() => worstCasesOf(engine, model)) ?? []);
 }
 
+/** A run that a file offers without any scenario. */
+export interface Offer {
+  readonly code: SystemCode;
+  readonly system: System;
+  /** Null for the worst case of a fault model. */
+  readonly finding: Finding | null;
+  readonly replay: Replay;
+}
+
+export interface Wanted {
+  readonly findings?: boolean | undefined;
+  readonly worstCases?: boolean | undefined;
+}
+
+/** Unless something else is wanted, these are the findings, and the worst cases if no run can show any of those. */
+export function listOffers(systems: readonly CheckedSystem[], findings: readonly Finding[], wanted: Wanted): Offer[] {
+  const open = replayable(findings);
+  const offer = ({ findings: hasFindings, worstCases: hasWorstCases }: Wanted): Offer[] =>
+    systems.flatMap(({ code, system, runnable, findings: own }) => {
+      if (system === null) return [];
+      const ofFindings = hasFindings ? open.filter(({ replay }) => own.some((each) => each.replay === replay)) : [];
+      const worst = hasWorstCases && runnable ? worstCases(system) : [];
+      return [
+        ...ofFindings.map((finding) => ({ code, system, finding, replay: finding.replay })),
+        ...worst.map((replay) => ({ code, system, finding: null, replay })),
+      ];
+    });
+  if (wanted.findings || wanted.worstCases) return offer(wanted);
+  const ofFindings = offer({ findings: true });
+  return ofFindings.some(({ replay }) => replay.measure.kind !== 'none') ? ofFindings : offer({ findings: true, worstCases: true });
+}
+
+/** A lying member can keep a run busy for hours. Long runs get more events, for their heartbeats. */
+const eventLimit = { least: 5_000_000, perSecond: 2_000 };
+
+/** How many events one seed of a replay may have. */
+export function limitEvents({ plan }: WrittenScenario): number {
+  if (!plan) return defaultLimits.events;
+  return Math.min(defaultLimits.events, Math.max(eventLimit.least, eventLimit.perSecond * Math.ceil(plan.duration / 1e9)));
+}
+
 /** @param namesake the replay of which this one is a variant. */
 export function scenarioOfReplay(
   source: SystemSource,
@@ -33,6 +76,7 @@ export function scenarioOfReplay(
   namesake: Replay = replay,
 ): ChosenScenario {
   const name = nameOfReplay(namesake, isWorstCase);
+  if (replay.measure.kind === 'spread') return findScenario(source, name);
   return chooseScenario(source, (suffix) => ifDecided(() => replayScenarios(system, replay, `${name}${suffix}`)) ?? [], taken);
 }
 
@@ -46,21 +90,6 @@ export interface Retry {
 export function listRetries(system: System, replay: Replay): Retry[] {
   const variants = ifDecided(() => listVariants(new Engine(system), replay)) ?? [];
   return variants.map((variant) => ({ variant, control: buildControl(replay, variant) }));
-}
-
-/** What the results of a worker and the editor's view of them have in common. */
-type Judged = Pick<Verdict, 'kind' | 'text' | 'detail' | 'passed' | 'deployment' | 'property' | 'notChecked' | 'measured'>;
-
-/** What the runs of a replay have shown. */
-export interface Replayed<Shown extends Judged = Judged> {
-  /** `harm`: they show it. `no-harm`: they don't, which doesn't rule it out. `not-checked`: they couldn't measure it. */
-  readonly outcome: 'harm' | 'no-harm' | 'not-checked';
-  /** The verdict that says so. Null if the runs have none that could show the harm. */
-  readonly verdict: Shown | null;
-  /** Set if the runs, or the check of their history, haven't come to an end. */
-  readonly isAborted?: boolean | undefined;
-  /** Why it is not checked, if the verdict doesn't say. */
-  readonly obstacle?: 'no-faults' | 'no-invariant' | 'no-stores' | 'no-failing-server' | 'uncounted-copies' | 'brief-phase';
 }
 
 /** @param isOpen whether the runs neither confirm nor refute a verdict. */
@@ -78,7 +107,7 @@ export function judgeReplay<Shown extends Judged>(
   const isOwn = ({ deployment = -1 }: Judged): boolean =>
     subject !== undefined && system.deployments[deployment]?.called === subject.called;
   const telling = verdicts.filter((each) => {
-    if (each.kind === 'expectation') return !isOfProperties;
+    if (each.kind === 'expectation') return measure.kind === 'spread' ? each.text === measure.expectation : !isOfProperties;
     if (!isOwn(each) || each.property === undefined) return false;
     if (trial?.drill) return each.property === property;
     if (trial) return trial.properties !== (each.kind === 'invariant' ? 'liveness' : 'safety');

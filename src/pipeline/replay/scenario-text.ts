@@ -11,6 +11,8 @@ export interface WrittenScenario {
   readonly lines: readonly string[];
   /** The `import` lines that it needs, and that the file lacks. */
   readonly imports?: readonly string[] | undefined;
+  /** Set for a replay, unless the scenario is the user's own. */
+  readonly plan?: Pick<Draft, 'start' | 'duration' | 'faults'>;
   /** Says where the downtime limit comes from, unless it is the user's goal. */
   readonly limitNote?: string | undefined;
   /** Set if only a violated invariant can show the harm, so that its expectations say nothing about it. */

@@ -1,6 +1,8 @@
 import type { Replay } from '../../base/replay.ts';
+import type { Replayed } from '../../base/replayed.ts';
 import type { System } from '../../language/model/system.ts';
-import { listRetries, type Replayed, type Retry } from './replays.ts';
+import { listRetries, type Retry } from './replays.ts';
+import { manyMembers } from './trial-scenario.ts';
 
 /** What the search has to know about the runs of one scenario. */
 export type Tried = Pick<Replayed, 'outcome' | 'isAborted'>;
@@ -13,12 +15,16 @@ export function* searchHarm<Result extends Tried>(system: System, replay: Replay
   const { measure } = replay;
   // A drill makes a few calls. Measuring the downtime takes thousands, which pile up in a protocol that has stopped.
   const isOfStop = measure.kind === 'downtime' && measure.subject.kind === 'deployment';
-  const early = isOfStop ? listRetries(system, replay).filter(isDrill) : [];
+  // Every member makes those calls, so in a large deployment any trial is cheaper.
+  const isLarge = system.deployments.some(({ called, members }) => called === measure.subject?.name && members.length > manyMembers);
+  const isEarly = ({ variant: { trial } }: Retry): boolean =>
+    isOfStop && trial !== undefined && (trial.drill !== undefined || (isLarge && replay.faults.length === 0));
+  const early = isOfStop ? listRetries(system, replay).filter(isEarly) : [];
   const drilled = yield* tryEach<Result>(early);
   if (drilled) return drilled;
   const first = yield [replay, false];
   if (first.outcome === 'harm') return first;
-  return (yield* tryEach<Result>(listRetries(system, replay).filter((retry) => !isOfStop || !isDrill(retry)))) ?? first;
+  return (yield* tryEach<Result>(listRetries(system, replay).filter((retry) => !isEarly(retry)))) ?? first;
 }
 
 /** The same for runs that take a while. `run` returns null if it is interrupted, which ends the search. */
@@ -35,10 +41,6 @@ export async function awaitHarm<Result extends Tried>(
     step = search.next(result);
   }
   return step.value;
-}
-
-function isDrill({ variant }: Retry): boolean {
-  return variant.trial?.drill !== undefined;
 }
 
 function* tryEach<Result extends Tried>(retries: readonly Retry[]): Search<Result, Result | null> {

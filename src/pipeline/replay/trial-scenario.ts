@@ -11,7 +11,7 @@ import { findAffordableTime } from './workloads.ts';
 
 const second = 1e9;
 
-const manyMembers = 12;
+export const manyMembers = 12;
 const manyKeys = 8;
 
 /** The scenario in which a deployment is called before, during and after the faults, until the deadlines of its properties. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { predictionText } from '../../../src/output/report/replay-words.ts';
+import { predictionText } from '../../../src/output/words/replays.ts';
 import { runToSave } from '../../output/report/saved-runs.ts';
 import { replaysOf } from '../../support/replays.ts';
 

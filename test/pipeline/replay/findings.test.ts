@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
-import { predictionText } from '../../../src/output/report/replay-words.ts';
+import { predictionText } from '../../../src/output/words/replays.ts';
 import { worstCases } from '../../../src/pipeline/replay/replays.ts';
 import { fileWith, replaysOf, resultsOf } from '../../support/replays.ts';
 

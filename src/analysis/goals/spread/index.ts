@@ -9,6 +9,7 @@ import type { Sheet } from '../../scorecard/sheet.ts';
 import { spreadsOf } from './declared.ts';
 import { type Estimate, estimateScenario, estimateSteps } from './estimate.ts';
 import { maxMeshBytes } from './figures.ts';
+import { spreadReplay } from './replays.ts';
 import type { Obstacle } from './starts.ts';
 import { describeEstimate, largePayloadText, missedFinding } from './words.ts';
 
@@ -31,7 +32,7 @@ export const spreadGoal: GoalKind<System, SpreadScore> = {
   explain(sheet, _, scores) {
     reportLargePayloads(sheet);
     for (const { estimate, verdict, work } of scores) {
-      if (verdict.kind === 'breaks') sheet.remarks.findings.push(missedFinding(estimate));
+      if (verdict.kind === 'breaks') sheet.remarks.findings.push({ ...missedFinding(estimate), replay: spreadReplay(estimate) });
       sheet.remarks.estimates.push(describeEstimate(estimate));
       sheet.remarks.leftOpen ||= work.spent > work.limit;
     }

@@ -1,6 +1,7 @@
+import type { Finding } from '../../../base/finding.ts';
 import { printableLine } from '../../../base/printable.ts';
+import { contains } from '../../../base/source.ts';
 import type { ByKind } from '../../../base/statement.ts';
-import { counted } from '../../../base/units.ts';
 import { expand } from '../../../language/model/expand/expand.ts';
 import { displayName } from '../../../language/model/product.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
@@ -9,7 +10,6 @@ import { type AnalysisReport, type AnalyzedFile, besideOverviews } from '../../.
 import { renderAnalysisJson } from '../../../output/report/analysis-json.ts';
 import { renderAnalysisMarkdown } from '../../../output/report/analysis-markdown.ts';
 import { type AnalysisTextOptions, CardPrinter, renderAnalysisSummary } from '../../../output/report/analysis-text.ts';
-import { briefFindings } from '../../../output/report/brief-findings.ts';
 import { withFailure } from '../../../output/report/overview-parts.ts';
 import { overviewsText } from '../../../output/report/overview-text.ts';
 import { overviewText } from '../../../output/report/service-overview-text.ts';
@@ -29,8 +29,9 @@ import { type Checker, suggestion } from '../../api/checker.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
 import type { ReportedSystem } from '../html-report.ts';
-import { checkCommand, checkerWithMaps } from '../map-input.ts';
+import { checkerWithMaps } from '../map-input.ts';
 import type { AnalyzeOptions } from '../options.ts';
+import { showErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** How often the progress line is updated. */
@@ -131,10 +132,14 @@ class Analysis {
     const hasRuns = systems.some(({ scenarios, explorations }) => scenarios.length + explorations.length > 0);
     if (isText && hasRuns && !isDetailed(options)) terminal.print(`${terminal.style(options.color).dim(notRun)}\n`);
     this.files.push({ uri, errors, overviews, services, cards, statements });
-    const path = checker.sources.pathOf(uri);
-    const causes = checked ? errorsIn(briefFindings(checked.findings)) : errors;
-    if (errors > 0)
-      terminal.complain(`dsys: ${path} has ${counted(causes, 'error')}; for details, run \`${checkCommand(path, options)}\`\n`);
+    const findings = checked?.findings ?? checker.languageFindingsOf(uri);
+    const isInOverview = ({ span }: Finding): boolean =>
+      isText && systems.some((code) => contains(code.span, span) && overviews.some(({ system }) => system === code.name));
+    showErrors(
+      terminal,
+      checker,
+      findings.filter((finding) => !isInOverview(finding)),
+    );
     if (this.stopped === 'no' && (await terminal.isInterrupted())) this.stopped = 'cancelled';
   }
 

@@ -15,6 +15,7 @@ import { installed, toolVersion } from '../../api/installation.ts';
 import type { DesignOptions } from '../options.ts';
 import { outFailure } from '../out-file.ts';
 import { rewrite } from '../rewrite.ts';
+import { listErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** The width to use if stdout is not a terminal. */
@@ -29,7 +30,7 @@ export async function design(terminal: Terminal, file: string, options: DesignOp
   const report = checker.check(uri, 1);
   const systems = report.systems.filter(({ system }) => system !== null).map(({ code }) => code);
   if (systems.length < Math.max(1, report.systems.length))
-    throw new UsageError(`${path} has errors; for details, run \`dsys check ${path}\``);
+    throw new UsageError(listErrors(checker, report.findings).join('\n') || `${path} has no system`);
   const code = chosen(systems, options.system, path);
   const client = new AnalysisClient(installed('dist/worker/analysis.cjs'));
   terminal.signal.addEventListener('abort', () => client.cancel());

@@ -1,5 +1,4 @@
 import { fileURLToPath } from 'node:url';
-import { printableLine } from '../../../base/printable.ts';
 import { counted } from '../../../base/units.ts';
 import { maxMapSize } from '../../../language/frontend/limits.ts';
 import { expand } from '../../../language/model/expand/expand.ts';
@@ -13,6 +12,7 @@ import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { singleFile } from '../../api/files.ts';
 import type { ExportOptions } from '../options.ts';
 import { refuseOverwriting } from '../protected-files.ts';
+import { showErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
 import { writeExport } from './export.ts';
 
@@ -26,7 +26,7 @@ export function exportGraph(terminal: Terminal, format: GraphFormat, path: strin
   refuseOverwriting('export', maps, options);
   const expansion = checker.languageErrorsOf(uri) === 0 ? expand(chosenSystem(checker.systemsOf(uri), options.system)) : null;
   if (!expansion?.system || errorsIn(expansion.findings) > 0) {
-    terminal.complain(`${printableLine(`dsys: ${path} has errors; for details, run \`dsys check ${path}\``)}\n`);
+    showErrors(terminal, checker, expansion?.findings ?? checker.languageFindingsOf(uri));
     process.exitCode = ExitCode.specification;
     return;
   }

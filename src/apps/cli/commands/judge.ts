@@ -19,6 +19,7 @@ import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { isFolder, readData, singleFile } from '../../api/files.ts';
 import { jsonHeader } from '../json-header.ts';
 import type { JudgeOptions } from '../options.ts';
+import { listErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** The maximum number of calls to list. A counterexample is rarely larger. */
@@ -107,7 +108,7 @@ function specificationOf(path: string, name: string | undefined): SpecificationC
   const checker = new Checker(inLibrary ? [] : [uri]);
   if (inLibrary && checker.sources.textOf(uri) === undefined) throw new UsageError(`the library has no file \`${path}\``);
   const { specifications, errors } = checker.specificationsOf(uri);
-  if (errors > 0) throw new UsageError(`${path} has ${counted(errors, 'error')}; for details, run \`dsys check ${path}\``);
+  if (errors > 0) throw new UsageError(listErrors(checker, checker.languageFindingsOf(uri)).join('\n'));
   const found = name === undefined ? specifications : specifications.filter((each) => each.name === name);
   const [first, second] = found;
   if (first && !second) return first;

@@ -1,76 +1,121 @@
 import { fileURLToPath } from 'node:url';
 import type { Finding } from '../../../base/finding.ts';
 import { predictsHarm, type Replay } from '../../../base/replay.ts';
+import type { Replayed } from '../../../base/replayed.ts';
+import { contains } from '../../../base/source.ts';
 import { counted } from '../../../base/units.ts';
 import { isOpen, type Verdict } from '../../../execution/simulator/result.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { briefFindings } from '../../../output/report/brief-findings.ts';
-import { type ReplayReport, renderReplay, renderReplaySummary, replayJson } from '../../../output/report/replay-report.ts';
-import { measurementText, obstacleText } from '../../../output/report/replay-words.ts';
+import {
+  type ReplayReport,
+  type ReplayTextOptions,
+  renderChoice,
+  renderReplay,
+  renderReplaySummary,
+  renderUnplayable,
+  replayJson,
+} from '../../../output/report/replay-report.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';
+import { measurementText, obstacleText } from '../../../output/words/replays.ts';
 import type { CheckReport } from '../../../pipeline/api.ts';
 import type { SystemSource } from '../../../pipeline/replay/choose-scenario.ts';
-import { judgeReplay, type Replayed, replayable, scenarioOfReplay, worstCases } from '../../../pipeline/replay/replays.ts';
+import { nameOfReplay } from '../../../pipeline/replay/replay-scenarios.ts';
+import { judgeReplay, limitEvents, listOffers, type Offer, scenarioOfReplay } from '../../../pipeline/replay/replays.ts';
 import { insertionOf, type WrittenScenario } from '../../../pipeline/replay/scenario-text.ts';
 import { awaitHarm } from '../../../pipeline/replay/search.ts';
+import { explainReplay, listEvents } from '../../../pipeline/replay/timeline.ts';
 import type { SimulationPool } from '../../../pipeline/workers/pool.ts';
-import { Checker, suggestion } from '../../api/checker.ts';
+import { type Checker, suggestion } from '../../api/checker.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
-import { singleFile } from '../../api/files.ts';
 import { toolVersion } from '../../api/installation.ts';
 import { programsFor } from '../../api/programs.ts';
 import { type SimulateOptions, searchOrders, simulate } from '../../api/simulate.ts';
 import type { RunOptions } from '../options.ts';
 import { Output } from '../output.ts';
-import { withPool } from '../pool.ts';
 import { rewrite } from '../rewrite.ts';
+import { showErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
 
-/** `dsys run --findings FILE` and `dsys run --worst-cases FILE` */
-export function replay(terminal: Terminal, file: string, name: string | undefined, options: RunOptions): Promise<void> {
-  rejectOtherOptions(options);
-  const checker = new Checker([singleFile(file, options.stdinFilename)]);
-  return withPool(terminal, checker, options, async (openPool) => {
-    const [uri = ''] = checker.uris;
-    const constants = checker.override(options.set);
-    const checked = checker.check(uri, undefined, false);
-    const systems = checked.systems.filter(({ code }) => options.system === undefined || code.name === options.system);
-    const names = checked.systems.map(({ code }) => code.name);
-    const isBroken = checked.ownFindings.some(({ severity }) => severity === 'error') || systems.some(({ runnable }) => !runnable);
-    if (isBroken) {
-      const output = new Output(terminal, 'run', checker.sources, options);
-      output.file(checker.fileReport(checked, output));
-      process.exitCode = await output.finish();
-      return;
-    }
-    if (options.system !== undefined && systems.length === 0)
-      throw new UsageError(`${file} has no system \`${options.system}\`${suggestion(options.system, names)}`);
-    const programs = await programsFor(options.program, systems, checked);
-    const jobs = jobsOf(checker, { ...checked, systems }, constants, options);
-    const chosen = jobs.filter((job) => name === undefined || job.scenario?.name === name);
-    if (name !== undefined && chosen.length === 0) {
-      const known = jobs.flatMap(({ scenario }) => scenario?.name ?? []);
-      throw new UsageError(`${file} has no replay \`${name}\`${suggestion(name, known)}`);
-    }
-    const asked: SimulateOptions = { ...options, campaign: undefined, constants, programs, trace: false, shrink: false };
-    const shown = [...chosen];
-    await report(terminal, checker, chosen, options, async (job) => {
-      const best = await runUntilHarm(job, async (each) => runJob(terminal, await openPool(), each, asked));
-      shown[chosen.indexOf(job)] = best?.job ?? job;
-      return best?.report ?? null;
-    });
-    if (options.save) save(terminal, uri, checked.text, shown);
+const noWorstCase = 'a worst case takes a `faults` block, and a service, deployment or network to measure';
+
+/** `dsys run` with `--findings` or `--worst-cases`, or on a file without scenarios. */
+export async function replay(
+  terminal: Terminal,
+  checker: Checker,
+  name: string | undefined,
+  options: RunOptions,
+  openPool: () => Promise<SimulationPool>,
+): Promise<void> {
+  const [uri = ''] = checker.uris;
+  const file = checker.sources.pathOf(uri);
+  const isAsked = options.findings || options.worstCases;
+  if (isAsked) rejectOtherOptions(options, '');
+  const constants = checker.override(options.set);
+  const checked = checker.check(uri, undefined, false);
+  const systems = checked.systems.filter(({ code }) => options.system === undefined || code.name === options.system);
+  if (checked.ownFindings.some(({ severity }) => severity === 'error') || systems.some(({ runnable }) => !runnable)) {
+    const output = new Output(terminal, 'run', checker.sources, options);
+    output.file(checker.fileReport(checked, output));
+    process.exitCode = await output.finish();
+    return;
+  }
+  const names = checked.systems.map(({ code }) => code.name);
+  if (options.system !== undefined && systems.length === 0)
+    throw new UsageError(`${file} has no system \`${options.system}\`${suggestion(options.system, names)}`);
+  const findings = briefFindings(checked.findings);
+  const wanted = isAsked || name === undefined ? options : { findings: true, worstCases: true };
+  const jobs = chooseJobs(jobsOf(checker, checked, listOffers(systems, findings, wanted), constants), name, file);
+  if (!isAsked && jobs.length === 0) {
+    showErrors(terminal, checker, checked.findings);
+    throw new UsageError(`${file} has no scenarios, and nothing to replay: ${noWorstCase}`);
+  }
+  if (!isAsked) rejectOtherOptions(options, `${file} has no scenarios, and `);
+  const programs = await programsFor(options.program, systems, checked);
+  if (options.format === 'text' && !options.quiet && name === undefined) {
+    const own = findings.filter(({ span }) => systems.some(({ code }) => contains(code.span, span)));
+    introduce(terminal, file, jobs, own, options);
+  }
+  const asked: SimulateOptions = { ...options, campaign: undefined, constants, programs, trace: false, shrink: false, summary: false };
+  const shown = [...jobs];
+  await report(terminal, checker, jobs, options, async (job) => {
+    const best = await runUntilHarm(job, async (each) => runJob(terminal, await openPool(), each, asked));
+    shown[jobs.indexOf(job)] = best?.job ?? job;
+    return best?.report ?? null;
   });
+  if (options.save) save(terminal, uri, checked.text, shown);
 }
 
-function rejectOtherOptions(options: RunOptions): void {
+/** Says what is going to run, and what can't. */
+function introduce(terminal: Terminal, file: string, jobs: readonly Job[], findings: readonly Finding[], options: RunOptions): void {
+  if (!options.findings && !options.worstCases) terminal.print(renderChoice(file, jobs));
+  const errors = findings.filter(({ severity, replay, expected }) => severity === 'error' && !replay && !expected);
+  if (options.findings || !options.worstCases)
+    for (const error of errors) terminal.print(renderUnplayable(error, terminal.style(options.color)));
+  if (jobs.length > 0) return;
+  if (options.worstCases) terminal.print(`Nothing to replay: ${noWorstCase}.\n`);
+  else terminal.print(`Nothing to replay: ${errors.length > 0 ? 'no finding can be shown in a run' : 'the check finds no errors'}.\n`);
+}
+
+/** A replay gets a number if the file has a different scenario of its name, but it still answers to the plain name. */
+function chooseJobs(jobs: readonly Job[], name: string | undefined, file: string): readonly Job[] {
+  if (name === undefined) return jobs;
+  const exact = jobs.filter(({ scenario }) => scenario?.name === name);
+  const chosen = exact.length > 0 ? exact : jobs.filter(({ replay, finding }) => nameOfReplay(replay, finding === null) === name);
+  if (chosen.length > 0) return chosen;
+  const known = jobs.flatMap(({ scenario }) => scenario?.name ?? []);
+  throw new UsageError(`${file} has no replay \`${name}\`${suggestion(name, known)}`);
+}
+
+function rejectOtherOptions(options: RunOptions, preface: string): void {
   const { format, report, campaign, shard, trace, plot, queue, coverage, save, stdinFilename } = options;
   const others = { report: report[0], campaign, shard, trace, plot, queue, export: options.export[0], coverage };
   const [other] = Object.entries(others).find(([, value]) => value) ?? [];
   const advice = 'add the replays to the file with --save, and run them as scenarios';
-  if (other !== undefined) throw new UsageError(`a replay doesn't take --${other}; ${advice}`);
-  if (format !== 'text' && format !== 'json') throw new UsageError(`a replay is printed as text or json; for ${format}, ${advice}`);
+  if (other !== undefined) throw new UsageError(`${preface}a replay doesn't take --${other}; ${advice}`);
+  if (format !== 'text' && format !== 'json')
+    throw new UsageError(`${preface}a replay is printed as text or json; for ${format}, ${advice}`);
   if (save && stdinFilename !== undefined) throw new UsageError("--save can't write to standard input");
 }
 
@@ -85,25 +130,21 @@ interface Job extends Pick<ReplayReport, 'finding' | 'replay' | 'scenario'> {
   vary(replay: Replay): Job;
 }
 
-function jobsOf(checker: Checker, checked: CheckReport, constants: SimulateOptions['constants'], options: RunOptions): Job[] {
-  const { uri, text, systems, findings } = checked;
+function jobsOf(checker: Checker, { uri, text }: CheckReport, offers: readonly Offer[], constants: SimulateOptions['constants']): Job[] {
   const taken = new Set<string>();
-  return systems.flatMap(({ code: original, system, findings: own }) => {
-    if (system === null) return [];
+  return offers.map(({ code: original, system, finding, replay: first }) => {
+    const names = new Set<string>();
     const source: SystemSource = { text, code: original, constants, fileAs: (other) => checker.fileAs(uri, other) };
-    const jobOf = (finding: Finding | null, replay: Replay, first = replay, names = new Set<string>()): Job => {
+    const jobOf = (replay: Replay): Job => {
       const ofOthers = new Set([...taken].filter((name) => !names.has(name)));
       const chosen = scenarioOfReplay(source, system, replay, finding === null, ofOthers, first);
-      const job = { finding, replay, system, original, vary: (other: Replay): Job => jobOf(finding, other, first, names) };
+      const job = { finding, replay, system, original, vary: jobOf };
       if (chosen.kind === 'none') return { ...job, code: original, scenario: null, isNew: false, error: chosen.error };
       taken.add(chosen.scenario.name);
       names.add(chosen.scenario.name);
       return { ...job, code: chosen.code, scenario: chosen.scenario, isNew: chosen.kind === 'new', error: null };
     };
-    const replays = new Set(own.map(({ replay }) => replay));
-    const open = options.findings ? replayable(briefFindings(findings)).filter(({ replay }) => replays.has(replay)) : [];
-    const worst = options.worstCases ? worstCases(system) : [];
-    return [...open.map((finding) => jobOf(finding, finding.replay)), ...worst.map((each) => jobOf(null, each))];
+    return jobOf(first);
   });
 }
 
@@ -120,26 +161,41 @@ async function runUntilHarm(job: Job, run: (job: Job) => Promise<ReplayReport | 
 }
 
 /** Null if it was interrupted. */
-async function runJob(terminal: Terminal, pool: SimulationPool, job: Job, asked: SimulateOptions): Promise<ReplayReport | null> {
+async function runJob(terminal: Terminal, pool: SimulationPool, job: Job, options: SimulateOptions): Promise<ReplayReport | null> {
   const { finding, replay, scenario, system, code } = job;
   const base = { system: system.name, finding, replay, scenario };
-  const unchecked = (detail: string): ReplayReport => ({ ...base, outcome: 'not-checked', isAborted: true, measured: null, detail });
+  const unchecked = (detail: string): ReplayReport => {
+    const explanation = explainReplay(system, replay, { outcome: 'not-checked', verdict: null });
+    return { ...base, outcome: 'not-checked', isAborted: true, measured: null, detail, explanation, events: [] };
+  };
   if (scenario === null) return unchecked(obstacleText(replay.measure, job.error));
-  const first = await simulate(terminal, pool, code, scenario.name, { ...asked, summary: false });
+  const limit = limitEvents(scenario);
+  const asked: SimulateOptions = { ...options, limits: { events: limit } };
+  const first = await simulate(terminal, pool, code, scenario.name, asked);
   const [result] = first.results;
   if (first.stopped === 'cancelled') return null;
   if (result === undefined) return unchecked(first.findings[0]?.message ?? 'no run finished');
   const judge = (verdicts: readonly Verdict[]): Replayed<Verdict> => judgeReplay(system, replay, scenario, verdicts, isOpen);
   let replayed = judge(result.verdicts);
+  let { shown } = result;
   if (replayed.outcome === 'no-harm' && scenario.checksInvariants && !replay.leader) {
     // The scenario may fail for another reason, such as a stop, which mustn't end the search.
     const passing = { ...first, results: [{ ...result, passed: true }] };
-    const { found } = await searchOrders(terminal, pool, code, scenario.name, { ...asked, summary: false }, passing);
-    const searched = judge(found?.report.results[0]?.verdicts ?? []);
-    if (searched.outcome === 'harm') replayed = searched;
+    const { found } = await searchOrders(terminal, pool, code, scenario.name, asked, passing);
+    if (!found && terminal.signal.aborted) return null;
+    const [searched] = found?.report.results ?? [];
+    if (searched && judge(searched.verdicts).outcome === 'harm') [replayed, shown] = [judge(searched.verdicts), searched.shown];
   }
-  const measured = replayed.verdict?.measured?.[0]?.value ?? null;
-  return { ...base, outcome: replayed.outcome, isAborted: replayed.isAborted, measured, detail: measurementText(replay.measure, replayed) };
+  return {
+    ...base,
+    outcome: replayed.outcome,
+    isAborted: replayed.isAborted,
+    measured: replayed.verdict?.measured?.[0]?.value ?? null,
+    detail: measurementText(replay, replayed),
+    explanation: explainReplay(system, replay, replayed),
+    events: listEvents(system, replay, scenario, replayed, shown),
+    ...(replayed.isAborted && scenario.plan && (shown?.steps ?? 0) > limit && { limit }),
+  };
 }
 
 async function report(
@@ -150,21 +206,24 @@ async function report(
   run: (job: Job) => Promise<ReplayReport | null>,
 ): Promise<void> {
   const places = new SourceLocator(checker.sources);
-  const style = terminal.style(options.color);
+  const { verbose, save = false } = options;
+  const namesSystem = jobs.some(({ system }) => system !== jobs[0]?.system);
+  const text: ReplayTextOptions = { places, style: terminal.style(options.color), verbose, save, namesSystem };
   const reports: ReplayReport[] = [];
   for (const job of jobs) {
     const done = await run(job);
     if (done === null) break;
     reports.push(done);
-    if (options.format === 'text' && (!options.quiet || done.outcome === 'harm'))
-      terminal.print(renderReplay(done, places, style, options.verbose));
+    if (options.format === 'text' && (!options.quiet || done.outcome === 'harm')) terminal.print(renderReplay(done, text));
   }
+  const canSave = !save && options.stdinFilename === undefined && reports.length === jobs.length && jobs.some(({ isNew }) => isNew);
   if (options.format === 'json') terminal.print(replayJson(reports, places, toolVersion()));
-  else if (!options.quiet) terminal.print(renderReplaySummary(reports, options.worstCases === true));
+  else if (!options.quiet && jobs.length > 0) terminal.print(renderReplaySummary(reports, jobs.length, canSave));
   const isUnsettled = ({ outcome, replay }: ReplayReport): boolean => outcome === 'not-checked' || predictsHarm(replay.measure);
   if (reports.length < jobs.length) process.exitCode = ExitCode.stopped;
   else if (reports.some((each) => each.outcome === 'harm' || (options.strict && isUnsettled(each))))
     process.exitCode = ExitCode.specification;
+  else if (reports.some(({ limit }) => limit)) process.exitCode = ExitCode.stopped;
 }
 
 function save(terminal: Terminal, uri: string, before: string, jobs: readonly Job[]): void {

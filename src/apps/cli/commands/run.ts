@@ -7,7 +7,6 @@ import { openBlock } from '../../../execution/campaign/campaign-store.ts';
 import { programIds, type UserProgram } from '../../../execution/programs/user-program.ts';
 import { answersOf } from '../../../language/model/answers.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
-import { briefFindings } from '../../../output/report/brief-findings.ts';
 import { type VarySeries, varySeries } from '../../../output/report/vary.ts';
 import { varySvg } from '../../../output/report/vary-svg.ts';
 import type { RunRequest } from '../../../pipeline/api.ts';
@@ -26,6 +25,7 @@ import { outFailure } from '../out-file.ts';
 import { Output } from '../output.ts';
 import { retracing, withPool } from '../pool.ts';
 import { RunTraces } from '../run-traces.ts';
+import { showErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
 import { retrying } from '../waiting.ts';
 import { merge } from './merge.ts';
@@ -33,10 +33,14 @@ import { replay } from './replay.ts';
 
 /** `dsys run FILE [SCENARIO]` */
 export function run(terminal: Terminal, file: string, scenario: string | undefined, options: RunOptions): Promise<void> {
-  if (options.findings || options.worstCases) return replay(terminal, file, scenario, options);
-  if (options.save) throw new UsageError('--save needs --findings or --worst-cases');
   const checker = new Checker([singleFile(file, options.stdinFilename)]);
-  return withPool(terminal, checker, options, (openPool) => runChosen(terminal, checker, file, scenario, options, openPool));
+  return withPool(terminal, checker, options, (openPool) => {
+    const systems = checker.uris.flatMap((uri) => checker.systemsOf(uri));
+    const hasScenarios = systems.some(({ name, scenarios }) => name === (options.system ?? name) && scenarios.length > 0);
+    if (options.findings || options.worstCases || !hasScenarios) return replay(terminal, checker, scenario, options, openPool);
+    if (options.save) throw new UsageError('in a file with scenarios, --save needs --findings or --worst-cases');
+    return runChosen(terminal, checker, file, scenario, options, openPool);
+  });
 }
 
 async function runChosen(
@@ -61,10 +65,7 @@ async function runChosen(
   if (programs.length > 0 && options.coverage)
     throw new UsageError("--coverage counts the branches of handlers, so it can't measure a program");
   output.ran(uri, checked.systems);
-  const errors = briefFindings(checked.findings).filter((finding) => finding.severity === 'error').length;
-  if (errors > 0 && !options.quiet) {
-    terminal.complain(`dsys: ${file} has ${counted(errors, 'error')}; for details, run \`dsys check ${file}\`\n`);
-  }
+  if (!options.quiet) showErrors(terminal, checker, checked.findings);
   // Scenarios run one at a time, so that each result is printed immediately and survives a later interruption.
   const wanted = systems.flatMap(({ code }) => code.scenarios.map(({ name, span }) => ({ code, name, span })));
   const chosen = wanted.filter((candidate) => scenario === undefined || candidate.name === scenario);

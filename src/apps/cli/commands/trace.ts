@@ -12,6 +12,7 @@ import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { readData, singleFile } from '../../api/files.ts';
 import { jsonHeader } from '../json-header.ts';
 import type { TraceOptions } from '../options.ts';
+import { listErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
 
 const results: Readonly<Record<ReplayResult['verdict'], Result['kind']>> = {
@@ -92,14 +93,9 @@ function reported<T>(file: string, read: () => T): T {
 function deploymentOf(path: string, options: TraceOptions): { readonly system: System; readonly deployment: Deployment } {
   const checker = new Checker([singleFile(path)]);
   const [uri = ''] = checker.uris;
-  const { systems, ownFindings } = checker.check(uri, 1);
+  const { systems, findings } = checker.check(uri, 1);
   const found = systems.flatMap(({ system }) => (system ? system.deployments.map((deployment) => ({ system, deployment })) : []));
-  if (found.length === 0) {
-    const errors = ownFindings.filter(({ severity }) => severity === 'error').length;
-    throw new UsageError(
-      errors > 0 ? `${path} has ${counted(errors, 'error')}; for details, run \`dsys check ${path}\`` : `\`${path}\` runs no protocol`,
-    );
-  }
+  if (found.length === 0) throw new UsageError(listErrors(checker, findings).join('\n') || `\`${path}\` runs no protocol`);
   const wanted = found.filter(({ deployment }) => options.deployment === undefined || deployment.called === options.deployment);
   const names = found.map(({ deployment }) => deployment.called);
   if (wanted.length === 0)

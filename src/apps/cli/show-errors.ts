@@ -1,0 +1,20 @@
+import type { Finding } from '../../base/finding.ts';
+import { printableLine } from '../../base/printable.ts';
+import { briefFindings } from '../../output/report/brief-findings.ts';
+import { SourceLocator } from '../../output/report/sources.ts';
+import type { Checker } from '../api/checker.ts';
+import type { Terminal } from './terminal.ts';
+
+/** One line for each error, for a command whose own output has no place for findings. */
+export function listErrors({ sources }: Checker, findings: readonly Finding[]): string[] {
+  const places = new SourceLocator(sources);
+  return briefFindings(findings.filter(({ severity }) => severity === 'error')).map(({ span, code, message }) => {
+    const { path, line, column } = places.of(span);
+    return printableLine(`${path}:${line}:${column}: error[${code}]: ${message}`);
+  });
+}
+
+/** Writes them to stderr. */
+export function showErrors(terminal: Terminal, checker: Checker, findings: readonly Finding[]): void {
+  for (const line of listErrors(checker, findings)) terminal.complain(`${line}\n`);
+}

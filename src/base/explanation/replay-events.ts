@@ -1,0 +1,20 @@
+import type { Fact } from './explanation.ts';
+import type { Fault } from './trigger.ts';
+
+/** What the runs of a worst case show, if it is neither a recovery nor one of the usual harms. */
+export type ReplayOutcome = {
+  readonly kind: 'replayed';
+  readonly result: 'stays-up' | 'stays-safe' | 'meets-goal' | 'misses-goal' | 'no-harm' | 'unmeasured';
+};
+
+/** A row of the timeline of a replay. `at` is in ns, and missing if the row has no moment of its own. */
+export type ReplayEvent = { readonly at?: number | undefined } & (
+  | { readonly kind: 'faults'; readonly faults: readonly Fault[] }
+  /** A line of the scenario. */
+  | { readonly kind: 'action'; readonly text: string }
+  | { readonly kind: 'chaos'; readonly model: string }
+  | { readonly kind: 'handover'; readonly absent: readonly string[]; readonly among: readonly string[] }
+  | { readonly kind: 'more'; readonly count: number }
+  | { readonly kind: 'fact'; readonly fact: Fact }
+  | { readonly kind: 'down' | 'back' | 'still-down' | 'violation'; readonly name: string }
+);
