@@ -27,7 +27,7 @@ export interface Explanation {
 }
 
 export interface Subject {
-  readonly kind: 'service' | 'deployment' | 'network' | 'quorum' | 'node' | 'operation' | 'scenario';
+  readonly kind: 'service' | 'deployment' | 'network' | 'quorum' | 'node' | 'operation' | 'event' | 'metric' | 'scenario';
   readonly name: string;
   /** Its nodes, if the name alone is ambiguous. */
   readonly on?: readonly string[];

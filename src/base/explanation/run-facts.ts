@@ -50,7 +50,15 @@ export type RunOutcome =
   | { readonly kind: 'unbroken'; readonly isOnlyAfterFaults: boolean };
 
 /** Why a scenario passes in spite of a harm. */
-export type UnjudgedHarm = 'lost-writes' | 'service' | 'no-call' | 'no-workload' | 'failover' | 'stuck-client' | 'latency' | 'no-expectation';
+export type UnjudgedHarm =
+  | 'lost-writes'
+  | 'service'
+  | 'no-call'
+  | 'no-workload'
+  | 'failover'
+  | 'stuck-client'
+  | 'latency'
+  | 'no-expectation';
 
 export type RunFact = RunCause | RunCourse | RunJudgement;
 

@@ -6,6 +6,8 @@ export interface Trigger {
   readonly model: string | null;
   /** Set if the faults do the harm only in this order. */
   readonly isOrdered?: boolean;
+  /** Set if the faults have happened in a run. With `isLastDecisive`, the last one has tipped the balance. */
+  readonly run?: { readonly scenario: string; readonly isHarmless?: boolean; readonly isLastDecisive?: boolean };
   /** The lines that allow the faults. */
   readonly lines?: readonly FaultLine[];
 }
@@ -25,6 +27,11 @@ export type FaultKind =
   | 'cut'
   | 'disk-loss'
   | 'write-loss'
+  | 'leave'
+  | 'drift'
+  | 'due-crash'
+  /** Its names say what links do to messages, such as `lose`. */
+  | 'messages'
   | 'restart'
   | 'repair';
 

@@ -1,4 +1,5 @@
 import type { MeasuredOutage } from '../../base/explanation/measured-outage.ts';
+import type { Limit } from '../../base/explanation/run-facts.ts';
 import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import type { Unit } from '../../base/units.ts';
@@ -9,7 +10,6 @@ import type { ForkSides } from './monitors/forks.ts';
 import type { RunCourse } from './services/course.ts';
 import type { ShrinkReport } from './shrink/report.ts';
 import type { RunSummary } from './summary/summary.ts';
-import type { Limit } from '../../base/explanation/run-facts.ts';
 import type { Trace } from './trace/trace.ts';
 
 /** The result of one run, which is a function of the system, the scenario and the seed. */

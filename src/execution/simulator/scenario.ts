@@ -4,18 +4,18 @@
  * its trace is wanted.
  */
 
-import { explainFindings } from './summary/explain-findings.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { asksForOneRun } from '../../language/model/scenario.ts';
 import { scheduleText } from '../../language/model/text/schedule-text.ts';
 import type { SequentialModel } from '../history/model.ts';
-import { causeOf } from './cause/find-cause.ts';
+import { causeOf, needsWholeValues } from './cause/find-cause.ts';
 import { isForeign } from './foreign-program.ts';
 import { Cancelled } from './limits.ts';
 import type { RunResult, ScenarioResult } from './result.ts';
 import { type RunOutcome, runWithSample } from './run-once.ts';
 import type { ScenarioSetup, SeedOutcome } from './scenario-setup.ts';
 import { type ShrinkOptions, shrinkResult } from './shrink/shrink-result.ts';
+import { explainFindings } from './summary/explain-findings.ts';
 import { summarize, summarizeWorst } from './summary/summarize.ts';
 import { maxMeasuredSteps, worstSeed } from './summary/worst-seed.ts';
 import type { CoverageData } from './verdicts/coverage.ts';
@@ -169,11 +169,24 @@ export function concludeScenario(runner: SeedRunner, runs: FinishedRuns): Scenar
     // The coverage of ignored seeds can't be subtracted again, so none is reported in that case.
     coverage: runs.coverage && last === Number.POSITIVE_INFINITY ? coverageReport(system, runner.setup.programs, runs.coverage) : undefined,
     shown,
-    cause: causeOf(system, again?.result ?? null, ({ property, deployment }) => isExpected(scenario, property, deployment)),
+    cause: again ? explainViolation(runner, again.result) : undefined,
   };
-  const result = summarizes ? { ...judged, ...describe(runner, judged, again, outcomes, trace === 'described'), ...explain(runner, judged, again, outcomes) } : judged;
+  const result = summarizes
+    ? { ...judged, ...describe(runner, judged, again, outcomes, trace === 'described'), ...explain(runner, judged, again, outcomes) }
+    : judged;
   if (!runs.shrink || runs.cancelled || isErratic || (foreign.length > 0 && !hasPrograms)) return result;
   return shrinkResult(runner.setup, tallied, result, runs.shrink, { shouldStop: runner.shouldStop, onProgress: runs.onShrink });
+}
+
+/** If two nodes disagree on a collection, a short run is repeated with whole values. */
+function explainViolation({ setup, shouldStop }: SeedRunner, run: RunResult): ScenarioResult['cause'] {
+  const { system, scenario, limits } = setup;
+  const find = (traced: RunResult): ScenarioResult['cause'] =>
+    causeOf(system, traced, ({ property, deployment }) => isExpected(scenario, property, deployment));
+  const cause = find(run);
+  if (!cause || run.trace?.annex?.values || run.steps > maxRepeatedSteps || !needsWholeValues(system, cause)) return cause;
+  const whole = repeated(new SeedRunner({ ...setup, limits: { ...limits, keepsValues: true } }, shouldStop), run, true, false);
+  return whole ? find(whole.result) : cause;
 }
 
 /** Whether a program behaves differently when its seed is repeated. An endless loop takes too long to repeat for that. */
@@ -203,7 +216,12 @@ function describe(
 }
 
 /** Each failed expectation is explained by its own worst seed. */
-function explain(runner: SeedRunner, result: ScenarioResult, again: RunOutcome | null, outcomes: readonly SeedOutcome[]): Pick<ScenarioResult, 'findings' | 'verdicts'> {
+function explain(
+  runner: SeedRunner,
+  result: ScenarioResult,
+  again: RunOutcome | null,
+  outcomes: readonly SeedOutcome[],
+): Pick<ScenarioResult, 'findings' | 'verdicts'> {
   const observed = new Map([[result.shown?.seed, again]]);
   const observe = (seed: number): RunOutcome | null => {
     const stored = outcomes.find((outcome) => outcome.result.seed === seed);

@@ -11,7 +11,6 @@ import { counted, formatQuantity } from '../../base/units.ts';
 import type { RunResult, ScenarioResult, Violation } from '../../execution/simulator/result.ts';
 import { leftOutDeployments } from '../../execution/simulator/services/simulated-deployments.ts';
 import { limitOf } from '../../execution/simulator/summary/limit.ts';
-import { limitText } from '../words/run-figures.ts';
 import type { Period, Strip } from '../../execution/simulator/summary/summary.ts';
 import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
@@ -29,6 +28,7 @@ import {
   nodesStatus,
   trackOf,
 } from '../diagram/story-words.ts';
+import { limitText } from '../words/run-figures.ts';
 import { describeBands, groupBands } from './band-words.ts';
 import { type CallCounts, countRequests, findFailures, sumCalls } from './call-counts.ts';
 import { RunReadings } from './run-readings.ts';

@@ -1,7 +1,8 @@
 import stringWidth from 'fast-string-width';
 import { printable, printableLine } from '../../base/printable.ts';
-import { counted, formatDuration, formatSeconds, listed } from '../../base/units.ts';
+import { counted, enumerated, formatDuration, formatSeconds, listed } from '../../base/units.ts';
 import { type Cause, sentenceText } from '../../execution/simulator/cause/cause.ts';
+import { shortenHashes } from '../../execution/simulator/cause/hashes.ts';
 import { isOpen, type RunResult, type ScenarioResult, type Verdict, type Violation } from '../../execution/simulator/result.ts';
 import { type ShrinkReport, sizesText } from '../../execution/simulator/shrink/report.ts';
 import { roundedText } from '../../execution/simulator/summary/limit.ts';
@@ -16,10 +17,11 @@ import { resultMark } from './result-mark.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
 import { historyLines, summaryLines } from './summary-text.ts';
-import { eventsBefore } from './trace-text.ts';
+import { type EventText, eventsBefore } from './trace-text.ts';
 
 /** Events of the trace to show before a violation. */
 const maxEvents = 15;
+const maxBriefEvents = 6;
 /** The maximum width of the first column. A longer expectation shifts only its own line. */
 const maxTextWidth = 56;
 /** Events are truncated because a message that carries a log could fill the screen. */
@@ -27,10 +29,7 @@ const maxEventLength = 120;
 /** The maximum number of violations to show for a run. Later ones are usually consequences of the first. */
 const maxViolations = 3;
 
-/**
- * Renders a scenario's verdicts as a table, followed by the shown run's violations and the events that led to them. The
- * caller renders the findings as code frames.
- */
+/** Renders what happened in a scenario. The caller renders its findings, so only `verbose` repeats what they say. */
 export function renderScenario(report: ScenarioReport, places: SourceLocator, style: Style, verbose = false): string {
   const { result, repeat, shrunk, searched } = report;
   const place = places.of(result.span);
@@ -39,7 +38,8 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   const mark = scenarioMark(result, style);
   const { summary } = result;
   const bars = summary?.picture?.kind === 'history' ? historyLines(summary.picture, style) : [];
-  const told = summary ? [...summaryLines(summary, style), ...bars] : [];
+  const isRepeated = summary?.repeatsFinding && result.findings.length > 0 && !verbose;
+  const told = summary && !isRepeated ? [...summaryLines(summary, style), ...bars] : [];
   // The command that repeats the run names the schedule.
   const name = result.schedule && !verbose ? `${scenarioName({ ...result, schedule: undefined })} ${adversarial}` : scenarioName(result);
   if (result.explored) {
@@ -51,25 +51,66 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
     `${mark} ${style.bold(printable(name))}${printable(under)} ${style.dim(`${printable(place.path)}:${place.line}, ${seedsOf(result)}`)}`,
     ...told,
   ];
-  const width = Math.min(maxTextWidth, Math.max(0, ...result.verdicts.map((verdict) => stringWidth(printable(verdict.text)))));
-  for (const verdict of result.seeds.count === 0 && kind !== 'breaks' ? [] : result.verdicts) {
-    const text = printable(oneLine(verdict.text));
-    const fill = ' '.repeat(Math.max(0, width - stringWidth(text)));
-    const sign = resultMark(isOpen(verdict) ? 'not-checked' : verdict.passed ? 'holds' : 'breaks', style);
-    const seed = verdict.seed === null || verdict.detail.includes(`seed ${verdict.seed}`) ? '' : style.dim(` (seed ${verdict.seed})`);
-    const often = verdict.rate ? frequencyText(verdict.rate, result.seeds.count) : '';
-    // The finding lists the calls that the bars above show.
-    const detail = bars.length > 0 && !verdict.passed ? verdict.detail.replace(/:\n.*/s, '') : verdict.detail;
-    lines.push(`  ${sign}  ${text}${fill}  ${printable(detail)}${seed}${often === '' ? '' : style.dim(`; ${often}`)}`);
-  }
+  if (result.shown && !verbose) lines.push(...lastSteps(result.shown, result, style));
+  if (result.seeds.count > 0 || kind === 'breaks') lines.push(...verdictLines(result, style, verbose));
   if (searched) lines.push(style.dim(`  ${searchedText(searched, verbose)}`));
   if (result.coverage) lines.push(...coverageLines(result.coverage, places, style));
   if (result.stopped === 'limit') lines.push(`  ${style.yellow('stopped by a limit')}`);
   if (result.stopped === 'cancelled' && !result.isStale) lines.push(`  ${style.yellow('stopped early')}`);
-  if (result.shown) lines.push(...shownRun(result.shown, summary ? undefined : result.cause, style));
+  if (result.shown && verbose) lines.push(...shownRun(result.shown, summary ? undefined : result.cause, style));
   if (kind === 'breaks') lines.push(`  repeat with ${style.bold(printable(repeat))}`);
   for (const [index, report] of (result.shrunk ?? []).entries()) lines.push(...shrunkRun(report, shrunk?.[index], style));
   return `${lines.join('\n')}\n`;
+}
+
+function verdictLines(result: ScenarioResult, style: Style, verbose: boolean): string[] {
+  const rows = result.verdicts.filter((verdict) => verbose || needsRow(verdict, result));
+  const width = Math.min(maxTextWidth, Math.max(0, ...rows.map((verdict) => stringWidth(printable(verdict.text)))));
+  const lines = rows.map((verdict) => {
+    const text = printable(oneLine(verdict.text));
+    const fill = ' '.repeat(Math.max(0, width - stringWidth(text)));
+    const judged = verdict.passed ? 'holds' : 'breaks';
+    // The finding lists the calls that the picture shows.
+    const isDrawn = result.summary?.picture?.kind === 'history' && !verdict.passed;
+    const detail = isDrawn ? verdict.detail.replace(/:\n.*/s, '') : verdict.detail;
+    return `  ${resultMark(isOpen(verdict) ? 'not-checked' : judged, style)}  ${text}${fill}  ${printable(detail)}${howOften(verdict, result, style)}`;
+  });
+  const held = result.verdicts.filter((verdict) => verdict.passed && !rows.includes(verdict));
+  if (!held[0]) return lines;
+  const names = held.map(({ text }) => oneLine(text));
+  const properties = held.filter(({ kind }) => kind !== 'expectation').length;
+  const all = properties > 2 ? [...names.slice(0, -properties), counted(properties, 'property', 'properties')] : names;
+  return [...lines, `  ${resultMark('holds', style)}  ${printable(enumerated(all, Infinity))}${howOften(held[0], result, style)}`];
+}
+
+/** Whether a verdict has a figure or a caveat that neither its finding nor a plain "pass" tells. */
+function needsRow(verdict: Verdict, { seeds, findings, shown }: ScenarioResult): boolean {
+  const { passed, rate, notChecked, hasCaveats, measured, early } = verdict;
+  if (notChecked !== undefined || hasCaveats) return true;
+  if (!passed) return findings.length === 0 || (rate !== undefined && frequencyText(rate, seeds.count) !== '');
+  return measured !== undefined || early !== undefined || rate?.of !== 'failures' || rate.runs < seeds.count || Boolean(shown?.error);
+}
+
+function howOften({ rate }: Verdict, { seeds }: ScenarioResult, style: Style): string {
+  const often = rate ? frequencyText(rate, seeds.count) : '';
+  return often && style.dim(`; ${often}`);
+}
+
+/** The steps that led to an error or a violation. Those before a missed deadline have nothing to do with it. */
+function lastSteps(run: RunResult, { cause, summary }: ScenarioResult, style: Style): string[] {
+  if (run.error) return eventLines(run, -1, run.error.time, style, maxBriefEvents);
+  const violation = run.violations.find(({ property }) => property === cause?.property) ?? run.violations[0];
+  const told = cause && !summary ? [`  ${style.bold(printable(sentenceText(cause.sentence)))}`] : [];
+  if (cause?.moments.length)
+    return [
+      ...told,
+      ...alignEvents(
+        cause.moments.map((each) => ({ ...each, time: formatSeconds(each.time) })),
+        style,
+      ),
+    ];
+  if (!violation || violation.event < 0) return told;
+  return [...told, ...eventLines(run, violation.event, violation.time, style, maxBriefEvents, cause?.hasHashes)];
 }
 
 function scenarioMark(result: ScenarioResult, style: Style): string {
@@ -161,12 +202,23 @@ function violationLines(run: RunResult, violation: Violation, withEvents: boolea
   return [line, ...eventLines(run, violation.event, violation.time, style)];
 }
 
-function eventLines(run: RunResult, event: number, time: number, style: Style): string[] {
+function eventLines(
+  run: RunResult,
+  event: number,
+  time: number,
+  style: Style,
+  most: number = maxEvents,
+  hasHashes: boolean = false,
+): string[] {
   if (!run.trace) return [];
   // If the trace was truncated earlier, its last events are unrelated to the violation.
   const last = run.trace.length > 0 ? (run.trace.time[run.trace.length - 1] as number) : 0;
   if (run.trace.truncated && last < time) return [`    ${style.dim('the trace ends before this moment')}`];
-  const events = eventsBefore(run.trace, event, time, maxEvents);
+  const events = eventsBefore(run.trace, event, time, most);
+  return alignEvents(hasHashes ? events.map((each) => ({ ...each, text: shortenHashes(each.text) })) : events, style);
+}
+
+function alignEvents(events: readonly EventText[], style: Style): string[] {
   const nodeWidth = Math.max(0, ...events.map((step) => stringWidth(printable(step.node))));
   const timeWidth = Math.max(0, ...events.map((step) => step.time.length));
   return events.map((step) => {

@@ -1,15 +1,21 @@
 import stringWidth from 'fast-string-width';
 import { printableLine } from '../../base/printable.ts';
+import { formatTime } from '../../base/units.ts';
 import { barText, historyLayout } from '../../execution/simulator/summary/history-layout.ts';
 import type { HistoryPicture, RunSummary } from '../../execution/simulator/summary/summary.ts';
+import { writeTimeline } from '../words/run-summary.ts';
 import type { Style } from './style.ts';
 
 /** A wider picture would wrap in most terminals. */
 const maxWidth = 118;
 
 /** The sentence of a summary and its details, indented. */
-export function summaryLines({ sentence, detail, scope }: RunSummary, style: Style): string[] {
-  const lines = [style.bold(printableLine(sentence)), printableLine(detail), scope && style.dim(printableLine(scope))];
+export function summaryLines({ explanation, sentence, detail, scope }: RunSummary, style: Style): string[] {
+  const { moments, notes } = explanation ? writeTimeline(explanation) : { moments: [], notes: [detail] };
+  const times = moments.map(({ at }) => (at === null ? '' : formatTime(at)));
+  const width = Math.max(0, ...times.map(({ length }) => length));
+  const rows = moments.map(({ text }, row) => `  ${style.dim((times[row] ?? '').padStart(width))}  ${printableLine(text)}`);
+  const lines = [style.bold(printableLine(sentence)), ...rows, ...notes.map(printableLine), scope && style.dim(printableLine(scope))];
   return lines.filter(Boolean).map((line) => `  ${line}`);
 }
 

@@ -17,6 +17,10 @@ const verbs: Readonly<Record<FaultKind, Forms>> = {
   cut: ['is cut', 'are cut'],
   'disk-loss': ['loses its disk', 'lose their disks'],
   'write-loss': ['loses its last writes', 'lose their last writes'],
+  leave: ['leaves', 'leave'],
+  drift: ['gets a drifting clock', 'get drifting clocks'],
+  'due-crash': ['is set to crash', 'are set to crash'],
+  messages: ['messages', 'messages'],
   restart: ['restarts', 'restart'],
   repair: ['is repaired', 'are repaired'],
 };
@@ -44,6 +48,7 @@ export function phraseFaults({ faults, isOrdered }: Pick<Trigger, 'faults' | 'is
 
 export function phraseFault(fault: Fault, naming: Naming = inFull): string {
   const { kind, lasts } = fault;
+  if (kind === 'messages') return `links ${enumerated(fault.names)} ${chooseVerb(fault)}`;
   const what = kind === 'partition' ? 'the network splits' : `${nameVictims(fault, naming)} ${chooseVerb(fault)}`;
   if (lasts === undefined) return what;
   return `${what} for ${lasts === Infinity ? 'good' : formatTime(lasts)}`;

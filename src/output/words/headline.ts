@@ -3,7 +3,8 @@ import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
 import { phraseFact } from './facts.ts';
 import { phraseFaults } from './faults.ts';
 import { listNames, measure, type OutcomeTable, quote } from './grammar.ts';
-import { runOutcomes } from './run-facts.ts';
+import { runOutcomes } from './run-outcomes.ts';
+import { listRunEndings } from './run-trigger.ts';
 
 const maxLength = 80;
 
@@ -22,6 +23,7 @@ export function phraseOutcome({ subject, outcome }: Pick<Explanation, 'subject' 
 export function writeHeadline(explanation: Explanation): string {
   const { trigger, outcome } = explanation;
   const what = phraseOutcome(explanation);
+  if (trigger.run) return what + (listRunEndings(trigger).find((ending) => measure(what + ending) <= maxLength) ?? '');
   const under = trigger.model === null ? what : `${what} under ${quote(trigger.model)}`;
   if (trigger.faults.length === 0) return trigger.model === null ? `${what}${phraseAlways(outcome)}` : under;
   const headlines = [3, 1].map((most) => `${what} if ${phraseFaults(trigger, { most, beyond: 'count' })}`);

@@ -45,7 +45,8 @@ export const runFacts: FactTable<RunFact> = {
     },
   },
   'no-answers': {
-    sentence: ({ from, to, isUnfinished }) => `from ${formatTime(from)}, no call is answered for ${isUnfinished ? 'at least ' : ''}${formatTime(to - from)}`,
+    sentence: ({ from, to, isUnfinished }) =>
+      `from ${formatTime(from)}, no call is answered for ${isUnfinished ? 'at least ' : ''}${formatTime(to - from)}`,
   },
   'other-causes': {
     sentence: ({ from }) => (from === null ? 'a part of it has another cause' : `from ${formatTime(from)}, it has another cause`),

@@ -16,7 +16,8 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
   'calls-overdue': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'stays', 'stay')} unanswered`,
   'calls-answered': (subject, calls) =>
     `${countCalls(subject, calls, calls.total)} ${agree(calls.total, 'succeeds in', 'succeed within')} ${formatTime(calls.slowest)}`,
-  latency: (subject, outcome) => `the ${statistics[outcome.statistic] ?? outcome.statistic} latency of ${subject} is ${phraseTime(outcome)}`,
+  latency: (subject, outcome) =>
+    `the ${statistics[outcome.statistic] ?? outcome.statistic} latency of ${subject} is ${phraseTime(outcome)}`,
   'loses-writes': (subject, { count }) => `${subject} loses ${counted(count, 'acknowledged write')}`,
   'loses-data'(subject, outcome) {
     if (outcome.time < Infinity) return `${subject} loses the last ${phraseTime(outcome)} of its writes`;

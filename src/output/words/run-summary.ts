@@ -11,7 +11,7 @@ export interface Moment {
   readonly text: string;
 }
 
-const maxFaults = 3;
+const maxRows = 6;
 
 /** For a view whose picture shows when the faults happen. */
 export function listDetails({ facts, asides = [] }: Explanation): Fact[] {
@@ -28,8 +28,10 @@ export function writeTimeline(explanation: Explanation): { readonly moments: Mom
   const details = listDetails(explanation);
   const others = describeOthers(explanation);
   if (trigger.faults.length === 0 || trigger.run?.isHarmless) return { moments: [], notes: [...details.map(describeFact), ...others] };
-  const faults = trigger.faults.slice(-maxFaults).map((fault) => ({ at: fault.at ?? null, text: toSentence(phraseFault(fault)) }));
-  const isRow = (fact: Fact): boolean => facts.slice(-2).includes(fact) || fact.kind === 'resumes';
+  const faults = trigger.faults
+    .slice(-Math.max(1, maxRows - 1 - facts.length))
+    .map((fault) => ({ at: fault.at ?? null, text: toSentence(phraseFault(fault)) }));
+  const isRow = (fact: Fact): boolean => facts.includes(fact) || fact.kind === 'resumes';
   const rows = details.filter(isRow).map((fact) => ({ at: fact.kind === 'resumes' ? (fact.at ?? null) : null, text: describeFact(fact) }));
   return { moments: [...faults, ...rows], notes: [...details.filter((fact) => !isRow(fact)).map(describeFact), ...others] };
 }

@@ -40,10 +40,8 @@ function isIntermediate({ trace }: RunResult, { kind, time }: Violation): boolea
 }
 
 /** Why a counterexample to liveness never gets any further. */
-function endingOf({ cache }: ExplorationResult, { path, detail }: Counterexample): string {
+function endingOf({ cache }: ExplorationResult, { path, loops }: Counterexample): string {
   const lost = path.map(({ outcome }) => cache.outcomes.faultEvents.get(outcome)).find((event) => event?.kind === 'lost call');
-  const ending = detail.startsWith('the last ')
-    ? 'ends in a loop that can repeat forever'
-    : 'can stop here, because no further step has to happen';
+  const ending = loops ? 'ends in a loop that can repeat forever' : 'can stop here, because no further step has to happen';
   return `${lost ? `The call of ${lost.operation} is lost, and the` : 'The'} run ${ending}.`;
 }

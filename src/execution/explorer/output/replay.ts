@@ -58,7 +58,12 @@ export function replayOf(
     const scenario = scenarioOf(exploration, explored, found, name, byzantineNodes, style);
     if (!scenario) continue;
     const specifications = specificationsFor(system, scenario);
-    const outcome = runWithSample(extended, programs, scenario, 1, { trace: true, observes: true, specifications });
+    const outcome = runWithSample(extended, programs, scenario, 1, {
+      trace: true,
+      observes: true,
+      limits: { keepsValues: true },
+      specifications,
+    });
     if (!isSame(explored, found, scenario, outcome)) continue;
     const adversaries = adversariesText(byzantineNodes, cache);
     return {

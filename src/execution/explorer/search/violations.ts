@@ -15,6 +15,8 @@ export interface Counterexample {
   readonly detail: string;
   /** The steps in order, beginning with the startup. */
   readonly path: readonly TraceStep[];
+  /** Set if the last steps repeat forever. */
+  readonly loops?: true;
   /** The time of the violation in ns, or 0 without a clock. */
   readonly time: number;
   /** The messages that slow nodes delay in the run. */
@@ -41,7 +43,15 @@ export class ViolationLog {
   /** Records that a state violates a property. For liveness, `cycle` has the steps that repeat from there. */
   report(state: StoredState, property: number, detail: string, cycle: readonly TraceStep[] = []): void {
     const trace = this.has(property) ? null : this.traceTo(state, property, null);
-    if (trace) this.found.push({ property, failure: null, detail, ...trace, path: [...trace.path, ...cycle] });
+    if (trace)
+      this.found.push({
+        property,
+        failure: null,
+        detail,
+        ...trace,
+        path: [...trace.path, ...cycle],
+        ...(cycle.length > 0 && { loops: true }),
+      });
   }
 
   /** Records the failures of an outcome. An expected `assert` counts as a violation of its property instead. */

@@ -20,6 +20,17 @@ export interface Cause {
   readonly sides: readonly CauseSide[];
   /** The node that told the two sides different things, or that voted on both sides. */
   readonly fork: Fork | null;
+  /** The messages of the fork, and the step in which each side decided, in order of time. Empty unless there are two sides. */
+  readonly moments: readonly CauseMoment[];
+  /** Whether long numbers stand for hashes. */
+  readonly hasHashes: boolean;
+}
+
+export interface CauseMoment {
+  /** In ns. */
+  readonly time: number;
+  readonly node: string;
+  readonly text: string;
 }
 
 /** A piece of a sentence. */

@@ -4,21 +4,23 @@ import type { ValueTree } from '../../../base/value-tree.ts';
 import type { Violation } from '../result.ts';
 import type { ShownTable } from '../trace/annex.ts';
 
-export interface RivalDecisions {
+interface Difference {
+  /** The innermost named field in which two values differ, and the way to it, such as `.block.txs[0]`. Both may be ''. */
+  readonly field: string;
+  readonly path: string;
+  readonly values: readonly [string, string];
+}
+
+export interface RivalDecisions extends Difference {
   /** From 1. */
   readonly position: number;
-  /** The innermost named field in which they differ, or ''. */
-  readonly field: string;
-  readonly values: readonly [string, string];
 }
 
 export function findRivalDecisions(table: ShownTable, violation: Violation, nodes: readonly number[]): RivalDecisions | null {
   if (table.fullAt !== undefined && table.fullAt <= violation.time) return null;
   const [one = [], other = []] = nodes.map((node) => listDecisions(table, violation, node));
   const at = one.findIndex((decision, index) => decision !== other[index]);
-  const differences = listDifferences(one[at], other[at], '');
-  // A string, such as a command, says more than a number or a node.
-  const difference = differences.find(({ values }) => values[0].startsWith('"')) ?? differences[0];
+  const difference = findDifference(one[at], other[at]);
   return difference ? { position: at + 1, ...difference } : null;
 }
 
@@ -33,9 +35,17 @@ function listDecisions(table: ShownTable, { deployment, time }: Violation, node:
   return decisions;
 }
 
+export function findDifference(one: ValueTree | undefined, other: ValueTree | undefined): Difference | undefined {
+  const differences = listDifferences(one, other, '', '');
+  // A string, such as a command, says more than a number or a node.
+  return differences.find(({ values }) => values[0].startsWith('"')) ?? differences[0];
+}
+
 /** The places in which both have a plain value, and these differ. */
-function listDifferences(one: ValueTree | undefined, other: ValueTree | undefined, field: string): Omit<RivalDecisions, 'position'>[] {
-  if (typeof one === 'string' && typeof other === 'string') return one === other ? [] : [{ field, values: [one, other] }];
+function listDifferences(one: ValueTree | undefined, other: ValueTree | undefined, field: string, path: string): Difference[] {
+  if (typeof one === 'string' && typeof other === 'string') return one === other ? [] : [{ field, path, values: [one, other] }];
   if (typeof one !== 'object' || typeof other !== 'object' || one.kind === 'set' || one.kind === 'map') return [];
-  return one.items.flatMap((item, at) => listDifferences(item, other.items[at], one.keys[at] ?? field));
+  return one.items.flatMap((item, at) =>
+    listDifferences(item, other.items[at], one.keys[at] ?? field, one.keys[at] ? `${path}.${one.keys[at]}` : `${path}[${at}]`),
+  );
 }

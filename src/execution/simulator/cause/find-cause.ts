@@ -3,13 +3,16 @@
 // nodes different things (the fork). If there is no such step, the explanation names the messages on which each node
 // based its decision.
 
+import { isPlain } from '../../../compiler/layout.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { RunResult, Violation } from '../result.ts';
 import { EventKind, type Trace } from '../trace/trace.ts';
 import { isFault, nameAt } from '../trace/trace-steps.ts';
 import type { Cause, CauseSide, Fork } from './cause.ts';
 import { findRivalDecisions } from './decisions.ts';
+import { type DifferingEntry, findDifferingEntry } from './entries.ts';
 import { type ForkStep, findFork } from './fork.ts';
+import { computesHashes, shortenHashes } from './hashes.ts';
 import { findNews } from './news.ts';
 import { type CausalHistory, historyOf } from './past.ts';
 import { type BrokenProperty, brokenProperty, missedGuarantee, type Witness } from './property.ts';
@@ -39,12 +42,14 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
   if (last < 0) return null;
   const property = brokenProperty(system, trace.nodes, violation);
   const history = historyOf(trace, last);
-  const holdings = witnesses(history, property, violation).map((witness) => holdingOf(history, witness));
+  const latest = witnesses(history, property, violation).map((witness) => holdingOf(history, witness));
+  const entry = findEntry(system, history, violation, latest);
+  const holdings = latest.map((holding, at) => ({ ...holding, decision: entry?.steps[at] ?? holding.decision }));
   const byzantineChanges = byzantineChangesOf(trace, last);
   const votes = holdings.map(({ decision }) => (decision < 0 ? null : votesFor(history, decision)));
   const [one, other] = holdings;
   const protocol = system.protocols[system.deployments[violation.deployment]?.protocol ?? -1];
-  const values = one && other ? sideValues(one, other) : ['', ''];
+  const values = entry?.values ?? (one && other ? sideValues(one, other) : ['', '']);
   const forked =
     one && other && one.decision >= 0 && other.decision >= 0
       ? findFork(
@@ -85,8 +90,8 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
   const rivals = shown && one && other ? findRivalDecisions(shown, violation, [one.node, other.node]) : null;
   const byzantineSenders = byzantine.filter((node) => hasSentAsByzantine(history, byzantineChanges, node));
   const facts = { byzantine, memberValues, history, violation, step, holdings, values, forked, votes, onBothSides, news, fork, ending };
-  return {
-    ...explanationOf({ ...facts, byzantineSenders, rivals, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
+  const cause: Cause = {
+    ...explanationOf({ ...facts, byzantineSenders, rivals, entry, guarantee: missedGuarantee(system, violation) }, property.hasDeadline),
     property: violation.property,
     span: property.span,
     documentation: property.documentation,
@@ -95,7 +100,37 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
     variables: property.variables,
     sides,
     fork,
+    hasHashes: computesHashes(protocol),
   };
+  return nameHashes(cause);
+}
+
+/** Whether a run that keeps whole values may explain more. */
+export function needsWholeValues({ protocols }: System, { sides, variables, moments }: Cause): boolean {
+  const hasParts = protocols.some(({ state }) => state.some(({ name, type }) => variables.includes(name) && !isPlain(type)));
+  return sides.length === 2 && moments.length > 0 && hasParts;
+}
+
+/** It looks at the first variable whose values differ, or are cut off. */
+function findEntry(
+  system: System,
+  history: CausalHistory,
+  violation: Violation,
+  [one, other]: readonly NodeValues[],
+): DifferingEntry | null {
+  if (!one || !other || violation.kind !== 'invariant') return null;
+  const mayDiffer = ([name, value]: readonly [string, string]): boolean =>
+    other.values.has(name) && (other.values.get(name) !== value || value.endsWith('…'));
+  const [variable] = [...one.values].find(mayDiffer) ?? [];
+  const owner = system.deployments[violation.deployment]?.called ?? '';
+  return variable === undefined ? null : findDifferingEntry(history, violation, owner, variable, [one.node, other.node]);
+}
+
+function nameHashes(cause: Cause): Cause {
+  if (!cause.hasHashes) return cause;
+  const shorten = <Part extends { readonly text: string }>(part: Part): Part => ({ ...part, text: shortenHashes(part.text) });
+  const sides = cause.sides.map((side) => ({ ...side, value: shortenHashes(side.value) }));
+  return { ...cause, sides, sentence: cause.sentence.map(shorten), moments: cause.moments.map(shorten) };
 }
 
 /** The last row that the property could see. A failed assert is recorded before the state changes of its step. */

@@ -5,10 +5,11 @@ import { counted, enumerated, formatDuration } from '../../../base/units.ts';
 import type { Violation } from '../result.ts';
 import { EventKind } from '../trace/trace.ts';
 import { detailAt, nameAt } from '../trace/trace-steps.ts';
-import { type Cause, type Fork, type SentencePart, sentenceText } from './cause.ts';
+import { type Cause, type CauseMoment, type Fork, type SentencePart, sentenceText } from './cause.ts';
 import { hasDropped, listCuts, separates } from './cuts.ts';
 import type { RivalDecisions } from './decisions.ts';
 import { differingWords, wordsOf } from './differing-words.ts';
+import type { DifferingEntry } from './entries.ts';
 import type { ForkStep } from './fork.ts';
 import type { OneSidedMessage } from './news.ts';
 import type { CausalHistory } from './past.ts';
@@ -44,6 +45,7 @@ export interface ViolationFacts {
   readonly onBothSides: readonly [number, number] | null;
   readonly news: OneSidedMessage | null;
   readonly fork: Fork | null;
+  readonly entry: DifferingEntry | null;
   readonly rivals: RivalDecisions | null;
   /** For a run of an untimed exploration, whose times mean nothing: a sentence on why a liveness property stays unmet. */
   readonly ending: string | undefined;
@@ -79,9 +81,9 @@ function keyWord(stretches: ReturnType<typeof differingWords>[0]): string {
 }
 
 /** A missed guarantee comes first, with the faults behind it, and the state of the nodes follows it. */
-export function explanationOf(facts: ViolationFacts, hasDeadline: boolean): Pick<Cause, 'sentence' | 'step'> {
+export function explanationOf(facts: ViolationFacts, hasDeadline: boolean): Pick<Cause, 'sentence' | 'step' | 'moments'> {
   const [sentence, step] = [sentenceOf(facts), stepSentence(facts, hasDeadline)];
-  if (!facts.guarantee) return { sentence, step };
+  if (!facts.guarantee) return { sentence, step, moments: listMoments(facts) };
   const faults = isLate(facts)
     ? clausesOf(
         nodesWere(facts, downAt(facts.history), 'down'),
@@ -89,7 +91,24 @@ export function explanationOf(facts: ViolationFacts, hasDeadline: boolean): Pick
         cutText(facts) ?? describeHealedCut(facts),
       )
     : '';
-  return { sentence: [{ text: `${facts.guarantee}${faults}.` }], step: `${sentenceText(sentence)} ${step}`.trim() };
+  return { sentence: [{ text: `${facts.guarantee}${faults}.` }], step: `${sentenceText(sentence)} ${step}`.trim(), moments: [] };
+}
+
+function listMoments(facts: ViolationFacts): CauseMoment[] {
+  const { history, holdings, entry, forked, onBothSides, news } = facts;
+  const { trace } = history;
+  if (holdings.length !== 2 || isLate(facts)) return [];
+  const sends = (forked?.sent ?? onBothSides ?? (news ? [news.row] : [])).map((row) => ({
+    row,
+    text: `sends ${nameOf(facts, trace.peer[row] as number)} ${nameAt(trace, row)}(${detailAt(trace, row)})`,
+  }));
+  const decisions = holdings.flatMap(({ decision: row, values, changed }, at) => {
+    const written = new Map(entry ? [[entry.path, entry.values[at] ?? '']] : [...values].filter(([variable]) => changed.has(variable)));
+    return row < 0 ? [] : { row, text: `sets ${heldText(written)} after ${triggerText(history, row)}` };
+  });
+  return [...sends, ...decisions]
+    .sort((a, b) => a.row - b.row)
+    .map(({ row, text }) => ({ time: trace.time[row] as number, node: nameOf(facts, trace.node[row] as number), text }));
 }
 
 function sentenceOf(facts: ViolationFacts): readonly SentencePart[] {
@@ -160,7 +179,9 @@ function told(facts: ViolationFacts, { sent }: ForkStep): readonly SentencePart[
   const saysValues = values.every((value, at) => value !== '' && contents[at]?.includes(value));
   if (saysValues)
     return [{ text: `${speaker}told ${first} ` }, side(values, 0), { text: ` and ${second} ` }, side(values, 1), { text: end }];
-  return [{ text: `${speaker}sent ${first} and ${second} different ${message} messages${end}` }];
+  const sending = `sent ${first} and ${second} different ${message} messages`;
+  const difference = describeDifference(facts, `, after ${nameOf(facts, fork?.node ?? -1)} ${fork?.lies ? 'lied and ' : ''}${sending}`);
+  return difference ?? [{ text: `${speaker}${sending}${end}` }];
 }
 
 function side(values: readonly string[], at: number): SentencePart {
@@ -176,6 +197,7 @@ function apart(facts: ViolationFacts): readonly SentencePart[] {
   const differing = shared.find((variable) => one.values.get(variable) !== other.values.get(variable));
   const reason = reasonOf(facts) || (shared.length > 0 && differing !== undefined ? rolesText(facts, shared) : '');
   if (shared.length === 0) return [{ text: `${first} has ${heldText(one.values)}, but ${second} has ${heldText(other.values)}${reason}.` }];
+  if (facts.entry) return describeDisagreement(facts, facts.entry.path, reason);
   if (differing === undefined) {
     const [cut] = shared.filter((variable) => one.values.get(variable)?.endsWith('…'));
     if (cut) return describeDisagreement(facts, cut, reason);
@@ -200,10 +222,18 @@ function apart(facts: ViolationFacts): readonly SentencePart[] {
 /** For a variable whose text in the trace doesn't show the difference. */
 function describeDisagreement(facts: ViolationFacts, variable: string, reason: string): readonly SentencePart[] {
   const [first, second] = facts.holdings.map(({ node }) => actorOf(facts, node));
-  if (!facts.rivals) return [{ text: `${first} and ${second} disagree on ${variable}${reason}.` }];
-  const { position, field } = facts.rivals;
-  const values = facts.rivals.values.map(short);
-  const opening = `Decision ${position} forks: ${first} has ${field && `${field} = `}`;
+  return describeDifference(facts, reason) ?? [{ text: `${first} and ${second} disagree on ${variable}${reason}.` }];
+}
+
+/** The decision or else the entry in which the two nodes differ, if that is known. */
+function describeDifference(facts: ViolationFacts, reason: string): readonly SentencePart[] | null {
+  const { rivals, entry, forked, holdings } = facts;
+  const values = (rivals ?? entry)?.values.map(short);
+  if (!values) return null;
+  const [first, second] = holdings.map(({ node }) => (forked ? nameOf(facts, node) : actorOf(facts, node)));
+  const opening = rivals
+    ? `Decision ${rivals.position} forks: ${first} has ${rivals.field && `${rivals.field} = `}`
+    : `${first} has ${entry?.path} = `;
   return [{ text: opening }, side(values, 0), { text: `, but ${second} has ` }, side(values, 1), { text: `${reason}.` }];
 }
 

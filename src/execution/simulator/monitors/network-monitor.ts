@@ -1,6 +1,6 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { measureWorkingNetwork, type WorkingFigure } from '../../../analysis/rules/whole-network.ts';
 import { valueIfAny } from '../../../analysis/wording/expression-text.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { counted, formatCount, formatDuration } from '../../../base/units.ts';
 import { OutOfWork, orOutOfWork } from '../../../base/work.ts';
 import type { Expression } from '../../../language/model/code.ts';

@@ -1,5 +1,5 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { measureWorkingNetwork } from '../../../analysis/rules/whole-network.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { ifDecided } from '../../../base/work.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { Kernel } from '../kernel.ts';
@@ -14,7 +14,14 @@ export function explainSpread({ system, network }: Kernel, members: readonly num
   const [origin = '', name = ''] = nodes;
   if (origin === name) return [];
   const intact = { isUp: (): boolean => true, isCut: (): boolean => false };
-  const path = ifDecided(() => measureWorkingNetwork(system, 'worst_latency', ends.toSorted((a, b) => a - b), intact));
+  const path = ifDecided(() =>
+    measureWorkingNetwork(
+      system,
+      'worst_latency',
+      ends.toSorted((a, b) => a - b),
+      intact,
+    ),
+  );
   const distance = path && path.value < Infinity ? path.value : null;
   const uploads = members.map((node) => network.access?.uploadTimeOf(node) ?? 0).filter((each) => each > 0);
   const time = uploads.reduce((sum, each) => sum + each, 0) / Math.max(1, uploads.length) / values;

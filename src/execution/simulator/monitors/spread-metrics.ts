@@ -1,6 +1,5 @@
-import { explainSpread } from './spread-facts.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { valueIfAny } from '../../../analysis/wording/expression-text.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { formatRatio } from '../../../base/units.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
@@ -15,6 +14,7 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 import { Flag } from '../node-status.ts';
 import { type Estimate, statistic } from '../verdicts/metrics.ts';
+import { explainSpread } from './spread-facts.ts';
 import { type EventLog, type MessageLog, SpreadLog } from './spread-log.ts';
 
 interface Asked {

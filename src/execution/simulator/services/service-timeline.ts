@@ -1,4 +1,3 @@
-import { type Estimate, unfinishedOutage } from '../verdicts/metrics.ts';
 import type { Operators } from '../../../analysis/engine/index.ts';
 import { settlingTime } from '../../../analysis/needs/settling-time.ts';
 import { componentAt, isMet } from '../../../analysis/services/graph.ts';
@@ -8,6 +7,7 @@ import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
+import { type Estimate, unfinishedOutage } from '../verdicts/metrics.ts';
 import type { RunCourse } from './course.ts';
 import { declaredPart } from './declared-times.ts';
 import { type DownPhase, lengthOf, OutageCauses } from './outage-causes.ts';

@@ -21,7 +21,11 @@ const maxLabelledFaults = 3;
 /** @param course what else was observed. Its first fact stands in for a cause that isn't known. */
 export function explainHarm(run: ObservedRun, subject: Subject, outcome: Outcome, blame: Blame, course: readonly Fact[] = []): Explanation {
   const { faults, causes } = blame;
-  const trigger = { faults: faults.map(({ fault }) => fault), model: null, run: { scenario: run.scenario, isLastDecisive: causes.length > 0 } };
+  const trigger = {
+    faults: faults.map(({ fault }) => fault),
+    model: null,
+    run: { scenario: run.scenario, isLastDecisive: causes.length > 0 },
+  };
   const root = causes.at(-1);
   if (faults.length === 1 && root && !root.span)
     return { subject, outcome, trigger, facts: causes.with(-1, { ...root, span: faults[0]?.span }), asides: course };

@@ -48,7 +48,11 @@ export function blameFor({ system }: ObservedRun, causes: readonly Fact[], fault
 }
 
 export function blameAt(run: ObservedRun, causes: readonly Fact[], faults: readonly InjectedFault[], time: number): Blame {
-  return blameFor(run, causes, faults.filter(({ from, to }) => from <= time && time < to));
+  return blameFor(
+    run,
+    causes,
+    faults.filter(({ from, to }) => from <= time && time < to),
+  );
 }
 
 export function blameOutage(run: ObservedRun, { facts, faults, from }: InferredOutage): Blame {
@@ -74,7 +78,12 @@ export function blameCalls(run: ObservedRun, { deployment, stranding, faults }: 
   const outage = listOutagesOf(run, deployment).find(hasMost);
   if (outage) return blameOutage(run, outage);
   if (stranding && hasMost(stranding)) return blameAt(run, stranding.facts, faults, stranding.from);
-  return blameTargets(run, calls.filter(({ answeredAt }) => answeredAt < 0)) ?? { faults: listFaultsDuring(faults, calls), causes: [] };
+  return (
+    blameTargets(
+      run,
+      calls.filter(({ answeredAt }) => answeredAt < 0),
+    ) ?? { faults: listFaultsDuring(faults, calls), causes: [] }
+  );
 }
 
 function blameTargets(run: ObservedRun, failed: Calls): Blame | null {
@@ -82,7 +91,10 @@ function blameTargets(run: ObservedRun, failed: Calls): Blame | null {
   const faults = run.faults.filter((fault) => (hit.get(fault)?.length ?? -1) >= tellingShare * failed.length);
   if (faults.length === 0) return null;
   const calls = faults.flatMap((fault) => hit.get(fault) ?? []);
-  const names = nodeNames(run.system, [...new Set(calls.map(({ target }) => target))].sort((a, b) => a - b));
+  const names = nodeNames(
+    run.system,
+    [...new Set(calls.map(({ target }) => target))].sort((a, b) => a - b),
+  );
   return { faults, causes: [{ kind: 'faulty-target', names, nodes: names, count: calls.length, failed: failed.length }] };
 }
 

@@ -49,9 +49,15 @@ function interpret({ system }: ObservedRun, { metric, value, limit }: Figure): [
     case 'count':
       return [event, { kind: 'happens', count: value }];
     case 'messages_per':
-      return [{ kind: 'operation', name: metric.operation }, { kind: 'messages-per-call', count: value }];
+      return [
+        { kind: 'operation', name: metric.operation },
+        { kind: 'messages-per-call', count: value },
+      ];
     default:
-      return [{ kind: 'metric', name: metricText(metric) }, { kind: 'figure', value, limit }];
+      return [
+        { kind: 'metric', name: metricText(metric) },
+        { kind: 'figure', value, limit },
+      ];
   }
 }
 

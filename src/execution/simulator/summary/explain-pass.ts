@@ -67,7 +67,15 @@ function explainMetDowntime(run: PassedRun, service: ObservedService, goals: rea
 function explainActivity(run: PassedRun): Explanation {
   const { shown, brokeEarly, scenario } = run;
   const sum = (of: 'calls' | 'succeeded'): number => shown.metrics.operations.reduce((total, each) => total + each[of], 0);
-  const activity: Fact = { kind: 'activity', calls: sum('calls'), answered: sum('succeeded'), messages: shown.delivered, duration: shown.end };
+  const activity: Fact = {
+    kind: 'activity',
+    calls: sum('calls'),
+    answered: sum('succeeded'),
+    messages: shown.delivered,
+    duration: shown.end,
+  };
   const faults = brokeEarly ? [] : run.faults;
-  return explainHarmless({ ...run, faults }, { kind: 'scenario', name: scenario }, { kind: 'unbroken', isOnlyAfterFaults: brokeEarly }, [activity]);
+  return explainHarmless({ ...run, faults }, { kind: 'scenario', name: scenario }, { kind: 'unbroken', isOnlyAfterFaults: brokeEarly }, [
+    activity,
+  ]);
 }

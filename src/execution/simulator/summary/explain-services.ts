@@ -35,12 +35,19 @@ export function explainInferred(run: ObservedRun, outage: InferredOutage): Expla
 export function explainRequests(run: ObservedRun, requests: ObservedRequests): Explanation {
   const { service, calls: total, succeeded, latency, failures, faults } = requests;
   const subject = nameSubject(run, service);
-  if (!failures) return explainHarmless({ ...run, faults }, subject, { kind: 'calls-answered', of: 'service', total, slowest: latency?.max ?? 0 });
+  if (!failures)
+    return explainHarmless({ ...run, faults }, subject, { kind: 'calls-answered', of: 'service', total, slowest: latency?.max ?? 0 });
   const outcome: Outcome = { kind: 'calls-fail', of: 'service', total, count: total - succeeded };
   return explainHarm(run, subject, outcome, blameRequests(run, requests), [{ kind: 'failure-period', ...failures }]);
 }
 
-export function explainSlowRequests(run: ObservedRun, requests: ObservedRequests, statistic: Statistic, time: number, limit: number): Explanation {
+export function explainSlowRequests(
+  run: ObservedRun,
+  requests: ObservedRequests,
+  statistic: Statistic,
+  time: number,
+  limit: number,
+): Explanation {
   const blame = blameJam(requests) ?? { faults: requests.faults, causes: [] };
   return explainHarm(run, nameSubject(run, requests.service), { kind: 'latency', statistic, time, limit }, blame, countFailures(requests));
 }

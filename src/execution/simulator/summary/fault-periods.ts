@@ -1,11 +1,11 @@
 import type { Fault, FaultKind } from '../../../base/explanation/trigger.ts';
 import type { Span } from '../../../base/source.ts';
-import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { counted, enumerated } from '../../../base/units.ts';
 import { faultActionWords, type PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { zoneNoun } from '../../../language/model/domains.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { FaultPeriod } from './summary.ts';
 
 export interface InjectedFault extends FaultPeriod {
@@ -40,7 +40,13 @@ export function faultPeriods(system: System, applied: readonly FaultAction[], en
     if (!band) continue;
     const effect = describeAction(system, action, end - at);
     open.push({ index: periods.length, action, waiting: new Set(effect.nodes) });
-    periods.push({ from: at, to: 'for' in action && action.for !== null ? Math.min(end, at + action.for) : end, ...effect, fault: { ...effect.fault, at }, span });
+    periods.push({
+      from: at,
+      to: 'for' in action && action.for !== null ? Math.min(end, at + action.for) : end,
+      ...effect,
+      fault: { ...effect.fault, at },
+      span,
+    });
   }
   return periods;
 }
@@ -54,7 +60,12 @@ const maxNamedLinks = 100;
 /** `left` is the time from the action to the end of the run. */
 function describeAction(system: System, action: PlainAction, left: number): Effect {
   const name = (nodes: readonly number[]): string => listVictims({ names: nodeNames(system, nodes) });
-  const hit = (nodes: readonly number[], kind: FaultKind, condition: string, victims: Victims = { names: nodeNames(system, nodes) }): Effect => ({
+  const hit = (
+    nodes: readonly number[],
+    kind: FaultKind,
+    condition: string,
+    victims: Victims = { names: nodeNames(system, nodes) },
+  ): Effect => ({
     label: `${listVictims(victims)} ${victims.names.length === 1 ? 'is' : 'are'} ${condition}`,
     fault: { kind, ...victims },
     nodes,
@@ -71,7 +82,8 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
       return hit(action.nodes, 'leave', 'gone');
     case 'outage': {
       const zone = system.zones[action.zone];
-      if (zone?.fault?.kind === 'corruption') return { ...hit([], 'corruption', 'corrupted', { names: [zone.fault.name] }), isOutage: true };
+      if (zone?.fault?.kind === 'corruption')
+        return { ...hit([], 'corruption', 'corrupted', { names: [zone.fault.name] }), isOutage: true };
       return { ...hit(zone?.nodes ?? [], 'outage', 'down', { noun: zoneNoun(zone), names: [zone?.name ?? ''] }), isOutage: true };
     }
     case 'isolate':
@@ -88,7 +100,10 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
     case 'slow':
       return hit(action.nodes, 'slow', 'slow', action.external === undefined ? undefined : { names: [action.external] });
     case 'byzantine':
-      return { ...hit(action.nodes, 'byzantine', 'Byzantine'), mayWork: action.behavior.kind !== 'built-in' || action.behavior.name !== 'silent' };
+      return {
+        ...hit(action.nodes, 'byzantine', 'Byzantine'),
+        mayWork: action.behavior.kind !== 'built-in' || action.behavior.name !== 'silent',
+      };
     case 'omit':
       return hit(action.nodes, 'omission', 'dropping messages');
     case 'drift':

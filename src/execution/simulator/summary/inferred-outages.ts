@@ -1,19 +1,16 @@
 // The outages that follow from which nodes were up and connected during a run, whether or not a client noticed them.
 
-import { placeOnSide } from '../services/side-facts.ts';
 import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import { componentOf, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
 import { explainChain, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { type Link, Outage } from '../../../analysis/services/what-if.ts';
-import { nodesText } from '../../../analysis/wording/service-words.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { formatDuration } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { Kernel } from '../kernel.ts';
 import { type NodeStates, nodeStatesOf } from '../services/node-states.ts';
+import { placeOnSide } from '../services/side-facts.ts';
 import { faultsBehind } from './bystanders.ts';
 import type { InjectedFault } from './fault-periods.ts';
 import type { ExplainedPeriod } from './summary.ts';
@@ -142,5 +139,8 @@ function causeOf(graph: ServiceGraph, chain: readonly Link[], sides: Sides): Pic
 /** The working nodes outside the largest of the `chosen` sides. */
 function listBeyond(graph: ServiceGraph, sides: Sides, chosen: Sides): string[] {
   const inside = new Set(chosen.toSorted((a, b) => b.length - a.length)[0]);
-  return listNodeNames(graph, sides.flat().filter((node) => !inside.has(node)));
+  return listNodeNames(
+    graph,
+    sides.flat().filter((node) => !inside.has(node)),
+  );
 }

@@ -1,3 +1,4 @@
+import type { Limit } from '../../../base/explanation/run-facts.ts';
 import { formatQuantity, type Unit } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
@@ -6,10 +7,8 @@ import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricsOf } from '../verdicts/expectations.ts';
-import type { Limit } from '../../../base/explanation/run-facts.ts';
 
 const mirrored = { '<': '>', '<=': '>=', '>': '<', '>=': '<=', '==': '==' } as const;
-
 
 /** The metric and the bound of an expectation that compares one metric with a constant. Null for any other expectation. */
 export function limitOf(system: System, { expect }: Expectation): { readonly metric: Metric; readonly limit: Limit } | null {

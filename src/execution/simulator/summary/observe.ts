@@ -2,12 +2,11 @@
 
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
-import type { Metric } from '../../../language/model/metric.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { excessOf } from '../../../language/model/fault-budget.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import { phraseOutage } from '../../../output/words/run-outage.ts';
 import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { ServiceRequests } from '../result.ts';
@@ -126,13 +125,16 @@ export function observe(
     services: [...(sample.estimates ?? [])].flatMap(([key, { outages, outage, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
       const service = listMeasurable(system).indexOf(name);
-      return outages
-        ? [{ name, outages, outage, doubt, faults: faultsBehind(system, graph, service, faults) }]
-        : [];
+      return outages ? [{ name, outages, outage, doubt, faults: faultsBehind(system, graph, service, faults) }] : [];
     }),
     requests: (sent?.listServices() ?? []).map((requests) => {
       const service = system.services.findIndex(({ name }) => name === requests.service);
-      return { ...requests, failures: sent?.requests.log.failures.get(service), jam: sent?.findJam(service), faults: faultsBehind(system, graph, service, faults) };
+      return {
+        ...requests,
+        failures: sent?.requests.log.failures.get(service),
+        jam: sent?.findJam(service),
+        faults: faultsBehind(system, graph, service, faults),
+      };
     }),
     lostStores: listLostStores(system, sample),
     spreads: observeSpreads(calls),
@@ -220,7 +222,9 @@ function observedOperation(
   const wait = { from: endedAt - longest, to: endedAt, isUnfinished: isUnfinished || endedAt === kernel.now };
   const lost = kernel.error ? null : lostWritesOf(host, index, made).value;
   const hasOutage = isOutage(due, wait, faults);
-  const victims = counting.filter(({ invokedAt, answeredAt }) => answeredAt < 0 || (hasOutage && invokedAt >= wait.from && invokedAt < wait.to));
+  const victims = counting.filter(
+    ({ invokedAt, answeredAt }) => answeredAt < 0 || (hasOutage && invokedAt >= wait.from && invokedAt < wait.to),
+  );
   const victim = victims[victims.length >> 1];
   return {
     deployment,

@@ -1,31 +1,28 @@
 // Chooses the most important thing that happened in the shown run, and says it in one sentence.
 
-import { counted, enumerated, formatDuration, integerRanges } from '../../../base/units.ts';
-import { asksForOneRun, type Expectation } from '../../../language/model/scenario.ts';
-import { goalUnder } from '../../../language/model/service.ts';
-import type { System } from '../../../language/model/system.ts';
-import { metricText } from '../../../language/model/text/metric-text.ts';
-import { sentenceText } from '../cause/cause.ts';
-import { isOpen, type RunResult, type ScenarioResult, type Violation } from '../result.ts';
-import { metricsOf, spansRuns, stuckAdvice, stuckText } from '../verdicts/expectations.ts';
-import { resultOfScenario } from '../verdicts/not-checked.ts';
 import { addAsides, type Fact } from '../../../base/explanation/explanation.ts';
+import { enumerated, formatDuration, integerRanges } from '../../../base/units.ts';
+import { asksForOneRun, type Expectation } from '../../../language/model/scenario.ts';
+import type { System } from '../../../language/model/system.ts';
 import { describeFact } from '../../../output/words/facts.ts';
 import { toSentence } from '../../../output/words/grammar.ts';
 import { writeHeadline } from '../../../output/words/headline.ts';
 import { describeOthers, listDetails } from '../../../output/words/run-summary.ts';
+import { sentenceText } from '../cause/cause.ts';
+import { isOpen, type RunResult, type ScenarioResult, type Violation } from '../result.ts';
+import { metricsOf, spansRuns } from '../verdicts/expectations.ts';
+import { resultOfScenario } from '../verdicts/not-checked.ts';
 import type { ObservedRun } from './account.ts';
 import { faultAt } from './blame.ts';
 import { addWorstRun, explainMiss, findFigure, type MeasuredExpectation } from './explain-expectation.ts';
 import { explainInferred } from './explain-services.ts';
-import { type Account, accountForPass } from './unjudged-harm.ts';
 import { type Conflict, explainConflict, historyScope } from './history.ts';
 import type { InferredOutage } from './inferred-outages.ts';
-import { limitOf, roundedText } from './limit.ts';
-import { limitText } from '../../../output/words/run-figures.ts';
-import type { Observations, ObservedOperation, ObservedSpread } from './observe.ts';
+import { limitOf } from './limit.ts';
+import type { Observations } from './observe.ts';
 import type { RunSummary } from './summary.ts';
-import { isAbout, timelineOf, type Watched } from './timeline.ts';
+import { timelineOf, type Watched } from './timeline.ts';
+import { type Account, accountForPass } from './unjudged-harm.ts';
 import type { worstSeed } from './worst-seed.ts';
 
 interface Told extends Partial<Omit<RunSummary, 'result' | 'detail'>> {
@@ -168,7 +165,9 @@ function tellDelay(run: ObservedRun, violation: Violation, isExpected: boolean, 
   const { kind, property, deployment, time } = violation;
   if (kind !== 'eventually' && kind !== 'leads_to') return null;
   const late: Fact[] = [{ kind: 'missed-deadline', property, due: time, isExpected }];
-  const outage = run.outages.find(({ isTop, deployments, from, to }) => isTop && deployments.includes(deployment) && from <= time && time <= to);
+  const outage = run.outages.find(
+    ({ isTop, deployments, from, to }) => isTop && deployments.includes(deployment) && from <= time && time <= to,
+  );
   if (outage) return tellAccount({ explanation: addAsides(explainInferred(run, outage), late), outage });
   const figure = failed && isDownAt(run, failed, time) && findFigure(run.system, failed);
   if (!figure) return null;
@@ -217,7 +216,8 @@ function historyTold(run: ObservedRun, conflict: Conflict, more: readonly string
 function failureTold(run: ObservedRun, failed: Judged, seed: number): Told {
   const { expectation, verdict, outcome } = failed;
   const figure = findFigure(run.system, failed);
-  if (figure) return { ...tellAccount({ explanation: addWorstRun(explainMiss(run, figure, expectation), verdict, seed) }), repeatsFinding: true };
+  if (figure)
+    return { ...tellAccount({ explanation: addWorstRun(explainMiss(run, figure, expectation), verdict, seed) }), repeatsFinding: true };
   const { expect } = expectation;
   const text = expectation.text.replace(/\s+/g, ' ');
   const isOfAllRuns = asksForOneRun(expectation) || (expect.kind === 'metric' && spansRuns(expect.condition));

@@ -5,7 +5,6 @@ import type { Explanation, Fact } from '../../../base/explanation/explanation.ts
 import type { Limit } from '../../../base/explanation/run-facts.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Result } from '../../../base/statement.ts';
-import type { Unit } from '../../../base/units.ts';
 
 export interface RunSummary {
   readonly result: Result['kind'];

@@ -1,8 +1,8 @@
 import { counted, enumerated } from '../../../base/units.ts';
+import { limitText } from '../../../output/words/run-figures.ts';
 import type { ScenarioResult, Verdict } from '../result.ts';
 import { resultOfScenario, resultOfVerdict } from '../verdicts/not-checked.ts';
 import { roundedText } from './limit.ts';
-import { limitText } from '../../../output/words/run-figures.ts';
 import type { RunSummary, Sweep, SweepRow } from './summary.ts';
 
 /** The summary of the results of one scenario for several values of its `vary` constant. Null for any other results. */

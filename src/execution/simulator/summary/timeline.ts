@@ -1,7 +1,7 @@
+import type { Limit } from '../../../base/explanation/run-facts.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Observations, ObservedOperation } from './observe.ts';
 import type { Strip, Timeline } from './summary.ts';
-import type { Limit } from '../../../base/explanation/run-facts.ts';
 
 /** A metric that an expectation names, with its bound if it has one, and whether the expectation fails in the run. */
 export interface Watched {

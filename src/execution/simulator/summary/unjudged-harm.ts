@@ -58,7 +58,8 @@ function accountWithoutGoal(run: PassedRun): Account {
   if (!hasCalls(run) && run.exceedsModels) return warn(addAsides(explanation, listExcess(run)), 'no-workload');
   if (!hasCalls(run) && run.faults.length > 0 && run.system.services?.length) return { ...warn(explanation, 'failover'), isWarning: false };
   const isFailing = run.operations.some(
-    ({ calls, latencies, hasOutage, longestWait }) => (calls.length > 0 && latencies.length === 0) || (hasOutage && longestWait.isUnfinished),
+    ({ calls, latencies, hasOutage, longestWait }) =>
+      (calls.length > 0 && latencies.length === 0) || (hasOutage && longestWait.isUnfinished),
   );
   return isFailing ? warn(explanation, 'no-expectation') : { explanation };
 }
@@ -89,7 +90,8 @@ function findUncheckedOutage(run: PassedRun): Account | null {
     const service = run.services.find(({ name }) => 'service' in metric && metric.kind === 'downtime' && metric.name === name);
     if (service?.outage) return { explanation: explainDowntime(run, service, null), isWarning: true };
     const operation = run.operations.find((each) => (metric.kind === 'downtime' || metric.kind === 'success') && isAbout(metric, each));
-    if (operation?.hasOutage && operation.longestWait.isUnfinished) return { explanation: explainStall(run, operation, null), isWarning: true };
+    if (operation?.hasOutage && operation.longestWait.isUnfinished)
+      return { explanation: explainStall(run, operation, null), isWarning: true };
   }
   return null;
 }
@@ -99,7 +101,9 @@ function isMeasured({ services, requests, operations, watched }: PassedRun, { na
   return (
     services.some((service) => service.name === name) ||
     (isSuccessWatched && requests.some(({ service }) => service === name)) ||
-    operations.some(({ deployment, calls }) => deployments.includes(deployment) && calls.some(({ invokedAt }) => invokedAt >= from && invokedAt < to))
+    operations.some(
+      ({ deployment, calls }) => deployments.includes(deployment) && calls.some(({ invokedAt }) => invokedAt >= from && invokedAt < to),
+    )
   );
 }
 

@@ -1,7 +1,7 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { foldNodeNames, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, componentsIn, leavesOf, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import type { Hop } from '../../../analysis/services/traffic/hops.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { NodeQueue } from './node-queue.ts';
 
@@ -9,7 +9,9 @@ import type { NodeQueue } from './node-queue.ts';
 export function addHeldWorkers(graph: ServiceGraph, queues: ReadonlyMap<number, NodeQueue>, facts: readonly Fact[]): readonly Fact[] {
   const jam = facts.at(-1);
   if (jam?.kind !== 'pile-up') return facts;
-  const pools = [...queues].flatMap(([node, { held }]) => (held && jam.nodes?.includes(graph.nodes[node]?.name ?? '') ? { node, held } : []));
+  const pools = [...queues].flatMap(([node, { held }]) =>
+    held && jam.nodes?.includes(graph.nodes[node]?.name ?? '') ? { node, held } : [],
+  );
   const busy = pools.reduce((sum, { held }) => sum + held.busy, 0);
   const waits = pools.flatMap(({ held }) => Array.from(held.waits, ([hop, time]) => ({ awaited: nameHop(graph, hop), time })));
   const byNeed = [...groupBy(waits, ({ awaited }) => awaited.join()).values()];

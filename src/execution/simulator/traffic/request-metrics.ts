@@ -1,12 +1,10 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import { addHeldWorkers } from './jam-facts.ts';
-import { unfinishedOutage } from '../verdicts/metrics.ts';
 import { componentAt, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { createJamTest } from '../../../analysis/services/traffic/congestion.ts';
 import { latencyOf, type Untimed } from '../../../analysis/services/traffic/latency.ts';
 import { isLayered } from '../../../analysis/services/traffic/pools.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
 import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
@@ -15,7 +13,8 @@ import type { ServiceRequests } from '../result.ts';
 import type { RunCourse } from '../services/course.ts';
 import { explainBacklog } from '../services/outage-causes.ts';
 import type { ExplainedPeriod, Period } from '../summary/summary.ts';
-import { type Estimate, measureLatency, statistic } from '../verdicts/metrics.ts';
+import { type Estimate, measureLatency, statistic, unfinishedOutage } from '../verdicts/metrics.ts';
+import { addHeldWorkers } from './jam-facts.ts';
 import type { NodeQueue } from './node-queue.ts';
 import type { Requests } from './requests.ts';
 
@@ -87,7 +86,7 @@ export class RequestMetrics {
     const outages = joined(ofNeeds.outages ?? [], jams).sort((a, b) => b.to - b.from - (a.to - a.from));
     const [longest] = outages;
     if (ofNeeds.value === null || longest === undefined || longest.to - longest.from <= ofNeeds.value)
- return ofNeeds.outage ? { ...ofNeeds, outage: { ...ofNeeds.outage, facts: this.addWorkers(ofNeeds.outage.facts) } } : ofNeeds;
+      return ofNeeds.outage ? { ...ofNeeds, outage: { ...ofNeeds.outage, facts: this.addWorkers(ofNeeds.outage.facts) } } : ofNeeds;
     const isUnfinished = outages.some(({ to }) => to === this.end);
     // The cause and the declared part of `ofNeeds` describe only its own longest outage.
     const [explained] = ofNeeds.outages ?? [];

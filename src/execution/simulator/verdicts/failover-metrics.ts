@@ -1,4 +1,3 @@
-import { unfinishedOutage } from './metrics.ts';
 import { missingPause } from '../../../analysis/needs/missing-pause.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { RequestMetric, ServiceMetric } from '../../../language/model/metric.ts';
@@ -13,7 +12,7 @@ import { ServiceMonitor } from '../services/service-monitor.ts';
 import { anomaliesOf } from './anomalies.ts';
 import { longestOutage } from './downtime.ts';
 import { metricsOf } from './expectations.ts';
-import { type Estimate, type EstimatedMetric, estimateKey, isFailoverMetric } from './metrics.ts';
+import { type Estimate, type EstimatedMetric, estimateKey, isFailoverMetric, unfinishedOutage } from './metrics.ts';
 
 /* `downtime`, `lost_writes` and `anomalies` cost more than the other metrics, so a run measures them only if an expectation names them. */
 

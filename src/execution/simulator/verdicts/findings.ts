@@ -5,7 +5,6 @@ import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { missedGuarantee } from '../cause/property.ts';
 import type { RunError, Violation } from '../result.ts';
-import { metricsOf } from './expectations.ts';
 import { programAdvice } from './program-findings.ts';
 import { seedsOf, type TalliedOutcome } from './tally.ts';
 import type { BrokenProperty, FailedExpectation, ScenarioVerdicts } from './verdicts.ts';
