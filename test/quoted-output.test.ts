@@ -76,7 +76,7 @@ const quotes: readonly (readonly [string, string, string, Record<string, string>
   ['guides/topology', '500 nodes', 'analyze', { 'a.dsys': example('topology', 'dsys', 'Overlay') }],
   ['guides/trace', '$ dsys', 'trace', { 'election.dsys': example('trace', 'dsys'), 'run.jsonl': example('trace', 'json') }],
   ['reference/repair', 'Repaired', 'check --fix', { 'shop.dsys': small }],
-  ['reference/replays', 'reproduced', 'run --findings', { 'shop.dsys': corrupted }],
+  ['reference/replays', 'FAIL', 'run --findings', { 'shop.dsys': corrupted }],
 ];
 
 /** The page, and a part of the quotes that the tests of its feature compare. */

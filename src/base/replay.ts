@@ -31,6 +31,8 @@ export interface Leader {
   readonly among: readonly string[];
   /** The members that leave for a while before that, so that another one takes over. */
   readonly absent: readonly string[];
+  /** The other rivals, if they have to stay for the election. They miss a write instead. */
+  readonly behind?: readonly string[];
 }
 
 /** A run in which the properties of a deployment's protocol show the harm. */

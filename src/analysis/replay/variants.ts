@@ -1,5 +1,5 @@
 import { uniqueBy } from '../../base/group-by.ts';
-import { attackOf, predictsHarm, type Replay, type ReplayFault, type Subject } from '../../base/replay.ts';
+import { attackOf, type Leader, predictsHarm, type Replay, type ReplayFault, type Subject } from '../../base/replay.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Engine } from '../engine/index.ts';
@@ -136,9 +136,12 @@ function moveLeader({ system, graph }: Engine, replay: Replay, deployment: Deplo
   const component = componentOf(system, deployment);
   // Operators would replace a store that is out, and the run would blame the faults for what that loses.
   const isHarmless = (nodes: readonly number[]): boolean => !graph.copies || new Outage(graph, { nodes, domains: [] }).isUp(component);
-  return uniqueBy([rivals, rivals.slice(0, 1)], String)
+  const handovers = uniqueBy([rivals, rivals.slice(0, 1)], String)
     .filter(isHarmless)
-    .map((absent) => ({ ...replay, leader: { deployment: deployment.called, among: leaders, absent: nodeNames(system, absent) } }));
+    .map((absent): Leader => ({ deployment: deployment.called, among: leaders, absent: nodeNames(system, absent) }));
+  const partial = replay.measure.kind === 'lost_writes' ? handovers.filter(({ absent }) => absent.length < rivals.length) : [];
+  const lagging = partial.map((leader): Leader => ({ ...leader, behind: nodeNames(system, rivals.slice(1)) }));
+  return [...handovers, ...lagging].map((leader) => ({ ...replay, leader }));
 }
 
 /** Those that fail, or else those that a partition separates from the first. */

@@ -101,7 +101,7 @@ function listNotes(report: ReplayReport, { places, verbose, save }: ReplayTextOp
   if (scenario) notes.push(['predicted', predictionText(replay)]);
   notes.push([outcome === 'not-checked' ? 'not replayed' : 'measured', detail]);
   const cause = finding?.explanation?.facts.at(-1);
-  if (cause && outcome === 'harm' && explanation.facts.length === 0) notes.push(['why', phraseFact(cause)]);
+  if (cause && outcome === 'harm' && !explanation.facts.some(({ kind }) => kind === cause.kind)) notes.push(['why', phraseFact(cause)]);
   if (limit) notes.push(['help', `a replay stops after ${formatCount(limit)} events; to run it in full, --save it as a scenario`]);
   if (scenario?.omitsWorkloads) notes.push(['left out', describeOmission(replay)]);
   if (retries) notes.push(['also tried', counted(retries, 'other scenario')]);

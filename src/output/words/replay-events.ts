@@ -5,7 +5,6 @@ import { phraseFaults } from './faults.ts';
 import { agree, listNames, type OutcomeTable, quote } from './grammar.ts';
 
 const results: Readonly<Record<ReplayOutcome['result'], (subject: string) => string>> = {
-  'stays-up': (subject) => `${subject} stays up`,
   'stays-safe': (subject) => `${subject} stays safe`,
   'meets-goal': (subject) => `${subject} meets its goal`,
   'misses-goal': (subject) => `${subject} misses its goal`,

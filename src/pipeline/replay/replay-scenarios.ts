@@ -16,7 +16,7 @@ import { draftDrill } from './drill-scenario.ts';
 import { type Draft, linesOf, type WrittenScenario, wordsOf, writeSubject } from './scenario-text.ts';
 import { draftTrial } from './trial-scenario.ts';
 import { canAffordWorkloads, fitsProbes, isReachedByWorkloads } from './workloads.ts';
-import { lastWrites, writesOfAll } from './write-calls.ts';
+import { lastWrites, leaveBehind, writesOfAll } from './write-calls.ts';
 
 /* Writes the scenario that replays the witness of a finding. It starts only the deployments on which the finding depends. */
 
@@ -278,13 +278,21 @@ class ReplayWriter {
   }
 
   private lostWrites(deployment: Deployment, component: number): Written | null {
-    const writes = lastWrites(this.system, deployment, this.replay.faults, this.start);
+    const { leader, faults } = this.replay;
+    const early = leader ? leaveBehind(this.system, deployment, leader, this.warmUp) : [];
+    const writes = lastWrites(this.system, deployment, faults, this.start, leader?.behind ? leader.absent.length : 0);
     if (writes === null) return null;
     const ends = this.replay.faults.map(({ lasts }) => (typeof lasts === 'number' && lasts <= longRun ? lasts : 0));
     const wait = Math.max(this.replay.wait ?? 0, ...ends) + Math.max(this.warmUp, this.failoverOf(component));
     const seeds = this.replay.wait === undefined ? 5 : 1;
     const timed = this.lasting(wait);
-    return { ...timed, seeds, options: this.chooseOptions(timed.duration), actions: writes.actions, expectations: [writes.expectation] };
+    return {
+      ...timed,
+      seeds,
+      options: this.chooseOptions(timed.duration),
+      actions: [...early, ...writes.actions],
+      expectations: [writes.expectation],
+    };
   }
 
   private network({ expectations }: NetworkMeasure): Written[] {

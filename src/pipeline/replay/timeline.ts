@@ -44,8 +44,8 @@ function listCauses(system: System, { leader, trial, faultModel, linkFaults = []
   if (!plan) return events;
   const inOrder = plan.faults.toSorted((a, b) => a.at - b.at);
   for (const [at, together] of groupBy(inOrder, (fault) => plan.start + fault.at)) {
-    const faults = together.flatMap((fault) => toFaults(system, fault).map((each) => withLength(each, fault)));
-    if (faults.length > 0) events.push({ kind: 'faults', faults: joinAlike(faults), at });
+    const faults = joinAlike(together.flatMap((fault) => toFaults(system, fault).map((each) => withLength(each, fault))));
+    for (const same of groupBy(faults, isLoss).values()) events.push({ kind: 'faults', faults: same, at });
     for (const fault of together) if (toFaults(system, fault).length === 0) events.push({ kind: 'action', text: faultText(fault), at });
   }
   return events;
@@ -79,7 +79,7 @@ function chooseOutcome({ measure, isOpen }: Replay, { outcome, verdict }: Replay
     return { kind: 'harmed', outcomes: [measure.kind === 'lost_writes' || measure.kind === 'lost_data' ? 'lost_writes' : 'unsafe'] };
   }
   if (isOpen || predictsHarm(measure)) return { kind: 'replayed', result: 'no-harm' };
-  if (measure.kind === 'downtime') return verdict?.outage ? { kind: 'recovers' } : { kind: 'replayed', result: 'stays-up' };
+  if (measure.kind === 'downtime') return verdict?.outage ? { kind: 'recovers' } : { kind: 'stays-up', isCertain: true };
   return { kind: 'replayed', result: hasGoal ? 'meets-goal' : 'stays-safe' };
 }
 
@@ -114,8 +114,12 @@ function withLoss(fault: Fault, loses: 'unsynced' | 'all' | null): Fault[] {
   return loses === null ? [fault] : [fault, { ...fault, kind: loses === 'all' ? 'disk-loss' : 'write-loss' }];
 }
 
+function isLoss({ kind }: Fault): boolean {
+  return kind === 'disk-loss' || kind === 'write-loss';
+}
+
 function withLength(fault: Fault, { lasts }: ReplayFault): Fault {
-  return typeof lasts === 'number' && fault.kind !== 'disk-loss' && fault.kind !== 'write-loss' ? { ...fault, lasts } : fault;
+  return typeof lasts === 'number' && !isLoss(fault) ? { ...fault, lasts } : fault;
 }
 
 /** The sides of a partition stay apart. */

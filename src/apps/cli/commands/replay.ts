@@ -216,7 +216,8 @@ async function report(
     reports.push(done);
     if (options.format === 'text' && (!options.quiet || done.outcome === 'harm')) terminal.print(renderReplay(done, text));
   }
-  const canSave = !save && options.stdinFilename === undefined && reports.length === jobs.length && jobs.some(({ isNew }) => isNew);
+  const isWorthSaving = reports.length === jobs.length && reports.some(({ outcome }, at) => outcome !== 'not-checked' && jobs[at]?.isNew);
+  const canSave = isWorthSaving && !save && options.stdinFilename === undefined;
   if (options.format === 'json') terminal.print(replayJson(reports, places, toolVersion()));
   else if (!options.quiet && jobs.length > 0) terminal.print(renderReplaySummary(reports, jobs.length, canSave));
   const isUnsettled = ({ outcome, replay }: ReplayReport): boolean => outcome === 'not-checked' || predictsHarm(replay.measure);
