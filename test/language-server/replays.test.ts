@@ -37,8 +37,8 @@ test('each error has its own run, with the prediction beside the measurement', {
   for (const [command] of offered) runs.push(await run(command?.arguments?.[0]));
   expect(runs.map(({ view }) => [view.passed, view.unreproduced])).toEqual(Array(4).fill([false, undefined]));
   expect(runs[0]?.view.comparison).toEqual({
-    predicted: 'Checkout loses 2 min of writes, and its goal is 1 min',
-    measured: expect.stringContaining('lost_data(Checkout) = 2min'),
+    predicted: '`Checkout` loses 2min of writes, and its goal is 1min',
+    measured: expect.stringContaining('`Checkout` loses 2min of writes'),
   });
   expect(runs[0]?.edit?.text).toContain('expect lost_data(Checkout) <= 1min');
 });
@@ -61,7 +61,7 @@ test('a file without scenarios offers its findings and the worst case of each fa
   expect(offers.map(({ params }) => params.isWorstCase ?? false)).toEqual([...Array(4).fill(false), ...Array(6).fill(true)]);
   const { view } = await run(offers.at(-2)?.params);
   expect(view.scenario).toBe('WorstOfBadMigration');
-  expect(view.comparison?.predicted).toBe('Checkout is down for 10 min, and its goal is 6 min');
+  expect(view.comparison?.predicted).toBe('`Checkout` is down for 10min, and its goal is 6min');
 });
 
 test('it tries further scenarios, and saves the one that shows the harm', { timeout: 120_000 }, async () => {

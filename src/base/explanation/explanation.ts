@@ -9,7 +9,7 @@ import type { LoadFact } from './load-facts.ts';
 import type { NetworkFact } from './network-facts.ts';
 import type { QuorumFact } from './quorum-facts.ts';
 import type { RecoveryFact } from './recovery-facts.ts';
-import type { ReplayOutcome } from './replay-events.ts';
+import type { ReplayOutcome } from './replay-outcome.ts';
 import type { RunFact, RunOutcome } from './run-facts.ts';
 import type { ScopeFact } from './scope-facts.ts';
 import type { ServiceFact } from './service-facts.ts';

@@ -1,12 +1,6 @@
 import type { Fact } from './explanation.ts';
 import type { Fault } from './trigger.ts';
 
-/** What the runs of a worst case show, if it is no outcome of a check or a single run. */
-export type ReplayOutcome = {
-  readonly kind: 'replayed';
-  readonly result: 'stays-safe' | 'meets-goal' | 'misses-goal' | 'no-harm' | 'unmeasured';
-};
-
 /** A row of the timeline of a replay. `at` is in ns, and missing if the row has no moment of its own. */
 export type ReplayEvent = { readonly at?: number | undefined } & (
   | { readonly kind: 'faults'; readonly faults: readonly Fault[] }

@@ -1,4 +1,5 @@
-import type { ReplayEvent, ReplayOutcome } from '../../base/explanation/replay-events.ts';
+import type { ReplayEvent } from '../../base/explanation/replay-events.ts';
+import type { ReplayOutcome } from '../../base/explanation/replay-outcome.ts';
 import { counted } from '../../base/units.ts';
 import { phraseFact } from './facts.ts';
 import { phraseFaults } from './faults.ts';

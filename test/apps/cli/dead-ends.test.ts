@@ -10,17 +10,16 @@ const cwd = folderWith({
   'syntax.dsys': 'system S { nodes n[3] }',
   'expansion.dsys': 'system S { node n[3]  link n[0] -- n[7] }',
   'harm.dsys': shop(1),
-  'scenario.dsys': shop(1, 'scenario Calm { expect downtime(Shop) <= 1s }'),
+  'scenario.dsys': shop(1, 'scenario Calm (duration: 5s) { expect downtime(Shop) <= 1s }'),
   'fine.dsys': shop(2),
   'bare.dsys': 'system S { node n[3] }',
   'busy.dsys': `protocol Busy {
       quorum All = atleast(n, members)
       requires liveness available(All) because "all are needed"
-      timer tick
-      on start { set tick after 1us }
-      on timeout tick { set tick after 1us }
+      timer tick every 1us
+      on timeout tick { }
     }
-    system S { node n[2]  faults F { crash 1 of n }  run Busy on n  service Shop { needs Busy or n } accept stops of Busy because "" }`,
+    system S { node n[2]  faults F { crash 1 of n }  run Busy on n  service Shop { needs Busy or n } accept stops of Busy because "Optional." }`,
   'empty.jsonl': '',
 });
 afterAll(() => {
@@ -38,7 +37,7 @@ const reading = [...judging, 'run --worst-cases FILE', 'explore FILE', 'design F
 
 test.each(reading)('`%s` shows the error that keeps it from working', async (command) => {
   for (const file of ['syntax.dsys', 'expansion.dsys']) {
-    const [{ message }] = JSON.parse(await run('check --format json FILE', file)).files[0].findings;
+    const [{ message }] = JSON.parse(await run('check --format json FILE', file)).findings;
     expect((await run(command, file)).replace(/\s+/g, ' ').toLowerCase()).toContain(message.replace(/\.$/, '').toLowerCase());
   }
 });

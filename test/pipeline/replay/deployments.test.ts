@@ -6,9 +6,7 @@ const systemWith = (lines: string) => `import Etcd from "dsys/products"
 system S { node n[7]  link ring(n)  faults Three { crash 3 of n }  ${lines} }`;
 
 function measure(lines: string, action: string, metric: string) {
-  const [code] = fileWith(
-    systemWith(`${lines}  scenario X (duration: 20s, seeds: 1) { at 10s ${action}  expect ${metric} <= 0s }`),
-  ).systems;
+  const [code] = fileWith(systemWith(`${lines}  scenario X (duration: 7s, seeds: 1) { at 4s ${action}  expect ${metric} <= 0s }`)).systems;
   const [result] = resultsOf(code!);
   return { digest: result!.runs[0]!.digest, value: result!.shown!.expectations[0]!.measured };
 }
@@ -31,13 +29,15 @@ test.each([
 });
 
 test('a replay measures a deployment that has the name of an operation', () => {
-  const { findings, run } = replaysOf(systemWith('run Etcd as Submit on n'));
-  expect(run(findings[0]!.replay)).toMatchObject({ outcome: 'harm', scenario: expect.stringContaining('downtime(deployment: Submit)') });
-  expect(measure('run Etcd as Submit on n', 'crash(n)', 'downtime(Submit)').value).toBeNull();
+  const { findings, run } = replaysOf(systemWith('run Etcd as Write on n'));
+  expect(run(findings[0]!.replay)).toMatchObject({ outcome: 'harm', scenario: expect.stringContaining('downtime(deployment: Write)') });
+  expect(measure('run Etcd as Write on n', 'crash(n)', 'downtime(Write)').value).toBeNull();
 });
 
 test('a protocol that runs twice names no deployment', () => {
-  const { findings } = fileWith(systemWith('run Etcd as a on n  run Etcd as b on n  scenario X { expect downtime(Etcd) <= 1s }'));
+  const { findings } = fileWith(
+    systemWith('run Etcd as a on n  run Etcd as b on n  scenario X (duration: 5s) { expect downtime(Etcd) <= 1s }'),
+  );
   expect(findings.map(({ code }) => code)).toEqual(['DS1270']);
 });
 

@@ -134,7 +134,7 @@ class Analysis {
     this.files.push({ uri, errors, overviews, services, cards, statements });
     const findings = checked?.findings ?? checker.languageFindingsOf(uri);
     const isInOverview = ({ span }: Finding): boolean =>
-      isText && systems.some((code) => contains(code.span, span) && overviews.some(({ system }) => system === code.name));
+      isText && checker.systemsOf(uri).some((code) => contains(code.span, span) && overviews.some(({ system }) => system === code.name));
     showErrors(
       terminal,
       checker,
