@@ -28,8 +28,8 @@ export type RunOutcome =
   /** It is down only if Byzantine nodes withhold their work. */
   | { readonly kind: 'may-stop' }
   | { readonly kind: 'stays-up'; readonly isCertain: boolean }
-  /** An `operation` of null stands for writes. */
-  | ({ readonly kind: 'stalls'; readonly operation: string | null } & MeasuredTime)
+  /** The subject is an operation or, with `isOfWrites`, its deployment. */
+  | ({ readonly kind: 'stalls'; readonly isOfWrites: boolean } & MeasuredTime)
   | ({ readonly kind: 'calls-fail'; readonly count: number } & CountedCalls)
   | ({ readonly kind: 'calls-overdue'; readonly count: number } & CountedCalls)
   | ({ readonly kind: 'calls-answered'; readonly slowest: number } & CountedCalls)
@@ -83,6 +83,7 @@ type RunCourse =
   | { readonly kind: 'injected'; readonly fault: Fault }
   | { readonly kind: 'outage-period'; readonly from: number; readonly to: number; readonly isUnfinished: boolean }
   | { readonly kind: 'no-answers'; readonly from: number; readonly to: number; readonly isUnfinished: boolean }
+  | { readonly kind: 'fails-at-end' }
   | { readonly kind: 'other-causes'; readonly from: number | null }
   | { readonly kind: 'failure-period'; readonly from: number; readonly to: number }
   | { readonly kind: 'slow-calls'; readonly count: number; readonly total: number; readonly limit: number; readonly from: number }

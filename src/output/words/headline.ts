@@ -1,4 +1,3 @@
-import { listRunEndings } from './run-trigger.ts';
 import type { Explanation, Outcome } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
 import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
@@ -6,6 +5,7 @@ import { phraseFact, phraseFacts } from './facts.ts';
 import { phraseFaults } from './faults.ts';
 import { listNames, measure, type OutcomeTable, quote, toSentence } from './grammar.ts';
 import { runOutcomes } from './run-outcomes.ts';
+import { listRunEndings } from './run-trigger.ts';
 
 const maxLength = 80;
 

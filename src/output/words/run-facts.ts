@@ -48,6 +48,7 @@ export const runFacts: FactTable<RunFact> = {
     sentence: ({ from, to, isUnfinished }) =>
       `from ${formatTime(from)}, no call is answered for ${isUnfinished ? 'at least ' : ''}${formatTime(to - from)}`,
   },
+  'fails-at-end': { sentence: () => 'calls wait again when the run ends' },
   'other-causes': {
     sentence: ({ from }) => (from === null ? 'a part of it has another cause' : `from ${formatTime(from)}, it has another cause`),
   },
@@ -87,8 +88,10 @@ export const runFacts: FactTable<RunFact> = {
       `${quote(property)} misses its deadline at ${formatTime(due)}${isExpected ? ', as expected' : ''}`,
   },
   'failing-seeds': {
-    sentence: ({ count, total, seed }) =>
-      `${count === total ? 'all' : `${formatCount(count)} of`} ${counted(total, 'seed')} ${agree(count, 'fails', 'fail')}, and seed ${seed} is the worst`,
+    sentence({ count, total, seed }) {
+      if (count === 1) return `of ${counted(total, 'seed')}, only seed ${seed} fails`;
+      return `${formatCount(count)} of ${counted(total, 'seed')} fail, and seed ${seed} is the worst`;
+    },
   },
   'worst-run': { sentence: ({ seed, value, limit }) => `the worst result is ${phraseMeasured(value, limit)}, in seed ${seed}` },
   unjudged: { sentence: ({ harm, name }) => unjudged[harm](name) },

@@ -11,7 +11,7 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
   'may-stop': (subject) => `${subject} can stop`,
   'stays-up': (subject, { isCertain }) => `${subject} ${isCertain ? 'stays up' : 'has no measured outage'}`,
   stalls: (subject, outcome) =>
-    `${subject} ${outcome.operation === null ? 'takes no writes' : `answers no ${quote(outcome.operation)} calls`} for ${phraseTime(outcome)}`,
+    `${subject} ${outcome.isOfWrites ? 'takes no writes' : 'gets no answer'} for ${phraseTime(outcome)}`,
   'calls-fail': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'fails', 'fail')}`,
   'calls-overdue': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'stays', 'stay')} unanswered`,
   'calls-answered': (subject, calls) =>
@@ -34,7 +34,7 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
     return `${subject} takes ${takes} ${phraseTime(outcome)} to reach ${share} of the members`;
   },
   repeats: (subject, { share }) => `${formatRatio(share)} of the ${subject} events repeat an earlier value`,
-  happens: (subject, { count }) => (count === 0 ? `${subject} never happens` : `${subject} happens ${counted(count, 'time')}`),
+  happens: (subject, { count }) => `the count of ${subject} ends at ${formatCount(count)}`,
   'messages-per-call': (subject, { count }) =>
     `each ${subject} call takes ${formatNumber(count)} ${agree(count, 'message', 'messages')} on average`,
   connected: (subject, { share }) => `${share === 1 ? '' : `${formatRatio(share)} of `}${subject} stays connected`,

@@ -1,9 +1,10 @@
 /* The parts of a run's explanation that the panel and the terminal show below its headline. */
+import { listRunEndings } from './run-trigger.ts';
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import { describeFact } from './facts.ts';
 import { phraseFault } from './faults.ts';
 import { toSentence } from './grammar.ts';
-import { writeHeadline } from './headline.ts';
+import { phraseOutcome, writeHeadline } from './headline.ts';
 
 /** A row of a timeline. Without a time, it goes on from the row before. */
 export interface Moment {
@@ -12,9 +13,17 @@ export interface Moment {
 }
 
 const maxRows = 6;
+const maxFaults = 3;
 
-/** For a view whose picture shows when the faults happen. */
-export function listDetails({ facts, asides = [] }: Explanation): Fact[] {
+/** For a paragraph. It has the faults only if the headline has no room for their names. */
+export function listDetails(explanation: Explanation): Fact[] {
+  const { trigger } = explanation;
+  const isNamed = trigger.run?.isHarmless || writeHeadline(explanation) === phraseOutcome(explanation) + listRunEndings(trigger)[0];
+  const faults = isNamed ? [] : trigger.faults.slice(-maxFaults);
+  return [...faults.map((fault): Fact => ({ kind: 'injected', fault, at: fault.at })), ...listEffects(explanation)];
+}
+
+function listEffects({ facts, asides = [] }: Explanation): Fact[] {
   return [...facts, ...asides].filter(({ kind }) => kind !== 'injected');
 }
 
@@ -25,7 +34,7 @@ export function describeOthers({ others = [] }: Explanation): string[] {
 /** The faults of a harm, what they cause, and the end of its outage. The `notes` are all other sentences. */
 export function writeTimeline(explanation: Explanation): { readonly moments: Moment[]; readonly notes: string[] } {
   const { trigger, facts } = explanation;
-  const details = listDetails(explanation);
+  const details = listEffects(explanation);
   const others = describeOthers(explanation);
   if (trigger.faults.length === 0 || trigger.run?.isHarmless) return { moments: [], notes: [...details.map(describeFact), ...others] };
   const faults = trigger.faults

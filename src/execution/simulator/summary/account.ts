@@ -1,6 +1,6 @@
 // Puts what a run has shown into the order of an explanation.
 
-import type { Explanation, Fact, Outcome, Subject } from '../../../base/explanation/explanation.ts';
+import { type Explanation, type Fact, findFact, type Outcome, type Subject } from '../../../base/explanation/explanation.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { InjectedFault } from './fault-periods.ts';
 import type { Observations } from './observe.ts';
@@ -24,13 +24,16 @@ export function explainHarm(run: ObservedRun, subject: Subject, outcome: Outcome
   const trigger = {
     faults: faults.map(({ fault }) => fault),
     model: null,
-    run: { scenario: run.scenario, isLastDecisive: causes.length > 0 },
+    run: { scenario: run.scenario, isLastDecisive: causes.some(({ kind }) => kind === 'too-few' || kind === 'split') },
   };
-  const root = causes.at(-1);
-  if (faults.length === 1 && root && !root.span)
-    return { subject, outcome, trigger, facts: causes.with(-1, { ...root, span: faults[0]?.span }), asides: course };
+  // The label of a single fault says what it does.
+  const effect = findFact(causes, 'wrong-side') ?? causes.at(-1);
+  if (faults.length === 1 && effect && !effect.span) {
+    const facts = causes.map((fact) => (fact === effect ? { ...fact, span: faults[0]?.span } : fact));
+    return { subject, outcome, trigger, facts, asides: course };
+  }
   const injected = faults.slice(-maxLabelledFaults).map(({ fault, from, span }): Fact => ({ kind: 'injected', fault, at: from, span }));
-  if (root) return { subject, outcome, trigger, facts: causes, asides: [...injected, ...course] };
+  if (effect) return { subject, outcome, trigger, facts: causes, asides: [...injected, ...course] };
   return { subject, outcome, trigger, facts: course.slice(0, 1), asides: [...injected, ...course.slice(1)] };
 }
 

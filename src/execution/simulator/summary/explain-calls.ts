@@ -13,15 +13,17 @@ export function explainStall(run: ObservedRun, operation: ObservedOperation, lim
   const { longestWait: wait, deployment, lostWrites, isWrite } = operation;
   if (operation.latencies.length === 0) return explainFailures(run, operation);
   const time = wait.to - wait.from;
-  const outcome: Outcome = { kind: 'stalls', operation: isWrite ? null : operation.operation, time, limit, isLeast: wait.isUnfinished };
+  const outcome: Outcome = { kind: 'stalls', isOfWrites: isWrite, time, limit, isLeast: wait.isUnfinished };
   const { faults, causes } = blameWait(run, operation);
   const resumption = findResumption(run, operation);
   // No timeout shortens an outage during which too few members were up.
   const settings = resumption?.event && causes.length === 0 ? findDecisiveSetting(run.system, deployment, time) : [];
   const course: Fact[] = [{ kind: 'outage-period', ...wait }];
   if (resumption) course.push(resumption);
+  if (operation.endsInOutage && !wait.isUnfinished) course.push({ kind: 'fails-at-end' });
   if (lostWrites !== null) course.push({ kind: 'lost-writes', count: lostWrites });
-  return explainHarm(run, nameDeployment(run, operation), outcome, { faults, causes: [...causes, ...settings] }, course);
+  const subject: Subject = isWrite ? nameDeployment(run, operation) : { kind: 'operation', name: operation.name };
+  return explainHarm(run, subject, outcome, { faults, causes: [...causes, ...settings] }, course);
 }
 
 function findResumption(run: ObservedRun, { longestWait: wait, deployment, faults }: ObservedOperation): FactOf<'resumes'> | null {

@@ -57,7 +57,9 @@ export interface ObservedOperation {
   readonly isStuck: boolean;
   /** The period that `downtime` measures. */
   readonly longestWait: Period & { readonly isUnfinished: boolean };
-  /** Whether that wait stands out from the time that calls take anyway. */
+  /** Whether the run ends during that wait or a shorter one. */
+  readonly endsInOutage: boolean;
+  /** Whether the longest wait stands out from the time that calls take anyway. */
   readonly hasOutage: boolean;
   /** Set if a split kept a typical victim from the nodes that could have answered. */
   readonly stranding: ExplainedPeriod | null;
@@ -219,7 +221,8 @@ function observedOperation(
   );
   const slowest = latencies.at(-1) ?? 0;
   const due = awaited.filter((call) => calls.counts(call) || kernel.now - call.invokedAt > slowest);
-  const wait = { from: endedAt - longest, to: endedAt, isUnfinished: isUnfinished || endedAt === kernel.now };
+  const endsInOutage = isUnfinished || endedAt === kernel.now;
+  const wait = { from: endedAt - longest, to: endedAt, isUnfinished: endsInOutage && awaited.every(({ answeredAt }) => answeredAt < endedAt) };
   const lost = kernel.error ? null : lostWritesOf(host, index, made).value;
   const hasOutage = isOutage(due, wait, faults);
   const victims = counting.filter(
@@ -236,6 +239,7 @@ function observedOperation(
     overdue: due.length - counting.length,
     isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
     longestWait: wait,
+    endsInOutage,
     hasOutage,
     stranding: (victim && log?.findStranding(host.deployment, victim.client, victim.invokedAt)) ?? null,
     lostWrites: lost,

@@ -58,8 +58,8 @@ function accountWithoutGoal(run: PassedRun): Account {
   if (!hasCalls(run) && run.exceedsModels) return warn(addAsides(explanation, listExcess(run)), 'no-workload');
   if (!hasCalls(run) && run.faults.length > 0 && run.system.services?.length) return { ...warn(explanation, 'failover'), isWarning: false };
   const isFailing = run.operations.some(
-    ({ calls, latencies, hasOutage, longestWait }) =>
-      (calls.length > 0 && latencies.length === 0) || (hasOutage && longestWait.isUnfinished),
+    ({ calls, latencies, hasOutage, endsInOutage }) =>
+      (calls.length > 0 && latencies.length === 0) || (hasOutage && endsInOutage),
   );
   return isFailing ? warn(explanation, 'no-expectation') : { explanation };
 }
@@ -71,7 +71,7 @@ function findOmittedOutage(run: PassedRun): Account | null {
     const kinds = listWatched(run, each);
     return (
       hasOutage &&
-      (longestWait.isUnfinished ||
+      (each.endsInOutage ||
         calls.some(({ invokedAt, answeredAt }) => answeredAt < 0 && invokedAt >= longestWait.from && invokedAt < longestWait.to)) &&
       kinds.includes('latency') &&
       !kinds.some((kind) => kind === 'success' || kind === 'downtime' || kind === 'throughput') &&
@@ -90,7 +90,7 @@ function findUncheckedOutage(run: PassedRun): Account | null {
     const service = run.services.find(({ name }) => 'service' in metric && metric.kind === 'downtime' && metric.name === name);
     if (service?.outage) return { explanation: explainDowntime(run, service, null), isWarning: true };
     const operation = run.operations.find((each) => (metric.kind === 'downtime' || metric.kind === 'success') && isAbout(metric, each));
-    if (operation?.hasOutage && operation.longestWait.isUnfinished)
+    if (operation?.hasOutage && operation.endsInOutage)
       return { explanation: explainStall(run, operation, null), isWarning: true };
   }
   return null;

@@ -1,0 +1,123 @@
+/* One more fault, or a longer one, never improves the summary of a run. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { RunSummary } from '../../src/execution/simulator/summary/summary.ts';
+import { phraseFact } from '../../src/output/words/facts.ts';
+import { measure } from '../../src/output/words/grammar.ts';
+import { writeHeadline } from '../../src/output/words/headline.ts';
+import { defaultLimits } from '../../src/pipeline/api.ts';
+import { uncheckedSystems } from '../support/library.ts';
+import { runScenarios } from '../support/run-scenarios.ts';
+import { casesOf, scaleToSample } from '../support/tries.ts';
+import { isProduct } from './protocols.ts';
+import { runnableTextOf } from './runnable.ts';
+import { drafts } from './systems.ts';
+
+const fault = fc.record({
+  action: fc.constantFrom('crash', 'crash', 'pause', 'isolate'),
+  target: fc.nat(),
+  at: fc.integer({ min: 2, max: 12 }),
+  lasts: fc.constantFrom(2, 4, 7, 60),
+});
+const plans = fc.record({
+  faults: fc.array(fault, { minLength: 1, maxLength: 2 }),
+  extra: fault,
+  longer: fc.constantFrom(3, 60),
+  goal: fc.nat(),
+});
+type Plan = typeof plans extends fc.Arbitrary<infer Drawn> ? Drawn : never;
+
+/** A tick, a tick beside a harm, or no tick. */
+function grade({ result, isWarning, explanation }: RunSummary): number {
+  if (result !== 'holds' || isWarning) return 2;
+  return explanation!.trigger.run!.isHarmless ? 0 : 1;
+}
+
+function measureOutage({ explanation }: RunSummary): number | null {
+  const outcome = explanation?.outcome;
+  return outcome?.kind === 'down-for' || outcome?.kind === 'stalls' ? outcome.time / 1e9 : null;
+}
+
+function checkShape({ explanation }: RunSummary): void {
+  if (!explanation) return;
+  expect(measure(writeHeadline(explanation))).toBeLessThanOrEqual(80);
+  for (const text of [...explanation.facts, ...(explanation.asides ?? [])].map(phraseFact)) expect(text).not.toMatch(/undefined|NaN|``/);
+}
+
+/** Returns the grade of the run with the fewest faults. */
+function compare(system: string, options: string, targets: readonly string[], goals: readonly string[], plan: Plan): number {
+  const { faults, extra, longer, goal } = plan;
+  const variants = [faults, [...faults, extra], faults.map((each) => ({ ...each, lasts: each.lasts + longer }))];
+  // The end of a fault also ends an overlapping one on the same node, so that would be no worse a run.
+  const overlap = (a: Plan['extra'], b: Plan['extra']) => a.target % targets.length === b.target % targets.length && a.at <= b.at + b.lasts && b.at <= a.at + a.lasts;
+  fc.pre(variants.every((some) => some.every((a, at) => !some.slice(0, at).some((b) => overlap(a, b)))));
+  const names = ['Fewest', 'More', 'Longer'];
+  const scenarios = variants.map((some, index) => {
+    const actions = some.map(({ action, target, at, lasts }) => `at ${at}s ${action}(${targets[target % targets.length]}, for: ${lasts}s)`);
+    return `scenario ${names[index]} (duration: 20s${options}) { ${actions.join('  ')}  ${goals[goal % goals.length]} }`;
+  });
+  const code = uncheckedSystems('worse.dsys', system.replace(/\}$/, `${scenarios.join('\n')}\n}`))[0]!;
+  const request = { code, scenarios: names, seed: 1, runs: 1, trace: false, summary: true, constants: {}, limits: defaultLimits };
+  const [before, ...others] = runScenarios(request).results.map(({ summary }) => summary!) as [RunSummary, ...RunSummary[]];
+  for (const [at, worse] of others.entries()) {
+    const both = [scenarios[0], before.sentence, before.detail, scenarios[at + 1], worse.sentence, worse.detail].join('\n');
+    checkShape(worse);
+    expect(grade(worse), both).toBeGreaterThanOrEqual(grade(before));
+    // An outage is measured from one call to another.
+    if (grade(worse) === grade(before) && worse.explanation?.subject.name === before.explanation?.subject.name)
+      expect(measureOutage(worse) ?? Infinity, both).toBeGreaterThanOrEqual((measureOutage(before) ?? 0) - 1);
+  }
+  return grade(before);
+}
+
+test('in generated systems of services', { timeout: 600_000 }, () => {
+  const grades = new Set<number>();
+  const quick = drafts.filter(({ deployments }) => !deployments.some(isProduct));
+  const property = fc.property(quick, plans, (design, plan) => {
+    const goals = ['', 'expect messages >= 0', ...design.services.map(({ name }) => `expect downtime(${name}) <= 8s`)];
+    grades.add(
+      compare(
+        runnableTextOf(design),
+        ', workloads: none',
+        design.groups.map(({ name }) => name),
+        goals,
+        plan,
+      ),
+    );
+  });
+  fc.assert(property, casesOf(scaleToSample(1000)));
+  expect(grades.size).toBeGreaterThan(1);
+});
+
+const called = fc.record({
+  target: fc.constantFrom('n[0]', 'any(n)'),
+  patience: fc.constantFrom('timeout: 300ms', 'timeout: 300ms, retries: 3', 'timeout: 300ms, retries: 80', 'timeout: 30s'),
+  service: fc.constantFrom('needs Store, web', 'needs web', 'needs serving(web)'),
+});
+
+test('in generated systems with clients', { timeout: 600_000 }, () => {
+  const limits = ['success(Ask) >= 60%', 'p99(latency(Ask)) <= 1min', 'downtime(Ask) <= 8s', 'downtime(Api) <= 8s', 'messages >= 0'];
+  const goals = ['', ...limits.map((limit) => `expect ${limit}`)];
+  const property = fc.property(called, plans, ({ target, patience, service }, plan) => {
+    const system = `protocol Store {
+      quorum Majority = majority(members)
+      requires liveness available(Majority)
+      operation Ask()
+      message Ping(id: Int)
+      message Pong(id: Int)
+      durable asked = 0
+      var waiting: Map<Int, Call> = {}
+      on op: Ask { asked += 1  waiting[asked] = op  for p in peers { send Ping(asked) to p } }
+      on m: Ping from p { send Pong(m.id) to p }
+      on m: Pong { if m.id in waiting { reply to waiting[m.id]  waiting -= m.id } }
+    }
+    system S {
+      node n[3]  node web (capacity: 100/s)  node client
+      run Store on n
+      service Api { ${service} }
+      workload asking on client { call Ask() to ${target} with (rate: 10/s, arrival: constant, ${patience}) }
+    }`;
+    compare(system, '', ['n[0]', 'n[1]', 'n[2]', 'web'], goals, plan);
+  });
+  fc.assert(property, casesOf(scaleToSample(3000)));
+});
