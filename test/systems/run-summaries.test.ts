@@ -49,7 +49,8 @@ function compare(system: string, options: string, targets: readonly string[], go
   const { faults, extra, longer, goal } = plan;
   const variants = [faults, [...faults, extra], faults.map((each) => ({ ...each, lasts: each.lasts + longer }))];
   // The end of a fault also ends an overlapping one on the same node, so that would be no worse a run.
-  const overlap = (a: Plan['extra'], b: Plan['extra']) => a.target % targets.length === b.target % targets.length && a.at <= b.at + b.lasts && b.at <= a.at + a.lasts;
+  const overlap = (a: Plan['extra'], b: Plan['extra']) =>
+    a.target % targets.length === b.target % targets.length && a.at <= b.at + b.lasts && b.at <= a.at + a.lasts;
   fc.pre(variants.every((some) => some.every((a, at) => !some.slice(0, at).some((b) => overlap(a, b)))));
   const names = ['Fewest', 'More', 'Longer'];
   const scenarios = variants.map((some, index) => {
@@ -119,5 +120,11 @@ test('in generated systems with clients', { timeout: 600_000 }, () => {
     }`;
     compare(system, '', ['n[0]', 'n[1]', 'n[2]', 'web'], goals, plan);
   });
-  fc.assert(property, casesOf(scaleToSample(3000)));
+  // The lost quorum, which calls measure, comes before the loss of `web`, which nothing measures.
+  const crash = (target: number, at: number) => ({ action: 'crash', target, at, lasts: 7 }) as const;
+  const hidden: Plan = { faults: [crash(1, 3), crash(3, 5)], extra: crash(2, 4), longer: 3, goal: 0 };
+  fc.assert(property, {
+    ...casesOf(scaleToSample(3000)),
+    examples: [[{ target: 'n[0]', patience: 'timeout: 300ms', service: 'needs Store, web' }, hidden]],
+  });
 });

@@ -10,8 +10,7 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
   'down-for': (subject, outcome) => `${subject} is down for ${phraseTime(outcome)}`,
   'may-stop': (subject) => `${subject} can stop`,
   'stays-up': (subject, { isCertain }) => `${subject} ${isCertain ? 'stays up' : 'has no measured outage'}`,
-  stalls: (subject, outcome) =>
-    `${subject} ${outcome.isOfWrites ? 'takes no writes' : 'gets no answer'} for ${phraseTime(outcome)}`,
+  stalls: (subject, outcome) => `${subject} ${outcome.isOfWrites ? 'takes no writes' : 'gets no answer'} for ${phraseTime(outcome)}`,
   'calls-fail': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'fails', 'fail')}`,
   'calls-overdue': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'stays', 'stay')} unanswered`,
   'calls-answered': (subject, calls) =>

@@ -1,10 +1,11 @@
 /* The parts of a run's explanation that the panel and the terminal show below its headline. */
-import { listRunEndings } from './run-trigger.ts';
+
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import { describeFact } from './facts.ts';
 import { phraseFault } from './faults.ts';
 import { toSentence } from './grammar.ts';
 import { phraseOutcome, writeHeadline } from './headline.ts';
+import { listRunEndings } from './run-trigger.ts';
 
 /** A row of a timeline. Without a time, it goes on from the row before. */
 export interface Moment {

@@ -36,6 +36,7 @@ export function explainPass(run: PassedRun): Explanation {
   if (failing) return explainFailures(run, failing);
   const [requests] = run.requests.toSorted((a, b) => a.succeeded / a.calls - b.succeeded / b.calls);
   if (!requests?.failures && operations.some(({ overdue }) => overdue > 0)) return explainAnswers(run, operations);
+  if (run.services[0] && !requests?.failures) return explainMetDowntime(run, run.services[0], goals);
   if (requests) return explainRequests(run, requests);
   const [reach] = run.watched.flatMap(({ metric }) => explainReach(run, metric) ?? []);
   if (reach) return reach;
@@ -49,7 +50,7 @@ function explainOutageOrLoss(run: PassedRun, operations: readonly ObservedOperat
   const lossy = operations.find(({ lostWrites }) => lostWrites);
   if (lossy) return explainLostWrites(run, lossy);
   const [service] = run.services.toSorted((a, b) => lengthOf(b.outage) - lengthOf(a.outage));
-  if (service) return explainMetDowntime(run, service, goals);
+  if (service?.outage) return explainMetDowntime(run, service, goals);
   const [stalled] = operations.filter(({ hasOutage }) => hasOutage).sort((a, b) => lengthOf(b.longestWait) - lengthOf(a.longestWait));
   if (!stalled) return null;
   const goal = goals.find(({ metric }) => metric.kind === 'downtime' && isAbout(metric, stalled));

@@ -4,6 +4,7 @@ import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import { componentOf, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
 import { explainChain, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
+import { reliedOnBy } from '../../../analysis/services/stores.ts';
 import { type Link, Outage } from '../../../analysis/services/what-if.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { ifDecided } from '../../../base/work.ts';
@@ -25,6 +26,8 @@ export interface InferredOutage extends ExplainedPeriod {
   readonly faults: readonly InjectedFault[];
   /** The deployments on the way to the cause, including its own. */
   readonly deployments: readonly number[];
+  /** Whether it would at some time have been down even with all nodes of those deployments. */
+  readonly hasOtherCause: boolean;
 }
 
 type Sides = NonNullable<NodeStates['sides']>;
@@ -106,13 +109,17 @@ export class OutageLog {
         const isUnfinished = to === kernel.now;
         const index = latest.get(component) ?? -1;
         const earlier = found[index];
-        if (earlier?.to === from) found[index] = { ...earlier, to, isUnfinished };
-        else {
-          const labels = { name, isService: kind === 'service', isTop: !below.has(component) };
-          const own = getOrInsert(behind, component, () => faultsBehind(kernel.system, graph, component, faults));
-          latest.set(component, found.length);
-          found.push({ ...labels, from, to, isUnfinished, faults: own, ...causeOf(graph, views[0]?.chainOf(component) ?? [], sides) });
+        if (earlier?.to === from) {
+          const hasOtherCause = earlier.hasOtherCause || isDownDespite(graph, component, sides, earlier.deployments);
+          found[index] = { ...earlier, to, isUnfinished, hasOtherCause };
+          continue;
         }
+        const labels = { name, isService: kind === 'service', isTop: !below.has(component) };
+        const own = getOrInsert(behind, component, () => faultsBehind(kernel.system, graph, component, faults));
+        const cause = causeOf(graph, views[0]?.chainOf(component) ?? [], sides);
+        const hasOtherCause = isDownDespite(graph, component, sides, cause.deployments);
+        latest.set(component, found.length);
+        found.push({ ...labels, ...cause, from, to, isUnfinished, faults: own, hasOtherCause });
       }
     }
     return found.sort((a, b) => b.to - b.from - (a.to - a.from));
@@ -126,6 +133,19 @@ function viewsOf(graph: ServiceGraph, sides: Sides): Outage[] {
     const inside = new Set(side);
     return new Outage(graph, { nodes: [...graph.nodes.keys()].filter((node) => !inside.has(node)) });
   });
+}
+
+function isDownDespite(graph: ServiceGraph, component: number, sides: Sides, deployments: readonly number[]): boolean {
+  if (componentAt(graph, component).kind !== 'service') return false;
+  const parts = graph.components.flatMap(({ kind, index }, at) => (kind === 'deployment' && deployments.includes(index) ? at : []));
+  const nodes = [...reliedOnBy(graph, parts)].flatMap((part) => componentAt(graph, part).members);
+  return (
+    nodes.length === 0 ||
+    !viewsOf(
+      graph,
+      sides.map((side) => [...side, ...nodes]),
+    ).some((view) => view.isUp(component))
+  );
 }
 
 function causeOf(graph: ServiceGraph, chain: readonly Link[], sides: Sides): Pick<InferredOutage, 'deployments' | 'facts'> {

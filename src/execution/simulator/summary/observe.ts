@@ -222,7 +222,11 @@ function observedOperation(
   const slowest = latencies.at(-1) ?? 0;
   const due = awaited.filter((call) => calls.counts(call) || kernel.now - call.invokedAt > slowest);
   const endsInOutage = isUnfinished || endedAt === kernel.now;
-  const wait = { from: endedAt - longest, to: endedAt, isUnfinished: endsInOutage && awaited.every(({ answeredAt }) => answeredAt < endedAt) };
+  const wait = {
+    from: endedAt - longest,
+    to: endedAt,
+    isUnfinished: endsInOutage && awaited.every(({ answeredAt }) => answeredAt < endedAt),
+  };
   const lost = kernel.error ? null : lostWritesOf(host, index, made).value;
   const hasOutage = isOutage(due, wait, faults);
   const victims = counting.filter(

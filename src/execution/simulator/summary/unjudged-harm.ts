@@ -58,8 +58,7 @@ function accountWithoutGoal(run: PassedRun): Account {
   if (!hasCalls(run) && run.exceedsModels) return warn(addAsides(explanation, listExcess(run)), 'no-workload');
   if (!hasCalls(run) && run.faults.length > 0 && run.system.services?.length) return { ...warn(explanation, 'failover'), isWarning: false };
   const isFailing = run.operations.some(
-    ({ calls, latencies, hasOutage, endsInOutage }) =>
-      (calls.length > 0 && latencies.length === 0) || (hasOutage && endsInOutage),
+    ({ calls, latencies, hasOutage, endsInOutage }) => (calls.length > 0 && latencies.length === 0) || (hasOutage && endsInOutage),
   );
   return isFailing ? warn(explanation, 'no-expectation') : { explanation };
 }
@@ -90,13 +89,14 @@ function findUncheckedOutage(run: PassedRun): Account | null {
     const service = run.services.find(({ name }) => 'service' in metric && metric.kind === 'downtime' && metric.name === name);
     if (service?.outage) return { explanation: explainDowntime(run, service, null), isWarning: true };
     const operation = run.operations.find((each) => (metric.kind === 'downtime' || metric.kind === 'success') && isAbout(metric, each));
-    if (operation?.hasOutage && operation.endsInOutage)
-      return { explanation: explainStall(run, operation, null), isWarning: true };
+    if (operation?.hasOutage && operation.endsInOutage) return { explanation: explainStall(run, operation, null), isWarning: true };
   }
   return null;
 }
 
-function isMeasured({ services, requests, operations, watched }: PassedRun, { name, deployments, from, to }: InferredOutage): boolean {
+function isMeasured({ services, requests, operations, watched }: PassedRun, outage: InferredOutage): boolean {
+  const { name, from, to } = outage;
+  const deployments = outage.hasOtherCause ? [] : outage.deployments;
   const isSuccessWatched = watched.some(({ metric }) => metric.kind === 'success' && 'service' in metric && metric.name === name);
   return (
     services.some((service) => service.name === name) ||
