@@ -108,7 +108,7 @@ test('a generated scenario that counts lost writes lists only the uncounted ones
   const params = { uri: store, system: 'S', failure: { ...noFailure, crashed: ['n[0]', 'n[1]'] }, row: null };
   const { scenario } = await client.request<FailureScenarioResult>(requests.failureScenario, params);
   const run = await client.request<RunView>(requests.run, { uri: store, system: 'S', scenario });
-  expect(run.summary?.sentence).toContain('lost none');
+  expect(run.summary?.explanation?.asides).toContainEqual({ kind: 'lost-writes', count: 0 });
   expect(run.summary?.countsLostWrites).toBe(true);
   expect(run.notChecked?.filter((each) => each.includes('lost writes'))).toEqual([expect.stringContaining('in other runs or operations')]);
 });

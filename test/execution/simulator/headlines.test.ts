@@ -19,8 +19,8 @@ const tellOfNews = (lines: string, property = '') =>
   system S { zone near, far  node a[40] in near  node b[30] in far  run P on nodes  scenario R (duration: 4s) { ${lines} } }`);
 
 test.each([
-  ['at 2s partition(a, b)', 'Heard reached all 70 members by 1s, although zone far was cut off.'],
-  ['at 0s partition(a, b)', 'Heard reached 40 of 70 members in a run in which zone far was cut off.'],
+  ['at 2s partition(a, b)', '`Heard` reaches all 70 members by 1s, although zone `far` is cut off.'],
+  ['at 0s partition(a, b)', '`Heard` reaches 40 of 70 members after zone `far` is cut off.'],
 ])('how far an event spreads with %s', (fault, sentence) => {
   expect(tellOfNews(`${fault}  expect reach(Heard) >= 99%`)).toBe(sentence);
 });
@@ -56,16 +56,16 @@ test('the store that is lost has a name, in the run and in the prediction', () =
     service Shop { needs files  survives Fire with (rto: 1h, rpo: 1min) }
     scenario R under Fire (duration: 9s) { at 1s outage(a)  expect lost_data(Shop) <= 1min }
   }`;
-  expect(tell(text)).toBe('Shop lost all data of `files` after zone a failed.');
+  expect(tell(text)).toBe('`Shop` loses all data of `files` after zone `a` fails.');
   expect(replaysOf(text).findings.map(({ replay }) => predictionText(replay))).toContain(
     'Shop loses all data of `files`, and its goal is 1 min',
   );
 });
 
 test.each([
-  ['silent', /^Exchange was down from 0s/],
-  ['twins', /^Exchange could have stopped from 0s .*: without its faulty nodes, chain had no quorum\.$/],
-])('an outage that nothing has measured is only certain if the Byzantine nodes are silent: %s', (behavior, sentence) => {
+  ['silent', 'down-for'],
+  ['twins', 'may-stop'],
+])('an outage that nothing has measured is only certain if the Byzantine nodes are silent: %s', (behavior, kind) => {
   const text = `import CometBFT from "dsys/products"
   system S {
     node val[6]
@@ -73,5 +73,5 @@ test.each([
     service Exchange { needs chain }
     scenario R (duration: 2s) { byzantine(val[0..1], ${behavior}) }
   }`;
-  expect(tell(text)).toMatch(sentence);
+  expect(runToSave(text).summary.explanation).toMatchObject({ subject: { name: 'Exchange' }, outcome: { kind }, trigger: { faults: [{ kind: 'byzantine', at: 0 }] }, facts: [{ kind: 'needs' }, { kind: 'too-few', names: ['chain'] }] });
 });

@@ -23,6 +23,7 @@ const raft = (lines: string) => `import Raft from "dsys/consensus/raft"
   system S {
     zone east, west
     node server[5] in [east, east, east, west, west]  node app in west
+    timing partially_synchronous(delay: 50ms, gst: 0s)
     run Raft on server
     workload w on app { call Submit(command: unique) to any(server) with (rate: 20/s, timeout: 500ms) }
     scenario R (duration: 8s) { ${lines} }

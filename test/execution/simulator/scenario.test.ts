@@ -336,7 +336,7 @@ describe('runScenario', () => {
     expect(result.passed).toBe(false);
     expect(result.findings.map(({ code }) => code)).toEqual(['DS5005']);
     expect(result.findings[0]?.message).toMatch(
-      /^expected count\(Seen\) <= 10, but measured \d+ \(worst of 3 seeds, seed \d, fails in 3 of 3\)$/,
+      /^expected count\(Seen\) <= 10, but count\(Seen\) = \d+ \(worst of 3 seeds, seed \d, fails in 3 of 3\)$/,
     );
     expect(result.shown?.trace?.length).toBeGreaterThan(100);
     const counts = [1, 2, 3].map((seed) => result.runs.find((run) => run.seed === seed)?.delivered);

@@ -60,7 +60,7 @@ describe('a passing scenario with several seeds', () => {
 
   it('describes the seed with the longest outage', () => {
     const { sentence, scope } = scenario(40);
-    expect(sentence).toMatch(/^Cell answered no Write calls for 6\d\dms/);
+    expect(sentence).toMatch(/^`Write` gets no answer for 6\d\dms/);
     expect(scope).toMatch(/^This summary describes the worst of 40 runs \(seed \d+\)\.$/);
   });
 
@@ -77,8 +77,8 @@ describe('an outage', () => {
 
   it('has its length, its fault and its limit in the sentence and in the picture', () => {
     const { summary, results } = scenario('2s');
-    expect(summary).toMatchObject({ result: 'breaks', sentence: 'Cell answered no Write calls for 3s after zone a failed.' });
-    expect(summary.detail).toMatch(/^It answered again at 4.*You expect at most 2s\.$/);
+    expect(summary).toMatchObject({ result: 'breaks', sentence: '`Write` gets no answer for 3s after zone `a` fails.' });
+    expect(summary.explanation!.asides!.slice(-2)).toMatchObject([{ kind: 'resumes', at: expect.closeTo(4e9, -9) }, { kind: 'expected', limit: { value: 2e9 } }]);
     const { strips, faults, events } = summary.picture as Timeline;
     expect(faults).toEqual([{ from: 1e9, to: 4e9, label: 'zone a is down' }]);
     expect(events).toEqual([{ time: 4e9, text: 'server[0]: Back' }]);
@@ -87,21 +87,26 @@ describe('an outage', () => {
   });
 
   it('is reported in a run that passes too', () => {
-    expect(scenario('5s').summary).toMatchObject({ result: 'holds', sentence: 'Cell answered no Write calls for 3s after zone a failed.' });
+    expect(scenario('5s').summary).toMatchObject({ result: 'holds', sentence: '`Write` gets no answer for 3s after zone `a` fails.' });
   });
 
   it('is not claimed while another server answers', () => {
     const { summary } = run(
       `${writes('any(server)')} scenario One (duration: 20s, seeds: 1) { at 1s crash(server[1])  expect success(Write) >= 99% }`,
     );
-    expect(summary.sentence).toMatch(/^\d+ of \d+ Write calls failed between 1.* and .*, after server\[1\] crashed\.$/);
-    expect(summary.detail).toMatch(/^All of them went to server\[1\], which was down\. You expect at least 99% to succeed/);
+    const { count } = summary.explanation!.outcome as { count: number };
+    expect(summary.explanation).toMatchObject({
+      outcome: { kind: 'calls-fail' },
+      trigger: { faults: [{ kind: 'crash', names: ['server[1]'] }] },
+      facts: [{ kind: 'faulty-target', names: ['server[1]'], count, failed: count }],
+      asides: [{ kind: 'failure-period', from: expect.closeTo(1e9, -9) }, { kind: 'expected', limit: { value: 0.99 } }],
+    });
     expect((summary.picture as Timeline).strips[0]!.outages).toEqual([]);
   });
 
   it('is a lower bound if the run ends first', () => {
     const { summary } = run(`${writes('server[0]')} scenario Gone (duration: 3s, seeds: 1) { at 1s crash(server[0]) }`);
-    expect(summary.sentence).toMatch(/for at least 2s after server\[0\] crashed/);
+    expect(summary.sentence).toMatch(/for at least 2s after `server\[0\]` crashes/);
   });
 });
 
@@ -181,7 +186,7 @@ it('a sweep has a row for each value, and says where the limit is crossed', () =
     '4ms holds 8ms',
     '9ms breaks 18ms',
   ]);
-  expect(results[2]!.summary!.sentence).toBe('The p99 latency of Write was 18ms.');
+  expect(results[2]!.summary!.sentence).toBe('The p99 latency of `Write` is 18ms in `Far`.');
 });
 
 it("the cross of a lost message is nearer to its receiver's lane than to any other", () => {

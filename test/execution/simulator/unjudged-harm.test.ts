@@ -1,3 +1,4 @@
+import type { RunSummary } from '../../../src/execution/simulator/summary/summary.ts';
 import picocolors from 'picocolors';
 import { describe, expect, it } from 'vitest';
 import { summarizeWorst } from '../../../src/execution/simulator/summary/summarize.ts';
@@ -40,29 +41,33 @@ system S {
   return { code, system: system!, results, result: results[0]!, summary: results[0]!.summary! };
 }
 
+const factsOf = ({ explanation }: RunSummary) => [...explanation!.facts, ...explanation!.asides!];
+const outage = (from: number, to: number) => ({ kind: 'outage-period', from, to, isUnfinished: to === 10e9 });
+
 const workload = 'workload w on client { call Write(v: unique) to n with (rate: 10/s, timeout: 100ms) }';
 
 describe('a scenario that passes because nothing judged the harm', () => {
   it('says that the quorum was lost, and is marked as a warning', () => {
     const { result, summary } = run('at 5s crash(n[0..1])');
     expect(result.passed).toBe(true);
-    expect(summary.sentence).toBe('Api was down from 5s to the end of the run: Store had no quorum after n[0] and n[1] crashed.');
+    expect(summary.sentence).toBe('`Api` is down for at least 5s after `n[0]` and `n[1]` crash.');
+    expect(summary.explanation!.facts.at(-1)).toMatchObject({ kind: 'too-few', names: ['Store'], left: 1, needed: 2 });
     expect(summary.picture).toMatchObject({ strips: [{ name: 'Api', outages: [{ from: 5e9, to: 10e9 }] }] });
     const text = renderScenarioBriefly({ result, repeat: '' }, picocolors.createColors(false));
-    expect(text).toMatch(/^warn S\.X.*exceed every fault model\. Nothing measured what clients see/s);
+    expect(text).toMatch(/^warn S\.X.*exceed every fault model\. To measure what clients see/s);
   });
 
   it('keeps the verdict of a report from being green', () => {
     const { code, results } = run('at 5s crash(n[0..1])');
     const overview = overviewOfCode(code);
     const green = { ...overview, headline: { ...overview.headline, verdict: 'holds' as const } };
-    expect(withRunWarnings(green, results).headline).toMatchObject({ verdict: 'at-risk', cause: expect.stringMatching(/^Api was down/) });
+    expect(withRunWarnings(green, results).headline).toMatchObject({ verdict: 'at-risk', cause: expect.stringMatching(/^`Api` is down/) });
     expect(withRunWarnings(green, run('at 5s crash(n[0])').results)).toBe(green);
   });
 
   it('follows recoveries and partitions', () => {
-    expect(run('at 2s crash(n[0], for: 3s)  at 4s crash(n[1])').summary.sentence).toContain('Api was down from 4s to 5s');
-    expect(run('at 2s crash(n[0])  at 4s isolate(n[1])').summary.sentence).toContain('from 4s to the end of the run: Store had no quorum');
+    expect(factsOf(run('at 2s crash(n[0], for: 3s)  at 4s crash(n[1])').summary)).toContainEqual(outage(4e9, 5e9));
+    expect(factsOf(run('at 2s crash(n[0])  at 4s isolate(n[1])').summary)).toEqual(expect.arrayContaining([outage(4e9, 10e9), expect.objectContaining({ kind: 'too-few', part: 'largest' })]));
     expect(run('at 2s crash(n[0])').summary.isWarning).toBeUndefined();
   });
 
@@ -76,7 +81,7 @@ describe('a scenario that passes because nothing judged the harm', () => {
   it('reports a service that is down although all calls are answered, unless an expectation measures it', () => {
     expect(run('at 5s crash(web)', workload).summary).toMatchObject({
       isWarning: true,
-      sentence: expect.stringMatching(/^Api was down from 5s/),
+      sentence: expect.stringMatching(/^`Api` is down for at least 5s/),
     });
     expect(run('at 5s crash(web, for: 1s)  expect downtime(Api) <= 3s', workload).summary.isWarning).toBeUndefined();
   });
@@ -104,14 +109,14 @@ describe('a scenario that passes because nothing judged the harm', () => {
 
   it('keeps the warning in a sweep', () => {
     const { results } = run('vary size in [0, 1]  at 5s crash(n[0..size])');
-    expect(sweepSummary(results)).toMatchObject({ isWarning: true, sentence: expect.stringMatching(/^With size = 1: Api was down/) });
+    expect(sweepSummary(results)).toMatchObject({ isWarning: true, sentence: expect.stringMatching(/^With size = 1: `Api` is down/) });
   });
 });
 
 it('a liveness property that breaks during an outage leads with the outage', () => {
   const { summary } = run('at 0s crash(n[0..1])', 'eventually Written within 5s { exists m in correct: m.value == 1 }');
-  expect(summary).toMatchObject({ result: 'breaks', sentence: expect.stringMatching(/^Api was down/) });
-  expect(summary.detail).toBe('This breaks Written, which was due by 5s.');
+  expect(summary).toMatchObject({ result: 'breaks', sentence: expect.stringMatching(/^`Api` is down/) });
+  expect(factsOf(summary)).toContainEqual({ kind: 'missed-deadline', property: 'Written', due: 5e9, isExpected: false });
 });
 
 it('an accepted outage opens a Markdown overview with a warning sign', () => {
@@ -121,8 +126,8 @@ it('an accepted outage opens a Markdown overview with a warning sign', () => {
 });
 
 it('says that nothing measured a failover, unless an expectation does', () => {
-  expect(run('at 5s crash(n[0])').summary.detail).toContain('Nothing measured what clients see of a failover');
-  expect(run('at 5s crash(n[0])  expect downtime(Api) <= 5s').summary.detail).not.toContain('Nothing measured');
+  expect(run('at 5s crash(n[0])').summary.detail).toContain('what clients see of a failover');
+  expect(run('at 5s crash(n[0])  expect downtime(Api) <= 5s').summary.detail).not.toContain('what clients see');
 });
 
 describe('a metric that leaves out calls', () => {
@@ -136,7 +141,7 @@ describe('a metric that leaves out calls', () => {
     const { result, summary } = run(`at 2s crash(n[0])  expect ${goal}  expect messages >= 0`, calling(options));
     expect(result.passed).toBe(true);
     expect(result.verdicts[0]?.notChecked).toContain('a client stopped calling Write');
-    expect(summary).toMatchObject({ isWarning: true, detail: expect.stringContaining('a client stopped calling Write') });
+    expect(summary).toMatchObject({ isWarning: true, detail: expect.stringContaining('A client stops calling `Write`') });
   });
 
   it('still fails if the calls that were made miss the goal', () => {
@@ -164,20 +169,20 @@ describe('a metric that leaves out calls', () => {
 
   it("doesn't say that an outage ended if the run did", () => {
     const { summary } = run('at 9.6s crash(n[0])  expect messages >= 0', calling('rate: 100/s, timeout: 1s'));
-    expect(summary.detail).toBe('Calls were still failing when the run ended.');
+    expect(factsOf(summary)).toMatchObject([{ kind: 'outage-period', isUnfinished: true }, { kind: 'injected' }]);
   });
 
   it("doesn't say that all calls were answered if some are overdue", () => {
     const { summary } = run('at 9.95s crash(n[0])  expect messages >= 0', calling('rate: 100/s, timeout: 1s'));
-    expect(summary.sentence).toMatch(/^\d of 967 Write calls still had no answer at the end of a run in which n\[0\] crashed\.$/);
+    expect(summary.sentence).toMatch(/^\d of 967 `Write` calls stay unanswered after `n\[0\]` crashes\.$/);
   });
 });
 
 it('gives the length of an outage that is too short for its start and end to differ', () => {
-  expect(run('at 5s crash(n[0..1], for: 300us)').summary.sentence).toMatch(/^Api was down for 300\Ss at 5s/);
+  expect(run('at 5s crash(n[0..1], for: 300us)').summary).toMatchObject({ sentence: expect.stringContaining('for 300us'), detail: expect.stringContaining('from 5s to 5.0003s') });
 });
 
 it('says that a node crashed while sending only if that is certain', () => {
-  expect(run('at 5s crash(n[0], after_sends: 1, within: 1s)').summary.sentence).toContain('n[0] crashed');
-  expect(run('at 5s crash(n[0], after_sends: 1)').summary.sentence).toContain('n[0] was scheduled to crash after sending 1 more message');
+  expect(run('at 5s crash(n[0], after_sends: 1, within: 1s)').summary.sentence).toContain('`n[0]` crashes');
+  expect(run('at 5s crash(n[0], after_sends: 1)').summary.sentence).toContain('`n[0]` is set to crash');
 });

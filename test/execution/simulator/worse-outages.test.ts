@@ -27,7 +27,7 @@ test('an outage that holds up most calls is still an outage', () => {
         expect success(Submit) >= 95%
       }
     }`);
-  expect(summary.sentence).toMatch(/^Tendermint answered no Submit calls for (at least )?1\ds after/);
+  expect(summary.explanation).toMatchObject({ outcome: { kind: 'stalls', time: expect.closeTo(15e9, -10) }, trigger: { faults: [{ at: 5e9 }] } });
 });
 
 /** Seeds in which hardly a call is answered between two outages. */
@@ -57,25 +57,29 @@ test.each([...seedsOf(600, 40), ...closeOutages])('neither a longer outage nor a
   for (const worse of [summarize([from, to + 1 + random.nextInt(19 - to)]), summarize([from, to], other), summarize([0, 19])]) {
     // An outage is measured from one call to another, and those are up to a timeout apart.
     expect(measureToldOutage(worse), worse.sentence).toBeGreaterThanOrEqual(measureToldOutage(before) - 0.5);
-    expect(worse.sentence).toMatch(/^P (answered no Ask calls|had too few members)/);
+    expect(['stalls', 'down-for']).toContain(worse.explanation!.outcome.kind);
     if (before.isWarning) expect(worse.isWarning || worse.result !== 'holds').toBe(true);
   }
 });
 
+const jam = [{ kind: 'pile-up', names: ['report'] }];
+const down = [{ kind: 'needs' }, { kind: 'down', names: ['report'] }];
+
 test.each([
-  [150, 'crash(report, for: 6s)', 'mostly because requests pile up at `report`.'],
+  [150, 'crash(report, for: 6s)', { extent: 'mostly', facts: jam }],
   [
     150,
     'crash(report, for: 3s)  at 8s crash(report, for: 3s)',
-    'partly because requests pile up at `report`, and from 7.1s, mostly because it needs `report`, which is down.',
+    { extent: 'partly', facts: jam, later: { from: 7.1e9, facts: down } },
   ],
-  [300, 'crash(report, for: 6s)', 'because it needs `report`, which is down; then requests pile up at `report`.'],
+  [300, 'crash(report, for: 6s)', { facts: down, later: { facts: jam } }],
 ])('an outage with a backlog begins with the crash, and names each cause once: %i/s, %s', (capacity, faults, cause) => {
-  const { summary } = runToSave(`system Orders {
+  const { summary, shown } = runToSave(`system Orders {
     node report (capacity: ${capacity}/s, cpu: 3ms)
     service Consume { needs serving(report) }
     workload orders { call Consume with (rate: 100/s) }
     scenario Away (duration: 40s) { at 4s ${faults}  expect downtime(Consume) <= 1s }
   }`);
-  expect(summary.detail).toBe(`It went down 4s into the run, ${cause} You expect at most 1s.`);
+  expect(shown.expectations[0]!.outage).toMatchObject({ from: 4e9, ...cause });
+  expect(summary.explanation!.facts).toMatchObject(cause.facts);
 });

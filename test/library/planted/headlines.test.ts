@@ -32,6 +32,8 @@ function checkHeadline({ summary, shown, verdicts }: ScenarioResult) {
     expect(culprit.to).toBe(Math.max(...picture.calls.map(({ to, result }) => (result.startsWith('returned') ? to! : 0))));
     return;
   }
+  // A missed deadline has no step of its own, but an outage can explain it.
+  if (summary!.explanation?.asides?.some(({ kind }) => kind === 'missed-deadline')) return expect(summary!.explanation.trigger.faults).not.toEqual([]);
   const violation = shown!.violations.find(({ property }) => said.includes(`breaks ${property}`));
   if (!violation) {
     // Only a number shows the failure, so the headline blames no step.
@@ -44,10 +46,9 @@ function checkHeadline({ summary, shown, verdicts }: ScenarioResult) {
   const isDeadline = violation.kind === 'eventually' || violation.kind === 'leads_to';
   const crash = trace.kind.findLastIndex((kind, at) => at <= violation.event && kind === EventKind.crash);
   if (!isDeadline && crash > row && trace.time[crash] === violation.time) return expect(said).toMatch(/(After|It broke when) .* crashed/);
-  // A missed deadline has no step of its own, but an outage can explain it.
   if (isDeadline && /(was|were) (down|Byzantine)[.,]/.test(said)) return expect(said).toContain('possibly because of the faulty nodes');
   if (violation.kind === 'always' && violation.event < 0) return expect(said).toContain('when the `always` began to apply');
-  if (isDeadline) return expect(said).toMatch(/could not identify the cause|from \S+ to .*, after .*\. This breaks \w+, which was due by/);
+  if (isDeadline) return expect(said).toMatch(/could not identify the cause/);
   if (row < 0 || trace.time[row] !== violation.time) return expect(said).toContain('No handler ran at that moment');
   const name = trace.names[trace.name[row]!];
   const trigger = {

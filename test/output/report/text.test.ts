@@ -128,10 +128,10 @@ describe('a finding', () => {
 
 describe('a scenario', () => {
   it('that fails shows its verdicts, the violation and the events before it', () => {
-    expect(renderScenario({ result: failing, repeat }, places, plain)).toMatchInlineSnapshot(`
+    expect(renderScenario({ result: failing, repeat }, places, plain, true)).toMatchInlineSnapshot(`
       "FAIL Bank.Crash under Production systems/bank.dsys:11, 10 seeds (1 to 10)
         pass  count(Committed) >= 100  count = 312 (least of 10 seeds, seed 4)
-        FAIL  OneLeader                broken in 2 of 10 seeds (seed 4)
+        FAIL  OneLeader                broken in 2 of 10 seeds
         seed 4: digest 0123456789abcdef, 12,345 events, 6,789 messages delivered, ended at 30s
         invariant OneLeader broke at 1.250000s: a = replica[0], b = replica[2]
           0.000000s  replica[0]  starts
@@ -150,7 +150,7 @@ describe('a scenario', () => {
   });
 
   it('that passes says what was measured', () => {
-    expect(renderScenario({ result: passing, repeat }, places, plain)).toMatchInlineSnapshot(`
+    expect(renderScenario({ result: passing, repeat }, places, plain, true)).toMatchInlineSnapshot(`
       "pass Bank.Calm [n = 5] systems/bank.dsys:11, seed 1
         pass  count(Committed) >= 100  count = 312 (least of 10 seeds, seed 4)
         seed 1: digest 0123456789abcdef, 12,345 events, 6,789 messages delivered, ended at 30s

@@ -24,7 +24,8 @@ test('requests change the digest and the summary, but add no row', () => {
   expect(few.digest).not.toBe(many.digest);
   expect(few.trace!.length).toBe(many.trace!.length);
   expect(few.metrics.requests).toMatchObject([{ service: 'Checkout', calls: 40, succeeded: 30, latency: { max: 1e6 } }]);
-  expect(few.summary.sentence).toBe('10 of 40 requests to Checkout failed between 1.5s and 1.95s, after api crashed.');
+  expect(few.summary.sentence).toBe('10 of 40 requests to `Checkout` fail after `api` crashes.');
+  expect(few.summary.detail).toContain('between 1.5s and 1.95s');
   expect(runShop(undefined, 'success(Checkout) >= 50%').summary.sentence).toBe(few.summary.sentence);
   expect(runShop(undefined, 'p99(latency(Checkout)) <= 500us').summary.sentence).toBe(
     'The p99 latency of Checkout was 1ms in a run in which api crashed.',

@@ -160,7 +160,7 @@ test('the summary says how much a service has lost, and after which fault', () =
     scenario Loss (duration: 20s) { at 5s outage(a)  expect lost_data(Shop) <= 1min } }`);
   const scenario = system.scenarios[0]!;
   const { summary } = runScenario({ system, programs, scenario, variant: null, firstSeed: 1, seeds: 1, trace: false, summary: true });
-  expect(summary?.sentence).toBe('Shop lost the last 2min of its writes after zone a failed.');
+  expect(summary?.sentence).toBe('`Shop` loses the last 2min of its writes after zone `a` fails.');
 });
 
 test('`lost_data` leaves out the losses that the file accepts, and names them', () => {

@@ -43,7 +43,10 @@ export function blameFor({ system }: ObservedRun, causes: readonly Fact[], fault
   // Any node may have been a relay.
   if (root.kind === 'split' || (isSplit && !stopping.some(isCut))) return { faults: stopping, causes };
   const needed = new Set(root.nodes);
-  const guilty = stopping.filter((each) => isCut(each) || nodeNames(system, each.nodes).some((node) => needed.has(node)));
+  const isHit = ({ nodes }: InjectedFault): boolean => nodeNames(system, nodes).some((node) => needed.has(node));
+  // Isolating other nodes matters only if none of these is isolated.
+  const isIsolated = stopping.some((each) => isCut(each) && isHit(each));
+  const guilty = stopping.filter((each) => isHit(each) || (isCut(each) && (each.nodes.length === 0 || !isIsolated)));
   return { faults: guilty.length > 0 ? guilty : faults, causes };
 }
 

@@ -138,14 +138,11 @@ function viewsOf(graph: ServiceGraph, sides: Sides): Outage[] {
 function isDownDespite(graph: ServiceGraph, component: number, sides: Sides, deployments: readonly number[]): boolean {
   if (componentAt(graph, component).kind !== 'service') return false;
   const parts = graph.components.flatMap(({ kind, index }, at) => (kind === 'deployment' && deployments.includes(index) ? at : []));
-  const nodes = [...reliedOnBy(graph, parts)].flatMap((part) => componentAt(graph, part).members);
-  return (
-    nodes.length === 0 ||
-    !viewsOf(
-      graph,
-      sides.map((side) => [...side, ...nodes]),
-    ).some((view) => view.isUp(component))
-  );
+  const nodes = new Set([...reliedOnBy(graph, parts)].flatMap((part) => componentAt(graph, part).members));
+  if (nodes.size === 0) return true;
+  const countOwn = (side: readonly number[]): number => side.filter((node) => nodes.has(node)).length;
+  const [home = []] = sides.toSorted((a, b) => countOwn(b) - countOwn(a) || b.length - a.length);
+  return !viewsOf(graph, [[...home, ...nodes]])[0]?.isUp(component);
 }
 
 function causeOf(graph: ServiceGraph, chain: readonly Link[], sides: Sides): Pick<InferredOutage, 'deployments' | 'facts'> {

@@ -11,7 +11,6 @@ import { metricText } from '../../../language/model/text/metric-text.ts';
 import type { EarlyViolation } from '../monitors/property-monitor.ts';
 import { isOpenEnded } from '../network/scripted-order.ts';
 import type { Quantity, Verdict, Violation } from '../result.ts';
-
 import type { SeedOutcome } from '../scenario-setup.ts';
 import { serviceVerdicts } from '../services/service-verdicts.ts';
 import { leftOutDeployments } from '../services/simulated-deployments.ts';
@@ -130,11 +129,7 @@ function expectationVerdict(
   const outcomes = all.filter((outcome) => !outcome.result.error || (isSeenAtOnce(expect) && of(outcome).held));
   if (outcomes.length === 0) {
     const detail = all.length === 0 ? 'no run' : `not judged: ${aborted}`;
-    return {
-      verdict: { ...base, passed: false, notChecked: 'no run finished', detail, seed: null },
-      undecided: false,
-      unjudged: true,
-    };
+    return { verdict: { ...base, passed: false, notChecked: 'no run finished', detail, seed: null }, undecided: false, unjudged: true };
   }
   const seeds = seedsOf(outcomes);
   if (isSeenAtOnce(expect)) {
