@@ -52,6 +52,8 @@ test('the findings of generated systems replay', { timeout: 3_600_000 }, async (
     for (const { message, replay } of findings.filter(({ replay }) => replay.measure.kind !== 'none')) {
       const result = run(replay);
       counts[result.outcome]++;
+      expect(result.scenario).not.toMatch(/^service /m);
+      expect(result.events?.length ?? 0).toBeLessThanOrEqual(6);
       const disagreement = disagreementOf(design, replay, result);
       if (disagreement) throw new Error(`${message}\n${result.scenario}\n${disagreement}: ${result.detail}`);
     }

@@ -5,12 +5,14 @@ import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
 import { phraseFact, phraseFacts } from './facts.ts';
 import { phraseFaults } from './faults.ts';
 import { listNames, measure, type OutcomeTable, quote, toSentence } from './grammar.ts';
+import { replayOutcomes } from './replay-events.ts';
 import { runOutcomes } from './run-outcomes.ts';
 import { listRunEndings } from './run-trigger.ts';
 
 const maxLength = 80;
 
 const outcomeWords: OutcomeTable<Outcome> = {
+  ...replayOutcomes,
   ...runOutcomes,
   ...checkOutcomes,
 };

@@ -32,7 +32,7 @@ export default async function readme(workbench) {
   await panel.locator('.walkthrough li', { hasText: /crash/ }).first().waitFor();
   assert.match(await panel.locator('.badge').first().textContent(), /failed/i);
   await panel.getByText(/Predicted: `?CometBFT`? stops/).waitFor();
-  await panel.getByText(/Measured: .* the network is split/).waitFor();
+  await panel.getByText(/Measured: `?CometBFT`? is still down/).waitFor();
   await workbench.picture('readme-replay');
 
   await workbench.tab('chain.dsys').click();
