@@ -64,7 +64,7 @@ test.each(['A, B', 'B, A'])('the need that was down longest is blamed, with `nee
   node x  node y  service A { needs x }  service B { needs y }  service W { needs ${needs} }
   scenario O (duration: 2min, seeds: 1) { at 10s crash(x, for: 40s)  at 10s crash(y, for: 60s)  expect downtime(W) <= 1s }
 }`);
-  expect(verdict?.detail).toContain('because `B` needs `y`');
+  expect(verdict?.outage?.facts).toMatchObject([{ chain: ['W', 'B'] }, { kind: 'down', names: ['y'] }]);
 });
 
 test("the outage of a service leads the summary, rather than another deployment's missed deadline", () => {
@@ -75,6 +75,6 @@ test("the outage of a service leads the summary, rather than another deployment'
   const { code } = checkedFile('shop.dsys', text).systems[0]!;
   const request = { code, scenarios: [], seed: null, runs: null, trace: true, summary: true, constants: {}, limits: defaultLimits };
   const { summary } = runScenarios(request).results[0]!;
-  expect(summary?.sentence).toMatch(/^Checkout was down/);
-  expect(summary?.detail).toContain('ReadAnswered broke');
+  expect(summary?.explanation).toMatchObject({ subject: { name: 'Checkout' }, outcome: { kind: 'down-for' } });
+  expect(summary?.explanation?.asides?.at(-1)).toMatchObject({ kind: 'missed-deadline', property: 'ReadAnswered' });
 });

@@ -58,13 +58,13 @@ describe('the downtime of a service in a run', () => {
   test('a failed expectation names the chain that was down the longest', () => {
     const verdict = verdictOf(small(during('at 1s crash(web, for: 1s)  at 1500ms crash({x[0], x[1]}, for: 3s)')));
     expect(verdict?.passed).toBe(false);
-    expect(verdict?.detail).toContain('mostly because it needs `log`, and 1 of its 3 members is left');
+    expect(verdict?.outage).toMatchObject({ extent: 'mostly', facts: [{ names: ['log'] }, { kind: 'too-few', left: 1, total: 3 }] });
   });
 
   test('it comes from the protocol, whatever its requirements claim', () => {
     const verdict = verdictOf(small(during('at 1s crash(x[0])'), echo.replace('> n / 2', '== n')));
     expect(verdict?.passed).toBe(false);
-    expect(verdict?.detail).toContain("it needs `log`, which didn't answer `Append` calls");
+    expect(verdict?.outage?.facts).toMatchObject([{ kind: 'needs' }, { kind: 'unanswered', name: 'log', operation: 'Append' }]);
   });
 
   test.each([
@@ -143,9 +143,9 @@ system S { node x  run P on x  service Site { needs P }  scenario T (duration: 9
   });
 
   test.each([
-    ['DS3901', 'faults F { outage 2 of [a, b, c] }', 'is left'],
-    ['DS3901', 'faults F { partition }', 'the network is split'],
-    ['DS3905', 'faults F { crash 2 of x }  dependencies of log { starts_after Site }', "it can't start again"],
+    ['DS3901', 'faults F { outage 2 of [a, b, c] }', 'nodes left'],
+    ['DS3901', 'faults F { partition }', 'the largest part'],
+    ['DS3905', 'faults F { crash 2 of x }  dependencies of log { starts_after Site }', 'none of them can start'],
   ])('the scenario that %s offers for `%s` fails', (code, lines, cause) => {
     expect(replayOf(small(lines), code)).toMatchObject({ outcome: 'harm', detail: expect.stringContaining(cause) });
   });

@@ -42,7 +42,7 @@ describe('a violation before a later fault', () => {
   ])('is disclosed for %s with %s', async (property, actions, expected) => {
     const { code, stdout } = await run(late(property, actions));
     expect(stdout).toContain(`it ${expected} in seed 1 (2 of 2 seeds), but that doesn't count because a fault followed at 8s`);
-    expect(stdout).toContain('no property broke after the last fault');
+    expect(stdout).toContain('No property breaks after the last fault');
     expect(code).toBe(0);
   });
 

@@ -73,5 +73,10 @@ test.each([
     service Exchange { needs chain }
     scenario R (duration: 2s) { byzantine(val[0..1], ${behavior}) }
   }`;
-  expect(runToSave(text).summary.explanation).toMatchObject({ subject: { name: 'Exchange' }, outcome: { kind }, trigger: { faults: [{ kind: 'byzantine', at: 0 }] }, facts: [{ kind: 'needs' }, { kind: 'too-few', names: ['chain'] }] });
+  expect(runToSave(text).summary.explanation).toMatchObject({
+    subject: { name: 'Exchange' },
+    outcome: { kind },
+    trigger: { faults: [{ kind: 'byzantine', at: 0 }] },
+    facts: [{ kind: 'needs' }, { kind: 'too-few', names: ['chain'] }],
+  });
 });

@@ -92,10 +92,10 @@ test.each([
   ['1Mbps', [{ kind: 'uplink-time' }]],
   ['10Gbps', []],
 ])('a slow spread names its last node, and uplinks of %s only if they take the time', (uplink, more) => {
-  const { facts } = explain(`import Flooding from "dsys/broadcast/flooding"
+  const { facts } = explain(`import GossipSub from "dsys/broadcast/gossipsub"
     system S {
-      node n[4] (uplink: ${uplink})  link line(n) with (latency: 20ms)  run Flooding on n
-      scenario R (duration: 9s) { at 1s call Publish(payload(100KB)) from n[0] to n[0]  expect max(time_to_reach(Heard, 100%)) <= 1ms }
+      node n[4] (uplink: ${uplink})  link line(n) with (latency: 20ms)  run GossipSub on n
+      scenario R (duration: 9s) { at 3s call Publish(payload(100KB)) from n[0] to n[0]  expect max(time_to_reach(Heard, 100%)) <= 1ms }
     }`);
   expect(facts).toMatchObject([{ kind: 'last-reached', name: 'n[3]', origin: 'n[0]', distance: 60e6 }, ...more]);
 });

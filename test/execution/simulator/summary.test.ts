@@ -78,7 +78,10 @@ describe('an outage', () => {
   it('has its length, its fault and its limit in the sentence and in the picture', () => {
     const { summary, results } = scenario('2s');
     expect(summary).toMatchObject({ result: 'breaks', sentence: '`Write` gets no answer for 3s after zone `a` fails.' });
-    expect(summary.explanation!.asides!.slice(-2)).toMatchObject([{ kind: 'resumes', at: expect.closeTo(4e9, -9) }, { kind: 'expected', limit: { value: 2e9 } }]);
+    expect(summary.explanation!.asides!.slice(-2)).toMatchObject([
+      { kind: 'resumes', at: expect.closeTo(4e9, -9) },
+      { kind: 'expected', limit: { value: 2e9 } },
+    ]);
     const { strips, faults, events } = summary.picture as Timeline;
     expect(faults).toEqual([{ from: 1e9, to: 4e9, label: 'zone a is down' }]);
     expect(events).toEqual([{ time: 4e9, text: 'server[0]: Back' }]);
@@ -99,7 +102,10 @@ describe('an outage', () => {
       outcome: { kind: 'calls-fail' },
       trigger: { faults: [{ kind: 'crash', names: ['server[1]'] }] },
       facts: [{ kind: 'faulty-target', names: ['server[1]'], count, failed: count }],
-      asides: [{ kind: 'failure-period', from: expect.closeTo(1e9, -9) }, { kind: 'expected', limit: { value: 0.99 } }],
+      asides: [
+        { kind: 'failure-period', from: expect.closeTo(1e9, -9) },
+        { kind: 'expected', limit: { value: 0.99 } },
+      ],
     });
     expect((summary.picture as Timeline).strips[0]!.outages).toEqual([]);
   });

@@ -1,7 +1,7 @@
-import type { RunSummary } from '../../../src/execution/simulator/summary/summary.ts';
 import picocolors from 'picocolors';
 import { describe, expect, it } from 'vitest';
 import { summarizeWorst } from '../../../src/execution/simulator/summary/summarize.ts';
+import type { RunSummary } from '../../../src/execution/simulator/summary/summary.ts';
 import { sweepSummary } from '../../../src/execution/simulator/summary/sweep.ts';
 import { systemMarkdown } from '../../../src/output/report/overview-markdown.ts';
 import { shortLimits } from '../../../src/output/report/overview-parts.ts';
@@ -67,7 +67,9 @@ describe('a scenario that passes because nothing judged the harm', () => {
 
   it('follows recoveries and partitions', () => {
     expect(factsOf(run('at 2s crash(n[0], for: 3s)  at 4s crash(n[1])').summary)).toContainEqual(outage(4e9, 5e9));
-    expect(factsOf(run('at 2s crash(n[0])  at 4s isolate(n[1])').summary)).toEqual(expect.arrayContaining([outage(4e9, 10e9), expect.objectContaining({ kind: 'too-few', part: 'largest' })]));
+    expect(factsOf(run('at 2s crash(n[0])  at 4s isolate(n[1])').summary)).toEqual(
+      expect.arrayContaining([outage(4e9, 10e9), expect.objectContaining({ kind: 'too-few', part: 'largest' })]),
+    );
     expect(run('at 2s crash(n[0])').summary.isWarning).toBeUndefined();
   });
 
@@ -179,7 +181,10 @@ describe('a metric that leaves out calls', () => {
 });
 
 it('gives the length of an outage that is too short for its start and end to differ', () => {
-  expect(run('at 5s crash(n[0..1], for: 300us)').summary).toMatchObject({ sentence: expect.stringContaining('for 300us'), detail: expect.stringContaining('from 5s to 5.0003s') });
+  expect(run('at 5s crash(n[0..1], for: 300us)').summary).toMatchObject({
+    sentence: expect.stringContaining('for 300us'),
+    detail: expect.stringContaining('from 5s to 5.0003s'),
+  });
 });
 
 it('says that a node crashed while sending only if that is certain', () => {

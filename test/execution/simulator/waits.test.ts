@@ -92,7 +92,7 @@ describe('a steady workload without timeouts', () => {
       fc.property(desks, (given) => void expect(resultsOf(given)).toEqual(['held', 'held', 'held'])),
       casesOf(100, 10),
     );
-    expect(desk({ delay: 9000, every: 3100 }).summary?.sentence).not.toMatch(/failed|no answer/);
+    expect(desk({ delay: 9000, every: 3100 }).summary?.explanation?.outcome.kind).toBe('calls-answered');
   });
 
   it('passes if only a few of its calls are slow', () => {

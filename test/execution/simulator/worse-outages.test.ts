@@ -27,7 +27,10 @@ test('an outage that holds up most calls is still an outage', () => {
         expect success(Submit) >= 95%
       }
     }`);
-  expect(summary.explanation).toMatchObject({ outcome: { kind: 'stalls', time: expect.closeTo(15e9, -10) }, trigger: { faults: [{ at: 5e9 }] } });
+  expect(summary.explanation).toMatchObject({
+    outcome: { kind: 'stalls', time: expect.closeTo(15e9, -10) },
+    trigger: { faults: [{ at: 5e9 }] },
+  });
 });
 
 /** Seeds in which hardly a call is answered between two outages. */
@@ -67,11 +70,7 @@ const down = [{ kind: 'needs' }, { kind: 'down', names: ['report'] }];
 
 test.each([
   [150, 'crash(report, for: 6s)', { extent: 'mostly', facts: jam }],
-  [
-    150,
-    'crash(report, for: 3s)  at 8s crash(report, for: 3s)',
-    { extent: 'partly', facts: jam, later: { from: 7.1e9, facts: down } },
-  ],
+  [150, 'crash(report, for: 3s)  at 8s crash(report, for: 3s)', { extent: 'partly', facts: jam, later: { from: 7.1e9, facts: down } }],
   [300, 'crash(report, for: 6s)', { facts: down, later: { facts: jam } }],
 ])('an outage with a backlog begins with the crash, and names each cause once: %i/s, %s', (capacity, faults, cause) => {
   const { summary, shown } = runToSave(`system Orders {

@@ -33,7 +33,8 @@ function checkHeadline({ summary, shown, verdicts }: ScenarioResult) {
     return;
   }
   // A missed deadline has no step of its own, but an outage can explain it.
-  if (summary!.explanation?.asides?.some(({ kind }) => kind === 'missed-deadline')) return expect(summary!.explanation.trigger.faults).not.toEqual([]);
+  if (summary!.explanation?.asides?.some(({ kind }) => kind === 'missed-deadline'))
+    return expect(summary!.explanation.trigger.faults).not.toEqual([]);
   const violation = shown!.violations.find(({ property }) => said.includes(`breaks ${property}`));
   if (!violation) {
     // Only a number shows the failure, so the headline blames no step.
