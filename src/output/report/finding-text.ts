@@ -38,7 +38,8 @@ export function renderFinding(
   const head = `${paint(style.bold(`${words[severity]}[${code}]`))}${style.bold(`: ${printable(isHarm ? headlineOf(finding) : finding.message)}`)}`;
   const labels = hasDetails ? (finding.labels ?? []) : listOwnLabels(finding);
   const [best] = rankFixes(finding);
-  const diff = isHarm && best && !isConfidential ? diffOwnFile(best, finding, places) : [];
+  // The fix of a run adds a scenario that is printed above.
+  const diff = isHarm && !explanation.trigger.run && best && !isConfidential ? diffOwnFile(best, finding, places) : [];
   const frame = codeFrame(finding.span, isConfidential ? [] : labels, places, style, paint, diff.slice(0, maxDiffLines).at(-1)?.line);
   const gutter = ' '.repeat(/^ */.exec(frame[0] as string)?.[0].length ?? 1);
   const part: Part = (name, text) => (text ? entry(name, text, gutter, style, isHarm ? width : Infinity) : []);
@@ -69,6 +70,7 @@ export function listOwnLabels({ labels = [] }: Finding): Label[] {
 
 function listBriefNotes(finding: Finding): string[] {
   const { expected } = finding;
+  if (finding.explanation?.trigger.run) return listNotes(finding);
   if (expected === undefined) return listRemarks(finding);
   return [...listRemarks(finding), expected.because ? `expected: ${expected.because}` : 'expected'];
 }

@@ -73,12 +73,12 @@ test.each([
   [150, 'crash(report, for: 3s)  at 8s crash(report, for: 3s)', { extent: 'partly', facts: jam, later: { from: 7.1e9, facts: down } }],
   [300, 'crash(report, for: 6s)', { facts: down, later: { facts: jam } }],
 ])('an outage with a backlog begins with the crash, and names each cause once: %i/s, %s', (capacity, faults, cause) => {
-  const { summary, shown } = runToSave(`system Orders {
+  const { summary, expectations } = runToSave(`system Orders {
     node report (capacity: ${capacity}/s, cpu: 3ms)
     service Consume { needs serving(report) }
     workload orders { call Consume with (rate: 100/s) }
     scenario Away (duration: 40s) { at 4s ${faults}  expect downtime(Consume) <= 1s }
   }`);
-  expect(shown.expectations[0]!.outage).toMatchObject({ from: 4e9, ...cause });
+  expect(expectations[0]!.outage).toMatchObject({ from: 4e9, ...cause });
   expect(summary.explanation!.facts).toMatchObject(cause.facts);
 });

@@ -51,7 +51,7 @@ export default async function web(workbench) {
   const panel = await workbench.webview();
   await panel.locator('.badge', { hasText: /passed/i }).waitFor();
   const cli = path.join(await extensionIn(workbench.extensions), 'dist/cli/dsys.mjs');
-  const { stdout } = await promisify(execFile)(process.execPath, [cli, 'run', file]);
+  const { stdout } = await promisify(execFile)(process.execPath, [cli, 'run', '--verbose', file]);
   const [digest] = /digest \w+/.exec(stdout);
   assert.ok((await panel.locator('main').textContent()).includes(digest), `the command line has ${digest}`);
   await workbench.picture('web-run-light');

@@ -20,7 +20,7 @@ export interface Cause {
   readonly sides: readonly CauseSide[];
   /** The node that told the two sides different things, or that voted on both sides. */
   readonly fork: Fork | null;
-  /** The messages of the fork, and the step in which each side decided, in order of time. Empty unless there are two sides. */
+  /** The messages to blame, and the step in which each side decided. Empty without such messages or a differing entry. */
   readonly moments: readonly CauseMoment[];
   /** Whether long numbers stand for hashes. */
   readonly hasHashes: boolean;

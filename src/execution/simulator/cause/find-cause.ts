@@ -106,9 +106,11 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
 }
 
 /** Whether a run that keeps whole values may explain more. */
-export function needsWholeValues({ protocols }: System, { sides, variables, moments }: Cause): boolean {
-  const hasParts = protocols.some(({ state }) => state.some(({ name, type }) => variables.includes(name) && !isPlain(type)));
-  return sides.length === 2 && moments.length > 0 && hasParts;
+export function needsWholeValues({ protocols }: System, { sides, variables, property }: Cause): boolean {
+  const hasParts = protocols
+    .filter(({ invariants }) => invariants.some(({ name }) => name === property))
+    .some(({ state }) => state.some(({ name, type }) => variables.includes(name) && !isPlain(type)));
+  return sides.length === 2 && hasParts;
 }
 
 /** It looks at the first variable whose values differ, or are cut off. */

@@ -102,6 +102,7 @@ function listMoments(facts: ViolationFacts): CauseMoment[] {
     row,
     text: `sends ${nameOf(facts, trace.peer[row] as number)} ${nameAt(trace, row)}(${detailAt(trace, row)})`,
   }));
+  if (sends.length === 0 && !entry) return [];
   const decisions = holdings.flatMap(({ decision: row, values, changed }, at) => {
     const written = new Map(entry ? [[entry.path, entry.values[at] ?? '']] : [...values].filter(([variable]) => changed.has(variable)));
     return row < 0 ? [] : { row, text: `sets ${heldText(written)} after ${triggerText(history, row)}` };

@@ -1,4 +1,4 @@
-import { addAsides, type Explanation } from '../../../base/explanation/explanation.ts';
+import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { RunResult, Verdict } from '../result.ts';
@@ -35,7 +35,9 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
   const isTooHigh = !limit.operator.startsWith('>') && value >= limit.value;
   const specific = isTooHigh ? explainExcess(run, figure) : explainShortage(run, figure);
   const explanation = specific ?? explainReach(run, metric) ?? explainFigure(run, figure, false);
-  return metric.kind === 'stays_connected' ? explanation : addAsides(explanation, [{ kind: 'expected', value, limit, isMet: false, span }]);
+  if (metric.kind === 'stays_connected') return explanation;
+  const facts: Fact[] = [{ kind: 'expected', value, limit, isMet: false, span }];
+  return explanation.facts.length > 0 ? addAsides(explanation, facts) : { ...explanation, facts };
 }
 
 function explainExcess(run: ObservedRun, { metric, value, limit }: Figure): Explanation | null {
