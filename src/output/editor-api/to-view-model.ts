@@ -101,7 +101,7 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
     bands,
     playback: playbackOf(system, result, bands, () => null),
     messageTypes: trace.names,
-    summary: result.summary && { ...result.summary, links: [] },
+    summary: result.summary && { ...result.summary, links: [], explanation: undefined },
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),
     scene: buildScene(system, trace, durationMs, maxMessages),
   };

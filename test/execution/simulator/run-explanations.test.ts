@@ -115,6 +115,18 @@ test('a violation shows the entry that differs and the step that wrote it, also 
   expect(cause!.moments.map(({ text }) => text.split(' after ')[1])).toEqual(['Decide from n[1]', 'its timer tick']);
 });
 
+test("an entry that has differed harmlessly before isn't blamed", () => {
+  const { cause } = run(`protocol P {
+    record Block(witness: Node?, number: Int)
+    timer tick every 1s
+    var log: List<Block> = []
+    on timeout tick { log += [Block(if log.is_empty then self else none, if self == members.min then log.size else 0)] }
+    invariant Agreement { forall a, b in members: a.log.size != b.log.size or a.log.map(x => x.number) == b.log.map(x => x.number) }
+  }
+  system S { node n[2]  run P on n  scenario R (duration: 3s) { } }`);
+  expect(sentenceText(cause!.sentence)).toContain('log[1].number = 1');
+});
+
 test('only whole long numbers get short names', () => {
   expect(shortenHashes('[268714885879570, 12, "268714885879570", 0.1234567890123456]')).toBe(
     '[#79570, 12, "268714885879570", 0.1234567890123456]',

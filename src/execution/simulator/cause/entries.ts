@@ -22,7 +22,7 @@ interface Entry {
   readonly time: number;
 }
 
-/** Of several entries, it takes one whose key the counterexample names. */
+/** Entries may differ harmlessly, so it prefers one whose key the counterexample names, and then one that was just written. */
 export function findDifferingEntry(
   history: CausalHistory,
   violation: Violation,
@@ -34,12 +34,12 @@ export function findDifferingEntry(
   if (!table || (table.fullAt ?? Infinity) <= violation.time) return null;
   const index = table.variables.findIndex((name) => name === variable || name === `${owner}.${variable}`);
   const [one, other] = nodes.map((node) => listEntries(table, index, node, violation.time));
-  const differing = [...(one ?? [])].flatMap(([key, { value }]) => {
+  const differing = [...(one ?? [])].flatMap(([key, { value, time }]) => {
     const difference = findDifference(value, other?.get(key)?.value);
-    return difference ? { key, ...difference } : [];
+    return difference ? { key, ...difference, isNew: [time, other?.get(key)?.time].includes(violation.time) } : [];
   });
   const named = new Set(wordsOf(violation.detail));
-  const found = differing.find(({ key }) => named.has(key)) ?? differing[0];
+  const found = differing.find(({ key }) => named.has(key)) ?? differing.find(({ isNew }) => isNew) ?? differing[0];
   if (!found) return null;
   const { key, path, values } = found;
   const steps = [one, other].map((entries, at) =>

@@ -11,6 +11,7 @@ import type { RivalDecisions } from './decisions.ts';
 import { differingWords, wordsOf } from './differing-words.ts';
 import type { DifferingEntry } from './entries.ts';
 import type { ForkStep } from './fork.ts';
+import { shortenHashes } from './hashes.ts';
 import type { OneSidedMessage } from './news.ts';
 import type { CausalHistory } from './past.ts';
 import { isSameVote, type Votes } from './votes.ts';
@@ -178,7 +179,9 @@ function told(facts: ViolationFacts, { sent }: ForkStep): readonly SentencePart[
   const direct = holdings.every(({ node }, at) => node === trace.peer[sent[at] as number]);
   const end = direct && fork?.lies ? ', and both believed it.' : '.';
   const saysValues = values.every((value, at) => value !== '' && contents[at]?.includes(value));
-  if (saysValues)
+  // The position of a decision says more than its hash.
+  const isOpaque = facts.rivals !== null && values.every((value) => shortenHashes(value) !== value);
+  if (saysValues && !isOpaque)
     return [{ text: `${speaker}told ${first} ` }, side(values, 0), { text: ` and ${second} ` }, side(values, 1), { text: end }];
   const sending = `sent ${first} and ${second} different ${message} messages`;
   const difference = describeDifference(facts, `, after ${nameOf(facts, fork?.node ?? -1)} ${fork?.lies ? 'lied and ' : ''}${sending}`);
