@@ -1,4 +1,3 @@
-import { listRunEndings } from './run-trigger.ts';
 import type { Explanation, Outcome } from '../../base/explanation/explanation.ts';
 import { findDecisiveFact } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
@@ -8,6 +7,7 @@ import { phraseFaults } from './faults.ts';
 import { listNames, measure, type OutcomeTable, quote, toSentence } from './grammar.ts';
 import { replayOutcomes } from './replay-events.ts';
 import { runOutcomes } from './run-outcomes.ts';
+import { listRunEndings } from './run-trigger.ts';
 
 const maxLength = 80;
 

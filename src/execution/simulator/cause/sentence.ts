@@ -11,6 +11,7 @@ import type { RivalDecisions } from './decisions.ts';
 import { differingWords, wordsOf } from './differing-words.ts';
 import type { DifferingEntry } from './entries.ts';
 import type { ForkStep } from './fork.ts';
+import { shortenHashes } from './hashes.ts';
 import type { OneSidedMessage } from './news.ts';
 import type { CausalHistory } from './past.ts';
 import { isSameVote, type Votes } from './votes.ts';
@@ -102,6 +103,7 @@ function listMoments(facts: ViolationFacts): CauseMoment[] {
     row,
     text: `sends ${nameOf(facts, trace.peer[row] as number)} ${nameAt(trace, row)}(${detailAt(trace, row)})`,
   }));
+  if (sends.length === 0 && !entry) return [];
   const decisions = holdings.flatMap(({ decision: row, values, changed }, at) => {
     const written = new Map(entry ? [[entry.path, entry.values[at] ?? '']] : [...values].filter(([variable]) => changed.has(variable)));
     return row < 0 ? [] : { row, text: `sets ${heldText(written)} after ${triggerText(history, row)}` };
@@ -177,7 +179,9 @@ function told(facts: ViolationFacts, { sent }: ForkStep): readonly SentencePart[
   const direct = holdings.every(({ node }, at) => node === trace.peer[sent[at] as number]);
   const end = direct && fork?.lies ? ', and both believed it.' : '.';
   const saysValues = values.every((value, at) => value !== '' && contents[at]?.includes(value));
-  if (saysValues)
+  // The position of a decision says more than its hash.
+  const isOpaque = facts.rivals !== null && values.every((value) => shortenHashes(value) !== value);
+  if (saysValues && !isOpaque)
     return [{ text: `${speaker}told ${first} ` }, side(values, 0), { text: ` and ${second} ` }, side(values, 1), { text: end }];
   const sending = `sent ${first} and ${second} different ${message} messages`;
   const difference = describeDifference(facts, `, after ${nameOf(facts, fork?.node ?? -1)} ${fork?.lies ? 'lied and ' : ''}${sending}`);
