@@ -143,11 +143,12 @@ system S { node x  run P on x  service Site { needs P }  scenario T (duration: 9
   });
 
   test.each([
-    ['DS3901', 'faults F { outage 2 of [a, b, c] }', 'nodes left'],
-    ['DS3901', 'faults F { partition }', 'the largest part'],
-    ['DS3905', 'faults F { crash 2 of x }  dependencies of log { starts_after Site }', 'none of them can start'],
+    ['DS3901', 'faults F { outage 2 of [a, b, c] }', { kind: 'too-few' }],
+    ['DS3901', 'faults F { partition }', { kind: 'too-few', part: 'largest' }],
+    ['DS3905', 'faults F { crash 2 of x }  dependencies of log { starts_after Site }', { kind: 'cycle' }],
   ])('the scenario that %s offers for `%s` fails', (code, lines, cause) => {
-    expect(replayOf(small(lines), code)).toMatchObject({ outcome: 'harm', detail: expect.stringContaining(cause) });
+    const facts = expect.arrayContaining([expect.objectContaining(cause)]);
+    expect(replayOf(small(lines), code)).toMatchObject({ outcome: 'harm', outage: { facts } });
   });
 });
 

@@ -58,7 +58,7 @@ test('the store that is lost has a name, in the run and in the prediction', () =
   }`;
   expect(tell(text)).toBe('`Shop` loses all data of `files` after zone `a` fails.');
   expect(replaysOf(text).findings.map(({ replay }) => predictionText(replay))).toContain(
-    'Shop loses all data of `files`, and its goal is 1 min',
+    '`Shop` loses all data of `files`, and its goal is 1min',
   );
 });
 

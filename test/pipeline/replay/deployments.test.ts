@@ -29,9 +29,9 @@ test.each([
 });
 
 test('a replay measures a deployment that has the name of an operation', () => {
-  const { findings, run } = replaysOf(systemWith('run Etcd as Write on n'));
-  expect(run(findings[0]!.replay)).toMatchObject({ outcome: 'harm', scenario: expect.stringContaining('downtime(deployment: Write)') });
-  expect(measure('run Etcd as Write on n', 'crash(n)', 'downtime(Write)').value).toBeNull();
+  const { findings, run } = replaysOf(systemWith('run Etcd as Put on n'));
+  expect(run(findings[0]!.replay)).toMatchObject({ outcome: 'harm', scenario: expect.stringContaining('downtime(deployment: Put)') });
+  expect(measure('run Etcd as Put on n', 'crash(n)', 'downtime(Put)').value).toBeNull();
 });
 
 test('a protocol that runs twice names no deployment', () => {
