@@ -1,4 +1,4 @@
-import type { Explanation } from '../../base/explanation/explanation.ts';
+import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import type { ReplayEvent } from '../../base/explanation/replay-events.ts';
 import type { Finding } from '../../base/finding.ts';
 import { printableLine } from '../../base/printable.ts';
@@ -7,7 +7,7 @@ import type { Replayed } from '../../base/replayed.ts';
 import { counted, formatCount, formatTime, listed } from '../../base/units.ts';
 import type { Offer } from '../../pipeline/replay/replays.ts';
 import type { WrittenScenario } from '../../pipeline/replay/scenario-text.ts';
-import { phraseFact, phraseFacts } from '../words/facts.ts';
+import { phraseFacts } from '../words/facts.ts';
 import { headlineOf } from '../words/findings.ts';
 import { agree, quote, toSentence } from '../words/grammar.ts';
 import { writeHeadline } from '../words/headline.ts';
@@ -96,12 +96,12 @@ function renderTimeline(events: readonly ReplayEvent[]): string[] {
 }
 
 function listNotes(report: ReplayReport, { places, verbose, save }: ReplayTextOptions): [label: string, text: string][] {
-  const { finding, explanation, replay, scenario, outcome, detail, retries, limit } = report;
+  const { finding, replay, scenario, outcome, detail, retries, limit } = report;
   const notes: [string, string][] = [];
   if (scenario) notes.push(['predicted', predictionText(replay)]);
   notes.push([outcome === 'not-checked' ? 'not replayed' : 'measured', detail]);
-  const cause = finding?.explanation?.facts.at(-1);
-  if (cause && outcome === 'harm' && !explanation.facts.some(({ kind }) => kind === cause.kind)) notes.push(['why', phraseFact(cause)]);
+  const causes = outcome === 'harm' ? chooseCauses(report) : [];
+  if (causes.length > 0) notes.push(['why', phraseFacts(causes)]);
   if (limit) notes.push(['help', `a replay stops after ${formatCount(limit)} events; to run it in full, --save it as a scenario`]);
   if (scenario?.omitsWorkloads) notes.push(['left out', describeOmission(replay)]);
   if (retries) notes.push(['also tried', counted(retries, 'other scenario')]);
@@ -109,6 +109,14 @@ function listNotes(report: ReplayReport, { places, verbose, save }: ReplayTextOp
   if (location) notes.push(['finding', `${location.path}:${location.line}:${location.column}`]);
   if (scenario && (verbose || save)) notes.push(['scenario', scenario.name]);
   return notes;
+}
+
+/** The facts of the finding that neither the timeline nor the figures repeat. */
+function chooseCauses({ finding, explanation, replay: { measure } }: ReplayReport): readonly Fact[] {
+  const facts = finding?.explanation?.facts ?? [];
+  const hasFigure = measure.kind === 'spread' || measure.kind === 'network' || ('predicted' in measure && measure.predicted !== null);
+  if (hasFigure) return facts.filter(({ kind }) => kind === 'step' || kind === 'lag');
+  return explanation.facts.length > 0 ? [] : facts.slice(-1);
 }
 
 /** For an error without a replay. */

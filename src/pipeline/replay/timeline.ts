@@ -24,7 +24,7 @@ export function listEvents(
   shown: RunResult | null,
 ): ReplayEvent[] {
   const violation = shown?.violations.find((each) => each.property === verdict?.property && each.deployment === verdict.deployment);
-  const effects = verdict?.outage ? listOutage(replay.measure.subject?.name ?? '', verdict.outage) : [];
+  const effects = verdict?.outage ? listOutage(system, replay, verdict.outage) : [];
   if (violation && shown?.seed === verdict?.seed) effects.push({ kind: 'violation', name: violation.property, at: violation.time });
   const causes = shorten(listCauses(system, replay, scenario), maxRows - effects.length);
   return [...causes, ...effects].sort((a, b) => (a.at ?? -1) - (b.at ?? -1));
@@ -51,8 +51,13 @@ function listCauses(system: System, { leader, trial, faultModel, linkFaults = []
   return events;
 }
 
-function listOutage(name: string, { from, to, isUnfinished, facts, later }: MeasuredOutage): ReplayEvent[] {
-  const events: ReplayEvent[] = facts.slice(-2).map((fact) => ({ kind: 'fact', fact, at: from }));
+function listOutage(system: System, { measure, faults }: Replay, { from, to, isUnfinished, facts, later }: MeasuredOutage): ReplayEvent[] {
+  const name = measure.subject?.name ?? '';
+  const hit = new Set(faults.flatMap((fault) => toFaults(system, fault)).flatMap(({ names }) => names));
+  const untold = facts.filter(
+    (fact) => fact.kind !== 'down' || !['down', 'corrupted'].includes(fact.state) || !fact.names.every((each) => hit.has(each)),
+  );
+  const events: ReplayEvent[] = untold.slice(-2).map((fact) => ({ kind: 'fact', fact, at: from }));
   if (events.length === 0) events.push({ kind: 'down', name, at: from });
   for (const fact of later?.facts.slice(-1) ?? []) events.push({ kind: 'fact', fact, at: later?.from });
   return [...events, { kind: isUnfinished ? 'still-down' : 'back', name, at: to }];
