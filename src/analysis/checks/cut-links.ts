@@ -4,11 +4,11 @@ import { listRunning } from '../../language/model/network-goal.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { tell } from '../../output/words/findings.ts';
 import { goneNodes } from '../../theory/quorums/fault-sets.ts';
-import type { Gap } from '../engine/index.ts';
 import { acceptHead, orAccept } from '../harms/accept-lines.ts';
 import { explainBreach } from '../harms/breach.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { stopReplay } from '../replay/replays.ts';
+import { isAboutCuts } from '../replay/worst-cuts.ts';
 import type { SystemUnderCheck } from './system-check.ts';
 
 /** DS3910: the `cut` budgets of a fault model can separate the quorums of a deployment. Otherwise their effect is not checked. */
@@ -51,8 +51,4 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
       ];
     }),
   );
-}
-
-export function isAboutCuts(gap: Gap): boolean {
-  return gap.kind === 'cut-links' || gap.kind === 'cut-calls' || (gap.kind === 'work-limit' && gap.search === 'cuts');
 }

@@ -3,10 +3,10 @@ import { fixedSpan } from '../../../base/source.ts';
 import type { Statement, StatementKind } from '../../../base/statement.ts';
 import { ifDecided, Work } from '../../../base/work.ts';
 import { displayName } from '../../../language/model/product.ts';
-import { hasGoal } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { Engine, YearlyDowntime } from '../../engine/index.ts';
 import { defaultLimit } from '../../facts/facts.ts';
+import { loadedServices } from '../../goals/load/figures.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { componentAt, componentsIn, isMet, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { standbysOf } from '../../services/stores.ts';
@@ -16,7 +16,7 @@ import { coalitionsOf } from './coalitions.ts';
 import { columnsOf } from './columns.ts';
 import { yearlyOverview } from './downtime.ts';
 import { headlinesOf, overviewHeadlines, uncheckedHeadline, withProblems, withWarnings } from './headlines.ts';
-import { loadedServices, loadOverviewOf } from './load.ts';
+import { loadOverviewOf } from './load.ts';
 import {
   cellStatuses,
   type Headline,
@@ -44,15 +44,23 @@ export function buildOverview(input: OverviewInput): SystemOverview {
   const { code, system, reported, statements } = input;
   const span = fixedSpan(code.nameSpan);
   const premises = (wanted: StatementKind): Premise[] =>
-    statements.flatMap(({ kind, text, span, product, isDetail }) =>
+    statements.flatMap(({ kind, text, span, product, isDetail, briefText }) =>
       kind === wanted
-        ? [{ text, span: fixedSpan(span), ...(product && { product }), ...(isDetail === false && { isSpecific: true as const }) }]
+        ? [
+            {
+              text,
+              span: fixedSpan(span),
+              ...(product && { product }),
+              ...(kind === 'accepted' && briefText && { briefText }),
+              ...(isDetail === false && { isSpecific: true as const }),
+            },
+          ]
         : [],
     );
   const graph = system && ifDecided(() => serviceGraphOf(system));
   const { columns, rows } = system && graph ? tableOf({ ...input, system }, graph) : { columns: [], rows: [] };
   const notChecked = premises('not-checked');
-  const [first = uncheckedHeadline(code.name, span, notChecked), ...rest] = overviewHeadlines({
+  const [first = { ...uncheckedHeadline(code.name, span, notChecked), namesSystem: true }, ...rest] = overviewHeadlines({
     findings: reported,
     statements: statements.map((statement) => ({ ...statement, span: fixedSpan(statement.span) })),
     rows,
@@ -145,7 +153,7 @@ function tableOf(checked: CheckResults, graph: ServiceGraph, only?: number): Pic
   const isPlanned = plans.map(({ cases }) => cases.some(({ declared }) => declared !== null));
   const failing = new Set(checked.findings.flatMap(({ service, expected }) => (expected ? [] : [service])));
   const broken = new Set(checked.services.flatMap(({ service, name, holds }) => (holds === false && failing.has(name) ? [service] : [])));
-  const goals = new Set(system.services.filter(hasGoal).map(({ index }) => index));
+  const goals = new Set(checked.services.flatMap(({ service, statesGoals }) => (statesGoals ? service : [])));
   const severities = cells.map((own, component) =>
     Math.max(
       broken.has(component) ? cellStatuses.length : 0,
@@ -257,5 +265,5 @@ function downtimeOf(input: OverviewInput & CheckResults, graph: ServiceGraph, ro
     )
     .sort((a, b) => rank(a) - rank(b))
     .slice(0, mostDowntimes)
-    .flatMap((row) => yearlyOverview(graph, yearly, row, goals.get(row.component) ?? null) ?? []);
+    .flatMap((row) => yearlyOverview(yearly, row, goals.get(row.component) ?? null) ?? []);
 }

@@ -15,8 +15,8 @@ import { overviewsText } from '../../../output/report/overview-text.ts';
 import { overviewText } from '../../../output/report/service-overview-text.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';
 import { statementLines } from '../../../output/report/statement-lines.ts';
+import { paintedLines } from '../../../output/report/statement-text.ts';
 import { problemsFailure, stoppedFailure, strictFailure, strictFailureOf } from '../../../output/report/statements.ts';
-import { paintedLines } from '../../../output/report/text.ts';
 import { type CheckedSystem, type CheckReport, type DeploymentCard, type GrowingCard, thorough } from '../../../pipeline/api.ts';
 import { errorsIn } from '../../../pipeline/check.ts';
 import type { MappedOverview } from '../../../pipeline/mapped-overview.ts';
@@ -134,7 +134,7 @@ class Analysis {
     this.files.push({ uri, errors, overviews, services, cards, statements });
     const findings = checked?.findings ?? checker.languageFindingsOf(uri);
     const isInOverview = ({ span }: Finding): boolean =>
-      isText && systems.some((code) => contains(code.span, span) && overviews.some(({ system }) => system === code.name));
+      isText && checker.systemsOf(uri).some((code) => contains(code.span, span) && overviews.some(({ system }) => system === code.name));
     showErrors(
       terminal,
       checker,
