@@ -117,7 +117,7 @@ it('resumes an interrupted campaign of 995135c7 with requests to a service, and 
   expect(new Set(outcomesIn(campaign).map(({ digest }) => digest))).toEqual(new Set([readTrace('995135c7-requests.trace').header.digest]));
   expect(readCampaignFile(campaign).header.digestsRequests).toBeUndefined();
   const merged = await run('merge 995135c7-requests.campaign');
-  expect(merged).toMatchObject({ code: 0, stdout: expect.stringContaining('requests to Checkout were answered') });
+  expect(merged).toMatchObject({ code: 0, stdout: expect.stringContaining('requests to `Checkout` succeed') });
 });
 
 it("doesn't merge that campaign with one whose digests cover the requests", async () => {

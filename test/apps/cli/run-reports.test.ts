@@ -85,7 +85,7 @@ test('the complete examples of docs/guides/simulation.md behave as the page says
   expect(stdout).toMatch(/expected linearizable\(Register\), but that fails in seed \d+: .*Read\(\) +returned/s);
   expect(code).toBe(1);
   const shrunk = /```text\n(scenario Chaos_.*?)```/s.exec(page)?.[1];
-  expect((await run(cache.replace(/}\s*$/, `${shrunk}}`), 'Chaos_Seed3')).stdout).toMatch(/FAIL +linearizable\(Register\)/);
+  expect((await run(cache.replace(/}\s*$/, `${shrunk}}`), 'Chaos_Seed3')).stdout).toMatch(/DS5005\]: expected linearizable\(Register\)/);
 });
 
 test('the zone outage of docs/guides/first-simulation.md is described as the page says', async () => {

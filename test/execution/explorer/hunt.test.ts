@@ -274,7 +274,7 @@ describe('figure 8 of the Raft paper', () => {
     expectFound(result);
     expect(result.explored?.start?.steps).toHaveLength(10);
     expect(result.summary?.sentence).toBe(
-      'In log, replica[0] has "a" and replica[2] (after Vote from replica[0]) has "b", although replica[0] has committed = 1 and replica[2] has role = Role.Leader.',
+      'replica[0] has log[0].command = "a", but replica[2] (after Vote from replica[0]) has "b", although replica[0] has committed = 1 and replica[2] has role = Role.Leader.',
     );
     expect(result.explored!.states + result.explored!.otherStates!).toBeLessThan(50_000);
   });

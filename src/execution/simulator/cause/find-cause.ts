@@ -123,7 +123,9 @@ function findEntry(
   if (!one || !other || violation.kind !== 'invariant') return null;
   const mayDiffer = ([name, value]: readonly [string, string]): boolean =>
     other.values.has(name) && (other.values.get(name) !== value || value.endsWith('…'));
-  const [variable] = [...one.values].find(mayDiffer) ?? [];
+  const [variable, text = ''] = [...one.values].find(mayDiffer) ?? [];
+  // If a list only has more items than the other, its positions are merely shifted.
+  if (/^\[.*\]$/.test(text) && sideValues(one, other).includes('')) return null;
   const owner = system.deployments[violation.deployment]?.called ?? '';
   return variable === undefined ? null : findDifferingEntry(history, violation, owner, variable, [one.node, other.node]);
 }
