@@ -10,12 +10,17 @@ import type { Style } from './style.ts';
 const maxWidth = 118;
 
 /** The sentence of a summary and its details, indented. */
-export function summaryLines({ explanation, sentence, detail, scope }: RunSummary, style: Style): string[] {
+export function summaryLines({ explanation, sentence, detail, besides = '', scope }: RunSummary, style: Style): string[] {
   const { moments, notes } = explanation ? writeTimeline(explanation) : { moments: [], notes: [detail] };
   const times = moments.map(({ at }) => (at === null ? '' : formatTime(at)));
   const width = Math.max(0, ...times.map(({ length }) => length));
   const rows = moments.map(({ text }, row) => `  ${style.dim((times[row] ?? '').padStart(width))}  ${printableLine(text)}`);
-  const lines = [style.bold(printableLine(sentence)), ...rows, ...notes.map(printableLine), scope && style.dim(printableLine(scope))];
+  const lines = [
+    style.bold(printableLine(sentence)),
+    ...rows,
+    ...[...notes, besides].map(printableLine),
+    scope && style.dim(printableLine(scope)),
+  ];
   return lines.filter(Boolean).map((line) => `  ${line}`);
 }
 

@@ -28,20 +28,15 @@ function listEffects({ facts, asides = [] }: Explanation): Fact[] {
   return [...facts, ...asides].filter(({ kind }) => kind !== 'injected');
 }
 
-export function describeOthers({ others = [] }: Explanation): string[] {
-  return others.map((other) => toSentence(writeHeadline(other)));
-}
-
 /** The faults of a harm, what they cause, and the end of its outage. The `notes` are all other sentences. */
 export function writeTimeline(explanation: Explanation): { readonly moments: Moment[]; readonly notes: string[] } {
   const { trigger, facts } = explanation;
   const details = listEffects(explanation);
-  const others = describeOthers(explanation);
-  if (trigger.faults.length === 0 || trigger.run?.isHarmless) return { moments: [], notes: [...details.map(describeFact), ...others] };
+  if (trigger.faults.length === 0 || trigger.run?.isHarmless) return { moments: [], notes: details.map(describeFact) };
   const faults = trigger.faults
     .slice(-Math.max(1, maxRows - 1 - facts.length))
     .map((fault) => ({ at: fault.at ?? null, text: toSentence(phraseFault(fault)) }));
   const isRow = (fact: Fact): boolean => facts.includes(fact) || fact.kind === 'resumes';
   const rows = details.filter(isRow).map((fact) => ({ at: fact.kind === 'resumes' ? (fact.at ?? null) : null, text: describeFact(fact) }));
-  return { moments: [...faults, ...rows], notes: [...details.filter((fact) => !isRow(fact)).map(describeFact), ...others] };
+  return { moments: [...faults, ...rows], notes: details.filter((fact) => !isRow(fact)).map(describeFact) };
 }

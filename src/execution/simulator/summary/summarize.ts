@@ -7,7 +7,7 @@ import type { System } from '../../../language/model/system.ts';
 import { describeFact } from '../../../output/words/facts.ts';
 import { toSentence } from '../../../output/words/grammar.ts';
 import { writeHeadline } from '../../../output/words/headline.ts';
-import { describeOthers, listDetails } from '../../../output/words/run-summary.ts';
+import { listDetails } from '../../../output/words/run-summary.ts';
 import { sentenceText } from '../cause/cause.ts';
 import { isOpen, type RunResult, type ScenarioResult, type Violation } from '../result.ts';
 import { metricsOf, spansRuns } from '../verdicts/expectations.ts';
@@ -145,7 +145,8 @@ function tell(run: ObservedRun, result: ScenarioResult, shown: RunResult, judged
   return tellAccount(accountForPass({ ...run, shown, judged, watched, brokeEarly, faultModel: result.faultModel }));
 }
 
-function tellAccount(account: Account): Told {
+function tellAccount({ measured, ...account }: Account): Told {
+  const besides = measured && toSentence(writeHeadline(measured));
   const { explanation } = account;
   const facts = listDetails(explanation);
   const root = explanation.facts.at(-1);
@@ -155,7 +156,8 @@ function tellAccount(account: Account): Told {
     ...(countsLostWrites && { countsLostWrites }),
     sentence: toSentence(writeHeadline(explanation)),
     reason: root && describeFact(root),
-    details: [...facts.map(describeFact), ...describeOthers(explanation)],
+    details: [...facts.map(describeFact), besides ?? ''],
+    besides,
     links: facts.flatMap((fact) => (fact.span ? { text: describeFact(fact), span: fact.span } : [])),
   };
 }

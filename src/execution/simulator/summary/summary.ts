@@ -15,6 +15,8 @@ export interface RunSummary {
   readonly sentence: string;
   /** The sentence of `detail` with the root cause. */
   readonly reason?: string | undefined;
+  /** The sentence of `detail` on what was measured, if the explanation is about an outage that wasn't. */
+  readonly besides?: string | undefined;
   /** Set if it is about a failed expectation, whose finding says the same. */
   readonly repeatsFinding?: boolean;
   /** Set if the sentence describes an outage that follows from which nodes were up. */

@@ -18,6 +18,8 @@ export interface Account {
   readonly isWarning?: boolean;
   /** Set if the explanation is about it. */
   readonly outage?: InferredOutage;
+  /** What the run has measured besides. */
+  readonly measured?: Explanation | undefined;
 }
 
 export function accountForPass(run: PassedRun): Account {
@@ -43,14 +45,14 @@ function warn(explanation: Explanation, harm: UnjudgedHarm, name: string = expla
 }
 
 function warnOfOutage(run: PassedRun, outage: InferredOutage): Account {
-  const others = hasCalls(run) || run.judged.length > 0 ? [explainPass(run)] : [];
-  const explanation = addAsides({ ...explainInferred(run, outage), others }, listExcess(run));
+  const measured = hasCalls(run) || run.judged.length > 0 ? explainPass(run) : undefined;
+  const explanation = addAsides(explainInferred(run, outage), listExcess(run));
   const lack = hasCalls(run) ? 'no-call' : 'no-workload';
   const harm = outage.isService ? 'service' : lack;
   const isDoubtful = outage.faults.some(({ mayWork, from, to }) => mayWork && from < outage.to && to > outage.from);
-  if (!isDoubtful) return { ...warn(explanation, harm), outage };
+  if (!isDoubtful) return { ...warn(explanation, harm), outage, measured };
   const asides = explanation.asides?.filter(({ kind }) => kind !== 'outage-period');
-  return warn({ ...explanation, outcome: { kind: 'may-stop' }, asides }, harm);
+  return { ...warn({ ...explanation, outcome: { kind: 'may-stop' }, asides }, harm), measured };
 }
 
 function accountWithoutGoal(run: PassedRun): Account {
