@@ -21,7 +21,6 @@ import { type EventText, eventsBefore } from './trace-text.ts';
 
 /** Events of the trace to show before a violation. */
 const maxEvents = 15;
-const maxBriefEvents = 6;
 /** The maximum width of the first column. A longer expectation shifts only its own line. */
 const maxTextWidth = 56;
 /** Events are truncated because a message that carries a log could fill the screen. */
@@ -98,7 +97,7 @@ function howOften({ rate }: Verdict, { seeds }: ScenarioResult, style: Style): s
 
 /** The steps that led to an error or a violation. Those before a missed deadline have nothing to do with it. */
 function lastSteps(run: RunResult, { cause, summary }: ScenarioResult, style: Style): string[] {
-  if (run.error) return eventLines(run, -1, run.error.time, style, maxBriefEvents);
+  if (run.error) return eventLines(run, -1, run.error.time, style);
   const violation = run.violations.find(({ property }) => property === cause?.property) ?? run.violations[0];
   const told = cause && !summary ? [`  ${style.bold(printable(sentenceText(cause.sentence)))}`] : [];
   if (cause?.moments.length)
@@ -110,7 +109,7 @@ function lastSteps(run: RunResult, { cause, summary }: ScenarioResult, style: St
       ),
     ];
   if (!violation || violation.event < 0) return told;
-  return [...told, ...eventLines(run, violation.event, violation.time, style, maxBriefEvents, cause?.hasHashes)];
+  return [...told, ...eventLines(run, violation.event, violation.time, style, cause?.hasHashes)];
 }
 
 function scenarioMark(result: ScenarioResult, style: Style): string {
@@ -202,19 +201,12 @@ function violationLines(run: RunResult, violation: Violation, withEvents: boolea
   return [line, ...eventLines(run, violation.event, violation.time, style)];
 }
 
-function eventLines(
-  run: RunResult,
-  event: number,
-  time: number,
-  style: Style,
-  most: number = maxEvents,
-  hasHashes: boolean = false,
-): string[] {
+function eventLines(run: RunResult, event: number, time: number, style: Style, hasHashes: boolean = false): string[] {
   if (!run.trace) return [];
   // If the trace was truncated earlier, its last events are unrelated to the violation.
   const last = run.trace.length > 0 ? (run.trace.time[run.trace.length - 1] as number) : 0;
   if (run.trace.truncated && last < time) return [`    ${style.dim('the trace ends before this moment')}`];
-  const events = eventsBefore(run.trace, event, time, most);
+  const events = eventsBefore(run.trace, event, time, maxEvents);
   return alignEvents(hasHashes ? events.map((each) => ({ ...each, text: shortenHashes(each.text) })) : events, style);
 }
 
