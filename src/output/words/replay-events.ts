@@ -9,6 +9,7 @@ const results: Readonly<Record<ReplayOutcome['result'], (subject: string) => str
   'stays-safe': (subject) => `${subject} stays safe`,
   'meets-goal': (subject) => `${subject} meets its goal`,
   'misses-goal': (subject) => `${subject} misses its goal`,
+  overloaded: (subject) => `${subject} is overloaded`,
   'no-harm': (subject) => `${subject} shows no harm`,
   unmeasured: (subject) => `no run shows how ${subject} fares`,
 };

@@ -2,6 +2,7 @@ import { Engine } from '../../analysis/engine/index.ts';
 import { worstCasesOf } from '../../analysis/goals/worst-cases.ts';
 import { buildControl, listVariants } from '../../analysis/replay/variants.ts';
 import type { Finding } from '../../base/finding.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { attackOf, injectedFaults, predictsHarm, type Replay } from '../../base/replay.ts';
 import type { Judged, Replayed } from '../../base/replayed.ts';
 import { ifDecided } from '../../base/work.ts';
@@ -53,7 +54,7 @@ export function listOffers(systems: readonly CheckedSystem[], findings: readonly
       ];
     });
   if (wanted.findings || wanted.worstCases) return offer(wanted);
-  const ofFindings = offer({ findings: true });
+  const ofFindings = uniqueBy(offer({ findings: true }), ({ code, replay }) => JSON.stringify([code.name, replay]));
   return ofFindings.some(({ replay }) => replay.measure.kind !== 'none') ? ofFindings : offer({ findings: true, worstCases: true });
 }
 

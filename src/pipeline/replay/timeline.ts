@@ -81,6 +81,7 @@ function chooseOutcome({ measure, isOpen }: Replay, { outcome, verdict }: Replay
   if (outcome === 'harm') {
     if (hasGoal) return { kind: 'replayed', result: 'misses-goal' };
     if (measure.kind === 'downtime') return { kind: 'harmed', outcomes: ['stops'], isCertain: true };
+    if (measure.kind === 'load' || measure.kind === 'backlog') return { kind: 'replayed', result: 'overloaded' };
     return { kind: 'harmed', outcomes: [measure.kind === 'lost_writes' || measure.kind === 'lost_data' ? 'lost_writes' : 'unsafe'] };
   }
   if (isOpen || predictsHarm(measure)) return { kind: 'replayed', result: 'no-harm' };

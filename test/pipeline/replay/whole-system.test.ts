@@ -27,7 +27,7 @@ describe('the reported files', () => {
     expect(valuesOf(loss!)[0]).toBeGreaterThan(200);
     expect(valuesOf(calls!)[0]).toBeCloseTo(300, -1);
     expect(service!.verdicts[0]!.detail).toContain(
-      'which is corrupted; all of it is declared, not measured: `orders` is restored from `nightly`',
+      '`orders` is corrupted; all of it is declared, not measured: `orders` is restored from `nightly`',
     );
   });
 
@@ -237,7 +237,7 @@ test.each(['byzantine', 'omission'])('operators follow the goals of every fault 
     faults Worse { ${kind} 1 of nodes }
     service Shop { needs failover(Search, aux, after: 1s)  survives Worse }
     service Search { needs db  survives Bad } }`);
-  const { replay } = findings.find(({ message }) => message.includes("isn't promoted"))!;
+  const { replay } = findings.find(({ explanation }) => explanation?.facts.some(({ kind }) => kind === 'conflict'))!;
   expect(run(replay).outcome).toBe('harm');
 });
 
