@@ -76,7 +76,8 @@ function loadText(name: string, { metric, predicted, goal }: LoadMeasure): strin
   if (metric === 'downtime' || predicted === null) return `${name} stays down after the faults have ended`;
   if (metric === 'success') return `about ${formatShare(predicted)} of the requests to ${name} succeed`;
   const unit = metric === 'utilization' ? 'ratio' : 'duration';
-  return `the ${nameMetric(metric)} of ${name} is about ${formatFigure(predicted, unit)}, and its goal is ${formatFigure(goal ?? 0, unit)}`;
+  const figure = Number.isFinite(predicted) ? `about ${formatFigure(predicted, unit)}` : 'unbounded';
+  return `the ${nameMetric(metric)} of ${name} is ${figure}, and its goal is ${formatFigure(goal ?? 0, unit)}`;
 }
 
 function nameMetric(metric: LoadMeasure['metric']): string {

@@ -237,7 +237,7 @@ test.each(['byzantine', 'omission'])('operators follow the goals of every fault 
     faults Worse { ${kind} 1 of nodes }
     service Shop { needs failover(Search, aux, after: 1s)  survives Worse }
     service Search { needs db  survives Bad } }`);
-  const { replay } = findings.find(({ explanation }) => explanation?.facts.some(({ kind }) => kind === 'conflict'))!;
+  const { replay } = findings.find(({ explanation }) => explanation?.facts.some(({ kind }) => kind === 'useless-copy'))!;
   expect(run(replay).outcome).toBe('harm');
 });
 
