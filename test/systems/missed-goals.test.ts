@@ -23,7 +23,11 @@ function compareViews(text: string): string[] {
     const findings = checked.findings.filter(
       ({ code, replay, faultModel = replay?.faultModel ?? model }) => codes.includes(code) && faultModel === model,
     );
-    const ofCheck = required.filter((name) => findings.some(({ service }) => service === name));
+    // A stop that takes no faults is reported under the first fault model only.
+    const stopped = checked.findings
+      .filter(({ code, replay }) => code === 'DS3901' && replay?.faults.length === 0)
+      .map(({ service }) => service);
+    const ofCheck = required.filter((name) => stopped.includes(name) || findings.some(({ service }) => service === name));
 
     const ofRuns = required.filter((name) =>
       harms.some(({ faultModel, measure }) => faultModel === model && measure.subject?.name === name),
