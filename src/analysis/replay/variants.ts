@@ -1,5 +1,5 @@
 import { uniqueBy } from '../../base/group-by.ts';
-import { attackOf, predictsHarm, type Replay, type ReplayFault, type Subject } from '../../base/replay.ts';
+import { attackOf, type Leader, predictsHarm, type Replay, type ReplayFault, type Subject } from '../../base/replay.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Engine } from '../engine/index.ts';
@@ -11,7 +11,7 @@ import { poolsBehind } from '../services/traffic/pools.ts';
 import { Outage } from '../services/what-if.ts';
 import { buildDrillControl, listDrills } from './drills.ts';
 import { listTrials } from './trials.ts';
-import { nodesHitBy } from './witness-faults.ts';
+import { briefFault, nodesHitBy } from './witness-faults.ts';
 
 /* The checks assume the worst leader, the worst moment and endless patience. A run has to be told each of them. */
 
@@ -87,7 +87,8 @@ function varyProtocols(engine: Engine, replay: Replay): Replay[] {
   const isTimed = measure.kind === 'downtime' && (measure.goal !== null || typeof measure.predicted === 'number');
   const blamed = own ?? findStopped(engine, replay, component, needed);
   if (!blamed || isTimed) return [...patient, ...led];
-  return [...patient, ...led, ...listDrills(engine, replay, blamed), ...listTrials(engine, replay, blamed)];
+  const replaced = replaceLostNodes(engine, replay, component);
+  return [...patient, ...led, ...listDrills(engine, replay, blamed), ...listTrials(engine, replay, blamed), ...replaced];
 }
 
 /** A trial without the faults of the finding. If that shows the harm too, the trial says nothing about them. Null if there are none. */
@@ -114,6 +115,17 @@ function waitForRepairs(replay: Replay): Replay[] {
   return replay.measure.kind === 'lost_writes' && wait > longRun ? [{ ...replay, wait }] : [];
 }
 
+/** A deployment that has stopped for good has no primary that could lack a write, until empty nodes replace the lost ones. */
+function replaceLostNodes({ system, graph }: Engine, replay: Replay, component: number): Replay[] {
+  const lost = replay.faults.filter((fault) => 'loses' in fault && fault.lasts === null);
+  if (replay.measure.kind !== 'lost_writes' || lost.length === 0) return [];
+  const hit = nodesHitBy(system, lost);
+  const nodes = system.nodes.flatMap(({ index, name }) => (hit.includes(name) ? index : []));
+  if (new Outage(graph, { nodes, domains: [] }).isUp(component)) return [];
+  const faults = replay.faults.map((fault) => (lost.includes(fault) ? { ...fault, loses: 'all' as const, lasts: briefFault } : fault));
+  return [{ ...replay, faults }];
+}
+
 /** The first candidate usually leads, so the others only get their turn if it stands aside. */
 function moveLeader({ system, graph }: Engine, replay: Replay, deployment: Deployment): Replay[] {
   const office = pausesOf(system, deployment).pauses.find(({ scope }) => scope === 'one')?.nodes ?? [];
@@ -124,9 +136,12 @@ function moveLeader({ system, graph }: Engine, replay: Replay, deployment: Deplo
   const component = componentOf(system, deployment);
   // Operators would replace a store that is out, and the run would blame the faults for what that loses.
   const isHarmless = (nodes: readonly number[]): boolean => !graph.copies || new Outage(graph, { nodes, domains: [] }).isUp(component);
-  return uniqueBy([rivals, rivals.slice(0, 1)], String)
+  const handovers = uniqueBy([rivals, rivals.slice(0, 1)], String)
     .filter(isHarmless)
-    .map((absent) => ({ ...replay, leader: { deployment: deployment.called, among: leaders, absent: nodeNames(system, absent) } }));
+    .map((absent): Leader => ({ deployment: deployment.called, among: leaders, absent: nodeNames(system, absent) }));
+  const partial = replay.measure.kind === 'lost_writes' ? handovers.filter(({ absent }) => absent.length < rivals.length) : [];
+  const lagging = partial.map((leader): Leader => ({ ...leader, behind: nodeNames(system, rivals.slice(1)) }));
+  return [...handovers, ...lagging].map((leader) => ({ ...replay, leader }));
 }
 
 /** Those that fail, or else those that a partition separates from the first. */

@@ -9,6 +9,7 @@ import type { LoadFact } from './load-facts.ts';
 import type { NetworkFact } from './network-facts.ts';
 import type { QuorumFact } from './quorum-facts.ts';
 import type { RecoveryFact } from './recovery-facts.ts';
+import type { ReplayOutcome } from './replay-outcome.ts';
 import type { RunFact, RunOutcome } from './run-facts.ts';
 import type { ScopeFact } from './scope-facts.ts';
 import type { ServiceFact } from './service-facts.ts';
@@ -25,7 +26,7 @@ export interface Explanation {
 }
 
 export interface Subject {
-  readonly kind: 'service' | 'deployment' | 'network' | 'quorum' | 'node' | 'operation' | 'scenario';
+  readonly kind: 'service' | 'deployment' | 'network' | 'quorum' | 'node' | 'operation' | 'event' | 'metric' | 'scenario';
   readonly name: string;
   /** Its nodes, if the name alone is ambiguous. */
   readonly on?: readonly string[];
@@ -33,7 +34,7 @@ export interface Subject {
   readonly environment?: string;
 }
 
-export type Outcome = CheckOutcome | RunOutcome;
+export type Outcome = CheckOutcome | ReplayOutcome | RunOutcome;
 
 export type Fact = Whereabouts & (ServiceFact | QuorumFact | NetworkFact | RecoveryFact | LoadFact | ScopeFact | RunFact);
 

@@ -101,7 +101,7 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
     bands,
     playback: playbackOf(system, result, bands, () => null),
     messageTypes: trace.names,
-    summary: result.summary && { ...result.summary, links: [] },
+    summary: result.summary && { ...result.summary, links: [], explanation: undefined },
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),
     scene: buildScene(system, trace, durationMs, maxMessages),
   };
@@ -130,6 +130,7 @@ function verdictView(system: System, result: ScenarioResult, verdict: Verdict, p
     ...(verdict.isNote && { isNote: true }),
     detail: verdict.detail,
     seed: verdict.seed,
+    ...(verdict.measured && { measured: verdict.measured, outage: verdict.outage, rate: verdict.rate }),
     place: placeOf(verdict.span),
     timeMs: broken ? toMs(broken.time) : null,
     ...(broken && { broken: broken.property }),

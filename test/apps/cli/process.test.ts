@@ -344,7 +344,7 @@ describe('formats of a real run', () => {
         cwd,
       },
     );
-    expect(stderr).toContain('bank.dsys has 1 error');
+    expect(stderr).toMatch(/^bank.dsys:\d+:\d+: error/);
     const [header, ...more] = readFileSync(join(cwd, 'trace.jsonl'), 'utf8')
       .trimEnd()
       .split('\n')
@@ -398,7 +398,7 @@ describe('the trace of a long run', () => {
 
 describe('exit codes', () => {
   it('3 when the user stops it, with what there is', async () => {
-    const outcome = await dsys.run(['run', 'bank.dsys', 'Endless'], { cwd, stopBehind: 'has 1 error' });
+    const outcome = await dsys.run(['run', 'bank.dsys', 'Endless'], { cwd, stopBehind: 'error[' });
     expect(outcome.code).toBe(3);
     expect(outcome.stdout).toContain('Stopped: the output is incomplete.');
   });

@@ -1,7 +1,10 @@
 // Collects, at the end of a run, what its summary needs beyond the result: how each operation and service fared over time.
 
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { excessOf } from '../../../language/model/fault-budget.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Call, Calls } from '../clients/calls.ts';
@@ -9,13 +12,13 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { ServiceRequests } from '../result.ts';
 import { longestOutage } from '../verdicts/downtime.ts';
 import { lostWritesOf } from '../verdicts/failover-metrics.ts';
-import { estimateIn, estimateKey, type RunSample, sampleKey } from '../verdicts/metrics.ts';
+import { estimateIn, estimateKey, type RunSample, sampleKey, unfinishedOutage } from '../verdicts/metrics.ts';
 import { faultsBehind } from './bystanders.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
 import type { Conflict } from './history.ts';
-import type { InferredOutage } from './inferred-outages.ts';
+import type { InferredOutage, OutageLog } from './inferred-outages.ts';
 import { isOutage } from './noticed-outage.ts';
-import type { Period } from './summary.ts';
+import type { ExplainedPeriod, Period } from './summary.ts';
 
 export interface Observations {
   readonly operations: readonly ObservedOperation[];
@@ -32,6 +35,10 @@ export interface Observations {
   readonly events: readonly { readonly time: number; readonly deployment: number; readonly node: string; readonly name: string }[];
   /** For each expectation, the calls that violate its consistency criterion. */
   readonly conflicts: readonly (Conflict | undefined)[];
+  /** What decides the value of a metric of a network or a spread. */
+  explainMetric(metric: Metric): readonly Fact[];
+  /** Whether the verdict on a metric qualifies its value in a way that no fact does. */
+  hasCaveats(metric: Metric): boolean;
 }
 
 export interface ObservedOperation {
@@ -50,8 +57,12 @@ export interface ObservedOperation {
   readonly isStuck: boolean;
   /** The period that `downtime` measures. */
   readonly longestWait: Period & { readonly isUnfinished: boolean };
-  /** Whether that wait stands out from the time that calls take anyway. */
+  /** Whether the run ends during that wait or a shorter one. */
+  readonly endsInOutage: boolean;
+  /** Whether the longest wait stands out from the time that calls take anyway. */
   readonly hasOutage: boolean;
+  /** Set if a split kept a typical victim from the nodes that could have answered. */
+  readonly stranding: ExplainedPeriod | null;
   /** Null if it is unknown. */
   readonly lostWrites: number | null;
   /** The faults of the run that can have affected it. */
@@ -62,7 +73,7 @@ export interface ObservedService {
   readonly name: string;
   /** The longest first. */
   readonly outages: readonly Period[];
-  readonly cause: string | undefined;
+  readonly outage: MeasuredOutage | undefined;
   /** Why the longest outage may be longer. */
   readonly doubt: string | null;
   /** The faults of the run that can have affected it. */
@@ -72,6 +83,8 @@ export interface ObservedService {
 export interface ObservedRequests extends ServiceRequests {
   /** When the first and the last request without an answer arrived. */
   readonly failures: Period | undefined;
+  /** The longest time during which a node on their way was behind. */
+  readonly jam: ExplainedPeriod | undefined;
   /** The faults of the run that can have affected the service. */
   readonly faults: readonly InjectedFault[];
 }
@@ -104,20 +117,26 @@ export function observe(
     return faultsBehind(system, graph, component, faults, new Set(made.map(({ client }) => client)));
   };
   const sent = kernel.services?.sent;
+  const log = changesMembers(calls, applied) ? null : kernel.outageLog;
   return {
-    outages: changesMembers(calls, applied) ? [] : (kernel.outageLog?.outages(faults) ?? []),
+    outages: log?.outages(faults) ?? [],
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
     operations: [...byOperation.values()]
-      .map((made) => observedOperation(calls, sample, made, targets, firstFault, faultsOf(made)))
+      .map((made) => observedOperation(calls, sample, made, targets, firstFault, faultsOf(made), log))
       .sort((a, b) => a.deployment - b.deployment),
-    services: [...(sample.estimates ?? [])].flatMap(([key, { outages, cause, doubt }]) => {
+    services: [...(sample.estimates ?? [])].flatMap(([key, { outages, outage, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
-      const service = system.services.findIndex((each) => each.name === name);
-      return outages ? [{ name, outages, cause, doubt, faults: faultsBehind(system, graph, service, faults) }] : [];
+      const service = listMeasurable(system).indexOf(name);
+      return outages ? [{ name, outages, outage, doubt, faults: faultsBehind(system, graph, service, faults) }] : [];
     }),
     requests: (sent?.listServices() ?? []).map((requests) => {
       const service = system.services.findIndex(({ name }) => name === requests.service);
-      return { ...requests, failures: sent?.requests.log.failures.get(service), faults: faultsBehind(system, graph, service, faults) };
+      return {
+        ...requests,
+        failures: sent?.requests.log.failures.get(service),
+        jam: sent?.findJam(service),
+        faults: faultsBehind(system, graph, service, faults),
+      };
     }),
     lostStores: listLostStores(system, sample),
     spreads: observeSpreads(calls),
@@ -134,12 +153,29 @@ export function observe(
       )
       .sort((a, b) => a.time - b.time),
     conflicts,
+    ...observeMetrics(calls, sample),
   };
 }
 
+function observeMetrics({ kernel }: Calls, sample: RunSample): Pick<Observations, 'explainMetric' | 'hasCaveats'> {
+  return {
+    explainMetric: (metric) => estimateIn(metric, sample)?.explain?.() ?? [],
+    hasCaveats(metric) {
+      const { doubt = null, declared, cause, explain } = estimateIn(metric, sample) ?? {};
+      const hasExample = metric.kind === 'repeated_results' || (cause !== undefined && !explain);
+      return hasExample || declared !== undefined || kernel.services?.inflates(metric) || (doubt !== null && doubt !== unfinishedOutage);
+    },
+  };
+}
+
+/** The name for each `service` of a metric. */
+function listMeasurable({ services, deployments }: System): string[] {
+  return [...services.map(({ name }) => name), ...deployments.map(({ called }) => called)];
+}
+
 /** By service, the store of which nothing is left, if `lost_data` has found one. */
-export function listLostStores({ services }: System, sample: RunSample): (string | undefined)[] {
-  return services.map(({ name }, service) => estimateIn({ kind: 'lost_data', service, name }, sample)?.lostStore);
+export function listLostStores(system: System, sample: RunSample): (string | undefined)[] {
+  return listMeasurable(system).map((name, service) => estimateIn({ kind: 'lost_data', service, name }, sample)?.lostStore);
 }
 
 function observeSpreads({ kernel }: Calls): ObservedSpread[] {
@@ -169,6 +205,7 @@ function observedOperation(
   targets: ReadonlyMap<Call, number>,
   firstFault: number,
   faults: readonly InjectedFault[],
+  log: OutageLog | null,
 ): ObservedOperation {
   const { kernel } = calls;
   const { deployment, operation: index } = made[0] as Call;
@@ -184,8 +221,18 @@ function observedOperation(
   );
   const slowest = latencies.at(-1) ?? 0;
   const due = awaited.filter((call) => calls.counts(call) || kernel.now - call.invokedAt > slowest);
-  const wait = { from: endedAt - longest, to: endedAt, isUnfinished: isUnfinished || endedAt === kernel.now };
+  const endsInOutage = isUnfinished || endedAt === kernel.now;
+  const wait = {
+    from: endedAt - longest,
+    to: endedAt,
+    isUnfinished: endsInOutage && awaited.every(({ answeredAt }) => answeredAt < endedAt),
+  };
   const lost = kernel.error ? null : lostWritesOf(host, index, made).value;
+  const hasOutage = isOutage(due, wait, faults);
+  const victims = counting.filter(
+    ({ invokedAt, answeredAt }) => answeredAt < 0 || (hasOutage && invokedAt >= wait.from && invokedAt < wait.to),
+  );
+  const victim = victims[victims.length >> 1];
   return {
     deployment,
     operation,
@@ -196,7 +243,9 @@ function observedOperation(
     overdue: due.length - counting.length,
     isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
     longestWait: wait,
-    hasOutage: isOutage(due, wait, faults),
+    endsInOutage,
+    hasOutage,
+    stranding: (victim && log?.findStranding(host.deployment, victim.client, victim.invokedAt)) ?? null,
     lostWrites: lost,
     faults,
   };

@@ -1,3 +1,5 @@
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import {
   type CallDuration,
   type EventMetric,
@@ -70,18 +72,21 @@ export interface Estimate {
   readonly doubt: string | null;
   /** Whether an outage goes on at the end of the run. */
   readonly isUnfinished?: boolean;
-  /** When the longest outage of a service began, and why. */
+  /** What the report adds to the value. */
   readonly cause?: string;
+  /** What decides the value. It is computed on demand, because few runs are explained. */
+  readonly explain?: () => readonly Fact[];
   /** The outages of a service, the longest first. */
   readonly outages?: readonly Period[];
-  /** The longest outage of an operation. */
-  readonly longest?: Period;
+  readonly outage?: MeasuredOutage;
   readonly declared?: Declared;
   /** The name of the store of which nothing is left. */
   readonly lostStore?: string;
   /** The calls that show an anomaly. */
   readonly conflict?: Conflict;
 }
+
+export const unfinishedOutage: string = 'an outage is unfinished at the end of the run';
 
 /** The part of a duration that comes from figures in the specification, rather than from running a protocol. */
 export interface Declared {
