@@ -69,7 +69,7 @@ type RunCause =
   | { readonly kind: 'held-workers'; readonly names: readonly string[]; readonly workers: number; readonly awaited: readonly string[] }
   | { readonly kind: 'timing-out'; readonly names: readonly string[] }
   | { readonly kind: 'awaits-start'; readonly name: string }
-  | { readonly kind: 'weak-standby'; readonly name: string }
+  | { readonly kind: 'weak-takeover'; readonly name: string }
   | { readonly kind: 'wrong-side'; readonly client: string; readonly name: string }
   | { readonly kind: 'faulty-target'; readonly names: readonly string[]; readonly count: number; readonly failed: number }
   | { readonly kind: 'failover-setting'; readonly name: string; readonly value: number }

@@ -25,7 +25,7 @@ export const runFacts: FactTable<RunFact> = {
   },
   'timing-out': { sentence: ({ names }) => `most calls of ${listNames(names)} time out` },
   'awaits-start': { sentence: ({ name }) => `${quote(name)} waits for something that it needs to start` },
-  'weak-standby': { sentence: ({ name }) => `what has taken over can't carry the load of ${quote(name)}` },
+  'weak-takeover': { sentence: ({ name }) => `what has taken over can't carry the load of ${quote(name)}` },
   'wrong-side': { sentence: ({ client, name }) => `${quote(client)} is on a side of the split on which ${quote(name)} can't work` },
   'faulty-target': {
     sentence: (fact) => `${countFailed(fact)} to ${listNames(fact.names)} during the fault`,

@@ -91,7 +91,7 @@ test('analyze writes one page whose policy allows only its own script and style'
 test('a failing scenario comes before what the checks have found to hold', async () => {
   const { code, view, headlines } = await report('test', 'runs.dsys', '--jobs', '1');
   expect([code, ...headlines]).toEqual([1, 'breaks: The count of `Started` ends at 3 in `Misses`']);
-  expect(view.systems[0]?.overview.headline.cause).toContain('count(Started)');
+  expect(view.systems[0]?.overview.headline.cause).toContain('exactly 4');
   expect(view.systems[0]?.runs?.map(({ title, summary }) => `${title} ${summary.result}`)).toEqual(['Starts holds', 'Misses breaks']);
 });
 

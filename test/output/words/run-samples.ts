@@ -17,7 +17,7 @@ export function runFactSamples(count: number): Fact[] {
     'held-workers': [{ names, workers: some, awaited: ['Payments'] }],
     'timing-out': [{ names }],
     'awaits-start': [{ name: 'Shop' }],
-    'weak-standby': [{ name: 'Shop' }],
+    'weak-takeover': [{ name: 'Shop' }],
     'wrong-side': [{ client: 'app', name: 'db' }],
     'faulty-target': [some, some + 3].map((failed) => ({ names, count: some, failed })),
     'failover-setting': [{ name: 'ttl', value: 30e9 }],

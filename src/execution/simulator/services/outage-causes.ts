@@ -99,7 +99,7 @@ export class OutageCauses {
       nodes: [...this.outside(side), ...state.stoppedNodes],
       components: [...pausing, ...(state.observed?.silent ?? []), ...waiting, ...state.incident.components.keys(), ...situation.destroyed],
     });
-    if (outage.isUp(service)) return alone({ kind: 'weak-standby', name: nameOf(service) });
+    if (outage.isUp(service)) return alone({ kind: 'weak-takeover', name: nameOf(service) });
     const measured = outage.chainOf(service);
     const root = measured.at(-1)?.component ?? service;
     const lacking = this.byNodes(chosen, situation);
