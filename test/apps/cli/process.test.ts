@@ -339,7 +339,7 @@ describe('formats of a real run', () => {
 
   it('a trace holds the run that is shown', async () => {
     const { stdout, stderr } = await dsys.run(
-      ['run', 'bank.dsys', 'Crash', '--runs', '1', '--seed', '5', '--no-shrink', '--trace', 'trace.jsonl'],
+      ['run', 'bank.dsys', 'Crash', '--runs', '1', '--seed', '5', '--no-shrink', '--verbose', '--trace', 'trace.jsonl'],
       {
         cwd,
       },
