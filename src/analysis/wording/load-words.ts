@@ -1,13 +1,10 @@
 import type { LoadDoubt } from '../../base/traffic.ts';
-import { formatRate } from '../../base/units.ts';
+import { formatRate, formatShare } from '../../base/units.ts';
 import type { LoadGoal } from '../../language/model/traffic.ts';
 import { phraseServers } from '../../output/words/load-facts.ts';
 import type { ServiceGraph } from '../services/graph.ts';
 import type { Station } from '../services/traffic/hops.ts';
 import { nameServers } from '../services/traffic/jam-facts.ts';
-import { shareText } from './service-words.ts';
-
-export { shareText };
 
 type Measure = LoadGoal<number>['measure'];
 
@@ -40,7 +37,7 @@ export function goalName(measure: Measure): string {
 
 export function limitText(measure: Measure, value: number): string {
   if (measure === 'failures') return `${rounded(100 - rounded(100 * value, 3), 12)}%`;
-  return measure === 'utilization' ? shareText(value) : latencyText(value);
+  return measure === 'utilization' ? formatShare(value) : latencyText(value);
 }
 
 /** "about 58 ms" */

@@ -56,7 +56,8 @@ export class RunningCode {
   private readonly places: Span[] = [];
   private numbers: Map<string, number> | null = null;
 
-  constructor(code: SystemCode) {
+  /** @param hasSentences whether the `else` sentences of requirements count. They affect no run, but stored digests include them. */
+  constructor(code: SystemCode, hasSentences: boolean = true) {
     let countsLostWrites = false;
     let measuresService = false;
     const canonical = (key: string, value: unknown): unknown => {
@@ -76,7 +77,9 @@ export class RunningCode {
     const running = JSON.stringify(withoutUnsetSizes(code), canonical);
     // Only `lost_writes` and the downtime of a service read the `stores` lines, and only the latter reads requirements.
     const stores = countsLostWrites || measuresService ? code.protocols.map((protocol) => protocol.stores) : null;
-    const requirements = measuresService ? code.protocols.map((protocol) => protocol.requirements) : null;
+    const requirements = measuresService
+      ? code.protocols.map((protocol) => protocol.requirements.map((each) => (hasSentences ? each : { ...each, sentences: [] })))
+      : null;
     this.meaning = running + [stores, requirements].map((part) => (part ? JSON.stringify(part, canonical) : '')).join('');
   }
 

@@ -4,11 +4,10 @@ import { outageAtStart, waitOf } from '../../analysis/services/timeline/steps.ts
 import { downtimeOf, returnOf } from '../../analysis/services/timeline/timeline.ts';
 import { type Answer, failedNodesOf, type Selection, type WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { MapRow, WhatIfMap } from '../../analysis/services/what-if-map.ts';
-import { shareText } from '../../analysis/wording/load-words.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
 import { nameOf, nodesText } from '../../analysis/wording/service-words.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { counted } from '../../base/units.ts';
+import { counted, formatShare } from '../../base/units.ts';
 import type { Box, Diagram } from './diagram.ts';
 import { type BrokenCell, findBrokenCells, type Overview, openingComponent } from './opening.ts';
 import { PredictedReadings } from './predicted-readings.ts';
@@ -245,7 +244,7 @@ class Prediction {
 
 const jamWords: Readonly<Record<WhatIfResult['timeline']['jams'][number]['cause']['kind'], (utilization: number) => string>> = {
   backlog: () => 'works off a backlog',
-  overload: (utilization) => `overloaded (${shareText(utilization)})`,
-  cold: (utilization) => `cold cache, load ${shareText(utilization)}`,
-  retries: (utilization) => `retry storm, load ${shareText(utilization)}`,
+  overload: (utilization) => `overloaded (${formatShare(utilization)})`,
+  cold: (utilization) => `cold cache, load ${formatShare(utilization)}`,
+  retries: (utilization) => `retry storm, load ${formatShare(utilization)}`,
 };

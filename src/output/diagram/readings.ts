@@ -1,8 +1,7 @@
 import { allConditions, leavesOf, type ServiceGraph } from '../../analysis/services/graph.ts';
-import { shareText } from '../../analysis/wording/load-words.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
 import { WeakMemo } from '../../base/memo.ts';
-import { formatRate } from '../../base/units.ts';
+import { formatRate, formatShare } from '../../base/units.ts';
 import type { Box, ReadingKind } from './diagram.ts';
 import type { Fault, Reading } from './story.ts';
 import { boxOfCopy, type TimedAction } from './story-words.ts';
@@ -47,7 +46,7 @@ export function lagGauge({ copies = [] }: ServiceGraph, box: string, actions: re
 }
 
 /** @param utilization of the busiest node. The part above the capacity is drawn as an excess. */
-export function loadGauge(utilization: number, text = `load ${shareText(utilization)}`): Gauge {
+export function loadGauge(utilization: number, text = `load ${formatShare(utilization)}`): Gauge {
   if (utilization <= 1 + 1e-9) return { tone: 'ok', text, bar: [utilization, 0] };
   return { tone: 'stops', text, bar: [1 / utilization, 1 - 1 / utilization] };
 }

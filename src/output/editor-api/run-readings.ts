@@ -2,8 +2,7 @@
 
 import { componentAt, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { timeoutsInQueue } from '../../analysis/services/traffic/node-waits.ts';
-import { shareText } from '../../analysis/wording/load-words.ts';
-import { enumerated, formatDuration } from '../../base/units.ts';
+import { enumerated, formatDuration, formatShare } from '../../base/units.ts';
 import type { Cause } from '../../execution/simulator/cause/cause.ts';
 import type { RunResult } from '../../execution/simulator/result.ts';
 import { type Box, sideKinds } from '../diagram/diagram.ts';
@@ -113,7 +112,7 @@ export class RunReadings {
         const nodes = forks.findLast((fork) => fork.time <= time)?.sides[side];
         if (nodes === undefined) return null;
         const share = weightOf(nodes) / weightOf(members);
-        const text = `${value}: ${this.names(nodes)}${stake ? ` (${shareText(share)})` : ''}`;
+        const text = `${value}: ${this.names(nodes)}${stake ? ` (${formatShare(share)})` : ''}`;
         return { tone: 'unsafe', text, nodes, bar: [0, share] };
       };
       return readingsOver(kind, ascending(forks.map(({ time }) => time)), gaugeAt);

@@ -1,5 +1,5 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
-import { capitalise, type FactTable, type FactWords, toSentence } from './grammar.ts';
+import { capitalised, type FactTable, type FactWords, toSentence } from './grammar.ts';
 import { loadFacts } from './load-facts.ts';
 import { networkFacts } from './network-facts.ts';
 import { quorumFacts } from './quorum-facts.ts';
@@ -39,5 +39,5 @@ export function labelFact(fact: Fact): string {
 
 /** Several sentences, to follow a label such as "Why:". The last has no full stop. */
 export function phraseReasons(facts: readonly Fact[]): string {
-  return facts.map((fact, at) => (at === 0 ? phraseFact(fact) : capitalise(phraseFact(fact)))).join('. ');
+  return facts.map((fact, at) => (at === 0 ? phraseFact(fact) : capitalised(phraseFact(fact)))).join('. ');
 }

@@ -24,8 +24,9 @@ export const runFacts: FactTable<RunFact> = {
       `the ${counted(workers, 'worker')} of ${listNames(names)} mostly ${agree(workers, 'waits', 'wait')} for ${listNames(awaited)}`,
   },
   'timing-out': { sentence: ({ names }) => `most calls of ${listNames(names)} time out` },
+  'awaits-switch': { sentence: ({ name, names }) => `${quote(name)} has yet to switch away from ${listNames(names)}` },
   'awaits-start': { sentence: ({ name }) => `${quote(name)} waits for something that it needs to start` },
-  'weak-standby': { sentence: ({ name }) => `what has taken over can't carry the load of ${quote(name)}` },
+  'weak-takeover': { sentence: ({ name }) => `what has taken over can't carry the load of ${quote(name)}` },
   'wrong-side': { sentence: ({ client, name }) => `${quote(client)} is on a side of the split on which ${quote(name)} can't work` },
   'faulty-target': {
     sentence: (fact) => `${countFailed(fact)} to ${listNames(fact.names)} during the fault`,

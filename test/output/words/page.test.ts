@@ -5,18 +5,22 @@ import { groupBy } from '../../../src/base/group-by.ts';
 import { describeFact } from '../../../src/output/words/facts.ts';
 import { writeHeadline } from '../../../src/output/words/headline.ts';
 import { judgeFact, judgeHeadline } from './rules.ts';
+import { runFactSamples, runOutcomeSamples } from './run-samples.ts';
 import { factSamples, nameNodes, outcomeSamples } from './samples.ts';
 
 const counts = [0, 1, 2, 200];
-const facts = counts.flatMap(factSamples);
+const facts = counts.flatMap((count) => [...factSamples(count), ...runFactSamples(count)]);
 
-function writeSample(outcome: Outcome, count: number): string {
+function writeSample(outcome: Outcome, count: number, run?: { scenario: string }): string {
   const trigger =
     count === 0 ? { faults: [], model: null } : { faults: [{ kind: 'crash', names: nameNodes(count) } as const], model: 'Crashes' };
-  return writeHeadline({ subject: { kind: 'service', name: 'Shop' }, outcome, trigger, facts: [] });
+  return writeHeadline({ subject: { kind: 'service', name: 'Shop' }, outcome, trigger: { ...trigger, ...(run && { run }) }, facts: [] });
 }
 
-const headlines = outcomeSamples.flatMap((outcome) => counts.map((count) => writeSample(outcome, count)));
+const headlines = [
+  ...outcomeSamples.flatMap((outcome) => counts.map((count) => writeSample(outcome, count))),
+  ...counts.flatMap((count) => runOutcomeSamples(count).map((outcome) => writeSample(outcome, count, { scenario: 'Drill' }))),
+];
 
 test('each sample follows the rules', () => {
   expect([...headlines.flatMap(judgeHeadline), ...facts.flatMap(judgeFact)]).toEqual([]);

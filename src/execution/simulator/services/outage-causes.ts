@@ -6,6 +6,7 @@ import {
   hasWorkingSite,
   rewritten,
   type ServiceGraph,
+  switchesOf,
 } from '../../../analysis/services/graph.ts';
 import { needOn } from '../../../analysis/services/stores.ts';
 import { type Congested, type State, View } from '../../../analysis/services/timeline/state.ts';
@@ -99,10 +100,23 @@ export class OutageCauses {
       nodes: [...this.outside(side), ...state.stoppedNodes],
       components: [...pausing, ...(state.observed?.silent ?? []), ...waiting, ...state.incident.components.keys(), ...situation.destroyed],
     });
-    if (outage.isUp(service)) return alone({ kind: 'weak-standby', name: nameOf(service) });
+    if (outage.isUp(service)) return alone({ kind: 'weak-takeover', name: nameOf(service) });
     const measured = outage.chainOf(service);
     const root = measured.at(-1)?.component ?? service;
     const lacking = this.byNodes(chosen, situation);
+    const reason = measured.at(-1)?.reason;
+    // Its nodes would be enough, if it didn't still count on those that have failed.
+    if (reason?.kind === 'nodes' && lacking.isUp(root) && switchesOf(this.graph).length > 0) {
+      const lost = reason.nodes.filter((node) => !outage.isNodeUp(node));
+      const wait: Fact = {
+        kind: 'awaits-switch',
+        name: nameOf(root),
+        names: foldNodeNames(graph, lost),
+        nodes: listNodeNames(graph, lost),
+      };
+      if (lost.every((node) => !lacking.isNodeUp(node)) && lost.length > 0)
+        return { facts: [...explainNeeds(graph, measured), wait], chain: measured.map(({ component }) => component), isUp: outage.isUp };
+    }
     // If the deployment that is silent also lacks nodes, that is the deeper cause.
     // But if it answers again with the same nodes missing, as after a change of its members, they aren't the cause.
     const chain = lacking.isUp(root) || this.servesLater(root, situation) ? measured : [...measured.slice(0, -1), ...lacking.chainOf(root)];
