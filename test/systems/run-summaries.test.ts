@@ -17,7 +17,7 @@ const fault = fc.record({
   action: fc.constantFrom('crash', 'crash', 'pause', 'isolate'),
   target: fc.nat(),
   at: fc.integer({ min: 2, max: 12 }),
-  lasts: fc.constantFrom(2, 4, 7, 60),
+  lasts: fc.constantFrom<number>(2, 4, 7, 60),
 });
 const plans = fc.record({
   faults: fc.array(fault, { minLength: 1, maxLength: 2 }),
