@@ -10,6 +10,7 @@ import { selfishRevenue } from '../../src/theory/probability/longest-chain.ts';
 import { binomialTail, hypergeometricTail } from '../../src/theory/probability/tails.ts';
 import { checkedFile } from '../support/library.ts';
 import { replaysOf } from '../support/replays.ts';
+import { told } from '../support/told.ts';
 import { casesOf } from '../support/tries.ts';
 import vectors from '../theory/vectors/attacks.json' with { type: 'json' };
 
@@ -32,7 +33,7 @@ function verdict(text: string) {
   const { findings, systems } = checkedFile('open.dsys', text);
   const errors = findings.filter(({ severity }) => severity === 'error');
   const risks = risksOf(systems[0]!.system!).map((risk) => risk.text);
-  return { errors, risks, said: [...errors.map(({ message }) => message), ...risks].join('\n') };
+  return { errors, risks, said: [...errors.map(told), ...risks].join('\n') };
 }
 
 /** An error above the accepted risk, a risk within it, and nothing if the harm is impossible. */

@@ -3,6 +3,7 @@ import { compileDeployment } from '../../src/compiler/compile.ts';
 import { runOnce } from '../../src/execution/simulator/run-once.ts';
 import { checkedFile } from '../support/library.ts';
 import { problemsOf } from '../support/scenario-problems.ts';
+import { told } from '../support/told.ts';
 
 /* Answers that follow from the documentation or the source of a product, and that its plain protocol gets wrong. */
 
@@ -12,7 +13,7 @@ function checked(body: string, head = '') {
     'behavior.dsys',
     `${head || `import ${[...products]} from "dsys/products"`}\nsystem S { ${body} }`,
   );
-  return { ...systems[0]!, errors: findings.filter(({ severity }) => severity === 'error').map(({ message }) => message) };
+  return { ...systems[0]!, errors: findings.filter(({ severity }) => severity === 'error').map(told) };
 }
 
 function valuesOf(body: string, seeds: number, head = ''): (number | null)[] {

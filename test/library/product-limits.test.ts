@@ -4,6 +4,7 @@ import { limitsUnder } from '../../src/execution/simulator/verdicts/product-limi
 import { systemSummary } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';
 import { runScenario } from '../support/run-scenarios.ts';
+import { told } from '../support/told.ts';
 
 /* What products say about the parts of the real server that they don't model, and the fixes that they must not get. */
 
@@ -18,7 +19,7 @@ function checked(body: string) {
       .join('\n');
   const errors = report.findings.filter(({ severity }) => severity === 'error');
   const fixes = errors.flatMap(({ fixes = [] }) => fixes.map(({ title }) => title));
-  return { system: report.systems[0]?.system, said, errors, fixes, messages: errors.map(({ message }) => message).join('\n') };
+  return { system: report.systems[0]?.system, said, errors, fixes, messages: errors.map(told).join('\n') };
 }
 
 const zones = (nodes: string) => `zone a, b, c  node ${nodes}  faults Z { outage 1 of [a, b, c] with (recovers: true) }`;
@@ -40,7 +41,7 @@ describe('fixes', () => {
     expect(fixes[0]).toContain('`ttl` to 40s');
     expect(fixes.join()).not.toContain('watchdog');
     expect(messages).not.toContain('pause for 0s');
-    expect(patroni(', watchdog: true').messages).toContain('the watchdog fires 5s before the `ttl` of 20s ends');
+    expect(patroni(', watchdog: true').messages).toContain('The watchdog fires 5s before the `ttl` of 20s ends');
   });
 });
 
@@ -86,7 +87,7 @@ describe('a companion', () => {
   test('stops the services that need its product', () => {
     const { messages } = checked(`${uneven}  run CockroachDB(locality: true) on d  run CockroachSystemRanges(locality: true) on d
       accept stops of CockroachSystemRanges because "known"  service Shop { needs CockroachDB }`);
-    expect(messages).toContain('`CockroachDB` needs `CockroachSystemRanges`');
+    expect(messages).toContain('`CockroachDB`, which needs `CockroachSystemRanges`');
   });
 
   test('adds its failover to the pause', () => {
@@ -114,10 +115,10 @@ describe('settings', () => {
   test.each([
     [3, 'Proxmox(token: 30s)', 'the watchdog resets all hosts'],
     [3, 'Proxmox(token_coefficient: 25s)', 'the watchdog resets all hosts'],
-    [3, 'Kafka(replication_factor: 3, offsets_topic_replication_factor: 5)', 'no consumer group can start'],
+    [3, 'Kafka(replication_factor: 3, offsets_topic_replication_factor: 5)', 'No consumer group can start'],
     [3, 'Kafka(replication_factor: 3, offsets_topic_replication_factor: 1)', 'offsets are on a failed broker'],
-    [3, 'NatsJetStream(num_replicas: 5)', "the stream can't be created"],
-    [3, 'YugabyteDB(replication_factor: 5)', 'no table can be created'],
+    [3, 'NatsJetStream(num_replicas: 5)', "The stream can't be created"],
+    [3, 'YugabyteDB(replication_factor: 5)', 'No table can be created'],
   ])('on %i nodes, %s stops', (size, product, text) => {
     expect(checked(`${crash(size)}  run ${product} on d`).messages).toContain(text);
   });
@@ -232,7 +233,7 @@ describe('several data centers', () => {
     const { said, messages } = checked(`${sites}  ${cassandra(level)} as East on e  ${cassandra(level)} as West on w
       accept stops of East because "known"  accept stops of West because "known"  service Shop { needs ${needs} }`);
     expect(said('not-checked')).not.toContain('quorums per data center');
-    expect(messages.includes('Shop stops')).toBe(stops);
+    expect(messages.includes('`Shop` stops')).toBe(stops);
     expect(messages === '').toBe(!stops);
   });
 });
@@ -253,7 +254,7 @@ test.each([
   ['Kafka(replica_assignment: [[0, 1], [1, 2]])', 'takes nodes, not their numbers'],
 ])('%s gets one error that says what to do', (product, text) => {
   const { errors } = checked(`node d[3]  run ${product} on d`);
-  expect(errors.map(({ message, help }) => `${message} ${help}`)).toEqual([expect.stringContaining(text)]);
+  expect(errors.map((each) => `${told(each)} ${each.help}`)).toEqual([expect.stringContaining(text)]);
 });
 
 test('a node in no zone is not reported as a zone that never fails', () => {

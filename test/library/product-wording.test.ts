@@ -5,6 +5,7 @@ import { hiddenParameters } from '../../src/language/model/product.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';
 import { type LibraryProduct, libraryProducts } from '../support/products.ts';
+import { told } from '../support/told.ts';
 
 /* Users of a product are never told about a parameter of its protocol, which they can't write. */
 
@@ -53,7 +54,7 @@ describe.each(products)('$name', { timeout: 120_000 }, (product) => {
     const texts = [
       ...report.findings
         .filter(({ deployment }) => deployment === undefined || deployment === product.name)
-        .flatMap(({ message, why, help, notes }) => [message, why ?? '', help ?? '', ...(notes ?? [])]),
+        .flatMap((each) => [told(each), each.why ?? '', each.help ?? '', ...(each.notes ?? [])]),
       ...summaryOf(report, { scenarios: 'skipped' })
         .map(({ text }) => text)
         .filter((text) => text.includes(`\`${product.name}\``)),

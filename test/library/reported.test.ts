@@ -11,18 +11,18 @@ const input = (name: string): string => readFileSync(new URL(`reported/${name}.d
 const catchUp = 'a copy that comes back catches up';
 
 test.each([
-  ['ceph-monitors-in-one-rack', 'no majority of the 3 monitors', 'mon[3] in admin', 'mon[3] in [a, b, c]'],
+  ['ceph-monitors-in-one-rack', 'No majority of the monitors (3 in all)', 'mon[3] in admin', 'mon[3] in [a, b, c]'],
   ['mongo-non-voter-rollback', 'can elect a primary that lacks it', '"2"', '"majority"'],
   ['patroni-short-ttl', 'misses its downtime goal', '15s', '23s'],
   ['patroni-quorum-commit', 'the setting `quorum_commit`', '"quorum"', 'true, quorum_commit: true'],
   ['rolling-patch', 'have fallen behind', 'crash 1 of broker with (recovers: true)', 'rolling 1 of broker'],
-  ['managed-redis', 'Login stops', 'Redis as', 'ElastiCache(automatic_failover_enabled: true) as'],
+  ['managed-redis', '`Login` stops', 'Redis as', 'ElastiCache(automatic_failover_enabled: true) as'],
   ['nats-power-cut', '`sync_always` is off', 'sync = false', 'sync = true'],
   ['constant-hides-fix', 'in-sync replicas', 'racks = false', 'racks = true'],
   ['msk-two-zones', 'have fallen behind', 'crash 1 of broker with (recovers: true)', 'rolling 1 of broker'],
   ['aurora-two-zones-lost', 'without two of its three zones', 'outage 2 zones', 'crash 2 of db'],
   ['ceph-no-tiebreaker', 'the tiebreaker', '[a, a, a, b, b]', '[a, a, c, b, b]'],
-  ['misleading-count', '2 of 5 members are left', '1 of [east, west]', '1 of [e1, w1]'],
+  ['misleading-count', '`crdb[0]`, `crdb[1]` and 3 more, 2 are left', '1 of [east, west]', '1 of [e1, w1]'],
 ])('%s fails until it is repaired', (name, reason, from, to) => {
   const text = input(name).replace('import Redis', 'import ElastiCache, Redis');
   expect(verdictOf(text).messages).toContain(reason);
@@ -181,5 +181,5 @@ test('Sentinel may wait for less than a second, but not for less than a round tr
 test.each([3, 20, 1000])('a balancer that removes a server after %i checks overloads the other one', (misses) => {
   const text = input('slower-checks-hide-overload').replace('misses = 3', `misses = ${misses}`);
   expect(verdictOf(text).messages).toContain('150%');
-  expect(verdictOf(text.replace('web[2]', 'web[3]')).messages).not.toContain('of the work');
+  expect(verdictOf(text.replace('web[2]', 'web[3]')).messages).not.toMatch(/of the work|overloaded/);
 });

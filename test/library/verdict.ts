@@ -1,5 +1,6 @@
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';
+import { told } from '../support/told.ts';
 
 /** What `dsys check` says about a text. */
 export function verdictOf(text: string) {
@@ -9,7 +10,7 @@ export function verdictOf(text: string) {
     summaryOf(report, { scenarios: 'apart' })
       .flatMap((each) => (kind === undefined || each.kind === kind ? each.text : []))
       .join('\n');
-  return { report, errors, said, messages: errors.map(({ code, message }) => `${code} ${message}`).join('\n') };
+  return { report, errors, said, messages: errors.map((finding) => `${finding.code} ${told(finding)}`).join('\n') };
 }
 
 /** A system with this body, and the imports of the products that it runs. */

@@ -3,20 +3,22 @@ import { outcomeNames, outcomes } from '../../src/base/outcomes.ts';
 import { contains } from '../../src/base/source.ts';
 import { applyAcceptances } from '../../src/pipeline/acceptances.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
+import { told } from './told.ts';
 
 /** Operators, calls, placeholders, and the phrases that dsys falls back on when it can't name a value. */
 const formula = /[<>=≤≥^{}]| [*+/] |\w\(|the value is|a value in a|requirement isn't met/;
 
 /** What is wrong with the headline of a violated requirement. */
-export function headlineProblems({ code, requirementKind, deployment, message, outcomes: possible }: Finding): string[] {
+export function headlineProblems(finding: Finding): string[] {
+  const { requirementKind, deployment, message, explanation, outcomes: possible } = finding;
   if (requirementKind === undefined) return [];
   // The goal of a network leads with its system and the split.
-  const isSplit = code === 'DS3005' && message.startsWith(`\`${deployment}\` can split under `);
-  const states = possible?.every((outcome) => message.includes(outcomes[outcome].predicate) || / stops if | misses its /.test(message));
+  const isSplit = explanation?.outcome.kind === 'split';
+  const states = possible?.every((outcome) => message.includes(outcomes[outcome].predicate) || /` stops\b| misses its /.test(message));
   return [
-    ...(isSplit || message.startsWith(`\`${deployment}\` on `) ? [] : [`doesn't lead with its deployment: ${message}`]),
+    ...(message.startsWith(`\`${deployment}\` `) ? [] : [`doesn't lead with its deployment: ${message}`]),
     ...(isSplit || states ? [] : [`doesn't state its outcomes: ${message}`]),
-    ...(formula.test(message) ? [`shows a formula: ${message}`] : []),
+    ...(formula.test(told(finding)) ? [`shows a formula: ${told(finding)}`] : []),
   ];
 }
 
@@ -33,9 +35,8 @@ export function wronglyHidden({ code, system, findings }: CheckedSystem): string
   return lines.flatMap(({ run, outcome, faultModel }) => {
     const acceptances = [{ outcome, deployment: run.called, faultModel, because: 'a test', span: run.span }];
     const after = applyAcceptances({ ...code, acceptances }, system, raw, []);
-    return raw.flatMap(({ span, message, outcomes: possible }, index) => {
-      const isUnder =
-        faultModel === null || message.includes(`(fault model \`${faultModel}\`)`) || message.includes(`under \`${faultModel}\``);
+    return raw.flatMap(({ span, message, explanation, outcomes: possible }, index) => {
+      const isUnder = faultModel === null || explanation?.trigger.model === faultModel;
       const isMeant = contains(run.span, span) && possible?.join() === outcome && isUnder;
       const isHidden = after[index]?.severity !== 'error';
       return isHidden === isMeant ? [] : [`${outcome} of ${run.called} under ${faultModel} ${isHidden ? 'hides' : 'misses'}: ${message}`];

@@ -46,7 +46,7 @@ describe('advice', () => {
     const { findings, systems } = check(protocol, 'node n[3]  faults F { crash 1 of n }  run Vote on n');
     expect(findings[0]?.message).toContain('can lose writes as configured');
     expect(findings[0]?.help).not.toContain('Byzantine');
-    expect(systems[0]?.cards[0]?.summary).toBe('can lose writes as configured: two quorums can have no member in common');
+    expect(systems[0]?.cards[0]?.summary).toBe('can lose writes as configured: two quorums of 1 node can have no member in common');
   });
 
   it('attributes an accepted problem to its own deployment', () => {

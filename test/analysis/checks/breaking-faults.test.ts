@@ -25,18 +25,18 @@ describe('the faults that break a requirement', () => {
     );
     expect(finding?.witness).toMatchObject({ kind: 'fault-set', crashed: ['a[0]', 'a[1]'], byzantine: ['b'] });
     // One crash is enough.
-    expect(summary).toBe('unsafe if `a[0]` crashes and `b` is Byzantine: the number of members is 4, but must be above 5');
+    expect(summary).toBe('is unsafe if `a[0]` crashes and `b` is Byzantine: the number of members is 4, but must be above 5');
   });
 
   it('are as few as possible in the summary, the heaviest first', () => {
     const summary = (nodes: string, budgets: string, requirement = '2 * byzantine_weight + crashed_weight < weight(members)'): unknown =>
       check(`safety ${requirement}`, `${nodes}\nfaults F { ${budgets} }\nrun P on nodes`).summary;
     expect(summary('node a[4]\nnode b (weight: 2)', 'crash 4 of a  byzantine 1 of b')).toMatch(
-      /^unsafe if `a\[0\]` and `a\[1\]` crash and `b` is Byzantine: /,
+      /^is unsafe if `a\[0\]` and `a\[1\]` crash and `b` is Byzantine: /,
     );
-    expect(summary('node a[4] (weight: [1, 1, 6, 1])', 'crash 4 of a', 'crashed_weight <= 5')).toMatch(/^unsafe if `a\[2\]` crashes: /);
+    expect(summary('node a[4] (weight: [1, 1, 6, 1])', 'crash 4 of a', 'crashed_weight <= 5')).toMatch(/^is unsafe if `a\[2\]` crashes: /);
     expect(summary('zone x zone y\nnode a[5] in [x, y, y, y, y]', 'outage 2 of [x, y]', 'crashed < 3')).toMatch(
-      /^unsafe if zone `y` fails: /,
+      /^is unsafe if zone `y` fails: /,
     );
   });
 
@@ -44,24 +44,22 @@ describe('the faults that break a requirement', () => {
     const { finding, summary } = check('safety crashed + byzantine < 2', 'node a\nfaults F { crash 1 of a  byzantine 1 of a }\nrun P on a');
     expect(finding?.notes).toContain('The numbers are the worst case of each kind of fault: `a` crashes; `a` is Byzantine.');
     expect(finding?.witness).toBeUndefined();
-    expect(finding?.labels?.filter(({ message }) => message === 'allows these faults')).toHaveLength(2);
-    expect(summary).toBe('unsafe under `F`: a value in a safety requirement is 2, but must be below 2');
+    expect(finding?.explanation?.trigger.lines).toHaveLength(2);
+    expect(summary).toBe('is unsafe under `F`: a value in the requirement is 2, but must be below 2');
   });
 
   it('are not said to be none where Byzantine members are needed', () => {
     const nodes = 'node a[3]\nfaults F { byzantine 1 of a }\nrun P on a';
     expect(check('safety intersect(Q)', nodes).summary).toBe(
-      'unsafe if `a[0]` is Byzantine: two quorums of `Q` can overlap only in `a[0]`, which can be Byzantine',
+      'is unsafe if `a[0]` is Byzantine: two quorums of 2 nodes can overlap in just 1 node, which can be Byzantine',
     );
-    expect(check('safety n > 3', nodes).summary).toBe('unsafe as configured: the number of members is 3, but must be above 3');
+    expect(check('safety n > 3', nodes).summary).toBe('is unsafe as configured: the number of members is 3, but must be above 3');
   });
 
   it('stop a deployment for sure only if nobody can answer after all', () => {
     const message = (budget: string): string | undefined =>
       check('liveness available(Q)', `node a[3]\nfaults F { ${budget} 2 of a }\nrun P on a`).finding?.message;
-    expect(message('crash')).toContain(
-      ' stops if `a[0]` and `a[1]` crash: 1 of 3 members is left, not enough for the quorum `Q` (fault model `F`)',
-    );
+    expect(message('crash')).toContain('`P` stops if `a[0]` and `a[1]` crash: `a` has 1 of 3 nodes left, and `Q` needs 2.');
     expect(message('byzantine')).toContain(' can stop if `a[0]` and `a[1]` are Byzantine: ');
     expect(message('omission')).toContain(' can stop if `a[0]` and `a[1]` drop messages: ');
   });

@@ -5,6 +5,7 @@ import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { examplesOf } from '../../support/check-pages.ts';
 import { library } from '../../support/library.ts';
+import { factsOf } from '../../support/told.ts';
 
 const uri = 'file:///main.dsys';
 const workspace = new Workspace({ readText: () => undefined, library });
@@ -45,19 +46,21 @@ system S {
       'safety n > 3 else split_brain, stale_reads "{{{share:%}}} of {if n > 1 then n - 1 else 0} \\"others\\"."',
       'risks split brain and can return stale reads as configured: {25%} of 2 "others".',
     ],
-    ['liveness n > 1 and n > 4 else stops "first", "second of {n}"', 'can stop even with no faults: second of 3.'],
+    ['liveness n > 1 and n > 4 else stops "first", "second of {n}"', 'can stop, even without faults: second of 3.'],
     ['liveness if n > 3 then true else false else lost_writes "no"', 'can lose writes as configured: no.'],
-    [
-      'safety n > 3 because "needs {n} and {"',
-      'is unsafe as configured: needs {n} and { (the number of members is 3, but must be above 3).',
-    ],
-    ['liveness limit > 1min', 'can stop even with no faults: `limit` is 30s, but must be above 1min.'],
+    ['safety n > 3 because "needs {n} and {"', 'is unsafe as configured: the number of members is 3, but must be above 3.'],
+    ['liveness limit > 1min', 'can stop, even without faults: `limit` is 30s, but must be above 1min.'],
     // A placeholder without a value must not cost the finding.
     ['safety limit > 1min else unsafe "{delay}"', 'is unsafe as configured: `limit` is 30s, but must be above 1min.'],
     // The sentence describes a false comparison, but this one has no value.
-    ['liveness delay < limit else stops "too slow"', 'can stop even with no faults: it needs a limit on message delay'],
+    ['liveness delay < limit else stops "too slow"', 'can stop, even without faults: it needs a limit on message delay'],
   ])('%s', (requirement, expected) => {
-    expect(headline(`requires ${requirement}`)).toContain(`\`carts\` on \`db\` ${expected}`);
+    expect(headline(`requires ${requirement}`)).toContain(`\`carts\` ${expected}`);
+  });
+
+  test('a `because` has no placeholders', () => {
+    const finding = check(file('requires safety n > 3 because "needs {n} and {"')).find(({ severity }) => severity === 'error');
+    expect(factsOf(finding, 'authored')).toMatchObject([{ sentence: 'needs {n} and {' }]);
   });
 
   test.each([
@@ -86,9 +89,9 @@ system S { node db[3]  faults F { crash 1 of db with (recovers: true, loses: all
     const text = (availability: string): string => `protocol Slo { requires liveness availability(majority(members)) >= 99.99% }
 system S { node db (availability: ${availability})  run Slo on db }`;
     expect(check(text('99.9899%'))[0]?.message).toBe(
-      '`Slo` on `db` misses its availability target: 99.9899% is below the target of 99.99%.',
+      '`Slo` misses its availability goal: it is only 99.9899% available, but the goal is 99.99%.',
     );
-    expect(check(text('99.989999%'))[0]?.message).toContain('99.989999% is below');
+    expect(check(text('99.989999%'))[0]?.message).toContain('only 99.989999% available');
   });
 
   test('the formatter indents sentences below their outcome', () => {
@@ -134,9 +137,8 @@ system S {
   });
 
   test('a finding with several outcomes needs a line for each', () => {
-    expect(check(file('accept split_brain of carts because "x"'))[0]?.notes).toContain(
-      "`split_brain` is accepted, but `lost_writes` isn't.",
-    );
+    const [partly] = check(file('accept split_brain of carts because "x"'));
+    expect(factsOf(partly, 'partly-accepted')).toMatchObject([{ accepted: ['split_brain'], open: ['lost_writes'] }]);
     const both = file('accept split_brain of carts because "x"', 'accept lost_writes of carts under Disk because "y"');
     expect(check(both)[0]).toMatchObject({ severity: 'information', expected: { because: 'x; y' } });
   });

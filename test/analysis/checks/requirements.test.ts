@@ -71,7 +71,10 @@ describe('five replicas, two crashes and the outage of a zone', () => {
     expect(findings).toHaveLength(1);
     const [finding] = findings;
     expect(finding?.code).toBe('DS3002');
-    expect(finding?.message).toBe('`Count` on `replica` can stop under `Production`: the number of members is 5, but must be at least 9.');
+    expect(finding?.message).toBe(
+      '`Count` can stop if zone `eu1` fails and `replica[2]` and `replica[3]` crash: the number of members is 5, but must be at least 9.',
+    );
+    expect(finding?.explanation?.trigger.model).toBe('Production');
     expect(finding?.numbers).toEqual({
       n: 5,
       crashed: 4,
@@ -108,13 +111,15 @@ describe('five replicas, two crashes and the outage of a zone', () => {
     const { findings } = analyze(bank());
     expect(findings.map((finding) => finding.code)).toEqual(['DS3004']);
     expect(findings[0]?.message).toBe(
-      '`Log` on `replica` stops if zone `eu1` fails and `replica[2]` crashes: 2 of 5 members are left, not enough for the quorum `Majority` (fault model `Production`).',
+      '`Log` stops if zone `eu1` fails and `replica[2]` crashes: `replica` has 2 of 5 nodes left, and `Majority` needs 3.',
     );
     expect(findings[0]?.labels?.map((label) => label.message)).toEqual([
+      '2 of the 5 nodes are in `eu1`',
+      'allows 2 crashes',
+      'allows this failure',
       'required for liveness',
-      'allows these faults',
-      'allows these faults',
     ]);
+    expect(findings[0]?.explanation?.trigger.model).toBe('Production');
   });
 });
 
@@ -176,9 +181,11 @@ describe('other ways to fail', () => {
     expect(findings.map((finding) => finding.code)).toEqual(['DS3001', 'DS3003', 'DS3001', 'DS3003', 'DS3004']);
     expect(findings[0]?.why).toBe('The log tolerates crashes, not lies.');
     expect(findings[0]?.source).toBe('Somebody & Else, Some Conference 2014');
-    expect(findings[1]?.message).toContain('two quorums of `Majority` can overlap only in `replica[0]`, which can be Byzantine');
+    expect(findings[1]?.message).toContain(
+      '`Log` is unsafe if `replica[0]` is Byzantine: two quorums of 2 nodes can overlap in just 1 node, which can be Byzantine.',
+    );
     expect(findings[1]?.source).toContain('Malkhi & Reiter 1998');
-    expect(findings[3]?.message).toContain('under `More`');
+    expect(findings[3]?.explanation?.trigger.model).toBe('More');
   });
 
   it('shows two quorums that do not meet, and the argument that fixes it', () => {

@@ -4,6 +4,7 @@ import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { runExplorations } from '../../../src/pipeline/explore.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile } from '../../support/library.ts';
+import { told } from '../../support/told.ts';
 
 /* What a result takes for granted, and whether the advice for a product suits its own settings. */
 
@@ -14,7 +15,7 @@ function check(body: string, before = '') {
   const said = (kind: string) => summary.flatMap((each) => (each.kind === kind ? each.text : [])).join('\n');
   const errors = report.findings.filter(({ severity }) => severity === 'error');
   const fixes = errors.flatMap(({ fixes = [] }) => fixes.map(({ title }) => title)).join('\n');
-  return { report, summary, said, errors, fixes, messages: errors.map(({ message }) => message).join('\n') };
+  return { report, summary, said, errors, fixes, messages: errors.map(told).join('\n') };
 }
 
 const three = 'node n[3] in [a, b, c]\n';
@@ -117,7 +118,7 @@ describe('products', () => {
 
   test('a finding calls a partition what the product calls it', () => {
     const { errors } = check('node n[5] in [a, a, b, b, c]\nfaults F { outage 1 of [a, b, c] }\nrun TiKV on n');
-    expect(errors[0]?.message).toMatch(/affects .* regions\.$/);
+    expect(told(errors[0])).toMatch(/affects .* regions of `TiKV`\.$/);
   });
 
   test('meeting the requirements does not hide a risk', () => {

@@ -6,6 +6,7 @@ import { runExplorations } from '../../../src/pipeline/explore.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile, library, libraryFile } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
+import { told } from '../../support/told.ts';
 import { someOf } from '../../support/tries.ts';
 import { standaloneProtocols } from './random-deployments.ts';
 
@@ -22,7 +23,7 @@ function check(body: string, before = '') {
   expect(report.findings.filter(({ code }) => /^DS[01]/.test(code))).toEqual([]);
   const summary = summaryOf(report, { scenarios: 'run' });
   const said = (kind: string) => summary.flatMap((each) => (each.kind === kind ? each.text : [])).join('\n');
-  const errors = report.findings.filter(({ severity }) => severity === 'error').map(({ message }) => message);
+  const errors = report.findings.filter(({ severity }) => severity === 'error').map(told);
   const fixes = report.findings.flatMap(({ fixes = [] }) => fixes.map(({ title }) => title));
   return { report, said, errors, fixes, problems: [...errors, ...summary.filter(failsStrict).map(({ text }) => text)] };
 }
@@ -90,10 +91,10 @@ describe('one side of a partition must have all roles', () => {
     'ElasticsearchShard on data: x, master: y',
     'RedisSentinel(min_replicas_to_write: 1, down_after: 7h) on redis: x, sentinel: y',
   ])('%s', (run) => {
-    const stops = /stops (permanently|for up to 6h) if the network splits/;
+    const stops = /(is down for good|stops for up to 6h) if the network splits/;
     for (const heals of ['', ' with (heals: 6h)']) {
       const { report, problems } = split(run, heals);
-      expect(report.findings.map(({ message }) => message).join('\n')).toMatch(stops);
+      expect(report.findings.map(told).join('\n')).toMatch(stops);
       expect(problems).not.toEqual([]);
     }
   });
@@ -109,8 +110,8 @@ describe('one side of a partition must have all roles', () => {
     const routed = (relays: number) =>
       check(`node x[3]  node y[3]  node relay[${relays}]  link x -- x  link y -- y  link x -- relay  link y -- relay
         faults F { crash 1 of x + y + relay }  run ElasticsearchShard on data: x, master: y`);
-    expect(routed(1).said('risk')).toMatch(/stops until the route is repaired if `relay.*` crashes/);
-    expect(routed(2).said('risk')).not.toContain('stops');
+    expect(routed(1).said('risk')).toMatch(/is down until a repair if `relay.*` crashes/);
+    expect(routed(2).said('risk')).not.toMatch(/stops|is down/);
   });
 
   test('roles on the same nodes stay together', () => {

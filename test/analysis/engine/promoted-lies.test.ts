@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Finding } from '../../../src/base/finding.ts';
 import { replaysOf } from '../../support/replays.ts';
+import { factsOf } from '../../support/told.ts';
 import { check } from './commands.ts';
 
 const bridge = (faults: string, need = 'rpc', size = '') => `import Bridge from "dsys/transaction/bridge"
@@ -13,7 +15,7 @@ const bridge = (faults: string, need = 'rpc', size = '') => `import Bridge from 
     accept stops of bridge because "A stop is tolerable."
   }`;
 
-const isLie = ({ message }: { message: string }) => message.includes('wrong answers');
+const isLie = (finding: Finding) => factsOf(finding, 'deceived').length > 0;
 
 test.each([
   ['crash 1 of rpc  byzantine 1 of spare', 'rpc', '', true],

@@ -1,21 +1,24 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { linesOf } from '../../pipeline/diff/compare.ts';
+import { told } from '../../support/told.ts';
 import { check } from '../engine/commands.ts';
 
 const read = (name: string) => readFileSync(new URL(`reported/${name}.dsys`, import.meta.url), 'utf8');
 
 test.each([
-  ['two-losses', [/24 h of `orders`/, /12 h of `users`.*Back up more often/]],
-  ['help-etcd', [/`db` waits 10 min for `store`\. Make `store` fail over faster, or raise the `rto`\.$/]],
-  ['shop', [/all of `events`/, /2 min of `db`.*Lower the lag/, /450\/s of 500\/s\. Add capacity/, /needs `events`.*`standby`/]],
-  ['cause-left-out', [/`api` starts only after `config`/, /Let `api` start without `config`/]],
-  ['two-thirds', [/a weight of 2 of 4 is left \(3 is required\)/]],
+  ['two-losses', [/24h of `orders`/, /12h of `users`\. [^.]*\. Back up more often/]],
+  ['help-etcd', [/`db` waits 10min for `store`\. Make `store` fail over faster, or raise the `rto`\.$/]],
+  [
+    'shop',
+    [/all of `events`/, /2min of `db`.*Lower the lag/, /500\/s, but can serve only 450\/s\. Add capacity/, /needs `events`.*`standby`/],
+  ],
+  ['cause-left-out', [/`api` can't start without `config`/, /Let `api` start without `config`/]],
+  ['two-thirds', [/a weight of 2 of 4, and 3 is needed/]],
 ])('the error of %s names every cause, with its help', (name, causes) => {
   const errors = check(read(name)).report.findings.filter(({ severity }) => severity === 'error');
   expect(errors).toHaveLength(1);
-  const { message, help, keyNotes = [] } = errors[0]!;
-  for (const cause of causes) expect([message, help, ...keyNotes]).toContainEqual(expect.stringMatching(cause));
+  for (const cause of causes) expect(`${told(errors[0])} ${errors[0]?.help}`).toMatch(cause);
 });
 
 test('`diff` sees a slower switch behind a promotion that is slower still', () => {

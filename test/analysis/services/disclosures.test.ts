@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile } from '../../support/library.ts';
+import { told } from '../../support/told.ts';
 import { replayOf } from './runs.ts';
 
 const fileOf = (body: string) => `import Etcd from "dsys/products"\nsystem H {\n${body}\n}`;
@@ -127,7 +128,7 @@ test('a database that needs more than one member says how many', () => {
     system H { zone a, b, c  node pg[3] in [a, a, b]  node e[3] in [a, b, c]  faults Z { outage 1 of [a, b, c] }  run Etcd on e
       run Postgres(synchronous_mode: true) as db on postgres: pg, etcd: e  service S { needs db } }`,
   );
-  expect(findings.map(({ message }) => message).join()).toContain('`pg`, and 1 of its 3 members is left (2 are required)');
+  expect(findings.map(told).join()).toContain('`pg` has 1 of 3 nodes left, and 2 are needed');
 });
 
 const etcd = 'zone a, b, c  node etcd[3] in [a, b, c]  faults Z { outage 1 of [a, b, c] }  run Etcd on etcd';

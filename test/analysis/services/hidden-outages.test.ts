@@ -7,6 +7,7 @@ import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { overviewsOf } from '../../../src/pipeline/services.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile, uncheckedSystems } from '../../support/library.ts';
+import { told } from '../../support/told.ts';
 import { casesOf } from '../../support/tries.ts';
 import { architectures, bruteForce, selfSupport, textOf, uncheckedArchitectures } from './architectures.ts';
 
@@ -15,7 +16,7 @@ function check(body: string) {
   const summary = summaryOf(report, { scenarios: 'run' });
   const [checked] = report.systems;
   return {
-    errors: report.findings.filter(({ severity }) => severity === 'error').map(({ code, message, help }) => `${code} ${message} ${help}`),
+    errors: report.findings.filter(({ severity }) => severity === 'error').map((each) => `${each.code} ${told(each)} ${each.help}`),
     open: summary.flatMap((line) => (failsStrict(line) ? line.text : [])).join('\n'),
     summary: summary.map(({ text }) => text).join('\n'),
     verdict: checked?.services.find(({ name }) => name === 'S'),
@@ -56,13 +57,13 @@ describe('waiting for a `starts_after` item', () => {
     dependencies of web { starts_after reg }  service S { needs web  requires ${goal} }`;
 
   test('counts against the downtime goal', () => {
-    expect(check(registry('10h', 'downtime <= 5min')).errors).toEqual([expect.stringMatching(/DS3904 .* stops for 10 h.*has to wait/)]);
+    expect(check(registry('10h', 'downtime <= 5min')).errors).toEqual([expect.stringMatching(/DS3904 .* has to wait.* down for 10h/)]);
     expect(check(registry('2min', 'downtime <= 5min')).verdict?.downtime?.holds).toBe(true);
     const { errors } =
       check(`zone a, b (mtbf: 365d, mttr: 4h)  node web[2] in [a, b] (mtbf: 30d, mttr: 1min)  node reg in a (mtbf: 365d, mttr: 1h)
       faults F { outage 1 of [a, b]  crash 1 of nodes }  accept stops of S because "Brief."
       dependencies of web { starts_after reg }  service S { needs atleast(1, web)  requires downtime <= 5min }`);
-    expect(errors).toEqual([expect.stringMatching(/DS3904 .* stops for 4 h.* if (zone `a` .*`web\[1\]`|`web\[1\]` .*zone `a`)/)]);
+    expect(errors).toEqual([expect.stringMatching(/DS3904 .* Zone `a` fails and `web\[1\]` crashes.* down for 4h/)]);
   });
 
   test('lets only an upper bound meet the availability goal', () => {
@@ -77,7 +78,7 @@ describe('waiting for a `starts_after` item', () => {
   test('shows the lost nodes of a group in the table of failures', () => {
     const { rows = [] } = check(registry('10h', 'downtime <= 5min')).overview()?.failures ?? {};
     expect(rows.map(({ cells }) => cells.map(({ text }) => text))).toEqual([
-      ['down', 'down'],
+      ['down for 10 h, over the goal', 'down'],
       ['down (0 of 1 left)', 'down (0 of 1 left)'],
     ]);
   });
@@ -130,7 +131,7 @@ test('zones without failure rates that the service survives are assumed to be pe
 test.each(['crash 1 of web', 'outage 1 of [z]'])('`%s` that never recovers misses the downtime goal', (budget) => {
   const { errors } = check(`zone z ${rates}  node web in z ${rates}  faults F { ${budget} with (recovers: false) }
     accept stops of S because "Rare."  service S { needs web  requires downtime <= 5min }`);
-  expect(errors).toEqual([expect.stringMatching(/DS3904 .* with no time limit/)]);
+  expect(errors).toEqual([expect.stringMatching(/DS3904 .* has no time limit/)]);
 });
 
 test('an external service can have failure rates, but no dependencies', () => {

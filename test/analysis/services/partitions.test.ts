@@ -5,6 +5,7 @@ import { cutOffFrom } from '../../../src/analysis/rules/fault-models.ts';
 import { untriedFaults } from '../../../src/execution/explorer/output/untried-faults.ts';
 import { runWithSample } from '../../../src/execution/simulator/run-once.ts';
 import { checkedFile } from '../../support/library.ts';
+import { told } from '../../support/told.ts';
 import { casesOf, seedsOf } from '../../support/tries.ts';
 import { architectures, bruteForce, textOf } from './architectures.ts';
 import { downtimesOf, prepared, replayOf } from './runs.ts';
@@ -13,7 +14,7 @@ const log = 'protocol Log { quorum Majority = majority(members)  requires livene
 
 function checked(text: string) {
   const { findings, systems } = checkedFile('s.dsys', text);
-  const messages = (code: string) => findings.flatMap((finding) => (finding.code === code ? [finding.message] : []));
+  const messages = (code: string) => findings.flatMap((finding) => (finding.code === code ? [told(finding)] : []));
   return { messages, services: systems[0]?.services ?? [], all: JSON.stringify(systems[0]?.caveats) };
 }
 
@@ -43,7 +44,7 @@ system S {
 
   test('a failure names the side and the chain, and its scenario fails', () => {
     expect(checked(shop('c when cut off')).messages('DS3911')).toEqual([
-      "Site doesn't serve zone `c` when cut off: on that side, it needs `log`, and 1 of its 3 members is left.",
+      "`Site` doesn't serve `c` when cut off. `Site` needs `log`. That side has 1 of 3 nodes, and 2 are needed.",
     ]);
     expect(replayOf(shop('c when cut off'), 'DS3911').outcome).toBe('harm');
   });
@@ -203,7 +204,7 @@ system S {
   });
 
   test('a node on the other side is unreachable rather than down', () => {
-    expect(checked(system('Etcd', 'dependencies of x { needs nat }')).messages('DS3911').join()).toContain('`nat`, which is unreachable');
+    expect(checked(system('Etcd', 'dependencies of x { needs nat }')).messages('DS3911').join()).toContain('`nat` is out of reach');
   });
 });
 

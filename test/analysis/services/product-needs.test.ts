@@ -4,6 +4,7 @@ import type { System } from '../../../src/language/model/system.ts';
 import { systemOverview } from '../../../src/pipeline/overview.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile } from '../../support/library.ts';
+import { told } from '../../support/told.ts';
 
 function check(products: string, body: string) {
   const report = checkedFile('services.dsys', `import ${products} from "dsys/products"\nsystem H {\nzone a, b, c\n${body}\n}`);
@@ -69,11 +70,11 @@ describe('a stop that one setting causes', () => {
       '`offsets_topic_replication_factor` is 1',
       'Set `offsets_topic_replication_factor` to 3',
     ],
-    ['Elasticsearch', '(awareness: true, wait_for_active_shards: 2) as db on x', 'too few copies', 'Set `number_of_replicas` to 2'],
-    ['Longhorn', ' as db on x', 'the pod of a StatefulSet', 'Review the setting `node_down_pod_deletion_policy`'],
+    ['Elasticsearch', '(awareness: true, wait_for_active_shards: 2) as db on x', 'Too few copies', 'Set `number_of_replicas` to 2'],
+    ['Longhorn', ' as db on x', 'The pod of a StatefulSet', 'Review the setting `node_down_pod_deletion_policy`'],
   ])('names the rule of %s and the setting', (product, run, cause, help) => {
     const finding = stop(product, run);
-    expect(finding?.message).toContain(`it needs \`db\`, which stops because ${cause}`);
+    expect(told(finding)).toContain(`\`S\` needs \`db\`. ${cause}`);
     expect(finding?.help).toContain(help);
     expect(finding?.help).not.toContain('enough on its own');
   });
@@ -87,7 +88,7 @@ test('one of two servers is counted among both, and is enough to cause downtime'
      service S { needs db  requires availability >= 99.99% }`,
   );
   expect(errors.flatMap(({ notes = [] }) => notes)).toContain('Zone `a` fails and takes down `pg[0]`: 1 of 2 members.');
-  expect(errors.find(({ code }) => code === 'DS3903')?.message).toContain(': failures of `pg` cause');
+  expect(told(errors.find(({ code }) => code === 'DS3903'))).toContain('Outages of `pg` cost');
 });
 
 test('claims about MySQL mention what can last longer', () => {
@@ -131,8 +132,8 @@ test('Kafka needs controllers that the system runs separately, and misses nothin
   const kafka = `node broker[3] in [a, b, c]  ${zoneLoss}  service S { needs orders }
     run Kafka(replication_factor: 3, min_insync_replicas: 2, rack_aware: true) as orders on broker`;
   const separate = 'node ctl[3] in [a, a, b]  run KafkaControllers on ctl  accept stops of KafkaControllers because "known"';
-  expect(check('Kafka, KafkaControllers', `${kafka}  ${separate}`).errors.map(({ message }) => message)).toEqual([
-    expect.stringContaining('S stops if zone `a` fails: `orders` needs `KafkaControllers`'),
+  expect(check('Kafka, KafkaControllers', `${kafka}  ${separate}`).errors.map(told)).toEqual([
+    expect.stringContaining('`S` stops if zone `a` fails. `S` needs `orders`, which needs `KafkaControllers`'),
   ]);
   expect(check('Kafka', kafka).summary).not.toContain('the controllers');
 });

@@ -9,6 +9,7 @@ import { expand } from '../../../src/language/model/expand/expand.ts';
 import { describeWitness } from '../../../src/output/report/witness.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile, uncheckedSystems } from '../../support/library.ts';
+import { told } from '../../support/told.ts';
 import { casesOf, isSoak } from '../../support/tries.ts';
 import { type Architecture, architectures, bruteForce, selfSupport, textOf } from './architectures.ts';
 import { downtimesOf, replayOf } from './runs.ts';
@@ -19,7 +20,7 @@ function check(body: string) {
   const report = checkedFile('sequences.dsys', fileOf(body));
   const summary = summaryOf(report, { scenarios: 'run' });
   return {
-    errors: report.findings.filter(({ severity }) => severity === 'error').map(({ code, message }) => `${code} ${message}`),
+    errors: report.findings.filter(({ severity }) => severity === 'error').map((each) => `${each.code} ${told(each)}`),
     open: summary.flatMap((line) => (failsStrict(line) ? line.text : [])).join('\n'),
     verdict: report.systems[0]?.services.find(({ name }) => name === 'S'),
   };
@@ -37,23 +38,23 @@ describe('one failure after another', () => {
   test.each([
     [
       rolling('dns[0]'),
-      /^DS3901 S stops if .*`dns\[0\]`.* restart.*, and then `e\[2\]` crashes: it needs `e`, and 2 of its 5 members are left, because .* can't start without `dns\[0\]`\.$/,
+      /^DS3901 `S` stops .*`dns\[0\]`.* restart.*, then `e\[2\]` crashes\. `S` needs `e`\. `e` has 2 of 5 nodes left, .* can't start without `dns\[0\]`\.$/,
     ],
     [
       `${zonal(recovers).replace('atleast(1, w)', 'w[0] or spare')}  node spare in b`,
-      /^DS3901 S stops if zone `a` fails and is repaired, and then zone `b` fails: .*`w\[0\]` can't start without `reg`/,
+      /^DS3901 `S` stops if zone `a` restarts, then zone `b` fails\. .*`w\[0\]` can't start without `reg`/,
     ],
-    [zonal(recovers), /^DS3905 S never comes back by itself if zone `a` fails and is repaired, and then zone `b` fails/],
-    [rolling('dns[0]', 'omission 1 of e', 3), /^DS3901 S stops if .*`e\[0\]` drops messages for a while/],
+    [zonal(recovers), /^DS3905 `S` never comes back by itself .* Zone `a` restarts, then zone `b` fails/],
+    [rolling('dns[0]', 'omission 1 of e', 3), /^DS3901 `S` stops .*`e\[0\]` drops messages, then `e\[0\]` is repaired/],
     [
       `node a  node b  node c  faults F { crash 1 of nodes ${recovers} }  accept stops of P because "S copes."  accept stops of Q because "S copes."
       service P { needs a, Q }  service Q { needs b, P }  service S { needs P or c }`,
-      /^DS3901 S stops if `.` restarts, and then `c` crashes/,
+      /^DS3901 `S` stops if `.` restarts, then `c` crashes/,
     ],
     [
       `node w[3] (mtbf: 30d, mttr: 1s)  node reg (mtbf: 30d, mttr: 1h)  faults F { crash 1 of w ${recovers}  crash 1 of reg }
       accept stops of S because "Brief."  dependencies of w { starts_after reg }  service S { needs majority(w)  requires downtime <= 1min }`,
-      /^DS3904 .* stops for 1 h if /,
+      /^DS3904 .* restarts, then .* down for 1h/,
     ],
   ])('%# breaks the service, and so does the scenario that the finding offers', (body, error) => {
     const found = check(body).errors.find((text) => error.test(text));
@@ -74,7 +75,7 @@ describe('one failure after another', () => {
   });
 
   test.each([
-    [zonal(''), /`F` doesn't say whether its faults recover, and with `recovers: true` it stops if zone `a` fails and is repaired/],
+    [zonal(''), /`F` doesn't say whether its faults recover, and with `recovers: true` it stops if zone `a` restarts/],
     [`${rolling('dns[0]')}  run Etcd as store on e`.replace('of e {', 'of store {').replace('majority(e)', 'store'), /if each member does/],
     [
       rolling('dns[0]', 'crash 1 of e with (recovers: false)  timing 1 of e with (pause: 5s)'),
@@ -99,11 +100,13 @@ describe('one failure after another', () => {
         service S${at} { needs atleast(${count}, g${at}) }`,
     );
     const { errors } = check(`node dns[2]  ${services.join('\n')}  faults F { crash 1 of g0 + g1 + g2 ${recovers}  crash 1 of dns }`);
-    expect(errors).toEqual([0, 1].map((at) => expect.stringContaining(`S${at} stops if \`dns[0]\` crashes, then \`g${at}[0]\` restarts`)));
+    expect(errors).toEqual(
+      [0, 1].map((at) => expect.stringContaining(`\`S${at}\` stops under \`F\`. \`dns[0]\` crashes, then \`g${at}[0]\` restarts`)),
+    );
   });
 
   test('interchangeable nodes make a long rolling restart easy to find', () => {
-    expect(check(rolling('dns[0]', undefined, 101)).errors).toEqual([expect.stringContaining('more restart one after another')]);
+    expect(check(rolling('dns[0]', undefined, 101)).errors).toEqual([expect.stringContaining('more restart')]);
   });
 });
 
@@ -181,6 +184,6 @@ test('chaos never stops a service that holds', { timeout: 120_000 }, () => {
 test('the witness includes the restart', () => {
   const { findings } = checkedFile('sequences.dsys', fileOf(rolling('dns[0]', undefined, 3)));
   expect(describeWitness(findings.find(({ code }) => code === 'DS3901')!.witness!)).toBe(
-    'dns[0] crashes, then e[0] restarts, and then e[1] crashes',
+    'dns[0] crashes, then e[0] restarts, then e[1] crashes',
   );
 });

@@ -14,6 +14,7 @@ import { overviewsOf } from '../../../src/pipeline/services.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile } from '../../support/library.ts';
 import { guideAround } from '../../support/manual.ts';
+import { factsOf, told } from '../../support/told.ts';
 import { largeArchitecture } from './large.ts';
 
 const manual = guideAround('services', 'Set a goal').before + guideAround('recovery', 'Check that a service restarts').after;
@@ -28,7 +29,7 @@ function checkText(text: string) {
   const [checked] = report.systems;
   return {
     findings,
-    said: findings.map(({ code, message }) => `${code} ${message}`),
+    said: findings.map((each) => `${each.code} ${told(each)}`),
     open: summary.filter(failsStrict).map(({ text }) => text),
     summary: summary.map(({ text }) => text).join('\n'),
     verdicts: checked?.services ?? [],
@@ -51,9 +52,15 @@ const check = (body: string) => checkText(`${body.includes('run Log') ? log : ''
 describe('the shop', () => {
   test('has one error, whose first fix moves one member and leaves nothing to report', () => {
     const { said, findings } = checkText(brokenShop);
-    expect(said).toEqual(['DS3901 Checkout stops if zone `a` fails: `db` needs `etcd`, and 1 of its 3 members is left.']);
+    expect(said).toEqual([
+      expect.stringContaining(
+        'DS3901 `Checkout` stops if zone `a` fails. `Checkout` needs `db`, which needs `etcd`. `etcd` has 1 of 3 nodes left',
+      ),
+    ]);
     expect(manual).toContain(findings[0]?.message);
-    expect(findings[0]?.notes?.join('\n')).toMatch(/also affects `Etcd` and `db`.*goal of 99.99%.*downtime goal/s);
+    expect(findings[0]?.affected).toEqual(['Etcd', 'db']);
+    expect(factsOf(findings[0], 'yearly-downtime')).toMatchObject([{ goal: expect.closeTo(0.9999, 8) }]);
+    expect(factsOf(findings[0], 'too-slow')).toMatchObject([{ goal: 'downtime' }]);
     const [fix] = findings[0]?.fixes ?? [];
     expect(fix?.title).toBe('Move `etcd[1]` from `a` to `c`');
     const [{ span, text } = { span: { start: 0, end: 0 }, text: '' }] = fix?.edits ?? [];
@@ -183,7 +190,7 @@ test.each([
 ])('%s', (_, body) => {
   const { findings } = check(body);
   const own = findings.filter(({ code, service }) => service !== undefined || /^DS[12]/.test(code));
-  expect(own.map(({ code, severity, message, help }) => `${severity} ${code}: ${message} ${help ?? ''}`)).toMatchSnapshot();
+  expect(own.map((each) => `${each.severity} ${each.code}: ${told(each)} ${each.help ?? ''}`)).toMatchSnapshot();
   expect(own).toHaveLength(1);
 });
 

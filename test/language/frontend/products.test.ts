@@ -6,6 +6,7 @@ import { checkFile } from '../../../src/pipeline/check.ts';
 import { systemSummary } from '../../../src/pipeline/summary.ts';
 import { checkedFile, workspace } from '../../support/library.ts';
 import { problemsOf } from '../../support/scenario-problems.ts';
+import { told } from '../../support/told.ts';
 
 const imports = 'import Etcd, Postgres, Kafka, Redis, MongoDB from "dsys/products"\n';
 const check = (text: string) => checkedFile('product-test.dsys', text);
@@ -54,8 +55,8 @@ system Shop {
 describe('a system of products', () => {
   it('reports only the placement of etcd, and moving one member fixes it', () => {
     const found = problems(shop('[a, a, b]'));
-    expect(found[0]?.message).toMatch(/^`Etcd` on `etcd` stops if zone `a` fails/);
-    expect(found.filter(({ message }) => !/etcd/.test(message))).toEqual([]);
+    expect(found[0]?.message).toMatch(/^`Etcd` stops if zone `a` fails: `etcd` has/);
+    expect(found.filter((each) => !/etcd/.test(told(each)))).toEqual([]);
     expect(messages(fixed(shop('[a, a, b]'), found[0]?.fixes?.[0]))).toEqual([]);
     expect(messages(shop('[a, b, c]'))).toEqual([]);
   });
@@ -147,7 +148,7 @@ describe('findings speak in the words of the product', () => {
     const text = system(body);
     const finding = problems(text)[0]!;
     expect(finding.message).toMatch(message);
-    const said = [finding.message, finding.help, ...finding.notes!, ...finding.fixes!.map((fix) => fix.title)].join('\n');
+    const said = [told(finding), finding.help, ...finding.notes!, ...finding.fixes!.map((fix) => fix.title)].join('\n');
     expect(said).not.toMatch(/`(?:heartbeat|election|acks_all|min_in_sync|w')[`.]|EtcdRaft|InSyncReplicas|MongoReplicaSet/);
     const fix = finding.fixes?.find((each) => title.test(each.title));
     expect(messages(fixed(text, fix))).toEqual([]);
@@ -230,7 +231,9 @@ system S {
   });
 
   it('checks its own requirements, with the quorums of its protocol', () => {
-    expect(messages(`${meter}system S { node s[2]  faults F { crash 1 of s }  run Meter on s }`).join()).toMatch(/^`Meter` on `s` .*stop/);
+    expect(messages(`${meter}system S { node s[2]  faults F { crash 1 of s }  run Meter on s }`).join()).toMatch(
+      /^`Meter` stops .*`s` has 1 of 2 nodes left, and `Most` needs 2/,
+    );
   });
 
   it('is imported from another file', () => {

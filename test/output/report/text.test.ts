@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/base/finding.ts';
 import { formatCount } from '../../../src/base/units.ts';
+import { renderFinding } from '../../../src/output/report/finding-text.ts';
 import { renderScenario } from '../../../src/output/report/scenario-text.ts';
 import { SourceLocator } from '../../../src/output/report/sources.ts';
 import { coloured, plain } from '../../../src/output/report/style.ts';
-import { renderCards, renderFinding, renderSummary } from '../../../src/output/report/text.ts';
+import { renderCards, renderSummary } from '../../../src/output/report/text.ts';
 import { reportOf } from '../../execution/explorer/kit.ts';
 import { broad, failing, passing, places, report, requirement, wide } from './made-up-report.ts';
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { notSimulated, simulateStep } from '../../../../src/pipeline/simulate-change.ts';
+import { told } from '../../../support/told.ts';
 import { cluster, crash } from './cases.ts';
 import { checked, planned } from './support.ts';
 
@@ -27,7 +28,7 @@ describe('a start that waits for something else', () => {
     expect(verdict.headline).toContain(`is only partly checked: dsys didn't check whether ${gap}`);
     expect(verdict.claim).toBeNull();
     expect(verdict.isSafe).not.toBe(true);
-    expect(findings.map(({ message }) => message).join()).not.toContain('safe order');
+    expect(findings.map(told).join()).not.toContain('safe order');
   });
 
   test.each([

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { told } from '../../../support/told.ts';
 import { checked } from './support.ts';
 
 const replaced = (zone: string, more = '', places = 'a, b, c') =>
@@ -16,8 +17,8 @@ system S {
 
 test('the final state must survive the fault models that `under` leaves out', () => {
   const { findings, verdict } = replaced('a');
-  expect(findings.map(({ message }) => message)).toEqual([
-    'After `Replace`, Checkout stops if zone `a` fails: it needs `Etcd`, and 1 of the 3 members is left.',
+  expect(findings.map(told)).toEqual([
+    'After `Replace`, `Checkout` stops if zone `a` fails. `Checkout` needs `Etcd`. `Etcd` has 1 of 3 nodes left, and 2 are needed.',
   ]);
   expect(verdict).toMatchObject({ isSafe: false, claim: null });
 });

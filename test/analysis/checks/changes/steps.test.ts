@@ -2,11 +2,12 @@ import { describe, expect, test } from 'vitest';
 import type { Finding, Fix } from '../../../../src/base/finding.ts';
 import { RunningCode } from '../../../../src/language/model/running-code.ts';
 import { renderChecklist } from '../../../../src/output/report/checklist.ts';
+import { told } from '../../../support/told.ts';
 import { cluster, crash, zoneLoss } from './cases.ts';
 import { checked } from './support.ts';
 
 const three = (run: string, faults: string, change: string, more = '') => cluster(run, 'a, b, c', faults, change, more);
-const messages = (text: string) => checked(text).findings.map(({ message }) => message);
+const messages = (text: string) => checked(text).findings.map(told);
 const applied = (text: string, { edits: [edit] }: Fix) => text.slice(0, edit!.span.start) + edit!.text + text.slice(edit!.span.end);
 const replace = 'node fresh in c  move s[2] to fresh';
 
@@ -14,35 +15,32 @@ describe('a step is exposed', () => {
   test.each<[string, RegExp]>([
     [
       three('Etcd', crash, 'add node fresh in c  remove s[2]'),
-      /^During step 1 \(`add fresh`\), `Etcd` stops if `s\[\d\]` crashes while `fresh` catches up/,
+      /^During step 1, `Etcd` stops if `s\[\d\]` crashes\. Step 1 is `add fresh`\. Meanwhile `fresh` catches up/,
     ],
     [
       three('Etcd', zoneLoss, 'restart s'),
-      /^During step 1 \(`restart s\[0\]`\), `Etcd` stops if zone `[bc]` fails while `s\[0\]` restarts/,
+      /^During step 1, `Etcd` stops if zone `[bc]` fails\. Step 1 is `restart s\[0\]`\. Meanwhile `s\[0\]` restarts/,
     ],
-    [three('Etcd', crash, 'remove s[2]'), /^After step 1 \(`remove s\[2\]`\), `Etcd` stops if/],
-    [cluster('Etcd', 'a', 'crash 0 of s', 'upgrade s to "3.6"'), /`Etcd` stops while `s\[0\]` restarts/],
-    [
-      three('Etcd', 'crash 0 of s', 'set election_timeout = 200ms'),
-      /`Etcd` can stop even with no faults: .*(refuses to start|election timeout)/,
-    ],
-    [three('Etcd', crash, 'set election_timeout = 50s'), /`Etcd` can stop: after the leader fails/],
-    [three('ZooKeeper', 'crash 0 of s', 'set force_sync = false'), /`ZooKeeper` can lose writes: `force_sync` is off/],
+    [three('Etcd', crash, 'remove s[2]'), /^After step 1, `Etcd` stops if .* Step 1 is `remove s\[2\]`/],
+    [cluster('Etcd', 'a', 'crash 0 of s', 'upgrade s to "3.6"'), /`Etcd` stops\. .* Meanwhile `s\[0\]` restarts/],
+    [three('Etcd', 'crash 0 of s', 'set election_timeout = 200ms'), /`Etcd` can stop\. .*(refuses to start|election timeout)/],
+    [three('Etcd', crash, 'set election_timeout = 50s'), /`Etcd` can stop\. .* After the leader fails/],
+    [three('ZooKeeper', 'crash 0 of s', 'set force_sync = false'), /`ZooKeeper` can lose writes\. .* `force_sync` is off/],
     [
       three('Etcd', zoneLoss, replace, 'service Shop { needs Etcd }'),
-      /^After step 2 \(`promote fresh`\), Shop stops if zone `c` fails: it needs `Etcd`/,
+      /^After step 2, `Shop` stops if zone `c` fails\. Step 2 is `promote fresh`\. `Shop` needs `Etcd`/,
     ],
     [three('MongoDB', zoneLoss, replace), /`MongoDB` stops if zone `c` fails/],
-    [three('KafkaControllers', zoneLoss, replace), /^After step 2 \(`promote fresh`\)/],
+    [three('KafkaControllers', zoneLoss, replace), /^After step 2, .* Step 2 is `promote fresh`/],
     [three('Kafka(replication_factor: 3, min_insync_replicas: 2)', crash, 'restart s[0]'), /^During step 1/],
     [three('Kafka(replication_factor: 3, min_insync_replicas: 2)', crash, 'set min_insync_replicas = 3'), /^After step 1/],
     [
       cluster('MongoDB(w: "majority") on data: s, arbiter: k', 'a, b, c, d', 'crash 2 of s', 'restart k', 'node k in e'),
-      /while `k` restarts/,
+      /Meanwhile `k` restarts/,
     ],
     // The faults were written before the new zones and nodes existed.
     [three('Consul', zoneLoss, 'node t[2] in d  add t[0]  remove s[0]  add t[1]'), /stops if zone `d` fails/],
-    [three('Consul', 'crash 1 of s[0..2]', 'node t in d  add t  remove s'), /^After step 4 .*can lose writes/],
+    [three('Consul', 'crash 1 of s[0..2]', 'node t in d  add t  remove s'), /^After step 4, .*can lose writes/],
   ])('%#: $1', (text, message) => {
     expect(messages(text)).toContainEqual(expect.stringMatching(message));
     expect(checked(text).verdict).toMatchObject({ isSafe: false, claim: null });
@@ -51,7 +49,7 @@ describe('a step is exposed', () => {
   test('by the latency of a new zone', () => {
     const far = 'channel s -- s with (latency: 1ms)  channel d -- nodes with (latency: 400ms)';
     expect(messages(three('Etcd', crash, 'node fresh in d  move s[2] to fresh', far))).toEqual([
-      expect.stringMatching(/`promote fresh`.*can stop/),
+      expect.stringMatching(/can stop.*`promote fresh`/),
     ]);
   });
 
@@ -63,7 +61,7 @@ describe('a step is exposed', () => {
       'service Shop { needs Etcd  requires availability >= 99.99% }',
     );
     expect(messages(text.replace('in [a, b, c]', 'in [a, b, c] (mtbf: 90d, mttr: 1h)'))).toEqual([
-      expect.stringMatching(/^After `C`, Shop is down .* a year .*, but 99.99% allows 52 min/),
+      expect.stringMatching(/^After `C`, `Shop` misses its availability goal.* is down .* a year, but 99.99% allows 52.6min/),
     ]);
   });
 });
@@ -88,7 +86,7 @@ describe('a safe change', () => {
     const text = (faults: string) =>
       three('Etcd', faults, replace, more).replace('import Etcd', 'import Etcd, Postgres').replace('change C', 'change C of Etcd');
     expect(checked(text(crash)).verdict).toMatchObject({ isSafe: true, claim: expect.stringContaining('`Etcd` and Shop') });
-    expect(messages(text(zoneLoss))).toEqual([expect.stringMatching(/Shop stops if zone `c` fails/)]);
+    expect(messages(text(zoneLoss))).toEqual([expect.stringMatching(/`Shop` stops if zone `c` fails/)]);
   });
 
   test("moves Kafka's partitions with their broker", () => {
@@ -125,7 +123,7 @@ test.each([
   [three('Etcd', crash, `goal s  ${replace}`), "which isn't the goal"],
   [three('Consul', crash, 'set raft_multiplier = 20'), 'must be between 1 and 10'],
 ])('impossible change %#: $1', (text, message) => {
-  expect(checked(text).findings.map(({ code, message }) => [code, message.toLowerCase()])).toEqual([
+  expect(checked(text).findings.map((each) => [each.code, told(each).toLowerCase()])).toEqual([
     ['DS3953', expect.stringContaining(message.toLowerCase())],
   ]);
 });
@@ -174,7 +172,7 @@ describe("a step's `accept`", () => {
   test("doesn't hide a missed goal while a member is down", () => {
     const change = 'down s[2]  set election_timeout = 8s accept downtime because "Brief."';
     const text = three('Etcd', crash, change, 'service Shop { needs Etcd  requires downtime <= 10s }');
-    expect(errors(text)).toMatchObject([{ message: expect.stringMatching(/^After `C`, Shop misses its downtime goal of 10s/) }]);
+    expect(errors(text)).toMatchObject([{ message: expect.stringMatching(/^After `C`, `Shop` misses its downtime goal .* goal is 10s/) }]);
     expect(checked(text).verdict.assumed).toContain('you repair `s[2]` after the change');
   });
 });
@@ -195,7 +193,9 @@ describe('accepting and fixing', () => {
 
   test("a stop that the system accepts doesn't excuse a certain outage", () => {
     const text = (change: string) => cluster('Etcd', 'a, b', crash, change, 'accept stops of Etcd because "Two members."');
-    expect(messages(text('restart s[0]'))).toEqual([expect.stringContaining('`Etcd` stops while `s[0]` restarts')]);
+    expect(messages(text('restart s[0]'))).toEqual([
+      expect.stringContaining('`Etcd` stops. Step 1 is `restart s[0]`. Meanwhile `s[0]` restarts'),
+    ]);
     expect(checked(text('node t in c  move s[1] to t')).verdict.claim).toContain('apart from the problems that the system already accepts');
   });
 
@@ -228,7 +228,7 @@ describe('a membership change needs a majority', () => {
     const removing = (zones: string, line: string) => checked(cluster('Etcd', zones, crash, `down s[3]  ${line}`));
     expect(removing('a, b, c, d', 'remove s[3]').verdict).toMatchObject({
       isSafe: false,
-      headline: expect.stringMatching(/^During step 1 .* stops if `s\[0\]` crashes while `s\[3\]` is down/),
+      headline: expect.stringMatching(/^During step 1, .* stops if `s\[0\]` crashes.*while `s\[3\]` is down/),
     });
     expect(removing('a, b, c, d', 'goal s[0..2]').findings).toMatchObject([{ code: 'DS3952' }]);
     const accepted = removing('a, b, c, d', 'remove s[3] accept stops because "Brief."');

@@ -384,7 +384,7 @@ system S {
   faults UsDown { outage 1 of [us] }
   run Given(decision: atleast(5, voter)) on voter
 }`;
-    const under = (of: string): string[] => check(of).map(({ message }) => /\(fault model `(\w+)`\)/.exec(message)?.[1] ?? message);
+    const under = (of: string): string[] => check(of).map(({ explanation, message }) => explanation?.trigger.model ?? message);
     expect(under(text)).toEqual(['AsiaDown', 'UsDown']);
     for (const [at, { fixes = [] }] of check(text).entries()) {
       for (const fix of fixes) expect(under(apply(text, fix)), fix.title).not.toContain(under(text)[at]);

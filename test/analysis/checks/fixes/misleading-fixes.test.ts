@@ -180,9 +180,7 @@ describe('a missing `timing`', () => {
 
   test('is one finding, whose fix suits every deployment', () => {
     const { findings } = checked(text());
-    expect(findings.filter(({ code }) => code === 'DS3006' || code === 'DS3701')).toMatchObject([
-      { code: 'DS3006', notes: expect.arrayContaining(['This also affects `Fast`.']) },
-    ]);
+    expect(findings.filter(({ code }) => code === 'DS3006' || code === 'DS3701')).toMatchObject([{ code: 'DS3006', affected: ['Fast'] }]);
     expect(firstFix(text())).toContain('delay: 50ms');
   });
 

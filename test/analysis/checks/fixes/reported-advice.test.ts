@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
+import { factsOf } from '../../../support/told.ts';
 import { applied, checked } from './fixing.ts';
 
 const errorsOf = (...given: Parameters<typeof checked>) => checked(...given).findings.filter(({ severity }) => severity === 'error');
@@ -75,7 +76,9 @@ test.each([
       run Redis as cache on ${on}
       service Login { needs cache }
     }`);
-  expect(errors.find(({ service }) => service)?.notes?.filter((note) => note.includes('role `sentinel`'))).toHaveLength(Number(isNamed));
+  const stop = errors.find(({ service }) => service);
+  expect(stop).toBeDefined();
+  expect(factsOf(stop, 'implied-role').filter(({ role }) => role === 'sentinel')).toHaveLength(Number(isNamed));
 });
 
 test.each([

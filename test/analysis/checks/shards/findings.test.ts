@@ -5,6 +5,7 @@ import { pausesOf } from '../../../../src/analysis/facts/pauses.ts';
 import { scenarioText } from '../../../../src/language/model/text/scenario-text.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
 import { runScenarios } from '../../../support/run-scenarios.ts';
+import { factsOf, told } from '../../../support/told.ts';
 import { check } from './systems.ts';
 
 const errorsOf = (text: string) => check(text).findings.filter(({ severity }) => severity === 'error');
@@ -49,7 +50,7 @@ describe('a finding about partitions', () => {
   it.each(['room1, room2', 'room2, room1', 'room1, room1, room1, room2, room2, room2'])('is the same for the order %s', (order) => {
     const [finding, ...others] = errorsOf(rooms(order));
     expect(others).toEqual([]);
-    expect(finding?.message).toMatch(/stops if zone `room2` fails: .* This affects an expected 50% of the partitions\.$/);
+    expect(told(finding)).toMatch(/stops if zone `room2` fails\. .* This affects an expected 50% of the partitions of `InSyncReplicas`\.$/);
   });
 
   it('has a scenario that reproduces it, though the default partition survives', () => {
@@ -63,7 +64,7 @@ describe('a finding about partitions', () => {
 
   it('gives the hypergeometric share without rack awareness, and offers to turn that on', () => {
     const [finding] = errorsOf(store(''));
-    expect(finding?.message).toMatch(/^`Store` on `db` stops if zone `a` fails: .* an expected 22.62% of the 120 partitions\.$/);
+    expect(told(finding)).toMatch(/^`Store` stops if zone `a` fails\. .* an expected 22.62% of the 120 partitions of `Store`\.$/);
     expect(finding?.numbers).toMatchObject({ affected_share: expect.closeTo(19 / 84, 8), exposed_share: expect.closeTo(57 / 84, 8) });
     expect(finding?.fixes?.[0]?.title).toMatch(/^Set `rack_aware` to true/);
     expect(errorsOf(store('rack_aware: true'))).toEqual([]);
@@ -77,7 +78,7 @@ describe('a finding about partitions', () => {
 
   it('counts the partitions of an assignment', () => {
     const [finding] = errorsOf(store('placed: [[db[0], db[1], db[2]], [db[4], db[1], db[2]], [db[3], db[4], db[5]]]'));
-    expect(finding?.message).toMatch(/zone `b` fails: .* This affects 1 of the 3 partitions \(33.33%\)\.$/);
+    expect(told(finding)).toMatch(/zone `b` fails\. .* This affects 1 of the 3 partitions of `Store`\.$/);
     expect(finding?.notes).toContain('One affected partition is on `db[1]`, `db[2]` and `db[4]`.');
   });
 
@@ -210,13 +211,14 @@ describe('sharded products', () => {
     const [explicit] = large(
       'replica_assignment: (0..9_999).map(p => [store[3 * (p mod 30)], store[3 * (p mod 30) + 3 + p mod 2], store[2]])',
     );
-    expect(explicit?.message).toContain('5,000 of the 10,000 partitions (50%)');
+    expect(told(explicit)).toContain('5,000 of the 10,000 partitions');
   });
 
   it('keep the share in the finding of a service that stops with them', () => {
     const [finding, ...others] = errorsOf(cluster(`${kafka('replication_factor: 3, partitions: 9')}  service Shop { needs Kafka }`));
     expect([finding?.code, ...others]).toEqual(['DS3901']);
-    expect(finding?.notes?.join('\n')).toMatch(/an expected 20% of the 9 partitions\.\nOne affected partition can be on/);
+    expect(factsOf(finding, 'partitions')).toMatchObject([{ count: 9, share: expect.closeTo(0.2, 4), isAssigned: false }]);
+    expect(finding?.notes?.join()).toContain('One affected partition can be on');
   });
 
   it('show a stop of Elasticsearch in the scenario of the finding', () => {
@@ -227,7 +229,7 @@ describe('sharded products', () => {
 
   it('follow the assignment of Kafka', () => {
     const assignment = 'replica_assignment: [[store[0], store[1], store[2]], [store[0], store[3], store[2]]]';
-    expect(stops(kafka(assignment))[0]?.message).toMatch(/zone `a` fails.* 1 of the 2 partitions \(50%\)/);
+    expect(told(stops(kafka(assignment))[0])).toMatch(/zone `a` fails.* 1 of the 2 partitions/);
   });
 
   it('leave copies of Elasticsearch unassigned that awareness has no room for', () => {

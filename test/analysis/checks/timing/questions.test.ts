@@ -28,7 +28,7 @@ describe('questions about time', () => {
     expect(findingsOf('message_time(99%) == 31ms', line)).toEqual([]);
     expect(findingsOf('round_trip(99%) == 62ms', line)).toEqual([]);
     const [text] = findingsOf('round_trip(99%) < patience', line);
-    expect(text).toContain('`P` on `a` can stop even with no faults');
+    expect(text).toContain('`P` can stop, even without faults');
     expect(text).toContain('is 62ms and `patience` is 50ms');
     expect(text).toContain(
       'A round trip from `a[0]` to `a[2]` takes at most 62ms in 99% of cases: a link of 10ms and a link of 20ms over `a[1]`, then 1ms of service at `a[2]`.',

@@ -134,7 +134,7 @@ test.each([
 ])('a slow need times all requests out, whichever node is the busiest (%s %s)', (workers, need) => {
   const text = systemOf(`node db (capacity: 100/s, cpu: 1ms${workers})  external Pay (latency: 5s)
     service Shop { needs Pay, ${need} }  workload w { call Shop with (rate: 10/s, timeout: 1s) }`);
-  expect(loadOf(text).messages).toContainEqual(expect.stringContaining('About 100% of the attempts'));
+  expect(loadOf(text).messages).toContainEqual(expect.stringContaining('About 100% of the calls to `Shop` take longer'));
 });
 
 test("the order of another service's needs doesn't decide whether its backlog is felt", () => {

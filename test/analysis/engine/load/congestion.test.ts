@@ -1,19 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { replaysOf } from '../../../support/replays.ts';
+import { factsOf, told } from '../../../support/told.ts';
 import { check } from '../commands.ts';
 
 const read = (name: string) => readFileSync(new URL(`congestion/${name}.dsys`, import.meta.url), 'utf8');
 
 test.each([
-  ['overload-etcd', 'down for good if `cache[0]` crashes: the busiest node of `dcs` is 165% busy'],
-  ['overload-restore', 'down for 2 h 40 min if zone `eu` fails: `hsm` fails over, and then `kms` works off its backlog'],
-  ['overload-start', "`web` can't be rebuilt without `Auth`, and retries keep `auth` at about 135%"],
-  ['timeouts-after-switch', 'most calls of `Shop` take longer than their timeout of 1s'],
+  ['overload-etcd', /down for good if `cache\[0\]` crashes\..* busiest node of `dcs` gets 165%/],
+  ['overload-restore', /if zone `eu` fails\..* `hsm` fails over.* `kms` works off its backlog.* down for 160min/],
+  ['overload-start', /`web` can't be rebuilt without `Auth`\..* Retries keep `auth` at about 135%/],
+  ['timeouts-after-switch', /Most calls to `Shop` take longer than their timeout of 1s/],
 ])('%s misses its goal in the check and in a run', { timeout: 120_000 }, (name, cause) => {
   const { findings, run } = replaysOf(read(name));
   const errors = findings.filter(({ code }) => code === 'DS3906');
-  expect(errors).toMatchObject([{ service: 'Shop', message: expect.stringContaining(cause) }]);
+  expect(errors).toMatchObject([{ service: 'Shop' }]);
+  expect(told(errors[0])).toMatch(cause);
   expect(run(errors[0]!.replay).outcome).toBe('harm');
 });
 
@@ -56,7 +58,8 @@ system S {
 test('all calls miss a cache while its deployment fails over', { timeout: 120_000 }, () => {
   const { findings, run } = replaysOf(behindRedis(100));
   const errors = findings.filter(({ code }) => code === 'DS3906');
-  expect(errors).toMatchObject([{ message: expect.stringContaining('`cache` fails over') }]);
+  expect(errors).toHaveLength(1);
+  expect(factsOf(errors[0], 'step')).toContainEqual(expect.objectContaining({ step: 'failover', names: ['cache'] }));
   expect(run(errors[0]!.replay).outcome).toBe('harm');
   expect(check(behindRedis(200)).errors).toEqual([]);
 });

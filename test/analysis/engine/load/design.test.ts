@@ -1,6 +1,7 @@
 /* The first two systems of docs/guides/load.md, and what edits do to them. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { factsOf } from '../../../support/told.ts';
 import { loadOf } from './support.ts';
 
 const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8');
@@ -24,18 +25,34 @@ describe('a service', () => {
   });
 
   test.each([
+    ['calls: 2', 'calls: 5', 0.208],
+    ['cache[3] in [a, b, c]', 'cache[3] in a', 0.083],
+  ])('with `%s` changed to `%s`, has a usual load of %d', (from, to, usual) => {
+    const finding = loadOf(shop.replace(from, to)).checked.findings.find(({ code }) => code === 'DS3901');
+    expect(factsOf(finding, 'overload')).toMatchObject([{ usual: expect.closeTo(usual, 3) }]);
+  });
+
+  test.each([
     [
       'calls: 2',
       'calls: 5',
-      'Checkout stops if zone `a` fails: it needs `db`, which gets 2000/s and can serve 1600/s (125%, normally 20.8%).',
+      '`Checkout` is overloaded if zone `a` fails. `Checkout` needs `db`. `db` gets 2000/s, but can serve only 1600/s. `b` and `c` are single points of failure too. Its p99 latency is unbounded, but the goal is 100ms.',
     ],
     [
       'cache[3] in [a, b, c]',
       'cache[3] in a',
-      'Checkout stops if zone `a` fails: it needs `db`, which gets 2000/s and can serve 1600/s (125%, normally 8.3%).',
+      '`Checkout` is overloaded if zone `a` fails. `Checkout` needs `db`. `db` gets 2000/s, but can serve only 1600/s. Its p99 latency is unbounded, but the goal is 100ms.',
     ],
-    ['1000/s', '1500/s', 'Checkout misses its p99 latency goal of 100 ms if zone `a` fails: it is about 197 ms, and `api` is 93.8% busy.'],
-    ['1s)', '1s, retries: 2)', 'Checkout can stay down after a stall: retries keep `api` at about 125% until traffic falls below 800/s.'],
+    [
+      '1000/s',
+      '1500/s',
+      '`Checkout` misses its latency goal if zone `a` fails. `api` is 93.8% busy. Its p99 latency is about 197ms, but the goal is 100ms.',
+    ],
+    [
+      '1s)',
+      '1s, retries: 2)',
+      '`Checkout` can stay overloaded after a short stall. Once calls time out, 3 tries × 1000/s = 3000/s arrive. Retries keep `api` at about 125% load until traffic falls below 800/s.',
+    ],
   ])('with `%s` changed to `%s`, is reported and replays', (from, to, message) => {
     const { messages, replays } = loadOf(shop.replace(from, to));
     expect(messages[0]).toBe(message);
@@ -71,10 +88,13 @@ describe('a sharded ledger', () => {
 test.each([
   [
     'outage-dynamodb-2015-retries',
-    /^Membership is down for good if .*retries keep `metadata` at about 267% until traffic falls below 75\/s\.$/,
+    /^`Membership` is down for good if .*Retries keep `metadata` at about 267% load until traffic falls below 75\/s\.$/,
   ],
-  ['outage-slack-2022', /^Boot is down for good if .*the empty cache keeps `vitess` at 129%, so it never refills\.$/],
-  ['hot-partition-discord', /^History stops even with no faults: it needs `messages`, whose busiest node gets 4065\/s/],
+  ['outage-slack-2022', /^`Boot` is down for good if .*The empty cache keeps `vitess` at 129% load, so it may never refill\.$/],
+  [
+    'hot-partition-discord',
+    /^`History` is overloaded, even without faults\. `History` needs `messages`\. The busiest node of `messages` gets 4065\/s/,
+  ],
 ])('%s fails for its real reason, and passes with its real remedy', (name, reason) => {
   const [before, after] = read(`examples/${name}.dsys`)
     .replace(/^ *expect finding .*\n/gm, '')

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkedFile } from '../../../support/library.ts';
 import { replaysOf, resultsOf } from '../../../support/replays.ts';
+import { told } from '../../../support/told.ts';
 import { protocols } from '../../../systems/protocols.ts';
 import { checked } from '../../checks/changes/support.ts';
 import { loadOf, systemOf } from './support.ts';
@@ -16,7 +17,9 @@ describe('rates', () => {
       service Report { needs serving(10/s, db) }
       service Buy { needs api, serving(Stock, calls: 2), Stock }`);
     expect(shop.shares('Buy')).toEqual({ api: 10, db: 100 });
-    expect(shop.messages).toEqual([expect.stringMatching(/stops even with no faults: .*gets 1000\/s and can serve 1000\/s/)]);
+    expect(shop.messages).toEqual([
+      expect.stringMatching(/is overloaded, even without faults\. .*gets 1000\/s, which uses up the capacity of 1000\/s/),
+    ]);
   });
 
   test('pass through the dependencies of nodes, and of deployments whose operations are called', () => {
@@ -51,7 +54,7 @@ describe('rates', () => {
         service West { needs failover(serving(web_eu), serving(web_us), after: 1s) }
         service East { needs failover(serving(web_us), serving(web_eu), after: 1s) }`).messages;
     expect(regions('')).toEqual([]);
-    expect(regions('faults Region { outage 1 of [eu] }')).toEqual([expect.stringMatching(/gets 140\/s and can serve 100\/s/)]);
+    expect(regions('faults Region { outage 1 of [eu] }')).toEqual([expect.stringMatching(/gets 140\/s, but can serve only 100\/s/)]);
   });
 
   test('go to the leader of a deployment, and to all members of one without', () => {
@@ -98,7 +101,7 @@ describe('an overload', () => {
       faults Crash { crash 1 of web with (recovers: true) }
       workload a { call Feed with (rate: 75/s) }
       service Feed { needs serving(web)  requires downtime <= 20s  requires availability >= 99% }`);
-    expect(messages.join()).toMatch(/40 s/);
+    expect(messages.join()).toMatch(/down for 40s/);
     expect(checked.services[0]!.availability!.down.high * 864_000).toBeCloseTo(40, 1);
   });
 
@@ -151,7 +154,7 @@ describe('latency', () => {
   test('beyond the timeout is reported', () => {
     const { messages, replays } = load(`node api (cpu: exponential(2ms))
       workload a { call Shop with (rate: 495/s, timeout: 50ms) }  service Shop { needs serving(api) }`);
-    expect(messages).toEqual([expect.stringMatching(/^About 77.9% of the attempts to call Shop time out/)]);
+    expect(messages).toEqual([expect.stringMatching(/About 77.9% of the calls to `Shop` take longer than their timeout/)]);
     expect(replays()).toEqual([['DS3909', 'harm']]);
   });
 });
@@ -190,7 +193,7 @@ test.each([
 ])('`%s` gets one error', (line, message) => {
   const text = systemOf(`node db (capacity: 100/s)  node cache  workload a { call Shop with (rate: 1/s) }  service Shop { ${line} }`);
   const errors = checkedFile('load.dsys', text).findings.filter(({ severity }) => severity === 'error');
-  expect(errors.map((error) => error.message)).toEqual([message]);
+  expect(errors.map(told)).toEqual([message]);
 });
 
 test('a call of an operation without parentheses gets them as a fix', () => {
@@ -218,7 +221,7 @@ system S {
   test.each([
     [180, '', []],
     [200, '', []],
-    [1000, '', [expect.stringMatching(/is overloaded: it gets at least 500%/)]],
+    [1000, '', [expect.stringMatching(/is overloaded, even without faults.* gets at least 500%/)]],
     [180, 'faults One { crash 1 of api }', [expect.stringMatching(/is overloaded if .*about 180%/)]],
   ])('count toward `capacity`, at %d/s %s', (rate, more, messages) => {
     const shop = loadOf(calling(rate, more));

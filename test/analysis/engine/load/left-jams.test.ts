@@ -44,7 +44,7 @@ test('a standby that is only jammed is not too small', () => {
   const text = systemOf(`node db  node copy (capacity: 100/s)  standby copy of db (lag: 1s, failover: 10s)
     faults F { crash 1 of db  timing 1 of copy with (slowdown: 10) }  workload w { call Report with (rate: 60/s, timeout: 1s) }
     service Report { needs serving(copy) }  service Ledger { needs db  survives F with (rto: 1min, rpo: 1min) }`);
-  expect(loadOf(text).messages.find((message) => message.startsWith('Ledger'))).toContain('answers too late');
+  expect(loadOf(text).messages.find((message) => message.startsWith('`Ledger`'))).toContain('answers too late');
 });
 
 test.each([

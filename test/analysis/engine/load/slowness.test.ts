@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { fileWith, resultsOf } from '../../../support/replays.ts';
+import { told } from '../../../support/told.ts';
 import { check } from '../commands.ts';
 import { measured } from './slowness-measured.ts';
 import { loadOf, systemOf } from './support.ts';
@@ -91,7 +92,7 @@ describe.each([
 test('a limit rejects some calls even without faults', () => {
   const withSuccess = (share: number) => loadOf(portal(`needs serving(Rates, concurrency: 2)  requires success >= ${share}%`, ''));
   expect(withSuccess(99).messages).toEqual([
-    expect.stringContaining('misses its success goal of 99% even with no faults: it is about 92.31%'),
+    expect.stringMatching(/misses its success goal, even without faults\..* About 92\.31% .* the goal is 99%/),
   ]);
   expect(withSuccess(99).replays()).toEqual([['DS3907', 'harm']]);
   expect(withSuccess(92).gaps).toHaveLength(1);
@@ -133,11 +134,7 @@ test.each([
   ['is written with `>=`', portal('requires success <= 99%')],
 ])('a mistake is reported: %s', (message, text) => {
   expect(() => {
-    throw new Error(
-      check(text)
-        .errors.map((error) => error.message)
-        .join(),
-    );
+    throw new Error(check(text).errors.map(told).join());
   }).toThrow(message);
 });
 

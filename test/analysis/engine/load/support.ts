@@ -1,6 +1,7 @@
 import { Engine } from '../../../../src/analysis/engine/engine.ts';
 import { loadOverviewOf } from '../../../../src/analysis/views/overview/load.ts';
 import { replaysOf } from '../../../support/replays.ts';
+import { told } from '../../../support/told.ts';
 
 /** Checks a file with one system. */
 export function loadOf(text: string) {
@@ -9,7 +10,7 @@ export function loadOf(text: string) {
   const indexOf = (service: string) => system.services.findIndex(({ name }) => name === service);
   return {
     checked,
-    messages: shown.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),
+    messages: shown.filter(({ severity }) => severity === 'error' || severity === 'warning').map(told),
     gaps: checked.caveats
       .filter((each) => 'gap' in each && ['service-load', 'load-goal'].includes(each.gap?.name ?? ''))
       .map(({ text }) => text),

@@ -1,5 +1,6 @@
 /* Wrong answers that generated systems have shown, each in its smallest form. */
 import { describe, expect, test } from 'vitest';
+import { told } from '../../../support/told.ts';
 import { protocols } from '../../../systems/protocols.ts';
 import { check } from '../commands.ts';
 import { answer } from './answer.ts';
@@ -17,8 +18,8 @@ describe('a cycle of deployments that fail over', () => {
     dependencies of log { needs Dns }`;
 
   test('never resumes if one of them uses another', () => {
-    expect(errorsOf(cycle('Front')).map(({ message }) => message)).toEqual([
-      "Dns is down for good if `db[0]` crashes: `store` can't fail over without `log`, which needs it in turn.",
+    expect(errorsOf(cycle('Front')).map(told)).toEqual([
+      "`Dns` is down for good if `db[0]` crashes. `log` needs `store`. `store` can't fail over without `log`.",
     ]);
   });
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
 import { changesOf } from '../../../pipeline/diff/compare.ts';
+import { told } from '../../../support/told.ts';
 import { prepared } from '../../services/runs.ts';
 import { analyze, check, plan } from '../commands.ts';
 import { answer, hour, minute, withLines } from './answer.ts';
@@ -296,7 +297,7 @@ describe('a restart that waits', () => {
     service App { needs app  starts_after dns  survives Both with (rto: 1h)  requires downtime <= ${goal} } }`;
 
   test('is named as the cause', () => {
-    expect(check(text('5min')).errors[0]?.message).toContain('the restart waits until `dns` is repaired');
+    expect(told(check(text('5min')).errors[0])).toContain('The restart has to wait until a `starts_after` item is back. `dns` is repaired');
   });
 
   test('meets a downtime goal only under the fault models of its `survives` lines', () => {

@@ -56,7 +56,7 @@ describe('the overview of a system', () => {
     const { headline, columns } = overview;
     expect(headline).toMatchObject({
       verdict: 'breaks',
-      text: 'Checkout stops if zone `a` fails',
+      text: '`Checkout` stops if zone `a` fails',
       row: 'service:Checkout',
       column: 'zone:a',
     });
@@ -77,7 +77,7 @@ describe('the overview of a system', () => {
     const { headline, others } = overviewOf(
       raft('node r[3]  node lb  faults F { crash 1 of r }  run Raft on r  service Api { needs Raft, lb }'),
     );
-    expect(headline).toMatchObject({ verdict: 'at-risk', text: 'Api stops if `lb` fails', column: 'other-node' });
+    expect(headline).toMatchObject({ verdict: 'at-risk', text: '`Api` stops if `lb` fails', column: 'other-node' });
     expect(others.map(({ text }) => text)).toContainEqual(expect.stringContaining('`S` survives 1 crash in `r`'));
   });
 
@@ -86,7 +86,7 @@ describe('the overview of a system', () => {
       raft(`zone a, b, c  node r[3] in [a, b, c]  node web in a  faults F { outage 1 of [a, b, c] }  run Raft on r
         service Status { needs Raft }  service Pay { needs web }  accept stops of Pay because "later"`),
     );
-    expect(headline).toMatchObject({ verdict: 'accepted', text: 'Pay stops if zone `a` fails' });
+    expect(headline).toMatchObject({ verdict: 'accepted', text: '`Pay` stops if zone `a` fails' });
     expect(others.map(({ text }) => text).join()).toMatch(/In `S`, `Raft` survives/);
   });
 
@@ -217,7 +217,7 @@ test('an external service whose outage exceeds the downtime goal follows the ver
   expect(slow.headline.verdict).toBe('not-checked');
   expect(slow.others[0]).toMatchObject({ verdict: 'at-risk', text: expect.stringContaining('Api stops for 2 h if `P` fails') });
   expect(cellsOf(slow, 'external:P')).toEqual(['up']);
-  expect(system('P', '30s').others[0]?.text).toBe('Api goes down with `P`, for 30 s a year');
+  expect(system('P', '30s').others[0]?.text).toBe('`Api` goes down with `P`, for 30 s a year');
   expect(system('atleast(1, [P, Q])', '2h').others).toEqual([]);
 });
 
@@ -266,13 +266,13 @@ describe('outages that no fault model covers', () => {
     const text = api('external P (availability: 50%)', ', P');
     const { headline, others } = overviewOf(text);
     expect(headline).toMatchObject({ verdict: 'at-risk', row: 'service:Api' });
-    expect(others[0]).toMatchObject({ verdict: 'at-risk', text: 'Api goes down with `P`, for 182 d 12 h a year', row: 'external:P' });
+    expect(others[0]).toMatchObject({ verdict: 'at-risk', text: '`Api` goes down with `P`, for 182 d 12 h a year', row: 'external:P' });
     expect(others[1]?.text).toBe('Api stays up under `F`, but goes down with `P`');
     expect(messagesOf(text)).toEqual([]);
     const report = reportOf(text);
     const checked = report.systems[0] as (typeof report.systems)[0];
     const [hover] = warningsMarkdown(rowOverview(report, checked, checked.services[0]?.service ?? -1));
-    expect(hover).toContain('Api goes down with `P`, for 182 d 12 h a year');
+    expect(hover).toContain('`Api` goes down with `P`, for 182 d 12 h a year');
   });
 
   test('a needed external service can be accepted, and the summary of a check agrees', () => {
@@ -306,19 +306,19 @@ describe('outages that no fault model covers', () => {
 
   test('alternatives that are often down together are not green', () => {
     const { headline } = overviewOf(api(two.replaceAll('99.9%', '50%'), ', P or Q'));
-    expect(headline).toMatchObject({ verdict: 'at-risk', text: expect.stringContaining('Api is down at least 91 d') });
+    expect(headline).toMatchObject({ verdict: 'at-risk', text: expect.stringContaining('`Api` is down at least 91 d') });
   });
 
   test('a zone that holds a quorum is not green because the fault models leave it out', () => {
     const headline = (zones: string, budget: string) =>
       overviewOf(raft(`zone a, b, c  node r[3] in [${zones}]  faults F { ${budget} }  run Raft on r  service Api { needs Raft }`)).headline;
     for (const budget of ['crash 1 of r', 'outage 1 of [b, c]'])
-      expect(headline('a, a, b', budget).text).toBe('Api stops if zone `a` fails, which no fault model covers');
+      expect(headline('a, a, b', budget).text).toBe('`Api` stops if zone `a` fails, which no fault model covers');
     expect(headline('a, b, c', 'crash 1 of r').verdict).toBe('holds');
   });
 
   test('without a fault model, the single point of failure is named', () => {
-    expect(overviewOf('system S { node web  service Api { needs web } }').headline.text).toBe('Api stops if `web` fails');
+    expect(overviewOf('system S { node web  service Api { needs web } }').headline.text).toBe('`Api` stops if `web` fails');
   });
 });
 
@@ -326,9 +326,9 @@ test('a further headline has its cause, and no fix that leaves Byzantine members
   const text = `import Pbft from "dsys/consensus/pbft"
 system L { timing partially_synchronous(delay: 10ms)  node v[4]  faults F { byzantine 2 of v }
   run Pbft(f: 1) on v  service Pay { needs Pbft } }`;
-  const stop = overviewOf(text).others.find((each) => each.text.startsWith('Pay can stop'));
+  const stop = overviewOf(text).others.find((each) => each.text.startsWith('`Pay` can stop'));
   expect(stop?.fix?.edits.map((edit) => edit.text)).toEqual(['7', '2']);
-  expect(linesOf(text, 200).join('\n')).toMatch(/✗ Pay can stop.*\n {2}Why: it needs `Pbft`/);
+  expect(linesOf(text, 200).join('\n')).toMatch(/✗ `Pay` can stop.*\n {2}Why: `Pay` needs `Pbft`/);
 });
 
 test('asynchronous Postgres loses writes with a server or with the quorum of etcd, but not with one etcd member', () => {
@@ -364,7 +364,7 @@ test('docs/guides/services.md quotes the real output, and its fix works', () => 
   expect(messagesOf(tight)).toEqual([missed]);
   const fixed = tight.replace('Postgres(', `Postgres(${/`(ttl: .*?)`/.exec(page)?.[1]}, `);
   expect(messagesOf(fixed)).toEqual([]);
-  const [, seconds] = /up to ([\d.]+) s/.exec(messagesOf(fixed.replace('downtime <= 30s', 'downtime <= 25s')).join()) ?? [];
+  const [, seconds] = /down for ([\d.]+)s/.exec(messagesOf(fixed.replace('downtime <= 30s', 'downtime <= 25s')).join()) ?? [];
   expect(page).toContain(`now takes up to ${Math.ceil(Number(seconds))} s`);
 });
 
@@ -376,7 +376,7 @@ system S {
   faults Power { outage 1 of [a, b, c] }
   run Kafka(replication_factor: 2, min_insync_replicas: 2) on broker
 }`);
-  expect(headline.cause).toContain('are available. This ');
+  expect(headline.cause).toMatch(/are available\. .*This /);
 });
 
 describe('a system with recovery goals', () => {

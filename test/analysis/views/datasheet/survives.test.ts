@@ -82,7 +82,7 @@ describe('what a deployment survives', () => {
 
   test('what the fault model admits already breaks it', () => {
     expect(linesOf(survives(raft('node replica[3] faults Two { crash 2 of replica }')))).toMatchInlineSnapshot(`
-      "[can stop under Two: 1 of 3 members is left, not enough for the quorum \`Majority\`]
+      "[can stop under Two: \`replica\` has 1 of 3 nodes left, and 2 are needed]
       safety: \`byzantine == 0\`: holds: 0 == 0
       safety: \`intersect(Majority)\`: holds: any two quorums always share a member
       safety: \`wiped == 0\`: holds: 0 == 0
@@ -104,7 +104,7 @@ describe('what a deployment survives', () => {
   test('a partition that leaves neither side a quorum: named if it never heals, else with how long it lasts', () => {
     const value = (members: number, heals: string, label: RegExp) =>
       survives(raft(`node replica[${members}] faults Cut { partition${heals} }`))?.rows.find((row) => label.test(row.label))?.value;
-    expect(value(4, '', /^can stop with/)).toBe('faults within the fault model: a partition never heals');
+    expect(value(4, '', /^can stop with/)).toBe('faults within the fault model: the network splits for good');
     expect(value(4, ' with (heals: 10s)', /available/)).toBe(
       'holds: a quorum is left after any allowed faults, except during some partitions (up to 10s)',
     );

@@ -1,6 +1,7 @@
 // A goal is never greener than the assessment of its service, and an open goal is always listed as not checked.
 import { describe, expect, test } from 'vitest';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
+import { told } from '../../../support/told.ts';
 import { analyze, check } from '../../engine/commands.ts';
 import { reported } from './reported.ts';
 
@@ -9,7 +10,7 @@ function resultOf(text: string) {
   const statements = summaryOf(report, { scenarios: 'apart' });
   return {
     service: checked.services[0],
-    errors: errors.map(({ message }) => message),
+    errors: errors.map(told),
     faults: errors.flatMap(({ replay }) => replay?.faults ?? []),
     claims: statements.flatMap(({ kind, text }) => (kind === 'holds' ? text : [])),
     open: Object.fromEntries(statements.flatMap(({ kind, gap, text }) => (kind === 'not-checked' ? [[gap?.name, text]] : []))),
@@ -27,7 +28,7 @@ describe('a `serves` goal', () => {
   test('is missed if no leader on that side can work', () => {
     const { service, errors } = resultOf(rollup);
     expect(service?.servesCutOff).toBe(false);
-    expect(errors).toEqual([expect.stringMatching(/^Blocks doesn't serve zone `b` .* `sequencer\[1\]` can lead `conductor` although/)]);
+    expect(errors).toEqual([expect.stringMatching(/^`Blocks` doesn't serve `b` .* `sequencer\[1\]` can go on leading `conductor`, but/)]);
   });
 
   test('ignores the leaders on the other side', () => {
@@ -39,7 +40,7 @@ describe('a `serves` goal', () => {
   });
 
   test('is missed if its clients overload that side', () => {
-    expect(resultOf(shop(' in b')).errors).toContainEqual(expect.stringMatching(/^Checkout doesn't serve .* gets 120% of the work/));
+    expect(resultOf(shop(' in b')).errors).toContainEqual(expect.stringMatching(/^`Checkout` doesn't serve .* gets 120% of the work/));
   });
 
   test('is open if some of that load comes from the other side', () => {
@@ -81,14 +82,14 @@ describe('a freeze', () => {
   test('that ends before the failover counts with its own length', () => {
     const { errors, faults } = config('4s', '2s');
     expect(errors).toEqual([
-      'Config misses its downtime goal of 2s if `etcd[0]` freezes for 4s: it waits 4 s for the freeze to end, and longer if a failover starts.',
+      '`Config` misses its downtime goal if `etcd[0]` pauses for 4s. It waits for the pause to end, and longer if a failover starts. It is down for 4s, but its downtime goal is 2s.',
     ]);
     expect(faults).toEqual([{ kind: 'pause', nodes: ['etcd[0]'], at: 0, lasts: 4e9 }]);
   });
 
   test('that outlasts the failover counts as the failover', () => {
     expect(config('30s', '2s').errors).toEqual([
-      expect.stringContaining('freezes for 30s: it waits up to 9.52 s for `store` to fail over'),
+      expect.stringContaining('pauses for 30s. `store` fails over in 9.52s. It is down for 9.52s'),
     ]);
   });
 

@@ -49,7 +49,7 @@ test('a deployment stops with one that it uses', () => {
     .replace(/service Checkout \{.*?\}/s, '');
   const { survives, lines } = hintOf(text, 'db');
   expect(survives).toBe(false);
-  expect(lines).toMatch(/^\[[^\n]*: it needs `Etcd`/);
+  expect(lines).toMatch(/^\[[^\n]*: `db` needs `Etcd`/);
 });
 
 test('a cell names the worst outcome', () => {
