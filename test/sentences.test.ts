@@ -23,15 +23,7 @@ const anySearch = new RegExp(
 
 type Exceptions = Readonly<Record<string, readonly [lines: number, reason: string]>>;
 
-/** These only turn one sentence into another. */
-const wording: Exceptions = {
-  'analysis/checks/changes/migration.ts': [1, 'turns a message into a clause'],
-  'analysis/goals/requirements/findings.ts': [1, 'punctuation'],
-  'execution/explorer/output/headline.ts': [1, 'chooses an ending'],
-  'execution/simulator/verdicts/findings.ts': [2, 'shortens a measurement'],
-  'output/report/scenario-text.ts': [1, 'avoids repeating the seed'],
-};
-
+/** These search in text that isn't one of our sentences. */
 const otherText: Exceptions = {
   'analysis/checks/lint/index-out-of-range.ts': [1, 'source text'],
   'pipeline/repair/write-edits.ts': [1, 'source text'],
@@ -56,6 +48,6 @@ test('only the listed lines search in sentences', () => {
     .flatMap((folder) => readdirSync(new URL(folder, root), { recursive: true }).map((path) => `${folder}/${path}`))
     .filter((file) => file.endsWith('.ts') && !file.includes('/generated/'));
   const found = files.map((file) => [file, searchesIn(file)] as const).filter(([, lines]) => lines > 0);
-  const listed = Object.entries({ ...wording, ...otherText }).map(([file, [lines]]) => [`src/${file}`, lines]);
+  const listed = Object.entries(otherText).map(([file, [lines]]) => [`src/${file}`, lines]);
   expect(Object.fromEntries(found)).toEqual(Object.fromEntries(listed));
 });

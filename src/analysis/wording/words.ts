@@ -4,6 +4,7 @@ import { counted, listed } from '../../base/units.ts';
 import type { Deployment, FaultModel, NodeGroup, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { phraseFault, phraseFaults } from '../../output/words/faults.ts';
+import { capitalised } from '../../output/words/grammar.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
 import { listFaults } from '../facts/named-faults.ts';
 
@@ -52,10 +53,6 @@ export function faultNote(system: System, faults: FaultSet, members: readonly nu
 /** A requirement as written may go over several lines. */
 export function onOneLine(text: string): string {
   return text.replace(/\s+/g, ' ');
-}
-
-export function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 export function uncapitalised(text: string): string {

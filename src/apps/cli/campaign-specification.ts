@@ -110,7 +110,7 @@ const isSameText = (a: readonly StoredSource[], b: readonly StoredSource[]): boo
   JSON.stringify(a.map(({ text }) => text)) === JSON.stringify(b.map(({ text }) => text));
 
 export function hasSameMeaning(a: SystemCode, b: SystemCode): boolean {
-  const [one, other] = [new RunningCode(a), new RunningCode(b)];
+  const [one, other] = [new RunningCode(a, false), new RunningCode(b, false)];
   return one.meaning === other.meaning && one.inlinings.join() === other.inlinings.join() && hasSameServers(a, b);
 }
 

@@ -115,7 +115,7 @@ function toldFindings({ findings, summary, variant, scenario }: ScenarioReport['
   const lead = `${variant === null ? '' : `With ${variant}, `}${summary.sentence.replace(/\.$/, '')}`;
   // The picture shows the calls that a longer message lists, and adding the failing run as a scenario doesn't repair the system.
   const message = first.message.includes('\n') ? `Scenario \`${scenario}\` fails. ${summary.scope || summary.detail}` : first.message;
-  const told = { ...first, lead, message, fixes: [] };
+  const told = { ...first, lead, message: (summary.repeatsFinding && summary.reason) || message, fixes: [] };
   return [told, ...findings.filter((each) => each !== first)];
 }
 
@@ -142,8 +142,8 @@ export function withoutSystem({ uri, findings }: Pick<CheckReport, 'uri' | 'find
 
 /** The values of a sweep share one entry. */
 function runsOf({ scenarios = [], played }: ReportedSystem): NamedRun[] {
-  // The links of a summary have absolute paths.
-  const unlinked = (summary: RunSummary): RunSummary => ({ ...summary, links: [] });
+  // The spans of a summary have absolute paths.
+  const unlinked = (summary: RunSummary): RunSummary => ({ ...summary, links: [], explanation: undefined });
   return [...groupBy(scenarios, ({ result }) => `${result.scenario} ${result.schedule}`).values()].flatMap((same): NamedRun[] => {
     const sweep = sweepSummary(same.map(({ result }) => result));
     if (sweep) return [{ title: same[0]?.result.scenario ?? '', summary: unlinked(sweep) }];

@@ -1,3 +1,5 @@
+import type { MeasuredOutage } from '../../base/explanation/measured-outage.ts';
+import type { Limit } from '../../base/explanation/run-facts.ts';
 import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import type { Unit } from '../../base/units.ts';
@@ -7,7 +9,7 @@ import type { ProgramFault } from './foreign-program.ts';
 import type { ForkSides } from './monitors/forks.ts';
 import type { RunCourse } from './services/course.ts';
 import type { ShrinkReport } from './shrink/report.ts';
-import type { Limit, RunSummary } from './summary/summary.ts';
+import type { RunSummary } from './summary/summary.ts';
 import type { Trace } from './trace/trace.ts';
 
 /** The result of one run, which is a function of the system, the scenario and the seed. */
@@ -31,6 +33,8 @@ export interface RunResult {
     /** The time to show, in ns, if there is one. */
     readonly at?: number;
     readonly gap?: ExpectationGap;
+    /** Set if its first metric is a `downtime` with an outage. */
+    readonly outage?: MeasuredOutage;
   }[];
   readonly metrics: RunMetrics;
   /** Null unless a trace was asked for. */
@@ -215,6 +219,8 @@ export interface Verdict {
   readonly isUntriggered?: true;
   /** Set if a run leaves it open and ends during an outage. */
   readonly endsInOutage?: true;
+  /** Set if `detail` qualifies the value in a way that the explanation of its finding doesn't. */
+  readonly hasCaveats?: true;
   /** Set if it only describes the runs, and makes no claim that could hold or break. */
   readonly isNote?: true;
   /** When a property that passed was violated before a later fault, which doesn't count. */
@@ -227,6 +233,8 @@ export interface Verdict {
   readonly rate?: Frequency;
   /** The measured values, in that seed or over all runs, if there are any. */
   readonly measured?: readonly Quantity[];
+  /** The longest outage in that seed, if the first metric is a `downtime`. Campaigns up to 0.6 don't have it. */
+  readonly outage?: MeasuredOutage | undefined;
   /** The bound, if the expectation compares one metric with a constant. */
   readonly limit?: Limit | undefined;
 }

@@ -3,14 +3,13 @@
 import { componentAt, hasWorkingSite, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { down } from '../../analysis/services/status-words.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
-import { shareText } from '../../analysis/wording/load-words.ts';
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Span } from '../../base/source.ts';
-import { counted, formatQuantity } from '../../base/units.ts';
+import { counted, formatQuantity, formatShare } from '../../base/units.ts';
 import type { RunResult, ScenarioResult, Violation } from '../../execution/simulator/result.ts';
 import { leftOutDeployments } from '../../execution/simulator/services/simulated-deployments.ts';
-import { limitOf, limitText } from '../../execution/simulator/summary/limit.ts';
+import { limitOf } from '../../execution/simulator/summary/limit.ts';
 import type { Period, Strip } from '../../execution/simulator/summary/summary.ts';
 import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
@@ -28,6 +27,7 @@ import {
   nodesStatus,
   trackOf,
 } from '../diagram/story-words.ts';
+import { limitText } from '../words/run-figures.ts';
 import { describeBands, groupBands } from './band-words.ts';
 import { type CallCounts, countRequests, findFailures, sumCalls } from './call-counts.ts';
 import { RunReadings } from './run-readings.ts';
@@ -216,7 +216,7 @@ class RunStory {
     const own = isService ? this.requests.filter((each) => each.name === name) : this.stripsOf(name);
     const { answered, failed } = sumCalls(own, period, this.shown.end);
     const share = failed / (answered + failed);
-    const failing = `${shareText(Number(share.toFixed(2)))} of calls fail`;
+    const failing = `${formatShare(Number(share.toFixed(2)))} of calls fail`;
     if (isOut(status) && answered > 0) return { ...status, text: share >= leastFailing ? failing : 'answers some calls' };
     // A call counts where it begins, which can be just before the fault that makes it fail.
     const isEarly = period.to === this.first && period.from > 0;

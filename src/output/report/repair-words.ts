@@ -1,8 +1,8 @@
 import { hoursText } from '../../analysis/wording/recovery-words.ts';
-import { capitalised } from '../../analysis/wording/words.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { ForbiddingFigure, Proposal, RepairChange, RepairGoal, RepairReplay, RepairSize, SystemRepair } from '../../base/repair.ts';
 import { counted, enumerated, formatDuration, formatRatio, listed } from '../../base/units.ts';
+import { capitalised } from '../words/grammar.ts';
 
 /** The problems that a report of a failed search quotes. */
 const mostQuoted = 3;

@@ -5,11 +5,14 @@ import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
 import { phraseFact, phraseFacts } from './facts.ts';
 import { phraseFaults } from './faults.ts';
 import { listNames, measure, type OutcomeTable, quote, toSentence } from './grammar.ts';
-import { runOutcomes } from './run-facts.ts';
+import { replayOutcomes } from './replay-events.ts';
+import { runOutcomes } from './run-outcomes.ts';
+import { listRunEndings } from './run-trigger.ts';
 
 const maxLength = 80;
 
 const outcomeWords: OutcomeTable<Outcome> = {
+  ...replayOutcomes,
   ...runOutcomes,
   ...checkOutcomes,
 };
@@ -27,6 +30,7 @@ export function phraseOutcome({ subject, outcome }: Pick<Explanation, 'subject' 
 export function writeHeadline(explanation: Explanation): string {
   const { trigger, outcome } = explanation;
   const what = `${phrasePhase(trigger)}${phraseOutcome(explanation)}`;
+  if (trigger.run) return what + (listRunEndings(trigger).find((ending) => measure(what + ending) <= maxLength) ?? '');
   const under = trigger.model === null ? what : `${what} under ${quote(trigger.model)}`;
   if (trigger.faults.length === 0) return trigger.model === null && !trigger.phase ? `${what}${phraseAlways(outcome)}` : under;
   const headlines = [3, 1].map((most) => `${what} if ${phraseFaults(trigger, { most, beyond: 'count' })}`);

@@ -42,7 +42,7 @@ describe('a violation before a later fault', () => {
   ])('is disclosed for %s with %s', async (property, actions, expected) => {
     const { code, stdout } = await run(late(property, actions));
     expect(stdout).toContain(`it ${expected} in seed 1 (2 of 2 seeds), but that doesn't count because a fault followed at 8s`);
-    expect(stdout).toContain('no property broke after the last fault');
+    expect(stdout).toContain('No property breaks after the last fault');
     expect(code).toBe(0);
   });
 
@@ -85,7 +85,7 @@ test('the complete examples of docs/guides/simulation.md behave as the page says
   expect(stdout).toMatch(/expected linearizable\(Register\), but that fails in seed \d+: .*Read\(\) +returned/s);
   expect(code).toBe(1);
   const shrunk = /```text\n(scenario Chaos_.*?)```/s.exec(page)?.[1];
-  expect((await run(cache.replace(/}\s*$/, `${shrunk}}`), 'Chaos_Seed3')).stdout).toMatch(/FAIL +linearizable\(Register\)/);
+  expect((await run(cache.replace(/}\s*$/, `${shrunk}}`), 'Chaos_Seed3')).stdout).toMatch(/DS5005\]: expected linearizable\(Register\)/);
 });
 
 test('the zone outage of docs/guides/first-simulation.md is described as the page says', async () => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { isOpen } from '../../../src/execution/simulator/result.ts';
 import { replayScenarios } from '../../../src/pipeline/replay/replay-scenarios.ts';
 import { judgeReplay, listRetries, type Retry, worstCases } from '../../../src/pipeline/replay/replays.ts';
-import { awaitHarm } from '../../../src/pipeline/replay/search.ts';
+import { awaitHarm, searchHarm } from '../../../src/pipeline/replay/search.ts';
 import { fileWith, replaysOf, resultsOf } from '../../support/replays.ts';
 
 const reported = (name: string) => readFileSync(new URL(`reported/${name}.dsys`, import.meta.url), 'utf8');
@@ -48,6 +48,23 @@ test.each([
   const text = reported(name);
   const cured = text.replace(cause, remedy).replace(/\}\s*$/, `${runFinding(text).scenario}\n}`);
   expect(resultsOf(fileWith(cured).systems[0]!)[0]!.verdicts[0]).toMatchObject({ kind: 'expectation', passed: true });
+});
+
+test.each([
+  ['[a, b, c]', 'a', {}],
+  ['[a, b, c]', 'c', { variant: { leader: { among: ['r[2]'], behind: ['r[1]'] } } }],
+  ['[a, a, b]', 'a', { variant: { faults: [{ loses: 'all' }] } }],
+])('Redis in %s loses writes if only %s can fail', slow, (places, zone, shown) => {
+  const text = `import Redis from "dsys/products"
+    system S { zone a, b, c  node r[3] in ${places}  faults F { outage 1 of [${zone}] }  run Redis on r }`;
+  const { findings, run } = replaysOf(text);
+  expect(run(findings.find(({ replay }) => replay.measure.kind === 'lost_writes')!.replay)).toMatchObject({ outcome: 'harm', ...shown });
+});
+
+test('a large deployment that stops without faults is not probed first', () => {
+  const { system, findings } = replaysOf(`import Flooding from "dsys/broadcast/flooding"
+    system S { node n[36]  link grid(n, columns: 6)  run Flooding(ttl: 7) on n }`);
+  expect(searchHarm(system, findings[0]!.replay).next().value).toMatchObject([{ trial: { properties: 'liveness' } }, false]);
 });
 
 test('a run that has not finished shows no harm', () => {

@@ -27,7 +27,7 @@ describe('the reported files', () => {
     expect(valuesOf(loss!)[0]).toBeGreaterThan(200);
     expect(valuesOf(calls!)[0]).toBeCloseTo(300, -1);
     expect(service!.verdicts[0]!.detail).toContain(
-      'which is corrupted; all of it is declared, not measured: `orders` is restored from `nightly`',
+      '`orders` is corrupted; all of it is declared, not measured: `orders` is restored from `nightly`',
     );
   });
 
@@ -160,7 +160,7 @@ test('the summary says how much a service has lost, and after which fault', () =
     scenario Loss (duration: 20s) { at 5s outage(a)  expect lost_data(Shop) <= 1min } }`);
   const scenario = system.scenarios[0]!;
   const { summary } = runScenario({ system, programs, scenario, variant: null, firstSeed: 1, seeds: 1, trace: false, summary: true });
-  expect(summary?.sentence).toBe('Shop lost the last 2min of its writes after zone a failed.');
+  expect(summary?.sentence).toBe('`Shop` loses the last 2min of its writes after zone `a` fails.');
 });
 
 test('`lost_data` leaves out the losses that the file accepts, and names them', () => {
@@ -237,7 +237,7 @@ test.each(['byzantine', 'omission'])('operators follow the goals of every fault 
     faults Worse { ${kind} 1 of nodes }
     service Shop { needs failover(Search, aux, after: 1s)  survives Worse }
     service Search { needs db  survives Bad } }`);
-  const { replay } = findings.find(({ message }) => message.includes("isn't promoted"))!;
+  const { replay } = findings.find(({ explanation }) => explanation?.facts.some(({ kind }) => kind === 'useless-copy'))!;
   expect(run(replay).outcome).toBe('harm');
 });
 

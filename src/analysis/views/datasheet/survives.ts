@@ -6,6 +6,7 @@ import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../../language/model/text/node-names.ts';
 import { phraseFacts } from '../../../output/words/facts.ts';
 import { phraseFaults } from '../../../output/words/faults.ts';
+import { capitalised } from '../../../output/words/grammar.ts';
 import { phrasePredicate } from '../../../output/words/headline.ts';
 import { type FaultSet, hasFaults, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { gapSummary, harmSummary, type RequirementVerdict, verdictOf } from '../../checks/resilience.ts';
@@ -17,7 +18,7 @@ import { breakWords, fewestBreakingFaults, listBreakingFaults, outcomeWords } fr
 import { coversByzantine } from '../../rules/gaps/unknown-safety.ts';
 import { memberBudget, withBudget, zoneBudget } from '../../rules/tolerance.ts';
 import { deploymentVerdict, marginEngine, partialVerdict, type Tolerance, toleranceAlone, toleranceOf } from '../../scorecard/tolerance.ts';
-import { capitalised, faultPhrase, onOneLine } from '../../wording/words.ts';
+import { faultPhrase, onOneLine } from '../../wording/words.ts';
 import type { CardData, CardRow, CardSection, CardSubject } from './section.ts';
 import { type ZoneLevel, zoneLevels } from './zone-levels.ts';
 

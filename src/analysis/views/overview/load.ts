@@ -1,3 +1,4 @@
+import { formatShare } from '../../../base/units.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Engine, LoadSample } from '../../engine/index.ts';
 import { modelsFor } from '../../goals/load/figures.ts';
@@ -5,7 +6,7 @@ import { figureOf, type LoadFigure } from '../../needs/load-figures.ts';
 import { componentAt } from '../../services/graph.ts';
 import { bottleneckOf, visitsOf } from '../../services/traffic/visits.ts';
 import { headroomText, latencyText } from '../../wording/load-words.ts';
-import { nodesText, shareText } from '../../wording/service-words.ts';
+import { nodesText } from '../../wording/service-words.ts';
 import type { LoadCase, LoadOverview } from './system-overview.ts';
 
 const mostPools = 6;
@@ -74,7 +75,7 @@ export function loadTable({ service, pools, cases }: LoadOverview): string[][] {
   const timeText = (time: number | null): string => (time === null ? '–' : latencyText(time));
   const rows = cases.map(({ kind, faultModel, utilization, headroom, mean, p99 }) => [
     faultModel ?? (kind === 'no-faults' ? 'no faults' : 'cold cache'),
-    ...utilization.map((share) => (share === null ? '–' : shareText(share))),
+    ...utilization.map((share) => (share === null ? '–' : formatShare(share))),
     headroomText(headroom),
     ...(isTimed ? [timeText(mean), timeText(p99)] : []),
   ]);

@@ -11,7 +11,10 @@ export function normalized(text: string): string {
 
 /** A "Not checked" sentence without its explanation or sequence of faults. A comma alone doesn't end it, because lists have commas. */
 function itemOf(sentence: string): string {
-  return normalized(sentence).replace(/(, (which|because|whose) |; | if (?!.* if ).*, (and )?then ).*/, '');
+  return normalized(sentence).replace(
+    /(, (which|(mostly |partly )?because|whose|requests pile up) |; | if (?!.* if ).*, (and )?then ).*/,
+    '',
+  );
 }
 
 /** The sentences that a line quotes, in full or without their explanation, which a later release may have reworded. */

@@ -20,6 +20,17 @@ export interface Cause {
   readonly sides: readonly CauseSide[];
   /** The node that told the two sides different things, or that voted on both sides. */
   readonly fork: Fork | null;
+  /** The messages to blame, and the step in which each side decided. Empty without such messages or a differing entry. */
+  readonly moments: readonly CauseMoment[];
+  /** Whether long numbers stand for hashes. */
+  readonly hasHashes: boolean;
+}
+
+export interface CauseMoment {
+  /** In ns. */
+  readonly time: number;
+  readonly node: string;
+  readonly text: string;
 }
 
 /** A piece of a sentence. */

@@ -7,7 +7,7 @@ import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
-import type { Estimate } from '../verdicts/metrics.ts';
+import { type Estimate, unfinishedOutage } from '../verdicts/metrics.ts';
 import type { RunCourse } from './course.ts';
 import { declaredPart } from './declared-times.ts';
 import { type DownPhase, lengthOf, OutageCauses } from './outage-causes.ts';
@@ -121,7 +121,7 @@ export class ServiceTimeline {
     }
     const longest = outages.reduce((worst, outage) => (lengthOf(outage) > lengthOf(worst) ? outage : worst));
     const isUnfinished = this.endsInOutage(outages);
-    const unfinished = isUnfinished ? 'an outage is unfinished at the end of the run' : null;
+    const unfinished = isUnfinished ? unfinishedOutage : null;
     const unmeasured = measuredFor(graph, service).find((component) => this.probes.doubts.has(component)) ?? -1;
     const periods = outages.flatMap((outage) => (outage[0] ? [{ from: outage[0].from, to: outage[0].from + lengthOf(outage) }] : []));
     periods.sort((a, b) => b.to - b.from - (a.to - a.from));
@@ -133,7 +133,8 @@ export class ServiceTimeline {
     if (periods[0] === undefined) return estimate;
     const causes = new OutageCauses(graph, this.probes, this.phases);
     const declared = declaredPart(graph, service, this.playback.steps, periods[0]);
-    return { ...estimate, cause: causes.of(service, longest, this.end), ...(declared && { declared }) };
+    const outage = { ...periods[0], isUnfinished: isUnfinished && periods[0].to === this.end, ...causes.of(service, longest, this.end) };
+    return { ...estimate, outage, ...(declared && { declared }) };
   }
 
   /** A pause at the end doesn't count if the service keeps recovering from longer ones, as a chain does that skips failed proposers. */

@@ -1,7 +1,7 @@
 // Explains the calls that violate a consistency criterion, whether they come from a simulation or from a recording.
 
-import { capitalised } from '../../../analysis/wording/words.ts';
 import { counted } from '../../../base/units.ts';
+import { capitalised } from '../../../output/words/grammar.ts';
 import type { FaultPeriod, HistoryBar, HistoryPicture } from './summary.ts';
 
 /** A smallest set of calls of a run that violates a criterion. */

@@ -12,7 +12,7 @@ import { ServiceMonitor } from '../services/service-monitor.ts';
 import { anomaliesOf } from './anomalies.ts';
 import { longestOutage } from './downtime.ts';
 import { metricsOf } from './expectations.ts';
-import { type Estimate, type EstimatedMetric, estimateKey, isFailoverMetric } from './metrics.ts';
+import { type Estimate, type EstimatedMetric, estimateKey, isFailoverMetric, unfinishedOutage } from './metrics.ts';
 
 /* `downtime`, `lost_writes` and `anomalies` cost more than the other metrics, so a run measures them only if an expectation names them. */
 
@@ -90,10 +90,11 @@ function estimate(
   const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.end, firstFault, calls.grace, (call) =>
     calls.isOnSchedule(call),
   );
-  const doubt = isUnfinished ? 'an outage is unfinished at the end of the run' : null;
+  const doubt = isUnfinished ? unfinishedOutage : null;
   const period = { from: endedAt - longest, to: endedAt };
   const declared = kernel.services?.declaredPartOf(host, period);
-  return { value: longest, doubt, isUnfinished, longest: period, ...(declared && { declared }) };
+  const outage = { ...period, isUnfinished: isUnfinished && !awaited.some(({ answeredAt }) => answeredAt >= endedAt), facts: [] };
+  return { value: longest, doubt, isUnfinished, outage, ...(declared && { declared }) };
 }
 
 /** @param made all calls of the operation. */
