@@ -22,7 +22,7 @@ test.each([
   ['msk-two-zones', 'have fallen behind', 'crash 1 of broker with (recovers: true)', 'rolling 1 of broker'],
   ['aurora-two-zones-lost', 'without two of its three zones', 'outage 2 zones', 'crash 2 of db'],
   ['ceph-no-tiebreaker', 'the tiebreaker', '[a, a, a, b, b]', '[a, a, c, b, b]'],
-  ['misleading-count', '`crdb[0]`, `crdb[1]` and 3 more, 2 are left', '1 of [east, west]', '1 of [e1, w1]'],
+  ['misleading-count', '2 of 5 nodes are left', '1 of [east, west]', '1 of [e1, w1]'],
 ])('%s fails until it is repaired', (name, reason, from, to) => {
   const text = input(name).replace('import Redis', 'import ElastiCache, Redis');
   expect(verdictOf(text).messages).toContain(reason);
@@ -63,8 +63,8 @@ test.each([
 });
 
 test.each([
-  ['pulsar-stops', false, '2 of its 3 members are left'],
-  ['wrong-cause-in-run', true, "`Vault`, which didn't answer"],
+  ['pulsar-stops', false, '`topic` has 2 of 3 nodes left'],
+  ['wrong-cause-in-run', true, '`Vault` answers no `Write` calls'],
 ])('the run of %s', (name, held, cause) => {
   const [[result] = []] = prepared(input(name)).runs();
   expect(result?.expectations[0]).toMatchObject({ held, detail: expect.stringContaining(cause) });

@@ -45,7 +45,7 @@ describe('the faults that break a requirement', () => {
     expect(finding?.notes).toContain('The numbers are the worst case of each kind of fault: `a` crashes; `a` is Byzantine.');
     expect(finding?.witness).toBeUndefined();
     expect(finding?.explanation?.trigger.lines).toHaveLength(2);
-    expect(summary).toBe('is unsafe under `F`: a value in the requirement is 2, but must be below 2');
+    expect(summary).toBe('is unsafe under `F`: `crashed + byzantine` is 2, but must be below 2');
   });
 
   it('are not said to be none where Byzantine members are needed', () => {

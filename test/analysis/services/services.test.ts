@@ -3,9 +3,9 @@ import { Engine } from '../../../src/analysis/engine/engine.ts';
 import { YearlyDowntime } from '../../../src/analysis/engine/yearly-downtime.ts';
 import { serviceGraphOf } from '../../../src/analysis/needs/service-graph.ts';
 import { whatIf } from '../../../src/analysis/needs/what-if.ts';
+import { explainChain } from '../../../src/analysis/services/chain-facts.ts';
 import { Unavailability } from '../../../src/analysis/services/unavailability.ts';
 import { startOrder } from '../../../src/analysis/services/what-if.ts';
-import { chainText } from '../../../src/analysis/wording/service-words.ts';
 import { failsStrict } from '../../../src/base/statement.ts';
 import { Work } from '../../../src/base/work.ts';
 import type { System } from '../../../src/language/model/system.ts';
@@ -77,7 +77,10 @@ describe('the shop', () => {
     const [degraded] = whatIf(system, { nodes: nodes('redis[0]', 'redis[1]') });
     expect([degraded?.state, degraded?.pause, degraded?.chain[1]?.component]).toEqual(['degraded', 0, 4]);
     const [down] = whatIf(system, { nodes: nodes('api[0]', 'api[1]', 'api[2]', 'api[3]') });
-    expect(chainText(graph, down?.chain ?? [])).toBe('it needs `api`, and 2 of its 6 members are left (3 are required)');
+    expect(explainChain(graph, down?.chain ?? [])).toMatchObject([
+      { kind: 'needs', names: ['api'] },
+      { kind: 'too-few', left: 2, total: 6, needed: 3 },
+    ]);
     const [checkout, , db, orders] = whatIf(system, { domains: [0] });
     expect(checkout?.pause).toBe(Math.max(db?.pause ?? 0, orders?.pause ?? 0));
     expect(checkout?.pause).toBeGreaterThan(20e9);

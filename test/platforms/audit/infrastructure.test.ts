@@ -130,9 +130,9 @@ const shop = Object.fromEntries(['shop.dsys', 'k8s/web.yaml', 'k8s/locks.yaml'].
 
 test.each([
   ['', '', 0, /Checkout meets its goals/],
-  ['multi_az = true # orders', 'multi_az = false', 1, /Checkout is down for 15 min.*\n.*main.tf:\d+/],
-  ['provider = aws.us', '', 1, /OrderRecords loses all of `orders`/],
-  ['backup_retention_period = 7 # invoices', 'backup_retention_period = 0', 1, /Billing loses all of `invoices`/],
+  ['multi_az = true # orders', 'multi_az = false', 1, /`Checkout` misses its `rto`.*\n.*main.tf:\d+[\s\S]*down for 15min/],
+  ['provider = aws.us', '', 1, /`OrderRecords` loses all of `orders`/],
+  ['backup_retention_period = 7 # invoices', 'backup_retention_period = 0', 1, /`Billing` loses all of `invoices`/],
   ['multi_az = true # orders', 'multi_az = data.a.b.c', 1, /^(?![\s\S]*Checkout meets)[\s\S]*the data source/],
 ])("a model is judged on Terraform's source, in which `%s` becomes `%s`", async (line, other, code, expected) => {
   const folder = repository({ ...shop, 'infra/main.tf': textOf('drift/infra/main.tf').replace(line, other) });
@@ -193,7 +193,7 @@ test('each overlay with the sources of a model is judged', async () => {
     ),
   };
   const { code, text } = await run('audit shop.dsys k8s plan.json', repository(files));
-  expect([code, text.match(/^error.*/gm)]).toEqual([1, [expect.stringMatching(/Checkout .* \(in `k8s\/test`\)/)]]);
+  expect([code, text.match(/^error.*/gm)]).toEqual([1, [expect.stringMatching(/`Checkout` in `k8s\/test` /)]]);
 });
 
 test('an import invents no times, so no goal passes on its standbys and backups until they are measured', async () => {

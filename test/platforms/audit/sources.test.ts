@@ -5,6 +5,7 @@ import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { auditModel } from '../../../src/pipeline/sources/compare.ts';
 import { SourceInventory } from '../../../src/pipeline/sources/inventory.ts';
+import { told } from '../../support/told.ts';
 import { audited } from './audited.ts';
 
 const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
@@ -20,9 +21,10 @@ function compared(model: string, ...inputs: string[]) {
   const uri = 'file:///shop.dsys';
   workspace.setText(uri, model);
   const { findings, statements } = auditModel(workspace.check(uri), new SourceInventory(audited(...inputs).facts()));
-  const lines = findings.map(({ severity, message, span }) => {
+  const lines = findings.map((finding) => {
+    const { severity, span } = finding;
     const text = span.uri === uri ? model : (inputs[Number(span.uri.slice('test:'.length))] ?? '');
-    return `${severity}: ${message} @ ${text.split('\n')[text.slice(0, span.start).split('\n').length - 1]?.trim()}`;
+    return `${severity}: ${told(finding)} @ ${text.split('\n')[text.slice(0, span.start).split('\n').length - 1]?.trim()}`;
   });
   const holding = statements.flatMap(({ kind, service }) => (kind === 'holds' && service ? service : []));
   const gaps = statements.flatMap(({ kind, text }) => (kind === 'not-checked' ? text : [])).join('\n');
@@ -39,16 +41,16 @@ test('the model matches its sources', () => {
 });
 
 test.each([
-  ['01-web.yaml', /^error: Checkout .*zone `eu_west_1a` fails.* 400\/s of 700\/s.* @ replicas: 4$/],
-  ['02-web.yaml', /^error: Checkout .* 0\/s of 700\/s.* @ .*ScheduleAnyway/],
-  ['03-web.yaml', /^error: Checkout stops even with no faults.* @ .*minReplicas: 2/],
-  ['04-web.yaml', /^error: Checkout .* 600\/s of 700\/s.* @ nodeAffinity:$/],
+  ['01-web.yaml', /^error: `Checkout` .*zone `eu_west_1a` fails.* 700\/s, but can serve only 400\/s.* @ replicas: 4$/],
+  ['02-web.yaml', /^error: `Checkout` .* `web` is down.* @ .*ScheduleAnyway/],
+  ['03-web.yaml', /^error: `Checkout` is overloaded, even without faults.* @ .*minReplicas: 2/],
+  ['04-web.yaml', /^error: `Checkout` .* 700\/s, but can serve only 600\/s.* @ nodeAffinity:$/],
   ['05-web.yaml', /^warning: `web` calls `Deployment\/pricing` .*`Checkout`.* @ value: http:..pricing:8080$/],
-  ['06-locks.yaml', /^error: Checkout .*`Etcd`.* @ replicas: 2$/m],
-  ['07-plan.json', /^error: Checkout is down for 15 min.*`rto` is 3 min.* @ "multi_az": false,$/],
-  ['08-plan.json', /`aws_db_instance.orders_us`, isn't in the input[\s\S]*error: OrderRecords loses all of `orders`/],
-  ['09-plan.json', /^error: OrderRecords loses all of `orders`.* @ "region": "eu-west-1",$/],
-  ['10-plan.json', /^error: Billing loses all of `invoices`.* @ "backup_retention_period": 0$/m],
+  ['06-locks.yaml', /^error: `Checkout` .*`Etcd`.* @ replicas: 2$/m],
+  ['07-plan.json', /^error: `Checkout` .* down for 15min.*`rto` is 3min.* @ "multi_az": false,$/],
+  ['08-plan.json', /`aws_db_instance.orders_us`, isn't in the input[\s\S]*error: `OrderRecords` loses all of `orders`/],
+  ['09-plan.json', /^error: `OrderRecords` loses all of `orders`.* @ "region": "eu-west-1",$/],
+  ['10-plan.json', /^error: `Billing` loses all of `invoices`.* @ "backup_retention_period": 0$/m],
   ['harmless-web.yaml', /^hint: `Deployment\/web` has 9 instances, but the model has 6. @ node web\[6\].*$/],
 ])('%s', (name, expected) => {
   expect(changed(name).text).toMatch(expected);
@@ -63,12 +65,12 @@ test('a broken goal gets an edit of the manifest, and a harmless difference an e
 
 test('of two differences, the harmful one gets the blame', () => {
   const { text } = compared(shop, drift('changes/harmless-web.yaml'), locks, drift('changes/07-plan.json'));
-  expect(text).toMatch(/^error: Checkout .* @ "multi_az": false,\nhint: `Deployment\/web` has 9/);
+  expect(text).toMatch(/^error: `Checkout` .* @ "multi_az": false,\nhint: `Deployment\/web` has 9/);
 });
 
 test('a database that no longer replicates is no standby', () => {
   const promoted = plan.replace(/,\s*"replicate_source_db": "[^"]*"/, '');
-  expect(compared(shop, web, locks, promoted).text).toMatch(/error: OrderRecords loses all of `orders`/);
+  expect(compared(shop, web, locks, promoted).text).toMatch(/error: `OrderRecords` loses all of `orders`/);
 });
 
 test('a call to a managed database that the model lacks is a warning', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { listNotes } from '../../../../src/output/words/findings.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
-import { factsOf } from '../../../support/told.ts';
 import { applied, checked } from './fixing.ts';
 
 const errorsOf = (...given: Parameters<typeof checked>) => checked(...given).findings.filter(({ severity }) => severity === 'error');
@@ -77,8 +77,7 @@ test.each([
       service Login { needs cache }
     }`);
   const stop = errors.find(({ service }) => service);
-  expect(stop).toBeDefined();
-  expect(factsOf(stop, 'implied-role').filter(({ role }) => role === 'sentinel')).toHaveLength(Number(isNamed));
+  expect(listNotes(stop!).filter((note) => note.includes('role `sentinel`'))).toHaveLength(Number(isNamed));
 });
 
 test.each([

@@ -170,9 +170,11 @@ test.each([
 describe('findings about products', () => {
   const product = (name: string, body: string) => `import ${name} from "dsys/products"\nsystem S { ${body} }`;
 
-  test("use Ceph's words, and the singular for one monitor", () => {
+  test("use Ceph's words, which also fit one monitor", () => {
     const text = product('Ceph', 'node mon  node o[3]  faults F { crash 1 of mon  crash 1 of o }  run Ceph on osd: o, monitor: mon');
-    expect(messagesOf(text)).toEqual([expect.stringContaining("the only monitor isn't available, so no client can connect")]);
+    expect(messagesOf(text)).toEqual([
+      expect.stringContaining('no majority of the monitors (1 in all) is available, so no client can connect'),
+    ]);
   });
 
   test('offer awareness to Elasticsearch when zones recover', () => {
