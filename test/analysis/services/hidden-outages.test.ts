@@ -78,7 +78,7 @@ describe('waiting for a `starts_after` item', () => {
   test('shows the lost nodes of a group in the table of failures', () => {
     const { rows = [] } = check(registry('10h', 'downtime <= 5min')).overview()?.failures ?? {};
     expect(rows.map(({ cells }) => cells.map(({ text }) => text))).toEqual([
-      [expect.stringMatching(/^down\sfor\s10\sh, over the goal$/), 'down'],
+      ['down', 'down for 10 h, over the goal'],
       ['down (0 of 1 left)', 'down (0 of 1 left)'],
     ]);
   });
