@@ -160,7 +160,7 @@ describe('workers that wait for longer than the timeout of others', () => {
   });
 
   test('as a warning and a run show', () => {
-    expect(loadOf(shop(2)).messages).toEqual([expect.stringContaining('of the attempts to call Home time out')]);
+    expect(loadOf(shop(2)).messages).toEqual([expect.stringContaining('of the calls to `Home` take longer than their timeout')]);
     const scenario = 'scenario X (duration: 5min, seeds: 1) { at 0s slow(Pay, factor: 30)  expect downtime(Home) <= 5s } }';
     expect([2, 5].map((nodes) => resultsOf(fileWith(shop(nodes).replace(/\}$/, scenario)).systems[0]!)[0]!.passed)).toEqual([false, true]);
   });
