@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { listNotes } from '../../../../src/output/words/findings.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
 import { applied, checked } from './fixing.ts';
 
@@ -75,7 +76,8 @@ test.each([
       run Redis as cache on ${on}
       service Login { needs cache }
     }`);
-  expect(errors.find(({ service }) => service)?.notes?.filter((note) => note.includes('role `sentinel`'))).toHaveLength(Number(isNamed));
+  const stop = errors.find(({ service }) => service);
+  expect(listNotes(stop!).filter((note) => note.includes('role `sentinel`'))).toHaveLength(Number(isNamed));
 });
 
 test.each([
