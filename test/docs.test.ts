@@ -6,6 +6,7 @@ import { nodeLibrary } from '../src/language/frontend/node-library.ts';
 import { reservedWords } from '../src/language/frontend/syntax/tokens.ts';
 import { Workspace } from '../src/language/frontend/workspace.ts';
 import { isQuestion } from '../src/language/model/builtins/questions.ts';
+import { headlineOf, listReasons } from '../src/output/words/findings.ts';
 import { checkFile } from '../src/pipeline/check.ts';
 import { checked } from './analysis/checks/changes/support.ts';
 import { folderWith, Package } from './apps/cli/dsys.ts';
@@ -45,7 +46,8 @@ describe('the README', () => {
 
   test('its validators stop only in a ring, and four links like the others repair it', () => {
     const [problem, ...others] = problemsOf(chain);
-    expect([problem?.message, ...others]).toEqual([expect.stringContaining(readmeBlocks('text')[0]!.replace('…\n', ''))]);
+    expect(others).toEqual([]);
+    expect(`${headlineOf(problem!)}\n${listReasons(problem!).at(-1)}\n`).toBe(readmeBlocks('text')[0]);
     expect(codesOf(chain.replace('ring', 'mesh'))).toEqual([]);
     const links = problem!.fixes![0]!.edits[0]!.text.trim().split('\n');
     expect(links).toEqual(Array(4).fill(expect.stringContaining('with (latency: 20ms)')));
@@ -54,13 +56,16 @@ describe('the README', () => {
     for (const at of links.keys()) expect(codesWith(links.toSpliced(at, 1))).toEqual(['DS3004']);
   });
 
-  test('its shop gets the quoted sentence, and moving one member fixes it', () => {
-    expect(problemsOf(shop).map(({ message }) => `${message}\n`)).toEqual(readmeBlocks('text').slice(-1));
+  test('its shop gets the quoted sentences, and moving one member fixes it', () => {
+    const texts = problemsOf(shop).map((problem) => [headlineOf(problem), ...listReasons(problem), ''].join('\n'));
+    expect(texts).toEqual(readmeBlocks('text').slice(-1));
     expect(codesOf(shop.replace('[a, a, b]', '[a, c, b]'))).toEqual([]);
   });
 
   test('its network fails only under the attack', () => {
-    expect(problemsOf(overlay).map(({ message }) => message)).toEqual([expect.stringContaining('can split under `Attack`')]);
+    expect(problemsOf(overlay).map(({ explanation }) => explanation)).toMatchObject([
+      { outcome: { kind: 'split' }, trigger: { model: 'Attack' } },
+    ]);
   });
 
   test('its figures are those of the benchmarks, with two digits', () => {

@@ -264,7 +264,7 @@ system S {
       await replaceText(page, unplaced('requires downtime <= 10ms'));
       await panel.getByRole('button', { name: 'Run again' }).click();
       await sees(panel, '.badge', 'Failed');
-      await sees(panel, 'body', /It went down \S+ into the run/);
+      await sees(panel, 'body', /The outage lasts from \S+ to /);
       assert.doesNotMatch(await panel.locator('body').textContent(), /dsys's default/);
     }));
 

@@ -88,7 +88,10 @@ system Two {
       { code: 'risk', severity: 2 },
     ]);
     expect(diagnostics[0]?.message).toContain('replica[0]');
-    expect(diagnostics[0]?.relatedInformation?.[0]?.location.uri).toMatch(/raft\.dsys$/);
+    expect(diagnostics[0]?.relatedInformation).toMatchObject([
+      { location: { range: { start: { line: 4 } } } },
+      { location: { uri: expect.stringMatching(/raft\.dsys$/) } },
+    ]);
     expect(readFileSync(fileURLToPath(diagnostics[0]?.codeDescription?.href ?? ''), 'utf8')).toMatch(/^# DS3004: /);
   });
 
@@ -167,7 +170,8 @@ system S {
   run R|aft on replica
 }`);
     const text = JSON.stringify((await client.request<Hover>('textDocument/hover', place)).contents);
-    expect(text).toMatch(/^.{0,40}✗ \*\*`Raft` on `replica` stops if .* crash:\*\* .* Fix: Raise `replica` from 3 to 5 nodes/);
+    expect(text).toMatch(/^.{0,40}- `replica` has 1 of 3 nodes left/);
+    expect(text).toMatch(/✗ \*\*`Raft` stops if .* crash:\*\* .* Fix: Raise `replica` from 3 to 5 nodes/);
     expect(text).toMatch(/\| any one node \| 2 crashes \|.*\| Raft \| ◔ pauses .* \| ✗ down \(1 of 3 left\), loses writes \|/);
     expect(text).not.toContain('available(');
   });
@@ -506,7 +510,9 @@ system Two {
     expect(edit?.newText).toMatch(/^accept lost_writes of db because ".+"\n {2}$/);
     const [placeholder, accepted] = await client.replace(uri, edit?.range as Range, edit?.newText ?? '');
     expect(placeholder?.code).toBe('DS2093');
-    expect(accepted?.message).toContain('accepted: ');
+    expect(accepted?.severity).toBe(4);
+    const hover = await client.request<Hover>('textDocument/hover', { textDocument: { uri }, position: accepted?.range.start });
+    expect(JSON.stringify(hover.contents)).toMatch(new RegExp(`accepted.*${edit?.newText.split('"')[1]}`, 'i'));
   });
 
   test('lenses: the verdict of the system, and Simulate above each scenario', async () => {

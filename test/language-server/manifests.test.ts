@@ -124,7 +124,10 @@ test.each(['plan.json', 'infra/main.tf'])(
     const text = drift('changes/01-web.yaml');
     const errorsIn = (diagnostics: readonly Diagnostic[]) => diagnostics.filter(({ severity }) => severity === 1);
     const [error] = errorsIn(await client.open(uri, text, 'yaml'));
-    expect(error).toMatchObject({ message: expect.stringMatching(/^Checkout .* zone `eu_west_1a` fails/), range: { start: { line: 6 } } });
+    expect(error).toMatchObject({
+      message: expect.stringMatching(/^`Checkout` .* zone `eu_west_1a` fails/),
+      range: { start: { line: 6 } },
+    });
     const params = { textDocument: { uri }, range: error?.range, context: { diagnostics: [] } };
     const [action] = await client.request<CodeAction[]>('textDocument/codeAction', params);
     const fixed = TextDocument.applyEdits(TextDocument.create(uri, 'yaml', 0, text), action?.edit?.changes?.[uri] ?? []);

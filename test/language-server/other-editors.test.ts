@@ -52,7 +52,7 @@ describe('the library', () => {
   test('is linked from findings as files', async () => {
     const broken = 'file:///other-editors/broken.dsys';
     const [finding] = await client.open(broken, text.replace('crash 1', 'crash 2'));
-    const [related] = finding?.relatedInformation ?? [];
+    const related = finding?.relatedInformation?.find(({ location }) => location.uri !== broken);
     expect(existsSync(fileURLToPath(related?.location.uri ?? ''))).toBe(true);
   });
 });

@@ -89,7 +89,8 @@ describe('completion', () => {
 
 test('a hover has the headline and what each failure does', async () => {
   const text = await hover(system('service Sh|op { needs Site, kv }'));
-  expect(text).toMatch(/\*\*Shop stops if zone `a` fails: it needs `kv`, and 1 of its 3 members is left.\*\*/);
+  expect(text).toContain('- `Shop` needs `kv`.');
+  expect(text).toContain('**`Shop` stops if zone `a` fails: `kv` has 1 of 3 nodes left, and 2 are needed.**');
   expect(text).toMatch(/\| zone `a` \| zone `b` \| any one node \|\n.*\n\| Shop \| ✗ down, loses writes \| ◔ pauses .* \| ◔ pauses .* \|/);
   expect(await hover(system('service Shop { nee|ds Site }'))).toMatch(/is down if any/);
 });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { CodeAction } from 'vscode-languageserver';
+import type { CodeAction, Hover } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
 import { type FailureScenarioResult, requests } from '../../src/output/editor-api/messages.ts';
@@ -167,5 +167,6 @@ test('one failure is one error, with an action that simulates it', async () => {
   });
   const { scenario } = await client.request<FailureScenarioResult>(requests.failureScenario, actions.at(-1)?.command?.arguments?.[0]);
   expect((await client.request<RunView>(requests.run, { uri, system: 'Shop', scenario })).passed).toBe(false);
-  expect(errors[0]?.message).toContain('`b` is a single point of failure too');
+  const hover = await client.request<Hover>('textDocument/hover', { textDocument: { uri }, position: errors[0]?.range.start });
+  expect(JSON.stringify(hover.contents)).toContain('`b` is a single point of failure too');
 });

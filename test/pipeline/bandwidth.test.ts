@@ -198,7 +198,10 @@ describe('the checks on load', () => {
         scenario R (duration: 15s) { expect throughput(Submit) >= ${0.8 * rate}/s }
       }`;
     expect([check(text(5)).overload, failuresOf(text(5))]).toEqual([undefined, []]);
-    expect(check(text(25)).overload?.message).toContain('The uplink of `v[');
+    expect(check(text(25)).overload?.explanation).toMatchObject({
+      subject: { name: expect.stringMatching(/^v\[/) },
+      outcome: { kind: 'saturated', line: 'uplink' },
+    });
     expect(run(text(25)).expectations[0]?.held).toBe(false);
   });
 });

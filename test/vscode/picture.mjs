@@ -73,7 +73,7 @@ async function animation() {
     .locator('.view-line', { hasText: /run\sCometBFT/ })
     .locator('span span', { hasText: /^CometBFT$/ })
     .first();
-  await workbench.hover(product, 'splits the network');
+  await workbench.hover(product, 'is cut off');
   await page.waitForTimeout(4_000);
   await record(4_000);
   await product.click({ position: { x: 8, y: 8 } });
@@ -125,7 +125,7 @@ async function walkthrough() {
     .locator('.view-line span', { hasText: /^stays_connected$/ })
     .first()
     .hover();
-  await page.locator('.monaco-hover:not(.hidden)', { hasText: 'can split' }).waitFor();
+  await page.locator('.monaco-hover:not(.hidden)', { hasText: 'splits if' }).waitFor();
   // It fades in, and its second part arrives later.
   await page.locator('.monaco-hover', { hasText: /Loading|Checking for/ }).waitFor({ state: 'hidden' });
   await page.waitForTimeout(4_000);

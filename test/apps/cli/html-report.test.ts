@@ -73,7 +73,7 @@ async function report(...args: string[]) {
 
 test('analyze writes one page whose policy allows only its own script and style', async () => {
   const { code, html, view, headlines } = await report('analyze', 'shop.dsys');
-  expect([code, ...headlines]).toEqual([1, 'breaks: Checkout stops if zone `a` fails']);
+  expect([code, ...headlines]).toEqual([1, 'breaks: `Checkout` stops if zone `a` fails']);
   expect(view.systems[0]?.overview.accepted[0]?.text).toContain(hostile);
   const premises = [...(view.systems[0]?.overview.notChecked ?? []), ...(view.systems[0]?.overview.assumed ?? [])].map(({ text }) => text);
   expect(premises).toContain('there are no network partitions, process pauses or restarts with a lost disk');

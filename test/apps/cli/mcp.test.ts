@@ -73,14 +73,12 @@ it('answers with a repair as a diff', async () => {
 });
 
 it('analyzes a system with the short answer of the command', async () => {
-  expect(await answer('analyze', { text: two })).toMatch(
-    /^✗ `Raft` on `replica` stops if zone `a` fails\.\n.*\n {2}Fix: Add zone[\s\S]*If this fails:/,
-  );
+  expect(await answer('analyze', { text: two })).toMatch(/^✗ `Raft` stops if zone `a` fails\.\n.*\n {2}Fix: Add zone[\s\S]*If this fails:/);
   expect(await answer('analyze', { path: 'two.dsys', system: '--help' })).toMatch(/^error: dsys: unknown system/);
 });
 
 it('checks a file or a text, in one line for each finding', async () => {
-  const found = /^two\.dsys:7:7 error DS3004: `Raft` on `replica` stops if zone `a` fails: .* Fix: Add zone/;
+  const found = /^two\.dsys:7:7 error DS3004: `Raft` stops if zone `a` fails: .* Fix: Add zone/;
   expect(await answer('check', { path: 'two.dsys' })).toMatch(found);
   expect(await answer('check', { text: two })).toMatch(/^stdin\.dsys:7:7 error DS3004/);
   expect(await answer('check', { text: 'system S { node a[3] }' })).toBe(

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import addFormats from 'ajv-formats';
 import { describe, expect, it } from 'vitest';
+import { renderFinding } from '../../../src/output/report/finding-text.ts';
 import { renderGithub } from '../../../src/output/report/github.ts';
 import { renderJson } from '../../../src/output/report/json.ts';
 import { renderJunit } from '../../../src/output/report/junit.ts';
@@ -11,7 +12,6 @@ import type { Report } from '../../../src/output/report/report.ts';
 import { renderSarif } from '../../../src/output/report/sarif.ts';
 import { SourceLocator } from '../../../src/output/report/sources.ts';
 import { plain } from '../../../src/output/report/style.ts';
-import { renderFinding } from '../../../src/output/report/text.ts';
 import { readJunit } from '../../support/readers.ts';
 import { bankText, bankUri, failing, libraryUri, places, report, requirement, spanOf } from './made-up-report.ts';
 

@@ -25,12 +25,12 @@ export default async function lateFixes(workbench) {
   await workbench.openFile('large.dsys');
   await workbench.showProblems('large.dsys');
   const problem = (hasText) => page.locator('.markers-panel .monaco-list-row', { hasText }).first();
-  await problem('1 of 3 members').waitFor();
+  await problem('1 of 3 nodes').waitFor();
 
   const word = (line, hasText) => page.locator('.view-line', { hasText: line }).locator('span span', { hasText }).first();
   await word(/node\s+keeper/, /^3$/).dblclick();
   await page.keyboard.type('4');
-  await problem('2 of 4 members').waitFor();
+  await problem('2 of 4 nodes').waitFor();
 
   await word(/run\s+Keep/, /Keep/).click();
   const fix = page.locator('.action-widget .monaco-list-row', { hasText: /from 4 to 7 nodes/ }).first();

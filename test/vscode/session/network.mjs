@@ -22,7 +22,7 @@ export default async function network(workbench) {
   await page.locator('.codelens-decoration a', { hasText: 'System view' }).first().click();
   const panel = await workbench.webview();
   await panel
-    .getByText(/can split under/)
+    .getByText(/splits if/)
     .first()
     .waitFor();
   await workbench.picture('network-system');

@@ -15,7 +15,7 @@ export default async function playback(workbench) {
   await page.locator('.monaco-editor .squiggly-error').first().waitFor({ state: 'attached' });
   await page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();
   await page
-    .locator('.quick-input-list .monaco-list-row', { hasText: /Checkout loses/ })
+    .locator('.quick-input-list .monaco-list-row', { hasText: /Checkout`? misses its `?rpo/ })
     .first()
     .click();
 

@@ -11,7 +11,7 @@ export default async function readme(workbench) {
   const { page } = workbench;
   const text = await readFile(new URL('../../../README.md', import.meta.url), 'utf8');
   const [, chain] = /```dsys\r?\n(.*?)```/s.exec(text);
-  const [, sentence] = /```text\r?\n(.*) …/.exec(text);
+  const [, sentence] = /```text\r?\n(.*)/.exec(text);
   const file = path.join(workbench.workspace, 'chain.dsys');
   await writeFile(file, chain);
   await workbench.openFile('chain.dsys');

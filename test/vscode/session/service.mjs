@@ -20,7 +20,7 @@ export default async function service(workbench) {
   const word = line(/service\s+Checkout/)
     .locator('span span', { hasText: /Checkout/ })
     .first();
-  await workbench.hover(word, /Checkout stops if zone/);
+  await workbench.hover(word, /Checkout`? stops if zone/);
   await workbench.picture('service-stops');
 
   await word.click();

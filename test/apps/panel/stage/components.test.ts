@@ -84,7 +84,7 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
 
   test('the first screen of a replay has the harm and its cause, and it plays by keyboard', async () => {
     await showReplay('drill-run', reported('drill'));
-    expect(await page.locator('h1').innerText()).toContain('Checkout lost the last 2min of its writes after zone east failed');
+    expect(await page.locator('h1').innerText()).toContain('Checkout loses the last 2min of its writes after zone east fails');
     expect(await namesOf('.origin')).toEqual(['orders']);
     for (const part of [page.locator('.origin'), box('Checkout')]) {
       const { y, height } = await part.boundingBox();
