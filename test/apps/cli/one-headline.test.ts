@@ -28,7 +28,7 @@ test.each(readdirSync(inputs))('each error of %s has one headline', async (name)
   const print = async (...args: string[]): Promise<string> => (await dsys.runNext([...args, name], folder)).stdout;
 
   const errors = [...(await print('check')).matchAll(/^error\[(\w+)\]: (.*)/gm)];
-  const analysis = (await print('analyze')).replace(/\s+/g, ' ');
+  const analysis = (await print('analyze')).replace(/\s+/g, ' ').replace(/✗ In `\w+`,/g, '✗');
   const diff = await print('diff', 'before.dsys');
   const run = quickReplays.includes(name) ? await print('run') : null;
   const diagnostics = await client.open(pathToFileURL(join(folder, name)).href, text);
@@ -39,6 +39,6 @@ test.each(readdirSync(inputs))('each error of %s has one headline', async (name)
     expect.soft(analysis).toContain(`✗ ${headline}.`);
     expect.soft(diff).toContain(`New error: ${headline}. [${code} `);
     expect.soft(inEditor).toContainEqual([code, headline]);
-    if (run !== null) expect.soft(run).toContain(`FAIL  ${headline} (${code})`);
+    if (run !== null) expect.soft(run).toContain(`FAIL  ${headline} (${code}`);
   }
 });

@@ -169,7 +169,7 @@ describe('without a repair', () => {
 
   test('it quotes the problem that no decision touches', () => {
     const repair = repaired(system('node api[2]  faults F { crash 1 of api }  service Web { needs atleast(api.size, api) }'));
-    expect(repair).toMatchObject({ outcome: 'impossible', conflict: [], unmet: [expect.stringContaining('Web stops')] });
+    expect(repair).toMatchObject({ outcome: 'impossible', conflict: [], unmet: [expect.stringContaining('`Web` stops')] });
   });
 });
 
