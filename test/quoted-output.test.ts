@@ -85,6 +85,7 @@ const testedElsewhere = [
   ['background/marketplace', ''],
   ['guides/first-simulation', 'at worst'],
   ['guides/migrations', '`add fresh'],
+  ['guides/migrations', 'During step'],
   ['guides/propagation', 'needs uplinks'],
   ['guides/recovery', '`Dns` never'],
   ['guides/recovery', '`Api` stops'],
