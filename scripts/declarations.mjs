@@ -9,6 +9,7 @@ const files = {
   'base/recovery-row': 'cjs',
   'base/repair': 'cjs',
   'base/replay': 'cjs',
+  'base/units': 'cjs',
   'output/report/json-report': 'cjs',
   'apps/langium/index': 'js',
   'language/frontend/generated/ast': 'js',

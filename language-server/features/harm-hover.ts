@@ -21,10 +21,11 @@ export function hoverHarms(session: Session, uri: string, offset: number, isExte
   if (!lines) return [];
   return harms.flatMap((finding) => {
     const reasons = [...listReasons(finding), ...listRemarks(finding)];
-    const details = [finding.expected?.because, finding.why, finding.source].filter((text) => text && !reasons.includes(text));
+    const details = [finding.why, finding.source].filter((text) => text && !reasons.includes(text));
     return [
       harms.length > 1 ? `**${markdownText(headlineOf(finding))}**` : '',
       reasons.map((reason) => `- ${markdownText(reason)}`).join('\n'),
+      finding.expected ? `**Accepted:** ${markdownText(finding.expected.because ?? 'the file expects it')}` : '',
       ...writeAdvice(finding, lines),
       isExtension ? writeLinks(session, finding, lines) : '',
       details.length > 0 ? `*${markdownText(details.join(' '))}*` : '',

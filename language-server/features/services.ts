@@ -48,8 +48,8 @@ export function serviceHints(session: Session, uri: string, range: Range): Inlay
 const maxLabelLength = 100;
 
 /** The headline without its subject and its reason, which the finding has. */
-function labelOf({ name, headline, holds }: ServiceSummary): string {
-  const [said = ''] = (headline.startsWith(`${name} `) ? headline.slice(name.length + 1) : headline).replaceAll('`', '').split(': ');
+function labelOf({ name, headline, hint, holds }: ServiceSummary): string {
+  const said = (hint ?? (headline.startsWith(`${name} `) ? headline.slice(name.length + 1) : headline)).replaceAll('`', '');
   const label = `${said.replaceAll('. It ', ' · ')}${holds === 'undecided' ? ' · not fully checked' : ''}`;
   return label.length > maxLabelLength ? `${label.slice(0, maxLabelLength - 1)}…` : label;
 }

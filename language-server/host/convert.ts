@@ -2,7 +2,7 @@ import type { Diagnostic, Location, Range, TextEdit } from 'vscode-languageserve
 import type { Finding, TextEdit as FixEdit, Severity } from '../../src/base/finding.ts';
 import type { LineIndex, Span } from '../../src/base/source.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
-import { listNotes } from '../../src/output/words/findings.ts';
+import { listNotes, writeWhy } from '../../src/output/words/findings.ts';
 
 /** Looks up a file's line index. Returns undefined if the file is unavailable. */
 export type LinesOf = (uri: string) => LineIndex | undefined;
@@ -24,8 +24,8 @@ export function toTextEdit(edit: FixEdit, lines: LineIndex): TextEdit {
   return { range: toRange(edit.span, lines), newText: edit.text };
 }
 
-/** Converts a finding to a diagnostic. That of a harm has one line, and the hover has the rest. */
-export function toDiagnostic(finding: Finding, linesOf: LinesOf, pages: Pages): Diagnostic | undefined {
+/** Converts a finding to a diagnostic. That of a harm has one line if a hover has the rest. */
+export function toDiagnostic(finding: Finding, linesOf: LinesOf, pages: Pages, hasHover: boolean = true): Diagnostic | undefined {
   const lines = linesOf(finding.span.uri);
   if (!lines) return undefined;
   const related = (finding.labels ?? []).flatMap((label) => {
@@ -40,14 +40,15 @@ export function toDiagnostic(finding: Finding, linesOf: LinesOf, pages: Pages): 
     code: finding.code,
     codeDescription: link === undefined ? undefined : { href: link },
     source: 'dsys',
-    message: finding.explanation ? finding.message : writePlainMessage(finding),
+    message: finding.explanation && hasHover ? finding.message : writePlainMessage(finding),
     tags: finding.tags?.map((tag) => (tag === 'unnecessary' ? 1 : 2)),
     relatedInformation: related.length > 0 ? related : undefined,
   };
 }
 
 function writePlainMessage(finding: Finding): string {
-  const { message, why, help, source } = finding;
+  const { message, help, source } = finding;
+  const why = writeWhy(finding);
   return [message, why && `Why: ${why}`, ...listNotes(finding), help && `Help: ${help}`, source && `Source: ${source}`]
     .filter(Boolean)
     .join('\n');

@@ -20,7 +20,6 @@ import { joined, onOneLine } from '../analysis/wording/words.ts';
 import type { Finding } from '../base/finding.ts';
 import { type GapName, gapId } from '../base/gap-names.ts';
 import { WeakMemo } from '../base/memo.ts';
-import { predicateOf } from '../base/outcomes.ts';
 import type { Span } from '../base/source.ts';
 import { contains } from '../base/source.ts';
 import { type Caveat, distinct, type Sentence, type Statement, type StatementKind, wholeSystem } from '../base/statement.ts';
@@ -118,14 +117,7 @@ export function systemSummary(report: CheckReport, checked: CheckedSystem, { sce
         topic,
         risk: { outcomes, faultModels, deployment: deployment.called },
       };
-      if (isAccepted) return acceptedFor(statement, reasonsOf(lines));
-      // An error of the same deployment has already said what these faults take away.
-      const hasError = checked.findings.some(
-        (each) => isError(each) && each.deployment === deployment.called && faultModels.includes(each.faultModel ?? null),
-      );
-      return errors > 0 && hasError && risk.isOfFaults
-        ? { ...statement, briefText: `${risk.parts.subject} ${predicateOf(outcomes)}, too` }
-        : statement;
+      return isAccepted ? acceptedFor(statement, reasonsOf(lines)) : statement;
     }),
     ...code.acceptances.flatMap((line) => {
       const names = checked.services.flatMap(({ name, externals }) =>

@@ -75,7 +75,7 @@ function toFaultLine(budget: Budget): FaultLine {
   return { span, kind: allowedBy[kind][0] ?? null, count: countsNodes ? budget.count : null };
 }
 
-/** A fault that is repaired at once is a restart, and crashes in a row are one fault. */
+/** A fault that is repaired at once is a restart, and crashes or restarts in a row are one fault. */
 export function explainSequenceTrigger(system: System, model: FaultModel | null, sequence: Sequence): Trigger {
   const faults: Fault[] = [];
   for (const [at, { fault, isRepair }] of sequence.entries()) {
@@ -86,7 +86,8 @@ export function explainSequenceTrigger(system: System, model: FaultModel | null,
     const [next] = fault.domain >= 0 ? listZoneFaults(system, kind, [fault.domain]) : listNodeFaults(system, kind, fault.nodes);
     const last = faults.at(-1);
     if (next === undefined) continue;
-    if (kind === 'crash' && last?.kind === kind) faults.splice(-1, 1, { ...last, names: [...last.names, ...next.names] });
+    if (fault.kind === 'crash' && !isRepair && last?.kind === kind && !last.noun)
+      faults.splice(-1, 1, { ...last, names: [...last.names, ...next.names] });
     else faults.push(next);
   }
   return { ...createTrigger(system, model, faults), isOrdered: true };

@@ -44,7 +44,7 @@ export function explainViolation(
     outcome: findOutcome(requirement, failure, deployment, causes),
     trigger: model ? triggerWithin(model, listSpentBudgets(failure, facts, model), named) : noTrigger,
     facts: causes,
-    asides: listAsides(failure, facts),
+    asides: listAsides(failure, facts).filter(({ kind }) => kind !== 'placement' || !isBesideThePoint(requirement, failure, facts)),
   };
 }
 
@@ -86,14 +86,19 @@ export function listViolationFacts(requirement: Requirement, failure: Requiremen
   const found = listEngineFacts(failure, facts);
   const isArithmetic = failure.cause.kind === 'numbers';
   const sentence = findSentence(requirement, failure, facts, !isArithmetic);
-  if (sentence !== null && isArithmetic) return [...found, { kind: 'authored', sentence }];
-  if (sentence !== null) return [{ kind: 'authored', sentence }, ...(isBesideThePoint(requirement, failure, facts) ? [] : found)];
+  if (sentence !== null && isArithmetic) return [...found, ...quoteAuthor(sentence)];
+  if (sentence !== null) return [...quoteAuthor(sentence), ...(isBesideThePoint(requirement, failure, facts) ? [] : found)];
   if (found.length > 0 && (!isArithmetic || facts.deployment.goal)) return found;
   const because = requirement.because?.trim().replace(/\.$/, '');
   const reason: Fact[] = because ? [{ kind: 'authored', sentence: because }] : [];
   const bound = explainBound(failure.part, facts);
   const all = [...found, ...reason, ...(bound ? [bound] : explainValues(failure.part, facts))];
   return all.length > 0 ? all : [{ kind: 'unmet', requirement: requirement.kind }];
+}
+
+/** Each sentence is one fact. */
+function quoteAuthor(written: string): Fact[] {
+  return written.split(/(?<=[^.]{3})\. (?=[A-Z])/).map((sentence) => ({ kind: 'authored', sentence }));
 }
 
 /** A single sentence for a condition of several parts is only used for the parts that the engine can't explain. */
@@ -116,7 +121,7 @@ function listEngineFacts({ cause, network, part }: RequirementFailure, facts: Fa
     network ? explainDamage(facts, network, deployment.goal ? findLimit(part, network.figure, facts) : null) : [];
   switch (cause.kind) {
     case 'intersect':
-      return [explainOverlap(system, cause.split)];
+      return [{ ...explainOverlap(system, cause.split), stake: findStake(cause.split.shared, facts) }];
     case 'available':
       return [...listSilent(cause.silent, facts), ...explainQuorumLoss(system, cause.part, nameQuorum(cause.quorum, facts), cause.loss)];
     case 'no-quorum':
@@ -130,6 +135,15 @@ function listEngineFacts({ cause, network, part }: RequirementFailure, facts: Fa
     case 'numbers':
       return network?.figure === 'stays_connected' ? [] : damage();
   }
+}
+
+/** The share that these nodes have of the weight, if unequal weights decide the quorums. */
+function findStake(nodes: readonly number[], { deployment }: Facts): number | undefined {
+  const quorum = deployment.quorums[0]?.system;
+  if (quorum?.kind !== 'weighted' || new Set(quorum.weights).size === 1) return undefined;
+  const sum = (weights: readonly number[]): number => weights.reduce((total, weight) => total + weight, 0);
+  const chosen = new Set(nodes);
+  return sum(quorum.weights.filter((_, at) => chosen.has(quorum.nodes[at] as number))) / sum(quorum.weights) || undefined;
 }
 
 export function listSilent(nodes: readonly number[], { system, deployment }: Facts): Fact[] {

@@ -101,7 +101,9 @@ export class DocumentChecker {
     const here = (span: Span): Span => (span.uri === own ? span : { uri: own, start: 0, end: 0 });
     const findings = report.findings.flatMap((finding) => {
       const labels = [...(finding.span.uri === own ? [] : [{ span: finding.span, message: 'found here' }]), ...(finding.labels ?? [])];
-      return toDiagnostic({ ...finding, span: here(finding.span), labels }, (each) => this.workspace.parse(each).lines, this.pages) ?? [];
+      return (
+        toDiagnostic({ ...finding, span: here(finding.span), labels }, (each) => this.workspace.parse(each).lines, this.pages, false) ?? []
+      );
     });
     for (const { location } of findings.flatMap((each) => each.relatedInformation ?? [])) location.uri = this.toDocument(location.uri);
     const isImported = (): boolean => isLibraryUri(own) || this.workspace.dependants(own).length > 0;

@@ -9,7 +9,13 @@ export interface Servers {
 export type LoadFigure = 'mean' | 'p50' | 'p90' | 'p99' | 'p999' | 'max' | 'utilization' | 'failures';
 
 export type LoadFact =
-  | ({ readonly kind: 'busy'; readonly utilization: number; readonly usual?: number | undefined; readonly limit?: number } & Servers)
+  | ({
+      readonly kind: 'busy';
+      readonly utilization: number;
+      readonly usual?: number | undefined;
+      readonly limit?: number;
+      readonly precision?: 'least' | 'estimate';
+    } & Servers)
   | ({ readonly kind: 'backlog'; readonly utilization: number } & Servers)
   /** `needed` is null if the answers never come. */
   | ({ readonly kind: 'workers'; readonly workers: number; readonly needed: number | null } & Servers)

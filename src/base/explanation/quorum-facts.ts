@@ -35,8 +35,14 @@ export type QuorumFact =
   | { readonly kind: 'quorum-away' }
   | { readonly kind: 'no-quorum'; readonly quorum: string | null }
   | { readonly kind: 'not-running'; readonly names: readonly string[]; readonly protocol: string }
-  /** Quorums of these sizes share only nodes that can be Byzantine, at once or `inTurn`. */
-  | { readonly kind: 'overlap'; readonly sizes: readonly number[]; readonly shared: number; readonly inTurn?: boolean }
+  /** Quorums of these sizes share only nodes that can be Byzantine, at once or `inTurn`. `stake` is their share of the weight. */
+  | {
+      readonly kind: 'overlap';
+      readonly sizes: readonly number[];
+      readonly shared: number;
+      readonly inTurn?: boolean;
+      readonly stake?: number | undefined;
+    }
   | {
       readonly kind: 'list-overlap';
       readonly names: readonly string[];

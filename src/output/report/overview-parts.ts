@@ -49,9 +49,13 @@ export const tightLimits: Limits = { others: 2, rows: 8, downtimes: 1, causes: 3
 export const noLimits: Limits = { others: Infinity, rows: Infinity, downtimes: Infinity, causes: Infinity, premises: Infinity };
 
 /** The headline as a sentence. With `needsSystem`, it says which system it is about. */
-export function headlineSentence({ system }: SystemOverview, { text, verdict, namesSystem }: Headline, needsSystem: boolean): string {
+export function headlineSentence(
+  { system }: SystemOverview,
+  { text, verdict, namesSystem, cause, code }: Headline,
+  needsSystem: boolean,
+): string {
   const scope = needsSystem && !namesSystem ? `In \`${system}\`, ` : '';
-  return `${scope}${text}${verdict === 'accepted' ? ' (accepted)' : ''}.`;
+  return `${scope}${text}${verdict === 'accepted' ? ' (accepted)' : ''}${cause === null && code !== null ? ` [${code}]` : ''}.`;
 }
 
 export function causeSentence({ cause, code }: Headline): string[] {

@@ -21,7 +21,7 @@ const verbs: Readonly<Record<FaultKind, Forms>> = {
   drift: ['gets a drifting clock', 'get drifting clocks'],
   'due-crash': ['is set to crash', 'are set to crash'],
   messages: ['messages', 'messages'],
-  restart: ['restarts', 'restart'],
+  restart: ['restarts', 'restart one after another'],
   repair: ['is repaired', 'are repaired'],
 };
 

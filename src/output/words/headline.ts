@@ -2,7 +2,7 @@ import type { Explanation, Outcome } from '../../base/explanation/explanation.ts
 import { findDecisiveFact } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
 import { checkOutcomes, phraseAlways } from './check-outcomes.ts';
-import { phraseFact, phraseFacts } from './facts.ts';
+import { phraseFacts, phraseReasons } from './facts.ts';
 import { phraseFaults } from './faults.ts';
 import { listNames, measure, type OutcomeTable, quote, toSentence } from './grammar.ts';
 import { replayOutcomes } from './replay-events.ts';
@@ -39,13 +39,16 @@ export function writeHeadline(explanation: Explanation): string {
 
 /** The headline and the fact that decides, for a view that has one line. It has no full stop. */
 export function writeLine(explanation: Explanation): string {
-  const last = findDecisiveFact(explanation);
-  return last ? `${writeHeadline(explanation)}: ${phraseFact(last)}` : writeHeadline(explanation);
+  const decisive = findDecisiveFact(explanation);
+  // Without the nodes that a plan takes away, the count wouldn't add up.
+  return writeInFull({ ...explanation, facts: explanation.facts.filter((fact) => fact === decisive || fact.kind === 'absent') });
 }
 
 /** All of an explanation in one line, for a table that has no room for a list. */
 export function writeInFull(explanation: Explanation): string {
-  return explanation.facts.length > 0 ? `${writeHeadline(explanation)}: ${phraseFacts(explanation.facts)}` : writeHeadline(explanation);
+  // A plan lists its steps by itself.
+  const facts = explanation.facts.filter(({ kind }) => kind !== 'plan-step');
+  return facts.length > 0 ? `${writeHeadline(explanation)}: ${phraseReasons(facts)}` : writeHeadline(explanation);
 }
 
 /** "stops if zone `a` fails: …", for a card whose title is the subject. */

@@ -14,6 +14,8 @@ import {
 import type { FactTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
 
+const precisions = { least: 'at least ', estimate: 'about ' } as const;
+
 export const loadFacts: FactTable<LoadFact> = {
   busy: {
     sentence(fact) {
@@ -24,7 +26,7 @@ export const loadFacts: FactTable<LoadFact> = {
       }
       const before = usual === undefined ? '' : `, instead of ${formatShare(usual)}`;
       if (utilization < 1) return `${phraseServers(fact)} ${agreeWith(fact, 'is', 'are')} ${formatShare(utilization)} busy${before}`;
-      return `${phraseServers(fact)} ${agreeWith(fact, 'gets', 'get')} ${formatShare(utilization)} of the work that ${agreeWith(fact, 'it', 'they')} can do${before}`;
+      return `${phraseServers(fact)} ${agreeWith(fact, 'gets', 'get')} ${fact.precision && utilization < Infinity ? precisions[fact.precision] : ''}${formatShare(utilization)} of the work that ${agreeWith(fact, 'it', 'they')} can do${before}`;
     },
   },
   backlog: { sentence: (fact) => `${phraseServers(fact)} must work off a backlog while ${formatShare(fact.utilization)} busy` },

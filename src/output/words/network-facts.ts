@@ -40,7 +40,7 @@ export const networkFacts: FactTable<NetworkFact> = {
   },
   draws: {
     sentence: ({ misses, total, risk }) =>
-      `this happens in ${formatCount(misses)} of ${counted(total, 'random draw')} of the faults${risk === null ? '' : `, and the accepted risk is ${formatRatio(risk)}`}`,
+      `this is one example, and ${formatCount(misses)} of ${counted(total, 'random draw')} ${agree(misses, 'fails', 'fail')}${risk === null ? '' : `, above the accepted ${formatRatio(risk)}`}`,
   },
   'other-cuts': { sentence: ({ count, noun }) => `${counted(count, `other ${noun}`)} can split it too` },
   'spread-time': {

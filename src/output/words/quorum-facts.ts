@@ -1,6 +1,6 @@
 import type { FactOf } from '../../base/explanation/explanation.ts';
 import type { Comparator, FaultFigure, NamedValue, QuorumFact } from '../../base/explanation/quorum-facts.ts';
-import { counted, enumerated, formatCount, formatNumber, formatRatio, formatTime } from '../../base/units.ts';
+import { counted, enumerated, formatCount, formatNumber, formatRatio, formatShare, formatTime } from '../../base/units.ts';
 import type { FactTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
 
@@ -101,8 +101,9 @@ export const quorumFacts: FactTable<QuorumFact> = {
   partitions: { sentence: describePartitions },
 };
 
-function describeOverlap({ sizes, shared, inTurn }: FactOf<'overlap'>): string {
+function describeOverlap({ sizes, shared, inTurn, stake }: FactOf<'overlap'>): string {
   const quorums = `${sizes.length === 3 ? 'three' : 'two'} quorums`;
+  if (stake !== undefined) return `with ${formatShare(stake)} of the weight, Byzantine nodes can complete two conflicting quorums`;
   if (sizes.includes(0)) return `an empty set counts as a quorum, so ${quorums} can have no member in common`;
   const sized =
     new Set(sizes).size === 1

@@ -6,7 +6,7 @@ export function writeRunHelp({ facts, trigger }: Explanation): string {
   const forSide = facts.filter(({ kind }) => kind === 'wrong-side');
   const help = [...facts, ...forSide].map(helpWith).findLast(Boolean);
   if (help) return help;
-  const survive = trigger.faults.length > 0 ? 'Make the system recover sooner from this fault' : 'Change the system';
+  const survive = trigger.faults.length > 0 ? 'Make the system survive this fault' : 'Change the system';
   return `${survive}, or relax the expectation.`;
 }
 

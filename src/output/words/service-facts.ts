@@ -40,7 +40,7 @@ export const serviceFacts: FactTable<ServiceFact> = {
     sentence({ names }) {
       if (names.length === 0) return 'a cycle of needs keeps a part of it down';
       if (names.length === 1) return `${listNames(names)} needs its own nodes to start`;
-      return `${listNames(names)} wait for each other${names.length > 2 ? ' in a cycle' : ''}, so none of them can start`;
+      return `${listNames(names)} wait for each other${names.length > 2 ? ' in a cycle, so none of them' : ', so neither'} can start`;
     },
   },
 };

@@ -1,4 +1,5 @@
 import type { Steps } from '../../analysis/fixes/search-step.ts';
+import type { Finding } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import type { RepairSize } from '../../base/repair.ts';
 import type { Decision, Option } from './decision.ts';
@@ -33,11 +34,12 @@ export function* explainSize(search: Search, decision: Decision, { best, least, 
     while (low < high) {
       const middle = (low + high) >> 1;
       const trial = yield* search.try(new Map([...least.choice, [decision, options[middle] as Option]]));
-      if (trial && !hasCode(trial, problem.code)) high = middle;
+      if (trial && !mayHave(trial, problem)) high = middle;
       else low = middle + 1;
     }
     sizes.push({ nodes: group.size + countAdded(options[high] as Option), goal: goalOf(best.system, problem) });
   }
+  if (!sizes.some(({ nodes }) => nodes === group.size + countAdded(chosen))) return [];
   return new Set(sizes.map(({ nodes }) => nodes)).size > 1 ? sizes.sort((a, b) => a.nodes - b.nodes) : [];
 }
 
@@ -47,4 +49,9 @@ function countAdded({ added }: Option): number {
 
 function hasCode(trial: Trial, code: string): boolean {
   return problemsOf(trial).some((problem) => problem.code === code);
+}
+
+/** A stop stands for the goals that it breaks, so it may hide this problem. */
+function mayHave(trial: Trial, { code, severity }: Finding): boolean {
+  return hasCode(trial, code) || (severity === 'error' && problemsOf(trial).some(({ outcomes }) => outcomes?.includes('stops')));
 }

@@ -4,6 +4,12 @@ import type { Outcome } from '../../../src/base/explanation/explanation.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
 import { describeFact } from '../../../src/output/words/facts.ts';
 import { writeHeadline } from '../../../src/output/words/headline.ts';
+import { loadFacts } from '../../../src/output/words/load-facts.ts';
+import { networkFacts } from '../../../src/output/words/network-facts.ts';
+import { quorumFacts } from '../../../src/output/words/quorum-facts.ts';
+import { recoveryFacts } from '../../../src/output/words/recovery-facts.ts';
+import { scopeFacts } from '../../../src/output/words/scope-facts.ts';
+import { serviceFacts } from '../../../src/output/words/service-facts.ts';
 import { judgeFact, judgeHeadline } from './rules.ts';
 import { runFactSamples, runOutcomeSamples } from './run-samples.ts';
 import { factSamples, nameNodes, outcomeSamples } from './samples.ts';
@@ -24,6 +30,15 @@ const headlines = [
 
 test('each sample follows the rules', () => {
   expect([...headlines.flatMap(judgeHeadline), ...facts.flatMap(judgeFact)]).toEqual([]);
+});
+
+test('checks and runs share no kind by accident', () => {
+  const ofRuns = new Set(runFactSamples(1).map(({ kind }) => kind));
+  expect(
+    Object.keys({ ...serviceFacts, ...quorumFacts, ...networkFacts, ...recoveryFacts, ...loadFacts, ...scopeFacts }).filter((kind) =>
+      ofRuns.has(kind as never),
+    ),
+  ).toEqual([]);
 });
 
 test('the rules reject what they are about', () => {

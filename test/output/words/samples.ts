@@ -47,6 +47,7 @@ export function factSamples(count: number): Fact[] {
     overlap: [
       { sizes: [count + 2, count + 2], shared: count },
       { sizes: [count + 3, count + 2], shared: count, inTurn: true },
+      { sizes: [4, 4], shared: 2, stake: 0.38 },
       { sizes: [count, count, count], shared: 0 },
     ],
     'list-overlap': [{ names: nameNodes(2), shared: count, byzantine: Math.min(1, count), needed: count + 1 }],

@@ -84,7 +84,16 @@ function overloadedNodes(checked: SystemUnderCheck, load: SystemLoad): Finding[]
       code: 'DS3601',
       severity: certain ? 'error' : 'warning',
       span: place.span,
-      ...tell(explainOverload(system, load, nodes, noTrigger, { utilization: worst.utilisation }), place.labels),
+      ...tell(
+        explainOverload(
+          system,
+          load,
+          nodes,
+          noTrigger,
+          certain ? { utilization: worst.certain(), precision: 'least' } : { utilization: worst.utilisation, precision: 'estimate' },
+        ),
+        place.labels,
+      ),
       why: `${arithmetic(worst, load)}. A node keeps up only if each second brings less than a second of work.${
         certain && !worst.isRated ? ' The messages that the code always sends are enough to overload it.' : ''
       }`,
@@ -120,7 +129,11 @@ function overloadedAfter(
       severity: 'warning',
       span: place.span,
       ...tell(
-        explainOverload(system, left, nodes, explainTrigger(system, model, outage), { utilization: worst.utilisation, usual: now }),
+        explainOverload(system, left, nodes, explainTrigger(system, model, outage), {
+          utilization: worst.utilisation,
+          usual: now,
+          precision: 'estimate',
+        }),
         place.labels,
       ),
       why: `${arithmetic(worst, left)}. The nodes that are left carry the whole load. If f of n nodes are down, a load of ρ each becomes ρ·n/(n − f). From 100% on, the queue grows until calls time out.`,
@@ -276,7 +289,7 @@ function explainOverload(
   load: SystemLoad,
   nodes: readonly NodeLoad[],
   trigger: Trigger,
-  figures: Pick<FactOf<'busy'>, 'utilization' | 'usual'>,
+  figures: Pick<FactOf<'busy'>, 'utilization' | 'usual' | 'precision'>,
 ): Explanation {
   const worst = nodes[0] as NodeLoad;
   const [name = '', ...others] = nodeNames(

@@ -3,6 +3,7 @@ import { inBoth, type Versions } from '../../../base/versions.ts';
 import type { Configuration } from '../../../language/model/expand/change-states.ts';
 import { listOwnServices, type PartitionGoal } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
+import { tell } from '../../../output/words/findings.ts';
 import { Engine } from '../../engine/index.ts';
 import { partitionGoal } from '../../goals/partitions/index.ts';
 import { findRegressions } from '../../goals/regressions.ts';
@@ -38,9 +39,19 @@ export function compareFinalGoals(
     }
     const sheet = createSheet(new CheckFindings(cards.now));
     goal.explain(sheet);
-    const reason =
-      sheet.remarks.findings.findLast(({ severity }) => severity === 'error')?.message ?? `${subject} misses its ${goal.noun}.`;
-    missed.push({ code: 'DS3950', severity: 'error', span: change.nameSpan, message: `After \`${change.name}\`, ${reason}` });
+    const { explanation, message = `${subject} misses its ${goal.noun}.` } =
+      sheet.remarks.findings.findLast(({ severity }) => severity === 'error') ?? {};
+    const phase = { step: change.name, isDone: true };
+    const told = explanation
+      ? tell({ ...explanation, trigger: { ...explanation.trigger, phase } })
+      : { message: `After \`${change.name}\`, ${message}` };
+    missed.push({
+      code: 'DS3950',
+      severity: 'error',
+      span: change.nameSpan,
+      ...told,
+      help: 'Choose other members, zones or settings for the final state.',
+    });
   }
   for (const service of assessor.services.length > 0 ? listOwnServices(final) : []) {
     const met = cards.now.get(partitionGoal, service).filter(({ verdict }) => verdict.kind === 'holds');

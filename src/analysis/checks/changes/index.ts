@@ -5,7 +5,9 @@ import { Cancelled, OutOfWork, Work } from '../../../base/work.ts';
 import type { Configuration } from '../../../language/model/expand/change-states.ts';
 import { displayName } from '../../../language/model/product.ts';
 import type { ChangeCode } from '../../../language/model/system-code.ts';
+import { headlineOf } from '../../../output/words/findings.ts';
 import { capitalised } from '../../../output/words/grammar.ts';
+import { writeInFull } from '../../../output/words/headline.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import type { CaveatReporter } from '../../scorecard/caveats.ts';
 import { joined } from '../../wording/words.ts';
@@ -323,7 +325,7 @@ class ChangeCheck {
       name,
       isSafe: error || exposed.length > 0 ? false : notChecked.length === 0 || 'undecided',
       headline:
-        error?.message.replace(/\.$/, '') ??
+        (error?.explanation ? writeInFull(error.explanation) : error && headlineOf(error)) ??
         claim ??
         (notChecked.length > 0
           ? shared.findings[0]

@@ -1,10 +1,11 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { Replay } from '../../../base/replay.ts';
 import { formatRatio } from '../../../base/units.ts';
 import type { Goal, Service } from '../../../language/model/service.ts';
 import { tell } from '../../../output/words/findings.ts';
+import { listNames } from '../../../output/words/grammar.ts';
 import { shareText } from '../../../theory/probability/downtime.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import type { Engine } from '../../engine/index.ts';
@@ -60,7 +61,7 @@ export function availabilityFinding(
       ? 'Lower the goal. Nothing that can fail is up all the time.'
       : external !== undefined
         ? `No change to your own nodes can meet this goal. Add an alternative to ${nameOf(graph, external)}, move it to \`prefers\`, or lower the goal.`
-        : '`dsys analyze --verbose` ranks the causes and the fixes.';
+        : `${adviseOnCause(largest)}\`dsys analyze --verbose\` ranks the causes and the fixes.`;
   return {
     code: 'DS3903',
     severity: 'error',
@@ -82,8 +83,14 @@ export function availabilityFinding(
 
 const yearlyReplay: Replay = { faults: [], measure: { kind: 'none', reason: 'yearly' }, faultModel: null };
 
-function explainYearlyCause(graph: ServiceGraph, { kind, isOverlap, failures, time }: YearlyCause): Fact {
+function explainYearlyCause(graph: ServiceGraph, { kind, isOverlap, failures, time }: YearlyCause): FactOf<'yearly-cause'> {
   const { nodes = [], ...others } = failures;
   const names = [...nameFailures(graph, others).names, ...foldNodeNames(graph, nodes)];
   return { kind: 'yearly-cause', cause: isOverlap ? 'overlap' : kind, names, time };
+}
+
+function adviseOnCause(largest: FactOf<'yearly-cause'> | undefined): string {
+  if (!largest?.names.length) return '';
+  if (largest.cause === 'failover') return 'Make those failovers faster. ';
+  return `Add redundancy for ${listNames(largest.names)}, or repair faster (\`mttr\`). `;
 }

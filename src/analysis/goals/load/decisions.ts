@@ -10,7 +10,7 @@ export function listRetryDecisions({ serviceCalls = [] }: SystemCode): GoalDecis
     if (typeof written?.value !== 'number') return [];
     const { value, span } = written;
     const lowerTo = (retries: number): Value => ({
-      title: `Lower the \`retries\` of \`${workload}\` from ${value} to ${retries}, so that callers see more errors`,
+      title: `Lower the \`retries\` of \`${workload}\` from ${value} to ${retries} (callers then see more errors)`,
       edits: [{ span, text: String(retries) }],
       cost: 1,
       needsError: retries === 0,

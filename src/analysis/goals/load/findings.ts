@@ -45,7 +45,10 @@ export class LoadFindings {
     const { measure, limit, span } = goal;
     const { sample, value } = miss;
     const busiest = bottleneckOf(graph, sample.hops);
-    const cause: Fact[] = busiest ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: busiest.utilization }] : [];
+    const cause: Fact[] =
+      busiest && (measure !== 'failures' || busiest.utilization > busy)
+        ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: busiest.utilization }]
+        : [];
     const compared: Fact = { kind: 'load-goal', figure: measure, value, limit, isEstimate: miss.isEstimate };
     const figure =
       measure === 'failures'

@@ -1,4 +1,5 @@
 import { certainStop } from '../../../base/explanation/check-outcomes.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding, FindingCode, Label, Witness } from '../../../base/finding.ts';
 import { outcomes, predicateOf } from '../../../base/outcomes.ts';
@@ -6,15 +7,17 @@ import { contains, spanNear } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import { displayName, hiddenParameters } from '../../../language/model/product.ts';
-import { isMet } from '../../../language/model/quorum-values.ts';
+import { isMet, nodesOfQuorum } from '../../../language/model/quorum-values.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { isQuorum } from '../../../language/model/value-operations.ts';
+import type { QuorumSystem } from '../../../language/model/values.ts';
 import { tell } from '../../../output/words/findings.ts';
 import { toSentence } from '../../../output/words/grammar.ts';
 import { type FaultSet, goneNodes, noFaults, unresponsive } from '../../../theory/quorums/fault-sets.ts';
 import { silentNodes } from '../../facts/answering.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import { explainQuorumLoss } from '../../harms/quorums.ts';
 import { explainViolation, listSilent, nameDeployment, nameQuorum } from '../../harms/violation.ts';
 import { requirementReplay, stopReplay } from '../../replay/replays.ts';
 import { breakingFaults, type RequirementFailure, separateSets } from '../../rules/breaking-faults.ts';
@@ -311,9 +314,26 @@ export function noQuorumFinding(name: string, facts: Facts): Finding {
   }
   return {
     ...finding,
-    ...tell({ ...about, facts: [{ kind: 'no-quorum', quorum: nameQuorum(name, facts), span: span ?? undefined }] }),
+    ...tell({
+      ...about,
+      facts: [
+        { kind: 'no-quorum', quorum: nameQuorum(name, facts), span: span ?? undefined },
+        ...(quorum ? explainThreshold(name, quorum, facts) : []),
+      ],
+    }),
     // Byzantine nodes can satisfy slices that no correct nodes do, so intersection isn't vacuously true for slices.
     why: quorum?.kind === 'slices' ? 'Without a quorum, nothing can ever be decided.' : noQuorumWhy,
     help: noQuorumHelp,
   };
+}
+
+/** A threshold that exceeds its nodes, under the name of the setting that it comes from. */
+function explainThreshold(name: string, quorum: QuorumSystem, { system, deployment }: Facts): Fact[] {
+  const read = mentioned(
+    system.protocols[deployment.protocol]?.quorums.find((each) => each.name === name),
+    'parameter',
+  );
+  const setting = deployment.arguments.find((each) => each.span && read.has(each.name))?.name ?? null;
+  const facts = explainQuorumLoss(system, quorum, setting, { faults: noFaults, how: 'too-few', sides: [], left: nodesOfQuorum(quorum) });
+  return facts.filter(({ kind }) => kind === 'too-few');
 }

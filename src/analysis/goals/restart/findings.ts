@@ -46,12 +46,15 @@ function restartFinding({ system, graph, outageOf }: Engine, service: Service, f
   const nameAll = (components: readonly number[]): string[] => components.map((component) => componentAt(graph, component).name);
   const approach = nameAll(path.slice(0, path.indexOf(cycle[0] as number)));
   const needs: Fact[] = approach.length === 0 ? [] : [{ kind: 'needs', chain: approach, names: nameAll(cycle.slice(0, 1)) }];
+  const edges = explainCycle(system, graph, cycle);
+  // That is where the cycle can be broken.
+  const start = edges.filter(({ kind }) => kind === 'waits').slice(0, 1);
   const explanation: Explanation = {
     subject: { kind: 'service', name: service.name },
     outcome: { kind: 'stranded', afterFullRestart: trigger.faults.length === 0 },
     trigger,
-    facts: [...needs, { kind: 'cycle', names: nameAll(cycle) }],
-    asides: explainCycle(system, graph, cycle),
+    facts: [...needs, ...start, { kind: 'cycle', names: nameAll(cycle) }],
+    asides: edges.filter((edge) => !start.includes(edge)),
   };
   const areOnlyCalls =
     cycle.length > 1 &&

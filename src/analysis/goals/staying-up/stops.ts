@@ -102,9 +102,9 @@ export class Stops {
       const related = stop.related.map((each) => (isDeferred ? report.current(each) : report.use(Violations).withFixes(each, trials)));
       const found = isDeferred ? null : survivalFixes(trials, service.index, model, { ...stop, related });
       const fixes = found?.fixes ?? related.find((other) => other.fixes?.length)?.fixes ?? [];
-      const rest = found === null || found.isEnough || stop.course ? '' : ` ${notEnough(service)}`;
+      const help = found === null || found.isEnough || stop.course ? helpWith(fixes) : notEnough(service);
       for (const { finding, keepsHelp, unfixed } of (byCause.get(cause) ?? []).map((each) => each.stop)) {
-        if (fixes.length > 0) report.amend(finding, { fixes, help: keepsHelp ? finding.help : `${helpWith(fixes)}${rest}` });
+        if (fixes.length > 0) report.amend(finding, { fixes, help: keepsHelp ? finding.help : help });
         else if (unfixed && trials.isComplete) report.amend(finding, unfixed);
       }
     }
@@ -112,5 +112,5 @@ export class Stops {
 }
 
 function notEnough({ name }: Service): string {
-  return `That isn't enough on its own to keep ${name} up; \`dsys check --fix\` tries several changes together.`;
+  return `The fix removes this cause, but isn't enough for all goals of \`${name}\`; \`dsys check --fix\` tries several changes together.`;
 }

@@ -224,6 +224,7 @@ function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Head
   return {
     verdict: severity === 'error' ? 'breaks' : 'at-risk',
     text: onOneLine(headlineOf(finding)),
+    ...(explanation?.subject.kind === 'network' && { namesSystem: true }),
     cause: explanation ? phraseCause(explanation) : null,
     ...(finding.lead !== undefined && { text: finding.lead, cause: onOneLine(message).replace(/\.$/, '') }),
     ...(outcomes && { harm: { subject: deployment ?? service, outcomes } }),
@@ -236,9 +237,9 @@ function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Head
   };
 }
 
-/** The other single points of failure belong to the cause, because a fix for the one that is named wouldn't be enough. */
+/** Without these asides, a reader would fix only one point of failure, or fear for all partitions. */
 function phraseCause({ facts, asides = [] }: Explanation): string | null {
-  return phraseReasons([...facts, ...asides.filter(({ kind }) => kind === 'single-points')]) || null;
+  return phraseReasons([...facts, ...asides.filter(({ kind }) => kind === 'single-points' || kind === 'partitions')]) || null;
 }
 
 /** A service that only gets too slow has no outcome in its cell. */

@@ -24,8 +24,6 @@ export interface TakenRisk {
   readonly faultModels: readonly (string | null)[];
   /** Whether any of them triggers it. Otherwise it takes faults that the system leaves out, and no goal judges it. */
   readonly isTriggered: boolean;
-  /** Whether the fault models cause it, and not the settings alone. */
-  readonly isOfFaults: boolean;
   /** "`carts` can lose writes under `ZoneLoss`: …", without a full stop. */
   readonly text: string;
   readonly parts: SentenceParts;
@@ -59,14 +57,12 @@ function risksOfDeployment(engine: Engine, deployment: Deployment): TakenRisk[] 
     const parts = { subject, predicate: `${what}: ${cause}`, claim: { text: `${subject} ${what}`, cause } };
     const figures = line ? figuresIn([line.sentence], engine.rulesOf(deployment, model).facts) : [];
     const topic = { name: `risk ${index} ${harm.outcomes}`, subjects: [deployment.called], figures };
-    const isOfFaults = !engine.rulesOf(deployment, null).listedRisks.some(({ cause }) => cause.kind === 'risk' && cause.risk === line);
     const isTriggered = same.some((each) => engine.rulesOf(deployment, each.model).risks.includes(each.harm));
     return {
       deployment,
       outcomes: harm.outcomes,
       faultModels,
       isTriggered,
-      isOfFaults,
       text: `${parts.subject} ${parts.predicate}`,
       parts,
       topic,

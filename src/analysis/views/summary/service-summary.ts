@@ -7,6 +7,7 @@ import { type Answer, asAnswer } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { zoneNames } from '../../../language/model/text/node-names.ts';
+import { writeForCard } from '../../../output/words/headline.ts';
 import { availabilityGoal } from '../../goals/availability/index.ts';
 import { downtimeGoal } from '../../goals/downtime/index.ts';
 import { UncountedOutages } from '../../goals/downtime/uncounted-outages.ts';
@@ -48,6 +49,8 @@ export interface ServiceSummary {
   readonly servesCutOff: Answer | null;
   /** Whether it meets its goals for latency and utilization, if it has any. */
   readonly meetsLoadGoals?: Answer;
+  /** What happens at worst, without its subject and its reason. */
+  readonly hint?: string;
   readonly statesGoals?: true;
   readonly missedLimits?: readonly MissedLimit[];
   /** One row for each fault model, if it has a `survives` line. */
@@ -105,7 +108,12 @@ export function summarizeService(card: Scorecard, service: Service, remarks: Rem
   const claim = joinClaims(answers, remarks.claims, describeUncounted(card, service, answers));
   const errors = remarks.findings.filter(({ severity }) => severity === 'error');
   const worst = errors.find(({ code }) => code === 'DS3905') ?? errors[0] ?? remarks.findings[0];
-  return { ...answers, claim, headline: worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up` };
+  return {
+    ...answers,
+    claim,
+    ...(worst?.explanation && { hint: writeForCard({ ...worst.explanation, facts: [] }) }),
+    headline: worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up`,
+  };
 }
 
 type Answers = Omit<ServiceSummary, 'claim' | 'headline'>;

@@ -240,5 +240,5 @@ describe('sharded products', () => {
 
 it('findings name the write quorum after its setting, and only once', () => {
   const unformable = errorsOf(rooms('room1, room2').replace('min_in_sync: 2', 'min_in_sync: 4')).filter(({ code }) => code === 'DS3007');
-  expect(unformable.map(({ message }) => message)).toEqual([expect.stringContaining('`MinInSync` can never form a quorum')]);
+  expect(unformable.map((each) => factsOf(each, 'too-few'))).toMatchObject([[{ quorum: 'min_in_sync', needed: 4 }]]);
 });
