@@ -143,7 +143,7 @@ test('the picture shows the missed goal, and keeps text as text', () => {
 test.each([
   ['db', 30, '', 'down for good'],
   ['Pay', 30, 'survives Slow with (rto: 1s)', 'down for good'],
-  ['db', 4, 'requires mean(latency) <= 32ms', 'misses a goal'],
+  ['db', 4, 'requires mean(latency) <= 32ms', 'misses the goal'],
 ])('the picture of a finding shows that %s is %i times slower', (part, factor, goal, status) => {
   const { view } = viewOf(`system S {
     node web[2] (cpu: 5ms, ${factor > 4 ? 'workers: 8' : 'capacity: 2000/s'})  node db (cpu: 2ms)  external Pay (latency: 20ms)
