@@ -272,7 +272,7 @@ export class FixTrials {
   }
 }
 
-/** Equal if only nodes that are alike have changed places. */
+/** Equal if only interchangeable nodes have changed places. */
 function identifyPlacement({ nodes }: System): string {
   return `${nodes.map(({ group, zone, weight }) => `${group} ${zone} ${weight}`).sort()}`;
 }

@@ -11,7 +11,8 @@ export type CheckOutcome =
   | { readonly kind: 'outage'; readonly time: number | null; readonly isBound?: boolean }
   /** An `amount` of null isn't known. */
   | { readonly kind: 'loss'; readonly store: string; readonly amount: number | null }
-  | { readonly kind: 'missed-goal'; readonly goals: readonly GoalName[] }
+  /** Of several goals, each has a finding and a replay of its `own`. */
+  | { readonly kind: 'missed-goal'; readonly goals: readonly GoalName[]; readonly own?: readonly GoalName[] }
   | { readonly kind: 'split' }
   | { readonly kind: 'overloaded' }
   /** The link between the subject and `to`, or its own line. */

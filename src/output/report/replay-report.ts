@@ -125,6 +125,12 @@ export function renderUnplayable(finding: Finding, { bold, yellow }: Style): str
   return `${head} (${finding.code})\n  = ${bold('not replayed:')} the check names no faults to inject, and no figure that a run measures\n\n`;
 }
 
+/** A replay measures one goal, but a finding can name two. */
+function confirmsFinding({ finding, outcome }: ReplayReport): boolean {
+  const predicted = finding?.explanation?.outcome;
+  return finding !== null && outcome === 'harm' && !(predicted?.kind === 'missed-goal' && predicted.own);
+}
+
 /** @param planned how many replays were to run. */
 export function renderReplaySummary(reports: readonly ReplayReport[], planned: number, canSave: boolean): string {
   const parts = Object.entries(results).flatMap(([result, { summary }]) => {
@@ -132,7 +138,7 @@ export function renderReplaySummary(reports: readonly ReplayReport[], planned: n
     return length === 0 ? [] : `${length} ${summary}`;
   });
   if (reports.length < planned) parts.push(`${planned - reports.length} without a result, because dsys was interrupted`);
-  const isConfirmed = reports.length === planned && reports.every(({ finding, outcome }) => finding && outcome === 'harm');
+  const isConfirmed = reports.length === planned && reports.every(confirmsFinding);
   const confirmation = agree(planned, 'The run confirms the finding', `The runs confirm the ${planned} findings`);
   const advice = canSave ? ` To keep ${agree(planned, 'it as a scenario', 'them as scenarios')}, add --save.` : '';
   return `${isConfirmed ? confirmation : `${counted(planned, 'replay')}: ${parts.join('; ')}`}.${advice}\n`;

@@ -89,7 +89,7 @@ function changeOf(
     effect,
     kind,
     label,
-    text: `${label}: ${onOneLine(headlineOf(finding))}${end}`,
+    text: `${label}: ${onOneLine(headlineOf(effect === 'better' ? keepOwnGoal(finding) : finding))}${end}`,
     span,
     code: finding.code,
     ...(effect === 'worse' && { finding }),
@@ -124,4 +124,11 @@ function difference(pair: Versions<KnownFinding>, growthOf: Growth): FindingChan
     ...changeOf('worse', 'finding', growth === 'worse' ? 'Worse than before' : 'Changed, and possibly worse', now),
     before: old.finding,
   };
+}
+
+/** A finding can be gone although another goal in its headline is still missed. */
+function keepOwnGoal(finding: Finding): Finding {
+  const { explanation } = finding;
+  if (explanation?.outcome.kind !== 'missed-goal' || !explanation.outcome.own) return finding;
+  return { ...finding, explanation: { ...explanation, outcome: { kind: 'missed-goal', goals: explanation.outcome.own } } };
 }

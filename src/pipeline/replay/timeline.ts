@@ -84,8 +84,10 @@ function chooseOutcome({ measure, isOpen }: Replay, { outcome, verdict }: Replay
     if (measure.kind === 'load' || measure.kind === 'backlog') return { kind: 'replayed', result: 'overloaded' };
     return { kind: 'harmed', outcomes: [measure.kind === 'lost_writes' || measure.kind === 'lost_data' ? 'lost_writes' : 'unsafe'] };
   }
+  const { outage } = verdict ?? {};
+  if (isOpen && outage) return { kind: 'down-for', time: outage.to - outage.from, limit: null, isLeast: outage.isUnfinished };
   if (isOpen || predictsHarm(measure)) return { kind: 'replayed', result: 'no-harm' };
-  if (measure.kind === 'downtime') return verdict?.outage ? { kind: 'recovers' } : { kind: 'stays-up', isCertain: true };
+  if (measure.kind === 'downtime') return outage ? { kind: 'recovers' } : { kind: 'stays-up', isCertain: true };
   return { kind: 'replayed', result: hasGoal ? 'meets-goal' : 'stays-safe' };
 }
 

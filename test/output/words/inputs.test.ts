@@ -4,6 +4,7 @@ import { LineIndex } from '../../../src/base/source.ts';
 import { briefFindings, foldRepeats } from '../../../src/output/report/brief-findings.ts';
 import { listOwnLabels } from '../../../src/output/report/finding-text.ts';
 import { diffFix } from '../../../src/output/report/fix-diff.ts';
+import { linesOf } from '../../pipeline/diff/compare.ts';
 import { checkedFile } from '../../support/library.ts';
 import { factsOf } from '../../support/told.ts';
 import { readProse } from './rules.ts';
@@ -74,4 +75,28 @@ test.each([
   const errorsOf = (need: string) => checkedFile('or.dsys', write(need)).findings.filter(({ severity }) => severity === 'error');
   expect(errorsOf('serving(a) or serving(b)')[0]?.help).toContain('`serving(a + b)`');
   expect(errorsOf('serving(a + b)')).toEqual([]);
+});
+
+test('a fix for load meets the goal, instead of leaving it unchecked', () => {
+  const text = `system Store {
+  node web[2] (workers: 4, cpu: exponential(15ms))
+  external Tax (latency: exponential(80ms))
+  faults Slow { timing 1 of Tax with (slowdown: 10, heals: 1min) }
+  workload a { call Browse with (rate: 20/s, timeout: 2s) }
+  workload b { call Cart with (rate: 15/s, timeout: 2s) }
+  service Browse { needs serving(web)
+    requires success >= 99.9% }
+  service Cart { needs serving(web), Tax }
+}`;
+  const fix = checkedFile('slow.dsys', text).findings.find(({ code }) => code === 'DS3907')!.fixes![0]!;
+  expect(checkedFile('slow.dsys', withEdits(text, fix.edits)).systems[0]!.services[0]).toMatchObject({
+    name: 'Browse',
+    meetsLoadGoals: true,
+  });
+});
+
+test('of two goals in one headline, `diff` calls only the met one gone', () => {
+  const { text } = check('rto');
+  const gone = linesOf(text, text.replace('20min', '1min')).filter((line) => line.includes('Gone'));
+  expect(gone).toEqual([expect.stringContaining('misses its `rto` if')]);
 });

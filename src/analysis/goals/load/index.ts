@@ -138,7 +138,8 @@ function describeOpenRisk({ graph }: Engine, { station }: LoadRisk): GapItem {
 /** @param advice what to do about a likely mistake, which no fix replaces. */
 function addFinding({ report, remarks }: Sheet, finding: Finding, search: FixSearch, advice: string | null): Finding {
   const added = report.fixing('load')(search, ([fix]) => {
-    const help = advice ?? fix?.title;
+    // Fewer retries are often cheaper than more nodes.
+    const help = advice ?? (finding.explanation?.outcome.kind === 'retry-storm' ? null : fix?.title);
     return help ? { ...finding, help: `${help}.` } : finding;
   });
   remarks.findings.push(added);
@@ -155,8 +156,13 @@ function addNodes(nodes: readonly number[], cases: readonly Assessment[], isFixe
       return trials.find(directions, (tried) => cases.every((each) => holds(assessIn(tried, each))), 1);
     };
     // The same nodes can also be why the service stops, so a size that ends both is the better fix.
-    const complete = find((assessment) => isFixed(assessment) && assessment.problems.length === 0);
-    return complete.length > 0 ? complete : find(isFixed);
+    const isComplete = (assessment: Assessment): boolean => isFixed(assessment) && assessment.problems.length === 0;
+    const complete = find(isComplete);
+    const fixed = complete[0] && trials.systemAfter(complete[0]);
+    // That size may only turn the error into "not checked".
+    const isOpen = fixed && cases.some((each) => assessIn(fixed, each).gaps.length > each.gaps.length);
+    const certain = isOpen ? find((assessment) => isComplete(assessment) && assessment.gaps.length === 0) : [];
+    return [certain, complete].find(({ length }) => length > 0) ?? find(isFixed);
   };
 }
 

@@ -124,7 +124,7 @@ function compareWithGoal(outcome: Outcome, limit: number | null): Fact | null {
 function joinMisses(first: Explanation, second: Explanation): Explanation | null {
   if (first.outcome.kind !== 'missed-goal' || second.outcome.kind !== 'missed-goal') return null;
   const facts = [...first.facts.slice(0, -1), ...second.facts, ...first.facts.slice(-1)];
-  return { ...first, outcome: { kind: 'missed-goal', goals: ['rto', 'rpo'] }, facts };
+  return { ...first, outcome: { kind: 'missed-goal', goals: ['rto', 'rpo'], own: first.outcome.goals }, facts };
 }
 
 function explainConflict(graph: ServiceGraph, { copies, misses }: Conflict): Fact {

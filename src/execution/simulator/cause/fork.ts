@@ -34,7 +34,7 @@ export function findFork(
     if (of !== 3) return false;
     const sent = twoStories(history, step, told, disagreement, lies(trace.node[step] as number, step));
     if (!sent) return false;
-    // A liar also differs in messages that decide nothing, so those with the disputed values come first.
+    // A Byzantine node also differs in messages that decide nothing, so those with the disputed values come first.
     const isDecisive = sent.every((row, at) => says(detailAt(trace, row), disagreement.values[at] ?? ''));
     if (isDecisive || !found) found = { step, sent, told };
     return isDecisive;

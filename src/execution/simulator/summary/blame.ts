@@ -25,7 +25,7 @@ export function listFaultsAtStart(faults: readonly InjectedFault[], { from, to }
   return faults.filter((fault) => fault.from <= from + slack && fault.to >= from);
 }
 
-/** The faults during which many of these calls were under way, or else those before the first call. */
+/** The faults during which many of these calls were in flight, or else those before the first call. */
 export function listFaultsDuring(faults: readonly InjectedFault[], calls: Calls): InjectedFault[] {
   const countHit = ({ from, to }: Period): number =>
     calls.filter(({ invokedAt, answeredAt }) => invokedAt < to && Math.max(invokedAt, answeredAt) >= from).length;
