@@ -95,7 +95,7 @@ function explainMisses(sheet: Sheet, service: Service, { goal, cases }: LoadScor
   for (const { faults, miss } of misses[0]?.faults === null ? misses.slice(0, 1) : misses) {
     const nodes = bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? [];
     const missed = new LoadFindings(engine, service, faults).missed(goal, miss);
-    const search = addNodes(nodes, listLoadCases(sheet.card, service), isMet);
+    const search = addNodes(nodes, listLoadCases(sheet.card, service), isMet, (each) => loadVerdict(each, goal).kind === 'holds');
     const finding = addFinding(sheet, missed, search, adviseSharing(engine.graph, service.index, nodes));
     const isOverloaded = !miss.sample.serves && engine.assess(service.index, faults).stop?.cause.kind === 'needs';
     if (isOverloaded) sheet.report.use(Stops).addConsequence(service, faults, finding);
@@ -147,7 +147,12 @@ function addFinding({ report, remarks }: Sheet, finding: Finding, search: FixSea
 }
 
 /** Searches for the fewest further nodes that fix it in all of these cases. */
-function addNodes(nodes: readonly number[], cases: readonly Assessment[], isFixed: (assessment: Assessment) => boolean): FixSearch {
+function addNodes(
+  nodes: readonly number[],
+  cases: readonly Assessment[],
+  isFixed: (assessment: Assessment) => boolean,
+  isCertain: typeof isFixed = isFixed,
+): FixSearch {
   return (trials) => {
     const assessIn = (tried: System, { component, faults }: Assessment): Assessment =>
       trials.harm.engineOf(tried).assess(component, tried.faultModels.find(({ name }) => name === faults?.name) ?? null);
@@ -161,7 +166,7 @@ function addNodes(nodes: readonly number[], cases: readonly Assessment[], isFixe
     const fixed = complete[0] && trials.systemAfter(complete[0]);
     // That size may only turn the error into "not checked".
     const isOpen = fixed && cases.some((each) => assessIn(fixed, each).gaps.length > each.gaps.length);
-    const certain = isOpen ? find((assessment) => isComplete(assessment) && assessment.gaps.length === 0) : [];
+    const certain = isOpen ? find((assessment) => isComplete(assessment) && assessment.gaps.length === 0 && isCertain(assessment)) : [];
     return [certain, complete].find(({ length }) => length > 0) ?? find(isFixed);
   };
 }
