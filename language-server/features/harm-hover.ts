@@ -1,3 +1,4 @@
+import { findDecisiveFact } from '../../src/base/explanation/explanation.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import type { LineIndex } from '../../src/base/source.ts';
 import type { ActionParams } from '../../src/output/editor-api/messages.ts';
@@ -20,8 +21,9 @@ export function hoverHarms(session: Session, uri: string, offset: number, isExte
   );
   if (!lines) return [];
   return harms.flatMap((finding) => {
-    const reasons = [...listReasons(finding), ...listRemarks(finding)];
-    const details = [finding.why, finding.source].filter((text) => text && !reasons.includes(text));
+    const decisive = finding.explanation && findDecisiveFact(finding.explanation);
+    const reasons = [...listReasons(finding, (fact) => fact !== decisive && !fact.span), ...listRemarks(finding)];
+    const details = [finding.why, finding.source].filter((text) => text && !listReasons(finding).includes(text));
     return [
       harms.length > 1 ? `**${markdownText(headlineOf(finding))}**` : '',
       reasons.map((reason) => `- ${markdownText(reason)}`).join('\n'),

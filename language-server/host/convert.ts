@@ -1,6 +1,8 @@
 import type { Diagnostic, Location, Range, TextEdit } from 'vscode-languageserver';
+import { findDecisiveFact } from '../../src/base/explanation/explanation.ts';
 import type { Finding, TextEdit as FixEdit, Severity } from '../../src/base/finding.ts';
 import type { LineIndex, Span } from '../../src/base/source.ts';
+import { sameSpan } from '../../src/base/source.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
 import { listNotes, writeWhy } from '../../src/output/words/findings.ts';
 
@@ -28,9 +30,11 @@ export function toTextEdit(edit: FixEdit, lines: LineIndex): TextEdit {
 export function toDiagnostic(finding: Finding, linesOf: LinesOf, pages: Pages, hasHover: boolean = true): Diagnostic | undefined {
   const lines = linesOf(finding.span.uri);
   if (!lines) return undefined;
+  // The message has that fact already.
+  const blamed = finding.explanation && findDecisiveFact(finding.explanation)?.span;
   const related = (finding.labels ?? []).flatMap((label) => {
     const location = toLocation(label.span, linesOf);
-    return location ? [{ location, message: label.message }] : [];
+    return location ? [{ location, message: blamed && sameSpan(blamed, label.span) ? 'because of this line' : label.message }] : [];
   });
   const link = pages.link(finding.code);
   return {

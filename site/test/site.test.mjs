@@ -335,7 +335,7 @@ system S {
   test('the text of a link stays text, and imports fetch nothing', async () => {
     const markup = `<img src=${server.url}leak id=injected> ![picture](${server.url}leak) [link](${server.url}leak)`;
     const source = `/** ${markup} */
-protocol Marked { requires safety members.size > 5 because "${markup}" }
+protocol Marked { requires safety members.size > 5 else unsafe "${markup}" because "${markup}" }
 system S { node a[3]  run Marked on a }`;
     await visit(linkTo(source), async (page, panel) => {
       await sees(page, '#problems', '<img src=');

@@ -80,7 +80,7 @@ export const runFacts: FactTable<RunFact> = {
   expected: {
     sentence({ value, limit, isMet }) {
       if (isMet) return `that meets your goal of ${limitText(limit)}`;
-      return `you expect ${limitText(limit)}, but the result is ${phraseMeasured(value, limit)}`;
+      return `the scenario expects ${limitText(limit)}, but the result is ${phraseMeasured(value, limit)}`;
     },
     label: ({ value, limit }) => `the result is ${phraseMeasured(value, limit)}`,
   },
