@@ -335,5 +335,5 @@ function explainThreshold(name: string, quorum: QuorumSystem, { system, deployme
   );
   const setting = deployment.arguments.find((each) => each.span && read.has(each.name))?.name ?? null;
   const facts = explainQuorumLoss(system, quorum, setting, { faults: noFaults, how: 'too-few', sides: [], left: nodesOfQuorum(quorum) });
-  return facts.filter(({ kind }) => kind === 'too-few');
+  return facts.filter((fact) => fact.kind === 'too-few' && fact.total > 0);
 }
