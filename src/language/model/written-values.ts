@@ -22,6 +22,7 @@ import type { AttributeWord, AttributeWords } from './builtins/value-word.ts';
 import { median } from './distributions.ts';
 import { systemEnvironment } from './environment.ts';
 import { evaluate } from './evaluate/evaluate.ts';
+import { canStrike } from './expand/change-states.ts';
 import type { System } from './system.ts';
 import type { AttributeCode, SystemCode } from './system-code.ts';
 import { isDistribution } from './value-operations.ts';
@@ -118,14 +119,20 @@ export function replaceValues(code: SystemCode, values: readonly WrittenValue[],
 
 /** Null for what isn't a number, or is only meant for reports. */
 export function findEnds(word: AttributeWord, system: System, owner: ValueOwner): Ends | null {
-  if (word.takes === 'Real | List<Real>') {
-    const length = system.groups.find(({ name }) => name === owner.name)?.size ?? 1;
-    return { worse: { kind: 'list', items: Array.from({ length }, (_, at) => (at === 0 ? 1e12 : 1)) }, better: 1 };
-  }
+  if (word.takes === 'Real | List<Real>') return { worse: { kind: 'list', items: listWorstWeights(system, owner) }, better: 1 };
   const range = word.isFigure ? [] : listExtremes(word).filter((value) => !('allowed' in word) || word.allowed.holds(value));
   if (range.length === 0) return null;
   const [low, high] = [Math.min(...range), Math.max(...range)];
   return word.worse === 'lower' ? { worse: low, better: high } : { worse: high, better: low };
+}
+
+/** One node gets nearly all the weight. That only does harm if it can fail. */
+function listWorstWeights(system: System, { name }: ValueOwner): number[] {
+  const { nodes, groups, faultModels } = system;
+  const members = nodes.flatMap(({ group }, node) => (groups[group]!.name === name ? node : []));
+  const budgets = faultModels.flatMap((model) => model.budgets);
+  const heavy = members.find((node) => budgets.some((budget) => canStrike(system, budget, node))) ?? members[0];
+  return members.map((node) => (node === heavy ? 1e12 : 1));
 }
 
 /** Not 0, because a check that only asks whether a fault can happen at all still ignores how often it does. */

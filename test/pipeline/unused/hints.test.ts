@@ -49,3 +49,12 @@ test('in generated systems, a faded value makes no difference between its ends e
   fc.assert(law, casesOf(isSample ? 12 : 400));
   expect(hints).toBeGreaterThan(0);
 });
+
+test('weights count although the first node never fails', () => {
+  const text = `import Mysticeti from "dsys/consensus/mysticeti"
+    system S {
+      node v[4] (weight: [2, 2, 2, 1])  timing partially_synchronous(delay: 50ms, gst: 0s)
+      run Mysticeti on v  faults Last { crash 1 of v[3] }
+    }`;
+  expect(findUnusedValues(uncheckedSystems('weights.dsys', text)[0]!, { effort: thorough })).toMatchObject({ faded: [], unchecked: [] });
+});

@@ -184,8 +184,9 @@ class Round {
     const error = pool.choices === undefined || nodes.length === 1 ? 1 : ofRouting;
     const timeout = Math.min(...arrivals.map((each) => each.timeout));
     if (heldWorkers === undefined) return { cores, timeout, error };
-    // Only the other workers can be ahead of a request in the queue for the cores.
-    const forCore = workers < heldWorkers ? bound(waitFor(cores, rate), (heldWorkers / workers - 1) * cores.mean) : noDelay;
+    // Only workers queue for the cores. By Little's law, a wait and the work together take at most the cores' time for all of them.
+    const longestWait = (heldWorkers / workers) * cores.mean - own.mean;
+    const forCore = workers < heldWorkers ? bound(waitFor(cores, rate), longestWait) : noDelay;
     const reserved = sum(arrivals.flatMap(({ later }) => later.map((hop) => this.findLimit(hop, nodes[at]!))));
     const hold = (each: Arrivals, later: readonly Hop[]): ServiceTime => addTimes(forCore, this.timeCalls(each, later));
     const holdUnlimited = (each: Arrivals): ServiceTime =>
