@@ -6,6 +6,7 @@ import './system/system.css';
 import './shared/story-steps.css';
 import './stage/stage.css';
 import './stage/pictures.css';
+import './stage/marks.css';
 import './stage/components/components.css';
 import './stage/timeline/timeline.css';
 import './report.css';

@@ -14,7 +14,7 @@ import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { formatSpacedHours } from '../../base/units.ts';
 import { type Arrow, among, type Box, boxIdOf, type Diagram, type NodeGroup } from './diagram.ts';
 import { readingKindsOf } from './readings.ts';
-import { stakeOf } from './stake.ts';
+import { findVotes, stakeOf } from './stake.ts';
 
 /* Which boxes and arrows the diagram of a system has. */
 
@@ -100,6 +100,7 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
       isService,
       component,
       stake,
+      votes: kind === 'deployment' ? findVotes(graph, component, nodes) : undefined,
       needed,
     };
   });

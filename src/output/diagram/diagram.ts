@@ -30,8 +30,16 @@ export interface Box {
   /** A remark such as how often a backup is taken: "every 24 h". */
   readonly detail?: string | undefined;
   readonly stake?: Stake | undefined;
+  readonly votes?: Votes | undefined;
   /** It has a line for each of these. */
   readonly readings: readonly ReadingKind[];
+}
+
+/** What a deployment needs to make progress. Without `weights`, each voter counts once. */
+export interface Votes {
+  readonly voters: readonly number[];
+  readonly weights?: readonly number[];
+  readonly needed: number;
 }
 
 /** The two values on which members disagree, as in a fork. */

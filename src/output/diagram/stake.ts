@@ -1,13 +1,10 @@
 import { allConditions, componentAt, type ServiceGraph, type Threshold } from '../../analysis/services/graph.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { Stake } from './diagram.ts';
+import type { Stake, Votes } from './diagram.ts';
 
 /** The votes of a deployment's widest quorum, if its members have different stakes or belong to domains such as operators. */
 export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly number[]): Stake | undefined {
-  const isVote = ({ of }: Threshold): boolean => of.length > 1 && of.every((part) => part.kind === 'node' && nodes.includes(part.node));
-  const [vote] = allConditions(componentAt(graph, component).needs)
-    .flatMap((need) => (need.kind === 'atleast' && need.rate === undefined && !need.isGuard && isVote(need) ? need : []))
-    .sort((a, b) => b.of.length - a.of.length || shareOf(b) - shareOf(a));
+  const [vote] = listThresholds(graph, component, nodes);
   if (vote === undefined) return undefined;
   const weightOf = new Map(vote.of.map((part, at) => [part.kind === 'node' ? part.node : -1, vote.weights?.[at] ?? 1]));
   const voters = [...weightOf.keys()];
@@ -28,6 +25,30 @@ export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly 
     quorum: vote.count,
     parties: parties.sort((a, b) => sumOf(b.nodes) - sumOf(a.nodes)),
   };
+}
+
+/** The strictest quorum of a deployment, if all of its quorums have the same voters. */
+export function findVotes(graph: ServiceGraph, component: number, nodes: readonly number[]): Votes | undefined {
+  const thresholds = listThresholds(graph, component, nodes).filter(({ count, weights }) => count > 1 || weights);
+  const [vote] = thresholds;
+  if (!vote) return undefined;
+  const voters = listVoters(vote);
+  if (thresholds.some((other) => `${listVoters(other)}` !== `${voters}`)) return undefined;
+  const { weights = [1], count } = vote;
+  return new Set(weights).size > 1 ? { voters, weights, needed: count } : { voters, needed: Math.ceil(count / (weights[0] || 1)) };
+}
+
+function listVoters({ of }: Threshold): number[] {
+  return of.flatMap((part) => (part.kind === 'node' ? part.node : []));
+}
+
+/** The widest first, and then the strictest. */
+function listThresholds(graph: ServiceGraph, component: number, nodes: readonly number[]): Threshold[] {
+  const own = new Set(nodes);
+  const isVote = ({ of }: Threshold): boolean => of.length > 1 && of.every((part) => part.kind === 'node' && own.has(part.node));
+  return allConditions(componentAt(graph, component).needs)
+    .flatMap((need) => (need.kind === 'atleast' && need.rate === undefined && !need.isGuard && isVote(need) ? need : []))
+    .sort((a, b) => b.of.length - a.of.length || shareOf(b) - shareOf(a));
 }
 
 function shareOf({ count, of, weights }: Threshold): number {

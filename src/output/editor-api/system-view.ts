@@ -3,6 +3,7 @@
 import type { Tone } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import type { ConcreteFailure, Headline, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
+import type { Explanation } from '../../base/explanation/explanation.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { PlayedRun, SourcePlace, TopologyView } from './view-model.ts';
@@ -20,7 +21,12 @@ export type Located<T> = T extends Span ? SourceRange : T extends object ? { rea
 
 /** Replaces every `span`, at any depth. */
 function located<T>(value: T, rangeOf: (span: Span) => SourceRange): Located<T> {
-  return JSON.parse(JSON.stringify(value, (key, part) => (key === 'span' ? rangeOf(part) : part)));
+  return JSON.parse(JSON.stringify(value, (key, part) => (key === 'span' && part ? rangeOf(part) : part)));
+}
+
+/** For the code that words and draws it, which needs no places. */
+export function dropRanges(explanation: Located<Explanation>): Explanation {
+  return JSON.parse(JSON.stringify(explanation, (key, part) => (key === 'span' || key === 'lines' ? undefined : part)));
 }
 
 export function rangeIn(lines: LineIndex | undefined, { uri, start, end }: Span): SourceRange {

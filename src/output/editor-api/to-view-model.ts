@@ -149,6 +149,7 @@ function exploredView({ explored, stopped }: ScenarioResult): ExploredView | nul
 function causeView(cause: Cause, rowOf: ReadonlyMap<number, number>, placeOf: PlaceOf): CauseView {
   const { explanation, property, documentation, variables, fork } = cause;
   return {
+    explanation,
     sentence: splitCause(explanation),
     step: explanation.asides?.map(describeFact).join(' ') ?? '',
     property,

@@ -1,6 +1,7 @@
 // The panel's view model: plain JSON-serializable data with no references into the rest of dsys. Tables are stored as
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
+import type { Explanation } from '../../base/explanation/explanation.ts';
 import type { FaultKind } from '../../base/replay.ts';
 import type { Judged } from '../../base/replayed.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
@@ -235,6 +236,7 @@ export interface HandlerView {
 
 /** The explanation of a property violation, which the panel shows first. */
 export interface CauseView {
+  readonly explanation?: Explanation;
   readonly sentence: readonly SentencePart[];
   /** What `sentence` leaves out, such as the step after which the property was false. */
   readonly step?: string;
@@ -356,6 +358,6 @@ export interface RunView {
 export interface PlayedRun
   extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback'> {
   readonly scene: Scene;
-  readonly cause?: Pick<CauseView, 'sides' | 'timeMs'> | null;
+  readonly cause?: Pick<CauseView, 'sides' | 'timeMs' | 'explanation'> | null;
   readonly messages?: Pick<MessageTable, 'from' | 'to'>;
 }

@@ -1,3 +1,4 @@
+import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { FindingCode, Fix } from '../../../base/finding.ts';
 import type { OutcomeName } from '../../../base/outcomes.ts';
 import type { RecoveryRow } from '../../../base/recovery-row.ts';
@@ -43,9 +44,12 @@ export interface Headline {
   readonly text: string;
   /** "`db` needs `Etcd`, and 1 of its 3 members is left" */
   readonly cause: string | null;
+  /** What `text` and `cause` say, if they describe a harm. */
+  readonly explanation?: Explanation | undefined;
   /** Whether `text` has the name of the system. */
   readonly namesSystem?: boolean | undefined;
   readonly fix: Fix | null;
+  readonly otherFixes?: readonly Fix[];
   /** Advice as full sentences, if there is no fix. */
   readonly help: string | null;
   readonly code: FindingCode | null;

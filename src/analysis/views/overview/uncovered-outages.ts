@@ -1,5 +1,7 @@
 // Outages that no fault model describes, so that no finding reports them. They keep the verdict from being green.
 
+import { certainStop } from '../../../base/explanation/check-outcomes.ts';
+import type { Explanation } from '../../../base/explanation/explanation.ts';
 import { formatSpacedTime, listed } from '../../../base/units.ts';
 import { isDomain, zoneNoun, zonesOfBudget } from '../../../language/model/domains.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -68,10 +70,17 @@ export function unplannedZoneOutage(system: System, graph: ServiceGraph, rows: r
     const row = tops.find(({ component }) => !outage.isUp(component) && nodesBehind(graph, component).some((node) => !inside.has(node)));
     if (row === undefined) continue;
     const text = `${subjectOf(row)} stops if ${zoneNoun(zone)} \`${zone.name}\` fails, which no fault model covers`;
-    const cause = phraseFacts(explainChain(graph, outage.chainOf(row.component)));
+    const facts = explainChain(graph, outage.chainOf(row.component));
+    const cause = phraseFacts(facts);
+    const explanation: Explanation = {
+      subject: { kind: row.kind === 'deployment' ? 'deployment' : 'service', name: row.name },
+      outcome: certainStop,
+      trigger: { faults: [{ kind: 'outage', names: [zone.name], noun: zoneNoun(zone) }], model: null },
+      facts,
+    };
     const failure = { ...noFailure, zones: [zone.name] };
     const help = `Add an \`outage\` of \`${zone.name}\` to a fault model, and dsys suggests a placement that survives it.`;
-    return [{ ...plainHeadline, verdict: 'at-risk', text, cause, help, span: row.span, row: row.id, failure }];
+    return [{ ...plainHeadline, verdict: 'at-risk', text, cause, explanation, help, span: row.span, row: row.id, failure }];
   }
   return [];
 }

@@ -1,8 +1,11 @@
 // A run or a prediction, indexed so that any moment of it can be drawn at once.
 
-import { sideKinds } from '../../../output/diagram/diagram.ts';
+import type { Explanation } from '../../../base/explanation/explanation.ts';
+import { type Box, sideKinds, type Votes } from '../../../output/diagram/diagram.ts';
 import { listComponentPictures, type PictureName } from '../../../output/diagram/pictures.ts';
+import type { SystemView } from '../../../output/editor-api/system-view.ts';
 import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
+import { Account, explainRun } from './account.ts';
 import { Playback, type Situation } from './components/playback.ts';
 import { bandsAt, Faults } from './faults.ts';
 import { Flights } from './flights.ts';
@@ -21,6 +24,15 @@ export interface Moment {
   readonly culprits: readonly number[];
 }
 
+export interface FilmContext {
+  /** Of a prediction. */
+  readonly system?: SystemView;
+  /** Set while a prediction shows the failure of its headline. */
+  readonly explanation?: Explanation | undefined;
+  /** The run of the same scenario and seed before the last edit. */
+  readonly previous?: Film | undefined;
+}
+
 const maxMeshNodes = 48;
 const minSwarmNodes = 25;
 const maxNetworkNodes = 500;
@@ -28,6 +40,11 @@ const maxNetworkNodes = 500;
 const maxMapNodes = 1_000;
 
 export class Film {
+  readonly account: Account;
+  readonly system: FilmContext['system'];
+  readonly previous: FilmContext['previous'];
+  /** The deployments that count votes. */
+  readonly quorums: readonly (Box & { readonly votes: Votes })[];
   readonly playback: Playback | null;
   /** Those that suit it, the best first. */
   readonly pictures: readonly PictureName[];
@@ -52,11 +69,15 @@ export class Film {
   constructor(
     readonly run: PlayedRun,
     readonly zeroMs: number = 0,
+    { system, explanation = explainRun(run), previous }: FilmContext = {},
   ) {
     const { topology, scene, durationMs, verdicts } = run;
     this.topology = isMesh(topology) ? { ...topology, complete: true, links: [] } : topology;
     this.playback = run.playback ? new Playback(run.playback, zeroMs) : null;
-    this.pictures = listPictures(this.topology, this.playback);
+    this.account = new Account(explanation, topology);
+    this.system = system;
+    this.previous = previous;
+    this.quorums = run.playback?.diagram.boxes.flatMap(({ votes, ...box }) => (votes ? { ...box, votes } : [])) ?? [];
     this.isPredicted = zeroMs > 0;
     this.hasTime = !this.isPredicted || (run.playback?.story.end ?? 0) > 0;
     this.flights = new Flights(scene, durationMs);
@@ -67,6 +88,7 @@ export class Film {
     this.isOnlyLate = verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
     this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
     this.hasFork = this.violationMs !== null && this.momentAt(this.violationMs).fork !== null;
+    this.pictures = listPictures(this);
   }
 
   momentAt(timeMs: number): Moment {
@@ -122,7 +144,8 @@ export class Film {
   }
 }
 
-function listPictures(topology: TopologyView, playback: Playback | null): PictureName[] {
+function listPictures(film: Film): PictureName[] {
+  const { topology, playback } = film;
   const { nodes, complete, omitsLinks } = topology;
   const maxLinkedNodes = isGeographic(topology) ? maxMapNodes : maxNetworkNodes;
   const ofComponents = playback ? listComponentPictures(playback.diagram) : [];

@@ -46,7 +46,7 @@ export class NetworkView {
       if (target.kind === 'zone') this.show({ ...failure, zones: toggle(failure.zones, topology.zones[target.zone]?.name ?? '') });
     };
     const simulateCut = (...ends: number[]): void => host.simulate?.(system, { ...failure, cut: [...failure.cut, ends.map(nameOf)] }, row);
-    const film = predictFilm(topology, null, failure);
+    const film = predictFilm(this.view, topology, { failure, isOfHeadline: !this.choices.damage });
     mountStage(keepStage(this.choices), film, film.zeroMs, { flip, simulateCut: host.simulate && simulateCut });
     const hasFailed = film.run.bands.length > 0;
     const play = host.simulate ? [button({ class: 'link', onclick: () => host.simulate?.(system, failure, row) }, 'Play it in a run')] : [];

@@ -3,6 +3,7 @@
 import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
 import type { ConcreteFailure, TopologyOverview } from '../../../analysis/views/overview/system-overview.ts';
 import type { Scene } from '../../../output/editor-api/scene.ts';
+import { dropRanges, type SystemView } from '../../../output/editor-api/system-view.ts';
 import type { BandKind, BandView, DomainView, PlaybackView, TopologyView } from '../../../output/editor-api/view-model.ts';
 import { findVotes } from '../../../output/editor-api/votes.ts';
 import { Film } from '../stage/film.ts';
@@ -20,11 +21,20 @@ const silence: Omit<Scene, 'quorum'> = {
   members: [],
 };
 
+export interface Case {
+  readonly failure: ConcreteFailure;
+  /** False once the user has chosen a failure. */
+  readonly isOfHeadline: boolean;
+}
+
 /** The length of a story in which nothing changes after the fault. */
 const stillMs = 60_000;
 
 /** The timeline begins a little before the failure, and ends a little after the last change. */
-export function predictFilm(topology: TopologyView, map: WhatIfMap | null, failure: ConcreteFailure, playback?: PlaybackView): Film {
+export function predictFilm(system: SystemView, topology: TopologyView, { failure, isOfHeadline }: Case, playback?: PlaybackView): Film {
+  const map = playback ? system.map : null;
+  const told = system.overview.headline.explanation;
+  const explanation = told && isOfHeadline ? dropRanges(told) : undefined;
   const lengthMs = Math.ceil((1.2 * (playback?.story.end ?? 0)) / 1e6) || stillMs;
   const zeroMs = Math.ceil(lengthMs / 12);
   const durationMs = zeroMs + lengthMs;
@@ -32,7 +42,7 @@ export function predictFilm(topology: TopologyView, map: WhatIfMap | null, failu
   const before: BandView[] = map?.alreadyDown.length ? [{ ...period, kind: 'crash', fromMs: 0, nodes: map.alreadyDown }] : [];
   const bands = [...before, ...listFaults(failure, topology, map).map((fault) => ({ ...period, ...fault }))];
   const scene = { ...silence, quorum: map && findVotes(map.graph) };
-  return new Film({ topology, durationMs, bands, playback, messageTypes: [], verdicts: [], scene }, zeroMs);
+  return new Film({ topology, durationMs, bands, playback, messageTypes: [], verdicts: [], scene }, zeroMs, { system, explanation });
 }
 
 /** An audit knows where its members are, but no links. */

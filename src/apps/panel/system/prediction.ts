@@ -26,7 +26,7 @@ export class Prediction {
   constructor(
     private readonly view: SystemView,
     private readonly map: WhatIfMap,
-    choices: SystemChoices,
+    private readonly choices: SystemChoices,
     private readonly host: Pick<StageHost, 'flip' | 'picture'> & Pick<SystemHost, 'simulate'>,
   ) {
     this.stage = keepStage(choices);
@@ -48,7 +48,12 @@ export class Prediction {
     const { view, topology, diagram, host } = this;
     const { rows, headline } = view.overview;
     const subject = (rows.find(({ id }) => id === headline.row) ?? rows[0])?.component ?? 0;
-    const film = predictFilm(topology, this.map, failure, { diagram, story, subject, places: [] });
+    const film = predictFilm(
+      view,
+      topology,
+      { failure, isOfHeadline: this.choices.failed === null },
+      { diagram, story, subject, places: [] },
+    );
     const simulateCut = (...ends: number[]): void => {
       const cut = [...failure.cut, ends.map((node) => topology.nodes[node]?.name ?? '')];
       host.simulate?.(view.overview.system, { ...failure, cut }, null);

@@ -1,0 +1,74 @@
+// The explanation of a harm, with its names resolved, so that the words and the picture number and mark the same things.
+
+import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
+import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
+
+export interface NumberedFact {
+  /** From 1. */
+  readonly number: number;
+  readonly fact: Fact;
+  /** Of nodes, groups, zones and components. */
+  readonly names: readonly string[];
+  /** Those that it names one by one, or else those that it is about. */
+  readonly nodes: readonly number[];
+}
+
+/** The drawer has the others. */
+const maxFacts = 3;
+/** A sentence only counts longer lists. */
+const maxNamed = 5;
+
+export class Account {
+  readonly facts: readonly NumberedFact[];
+  /** The nodes that the headline names, and then those of the facts. */
+  readonly named: ReadonlySet<number>;
+
+  constructor(
+    readonly explanation: Explanation | undefined,
+    { nodes }: Pick<TopologyView, 'nodes'>,
+  ) {
+    const indices = new Map(nodes.map(({ name }, node) => [name, node]));
+    const find = (names: readonly string[]): number[] => names.flatMap((name) => indices.get(name) ?? []);
+    this.facts = listLeadingFacts(explanation?.facts ?? []).map((fact, at) => {
+      const names = listNames(fact);
+      const own = find(names);
+      return { number: at + 1, fact, names, nodes: own.length > 0 ? own : find(fact.nodes ?? fact.links?.flat() ?? []) };
+    });
+    const lists = [...(explanation ? listHeadlineNames(explanation) : []), ...this.facts.map(({ names }) => names)];
+    this.named = new Set(lists.map(find).flatMap((list) => (list.length <= maxNamed + 1 ? list : [])));
+  }
+
+  numbersOf(...kinds: readonly Fact['kind'][]): number[] {
+    return this.facts.filter(({ fact }) => kinds.includes(fact.kind)).map(({ number }) => number);
+  }
+}
+
+/** What users saw while a liveness property broke says more than the property does. */
+export function explainRun({ summary, cause }: Pick<PlayedRun, 'summary' | 'cause'>): Explanation | undefined {
+  return summary?.isInferred || summary?.explainsDelay ? summary.explanation : (cause?.explanation ?? summary?.explanation);
+}
+
+/** A protocol's rule gives way to two facts about the user's system. A long chain keeps its start and its root. */
+export function listLeadingFacts<Told extends Pick<Fact, 'kind'>>(facts: readonly Told[]): Told[] {
+  const effects = facts.filter(({ kind }) => kind !== 'injected');
+  const specific = effects.filter(({ kind }) => kind !== 'authored');
+  const kept = specific.length >= 2 ? specific : effects;
+  return kept.toSpliced(1, Math.max(0, kept.length - maxFacts));
+}
+
+function listHeadlineNames({ subject, outcome, trigger }: Explanation): string[][] {
+  const ofFaults = trigger.faults.map(({ names }) => names.flatMap(splitLink));
+  return [[subject.name, ...(outcome.kind === 'saturated' ? [outcome.to] : [])], ...ofFaults];
+}
+
+/** The fields in which facts have the user's names, with the actor first. */
+const nameFields: readonly string[] = ['sender', 'client', 'name', 'names', 'from', 'to', 'via', 'link', 'store', 'awaited', 'chain'];
+
+function listNames(fact: Fact): string[] {
+  const fields = new Map<string, unknown>(Object.entries(fact));
+  return nameFields.flatMap((field) => fields.get(field)).flatMap((value) => (typeof value === 'string' ? splitLink(value) : []));
+}
+
+function splitLink(name: string): string[] {
+  return name.split(/ -[->] /);
+}
