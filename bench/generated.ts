@@ -4,13 +4,14 @@ import { join } from 'node:path';
 const root = join(import.meta.dirname ?? '.', '../..');
 
 /** The library's protocols under new names, one after the other, and a system: at least so many lines of real code. */
-export function specificationOf(lines: number, system = plain): string {
+export function specificationOf(lines: number, system = plain, folder = root): string {
   const sources = ['consensus/raft', 'replication/register', 'consensus/pbft', 'broadcast/gossip', 'consensus/majority_vote'].map((name) =>
-    readFileSync(join(root, `library/${name}.dsys`), 'utf8'),
+    readFileSync(join(folder, `library/${name}.dsys`), 'utf8'),
   );
   const parts: string[] = [system];
   let count = system.split('\n').length;
-  for (let copy = 0; count < lines; copy++) {
+  const leastCopies = system === loaded ? sources.length : 0;
+  for (let copy = 0; count < lines || copy < leastCopies; copy++) {
     const source = sources[copy % sources.length] as string;
     const renamed = source.replace(/^(protocol|specification) (\w+)/gm, (_, kind, name) => `${kind} ${name}${copy === 0 ? '' : copy}`);
     const wanted = renamed.split('\n');

@@ -46,7 +46,7 @@ test('Bitcoin mines, undoes and settles blocks with thousands of payments', () =
   const text = systemText(`node v[2]  node client  run Bitcoin on v
     workload w on client { call Spend(unique, 1) to any(v) with (rate: 7/s, limit: 6000, timeout: 7h) }
     scenario R (duration: 8h) {
-      at 10min partition(v[0], v[1], for: 50min)
+      at 15min partition(v[0], v[1], for: 50min)
       expect success(Spend) == 100%
       expect count(Reorganised) > 0
     }`);

@@ -36,7 +36,7 @@ export class RoutedBytes {
     causes: readonly ByteRates[],
     private readonly down: Uint8Array,
   ) {
-    this.causes = causes.map((rates) => Array.from(rates, ([line, bytes]) => ({ ...lineAt(line, ways.nodeCount), rate: 8 * bytes })));
+    this.causes = causes.map((rates) => Array.from(rates, ([line, bytes]) => addRate(lineAt(line, ways.nodeCount), 8 * bytes)));
     this.network = system.network.complete ? listUsedLinks(system, causes) : system.network;
     this.capacity = listCapacities(this.network, accessOf(system));
   }
@@ -53,7 +53,7 @@ export class RoutedBytes {
       const shares = rates.map((rate) => Math.max(0, rate[gauge]!) / bandwidth);
       const background = shares.pop() as number;
       const total = shares.reduce((sum, share) => sum + share, background);
-      loads.push({ ...gaugeAt(arcs, gauge), bandwidth, shares, background, utilisation: total });
+      loads.push({ bandwidth, shares, background, utilisation: total, ...gaugeAt(arcs, gauge) });
     });
     return loads.sort((a, b) => b.utilisation - a.utilisation || a.from - b.from || a.to - b.to);
   }
@@ -68,7 +68,7 @@ export class RoutedBytes {
       groupBy(pairs, ({ layer }) => layer),
       ([layer, own]): Flow => ({
         ...listEnds(own),
-        rate: Float64Array.from(own, ({ rate }) => rate),
+        rate: new Float64Array(own.map(({ rate }) => rate)),
         hosts: layer === 0 ? network.hosts : layers[layer]!.hosts,
       }),
     );
@@ -85,6 +85,11 @@ export class RoutedBytes {
   }
 }
 
+/** A spread would give objects that are several times slower to read. */
+function addRate({ kind, from, to, layer }: Required<Line>, rate: number): LineRate {
+  return { kind, from, to, layer, rate };
+}
+
 /** The links of a full mesh that carry anything. Nothing takes a detour there. */
 function listUsedLinks({ network, nodes }: System, causes: readonly ByteRates[]): Network {
   const lines = Array.from(new Set(causes.flatMap((rates) => [...rates.keys()])), (line) => lineAt(line, nodes.length));
@@ -96,5 +101,5 @@ function listUsedLinks({ network, nodes }: System, causes: readonly ByteRates[])
 }
 
 function listEnds(pairs: readonly Line[]): Pick<Flow, 'from' | 'to'> {
-  return { from: Int32Array.from(pairs, ({ from }) => from), to: Int32Array.from(pairs, ({ to }) => to) };
+  return { from: new Int32Array(pairs.map(({ from }) => from)), to: new Int32Array(pairs.map(({ to }) => to)) };
 }
