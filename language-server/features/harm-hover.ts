@@ -1,10 +1,10 @@
 import { findDecisiveFact } from '../../src/base/explanation/explanation.ts';
 import type { Finding } from '../../src/base/finding.ts';
+import { diffFix } from '../../src/base/fix-diff.ts';
 import type { LineIndex } from '../../src/base/source.ts';
 import type { ActionParams } from '../../src/output/editor-api/messages.ts';
 import { runActionCommand } from '../../src/output/editor-api/messages.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
-import { diffFix } from '../../src/output/report/fix-diff.ts';
 import { markdownFence, markdownText } from '../../src/output/report/markdown.ts';
 import { findExtraHelp, headlineOf, listReasons, listRemarks, rankFixes } from '../../src/output/words/findings.ts';
 import { toRange, touches } from '../host/convert.ts';

@@ -10,6 +10,7 @@ import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import type { Manifests } from '../state/manifests.ts';
 import { sectionRows } from './card-markdown.ts';
+import { describeSource } from './source-view.ts';
 
 /** How long the topology view waits for the resilience card. */
 const patienceMs = 1_000;
@@ -60,11 +61,13 @@ export class SystemViews {
         system && (await this.analyst.ask({ kind: 'view', code, text, effort: thorough, severities: session.severitiesOf(uri) }));
       if (session.workspace.text(uri) !== asked) return null;
       if (answer?.kind === 'stopped') throw refuse(`${code.name} needs too much memory; run \`dsys analyze\``);
-      systems.push(
-        systemViewOf(answer?.view ?? mappedOverview(report, checked), system && topologyView(system), (span) =>
+      const view = answer?.view ?? mappedOverview(report, checked);
+      systems.push({
+        ...systemViewOf(view, system && topologyView(system), (span) =>
           rangeIn(span.uri === uri ? lines : session.linesOf(span.uri), span),
         ),
-      );
+        ...(system && lines && { source: describeSource(code, system, view.overview, lines) }),
+      });
     }
     return { systems: worstFirst(systems) };
   }

@@ -1,6 +1,6 @@
 import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
 import { risksOf } from '../../src/analysis/views/summary/risks.ts';
-import type { Explanation } from '../../src/base/explanation/explanation.ts';
+import type { Explanation, Fact } from '../../src/base/explanation/explanation.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import { predictsHarm, type Replay } from '../../src/base/replay.ts';
 import { contains, sameSpan } from '../../src/base/source.ts';
@@ -101,7 +101,9 @@ export class FailureScenarios {
     const current: RunParams = { ...params, scenario: scenario.name };
     const result = searched ?? (await (isInFile ? run(current) : this.runInCopy(current, code, scenario, run)));
     if (replay) {
-      const compared = isAltered || isStale || params.lines?.length ? result : withPrediction(system, replay, scenario, result);
+      const facts = checked.findings.find((finding) => JSON.stringify(finding.replay) === JSON.stringify(latest.replay))?.explanation
+        ?.facts;
+      const compared = isAltered || isStale || params.lines?.length ? result : withPrediction(system, replay, scenario, result, facts);
       return { ...compared, further: furtherFaultsOf(system, replay, result.bands) };
     }
     const omitted = scenario.omitsWorkloads && !isSaved ? ['the workloads, whose load can make it worse'] : [];
@@ -199,14 +201,20 @@ function choose(
   return chooseScenario(source, (suffix) => failureScenarios(system, failure, row, suffix, source.code.acceptances));
 }
 
-function withPrediction(system: System, replay: Replay, scenario: WrittenScenario, result: RunResult): RunResult {
+function withPrediction(system: System, replay: Replay, scenario: WrittenScenario, result: RunResult, facts?: readonly Fact[]): RunResult {
   const { measure } = replay;
   const replayed = judgeReplay(system, replay, scenario, result.verdicts, ({ isOpen }) => isOpen);
   const predicted = predictionText(replay);
+  const isDecided = !replay.isOpen && replayed.outcome !== 'not-checked';
   const isMissed = replayed.outcome !== 'harm' && predictsHarm(measure);
   return {
     ...result,
-    comparison: { predicted, measured: measurementText(replay, replayed) },
+    comparison: {
+      predicted,
+      measured: measurementText(replay, replayed),
+      facts,
+      ...(isDecided && { agrees: (replayed.outcome === 'harm') === predictsHarm(measure) }),
+    },
     ...(scenario.omitsWorkloads && { notChecked: [...(result.notChecked ?? []), describeOmission(replay)] }),
     ...(isMissed && { unreproduced: predicted }),
   };

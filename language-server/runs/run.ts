@@ -14,6 +14,8 @@ import { externalRuns } from '../../src/language/model/external-runs.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { RunCode, ScenarioCode, SystemCode } from '../../src/language/model/system-code.ts';
 import type { RunParams, RunResult, ScenarioInfo } from '../../src/output/editor-api/messages.ts';
+import { listDeclarations } from '../../src/output/editor-api/source-view.ts';
+import { rangeIn } from '../../src/output/editor-api/system-view.ts';
 import { toViewModel } from '../../src/output/editor-api/to-view-model.ts';
 import type { SourcePlace } from '../../src/output/editor-api/view-model.ts';
 import { traceHeader } from '../../src/output/report/trace-file.ts';
@@ -127,6 +129,7 @@ export async function run(
   const system = variedSystem(request, result) ?? checked.system;
   const view = {
     ...toViewModel(system, result, (span) => placeOf(session, span)),
+    declarations: listDeclarations(system, (span) => rangeIn(session.linesOf(span.uri), span)),
     skipsSeeds,
     notChecked: [...skipped, ...notCheckedIn(result)],
     // The table keeps the results of all seeds while the user looks at a single one.

@@ -3,12 +3,13 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { bracketMatching } from '@codemirror/language';
 import { type Diagnostic, lintGutter, setDiagnostics } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
-import { EditorState, type Extension, type Text, type TransactionSpec } from '@codemirror/state';
-import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
+import { EditorState, type Extension, StateEffect, StateField, type Text, type TransactionSpec } from '@codemirror/state';
+import { Decoration, type DecorationSet, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import type { Position, TextEdit } from 'vscode-languageserver-protocol';
 import { h } from '../../src/apps/panel/shared/dom.ts';
+import type { SourcePlace, SourceRange } from '../../src/output/editor-api/view-model.ts';
 import { dsysLanguage } from './highlighting.ts';
-import { changesOf, offsetOf } from './positions.ts';
+import { changesOf, offsetOf, positionOf } from './positions.ts';
 
 const theme = EditorView.theme({
   '&': { height: '100%', fontSize: '13.5px' },
@@ -17,6 +18,7 @@ const theme = EditorView.theme({
   '.cm-content': { caretColor: 'var(--text) !important' },
   '.cm-gutters': { background: 'var(--background)', color: 'var(--muted)', border: 'none' },
   '.cm-activeLine': { background: 'rgb(128 128 128 / 9%)' },
+  '.pointed': { background: 'rgb(55 148 255 / 25%)' },
   '.cm-tooltip, .cm-panels': { background: 'var(--surface)', color: 'var(--text)', border: '1px solid var(--border)' },
   '.cm-textfield, .cm-button': { background: 'var(--background)', color: 'var(--text)' },
   '.cm-diagnostic, .documentation': { maxWidth: 'min(600px, 90vw)', maxHeight: '280px', overflow: 'auto' },
@@ -26,12 +28,21 @@ const theme = EditorView.theme({
   '.cm-diagnosticAction': { display: 'block', margin: '4px 0 0', textAlign: 'left' },
 });
 
+const setMarks = StateEffect.define<DecorationSet>();
+/** What the user points at in the picture. */
+const marks = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update: (old, { effects, changes }) => effects.find((effect) => effect.is(setMarks))?.value ?? old.map(changes),
+  provide: (field) => EditorView.decorations.from(field),
+});
+
 /** The editor, which shows one of several files at a time. */
 export class Editor {
   private readonly view: EditorView;
   private readonly states = new Map<string, EditorState>();
   private readonly language = dsysLanguage();
   private shown = '';
+  onCursor: (place: SourcePlace) => void = () => undefined;
 
   constructor(
     holder: HTMLElement,
@@ -47,6 +58,8 @@ export class Editor {
         view.update(transactions);
         this.states.set(this.shown, view.state);
         if (transactions.some(({ docChanged }) => docChanged)) onEdit(this.shown);
+        else if (transactions.some(({ selection }) => selection))
+          this.onCursor({ uri: this.shown, ...positionOf(view.state.doc, view.state.selection.main.head) });
       },
     });
     picker.addEventListener('change', () => this.show(picker.value));
@@ -56,6 +69,7 @@ export class Editor {
   add(uri: string, name: string, text: string, assistance?: Extension): void {
     const extensions = [
       theme,
+      marks,
       this.language,
       lineNumbers(),
       lintGutter(),
@@ -93,6 +107,13 @@ export class Editor {
       this.view.dispatch({ changes: changesOf(this.view.state.doc, edits) });
       if (edits[0]) this.reveal(uri, edits[0].range.start, true);
     }
+  }
+
+  mark(range: SourceRange | null): void {
+    const { doc } = this.view.state;
+    const ends = range?.uri === this.shown ? [range, { line: range.endLine, character: range.endCharacter }] : [];
+    const [from = 0, to = 0] = ends.map((end) => offsetOf(doc, end));
+    this.view.dispatch({ effects: setMarks.of(Decoration.set(from < to ? Decoration.mark({ class: 'pointed' }).range(from, to) : [])) });
   }
 
   underline(uri: string, diagnostics: readonly Diagnostic[]): void {

@@ -51,6 +51,10 @@ export class Results {
     window.addEventListener('message', ({ source, data }) => {
       if (source === this.frame.contentWindow && isMessage(data)) void attempt('do that', () => this.receive(data as FromPanel));
     });
+    project.editor.onCursor = (place) => {
+      const message: ToPanel = { version: protocolVersion, type: 'point', place };
+      this.frame.contentWindow?.postMessage(message, location.origin);
+    };
     this.frame.src = 'panel.html';
     for (const tab of ['system', 'run'] as const) element(`${tab}-tab`).addEventListener('click', () => this.select(tab));
   }
@@ -132,6 +136,8 @@ export class Results {
         return this.select('system');
       case 'reveal':
         return project.reveal(message.place, message.keepsFocus);
+      case 'mark':
+        return project.editor.mark(message.range);
       case 'applyFix':
         return project.edit(this.shown.system?.version ?? -1, byFile(message.fix.edits));
       case 'simulate': {

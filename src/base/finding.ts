@@ -20,6 +20,8 @@ export interface Fix {
   /** Takes the place of a title that would only repeat the diff below it. */
   readonly caption?: string | undefined;
   readonly edits: readonly TextEdit[];
+  /** The ends of the links that it adds. */
+  readonly links?: readonly (readonly [number, number])[];
   /** Whether the editor may apply it without asking. This marks the smallest change that was verified to fix the finding. */
   readonly preferred?: boolean;
   /** Set if the help of its finding only asks whether this was meant. */

@@ -167,13 +167,14 @@ export class FixTrials {
       .filter(({ isLastResort, cost }) => !isLastResort || !found.some((other) => !other.isTradeOff && other.cost < cost))
       .slice(0, 5)
       .map((candidate) => {
-        const { title, caption, edits, overrides } = candidate;
+        const { title, caption, links, edits, overrides } = candidate;
         const tried = this.tried.get(candidate.key);
         const placement = tried && Object.keys(overrides ?? {}).join() === 'placements' ? identifyPlacement(tried) : candidate.key;
         const fix: Fix = {
           title,
           edits,
           ...(caption && { caption }),
+          ...(links && { links }),
           ...(candidate === best && { preferred: true }),
           ...(placements.has(placement) && { isRedundant: true }),
         };

@@ -27,6 +27,12 @@ export function hasWrittenLinks({ links, groups }: SystemCode): boolean {
   return links.length > 0 || groups.some(({ map }) => map);
 }
 
+/** Where one more link goes, and the attributes of the slowest one. */
+export function draftLink(code: SystemCode, system: System): { readonly span: Span; readonly attributes: string } {
+  const span = spanAfter((code.links.at(-1) ?? code.groups.at(-1)!).span);
+  return { span, attributes: completeAttributes(system, findSlowestLink(code.links), span).text ?? '' };
+}
+
 export function writeNewLinks(code: SystemCode, system: System, { title, caption, line, links }: NewLinks): FixCandidate {
   // A later link replaces an earlier one, unless it has a name.
   const next = line ? code.links[0] : undefined;
@@ -62,6 +68,7 @@ export function writeNewLinks(code: SystemCode, system: System, { title, caption
     title: title + assumption,
     ...(caption && { caption: caption + assumption }),
     edits: [{ span, text: next ? `${written}\n  ` : `\n  ${written}` }, ...edits],
+    links,
     cost: links.length * (links.some((link) => skipsTier(system, link)) ? bypassCost : 1),
     key: `links ${line ?? ids.join(' ')}`,
     overrides: {

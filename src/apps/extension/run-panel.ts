@@ -13,6 +13,7 @@ import type { ProofView } from '../../output/editor-api/proof-view.ts';
 import type { SystemsView } from '../../output/editor-api/system-view.ts';
 import type { RunView, SourcePlace, StepsView } from '../../output/editor-api/view-model.ts';
 import { panelHtml } from './panel-html.ts';
+import { connectPointing } from './pointing.ts';
 
 /** Type of the webview; package.json activates on it, so that a panel comes back after the window was reloaded. */
 const viewType = 'dsys.run';
@@ -218,6 +219,7 @@ export class RunPanel implements vscode.Disposable {
       dark: vscode.Uri.joinPath(this.context.extensionUri, 'icons/file-dark.svg'),
     };
     panel.webview.onDidReceiveMessage((message: unknown) => this.receive(message));
+    connectPointing(panel);
     panel.onDidDispose(() => {
       if (this.panel === panel) this.panel = undefined;
       clearTimeout(this.loading);

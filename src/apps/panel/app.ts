@@ -3,16 +3,18 @@
 import type { ReplayFault } from '../../base/replay.ts';
 import { handlerOf } from '../../output/editor-api/handler-of.ts';
 import type { RunView, SourcePlace } from '../../output/editor-api/view-model.ts';
-import { causeHead } from './cause/cause-head.ts';
+import { describeRule } from './cause/broken-rule.ts';
 import { comparison } from './cause/compare.ts';
 import { StoryFigure } from './cause/story-figure.ts';
 import { wholeRun } from './cause/whole-run.ts';
-import { buildDrawer } from './drawer.ts';
 import { showExplored } from './explored.ts';
+import { buildDrawer, type DrawerPage } from './frame/drawer.ts';
+import { buildFrame } from './frame/frame.ts';
 import { faultChooser } from './further-faults.ts';
 import { Metrics } from './metrics.ts';
+import type { UnsavedParts } from './run-notices.ts';
 import { mountRunStage, readStates } from './run-stage.ts';
-import { runSummaries } from './runs/run-summaries.ts';
+import { tellRun } from './runs/run-words.ts';
 import { indexStates, statusesAt } from './shared/at-cursor.ts';
 import { h } from './shared/dom.ts';
 import { type Choices, Store } from './shared/store.ts';
@@ -29,8 +31,7 @@ import { revealing, type TimeView } from './space-time/time-scale.ts';
 import { Film } from './stage/film.ts';
 import { findOpeningTime } from './stage/opening.ts';
 import { unmountStage } from './stage/stage.tsx';
-import { describeWave } from './stage/wave-words.ts';
-import { headView, heldText, idleView, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
+import { buildBar, heldText, idleView, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
 
 export interface Host {
   readonly reveal: (place: SourcePlace, keepsFocus?: boolean) => void;
@@ -71,12 +72,17 @@ export interface Opening {
   /** What the user chose for an earlier run of the same scenario. */
   readonly carried: Pick<Choices, 'picture' | 'drawer'>;
   readonly openingMs: number | undefined;
-  /** What to show above the run. */
-  readonly bars: readonly HTMLElement[];
+  readonly unsaved: UnsavedParts;
+  readonly previous: RunView | undefined;
 }
 
 /** Replaces the page with the view of a run. */
-export function showRun(root: HTMLElement, run: RunView, { choices: kept, carried, openingMs, bars }: Opening, host: Host): ShownRun {
+export function showRun(
+  root: HTMLElement,
+  run: RunView,
+  { choices: kept, carried, openingMs, unsaved, previous }: Opening,
+  host: Host,
+): ShownRun {
   if (run.explored && run.digest === '') {
     themed(undefined);
     showExplored(root, run, host);
@@ -95,7 +101,7 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
     if (handler) host.reveal(handler.place, true);
   };
   const story = cause && new StoryFigure(run, cause, index, selectMessage);
-  const film = run.scene ? new Film({ ...run, scene: run.scene }) : null;
+  const film = filmOf(run, filmOf(previous)) ?? null;
   const store = new Store(
     kept ?? { ...openingChoices(run, index, story?.scale, openingMs ?? (film ? findOpeningTime(film) : (cause?.timeMs ?? 0))), ...carried },
   );
@@ -124,14 +130,13 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
   const goTo = (timeMs: number): void => store.set({ cursorMs: timeMs, view: revealing(store.get().view, timeMs, run.durationMs) });
   // A user who drags the overview wants to see the messages in that range.
   overview.element.addEventListener('pointerup', () => store.set({ drawer: tabs.messages }));
-  const stage = h('div', { class: 'stage-holder', hidden: !film });
-  const { sweep, sentence, details } = runSummaries(run, host, film);
-  const explained = cause && causeHead(cause, host.reveal, describeDelay(run, film));
-  const headline = explained ? [explained.headline] : sentence;
+  const stage = h('div', { class: 'stage-holder' });
+  const switcher = h('span', { class: 'switch' });
+  const { words, figures, details } = tellRun(run, film, host);
   // The stage opens the decisions of a fork where they differ.
-  const compared = explained ? [explained.rule, ...(film?.hasFork ? [] : comparison(run, cause, states))] : [];
-  const saved = (): Element[] => [...sweep, ...headline, stage, ...compared, ...(story ? [story.picture] : details)];
-  const head = headView(run, host, () => host.savePicture(saved()));
+  const compared = cause ? [describeRule(cause, host.reveal), ...(film?.hasFork ? [] : comparison(run, cause, states))] : [];
+  const saved = (): Element[] => [...words, ...figures, stage, ...compared, ...(story ? [story.picture] : details)];
+  const bar = buildBar(run, host, () => host.savePicture(saved()));
   const why = [
     ...details,
     ...notesView(run),
@@ -140,22 +145,29 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
     ...(run.further?.offers.length ? [faultChooser(run.further, () => Math.round(store.get().cursorMs * 1e6), host.addFault)] : []),
   ];
   const digest = h('p', { class: 'note' }, `${run.messages.type.length.toLocaleString('en')} messages · digest ${run.digest}`);
-  const drawer = buildDrawer(store, [
+  const pages: DrawerPage[] = [
     { title: tabs.why, content: why },
     { title: tabs.verdicts, note: heldText(run), content: [verdictsView(run, { ...host, goTo }), ...notCheckedView(run)] },
     { title: tabs.messages, content: [...(story ? [] : [overview.element]), diagram.element, legend.element, digest] },
     { title: tabs.cursor, content: [h('div', { class: 'at-cursor' }, log.element, nodeState.element)] },
     { title: tabs.metrics, content: run.plots.length > 0 ? [metrics.element] : [] },
-  ]);
-  const top = [...bars, head, ...problemView(run, host.reveal), ...sweep, ...headline, ...idleView(run, host.addLines)];
-  root.replaceChildren(h('div', { class: 'first-screen' }, ...top, stage), drawer);
+  ];
+  const drawer = buildDrawer(pages, store.get().drawer, (title) => store.set({ drawer: title }));
+  store.subscribe((choices) => drawer.open(choices.drawer));
+  const frame = buildFrame({
+    bar: { path: [...unsaved.path, ...bar.path], buttons: [switcher, ...unsaved.buttons, ...bar.buttons], more: bar.more },
+    words: [...words, ...problemView(run, host.reveal), ...idleView(run, host.addLines), ...unsaved.words, ...(film ? [] : figures)],
+    picture: film ? stage : undefined,
+  });
+  if (film) stage.before(...figures);
+  root.replaceChildren(frame, drawer.element);
   themed(() => {
     const changed = readTheme();
     for (const view of [diagram, overview, legend, metrics]) view.setTheme(changed);
   });
   // The faults of an exploration's run are steps that it chose, not lines of a scenario.
   const addLines = run.explored ? undefined : host.addLines;
-  if (film) mountRunStage(stage, film, store, { ...host, addLines, stateAt: readStates(run, states) });
+  if (film) mountRunStage(stage, film, store, { ...host, switcher, addLines, stateAt: readStates(run, states) });
   store.flush();
   return {
     arrows: diagram.arrows,
@@ -167,10 +179,8 @@ export function showRun(root: HTMLElement, run: RunView, { choices: kept, carrie
   };
 }
 
-/** What users saw while a liveness property broke, if that says more than the property does. */
-function describeDelay({ summary }: RunView, film: Film | null): string | undefined {
-  if (film?.wave && film.isWaveStuck) return describeWave(film.wave, film);
-  return summary?.isInferred || summary?.explainsDelay ? `${summary.sentence} ${summary.reason ?? ''}`.trim() : undefined;
+function filmOf(run: RunView | undefined, previous?: Film): Film | undefined {
+  return run?.scene && new Film({ ...run, scene: run.scene }, 0, { previous });
 }
 
 function openingChoices(run: RunView, index: MessageIndex, story: TimeView | undefined, openingMs: number): Choices {

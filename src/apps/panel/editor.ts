@@ -7,18 +7,22 @@ import {
   type Origin,
   type PanelSubject,
   protocolVersion,
+  type Staleness,
   type ToPanel,
 } from '../../output/editor-api/panel-messages.ts';
-import { viewVersion } from '../../output/editor-api/view-model.ts';
+import type { SystemsView } from '../../output/editor-api/system-view.ts';
+import { type SourcePlace, viewVersion } from '../../output/editor-api/view-model.ts';
 import { type ShownRun, showRun } from './app.ts';
+import { type Declared, Pointing } from './pointing.ts';
 import { showProof } from './proof/proof.ts';
-import { markStale, unsavedBar } from './run-notices.ts';
+import { markStale, offerToSave } from './run-notices.ts';
+import { PreviousRuns } from './runs/previous-run.ts';
 import { button, h } from './shared/dom.ts';
 import { pictureOf } from './shared/picture.ts';
 import type { Choices } from './shared/store.ts';
 import { showSteps } from './stepping/stepping.ts';
-import { newChoices, type SystemHost } from './system/host.ts';
-import { mountSystems } from './system/mount.ts';
+import { forgetClicks, newChoices, type SystemHost } from './system/host.ts';
+import { choicesOf, findChosen, mountSystems } from './system/mount.ts';
 
 interface VsCodeApi {
   postMessage(message: unknown): void;
@@ -55,7 +59,8 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
   if (!isMessage(event.data)) return;
   const message = event.data as ToPanel;
   if (message.type === 'show') show(message.subject, message.origin);
-  else if (message.type === 'stale') markStale(root, message.staleness);
+  else if (message.type === 'stale') showStaleness(message.staleness);
+  else if (message.type === 'point') followCursor(message.place);
   else follow?.(message.timeMs, message.node, message.message);
 });
 
@@ -66,6 +71,15 @@ let dispose: ShownRun['dispose'] | undefined;
 let clickedMs: number | undefined;
 
 const systemChoices = newChoices();
+let systems: SystemsView | undefined;
+let declared: Declared | undefined;
+/** The fault model that the cursor of the text is in. */
+let pointedModel: string | undefined;
+const pointing = new Pointing(root, {
+  mark: (range) => post({ type: 'mark', range }),
+  reveal: (place) => post({ type: 'reveal', place, keepsFocus: false }),
+});
+const previousRuns = new PreviousRuns();
 
 showWaiting();
 post({ type: 'ready' });
@@ -75,21 +89,13 @@ function show(subject: PanelSubject, given: Origin): void {
   follow = undefined;
   dispose?.();
   dispose = undefined;
+  systems = undefined;
+  pointAt(undefined, undefined);
   if (subject.kind === 'system') {
     keep(origin, '', undefined);
     if (!subject.isUpdate) systemChoices.system = null;
-    const isManifest = subject.view.systems.some(({ topology, map }) => topology === null && map !== null);
-    const host: SystemHost = {
-      reveal: (place) => post({ type: 'reveal', place, keepsFocus: false }),
-      applyFix: (fix) => {
-        // The next view should show what the fix has done.
-        for (const choices of systemChoices.bySystem.values()) choices.failed = null;
-        post({ type: 'applyFix', fix });
-      },
-      savePicture,
-      ...(!isManifest && { simulate: (system, failure, row) => post({ type: 'simulate', system, failure, row }) }),
-    };
-    mountSystems(root, subject.view, { host, choices: systemChoices });
+    systems = subject.view;
+    drawSystems(systems);
     if (!subject.isUpdate) window.scrollTo(0, 0);
     post({ type: 'drawn', arrows: 0 });
     return;
@@ -126,11 +132,12 @@ function show(subject: PanelSubject, given: Origin): void {
   const saved = (): void => {
     origin = { ...origin, isUnsaved: false, lines: undefined };
   };
-  const bars = origin.isUnsaved || origin.lines?.length ? [unsavedBar(origin, post, saved)] : [];
+  const unsaved = offerToSave(origin, post, saved);
+  const previous = previousRuns.replace(origin, run);
   const shown = showRun(
     root,
     run,
-    { choices, carried, bars, openingMs: origin.lines?.length ? clickedMs : undefined },
+    { choices, carried, unsaved, previous, openingMs: origin.lines?.length ? clickedMs : undefined },
     {
       addLines: (lines, timeMs) => {
         clickedMs = timeMs;
@@ -147,11 +154,53 @@ function show(subject: PanelSubject, given: Origin): void {
       keep: (chosen) => keep(origin, key, chosen),
     },
   );
+  pointAt(run.topology, run.declarations);
   follow = shown.follow;
   dispose = shown.dispose;
-  if (bars.length > 0) window.scrollTo(0, 0);
+  if (unsaved.buttons.length > 0) window.scrollTo(0, 0);
   // After the next frame the canvases have been given their size and drawn.
   requestAnimationFrame(() => requestAnimationFrame(() => post({ type: 'drawn', arrows: shown.arrows })));
+}
+
+function drawSystems(view: SystemsView): void {
+  const isManifest = view.systems.some(({ topology, map }) => topology === null && map !== null);
+  const host: SystemHost = {
+    reveal: (place) => post({ type: 'reveal', place, keepsFocus: false }),
+    applyFix: (fix) => {
+      // The next view should show what the fix has done.
+      for (const choices of systemChoices.bySystem.values()) forgetClicks(choices);
+      post({ type: 'applyFix', fix });
+    },
+    savePicture,
+    drawn: ({ topology, source }) => pointAt(topology, source?.declarations),
+    ...(!isManifest && { simulate: (system, failure, row) => post({ type: 'simulate', system, failure, row }) }),
+  };
+  mountSystems(root, view, { host, choices: systemChoices });
+}
+
+function pointAt(topology: Declared['topology'] | null | undefined, declarations: Declared['declarations'] | undefined): void {
+  declared = topology && declarations ? { topology, declarations } : undefined;
+  pointing.show(declared);
+}
+
+/** An edit moves the declarations. */
+function showStaleness(staleness: Staleness | null): void {
+  markStale(root, staleness);
+  pointing.show(staleness === null ? declared : undefined);
+}
+
+/** In a `faults` block, the system view shows that worst case. */
+function followCursor(place: SourcePlace): void {
+  const found = pointing.follow(place);
+  const model = found?.kind === 'faults' ? found.name : undefined;
+  const system = systems && findChosen(systems, systemChoices);
+  if (!systems || !system || model === pointedModel || root.querySelector('.stale')) return;
+  pointedModel = model;
+  const choices = choicesOf(system, systemChoices);
+  choices.faultModel = model;
+  forgetClicks(choices);
+  drawSystems(systems);
+  pointing.follow(place);
 }
 
 /** Without a seed, all seeds run. After an edit, the seed that is shown may pass while others fail. */

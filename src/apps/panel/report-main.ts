@@ -9,6 +9,7 @@ import './stage/pictures.css';
 import './stage/marks.css';
 import './stage/components/components.css';
 import './stage/timeline/timeline.css';
+import './frame/frame.css';
 import './report.css';
 import { showReport } from './report.ts';
 

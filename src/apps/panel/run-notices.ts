@@ -1,6 +1,7 @@
-// The bars above a run: what isn't saved, and why the run may be out of date.
+// What isn't saved, and why the page may be out of date.
 
 import type { FromPanelBody, Origin, Staleness } from '../../output/editor-api/panel-messages.ts';
+import { buildButton } from './frame/frame.ts';
 import { button, h } from './shared/dom.ts';
 
 const reasons: Readonly<Record<Staleness, string>> = {
@@ -8,28 +9,33 @@ const reasons: Readonly<Record<Staleness, string>> = {
   running: 'This is the previous run. Simulating again…',
 };
 
-/** Marks the page's run as out of date, or with null as current. */
+/** Marks the page as out of date, or with null as current. */
 export function markStale(root: HTMLElement, staleness: Staleness | null): void {
   root.querySelector('.stale-notice')?.remove();
-  const head = root.querySelector('.run-head');
-  head?.classList.toggle('stale', staleness !== null);
-  if (staleness !== null) head?.prepend(h('span', { class: 'stale-notice', role: 'status' }, reasons[staleness]));
+  root.querySelector('.first-screen, .run-head')?.classList.toggle('stale', staleness !== null);
+  if (staleness === null) return;
+  const reason = root.querySelector('.systems') ? 'Checking…' : reasons[staleness];
+  root.querySelector('.frame-path, .run-head')?.prepend(h('span', { class: 'stale-notice', role: 'status' }, reason));
 }
 
+export type UnsavedParts = Readonly<Record<'path' | 'buttons' | 'words', readonly HTMLElement[]>>;
+
 /** Offers to save a scenario that dsys has written, or the lines that clicks have added. */
-export function unsavedBar(origin: Origin, post: (message: FromPanelBody) => void, saved: () => void): HTMLElement {
+export function offerToSave(origin: Origin, post: (message: FromPanelBody) => void, saved: () => void): UnsavedParts {
   const { lines = [], isUnsaved } = origin;
-  const added = lines.flatMap((line, at) => [at === 0 ? ' Added: ' : ', ', h('code', {}, line)]);
-  const text = h('span', { role: 'status' }, isUnsaved ? "This scenario isn't in your file." : '', ...added);
-  const action = (title: string, onclick: () => void): HTMLElement => button({ class: 'action', onclick }, title);
-  const back = isUnsaved ? [action('Back to the system', () => post({ type: 'showSystem', origin }))] : [];
-  const undo = lines.length > 0 ? [action('Undo', () => post({ type: 'rerun', origin: { ...origin, lines: lines.slice(0, -1) } }))] : [];
-  const save = action(isUnsaved ? 'Save the scenario' : 'Save in the scenario', () => {
+  if (!isUnsaved && lines.length === 0) return { path: [], buttons: [], words: [] };
+  const added = lines.flatMap((line, at) => [at === 0 ? 'Added: ' : ', ', h('code', {}, line)]);
+  const undo = buildButton({ title: 'Undo', act: () => post({ type: 'rerun', origin: { ...origin, lines: lines.slice(0, -1) } }) });
+  const notice = h('p', { class: 'unsaved' }, h('span', { role: 'status' }, ...added), undo);
+  const title = 'Back to the system';
+  const back = button({ class: 'link', title, 'aria-label': title, onclick: () => post({ type: 'showSystem', origin }) }, '‹ System');
+  const act = (): void => {
     post({ type: 'saveScenario', origin });
     saved();
-    text.textContent = 'Saved.';
-    back[0]?.focus();
-    for (const done of [save, ...undo]) done.remove();
-  });
-  return h('p', { class: 'unsaved' }, text, save, ...undo, ...back);
+    save.replaceWith(h('span', { role: 'status' }, 'Saved.'));
+    notice.remove();
+    back.focus();
+  };
+  const save = buildButton({ title: isUnsaved ? 'Save the scenario' : 'Save in the scenario', act });
+  return { path: isUnsaved ? [back] : [], buttons: [save], words: lines.length > 0 ? [notice] : [] };
 }

@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../base/units.ts';
 import type { RunView, SourcePlace, VerdictView } from '../../output/editor-api/view-model.ts';
+import { type Bar, buildButton } from './frame/frame.ts';
 import { button, h, withCode } from './shared/dom.ts';
 import { momentText } from './shared/moment-text.ts';
 
@@ -27,12 +28,9 @@ export function badge(run: RunView): HTMLElement {
 }
 
 /** The overall verdict, and what was run. */
-export function headView(
-  run: RunView,
-  actions: Pick<VerdictActions, 'rerun' | 'walk' | 'exportRun'>,
-  savePicture: () => void,
-): HTMLElement {
+export function buildBar(run: RunView, actions: Pick<VerdictActions, 'rerun' | 'walk' | 'exportRun'>, savePicture: () => void): Bar {
   const facts = [
+    run.cause && run.passed ? 'expects this violation' : '',
     run.topology.system,
     run.faultModel ? `under ${run.faultModel}` : '',
     run.variant ?? '',
@@ -43,23 +41,22 @@ export function headView(
         ? `seed ${run.seed}`
         : `${run.seeds.toLocaleString('en')} seeds, showing seed ${run.seed}`,
   ];
-  return h(
-    'header',
-    { class: 'run-head' },
-    badge(run),
-    // The sentence that explains the run is the page's title.
-    h(run.cause || run.summary || run.sweep ? 'b' : 'h1', {}, run.isGenerated ? 'Simulated failure' : run.scenario),
-    ...(run.cause && run.passed ? ['expects this violation'] : []),
-    h('span', { class: 'facts' }, ...withCode(facts.filter(Boolean).join(' · '))),
-    h(
-      'span',
-      { class: 'run-actions' },
-      button({ class: 'action', onclick: () => actions.rerun(undefined) }, run.skipsSeeds ? 'Run all seeds' : 'Run again'),
+  const described = facts.filter(Boolean).join(' · ');
+  return {
+    path: [
+      badge(run),
+      ...(run.isGenerated ? [] : [h('b', {}, run.scenario)]),
+      h('span', { class: 'facts', title: described }, ...withCode(described)),
+    ],
+    buttons: [
       ...stepButton(run, actions.walk),
-      saveButton(savePicture),
-      button({ class: 'action', title: 'Save this run for another tool', onclick: actions.exportRun }, 'Export…'),
-    ),
-  );
+      buildButton({ title: run.skipsSeeds ? 'Run all seeds' : 'Run again', act: () => actions.rerun(undefined) }),
+    ],
+    more: [
+      { title: 'Save picture…', act: savePicture },
+      { title: 'Export…', act: actions.exportRun },
+    ],
+  };
 }
 
 /** The button that steps through an exploration. For a counterexample, it opens just before the last step. */
@@ -67,10 +64,6 @@ export function stepButton({ explored }: RunView, walk: VerdictActions['walk']):
   if (!explored) return [];
   const onclick = (): void => walk(explored.steps);
   return [button({ class: 'action', title: 'Choose what happens next', onclick }, 'Step through')];
-}
-
-export function saveButton(savePicture: () => void): HTMLElement {
-  return button({ class: 'action', title: 'Save what you see as an SVG file', onclick: savePicture }, 'Save picture…');
 }
 
 /** The alert for a run-time error or a limit, which is shown above the results. */

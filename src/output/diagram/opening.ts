@@ -45,10 +45,10 @@ export function openingFailure(overview: Overview, map: WhatIfMap): NamedFailure
   return (failure && failedIn(failure, map)) ?? { nodes: [], domains: [], components: [], isByzantine: false };
 }
 
-/** Null if the headline holds, or names no failure. */
+/** Null if the headline names no failure. */
 export function headlineFailure({ headline, rows, columns }: Overview): ConcreteFailure | null {
   const cell = rows.find(({ id }) => id === headline.row)?.cells[columns.findIndex(({ id }) => id === headline.column)];
-  return headline.verdict === 'holds' ? null : (cell?.failure ?? headline.failure ?? null);
+  return headline.verdict === 'holds' ? (headline.failure ?? null) : (cell?.failure ?? headline.failure ?? null);
 }
 
 /** The failure of the headline, if clicks can't make it. */

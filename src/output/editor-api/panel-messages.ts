@@ -5,7 +5,7 @@ import type { Fix } from '../../base/finding.ts';
 import type { ReplayFault } from '../../base/replay.ts';
 import type { ProofView } from './proof-view.ts';
 import type { ConcreteFailure, Located, SystemsView } from './system-view.ts';
-import type { RunView, SourcePlace, StepsView } from './view-model.ts';
+import type { RunView, SourcePlace, SourceRange, StepsView } from './view-model.ts';
 
 export const protocolVersion = 1;
 
@@ -42,6 +42,8 @@ export type Staleness = 'edited' | 'running';
 
 export type ToPanel = { readonly version: typeof protocolVersion } & (
   | { readonly type: 'show'; readonly subject: PanelSubject; readonly origin: Origin }
+  /** The user has moved the cursor of the text. */
+  | { readonly type: 'point'; readonly place: SourcePlace }
   /** The debugger has stopped at this point of the shown run. `message` is a row of the message table, or -1. */
   | { readonly type: 'follow'; readonly timeMs: number; readonly node: number; readonly message: number }
   | { readonly type: 'stale'; readonly staleness: Staleness | null }
@@ -67,6 +69,8 @@ export type FromPanelBody =
   | { readonly type: 'drawn'; readonly arrows: number }
   /** Reveals a source location. With `keepsFocus`, the focus stays in the panel. */
   | { readonly type: 'reveal'; readonly place: SourcePlace; readonly keepsFocus: boolean }
+  /** Marks the text of what the user points at. */
+  | { readonly type: 'mark'; readonly range: SourceRange | null }
   /** Reports the cursor's position, so that hovers in the editor can show the values at that time. */
   | { readonly type: 'cursor'; readonly timeMs: number; readonly node: number }
   | { readonly type: 'rerun'; readonly origin: Origin }

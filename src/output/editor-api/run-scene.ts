@@ -2,16 +2,13 @@
 
 import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { System } from '../../language/model/system.ts';
-import { partsOf } from '../../pipeline/system-parts.ts';
 import { countRequests } from './call-counts.ts';
 import type { Scene, Tally } from './scene.ts';
 import { collectFlights } from './trace-flights.ts';
 import { measureInboxes } from './trace-inboxes.ts';
-import { findVotes } from './votes.ts';
 
 export function buildScene(system: System, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
   const isDeclared = trace.nodes.length === system.nodes.length;
-  const graph = isDeclared ? partsOf(system)?.graph : undefined;
   return {
     knownMs: trace.truncated ? (trace.time[trace.length - 1] ?? 0) / 1e6 : durationMs,
     ...collectFlights(trace, durationMs, maxMessages),
@@ -22,7 +19,6 @@ export function buildScene(system: System, trace: Trace, durationMs: number, max
     shown: trace.annex?.shown ?? null,
     values: trace.annex?.values ?? null,
     members: isDeclared ? system.deployments.map(({ members }) => members) : [],
-    quorum: graph ? findVotes(graph) : null,
   };
 }
 

@@ -21,8 +21,6 @@ export interface Scene {
   readonly values: ValueTable | null;
   /** By deployment. */
   readonly members: readonly (readonly number[])[];
-  /** What the only deployment needs to make progress, if that is a plain count of votes. */
-  readonly quorum: Votes | null;
 }
 
 /** One row for each link that a message crosses, and one for each loss, in order of their start. */
@@ -51,9 +49,4 @@ export interface Inbox {
   readonly node: number;
   readonly lengths: readonly number[];
   readonly longest: number;
-}
-
-export interface Votes {
-  readonly voters: readonly number[];
-  readonly needed: number;
 }

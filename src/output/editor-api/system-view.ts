@@ -4,17 +4,13 @@ import type { Tone } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import type { ConcreteFailure, Headline, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation } from '../../base/explanation/explanation.ts';
+import { diffFix } from '../../base/fix-diff.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
-import type { PlayedRun, SourcePlace, TopologyView } from './view-model.ts';
+import type { SourceView } from './source-view.ts';
+import type { PlayedRun, SourceRange, TopologyView } from './view-model.ts';
 
-export type { ConcreteFailure };
-
-/** A range of a file, zero-based. In a report, `uri` is the path that the terminal would show. */
-export interface SourceRange extends SourcePlace {
-  readonly endLine: number;
-  readonly endCharacter: number;
-}
+export type { ConcreteFailure, SourceRange };
 
 /** The same data with lines and columns instead of offsets. */
 export type Located<T> = T extends Span ? SourceRange : T extends object ? { readonly [Key in keyof T]: Located<T[Key]> } : T;
@@ -42,6 +38,12 @@ export function systemViewOf(
   return { overview: located(overview, rangeOf), map, topology };
 }
 
+/** Only for a specification, because the lines of a manifest can have secrets. */
+export function diffFixes({ headline, others, span }: SystemOverview, lines: LineIndex | undefined): SourceView['diffs'] {
+  const fixes = [headline, ...others].flatMap(({ fix, otherFixes = [] }) => (fix ? [fix, ...otherFixes] : []));
+  return Object.fromEntries(lines ? fixes.toReversed().map((fix) => [fix.title, diffFix(fix, span.uri, lines)]) : []);
+}
+
 export interface SystemsView {
   /** The worst first. */
   readonly systems: readonly SystemView[];
@@ -60,6 +62,7 @@ export interface SystemView {
   /** Null if the system has errors, or is too large to evaluate. */
   readonly map: WhatIfMap | null;
   readonly topology: TopologyView | null;
+  readonly source?: SourceView;
   /** The scenarios and explorations that were run for a report. */
   readonly runs?: readonly NamedRun[];
   /** What has changed since an earlier version, such as the last commit. */

@@ -11,7 +11,7 @@ import type { Distribution } from '../../language/model/values.ts';
 import type { Bridge, DomainView, LinkView, NodeView, TopologyView } from './view-model.ts';
 
 /** More links would be unreadable, so the view keeps only the first ones. */
-const maxLinks = 4_000;
+export const maxLinks = 4_000;
 
 export function topologyView(system: System): TopologyView {
   const { network } = system;

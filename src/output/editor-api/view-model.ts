@@ -1,7 +1,7 @@
 // The panel's view model: plain JSON-serializable data with no references into the rest of dsys. Tables are stored as
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
-import type { Explanation } from '../../base/explanation/explanation.ts';
+import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import type { FaultKind } from '../../base/replay.ts';
 import type { Judged } from '../../base/replayed.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
@@ -22,6 +22,22 @@ export interface SourcePlace {
   readonly uri: string;
   readonly line: number;
   readonly character: number;
+}
+
+/** A range of a file, zero-based. In a report, `uri` is the path that the terminal would show. */
+export interface SourceRange extends SourcePlace {
+  readonly endLine: number;
+  readonly endCharacter: number;
+}
+
+export interface Declaration {
+  readonly kind: 'group' | 'zone' | 'domain' | 'component' | 'faults' | 'link';
+  readonly name: string;
+  readonly span: SourceRange;
+  /** Those of a zone, domain or deployment. */
+  readonly nodes?: readonly number[];
+  /** Indices into `TopologyView.links`. */
+  readonly links?: readonly number[];
 }
 
 export interface NodeView {
@@ -307,7 +323,15 @@ export interface RunView {
   /** A problem that the checks report for the simulated failure, and that no run has shown. */
   readonly unreproduced?: string;
   /** For a replay: what the checks predict, and what its runs measured. Neither ends with a full stop. */
-  readonly comparison?: { readonly predicted: string; readonly measured: string };
+  readonly comparison?: {
+    readonly predicted: string;
+    readonly measured: string;
+    /** Absent if the checks or the runs leave it open. */
+    readonly agrees?: boolean;
+    /** Those of the finding. */
+    readonly facts?: readonly Fact[] | undefined;
+  };
+  readonly declarations?: readonly Declaration[];
   /** A problem to show first, such as a run-time error or a limit that stopped the run. Null if there is none. */
   readonly problem: string | null;
   readonly problemPlace: SourcePlace | null;

@@ -1,12 +1,12 @@
 import type { Finding, Fix, Label, Severity } from '../../base/finding.ts';
+import type { DiffLine } from '../../base/fix-diff.ts';
+import { diffFix } from '../../base/fix-diff.ts';
 import { printable } from '../../base/printable.ts';
 import { isLibraryUri, sameSpan } from '../../base/source.ts';
 import { counted, enumerated } from '../../base/units.ts';
 import { findExtraHelp, headlineOf, listNotes, listReasons, listRemarks, rankFixes } from '../words/findings.ts';
 import { citedLabel } from './citation.ts';
 import { codeFrame, showLine } from './code-frame.ts';
-import type { DiffLine } from './fix-diff.ts';
-import { diffFix } from './fix-diff.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
 import { describeWitness } from './witness.ts';

@@ -21,7 +21,7 @@ export function writeCause(explanation: Explanation): string {
   return joinParts(splitCause(explanation));
 }
 
-function splitFact(fact: Fact): SentencePart[] {
+export function splitFact(fact: Fact): SentencePart[] {
   if (fact.kind === 'difference') return splitDifference(fact);
   return fact.kind === 'equivocation' ? splitEquivocation(fact) : [{ text: phraseFact(fact) }];
 }

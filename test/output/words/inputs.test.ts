@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { withEdits } from '../../../src/base/edits.ts';
+import { diffFix } from '../../../src/base/fix-diff.ts';
 import { LineIndex } from '../../../src/base/source.ts';
 import { briefFindings, foldRepeats } from '../../../src/output/report/brief-findings.ts';
 import { listOwnLabels } from '../../../src/output/report/finding-text.ts';
-import { diffFix } from '../../../src/output/report/fix-diff.ts';
 import { linesOf } from '../../pipeline/diff/compare.ts';
 import { checkedFile } from '../../support/library.ts';
 import { factsOf } from '../../support/told.ts';

@@ -239,12 +239,22 @@ function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Head
   };
 }
 
-/** Undefined unless it takes only crashes and outages, or one partition. */
+const drawnFaults: readonly FaultKind[] = ['crash', 'outage', 'slow', 'byzantine', 'omission'];
+
+/** Undefined unless it takes only faults of nodes and zones, or one partition. */
 function findFailure({ outcome, trigger: { faults, model } }: Explanation, witness: Finding['witness']): ConcreteFailure | undefined {
   if (outcome.kind === 'unserved' && witness?.kind === 'cut') return { ...noFailure, sides: witness.sides };
-  if (faults.length === 0 || faults.some(({ kind }) => kind !== 'crash' && kind !== 'outage')) return undefined;
+  if (faults.length === 0 || faults.some(({ kind }) => !drawnFaults.includes(kind))) return undefined;
   const listHit = (wanted: FaultKind): string[] => faults.flatMap(({ kind, names }) => (kind === wanted ? names : []));
-  return { ...noFailure, zones: listHit('outage'), crashed: listHit('crash'), faultModel: model };
+  return {
+    ...noFailure,
+    zones: listHit('outage'),
+    crashed: listHit('crash'),
+    slow: listHit('slow'),
+    byzantine: listHit('byzantine'),
+    omitting: listHit('omission'),
+    faultModel: model,
+  };
 }
 
 /** Without these asides, a reader would fix only one point of failure, or fear for all partitions. */

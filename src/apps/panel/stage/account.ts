@@ -1,6 +1,8 @@
 // The explanation of a harm, with its names resolved, so that the words and the picture number and mark the same things.
 
 import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import type { Box } from '../../../output/diagram/diagram.ts';
 import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
 
 export interface NumberedFact {
@@ -38,6 +40,18 @@ export class Account {
     this.named = new Set(lists.map(find).flatMap((list) => (list.length <= maxNamed + 1 ? list : [])));
   }
 
+  /** The numbers of the facts by the card that they are about, or else that of the subject. */
+  assignTo(boxes: readonly Box[]): Map<Box | undefined, number[]> {
+    const findNamed = (names: readonly (string | undefined)[]): Box | undefined =>
+      names.map((wanted) => boxes.find(({ name }) => name === wanted)).find(Boolean);
+    const findBox = ({ names, nodes }: NumberedFact): Box | undefined =>
+      findNamed(names) ??
+      boxes.findLast((box) => box.nodes.includes(nodes[0] ?? -1)) ??
+      findNamed([this.explanation?.subject.name]) ??
+      boxes[0];
+    return new Map([...groupBy(this.facts, findBox)].map(([box, facts]) => [box, facts.map(({ number }) => number)]));
+  }
+
   numbersOf(...kinds: readonly Fact['kind'][]): number[] {
     return this.facts.filter(({ fact }) => kinds.includes(fact.kind)).map(({ number }) => number);
   }
@@ -62,7 +76,7 @@ function listHeadlineNames({ subject, outcome, trigger }: Explanation): string[]
 }
 
 /** The fields in which facts have the user's names, with the actor first. */
-const nameFields: readonly string[] = ['sender', 'client', 'name', 'names', 'from', 'to', 'via', 'link', 'store', 'awaited', 'chain'];
+const nameFields: readonly string[] = ['chain', 'sender', 'client', 'name', 'names', 'from', 'to', 'via', 'link', 'store', 'awaited'];
 
 function listNames(fact: Fact): string[] {
   const fields = new Map<string, unknown>(Object.entries(fact));

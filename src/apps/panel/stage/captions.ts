@@ -1,6 +1,6 @@
 // Places texts beside things, so that none overlaps another or a node, or leaves the picture.
 
-import { type Box, distanceToBox, overlap, type Point, type Size } from './geometry.ts';
+import { type Box, distance, distanceToBox, overlap, type Point, type Size } from './geometry.ts';
 
 export interface Disc extends Point {
   readonly radius: number;
@@ -21,24 +21,66 @@ export interface Caption extends Box {
 }
 
 const gap = 5;
+/** In pixels. */
+const detour = 260;
 /** The directions to try, in twelfths of a turn from the preferred one. */
 const deviations: readonly number[] = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6];
 
-/** Earlier requests come first. A caption for which there is no room is null. */
-export function placeCaptions(requests: readonly CaptionRequest[], discs: readonly Disc[], room: Size): (Caption | null)[] {
-  const taken: Box[] = [];
-  const isFree = (box: Box): boolean =>
-    box.x >= 2 &&
-    box.y >= 2 &&
-    box.x + box.width <= room.width - 2 &&
-    box.y + box.height <= room.height - 2 &&
-    !taken.some((other) => overlap(box, other)) &&
-    discs.every((disc) => distanceToBox(disc, box) > disc.radius + 1);
-  return requests.map((request) => {
-    const caption = listCandidates(request).find(isFree) ?? null;
-    if (caption) taken.push({ x: caption.x - 4, y: caption.y - 1, width: caption.width + 8, height: caption.height + 2 });
+/** The room of a picture. What is placed first has the first choice, and what doesn't fit is null. */
+export class CaptionRoom {
+  private readonly taken: Box[] = [];
+
+  constructor(
+    private readonly discs: readonly Disc[],
+    private readonly room: Size,
+  ) {}
+
+  place(request: CaptionRequest): Caption | null {
+    return this.take(listCandidates(request).find((box) => this.isFree(box)));
+  }
+
+  /** As near to a point as it can, and clear of the `shunned` discs unless that takes it far away. */
+  placeNear(point: Point, size: Size, shunned: readonly Disc[] = []): Caption | null {
+    const step = Math.max(10, this.room.width / 64);
+    let best: { readonly box: Box; readonly cost: number } | undefined;
+    for (let x = 2; x < this.room.width - size.width; x += step) {
+      for (let y = 2; y < this.room.height - size.height; y += step) {
+        const box = { x, y, ...size };
+        const away = distance(point, { x: x + size.width / 2, y: y + size.height / 2 });
+        if (away >= (best?.cost ?? Infinity) || !this.isFree(box)) continue;
+        const cost = away + (shunned.some((disc) => distanceToBox(disc, box) <= disc.radius) ? detour : 0);
+        if (cost < (best?.cost ?? Infinity)) best = { box, cost };
+      }
+    }
+    return this.take(best && { ...best.box, version: 0, anchor: 'start' });
+  }
+
+  /** Covers discs if it must. */
+  insist(request: CaptionRequest): Caption | null {
+    return this.place(request) ?? this.take(listCandidates(request).find((box) => this.isFree(box, [])));
+  }
+
+  private take(caption: Caption | undefined): Caption | null {
+    if (!caption) return null;
+    this.taken.push({ x: caption.x - 4, y: caption.y - 1, width: caption.width + 8, height: caption.height + 2 });
     return caption;
-  });
+  }
+
+  private isFree(box: Box, discs: readonly Disc[] = this.discs): boolean {
+    return (
+      box.x >= 2 &&
+      box.y >= 2 &&
+      box.x + box.width <= this.room.width - 2 &&
+      box.y + box.height <= this.room.height - 2 &&
+      !this.taken.some((other) => overlap(box, other)) &&
+      discs.every((disc) => distanceToBox(disc, box) > disc.radius + 1)
+    );
+  }
+}
+
+export function placeCaptions(requests: readonly CaptionRequest[], discs: readonly Disc[], size: Size): (Caption | null)[] {
+  const room = new CaptionRoom(discs, size);
+  return requests.map((request) => room.place(request));
 }
 
 function listCandidates({ beside, direction, sizes }: CaptionRequest): Caption[] {

@@ -1,8 +1,9 @@
 // What the faults that are active at some time do to nodes and links.
 
 import { groupBy } from '../../../base/group-by.ts';
-import type { BandKind, BandView, RunView, TopologyView } from '../../../output/editor-api/view-model.ts';
-import { findStranded } from './stranded.ts';
+import type { Votes } from '../../../output/diagram/diagram.ts';
+import type { BandKind, BandView, LinkView, RunView, TopologyView } from '../../../output/editor-api/view-model.ts';
+import { findParts } from './parts.ts';
 
 export type Condition = Exclude<BandKind, 'outage' | 'partition'>;
 
@@ -18,7 +19,9 @@ export class Faults {
   readonly sides: readonly (readonly number[])[];
   /** When the earliest active cut began, or null. */
   readonly cutSinceMs: number | null;
-  /** The working nodes that can't reach most of the others. */
+  /** The working nodes that reach each other. The first part has the most votes, or else the most nodes. */
+  readonly parts: readonly (readonly number[])[];
+  /** The nodes of the other parts. */
   readonly stranded: ReadonlySet<number>;
   private readonly worst = new Map<number, Condition>();
   private readonly sideOfNode: readonly number[];
@@ -34,6 +37,7 @@ export class Faults {
   constructor(
     readonly bands: readonly BandView[],
     topology: TopologyView,
+    votes?: Votes,
   ) {
     for (const condition of conditions) {
       const own = bands.filter(({ kind, reach }) => (kind === 'outage' ? 'crash' : kind) === condition && reach?.kind !== 'links');
@@ -51,7 +55,11 @@ export class Faults {
     const domains = topology.domains?.filter(({ name }) => bands.some(({ domain }) => domain === name)) ?? [];
     this.ducted = new Set(domains.flatMap(({ links = [] }) => links.map(([a, b, copy = 0]) => `${a} ${b} ${copy}`)));
     this.cutSinceMs = bands.find(({ kind }) => kind === 'partition')?.fromMs ?? null;
-    this.stranded = bands.length > 0 ? this.findStranded(topology) : new Set();
+    const weights = new Map(votes?.voters.map((node, at) => [node, votes.weights?.[at] ?? 1]));
+    const weigh = (part: readonly number[]): number => part.reduce((sum, node) => sum + (weights.get(node) ?? 0), 0);
+    this.parts = this.findParts(topology).sort((a, b) => weigh(b) - weigh(a) || b.length - a.length);
+    const isShattered = this.parts.length > 2 && this.parts.every(({ length }) => length === 1);
+    this.stranded = new Set(this.parts.slice(isShattered ? 0 : 1).flat());
   }
 
   conditionOf(node: number): Condition | undefined {
@@ -68,12 +76,17 @@ export class Faults {
     return own.some(({ band }) => band.kind === 'partition') ? 'cut' : 'impaired';
   }
 
-  private findStranded(topology: TopologyView): Set<number> {
+  /** Whether a link and both of its ends work. */
+  carries({ from, to, copy }: Pick<LinkView, 'from' | 'to' | 'copy'>): boolean {
+    return this.conditionOf(from) !== 'crash' && this.conditionOf(to) !== 'crash' && this.stateOfLink(from, to, copy) !== 'cut';
+  }
+
+  private findParts(topology: TopologyView): number[][] {
     const isUp = (node: number): boolean => this.conditionOf(node) !== 'crash';
-    if (!topology.complete && (!topology.omitsLinks || topology.omitted))
-      return findStranded(topology, isUp, ({ from, to, copy }) => this.stateOfLink(from, to, copy) === 'cut');
-    const smallestFirst = this.sides.map((side) => side.filter(isUp)).sort((a, b) => a.length - b.length);
-    return new Set(smallestFirst.slice(0, -1).flat());
+    if (this.bands.length > 0 && !topology.complete && (!topology.omitsLinks || topology.omitted))
+      return findParts(topology, isUp, (link) => !this.carries(link));
+    const sides = this.sides.length > 0 ? this.sides : [[...topology.nodes.keys()]];
+    return sides.map((side) => side.filter(isUp)).filter(({ length }) => length > 0);
   }
 }
 

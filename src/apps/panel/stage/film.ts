@@ -140,7 +140,7 @@ export class Film {
     const bands = bandsAt(this.run, timeMs);
     const known = this.last?.faults;
     const isSame = known?.bands.length === bands.length && bands.every((band, at) => known.bands[at] === band);
-    return known && isSame ? known : new Faults(bands, this.topology);
+    return known && isSame ? known : new Faults(bands, this.topology, this.quorums[0]?.votes);
   }
 }
 

@@ -30,7 +30,29 @@ export function asButton(label: string, target: Target, choose: PictureProps['ch
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') open(event);
   };
-  return { role: 'button', tabindex: 0, 'aria-label': label, onClick: open, onContextMenu: open, onKeyDown };
+  return {
+    role: 'button',
+    tabindex: 0,
+    'aria-label': label,
+    'data-target': identify(target),
+    onClick: open,
+    onContextMenu: open,
+    onKeyDown,
+  };
+}
+
+/** The same in all pictures. */
+export function identify(target: Target): string {
+  if (target.kind === 'node') return `node ${target.node}`;
+  if (target.kind === 'link') return `link ${target.from} ${target.to}`;
+  if (target.kind === 'zone') return `zone ${target.zone}`;
+  return target.kind === 'box' ? `box ${target.box.name}` : `domain ${target.name}`;
+}
+
+/** The numbers of the node or link at an element, or none. */
+export function readEnds(element: EventTarget | null, kind: 'node' | 'link'): number[] {
+  const key = (element as Element | null)?.closest(`[data-target^="${kind} "]`)?.getAttribute('data-target');
+  return key?.split(' ').slice(1).map(Number) ?? [];
 }
 
 /** Texts that are wrapped or shortened lie above their button, whose label has them whole. */

@@ -12,6 +12,7 @@ import { ForkCards } from './fork-cards.tsx';
 import type { Point } from './geometry.ts';
 import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
+import { LinkDraft } from './link-draft.tsx';
 import { Menu } from './menu.tsx';
 import { Network } from './network/network.tsx';
 import type { PictureProps } from './picture.ts';
@@ -94,6 +95,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
     zoomBy(0);
     host.switched?.(name);
   };
+  useLayoutEffect(() => render(drawSwitch(film.pictures, picture, switchTo), host.switcher), [film, picture, host]);
   const items = menu ? listMenuItems(menu.target, film, timeMs, host, select) : [];
   const Picture = pictures[picture];
   const closeState = (): void => setSelected(-1);
@@ -107,10 +109,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
     >
       <div class="stage-middle">
         <div class="stage-view">
-          <div class="stage-top">
-            <Status {...{ film, moment, timeMs, hasCards }} />
-            {drawSwitch(film.pictures, picture, switchTo)}
-          </div>
+          <Status {...{ film, moment, timeMs, hasCards }} />
           <div class="stage-frame" ref={frame}>
             {size && (
               <Picture
@@ -119,6 +118,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
                 selected={menu?.target.kind === 'node' ? menu.target.node : selected}
               />
             )}
+            {host.links && <LinkDraft frame={frame} editor={host.links} />}
           </div>
           <div class="stage-tools">{drawZoomButtons(zoomBy)}</div>
           {size && <div class="stage-stakes">{drawStakes({ film, timeMs, moment, size, choose })}</div>}

@@ -2,11 +2,12 @@
 
 import type { VNode } from 'preact';
 import { tones } from '../../../base/tone.ts';
+import { counted } from '../../../base/units.ts';
 import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
 import { toneLooks } from './components/card.tsx';
-import { CutStatus } from './cut-status.tsx';
 import { icons, Key } from './icons.tsx';
 import type { PictureProps } from './picture.ts';
+import { countUpTo } from './sorted.ts';
 
 interface StatusProps extends Pick<PictureProps, 'film' | 'moment' | 'timeMs'> {
   readonly hasCards: boolean;
@@ -16,8 +17,16 @@ interface StatusProps extends Pick<PictureProps, 'film' | 'moment' | 'timeMs'> {
 const maxKeys = 3;
 
 export function Status(props: StatusProps): VNode {
-  const { film, moment, timeMs, hasCards } = props;
-  return <p class="stage-status">{hasCards ? listFaults(props) : [<CutStatus {...{ film, moment, timeMs }} />, listComponents(props)]}</p>;
+  return <p class="stage-status">{props.hasCards ? listFaults(props) : [listComponents(props), countLost(props)]}</p>;
+}
+
+function countLost({ film, moment: { faults }, timeMs }: StatusProps): VNode | null {
+  const { lost, knownMs } = film.run.scene;
+  if (timeMs > knownMs) return <span>The trace was cut short, so nothing is known about this time.</span>;
+  if (faults.cutSinceMs === null) return null;
+  const count = lost.weight * (countUpTo(lost.timesMs, timeMs) - countUpTo(lost.timesMs, faults.cutSinceMs - 1e-7));
+  const text = `${lost.weight > 1 ? 'about ' : ''}${counted(count, 'message')} lost since the cut`;
+  return count > 0 ? <Key path={icons.cross} look="bad small" text={text} /> : null;
 }
 
 function listFaults({ film, moment }: StatusProps): VNode[] {

@@ -1,7 +1,8 @@
 import type { Fix } from '../../../base/finding.ts';
 import type { NamedFailures } from '../../../output/diagram/opening.ts';
-import type { ConcreteFailure, Located } from '../../../output/editor-api/system-view.ts';
+import type { ConcreteFailure, Located, SystemView } from '../../../output/editor-api/system-view.ts';
 import type { SourcePlace } from '../../../output/editor-api/view-model.ts';
+import type { StageHost } from '../stage/host.ts';
 
 /** What the surrounding page can do. The view offers only the actions that are present, and a report has none. */
 export interface SystemHost {
@@ -10,6 +11,7 @@ export interface SystemHost {
   /** Runs a scenario with this failure. `row` is the name of the service or deployment to watch. */
   readonly simulate?: (system: string, failure: ConcreteFailure, row: string | null) => void;
   readonly savePicture?: (parts: readonly Element[]) => void;
+  readonly drawn?: (system: SystemView) => void;
 }
 
 /** The user's choices for one system. They are kept by name, so that they survive edits of the file. */
@@ -17,11 +19,28 @@ export interface SystemChoices {
   /** Null until the first click. The map then shows the failure of the headline. */
   failed: NamedFailures | null;
   /** The same for a network without a map. */
-  damage?: ConcreteFailure;
+  damage?: ConcreteFailure | undefined;
+  /** The fault model whose worst case takes the place of the headline. */
+  faultModel?: string | undefined;
+  /** The title of the fix to draw. */
+  fix?: string;
+  drawer?: string | undefined;
   /** Each version of the view reuses this element, so that the stage keeps its picture and layout. */
   stage?: HTMLElement;
   /** The folds and lists that the user has opened or closed. */
   open: Record<string, boolean>;
+}
+
+export function forgetClicks(choices: SystemChoices): void {
+  choices.failed = null;
+  choices.damage = undefined;
+}
+
+/** The parts of the first screen that follow the user's clicks on the stage. */
+export interface Surroundings {
+  readonly stage: Pick<StageHost, 'switcher' | 'links'>;
+  /** @param outcome what the user's own failure does, or null for that of the headline. */
+  readonly tell: (buttons: readonly HTMLElement[], outcome: readonly (Node | string)[] | null) => void;
 }
 
 export interface PageChoices {

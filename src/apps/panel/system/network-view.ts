@@ -5,33 +5,33 @@ import { counted, formatCount } from '../../../base/units.ts';
 import { headlineFailure } from '../../../output/diagram/opening.ts';
 import type { SystemView } from '../../../output/editor-api/system-view.ts';
 import type { TopologyView } from '../../../output/editor-api/view-model.ts';
-import { button, h } from '../shared/dom.ts';
+import { button } from '../shared/dom.ts';
 import type { Film } from '../stage/film.ts';
 import type { StageHost } from '../stage/host.ts';
 import { mountStage } from '../stage/stage.tsx';
-import type { SystemChoices, SystemHost } from './host.ts';
+import type { Surroundings, SystemChoices, SystemHost } from './host.ts';
 import { markSinglePoints, predictFilm } from './predicted-film.ts';
 import { keepStage } from './prediction.ts';
 
 export class NetworkView {
-  readonly element: HTMLElement;
   private readonly topology: TopologyView;
-  private readonly actions = h('span', { class: 'actions' });
-  private readonly outcome = h('span', { role: 'status' });
 
   constructor(
     private readonly view: SystemView,
     topology: TopologyView,
     private readonly choices: SystemChoices,
     private readonly host: SystemHost,
+    private readonly around: Surroundings,
   ) {
     this.topology = markSinglePoints(topology, view.overview.topology);
-    const chips = h('div', { class: 'chips' }, h('span', { class: 'note hint' }, 'Click a node to fail or repair it.'), this.actions);
-    this.element = h('section', { class: 'prediction' }, chips, keepStage(choices), h('p', { class: 'outcome' }, this.outcome));
     this.draw(choices.damage ?? findOpeningFailure(view));
   }
 
-  show(failure: ConcreteFailure): void {
+  offer(failure: ConcreteFailure): () => void {
+    return () => this.show(failure);
+  }
+
+  private show(failure: ConcreteFailure): void {
     this.choices.damage = failure;
     this.draw(failure);
   }
@@ -47,13 +47,12 @@ export class NetworkView {
     };
     const simulateCut = (...ends: number[]): void => host.simulate?.(system, { ...failure, cut: [...failure.cut, ends.map(nameOf)] }, row);
     const film = predictFilm(this.view, topology, { failure, isOfHeadline: !this.choices.damage });
-    mountStage(keepStage(this.choices), film, film.zeroMs, { flip, simulateCut: host.simulate && simulateCut });
+    mountStage(keepStage(this.choices), film, film.zeroMs, { ...this.around.stage, flip, simulateCut: host.simulate && simulateCut });
     const hasFailed = film.run.bands.length > 0;
-    const play = host.simulate ? [button({ class: 'link', onclick: () => host.simulate?.(system, failure, row) }, 'Play it in a run')] : [];
-    this.actions.replaceChildren(
-      ...(hasFailed ? [...play, button({ class: 'link', onclick: () => this.show(noFailure) }, 'Repair all')] : []),
-    );
-    this.outcome.replaceChildren(hasFailed ? describeLoss(film) : '');
+    const play = host.simulate ? [button({ class: 'link', onclick: () => host.simulate?.(system, failure, row) }, 'Simulate')] : [];
+    const clear = button({ class: 'link', 'aria-label': 'Clear the failures', onclick: () => this.show(noFailure) }, 'Clear');
+    const outcome = hasFailed ? describeLoss(film) : 'Nothing is down.';
+    this.around.tell(hasFailed ? [clear, ...play] : [], this.choices.damage ? [outcome] : null);
   }
 }
 

@@ -1,4 +1,6 @@
 import type { PlayedRun } from '../../../output/editor-api/view-model.ts';
+import { buildFrame } from '../frame/frame.ts';
+import { listFacts, writeFact } from '../frame/words.ts';
 import { button, h } from '../shared/dom.ts';
 import { Film } from '../stage/film.ts';
 import { findOpeningTime } from '../stage/opening.ts';
@@ -9,8 +11,10 @@ export function playerView(run: PlayedRun): HTMLElement {
   const onclick = (): void => {
     const holder = h('div', { class: 'stage-holder' });
     const film = new Film(run);
-    offer.replaceWith(holder);
-    mountStage(holder, film, findOpeningTime(film), {});
+    const switcher = h('span', { class: 'switch' });
+    const words = listFacts(film.account.facts.map(({ fact }) => ({ content: writeFact(fact) })));
+    offer.replaceWith(buildFrame({ bar: { path: [], buttons: [switcher], more: [] }, words, picture: holder }));
+    mountStage(holder, film, findOpeningTime(film), { switcher });
     requestAnimationFrame(() => holder.querySelector<HTMLElement>('.play')?.focus());
   };
   const offer = h('p', { class: 'watch' }, button({ class: 'action', onclick }, 'Watch the run'));

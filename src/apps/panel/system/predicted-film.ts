@@ -5,10 +5,9 @@ import type { ConcreteFailure, TopologyOverview } from '../../../analysis/views/
 import type { Scene } from '../../../output/editor-api/scene.ts';
 import { dropRanges, type SystemView } from '../../../output/editor-api/system-view.ts';
 import type { BandKind, BandView, DomainView, PlaybackView, TopologyView } from '../../../output/editor-api/view-model.ts';
-import { findVotes } from '../../../output/editor-api/votes.ts';
 import { Film } from '../stage/film.ts';
 
-const silence: Omit<Scene, 'quorum'> = {
+const silence: Scene = {
   knownMs: Infinity,
   flights: { type: [], from: [], to: [], startMs: [], endMs: [], rank: [] },
   keptShares: [],
@@ -41,8 +40,10 @@ export function predictFilm(system: SystemView, topology: TopologyView, { failur
   const period = { label: '', fromMs: zeroMs, toMs: durationMs };
   const before: BandView[] = map?.alreadyDown.length ? [{ ...period, kind: 'crash', fromMs: 0, nodes: map.alreadyDown }] : [];
   const bands = [...before, ...listFaults(failure, topology, map).map((fault) => ({ ...period, ...fault }))];
-  const scene = { ...silence, quorum: map && findVotes(map.graph) };
-  return new Film({ topology, durationMs, bands, playback, messageTypes: [], verdicts: [], scene }, zeroMs, { system, explanation });
+  return new Film({ topology, durationMs, bands, playback, messageTypes: [], verdicts: [], scene: silence }, zeroMs, {
+    system,
+    explanation,
+  });
 }
 
 /** An audit knows where its members are, but no links. */
@@ -86,7 +87,7 @@ function listFaults(failure: ConcreteFailure, topology: TopologyView, map: WhatI
   const { nodes } = topology;
   const indices = new Map(nodes.map(({ name }, node) => [name, node]));
   const find = (names: readonly string[]): number[] => names.flatMap((name) => indices.get(name) ?? []);
-  const ofNodes = (kind: BandKind, names: readonly string[]): Fault[] => (names.length > 0 ? [{ kind, nodes: find(names) }] : []);
+  const ofNodes = (kind: BandKind, names: readonly string[]): Fault[] => (find(names).length > 0 ? [{ kind, nodes: find(names) }] : []);
   const domains = map?.graph.domains.filter(({ name }) => failure.zones.includes(name)) ?? listDomains(topology, failure.zones);
   const sides = failure.sides.map(find);
   const split: Fault[] = sides.length > 0 ? [{ kind: 'partition', nodes: sides.flat(), reach: { id: -1, kind: 'sides', sides } }] : [];

@@ -27,7 +27,7 @@ export class Prediction {
     private readonly view: SystemView,
     private readonly map: WhatIfMap,
     private readonly choices: SystemChoices,
-    private readonly host: Pick<StageHost, 'flip' | 'picture'> & Pick<SystemHost, 'simulate'>,
+    private readonly host: Pick<StageHost, 'flip' | 'picture' | 'switcher' | 'links'> & Pick<SystemHost, 'simulate'>,
   ) {
     this.stage = keepStage(choices);
     this.topology = view.topology ? markSinglePoints(view.topology, view.overview.topology) : deriveTopology(view.overview.system, map);

@@ -11,7 +11,7 @@ const kinds = [
   { key: 'assumed', title: 'Assumed', most: 0 },
 ] as const;
 
-export function premisesView({ overview }: SystemView, host: SystemHost, choices: SystemChoices, isComplete: boolean): HTMLElement {
+export function premisesView({ overview }: SystemView, host: SystemHost, choices: SystemChoices, isComplete: boolean): HTMLElement[] {
   const parts = kinds.flatMap(({ key, title, most }) => {
     const items = overview[key].map(({ text, span }) => {
       const isOwn = span.line !== overview.span.line || span.uri !== overview.span.uri;
@@ -27,5 +27,5 @@ export function premisesView({ overview }: SystemView, host: SystemHost, choices
       ),
     ];
   });
-  return h('section', { hidden: parts.length === 0 }, heading('Assumptions and limits'), h('dl', { class: 'premises' }, ...parts));
+  return parts.length === 0 ? [] : [h('section', {}, heading('Assumptions and limits'), h('dl', { class: 'premises' }, ...parts))];
 }

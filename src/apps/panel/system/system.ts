@@ -1,78 +1,151 @@
 // One system: the verdict, the stage, the table of failures, the yearly downtime, and what all this rests on.
 
-import { type ConcreteFailure, noFailure } from '../../../analysis/views/overview/system-overview.ts';
-import { failedIn } from '../../../output/diagram/opening.ts';
+import type { ConcreteFailure } from '../../../analysis/views/overview/system-overview.ts';
 import type { NamedRun, SystemView } from '../../../output/editor-api/system-view.ts';
+import { buildDrawer, type DrawerPage } from '../frame/drawer.ts';
+import { buildFrame } from '../frame/frame.ts';
 import { summaryView } from '../runs/summary-view.ts';
 import { h } from '../shared/dom.ts';
-import { saveButton } from '../verdicts.ts';
+import { chooseCase, listCases, modelOf } from './cases.ts';
 import { coalitionViews } from './coalitions.ts';
 import { downtimeView } from './downtime.ts';
 import { type CellActions, failureTable } from './failure-table.ts';
+import { buildFixCard } from './fix-card.ts';
 import { goalTables } from './goals.ts';
-import type { SystemChoices, SystemHost } from './host.ts';
+import { forgetClicks, type Surroundings, type SystemChoices, type SystemHost } from './host.ts';
+import { createLinkEditor } from './link-edits.ts';
 import { NetworkView } from './network-view.ts';
 import { buildNodeTable } from './node-table.ts';
 import { fold, heading, mark, rich, toneOfVerdict } from './parts.ts';
 import { playerView } from './player.ts';
+import { keepStage } from './prediction.ts';
 import { premisesView } from './premises.ts';
 import { topologyViews } from './topology.ts';
-import { changesView, othersView, verdictView } from './verdict.ts';
+import { changesView, othersView, tellVerdict, tellWholeCause } from './verdict.ts';
 import { WhatIf } from './what-if.ts';
 
-/** @param isComplete whether nothing may be folded away, as on paper. */
-export function systemView(view: SystemView, host: SystemHost, choices: SystemChoices, isComplete: boolean): HTMLElement {
-  const { map, topology, overview, runs = [] } = view;
+export interface Page {
+  /** Names the system, or chooses another. */
+  readonly name: HTMLElement;
+  /** Whether nothing may be folded away, as on paper. */
+  readonly isComplete: boolean;
+  /** Draws the page again for new choices, and gives the focus to the element with this selector. */
+  readonly redraw: (focus: string) => void;
+}
+
+export function systemView(whole: SystemView, host: SystemHost, choices: SystemChoices, { name, isComplete, redraw }: Page): HTMLElement {
+  const view = chooseCase(whole, choices);
+  const { map, topology, overview } = view;
   const missesGoal = overview.rows.some(({ id, isGoal }) => isGoal && id === overview.headline.row);
-  const whatIf = map && map.rows.length > 0 && !missesGoal ? new WhatIf(view, map, choices, host, isComplete) : null;
+  const hasMap = map !== null && map.rows.length > 0 && !missesGoal;
   const hasNodes = topology !== null && topology.nodes.length > 0;
-  const network = hasNodes && !whatIf ? new NetworkView(view, topology, choices, host) : null;
-  const showOnMap = (failure: ConcreteFailure): (() => void) | null => {
-    if (network) return () => network.show(failure);
-    const failed = map && failedIn(failure, map);
-    // An audit knows no particular failure for drains.
-    if (!whatIf || !failed || JSON.stringify(failure) === JSON.stringify(noFailure)) return null;
-    return () => {
-      whatIf.show(failed);
-      whatIf.element.scrollIntoView({ block: 'nearest' });
-    };
+  const switcher = h('span', { class: 'switch' });
+  const actions = h('span', { class: 'actions' });
+  const outcome = h('p', { class: 'outcome', role: 'status' });
+  const footer = buildFixCard(view, host, (title) => {
+    choices.fix = title;
+    redraw('.other-fix');
+  });
+  const save = (): void => host.savePicture?.([...frame.querySelectorAll('.frame-words > *, .stage-view')]);
+  const frame: HTMLElement = buildFrame({
+    bar: {
+      path: [name, ...buildCaseChooser(whole, choices, redraw)],
+      buttons: [switcher, actions],
+      more: host.savePicture ? [{ title: 'Save picture…', act: save }] : [],
+    },
+    words: [...tellVerdict(view, host), outcome],
+    picture: hasMap || hasNodes ? keepStage(choices) : undefined,
+    footer,
+  });
+  const around: Surroundings = {
+    stage: { switcher, links: createLinkEditor(view, host, footer) },
+    tell(buttons, told) {
+      actions.replaceChildren(...buttons);
+      outcome.replaceChildren(...(told ?? []));
+      frame.classList.toggle('is-what-if', told !== null);
+    },
   };
+  const whatIf = hasMap ? new WhatIf(view, map, choices, host, around, isComplete) : null;
+  const network = hasNodes && !whatIf ? new NetworkView(view, topology, choices, host, around) : null;
+  const pages = listPages(view, host, choices, isComplete, whatIf ?? network);
+  const keepOpen = (title: string | undefined): void => {
+    choices.drawer = title;
+  };
+  // A report is read from top to bottom.
+  const details = host.reveal ? [buildDrawer(pages, choices.drawer, keepOpen).element] : pages.flatMap(({ content }) => content);
+  whatIf?.update();
+  return h('article', { class: isComplete ? 'system on-paper' : 'system' }, frame, ...details);
+}
+
+function buildCaseChooser({ overview }: SystemView, choices: SystemChoices, redraw: Page['redraw']): HTMLElement[] {
+  const own = modelOf(overview.headline);
+  const others = [...listCases(overview).keys()].filter((model) => model !== own);
+  if (others.length === 0) return own ? [h('span', {}, `worst case of ${own}`)] : [];
+  const options = [own, ...others].map((model) =>
+    h(
+      'option',
+      { value: model === own ? '' : model, selected: model === choices.faultModel },
+      model ? `worst case of ${model}` : 'overall result',
+    ),
+  );
+  const onchange = ({ target }: Event): void => {
+    choices.faultModel = (target as HTMLSelectElement).value || undefined;
+    forgetClicks(choices);
+    redraw('.cases');
+  };
+  return [h('select', { class: 'cases', 'aria-label': 'Case', onchange }, ...options)];
+}
+
+function listPages(
+  view: SystemView,
+  host: SystemHost,
+  choices: SystemChoices,
+  isComplete: boolean,
+  picture: WhatIf | NetworkView | null,
+): DrawerPage[] {
+  const { topology, overview, changes } = view;
   const { simulate } = host;
+  const showOnMap = (failure: ConcreteFailure): (() => void) | null => picture?.offer(failure) ?? null;
   const actions: CellActions = {
-    hint: simulate ? 'Click a cell to simulate it.' : (whatIf ?? network) ? 'Click a cell to see it on the map.' : '',
+    hint: simulate ? 'Click a cell to simulate it.' : picture ? 'Click a cell to see it on the map.' : '',
     actionOf: (failure, row) => (simulate ? () => simulate(overview.system, failure, row) : showOnMap(failure)),
   };
-  const picture = (whatIf ?? network)?.element;
-  const save = saveButton(() => host.savePicture?.([...element.querySelectorAll('.system-verdict, .stage-view')]));
+  const problems = overview.others.filter(({ verdict }) => verdict === 'breaks' || verdict === 'at-risk');
+  const count = ({ length }: readonly unknown[], words: string): string | undefined =>
+    length > 0 ? `${length} ${words}`.trim() : undefined;
+  return [
+    { title: 'Scenarios', content: listRuns(view, choices, isComplete) },
+    { title: 'What if', content: [...tellWholeCause(view, host), ...(picture instanceof WhatIf ? [picture.element] : [])] },
+    {
+      title: 'All failures',
+      note: count(problems, 'more'),
+      content: [
+        ...goalTables(view, showOnMap),
+        ...othersView(view, host, choices, isComplete),
+        ...failureTable(view, choices, actions, isComplete),
+        ...coalitionViews(overview),
+        ...overview.downtime.map(downtimeView),
+      ],
+    },
+    { title: 'Changes', note: count(changes?.items ?? [], ''), content: changesView(view) },
+    {
+      title: 'The network',
+      content: [...topologyViews(overview.topology), ...(topology?.nodes.length && !isComplete ? [buildNodeTable(topology)] : [])],
+    },
+    { title: 'Assumptions', note: count(overview.notChecked, 'not checked'), content: premisesView(view, host, choices, isComplete) },
+  ];
+}
+
+function listRuns({ runs = [] }: SystemView, choices: SystemChoices, isComplete: boolean): HTMLElement[] {
   const failed = runs.filter(({ summary }) => summary.result === 'breaks');
   const warned = runs.filter(({ summary }) => summary.isWarning);
   const others = runs.filter(({ summary }) => summary.result !== 'breaks' && !summary.isWarning);
-  const element: HTMLElement = h(
-    'article',
-    { class: isComplete ? 'system on-paper' : 'system' },
-    verdictView(view, host),
-    ...runsView('Scenarios that fail', failed, choices, isComplete ? failed.length : 1),
-    ...runsView('Scenarios with warnings', warned, choices, isComplete ? warned.length : Number(failed.length === 0)),
-    ...(picture ? [picture] : []),
-    ...changesView(view),
-    ...goalTables(view, showOnMap),
-    ...othersView(view, host, choices, isComplete),
-    ...failureTable(view, choices, actions, isComplete),
-    ...runsView(
-      others.length < runs.length ? 'Other scenarios' : 'Scenarios',
-      others,
-      choices,
-      isComplete ? others.length : Number(failed.length === 0),
-    ),
-    ...topologyViews(overview.topology),
-    ...coalitionViews(overview),
-    ...overview.downtime.map(downtimeView),
-    premisesView(view, host, choices, isComplete),
-    ...(hasNodes && !isComplete ? [buildNodeTable(topology)] : []),
-    ...(picture && host.savePicture ? [save] : []),
-  );
-  whatIf?.update();
-  return element;
+  const opened = isComplete ? runs.length : Number(failed.length === 0);
+  return [
+    ...runsView('Scenarios that fail', failed, choices, Math.max(1, opened)),
+    ...runsView('Scenarios with warnings', warned, choices, opened),
+    ...runsView(others.length < runs.length ? 'Other scenarios' : 'Scenarios', others, choices, opened),
+  ];
 }
 
 /** The first `opened` runs show their picture. The others are folded, with their sentence beside the name. */

@@ -1,24 +1,36 @@
 // The top of the system view: the worst thing that is true, its cause and its fix, followed by the other problems.
 
 import type { Headline } from '../../../analysis/views/overview/system-overview.ts';
-import { insertedLines } from '../../../base/inserted-lines.ts';
-import type { Located, SystemView } from '../../../output/editor-api/system-view.ts';
+import { dropRanges, type Located, type SystemView } from '../../../output/editor-api/system-view.ts';
+import { buildHeadline, listFacts, writeFact } from '../frame/words.ts';
 import { button, h } from '../shared/dom.ts';
+import { listLeadingFacts } from '../stage/account.ts';
+import { listInsertions } from './fix-card.ts';
 import type { SystemChoices, SystemHost } from './host.ts';
 import { heading, mark, placeLink, rich, sentence, shortList, toneOfVerdict } from './parts.ts';
 
-export function verdictView({ overview }: SystemView, host: SystemHost): HTMLElement {
-  const { headline, notChecked } = overview;
-  const open = notChecked.length;
-  const gaps =
-    headline.verdict === 'holds' && open > 0 ? [`${open === 1 ? 'One item was' : `${open} items were`} not checked; see below.`] : [];
-  return h(
-    'header',
-    { class: 'system-verdict' },
-    h('h1', {}, mark(toneOfVerdict[headline.verdict]), ' ', ...claimOf(headline)),
-    h('p', {}, ...causeOf(headline, host), ...gaps),
-    ...remedyOf(headline, host).map((remedy) => h('p', { class: 'remedy' }, remedy)),
-  );
+export function tellVerdict({ overview: { headline, notChecked } }: SystemView, host: SystemHost): HTMLElement[] {
+  const { explanation, verdict, span } = headline;
+  const title = buildHeadline(toneOfVerdict[verdict], `${verdict === 'accepted' ? 'Accepted: ' : ''}${headline.text.replace(/\.$/, '')}.`);
+  const places = listLeadingFacts(explanation?.facts ?? []).map((fact, at) => fact.span ?? (at === 0 ? span : undefined));
+  if (!explanation || places.length === 0) {
+    const [gap] = verdict === 'holds' ? notChecked : [];
+    const more = notChecked.length > 1 ? `, and ${notChecked.length - 1} more` : '';
+    const open = gap ? [h('p', { class: 'lead reason' }, ...sentence(`Not checked: ${gap.briefText ?? gap.text}${more}`))] : [];
+    return [title, h('p', { class: 'reason' }, ...causeOf(headline, host)), ...open];
+  }
+  const facts = listLeadingFacts(dropRanges(explanation).facts);
+  return [
+    title,
+    ...listFacts(
+      facts.map((fact, at) => ({ content: writeFact(fact), range: places[at], aside: places[at] && placeLink(places[at], host) })),
+    ),
+  ];
+}
+
+/** The first screen has only the leading facts. */
+export function tellWholeCause({ overview: { headline } }: SystemView, host: SystemHost): HTMLElement[] {
+  return headline.explanation && headline.cause ? [h('section', {}, h('b', {}, 'Why: '), ...causeOf(headline, host))] : [];
 }
 
 /** The other problems, or the other things that are survived. */
@@ -80,9 +92,5 @@ function remedyOf({ fix, help }: Located<Headline>, { applyFix }: SystemHost): H
   const title = applyFix
     ? [button({ class: 'link fix', title: 'Apply this fix', onclick: () => applyFix(fix) }, ...rich(fix.title))]
     : sentence(fix.title);
-  const lines = (applyFix ? [] : fix.edits).flatMap(({ span, text }) => {
-    const inserted = insertedLines(span.uri, text);
-    return inserted === null ? [] : [` At ${span.uri}:${span.line + 1}:`, h('code', { class: 'lines' }, inserted)];
-  });
-  return [h('span', {}, h('b', {}, 'Fix: '), ...title, ...lines)];
+  return [h('span', {}, h('b', {}, 'Fix: '), ...title, ...(applyFix ? [] : listInsertions(fix)))];
 }

@@ -6,11 +6,11 @@ import type { MapRow, WhatIfMap } from '../../../analysis/services/what-if-map.t
 import { needNotes, noFailure } from '../../../analysis/views/overview/system-overview.ts';
 import { counted } from '../../../base/units.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
-import { addVerdicts, findFailureBeyondMap, openingFailure, selectionOf } from '../../../output/diagram/opening.ts';
+import { addVerdicts, failedIn, findFailureBeyondMap, openingFailure, selectionOf } from '../../../output/diagram/opening.ts';
 import type { ConcreteFailure, SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';
 import type { Target } from '../stage/fault-lines.ts';
-import type { SystemChoices, SystemHost } from './host.ts';
+import type { Surroundings, SystemChoices, SystemHost } from './host.ts';
 import { fold, mark, navigable, RowChooser, rich, rowHead, sentence } from './parts.ts';
 import { Prediction } from './prediction.ts';
 
@@ -26,9 +26,6 @@ export class WhatIf {
   readonly element: HTMLElement;
   private failed: Failed;
   private readonly body = h('tbody');
-  private readonly outcome = h('span', { role: 'status' });
-  private readonly hint = h('span', { class: 'note hint' });
-  private readonly actions = h('span', { class: 'actions' });
   private readonly modes: readonly HTMLButtonElement[];
   private readonly toggles: { readonly element: HTMLButtonElement; readonly kind: Kind; readonly index: number }[] = [];
   private readonly zoneCells: { readonly element: HTMLElement; readonly domain: number }[] = [];
@@ -51,6 +48,7 @@ export class WhatIf {
     private readonly map: WhatIfMap,
     private readonly choices: SystemChoices,
     private readonly host: SystemHost,
+    private readonly around: Surroundings,
     isComplete: boolean,
   ) {
     const { graph, rows } = map;
@@ -81,26 +79,44 @@ export class WhatIf {
     // Paper can't wait for a layout, and an audit has no network.
     const isPlain = view.topology === null && graph.components.every(({ kind }) => kind !== 'service');
     const picture = isComplete || isPlain ? 'Places' : undefined;
-    this.prediction = new Prediction(view, map, choices, { picture, simulate: host.simulate, flip: (target) => this.flipTarget(target) });
+    this.prediction = new Prediction(view, map, choices, {
+      ...around.stage,
+      picture,
+      simulate: host.simulate,
+      flip: (target) => this.flipTarget(target),
+    });
     this.element = h(
       'section',
       { class: 'prediction' },
       h(
         'div',
         { class: 'chips' },
-        this.hint,
+        ...(graph.domains.length > 0 ? [h('span', { class: 'note hint' }, 'Click to fail')] : []),
         ...this.placeChips(),
         ...(map.hasByzantine ? [h('span', { class: 'note' }, 'Nodes'), ...this.modes] : []),
-        this.actions,
       ),
-      this.prediction.stage,
-      h('p', { class: 'outcome' }, this.outcome),
       this.prediction.steps,
-      fold(choices, 'grid', ['Each part in each zone'], () => [this.table.element, this.chooser.element], isComplete),
+      fold(
+        choices,
+        'grid',
+        [map.columns.length > 0 ? 'Each part in each zone' : 'The nodes of each part'],
+        () => [this.table.element, this.chooser.element],
+        isComplete,
+      ),
     );
   }
 
-  show(failed: Failed): void {
+  /** Null if the map can't show the failure. An audit knows no particular one for drains. */
+  offer(failure: ConcreteFailure): (() => void) | null {
+    const failed = failedIn(failure, this.map);
+    if (!failed || JSON.stringify(failure) === JSON.stringify(noFailure)) return null;
+    return () => {
+      this.show(failed);
+      this.prediction.stage.scrollIntoView({ block: 'nearest' });
+    };
+  }
+
+  private show(failed: Failed): void {
     this.failed = failed;
     this.choices.failed = failed;
     this.update();
@@ -148,17 +164,14 @@ export class WhatIf {
     const { simulate } = this.host;
     const row = overview.rows.find(({ id }) => id === overview.headline.row)?.name ?? null;
     this.prediction.showHeadline(failure);
-    this.outcome.replaceChildren('This is the failure that is described above.');
-    this.actions.replaceChildren(
-      ...(simulate ? [button({ class: 'link', onclick: () => simulate(overview.system, failure, row) }, 'Play it in a run')] : []),
-      this.clearButton(),
-    );
+    const play = simulate ? [button({ class: 'link', onclick: () => simulate(overview.system, failure, row) }, 'Simulate')] : [];
+    this.around.tell([this.clearButton(), ...play], null);
   }
 
   private clearButton(disabled = false): HTMLElement {
     const onclick = (): void => {
       this.show({ ...this.failed, nodes: [], domains: [], components: [] });
-      this.element.querySelector<HTMLElement>('.toggle, [tabindex="0"]')?.focus();
+      this.prediction.stage.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
     };
     return button({ class: 'link', 'aria-label': 'Clear the failures', disabled, onclick }, 'Clear');
   }
@@ -215,9 +228,6 @@ export class WhatIf {
     }
     for (const [at, mode] of this.modes.entries()) setPressed(mode, Number(selection.isByzantine) === at);
     this.element.classList.toggle('is-byzantine', selection.isByzantine);
-    const invitation = map.graph.domains.length > 0 ? 'Click to fail' : 'Click a node';
-    // The headline is about the fault models, which the user's clicks can exceed.
-    this.hint.replaceChildren(this.choices.failed && failed.size + selection.domains.length > 0 ? h('b', {}, 'Your what-if') : invitation);
     const beyond = this.choices.failed === null && findFailureBeyondMap(this.view.overview, map);
     if (beyond) {
       this.showBeyondMap(beyond);
@@ -325,17 +335,14 @@ export class WhatIf {
     const more = harms.length > 2 ? [`${harms.length - 2} more ${effectWords.unsafe[harms.length === 3 ? 0 : 1]}`] : [];
     const parts = [...harms.slice(0, 2), ...more, ...effects.slice(0, 3)];
     const condition = names.length === 0 ? 'If nothing fails' : `If ${inWords(names)} ${verb}`;
-    this.outcome.replaceChildren(h('b', {}, `${condition}, `), `${parts.join('; ') || 'everything stays up'}.`);
+    const outcome = [h('b', {}, `${condition}, `), `${parts.join('; ') || 'everything stays up'}.`];
     const failure = this.toFailure(selection);
     const { simulate } = this.host;
     // No fault action takes a whole service down.
     const disabled = names.length === 0 || components.length > 0;
     const onclick = (): void => simulate?.(this.view.overview.system, failure, null);
-    // Both keep their room, so that a click doesn't move the picture.
-    this.actions.replaceChildren(
-      ...(simulate ? [button({ class: 'link', disabled, onclick }, 'Simulate this')] : []),
-      this.clearButton(names.length === 0),
-    );
+    const play = simulate ? [button({ class: 'link', disabled, onclick }, 'Simulate')] : [];
+    this.around.tell([this.clearButton(names.length === 0), ...play], this.choices.failed && outcome);
   }
 }
 

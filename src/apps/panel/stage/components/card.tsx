@@ -5,6 +5,7 @@ import type { Tone } from '../../../../base/tone.ts';
 import { countWorking } from '../../../../output/diagram/causes.ts';
 import type { Box } from '../../../../output/diagram/diagram.ts';
 import type { Reading } from '../../../../output/diagram/story.ts';
+import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { type Point, type Size, translate } from '../geometry.ts';
 import { icons } from '../icons.tsx';
 import { classes, measure, wrap } from '../page.ts';
@@ -96,13 +97,15 @@ interface CardProps {
   readonly card: Card & Point;
   readonly situation: Situation;
   readonly isCause: boolean;
+  /** The numbers of the facts about it. */
+  readonly facts: readonly number[] | undefined;
   readonly look?: string;
   readonly choose: PictureProps['choose'];
   /** Gets the box under the pointer or with the focus, and then null. */
   readonly point?: (id: string | null) => void;
 }
 
-export function CardView({ card, situation, isCause, look, choose, point }: CardProps): VNode {
+export function CardView({ card, situation, isCause, facts: numbers = [], look, choose, point }: CardProps): VNode {
   const { box, width, height, title, aside, remarks, statusY, membersY, readingYs } = card;
   const { tone, text } = situation.statusOf(box.id);
   const readings = box.readings.map((kind) => situation.readingOf(box.id, kind));
@@ -112,31 +115,35 @@ export function CardView({ card, situation, isCause, look, choose, point }: Card
   const enter = (): void => point?.(box.id);
   const leave = (): void => point?.(null);
   return (
-    <g class={classes('card', toneLooks[tone].look, isCause && 'origin', look)} transform={translate(card)}>
-      <rect
-        class="body"
-        width={width}
-        height={height}
-        rx={box.isService ? 6 : 13}
-        {...asButton(label, { kind: 'box', box }, choose)}
-        {...{ onPointerEnter: enter, onPointerLeave: leave, onFocus: enter, onBlur: leave }}
-      >
-        <title>{label}</title>
-      </rect>
-      <g {...asOverlay} transform={translate({ x: 0, y: (height - card.textHeight) / 2 })}>
-        <path class="stroke" d={toneLooks[tone].icon} transform={translate({ x: 14, y: headHeight / 2 })} />
-        {title.map((line, at) => (
-          <text class="name" x={nameX} y={headHeight / 2 + at * lineHeight}>
-            {line}
-            {aside && <tspan>{` ${aside}`}</tspan>}
-          </text>
-        ))}
-        {drawLines(remarks, (statusY ?? 0) - remarks.length * lineHeight, 'dim')}
-        {statusY !== null && drawLines(wrap(text, inner), statusY, 'status')}
-        {membersY !== null && drawMembers(box, countWorking(box, situation), membersY, inner)}
-        {readings.map((reading, at) => reading && readingYs[at] !== null && drawReading(reading, readingYs[at] as number, inner))}
-      </g>{' '}
-    </g>
+    <>
+      {' '}
+      <g class={classes('card', toneLooks[tone].look, isCause && 'origin', look)} transform={translate(card)} {...ofFacts(numbers)}>
+        <rect
+          class="body"
+          width={width}
+          height={height}
+          rx={box.isService ? 6 : 13}
+          {...asButton(label, { kind: 'box', box }, choose)}
+          {...{ onPointerEnter: enter, onPointerLeave: leave, onFocus: enter, onBlur: leave }}
+        >
+          <title>{label}</title>
+        </rect>
+        <g {...asOverlay} transform={translate({ x: 0, y: (height - card.textHeight) / 2 })}>
+          <path class="stroke" d={toneLooks[tone].icon} transform={translate({ x: 14, y: headHeight / 2 })} />
+          {title.map((line, at) => (
+            <text class="name" x={nameX} y={headHeight / 2 + at * lineHeight}>
+              {line}
+              {aside && <tspan>{` ${aside}`}</tspan>}
+            </text>
+          ))}
+          {drawLines(remarks, (statusY ?? 0) - remarks.length * lineHeight, 'dim')}
+          {statusY !== null && drawLines(wrap(text, inner), statusY, 'status')}
+          {membersY !== null && drawMembers(box, countWorking(box, situation), membersY, inner)}
+          {readings.map((reading, at) => reading && readingYs[at] !== null && drawReading(reading, readingYs[at] as number, inner))}
+        </g>
+      </g>
+      <FactMarks numbers={numbers} x={card.x + width - 6 - (numbers.length - 1) * markSize} y={Math.max(markSize / 2, card.y - 2)} />
+    </>
   );
 }
 

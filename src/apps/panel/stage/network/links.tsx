@@ -9,6 +9,7 @@ import { along, boundsOf, centroid, coordinates, distance, type Point, pathOf, t
 import { icons } from '../icons.tsx';
 import { classes } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
+import type { NetworkLabels } from './labels.ts';
 import { isDense, type NetworkLayout } from './layout.ts';
 import { isGroupedByZone } from './shape.ts';
 
@@ -30,15 +31,14 @@ export function drawZones({ arcs, points, radius }: NetworkLayout, faults: Fault
   ));
 }
 
-export function drawZoneNames({ arcs }: NetworkLayout, choose: Choose): VNode[] {
-  return arcs.flatMap(({ zone, name }) => {
-    if (!name) return [];
-    const { x, y, width, height } = name.caption;
+export function drawZoneNames({ ofZones }: NetworkLabels, choose: Choose): VNode[] {
+  return ofZones.map(({ zone, text, caption }) => {
+    const { x, y, width, height } = caption;
     return (
-      <g key={zone} class="zone-name" {...asButton(`${name.text}, a zone`, { kind: 'zone', zone }, choose)}>
+      <g key={zone} class="zone-name" {...asButton(`${text}, a zone`, { kind: 'zone', zone }, choose)}>
         <rect x={x} y={y} width={width} height={height} rx={height / 2} />
         <text x={x + width / 2} y={y + height / 2}>
-          {name.text}
+          {text}
         </text>
       </g>
     );
@@ -52,10 +52,11 @@ export function drawLinks(
   faults: Faults,
   choose: Choose,
 ): VNode {
-  const byState = groupBy(
-    links,
-    ({ from, to, copy, isSinglePoint }) => faults.stateOfLink(from, to, copy) ?? (isSinglePoint ? 'single-point' : 'whole'),
-  );
+  const lookOf = (link: LinkView): string => {
+    const usual = link.isSinglePoint ? 'single-point' : 'whole';
+    return faults.stateOfLink(link.from, link.to, link.copy) ?? (faults.carries(link) ? usual : 'idle');
+  };
+  const byState = groupBy(links, lookOf);
   const cut = byState.get('cut') ?? [];
   const isFaint = topology.complete || isDense(topology);
   const pathOfLink = (link: LinkView): string =>
@@ -66,7 +67,7 @@ export function drawLinks(
     const label = [`link ${topology.nodes[from]?.name} to ${topology.nodes[to]?.name}`, link.label, state].filter(Boolean).join(', ');
     return (
       <g
-        class={classes('stage-link', state ?? (link.isSinglePoint && 'single-point'))}
+        class={classes('stage-link', lookOf(link))}
         {...asButton(label, { kind: 'link', from, to }, choose)}
         tabindex={links.length <= maxTabStops ? 0 : -1}
       >
@@ -102,8 +103,8 @@ export function drawCross(point: Point, size = 1): VNode {
   );
 }
 
-export function drawLinkLabels({ linkLabels }: NetworkLayout): VNode[] {
-  return linkLabels.map(({ text, caption }) => (
+export function drawLinkLabels({ ofLinks }: NetworkLabels): VNode[] {
+  return ofLinks.map(({ text, caption }) => (
     <text class="link-label" text-anchor={caption.anchor} x={anchorX(caption)} y={caption.y + caption.height / 2}>
       {text}
     </text>

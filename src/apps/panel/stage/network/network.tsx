@@ -2,18 +2,22 @@
 
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { LinkView } from '../../../../output/editor-api/view-model.ts';
+import type { LinkView, TopologyView } from '../../../../output/editor-api/view-model.ts';
+import { FactMarks } from '../fact-mark.tsx';
 import type { Film } from '../film.ts';
 import { translate } from '../geometry.ts';
 import { icons, Key } from '../icons.tsx';
 import { Legend } from '../legend.tsx';
-import { measure, prefersStillness } from '../page.ts';
+import { prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
+import { listStandings } from '../standings.ts';
 import { drawBacking } from './backing.tsx';
+import { NetworkLabels } from './labels.ts';
 import { NetworkLayout } from './layout.ts';
 import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from './links.tsx';
 import { drawMessages, mergeFlights } from './messages.tsx';
 import { drawNodes } from './nodes.tsx';
+import { drawHulls, drawNewLinks, drawPlate, listNewLinks } from './parts.tsx';
 import { chooseShape } from './shape.ts';
 
 /** The links of a larger mesh would only be a gray area. */
@@ -25,22 +29,42 @@ export function Network(props: PictureProps): VNode {
   const { faults } = moment;
   // Each edit and each click brings a new film, mostly of the same network.
   const key = useMemo(() => JSON.stringify(topology), [film]);
-  const shape = useMemo(() => chooseShape(topology, film.isPredicted ? undefined : firstFaultOf(film)), [key]);
+  const shape = useMemo(() => chooseShape(findFirstTopology(film), film.isPredicted ? undefined : firstFaultOf(film)), [key]);
   const links = useMemo(() => listLinks(film), [film]);
-  const layout = useMemo(() => {
-    const room = { width: size.width * view.k, height: size.height * view.k };
-    return new NetworkLayout({ topology, shape, room, widestLabelsOf: (node) => film.listLabels(node), measure });
-  }, [shape, size, view.k]);
+  const newLinks = useMemo(() => listNewLinks(film), [film]);
+  const layout = useMemo(
+    () => new NetworkLayout({ topology, shape, room: { width: size.width * view.k, height: size.height * view.k } }),
+    [shape, size, view.k],
+  );
+  const standings = useMemo(() => listStandings(film, timeMs), [faults, film.playback?.situationAt(timeMs)]);
+  const labels = useMemo(
+    () => new NetworkLabels(film, layout, faults, standings, [...newLinks, ...links]),
+    [layout, faults, standings.map(({ isUp }) => isUp).join()],
+  );
   const ground = useMemo(
-    () => [drawZones(layout, faults), drawRift(layout, faults), drawLinks(topology, links, layout, faults, choose)],
-    [layout, faults, choose],
+    () => [
+      drawZones(layout, faults),
+      drawHulls(links, layout, labels, faults),
+      drawRift(layout, faults),
+      drawLinks(topology, links, layout, faults, choose),
+      drawNewLinks(film, newLinks, layout, faults),
+    ],
+    [labels, choose],
   );
   const backing = useMemo(() => drawBacking(props, layout), [layout, moment]);
   const nodes = useMemo(
-    () => [drawLinkLabels(layout), drawZoneNames(layout, choose), drawNodes(props, layout)],
-    [layout, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
+    () => [
+      drawLinkLabels(labels),
+      drawZoneNames(labels, choose),
+      labels.plates.map((plate) => drawPlate(plate, moment)),
+      drawNodes(props, layout, labels),
+      labels.marks.map((mark) => <FactMarks {...mark} />),
+    ],
+    [labels, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
   );
   const keys = [
+    layout.indexedGroup !== undefined && <span>{`[i] is ${layout.indexedGroup}[i]`}</span>,
+    newLinks.length > 0 && <Key path={icons.line} look="good" text={film.isPredicted ? 'the fix adds it' : 'new link'} />,
     faults.stranded.size > 0 && <Key path={icons.dot} look="bad dotted" text="cut off" />,
     topology.nodes.some(({ isSinglePoint }) => isSinglePoint) && (
       <Key path={icons.dot} look="warn" text="its loss alone splits the network" />
@@ -60,9 +84,14 @@ export function Network(props: PictureProps): VNode {
           <g>{nodes}</g>
         </g>
       </svg>
-      <Legend {...props} flying={flying} keys={keys} usualLabel={topology.complete ? describeMesh(film) : layout.usualLabel} />
+      <Legend {...props} flying={flying} keys={keys} usualLabel={topology.complete ? describeMesh(film) : labels.usualLabel} />
     </>
   );
+}
+
+/** The nodes keep the places of the previous run if it had the same ones. */
+function findFirstTopology({ topology, previous }: Film): TopologyView {
+  return previous && JSON.stringify(previous.topology.nodes) === JSON.stringify(topology.nodes) ? previous.topology : topology;
 }
 
 /** Byzantine nodes that begin together are one fault. */

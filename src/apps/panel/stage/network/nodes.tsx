@@ -1,9 +1,9 @@
 // The nodes of a network, with their state and captions.
 
 import type { VNode } from 'preact';
-import { nodeLabel } from '../../../../base/node-label.ts';
 import { statusText } from '../../shared/fault-words.ts';
 import { anchorX } from '../captions.ts';
+import { ofFacts } from '../fact-mark.tsx';
 import type { Condition } from '../faults.ts';
 import { type Point, translate } from '../geometry.ts';
 import { icons, lookOfCamp } from '../icons.tsx';
@@ -11,7 +11,9 @@ import { classes } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
 import type { Label } from '../shown.ts';
 import { hearingOf } from '../wave.ts';
-import { lineHeight, type NetworkLayout, type NodeCaption } from './layout.ts';
+import { lineHeight, type NetworkLabels, type NodeCaption } from './labels.ts';
+import type { NetworkLayout } from './layout.ts';
+import { listSharedLabels } from './parts.tsx';
 
 /** With more nodes, the Tab key would be trapped. The list in the state view reaches them all. */
 export const maxTabStops = 30;
@@ -32,9 +34,15 @@ interface NodeState {
   readonly labels: readonly Label[];
 }
 
-export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout): VNode[] {
+export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout, texts: NetworkLabels): VNode[] {
   const { faults, shown, camps, culprits } = moment;
   const { nodes } = film.topology;
+  const shared = new Map(
+    texts.plates.flatMap((plate) => {
+      const labels = listSharedLabels(plate, moment);
+      return plate.standing.nodes.map((node) => [node, labels] as const);
+    }),
+  );
   return nodes.map(({ name, isSinglePoint }, node) => {
     const condition = faults.conditionOf(node);
     const isSilent = condition === 'crash' || condition === 'byzantine';
@@ -47,12 +55,18 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
     };
     const hearing = film.wave && condition !== 'crash' ? hearingOf(film.wave, node, timeMs) : undefined;
     const look = classes('stage-node', condition, hearing, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
-    const caption = layout.nodeCaptions[node];
+    const caption = texts.ofNodes.get(node);
+    const isCrossed = condition === 'crash' && texts.named.has(node) && layout.innerTexts[node] !== name;
+    const own = state.labels
+      .slice(0, caption?.labels)
+      .filter((label) => !shared.get(node)?.some((each) => each.name === label.name && each.text === label.text));
     return (
       <g
         key={name}
+        {...ofFacts(texts.factsOf([node]))}
         class={classes(
           look,
+          texts.named.has(node) && 'named',
           node === selected && 'selected',
           culprits.includes(node) && 'culprit',
           state.isStranded && 'stranded',
@@ -64,10 +78,10 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
           {...asButton(describeNode(name, state), { kind: 'node', node }, choose)}
           tabindex={nodes.length <= maxTabStops || node === Math.max(0, selected) ? 0 : -1}
         >
-          {drawBody(layout.hasNameInside(node) ? nodeLabel(name) : '', state, layout.radius)}
+          {drawBody(isCrossed ? '' : (layout.innerTexts[node] ?? ''), state, layout.radius)}
           <title>{describeNode(name, state)}</title>
         </g>
-        {caption && drawCaption(caption, state.labels, layout.points[node] as Point)}
+        {caption && drawCaption(caption, own, layout.points[node] as Point)}
       </g>
     );
   });
@@ -93,13 +107,23 @@ function drawBody(name: string, state: NodeState, radius: number): VNode {
     <>
       <circle class="halo" r={radius + Math.min(6, radius / 2 + 1)} />
       {lies ? <path class="body" d={`M${corners.join('L')}Z`} /> : <circle class="body" r={radius} />}
-      {lies && radius >= 9 && <path class="mask" d={icons.mask} transform={name ? 'translate(0 -13)' : `scale(${radius / 16})`} />}
+      {lies && radius >= 9 && (
+        <path
+          class="mask"
+          d={icons.mask}
+          transform={name ? `translate(0 ${-radius / 2}) scale(${radius / 27})` : `scale(${radius / 16})`}
+        />
+      )}
       {name && (
         <text class="name" y={lies ? 4 : 0}>
           {name}
         </text>
       )}
-      {drawBadges(state, radius)}
+      {state.condition === 'crash' && !name && radius >= 11 ? (
+        <path class="cut-mark" d={icons.cross} transform={`scale(${radius / 14})`} />
+      ) : (
+        drawBadges(state, radius)
+      )}
     </>
   );
 }
@@ -147,7 +171,7 @@ function drawCaption(caption: NodeCaption, labels: readonly Label[], node: Point
           {caption.title}
         </text>
       )}
-      {labels.slice(0, caption.labels).map(({ name, text }, at) => (
+      {labels.map(({ name, text }, at) => (
         <text key={name} x={x} y={lineAt(at + (caption.title ? 1 : 0))}>
           {name} <tspan>{text}</tspan>
         </text>

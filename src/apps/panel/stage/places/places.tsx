@@ -28,13 +28,19 @@ export function Places(props: PictureProps): VNode {
   const layout = useMemo(() => layOutPlaces(playback, film.topology, { ...size, width: size.width - scrollbarSize }), [film, size]);
   const columns = layout.columns.filter(({ title }) => title !== '');
   const titles = useMemo(() => columns.map((column) => drawTitle(column, props)), [layout, moment.faults, choose]);
+  const facts = useMemo(() => film.account.assignTo(diagram.boxes), [film]);
   const ground = useMemo(
     () => [
       columns.map((column) => drawFrame(column, layout, props)),
       layout.rows.map(({ x, y, height }) => <rect class="row-band" x={x} y={y} width={layout.width - x} height={height} rx="12" />),
       diagram.arrows.map((arrow, at) => drawArrow(arrow, layout.routes[at] as Route, lookOfArrow(arrow, situation))),
       layout.rows.map((card) => (
-        <CardView key={card.box.id} {...{ card, situation, choose }} isCause={situation.causes.some(({ box }) => box === card.box)} />
+        <CardView
+          key={card.box.id}
+          {...{ card, situation, choose }}
+          facts={facts.get(card.box)}
+          isCause={situation.causes.some(({ box }) => box === card.box)}
+        />
       )),
       layout.rows.map((row) => drawSite(row, layout, props, situation)),
     ],

@@ -5,6 +5,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { counted } from '../../../../base/units.ts';
 import type { Cause, TimedCause } from '../../../../output/diagram/causes.ts';
 import { type Arrow, type Diagram, focusedOn } from '../../../../output/diagram/diagram.ts';
+import type { Account } from '../account.ts';
 import { drawArrow, listArrowKeys, listToneKeys, lookOfArrow, type Route } from '../components/arrows.tsx';
 import { CardView, toneLooks } from '../components/card.tsx';
 import type { Playback, Situation } from '../components/playback.ts';
@@ -44,7 +45,19 @@ export function Services({ film, timeMs, size, view, choose, seek }: PictureProp
   const situation = playback.situationAt(timeMs);
   const current = [cause, ...causes].find((each) => situation.causes.some(({ box }) => box === each?.box));
   const drawing = useMemo(
-    () => layout && drawGraph({ diagram, layout, situation, cause: root ? undefined : cause, current, pointed, point: setPointed, choose }),
+    () =>
+      layout &&
+      drawGraph({
+        account: film.account,
+        diagram,
+        layout,
+        situation,
+        cause: root ? undefined : cause,
+        current,
+        pointed,
+        point: setPointed,
+        choose,
+      }),
     [layout, situation, cause, pointed, choose],
   );
   const open = ({ box, time }: TimedCause): void => {
@@ -84,6 +97,7 @@ export function Services({ film, timeMs, size, view, choose, seek }: PictureProp
 }
 
 interface Drawing extends Pick<PictureProps, 'choose'> {
+  readonly account: Account;
   readonly diagram: Diagram;
   readonly layout: ServicesLayout;
   readonly situation: Situation;
@@ -94,7 +108,9 @@ interface Drawing extends Pick<PictureProps, 'choose'> {
   readonly point: (id: string | null) => void;
 }
 
-function drawGraph({ diagram: { boxes, arrows, omitted }, layout, situation, cause, current, pointed, point, choose }: Drawing): VNode {
+function drawGraph({ account, diagram, layout, situation, cause, current, pointed, point, choose }: Drawing): VNode {
+  const { boxes, arrows, omitted } = diagram;
+  const facts = account.assignTo(boxes);
   const path = cause && boxes.length + omitted > maxWhole.narrow ? new Set([cause.box.id, ...cause.victims]) : null;
   const isOnPath = (id: string): boolean => path?.has(id) ?? true;
   const lit = new Set(arrows.filter(({ from, to }) => from === pointed || to === pointed));
@@ -113,7 +129,14 @@ function drawGraph({ diagram: { boxes, arrows, omitted }, layout, situation, cau
       {layout.cards.map((card) => {
         const { id, replaces = id } = card.box;
         const look = classes(!isOnPath(id) && !isOnPath(replaces) && 'aside', near.has(id) && 'near');
-        return <CardView key={id} {...{ card, situation, look, choose, point }} isCause={card.box === current?.box} />;
+        return (
+          <CardView
+            key={id}
+            {...{ card, situation, look, choose, point }}
+            facts={facts.get(card.box)}
+            isCause={card.box === current?.box}
+          />
+        );
       })}
     </>
   );

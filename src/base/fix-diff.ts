@@ -1,5 +1,5 @@
-import type { Fix, TextEdit } from '../../base/finding.ts';
-import type { LineIndex } from '../../base/source.ts';
+import type { Fix, TextEdit } from './finding.ts';
+import type { LineIndex } from './source.ts';
 
 export interface DiffLine {
   readonly sign: '-' | '+';

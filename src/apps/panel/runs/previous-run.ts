@@ -1,0 +1,47 @@
+// The run before an edit, which shows behind the new one.
+
+import type { Origin } from '../../../output/editor-api/panel-messages.ts';
+import type { RunView } from '../../../output/editor-api/view-model.ts';
+import { h } from '../shared/dom.ts';
+import type { Film } from '../stage/film.ts';
+import { findOpeningTime } from '../stage/opening.ts';
+import { listStandings } from '../stage/standings.ts';
+
+/** A run can take many megabytes. */
+const maxKept = 4;
+const maxRows = 2;
+
+/** Remembers the last two versions of each scenario and seed. */
+export class PreviousRuns {
+  private readonly kept = new Map<string, { readonly run: RunView; readonly previous: RunView | undefined }>();
+
+  /** Returns the last run that differed from this one. */
+  replace({ uri }: Pick<Origin, 'uri'>, run: RunView): RunView | undefined {
+    const { kept } = this;
+    const key = JSON.stringify([uri, run.topology.system, run.scenario, run.variant, run.seed]);
+    const last = kept.get(key);
+    const previous = last?.run.digest === run.digest ? last.previous : last?.run;
+    kept.delete(key);
+    kept.set(key, { run, previous });
+    if (kept.size > maxKept) kept.delete(kept.keys().next().value as string);
+    return previous;
+  }
+}
+
+export function compareWithPrevious(film: Film): HTMLElement[] {
+  if (!film.previous) return [];
+  const timeMs = findOpeningTime(film.previous);
+  const before = listFigures(film.previous, timeMs);
+  const changed = [...listFigures(film, timeMs)].filter(([name, value]) => (before.get(name) ?? value) !== value);
+  if (changed.length === 0) return [];
+  const head = h('tr', {}, h('td'), ...['previous run', 'now'].map((title) => h('th', { scope: 'col' }, title)));
+  const rows = changed
+    .slice(0, maxRows)
+    .map(([name, value]) => h('tr', {}, h('th', { scope: 'row' }, name), h('td', {}, before.get(name) ?? ''), h('td', {}, value)));
+  return [h('table', { class: 'frame-changes' }, h('thead', {}, head), h('tbody', {}, ...rows))];
+}
+
+function listFigures(film: Film, timeMs: number): Map<string, string> {
+  const standings = listStandings(film, timeMs).filter(({ isMinor }) => !isMinor);
+  return new Map(standings.toReversed().map(({ name, count }) => [`Votes in ${name}`, `${count.has}, ${count.needs}`]));
+}

@@ -1,0 +1,113 @@
+// What the first screen says about a run, and what it leaves to the drawer.
+
+import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Tone } from '../../../base/tone.ts';
+import type { RunSummary } from '../../../execution/simulator/summary/summary.ts';
+import type { RunView, SourcePlace } from '../../../output/editor-api/view-model.ts';
+import { describeFact, phraseFact } from '../../../output/words/facts.ts';
+import { toSentence } from '../../../output/words/grammar.ts';
+import { writeHeadline } from '../../../output/words/headline.ts';
+import { listDetails } from '../../../output/words/run-summary.ts';
+import { buildHeadline, type FactLine, listFacts, writeFact } from '../frame/words.ts';
+import { button, h, rich } from '../shared/dom.ts';
+import { explainRun, listLeadingFacts } from '../stage/account.ts';
+import type { Film } from '../stage/film.ts';
+import { describeWave } from '../stage/wave-words.ts';
+import { historyFigure } from './history-figure.ts';
+import { compareWithPrevious } from './previous-run.ts';
+import { summaryView } from './summary-view.ts';
+
+interface Actions {
+  readonly reveal: (place: SourcePlace) => void;
+  readonly rerun: (seed: number | undefined, variant?: string) => void;
+}
+
+/** The `figures` are the table of a sweep, and the calls that contradict each other. */
+type RunWords = Readonly<Record<'words' | 'figures' | 'details', readonly HTMLElement[]>>;
+
+/** A measured figure agrees with a predicted one within this share. */
+const tolerance = 0.1;
+
+export function tellRun(run: RunView, film: Film | null, actions: Actions): RunWords {
+  const { sweep, summary, summaryPlaces, variant, seed } = run;
+  const reveal = (link: number): void => {
+    const place = summaryPlaces?.[link];
+    if (place) actions.reveal(place);
+  };
+  // The stage and the metrics tell what a report needs a timeline for.
+  const details = summary ? [...summaryView({ ...summary, picture: null }, { reveal }).children].slice(1) : [];
+  const history =
+    summary?.picture?.kind === 'history' && !run.cause ? [h('div', { class: 'run-summary' }, historyFigure(summary.picture))] : [];
+  const own = tellShownRun(run, film, actions);
+  return {
+    words: own,
+    figures: [
+      ...(sweep
+        ? [summaryView(sweep, { heading: 'h2', current: variant, open: (row) => actions.rerun(row.seed ?? seed, row.variant) })]
+        : []),
+      ...history,
+    ],
+    details: details.length > 0 ? [h('div', { class: 'run-summary' }, ...details)] : [],
+  };
+}
+
+function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLElement[] {
+  const { summary, cause } = run;
+  const explanation = explainRun(run);
+  const facts = listLeadingFacts(explanation?.facts ?? []);
+  const isOfCause = explanation !== undefined && explanation === cause?.explanation;
+  const own = isOfCause ? toSentence(writeHeadline(explanation)) : (summary?.sentence ?? run.scenario);
+  const wave = film && tellWave(run, film);
+  const isPartial = film?.wave && wave && film.wave.timesMs.length < film.wave.audience;
+  const others = explanation && facts.length > 0 ? listDetails(explanation).filter((fact) => !facts.includes(fact)) : undefined;
+  const rest = [wave && own, ...(others?.map(describeFact) ?? [summary?.detail])].filter(Boolean).join(' ');
+  const changes = film ? compareWithPrevious(film) : [];
+  const [remark] = [...changes, ...compareWithPrediction(run), h('p', { class: 'lead' }, ...rich(rest))];
+  return [
+    buildHeadline(cause ? 'stops' : findTone(summary, Boolean(isPartial)), wave ?? own),
+    ...listFacts(facts.map((fact) => tellFact(fact, run, actions))),
+    remark as HTMLElement,
+  ];
+}
+
+/** How far something has spread says more than the call that started it. */
+function tellWave({ summary, cause }: RunView, film: Film): string | null {
+  const isCalm = !cause && summary?.result === 'holds' && !summary.isWarning;
+  return film.wave && (isCalm || (film.isWaveStuck && film.violationMs !== null)) ? describeWave(film.wave, film) : null;
+}
+
+/** An outage gets a tick only if an expectation allows it. */
+function findTone(summary: RunSummary | undefined, isPartial: boolean): Tone {
+  if (summary?.result !== 'holds') return summary?.result === 'breaks' ? 'stops' : 'unknown';
+  const strips = summary.picture?.kind === 'timeline' ? summary.picture.strips : [];
+  const isUnjudged = strips.some(({ outages }) => outages.length > 0) && strips.every(({ outageLimit }) => outageLimit === null);
+  return summary.isWarning || isUnjudged || isPartial ? 'risk' : 'ok';
+}
+
+function tellFact(fact: Fact, { summary, summaryPlaces, comparison, isGenerated }: RunView, { reveal }: Actions): FactLine {
+  const place = summaryPlaces?.[summary?.links.findIndex(({ span }) => span.start === fact.span?.start) ?? -1];
+  const predicted = comparison?.facts?.find(({ kind }) => kind === fact.kind);
+  const remark = predicted && compareFacts(predicted, fact);
+  return {
+    content: [...writeFact(fact), ...(remark ? [' ', h('span', { class: 'note' }, ...rich(remark))] : [])],
+    aside: place && !isGenerated ? button({ class: 'link place', onclick: () => reveal(place) }, `line ${place.line + 1}`) : undefined,
+  };
+}
+
+/** Null if they have no figure in common. */
+export function compareFacts(predicted: Fact, measured: Fact): string | null {
+  const figures = new Map<string, unknown>(Object.entries(measured));
+  const matches = Object.entries(predicted).flatMap(([name, value]) => {
+    const other = figures.get(name);
+    if (name === 'at' || typeof value !== 'number' || typeof other !== 'number') return [];
+    return Math.abs(other - value) <= (Number.isInteger(value) && Number.isInteger(other) ? 0 : tolerance * value);
+  });
+  if (matches.length === 0) return null;
+  return matches.every(Boolean) ? '=\u00a0as\u00a0predicted' : `≠ predicted: ${phraseFact(predicted)}`;
+}
+
+function compareWithPrediction({ comparison }: RunView): HTMLElement[] {
+  if (comparison?.agrees === undefined) return [];
+  const ending = comparison.agrees ? 'The runs agree.' : "The runs don't show that.";
+  return [h('p', { class: 'note' }, ...rich(`The checks predict that ${comparison.predicted}. ${ending}`))];
+}
