@@ -1,4 +1,4 @@
-import type { CodeLens, Range } from 'vscode-languageserver';
+import type { CodeLens, Command, Range } from 'vscode-languageserver';
 import type { Finding } from '../../src/base/finding.ts';
 import type { OutcomeName } from '../../src/base/outcomes.ts';
 import type { Alternative } from '../../src/language/model/alternative.ts';
@@ -7,6 +7,7 @@ import { toPlainText } from '../../src/output/words/grammar.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { withAcceptedMarked } from '../../src/pipeline/overview.ts';
 import { toRange } from '../host/convert.ts';
+import { listComparable } from '../runs/compare.ts';
 import { failingRuns } from '../runs/explorations.ts';
 import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
@@ -53,17 +54,28 @@ export function codeLenses(session: Session, analysis: BackgroundAnalysis, uri: 
         command: { title: stepThrough, command: lensCommands.step, arguments: [uri, { system: code.name, scenario: name }] },
       });
     }
+    const [firstCompared] = listComparable(session.file(uri), code.alternative?.system);
     for (const scenario of code.scenarios) {
       const range = toRange(scenario.nameSpan, lines);
-      lenses.push(runLens(scenario.name, range, '$(play) Simulate'));
+      if (!firstCompared) lenses.push(runLens(scenario.name, range, '$(play) Simulate'));
       const last = session.runOf(uri, code.name, scenario.name);
       if (last) {
         const title = `${lastVerdict(last.passed, last.seeds)}${notCheckedSuffix(last.notChecked)}`;
         lenses.push({ range, command: { title, command: lensCommands.showProblems, arguments: [uri, code.name] } });
       }
     }
-    return code.alternative ? nameLenses(lenses, code.alternative) : lenses;
+    const { alternative } = code;
+    if (!alternative) return lenses;
+    const compared = firstCompared?.name === code.name ? code.scenarios : [];
+    return [
+      ...compared.map(({ name, nameSpan }) => ({ range: toRange(nameSpan, lines), command: offerComparison(uri, alternative, name) })),
+      ...nameLenses(lenses, alternative),
+    ];
   });
+}
+
+function offerComparison(uri: string, { system, count }: Alternative, scenario: string): Command {
+  return { title: `$(play) Compare ${count} protocols`, command: lensCommands.run, arguments: [uri, { system, scenario, compares: true }] };
 }
 
 /** Puts the alternative after the icon of each lens. The system view has a menu for them. */

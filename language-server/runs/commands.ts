@@ -8,6 +8,8 @@ import {
   WorkDoneProgressCreateRequest,
 } from 'vscode-languageserver';
 import { counted, listed } from '../../src/base/units.ts';
+import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
+import type { CompareParams } from '../../src/output/editor-api/messages.ts';
 import { lensCommands, type RunParams, type RunResult, type TopologyResult } from '../../src/output/editor-api/messages.ts';
 import { statementLines } from '../../src/output/report/statement-lines.ts';
 import { summaryOf } from '../features/summaries.ts';
@@ -15,7 +17,7 @@ import { topology } from '../features/topology.ts';
 import type { Session } from './session.ts';
 
 /** The arguments of a code lens command. */
-type Given = readonly [uri: string, choice?: string | Pick<RunParams, 'system' | 'scenario' | 'seed'>];
+type Given = readonly [uri: string, choice?: string | (Pick<RunParams, 'system' | 'scenario' | 'seed'> & { readonly compares?: boolean })];
 
 /** Executes code lens commands for editors without our extension, and reports the result in a message. */
 export class Commands {
@@ -26,6 +28,7 @@ export class Commands {
     private readonly connection: Connection,
     private readonly session: Session,
     private readonly run: (params: RunParams, token: CancellationToken) => Promise<RunResult>,
+    private readonly compare: (params: CompareParams, token: CancellationToken) => Promise<ComparisonView>,
     private readonly showsProgress: () => boolean,
   ) {}
 
@@ -38,7 +41,9 @@ export class Commands {
     switch (command) {
       case lensCommands.run: {
         const workDoneToken = asked ?? (await this.progress());
-        const result = await this.run({ uri, ...choice, ...(workDoneToken === undefined ? {} : { workDoneToken }) }, token);
+        const params = { uri, ...choice, ...(workDoneToken === undefined ? {} : { workDoneToken }) };
+        if (choice?.compares) return this.tellComparison(await this.compare(params, token));
+        const result = await this.run(params, token);
         const notChecked = (result.notChecked ?? []).map((text) => `Not checked: ${text}.`);
         const assumed = (result.explored?.assumed ?? []).map((text) => `Assumed: ${text}.`);
         this.tell(
@@ -58,6 +63,13 @@ export class Commands {
       default:
         return null;
     }
+  }
+
+  private tellComparison({ protocols, table, notChecked, assumed }: ComparisonView): { readonly passed: boolean } {
+    const passed = protocols.every(({ result }) => result === 'holds');
+    const notes = [...notChecked.map((text) => `Not checked: ${text}.`), ...assumed.map((text) => `Assumed: ${text}.`)];
+    this.tell([...table.map((row) => row.join(' | ')), ...notes].join('\n'), passed ? MessageType.Info : MessageType.Warning);
+    return { passed };
   }
 
   /** Sends a notification, because `connection.window` would wait for a reply that some editors never send. */

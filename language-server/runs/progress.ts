@@ -31,7 +31,7 @@ export async function withProgress<T>(connection: Connection, isSupported: boole
 }
 
 /** Reports progress. `share` is the completed fraction from 0 to 1, if known. */
-type Say = (message: string, share?: number) => void;
+export type Say = (message: string, share?: number) => void;
 
 export async function reporting<Result>(
   connection: Connection,

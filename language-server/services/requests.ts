@@ -8,6 +8,8 @@ import {
   SelectionRangeRequest,
 } from 'vscode-languageserver';
 import { host } from '#host';
+import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
+import type { CompareParams } from '../../src/output/editor-api/messages.ts';
 import {
   type AddLinesParams,
   type ChangesParams,
@@ -33,6 +35,7 @@ import { selectionRange } from '../features/selection-ranges.ts';
 import { SystemViews, topologyWithCard } from '../features/topology.ts';
 import { addLines, runWithLines } from '../runs/added-lines.ts';
 import { Commands } from '../runs/commands.ts';
+import { Comparisons } from '../runs/compare.ts';
 import { DebuggedRuns } from '../runs/debugged-runs.ts';
 import type { Run } from '../runs/edited-copy.ts';
 import { RunExporter } from '../runs/exports.ts';
@@ -47,6 +50,7 @@ export function handleRequests(shared: SharedServices): string[] {
   const { Connection: connection, Session: session, Analysis: analysis, Manifests: manifests, Editor: editor } = shared.dsys;
   const exports = new RunExporter(host.version);
   const debugged = new DebuggedRuns();
+  const comparisons = new Comparisons(session, connection);
   const steps = new StepThroughService(session);
   const systemViews = new SystemViews(session, manifests);
   const failureScenarios = new FailureScenarios(session);
@@ -59,11 +63,21 @@ export function handleRequests(shared: SharedServices): string[] {
       (given) => runWithLines(session, given, runAsWritten),
       () => token.isCancellationRequested,
     );
-    await shared.dsys.Publisher.publish(params.uri);
-    void connection.sendRequest('workspace/codeLens/refresh').catch(() => undefined);
+    await showResults(params.uri);
     return result;
   }
-  const commands = new Commands(connection, session, simulate, () => editor.client.showsProgress);
+
+  async function compare(params: CompareParams, token: CancellationToken): Promise<ComparisonView> {
+    const result = await comparisons.compare(params, token);
+    await showResults(params.uri);
+    return result;
+  }
+
+  async function showResults(uri: string): Promise<void> {
+    await shared.dsys.Publisher.publish(uri);
+    void connection.sendRequest('workspace/codeLens/refresh').catch(() => undefined);
+  }
+  const commands = new Commands(connection, session, simulate, compare, () => editor.client.showsProgress);
 
   function on<Params>(method: string, handler: (params: Params, token: CancellationToken) => unknown): void {
     connection.onRequest(method, (params: Params, ...rest: unknown[]) => {
@@ -79,6 +93,7 @@ export function handleRequests(shared: SharedServices): string[] {
   });
   // Langium's handler would strip the progress token from the parameters.
   on(ExecuteCommandRequest.method, (params: ExecuteCommandParams, token) => commands.execute(params, token));
+  on(requests.compare, compare);
   on(requests.scenarios, ({ uri }: ScenariosParams) => scenarios(session, uri));
   on(requests.run, simulate);
   on(requests.topology, (params: TopologyParams) => topologyWithCard(session, analysis, params));

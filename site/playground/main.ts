@@ -2,6 +2,7 @@ import { h } from '../../src/apps/panel/shared/dom.ts';
 import type { BundledTexts } from '../../src/base/bundled-texts.ts';
 import { requests, type ScenariosResult } from '../../src/output/editor-api/messages.ts';
 import { readLink, type SharedFile, writeLink } from '../shared/link.ts';
+import { addComparisons, type Runnable } from './comparisons.ts';
 import { onDraftReplaced, readDraft, saveDraft } from './draft.ts';
 import { attempt, element, reasonOf, say } from './page.ts';
 import { Problems } from './problems.ts';
@@ -38,7 +39,7 @@ async function filesToOpen(): Promise<SharedFile[]> {
 async function start(): Promise<void> {
   const [files, texts] = await Promise.all([filesToOpen(), fetch('texts.json').then((answer): Promise<BundledTexts> => answer.json())]);
   const picker = element<HTMLSelectElement>('scenario');
-  let scenarios: ScenariosResult = [];
+  let scenarios: readonly Runnable[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const project: Project = new Project(files, texts, {
@@ -74,7 +75,7 @@ async function start(): Promise<void> {
   }
 
   async function listScenarios(): Promise<void> {
-    scenarios = await project.server.request<ScenariosResult>(requests.scenarios, { uri: project.mainUri }).catch(() => []);
+    scenarios = await project.server.request<ScenariosResult>(requests.scenarios, { uri: project.mainUri }).then(addComparisons, () => []);
     const chosen = picker.value;
     const names = scenarios.map(({ system, scenario }) => `${system}.${scenario}`);
     const options = names.map((name) => h('option', { selected: name === chosen }, name));
@@ -91,7 +92,8 @@ async function start(): Promise<void> {
 
   element('run').addEventListener('click', () => {
     const chosen = scenarios[picker.selectedIndex];
-    if (chosen) void results.run({ system: chosen.system, scenario: chosen.scenario });
+    if (chosen?.compares) void results.compare(chosen.system, chosen.scenario);
+    else if (chosen) void results.run({ system: chosen.system, scenario: chosen.scenario });
   });
   element('stop').addEventListener('click', () => {
     project.restart();

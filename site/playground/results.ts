@@ -2,6 +2,7 @@
 
 import type { TextEdit } from 'vscode-languageserver-protocol';
 import { button } from '../../src/apps/panel/shared/dom.ts';
+import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
 import {
   type AddLinesResult,
   type ExportFormatInfo,
@@ -96,6 +97,16 @@ export class Results {
     if (this.isRunning) element('progress').textContent = message;
   }
 
+  async compare(system: string, scenario: string | undefined): Promise<void> {
+    const { server, version, mainUri: uri } = this.project;
+    const params = { uri, system, scenario, workDoneToken: progressToken };
+    const comparison = await this.whileRunning(`run ${scenario}`, () => server.request<ComparisonView>(requests.compare, params));
+    if (!comparison) return;
+    const origin = { uri, system, scenario, seed: undefined, compares: true };
+    this.shown.run = { subject: { kind: 'comparison', comparison }, origin, version };
+    this.select('run');
+  }
+
   private async whileRunning<Result>(what: string, work: () => Promise<Result>): Promise<Result | undefined> {
     if (this.isRunning) return void say('A run is still in progress. Wait for it, or stop it first.');
     const { server } = this.project;
@@ -151,6 +162,7 @@ export class Results {
         return this.saveScenario(message.origin);
       case 'rerun': {
         const { system, scenario, seed, variant, lines } = message.origin;
+        if (message.origin.compares) return this.compare(system, scenario);
         return this.run({ system, scenario, seed, variant, lines });
       }
       case 'walk':

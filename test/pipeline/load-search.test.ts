@@ -4,7 +4,6 @@ import { afterAll, expect, test } from 'vitest';
 import { CampaignRecord } from '../../src/execution/campaign/campaign-record.ts';
 import { sweepSummary } from '../../src/execution/simulator/summary/sweep.ts';
 import { notCheckedIn } from '../../src/execution/simulator/verdicts/not-checked.ts';
-import { drawLoadChart } from '../../src/output/report/load-svg.ts';
 import { listRunTables, listTableRows } from '../../src/output/report/run-table.ts';
 import { defaultLimits, type RunRequest } from '../../src/pipeline/api.ts';
 import { type LoadTrial, listLoadTrials, searchLoad } from '../../src/pipeline/load-search.ts';
@@ -50,7 +49,7 @@ test('it finds the known limit and bottleneck of each alternative', async () => 
   const table = listRunTables(reports)[0]!;
   expect(listTableRows(table)).toContainEqual(['limited by', 'uplinks', 'cores']);
   expect(sweepSummary([reports[0].result])).toMatchObject({ result: 'holds', explanation: { outcome: { kind: 'carries' } } });
-  const { markup } = drawLoadChart({ ...table, title: '<b>' })!;
+  const markup = varySvg([], [chartLoads({ ...table, title: '<b>' })!]);
   expect(markup.match(/r="5"/g)).toHaveLength(2);
   expect(markup).not.toMatch(/<b>|NaN/);
 });

@@ -18,6 +18,7 @@ import {
 } from '../../output/editor-api/system-view.ts';
 import { topologyView } from '../../output/editor-api/topology-view.ts';
 import type { PlayedRun } from '../../output/editor-api/view-model.ts';
+import { listComparisons } from '../../output/report/compared-runs.ts';
 import { drawsServices, renderHtml } from '../../output/report/html.ts';
 import { withFailure } from '../../output/report/overview-parts.ts';
 import { type Report, type ScenarioReport, scenarioName } from '../../output/report/report.ts';
@@ -53,7 +54,9 @@ export function htmlOf(systems: readonly ReportedSystem[], places: SourceLocator
   }));
   const incomplete = failure?.kind !== 'stopped' ? undefined : 'This report is incomplete, because dsys was stopped or reached a limit.';
   const notice = incomplete ?? (views.length === 0 ? 'Nothing was checked, because these files have no `system`.' : undefined);
-  return pageOf({ systems: worstFirst(views), notice }, command);
+  const scenarios = systems.flatMap((each) => each.scenarios ?? []);
+  const overviews = systems.map(({ overview }) => overview);
+  return pageOf({ systems: worstFirst(views), comparisons: listComparisons(scenarios, overviews), notice }, command);
 }
 
 export function pageOf(view: SystemsView, command: string): string {

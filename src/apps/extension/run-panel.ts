@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { ComparisonView } from '../../output/editor-api/comparison-view.ts';
 import {
   type FromPanel,
   isMessage,
@@ -22,7 +23,7 @@ const maxLoads = 3;
 /** Later attempts wait longer, so that a slow machine gets to finish one. */
 const loadTimeoutMs = 10_000;
 
-const titles = { run: 'Run', system: 'System view', steps: 'Steps', proof: 'Proof' } as const;
+const titles = { run: 'Run', system: 'System view', steps: 'Steps', proof: 'Proof', comparison: 'Comparison' } as const;
 
 /** Identifies the run that is shown. */
 export interface ShownRun {
@@ -114,6 +115,7 @@ export class RunPanel implements vscode.Disposable {
   }
 
   private isSourceOfRun(uri: string): boolean {
+    if (this.shown?.subject.kind === 'comparison') return this.shown.origin.uri === uri;
     return this.run !== undefined && (this.shown?.origin.uri === uri || this.run.handlers.some(({ place }) => place.uri === uri));
   }
 
@@ -126,7 +128,7 @@ export class RunPanel implements vscode.Disposable {
   private sendStaleness(): void {
     const ifIdle: Staleness | null = this.isEdited ? 'edited' : null;
     const message: ToPanel = { version: protocolVersion, type: 'stale', staleness: this.runsUnderWay > 0 ? 'running' : ifIdle };
-    if (this.run) void this.panel?.webview.postMessage(message);
+    if (this.run || this.shown?.origin.compares) void this.panel?.webview.postMessage(message);
   }
 
   /** Shows the system view; resolves when it is drawn, or when the panel was closed before. */
@@ -153,6 +155,15 @@ export class RunPanel implements vscode.Disposable {
     const path = steps.taken.map(({ key }) => key);
     const { system, exploration } = steps;
     return this.show({ kind: 'steps', steps }, { uri: uri.toString(), system, scenario: exploration, seed: undefined, path }, exploration);
+  }
+
+  showComparison(uri: vscode.Uri, comparison: ComparisonView): Promise<void> {
+    const { system, scenario } = comparison;
+    return this.show(
+      { kind: 'comparison', comparison },
+      { uri: uri.toString(), system, scenario, seed: undefined, compares: true },
+      scenario,
+    );
   }
 
   showProof(uri: vscode.Uri, proof: ProofView): Promise<void> {

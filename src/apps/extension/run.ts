@@ -1,5 +1,7 @@
 import * as vscode from 'vscode';
+import type { ComparisonView } from '../../output/editor-api/comparison-view.ts';
 import {
+  type CompareParams,
   type ReplaysResult,
   type RunParams,
   type RunResult,
@@ -24,6 +26,7 @@ export interface RunChoice {
   readonly shrinks?: boolean;
   readonly after?: readonly string[];
   readonly lines?: readonly string[];
+  readonly compares?: boolean;
 }
 
 /** The result of all seeds of a scenario, or of an exploration. */
@@ -46,6 +49,7 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     if (!(await mayRun())) return undefined;
     const chosen = choice?.scenario ? choice : await chooseScenario(server, uri, choice);
     if (!chosen) return undefined;
+    if (chosen.compares) return compare(server, panel, uri, chosen);
     const programs = await programsOf(server, uri, chosen.system, asking);
     if (!programs) return undefined;
     const seeds = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds', 0);
@@ -56,11 +60,12 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     if (result) await panel.showRun(uri, result, chosen.lines);
     return result;
   };
-  panel.onRerun = ({ uri, system, scenario, seed, variant, lines }, after) => {
+  panel.onRerun = ({ uri, system, scenario, seed, variant, lines, compares }, after) => {
     void run(
       uri,
       {
         system,
+        ...(compares ? { compares } : {}),
         ...(scenario ? { scenario } : {}),
         ...(seed === undefined ? {} : { seed }),
         ...(variant ? { variant } : {}),
@@ -112,13 +117,20 @@ async function pick(offered: readonly ScenarioInfo[]): Promise<ScenarioInfo | un
   return item?.info;
 }
 
+async function compare(server: Server, panel: RunPanel, uri: vscode.Uri, { system, scenario }: RunChoice): Promise<undefined> {
+  const runs = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds') || undefined;
+  const params: CompareParams = { uri: uri.toString(), system, scenario, runs };
+  const comparison = await panel.whileRunning(simulate<ComparisonView>(server, params, requests.compare));
+  if (comparison) await panel.showComparison(uri, comparison);
+}
+
 let lastToken = 0;
 
 /** A run that finishes within this time shows no progress notification. */
 const quietMs = 1_500;
 
 /** Asks the server for a run, and shows a cancellable progress notification if it takes a while. */
-async function simulate(server: Server, params: RunParams): Promise<RunResult | undefined> {
+async function simulate<Result = RunResult>(server: Server, params: RunParams, method: string = requests.run): Promise<Result | undefined> {
   lastToken += 1;
   const workDoneToken = `dsys-run-${lastToken}`;
   const cancel = new vscode.CancellationTokenSource();
@@ -131,7 +143,7 @@ async function simulate(server: Server, params: RunParams): Promise<RunResult | 
     if (report.title !== undefined) begin(report.title);
     listeners.fire(report);
   });
-  const running = server.request<RunResult>(requests.run, { ...params, workDoneToken }, cancel.token);
+  const running = server.request<Result>(method, { ...params, workDoneToken }, cancel.token);
   const isOver = running.then(
     () => true,
     () => true,

@@ -13,6 +13,7 @@ import {
 import type { SystemsView } from '../../output/editor-api/system-view.ts';
 import { type SourcePlace, viewVersion } from '../../output/editor-api/view-model.ts';
 import { type ShownRun, showRun } from './app.ts';
+import { ComparisonPage } from './compare/in-editor.ts';
 import { type Declared, Pointing } from './pointing.ts';
 import { showProof } from './proof/proof.ts';
 import { markStale, offerToSave } from './run-notices.ts';
@@ -79,6 +80,7 @@ const pointing = new Pointing(root, {
   mark: (range) => post({ type: 'mark', range }),
   reveal: (place) => post({ type: 'reveal', place, keepsFocus: false }),
 });
+const comparisons = new ComparisonPage(rerun, savePicture);
 const previousRuns = new PreviousRuns();
 
 showWaiting();
@@ -97,6 +99,12 @@ function show(subject: PanelSubject, given: Origin): void {
     systems = subject.view;
     drawSystems(systems);
     if (!subject.isUpdate) window.scrollTo(0, 0);
+    post({ type: 'drawn', arrows: 0 });
+    return;
+  }
+  if (subject.kind === 'comparison') {
+    keep(origin, '', undefined);
+    comparisons.show(root, subject.comparison, origin);
     post({ type: 'drawn', arrows: 0 });
     return;
   }
@@ -155,6 +163,7 @@ function show(subject: PanelSubject, given: Origin): void {
     },
   );
   pointAt(run.topology, run.declarations);
+  comparisons.linkBack(root, origin);
   follow = shown.follow;
   dispose = shown.dispose;
   if (unsaved.buttons.length > 0) window.scrollTo(0, 0);

@@ -10,6 +10,7 @@ import './stage/marks.css';
 import './stage/components/components.css';
 import './stage/timeline/timeline.css';
 import './frame/frame.css';
+import './compare/compare.css';
 import './report.css';
 import { showReport } from './report.ts';
 

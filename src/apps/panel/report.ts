@@ -1,11 +1,13 @@
 // The page of an HTML report, which follows the browser's theme and shows everything when it is printed.
 
 import type { SystemsView } from '../../output/editor-api/system-view.ts';
+import { mountComparisons } from './compare/in-report.ts';
 import { newChoices } from './system/host.ts';
 import { mountSystems } from './system/mount.ts';
 
-export function showReport(root: HTMLElement, view: SystemsView): void {
+export function showReport(page: HTMLElement, view: SystemsView): void {
   const choices = newChoices();
+  const root = mountComparisons(page, view, choices);
   const [dark, contrast] = [matchMedia('screen and (prefers-color-scheme: dark)'), matchMedia('screen and (prefers-contrast: more)')];
   // The style sheets know the themes by the classes that VS Code sets.
   const setTheme = (isDark: boolean, hasContrast: boolean): void => {

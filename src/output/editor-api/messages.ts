@@ -26,6 +26,7 @@ export const requests = {
   evaluate: 'dsys/evaluate',
   prove: 'dsys/prove',
   repair: 'dsys/repair',
+  compare: 'dsys/compare',
 } as const;
 
 /** `initializationOptions` of the VS Code extension. */
@@ -43,7 +44,7 @@ export interface PendingDiagnostics {
 export const updatingSource = 'dsys, updating…';
 
 /**
- * Commands of code lenses, with their arguments: `dsys.run` (uri: string, choice?: { system, scenario, seed? }),
+ * Commands of code lenses, with their arguments: `dsys.run` (uri: string, choice?: { system, scenario, seed?, compares? }),
  * `dsys.step` (uri: string, choice: { system, scenario, path? }), `dsys.showTopology` (uri: string, system?: string) and `dsys.showProblems` (uri: string, system?: string).
  */
 export const lensCommands = {
@@ -115,6 +116,9 @@ export type RunResult = RunView;
 export interface ScenariosParams {
   readonly uri: string;
 }
+
+/** `dsys/compare` is `dsys/run` for all alternatives of a system, and returns a `ComparisonView`. */
+export type CompareParams = Pick<RunParams, 'uri' | 'system' | 'scenario' | 'runs' | 'workDoneToken'>;
 
 export interface ScenarioInfo {
   readonly system: string;

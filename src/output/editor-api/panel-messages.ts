@@ -3,6 +3,7 @@
 
 import type { Fix } from '../../base/finding.ts';
 import type { ReplayFault } from '../../base/replay.ts';
+import type { ComparisonView } from './comparison-view.ts';
 import type { ProofView } from './proof-view.ts';
 import type { ConcreteFailure, Located, SystemsView } from './system-view.ts';
 import type { RunView, SourcePlace, SourceRange, StepsView } from './view-model.ts';
@@ -14,6 +15,7 @@ export type PanelSubject =
   | { readonly kind: 'run'; readonly run: RunView }
   /** With `isUpdate`, it replaces an earlier version of the same view, and the user's choices stay. */
   | { readonly kind: 'system'; readonly view: SystemsView; readonly isUpdate: boolean }
+  | { readonly kind: 'comparison'; readonly comparison: ComparisonView }
   | { readonly kind: 'proof'; readonly proof: ProofView }
   | { readonly kind: 'steps'; readonly steps: StepsView };
 
@@ -33,6 +35,8 @@ export interface Origin {
   readonly isUnsaved?: boolean;
   /** The lines that clicks have added to the scenario, which aren't in the file. */
   readonly lines?: readonly string[] | undefined;
+  /** Whether the subject is a comparison of the system's alternatives. */
+  readonly compares?: boolean;
   /** Whether the subject is the system view. */
   readonly isSystemView?: boolean;
 }

@@ -7,6 +7,7 @@ import type { Explanation } from '../../base/explanation/explanation.ts';
 import { diffFix } from '../../base/fix-diff.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
+import type { ComparisonView } from './comparison-view.ts';
 import type { SourceView } from './source-view.ts';
 import type { PlayedRun, SourceRange, TopologyView } from './view-model.ts';
 
@@ -47,6 +48,7 @@ export function diffFixes({ headline, others, span }: SystemOverview, lines: Lin
 export interface SystemsView {
   /** The worst first. */
   readonly systems: readonly SystemView[];
+  readonly comparisons?: readonly ComparisonView[];
   /** Results that belong to no system, such as the verdict on a recorded history. */
   readonly summaries?: readonly NamedRun[];
   /** The system to open. The default is the first. */

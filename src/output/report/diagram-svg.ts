@@ -12,7 +12,7 @@ import { pathToCause, predictedStory } from '../diagram/predicted-story.ts';
 import { fittedLines, fontSize, type Palette, type Shape, shape } from '../diagram/shapes.ts';
 import { clockText, frameAt } from '../diagram/story.ts';
 import { headlineSentence, verdictMarks } from './overview-parts.ts';
-import { escapeXml } from './xml.ts';
+import { writeShape } from './xml.ts';
 
 const palette: Palette = {
   text: '#333333',
@@ -41,7 +41,7 @@ export function diagramSvg(systems: readonly MappedOverview[]): string {
   });
   const size = { width: Math.max(0, ...parts.map(({ attributes }) => Number(attributes.width))) + 2 * margin, height: y };
   const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `0 0 ${size.width} ${y}`, ...size, 'font-family': 'sans-serif' };
-  return `${written(shape('svg', root, shape('rect', { ...size, fill: palette.paper }), ...parts))}\n`;
+  return `${writeShape(shape('svg', root, shape('rect', { ...size, fill: palette.paper }), ...parts))}\n`;
 }
 
 function partsOf({ overview, map }: MappedOverview): Shape[] {
@@ -69,10 +69,4 @@ function paragraph(text: string, isBold: boolean): Shape {
   const lines = fittedLines(text, sizes.column, 4, isBold).map((line, at) => shape('text', { y: 14 + 18 * at }, line));
   const font = { 'font-size': fontSize, 'font-weight': isBold ? 700 : 400, fill: palette.text };
   return shape('svg', { width: sizes.column, height: 18 * lines.length, ...font }, ...lines);
-}
-
-function written(part: Shape | string): string {
-  if (typeof part === 'string') return escapeXml(part);
-  const attributes = Object.entries(part.attributes).map(([name, value]) => ` ${name}="${escapeXml(`${value}`)}"`);
-  return `<${part.tag}${attributes.join('')}>${part.children.map(written).join('')}</${part.tag}>`;
 }

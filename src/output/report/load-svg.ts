@@ -1,99 +1,184 @@
-import { buildLoadChart, type LoadChart, type LoadCurve } from '../../execution/simulator/summary/load-chart.ts';
-import { formatLoad, nameBottleneck } from '../words/load-search.ts';
-import { formatFigure, type RunTable } from './run-table.ts';
-import { type Drawing, plotWidth } from './vary-svg.ts';
-import { escapeXml } from './xml.ts';
+/* The chart of a search for the largest load, for `--plot`, the panel and HTML reports. */
 
-const area = { left: 70, right: plotWidth - 36, top: 40, bottom: 300 } as const;
-const lineHeight: number = 18;
-const colors: readonly string[] = ['#0969da', '#bc4c00', '#1a7f37', '#8250df', '#bf3989', '#57606a'];
+import { formatQuantity } from '../../base/units.ts';
+import type { LoadChart, LoadCurve } from '../../execution/simulator/summary/load-chart.ts';
+import { type Area, CurveLabels, labelHeight, type Point, traceLine } from '../diagram/curve-labels.ts';
+import { fittedLines, fontSize, type Shape, shape, textWidth } from '../diagram/shapes.ts';
+import { formatLoad, nameBottleneck } from '../words/load-search.ts';
+
+export interface ChartLook {
+  readonly width: number;
+  readonly height: number;
+  readonly colors: Readonly<Record<'text' | 'muted' | 'grid' | 'paper', string>>;
+  readonly series: readonly string[];
+  /** The title of the curve that each numbered fact is about. */
+  readonly facts: readonly string[];
+}
 
 interface Axis {
   readonly ticks: readonly number[];
+  /** From 0 to 1. */
   place(value: number): number;
 }
 
+const margin = { top: 26, right: 8, bottom: 24 } as const;
+const markWidth: number = 22;
+
 /** A curve for each alternative: solid while the scenario holds, with a ring at the largest such load. */
-export function drawLoadChart({ title, columns }: RunTable): Drawing | null {
-  const searches = columns.flatMap((column) =>
-    column.results.flatMap(({ search }) => (search ? { title: column.title || title, search } : [])),
-  );
-  const chart = buildLoadChart(searches);
-  if (!chart) return null;
-  const points = chart.curves.flatMap((curve) => curve.points);
-  const x = buildLoadAxis(points.map(({ rate }) => rate));
-  const y = buildValueAxis(Math.max(chart.goal ?? 0, ...points.map(({ value }) => value)) || 1);
-  const parts = [
-    drawText(area.left, 20, `${chart.metric}, ${title} by ${chart.constant}`, 'font-weight="bold"'),
-    ...y.ticks.map(
-      (value) =>
-        drawLevel(y.place(value), '#d0d7de') + drawText(area.left - 6, y.place(value) + 4, formatValue(chart, value), 'text-anchor="end"'),
-    ),
-    ...x.ticks.map((rate) => drawText(x.place(rate), area.bottom + 16, formatLoad(rate), 'text-anchor="middle"')),
-    drawGoal(chart, y),
-    ...chart.curves.map(
-      (curve, at) => `<g color="${colors[at % colors.length]}">${drawCurve(chart, curve, x, y)}${drawKey(curve, at)}</g>`,
-    ),
-  ];
-  return { height: area.bottom + lineHeight * (chart.curves.length + 2.5), markup: parts.join('') };
+export function drawLoadChart(chart: LoadChart, look: ChartLook): Shape {
+  return new ChartDrawing(chart, look).draw();
 }
 
-/** Logarithmic, because protocols differ by factors. */
-function buildLoadAxis(rates: readonly number[]): Axis {
-  const low = Math.min(...rates) / 1.3;
-  const high = Math.max(...rates) * 1.3;
+class ChartDrawing {
+  private readonly loads: Axis;
+  private readonly values: Axis;
+  private readonly area: Area;
+  private readonly goalLine: readonly Point[];
+  private readonly labels: CurveLabels;
+
+  constructor(
+    private readonly chart: LoadChart,
+    private readonly look: ChartLook,
+  ) {
+    const { curves, goal } = chart;
+    const points = curves.flatMap((curve) => curve.points);
+    const rates = points.map(({ rate }) => rate);
+    this.values = buildValueAxis([...points.map(({ value }) => value), ...(goal === null ? [] : [goal])], look.height / 40);
+    const left = Math.ceil(8 + Math.max(...this.values.ticks.map((value) => textWidth(this.formatValue(value)))));
+    this.area = { left, right: look.width - margin.right, top: margin.top, bottom: look.height - margin.bottom };
+    this.loads = buildLogAxis(rates, (look.width - left) / (1.5 * textWidth(formatLoad(Math.max(...rates)))));
+    this.goalLine = goal === null ? [] : this.listEnds(goal);
+    const lines = [this.goalLine, ...curves.map((curve) => this.locate(curve.points))];
+    this.labels = new CurveLabels(this.area, lines.flatMap(traceLine));
+  }
+
+  draw(): Shape {
+    const { chart, look } = this;
+    // A figure must be beside its ring, but a name can be anywhere along its curve.
+    const limits = chart.curves.map((curve) => this.drawLimit(curve));
+    const goal = this.drawGoal();
+    const curves = chart.curves.map((curve, at) => {
+      const fact = look.facts.indexOf(curve.title) + 1;
+      const attributes = { color: look.series[at % look.series.length]!, fill: 'currentColor', 'data-curve': at, 'data-facts': fact };
+      return shape('g', attributes, ...this.drawCurve(curve, fact === 1 ? 3 : 2), ...limits[at]!, ...this.drawName(curve, fact));
+    });
+    return shape('g', { 'font-size': fontSize, fill: look.colors.muted }, ...this.drawAxes(), ...goal, ...curves);
+  }
+
+  private drawAxes(): Shape[] {
+    const { chart, look, area } = this;
+    const levels = this.values.ticks.flatMap((value) => [
+      drawLine(this.listEnds(value), { stroke: look.colors.grid }),
+      shape('text', { x: area.left - 6, y: this.findY(value) + 4, 'text-anchor': 'end' }, this.formatValue(value)),
+    ]);
+    const rates = this.loads.ticks
+      .filter((rate) => this.findX(rate) + textWidth(formatLoad(rate)) / 2 <= look.width)
+      .map((rate) => shape('text', { x: this.findX(rate), y: area.bottom + 19, 'text-anchor': 'middle' }, formatLoad(rate)));
+    return [shape('text', { x: 2, y: 14 }, ...fittedLines(`${chart.metric} by ${chart.constant}`, look.width, 1)), ...levels, ...rates];
+  }
+
+  private drawGoal(): Shape[] {
+    const { goal } = this.chart;
+    if (goal === null) return [];
+    const { text: color } = this.look.colors;
+    const label = this.drawLabel(`goal ${this.formatValue(goal)}`, traceLine(this.goalLine));
+    return [shape('g', { fill: color }, drawLine(this.goalLine, { stroke: color }), ...label)];
+  }
+
+  private drawCurve({ title, points, holdsUpTo }: LoadCurve, thickness: number): Shape[] {
+    const ring = { r: 5, fill: this.look.colors.paper, stroke: 'currentColor', 'stroke-width': 2 };
+    const dots = points.map(({ rate, value }, at) => {
+      const attributes = { cx: this.findX(rate), cy: this.findY(value), r: 3, 'data-point': at, ...(rate === holdsUpTo && ring) };
+      return shape('circle', attributes, shape('title', {}, `${title} at ${formatLoad(rate)}: ${this.formatValue(value)}`));
+    });
+    const held = points.filter(({ rate }) => rate <= (holdsUpTo ?? 0));
+    return [
+      drawLine(this.locate(points), { 'stroke-width': 1.5, 'stroke-dasharray': '2 4' }),
+      drawLine(this.locate(held), { 'stroke-width': thickness }),
+      ...dots,
+    ];
+  }
+
+  private drawLimit({ points, holdsUpTo, isOpen }: LoadCurve): Shape[] {
+    const ring = points.find(({ rate }) => rate === holdsUpTo);
+    return ring ? this.drawLabel(`${formatLoad(ring.rate)}${isOpen ? '?' : ''}`, this.locate([ring])) : [];
+  }
+
+  private drawName({ title, points, holdsUpTo, limitedBy }: LoadCurve, fact: number): Shape[] {
+    const { area, look } = this;
+    const name = fittedLines(title, look.width / 2.5, 1, true).join('');
+    const bottleneck = limitedBy?.length ? ` limited by ${nameBottleneck(limitedBy)}` : '';
+    const note = holdsUpTo === null ? ' held at no load' : bottleneck;
+    const indent = fact > 0 ? markWidth : 0;
+    const targets = points.length > 0 ? traceLine(this.locate(points)) : [{ x: area.left, y: area.top }];
+    const box = this.labels.place(indent + textWidth(name, true) + textWidth(note), targets);
+    if (!box) return [];
+    const text = drawText(box, indent, name, shape('tspan', { fill: look.colors.muted, 'font-weight': 400 }, note));
+    if (fact === 0) return [text];
+    const radius = labelHeight / 2;
+    const disc = shape('circle', { cx: box.left + radius, cy: box.top + radius, r: radius, fill: look.colors.text });
+    return [disc, shape('g', { fill: look.colors.paper, 'text-anchor': 'middle' }, drawText(box, radius, `${fact}`)), text];
+  }
+
+  private drawLabel(text: string, targets: readonly Point[]): Shape[] {
+    const box = this.labels.place(textWidth(text, true), targets);
+    return box ? [drawText(box, 0, text)] : [];
+  }
+
+  private listEnds(value: number): Point[] {
+    return [this.area.left, this.area.right].map((x) => ({ x, y: this.findY(value) }));
+  }
+
+  private locate(points: LoadCurve['points']): Point[] {
+    return points.map(({ rate, value }) => ({ x: this.findX(rate), y: this.findY(value) }));
+  }
+
+  private findX(rate: number): number {
+    const { left, right } = this.area;
+    return Math.round(left + (right - left) * this.loads.place(rate));
+  }
+
+  private findY(value: number): number {
+    const { top, bottom } = this.area;
+    return Math.round(bottom - (bottom - top) * this.values.place(value));
+  }
+
+  private formatValue(value: number): string {
+    const { unit } = this.chart;
+    if (value === 0) return '0';
+    return unit === 'rate' ? formatLoad(value) : formatQuantity(value, unit);
+  }
+}
+
+/** Protocols differ by factors. */
+function buildLogAxis(values: readonly number[], mostTicks: number): Axis {
+  const low = Math.min(...values) / 1.4;
+  const high = Math.max(...values) * 1.4;
   const decades = Math.log10(high / low);
   const powers = Array.from({ length: Math.ceil(decades) + 1 }, (_, at) => 10 ** (Math.floor(Math.log10(low)) + at));
-  const choices = [[1, 1.5, 2, 3, 5, 7], [1, 2, 5], [1]].map((steps) =>
-    powers.flatMap((power) => steps.map((step) => step * power)).filter((rate) => low <= rate && rate <= high),
-  );
-  return {
-    ticks: choices.find(({ length }) => length <= 7) ?? choices.at(-1)!,
-    place: (rate) => Math.round(area.left + ((area.right - area.left) * Math.log10(rate / low)) / decades),
-  };
+  const steps = [
+    [1, 1.5, 2, 3, 5, 7],
+    [1, 2, 5],
+  ].find(({ length }) => length * decades <= mostTicks) ?? [1];
+  const ticks = powers.flatMap((power) => steps.map((step) => step * power)).filter((tick) => low <= tick && tick <= high);
+  return { ticks: ticks.filter((_, at) => at % Math.ceil(decades / mostTicks) === 0), place: (value) => Math.log10(value / low) / decades };
 }
 
-function buildValueAxis(most: number): Axis {
+function buildValueAxis(values: readonly number[], mostTicks: number): Axis {
+  const least = Math.min(...values);
+  const most = Math.max(...values) || 1;
+  if (least > 0 && most > 5 * least) return buildLogAxis(values, mostTicks);
   const power = 10 ** Math.floor(Math.log10(most));
   const step = [0.2, 0.5, 1, 2].map((factor) => factor * power).find((each) => most <= 5 * each)!;
   const count = Math.ceil(most / step);
-  return {
-    ticks: Array.from({ length: count + 1 }, (_, at) => at * step),
-    place: (value) => Math.round(area.bottom - ((area.bottom - area.top) * value) / (count * step)),
-  };
+  return { ticks: Array.from({ length: count + 1 }, (_, at) => at * step), place: (value) => value / (count * step) };
 }
 
-function drawCurve(chart: LoadChart, { points, holdsUpTo }: LoadCurve, x: Axis, y: Axis): string {
-  const drawLine = (some: LoadCurve['points'], style: string): string =>
-    `<polyline points="${some.map(({ rate, value }) => `${x.place(rate)},${y.place(value)}`).join(' ')}" fill="none" stroke="currentColor" ${style}/>`;
-  const dots = points.map(({ rate, value }) => {
-    const style = rate === holdsUpTo ? 'r="5" fill="#ffffff" stroke="currentColor" stroke-width="2"' : 'r="2.5" fill="currentColor"';
-    return `<circle cx="${x.place(rate)}" cy="${y.place(value)}" ${style}><title>${formatLoad(rate)}: ${formatValue(chart, value)}</title></circle>`;
-  });
-  const held = points.filter(({ rate }) => rate <= (holdsUpTo ?? 0));
-  return [drawLine(points, 'stroke-dasharray="2 3"'), drawLine(held, 'stroke-width="2"'), ...dots].join('');
+function drawLine(points: readonly Point[], style: Shape['attributes']): Shape {
+  const d = points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');
+  return shape('path', { d, fill: 'none', stroke: 'currentColor', ...style });
 }
 
-function drawKey({ title, holdsUpTo, isOpen, limitedBy }: LoadCurve, at: number): string {
-  const result = holdsUpTo === null ? 'holds at no load' : `${isOpen ? 'may hold' : 'holds'} up to ${formatLoad(holdsUpTo)}`;
-  const text = `● ${title} ${result}${limitedBy ? `, limited by ${nameBottleneck(limitedBy)}` : ''}`;
-  return drawText(area.left, area.bottom + lineHeight * (at + 2.5), text, 'fill="currentColor"');
-}
-
-function drawGoal(chart: LoadChart, y: Axis): string {
-  if (chart.goal === null) return '';
-  const level = y.place(chart.goal);
-  return drawLevel(level, '#1f2328') + drawText(area.left + 4, level - 5, `goal ${formatValue(chart, chart.goal)}`, '');
-}
-
-function drawLevel(y: number, color: string): string {
-  return `<line x1="${area.left}" x2="${area.right}" y1="${y}" y2="${y}" stroke="${color}"/>`;
-}
-
-function drawText(x: number, y: number, text: string, style: string): string {
-  return `<text x="${x}" y="${y}" ${style}>${escapeXml(text)}</text>`;
-}
-
-function formatValue({ unit }: LoadChart, value: number): string {
-  return value === 0 ? '0' : formatFigure({ value, unit })!;
+function drawText({ left, bottom }: Area, indent: number, ...content: Shape['children']): Shape {
+  return shape('text', { x: left + indent, y: bottom - 5, 'font-weight': 600 }, ...content);
 }

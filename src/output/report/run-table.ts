@@ -5,6 +5,8 @@ import { groupBy } from '../../base/group-by.ts';
 import { formatWholeShare } from '../../base/units.ts';
 import type { LoadSearchReport, Quantity, ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import { roundedText } from '../../execution/simulator/summary/limit.ts';
+import type { LoadChart } from '../../execution/simulator/summary/load-chart.ts';
+import { buildLoadChart } from '../../execution/simulator/summary/load-chart.ts';
 import { resultOfScenario, resultOfVerdict } from '../../execution/simulator/verdicts/not-checked.ts';
 import { formatLoad, nameBottleneck } from '../words/load-search.ts';
 import { isTabled, type ScenarioReport } from './report.ts';
@@ -46,17 +48,31 @@ export function renderRunTable(table: RunTable, style: Style): string {
   return `${[style.bold(head.trimEnd()), ...rows].join('\n')}\n`;
 }
 
-function listSearchCells({ search, stopped }: ScenarioResult): Cell[] {
+export function chartLoads({ title, columns }: RunTable): LoadChart | null {
+  return buildLoadChart(
+    title,
+    columns.flatMap((column) => column.results.flatMap(({ search }) => (search ? { title: column.title || title, search } : []))),
+  );
+}
+
+/** Whether a higher load than the one that a search has found may hold too. */
+export function isLeastLoad({ search, stopped }: ScenarioResult): boolean {
+  const { failsAt, hitsLimit, isErratic } = search!;
+  return failsAt === null || hitsLimit || isErratic || stopped === 'cancelled';
+}
+
+export function describeLoad(result: ScenarioResult): string {
+  const { holdsUpTo, hitsLimit, isOpen } = result.search!;
+  if (holdsUpTo === null) return `${hitsLimit ? '?' : '✗'} none`;
+  return `${isOpen ? '? ' : ''}${formatLoad(holdsUpTo)}${isLeastLoad(result) ? ' or more' : ''}`;
+}
+
+function listSearchCells(result: ScenarioResult): Cell[] {
+  const { search, stopped } = result;
   if (!search) return [];
-  const { holdsUpTo, failsAt, hitsLimit } = search;
-  const isLeast = failsAt === null || hitsLimit || search.isErratic || stopped === 'cancelled';
+  const { failsAt, hitsLimit } = search;
   return [
-    [
-      'holds up to',
-      holdsUpTo === null
-        ? `${hitsLimit ? '?' : '✗'} none`
-        : `${search.isOpen ? '? ' : ''}${formatLoad(holdsUpTo)}${isLeast ? ' or more' : ''}`,
-    ],
+    ['holds up to', describeLoad(result)],
     ['fails at', failsAt === null || hitsLimit ? '–' : formatLoad(failsAt)],
     ['limited by', stopped === 'cancelled' ? 'stopped early' : describeLimit(search)],
   ];

@@ -61,7 +61,7 @@ export function statementsOf({ files, scenarios, stopped }: Report): readonly St
   return distinct([...ofChecks, ...scenarios.flatMap(listCaveats), ...bounds, ...ofRuns, ...rest]);
 }
 
-function listCaveats(report: ScenarioReport): Statement[] {
+export function listCaveats(report: ScenarioReport): Statement[] {
   const { result, caveats = [] } = report;
   const isMeasured = isTabled(report) && result.verdicts.some(({ measured }) => measured !== undefined);
   const texts = [
@@ -71,7 +71,7 @@ function listCaveats(report: ScenarioReport): Statement[] {
   return [...caveats, ...texts.map((text): Statement => ({ kind: 'assumed', text, subject: result.system, span: result.span }))];
 }
 
-function describeLeftOut({ leftOut = [] }: ScenarioResult): string[] {
+export function describeLeftOut({ leftOut = [] }: ScenarioResult): string[] {
   const everyday = leftOut.filter(({ isDoubtful }) => !isDoubtful);
   return everyday.length === 0 ? [] : [`it is safe for the run to leave out ${nameValues(everyday)}`];
 }

@@ -1,15 +1,27 @@
 import { formatQuantity, formatRatio } from '../../base/units.ts';
+import type { LoadChart } from '../../execution/simulator/summary/load-chart.ts';
+import { shape } from '../diagram/shapes.ts';
+import type { ChartLook } from './load-svg.ts';
+import { drawLoadChart } from './load-svg.ts';
 import type { VarySeries } from './vary.ts';
-import { escapeXml } from './xml.ts';
+import { escapeXml, writeShape } from './xml.ts';
 
-export const plotWidth: number = 560;
+const plotWidth: number = 560;
 const height = 170;
 const left = 90;
 const right = 20;
 const top = 34;
 const bottom = 26;
 
-export interface Drawing {
+const loadLook: ChartLook = {
+  width: plotWidth - 2 * right,
+  height: 360,
+  colors: { text: '#1f2328', muted: '#57606a', grid: '#d0d7de', paper: '#ffffff' },
+  series: ['#0969da', '#bc4c00', '#1a7f37', '#8250df', '#bf3989', '#57606a'],
+  facts: [],
+};
+
+interface Drawing {
   readonly height: number;
   readonly markup: string;
 }
@@ -30,11 +42,11 @@ interface Chart {
  * Draws a stack of charts for each series: the failure rate with its 95% confidence interval, and then each metric. The
  * varied values are evenly spaced in source order, failing ones are red, and the vertical axes start at zero.
  */
-export function varySvg(all: readonly VarySeries[], above: readonly Drawing[] = []): string {
+export function varySvg(all: readonly VarySeries[], searches: readonly LoadChart[] = []): string {
   const charts = all.flatMap((series) => chartsOf(series).map((chart): Drawing => ({ height, markup: drawChart(series, chart) })));
   const drawn: string[] = [];
   let total = 0;
-  for (const drawing of [...above, ...charts]) {
+  for (const drawing of [...searches.map(drawSearch), ...charts]) {
     drawn.push(`<g transform="translate(0 ${total})">${drawing.markup}</g>`);
     total += drawing.height;
   }
@@ -44,6 +56,12 @@ export function varySvg(all: readonly VarySeries[], above: readonly Drawing[] = 
 ${drawn.join('\n')}
 </svg>
 `;
+}
+
+function drawSearch(chart: LoadChart): Drawing {
+  const title = shape('text', { x: 2, y: -4, 'font-size': 13, 'font-weight': 'bold' }, chart.title);
+  const drawn = shape('g', { transform: `translate(${right} ${bottom})` }, title, drawLoadChart(chart, loadLook));
+  return { height: loadLook.height + top, markup: writeShape(drawn) };
 }
 
 function chartsOf({ rows, metrics }: VarySeries): Chart[] {

@@ -1,4 +1,5 @@
 import { escapeCommands, visibleCharacters } from '../../base/printable.ts';
+import type { Shape } from '../diagram/shapes.ts';
 
 /** Text for an element or a quoted attribute of XML or HTML. XML 1.0 can't represent most control characters, so they are made visible. */
 export function escapeXml(text: string): string {
@@ -10,4 +11,10 @@ export function escapeXml(text: string): string {
     .replaceAll('\n', '&#10;')
     .replaceAll('\t', '&#9;');
   return escapeCommands(escaped, (character) => `&#${character.charCodeAt(0)};`);
+}
+
+export function writeShape(part: Shape | string): string {
+  if (typeof part === 'string') return escapeXml(part);
+  const attributes = Object.entries(part.attributes).map(([name, value]) => ` ${name}="${escapeXml(`${value}`)}"`);
+  return `<${part.tag}${attributes.join('')}>${part.children.map(writeShape).join('')}</${part.tag}>`;
 }

@@ -10,9 +10,8 @@ import { isSelected } from '../../../language/model/alternative.ts';
 import { answersOf } from '../../../language/model/answers.ts';
 import { searchesLoad } from '../../../language/model/load-search.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
-import { drawLoadChart } from '../../../output/report/load-svg.ts';
 import type { RunTable } from '../../../output/report/run-table.ts';
-import { listRunTables } from '../../../output/report/run-table.ts';
+import { chartLoads, listRunTables } from '../../../output/report/run-table.ts';
 import { type VarySeries, varySeries } from '../../../output/report/vary.ts';
 import { varySvg } from '../../../output/report/vary-svg.ts';
 import type { RunRequest } from '../../../pipeline/api.ts';
@@ -176,7 +175,7 @@ async function runChosen(
 }
 
 function writePlot(terminal: Terminal, path: string, series: readonly VarySeries[], tables: readonly RunTable[]): void {
-  const charts = tables.flatMap((table) => drawLoadChart(table) ?? []);
+  const charts = tables.flatMap((table) => chartLoads(table) ?? []);
   if (series.length + charts.length === 0) {
     terminal.complain('dsys: nothing to plot: no scenario has a `vary` with two or more values\n');
     return;

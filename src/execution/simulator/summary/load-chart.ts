@@ -3,6 +3,7 @@ import type { LoadSearchReport, ScenarioResult, Verdict } from '../result.ts';
 
 /** The first measured expectation of some searches, by load. */
 export interface LoadChart {
+  readonly title: string;
   readonly constant: string;
   readonly metric: string;
   readonly unit: Unit;
@@ -14,19 +15,36 @@ export interface LoadChart {
 export interface LoadCurve extends Pick<LoadSearchReport, 'holdsUpTo' | 'isOpen' | 'limitedBy'> {
   readonly title: string;
   /** By ascending rate, without the runs that measured nothing. */
-  readonly points: readonly { readonly rate: number; readonly value: number }[];
+  readonly points: readonly { readonly rate: number; readonly value: number; readonly run: RunChoice }[];
 }
 
-export function buildLoadChart(searches: readonly { readonly title: string; readonly search: LoadSearchReport }[]): LoadChart | null {
+/** What it takes to repeat one run of a scenario. */
+export interface RunChoice {
+  readonly seed: number;
+  readonly variant: string | undefined;
+}
+
+export function chooseRun({ shown, seeds, variant }: ScenarioResult): RunChoice {
+  return { seed: shown?.seed ?? seeds.first, variant: variant ?? undefined };
+}
+
+export function buildLoadChart(
+  title: string,
+  searches: readonly { readonly title: string; readonly search: LoadSearchReport }[],
+): LoadChart | null {
   const results = searches.flatMap(({ search }) => search.trials.map(({ result }) => result));
   const first = results.flatMap(({ verdicts }) => verdicts).find(({ measured }) => Number.isFinite(measured?.[0]?.value));
   if (!first) return null;
   const findVerdict = ({ verdicts }: ScenarioResult): Verdict | undefined => verdicts.find(({ text }) => text === first.text);
   const [goal, other] = new Set(results.flatMap((result) => findVerdict(result)?.limit?.value ?? []));
   const curves = searches.map(({ title, search: { trials, holdsUpTo, isOpen, limitedBy } }): LoadCurve => {
-    const points = trials.map(({ rate, result }) => ({ rate, value: findVerdict(result)?.measured?.[0]?.value ?? Number.NaN }));
+    const points = trials.map(({ rate, result }) => ({
+      rate,
+      value: findVerdict(result)?.measured?.[0]?.value ?? Number.NaN,
+      run: chooseRun(result),
+    }));
     return { title, holdsUpTo, isOpen, limitedBy, points: points.filter(({ value }) => Number.isFinite(value)) };
   });
   const { text: metric, unit } = first.measured![0]!;
-  return { constant: searches[0]!.search.constant, metric, unit, goal: other === undefined ? (goal ?? null) : null, curves };
+  return { title, constant: searches[0]!.search.constant, metric, unit, goal: other === undefined ? (goal ?? null) : null, curves };
 }

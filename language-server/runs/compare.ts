@@ -1,0 +1,98 @@
+import type { CancellationToken, Connection } from 'vscode-languageserver';
+import { host } from '#host';
+import { getOrInsert } from '../../src/base/get-or-insert.ts';
+import { sweepSummary } from '../../src/execution/simulator/summary/sweep.ts';
+import { notCheckedIn } from '../../src/execution/simulator/verdicts/not-checked.ts';
+import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
+import { externalRuns } from '../../src/language/model/external-runs.ts';
+import type { SystemCode } from '../../src/language/model/system-code.ts';
+import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
+import type { CompareParams } from '../../src/output/editor-api/messages.ts';
+import { listComparisons } from '../../src/output/report/compared-runs.ts';
+import { describeBounds } from '../../src/output/words/load-search.ts';
+import { defaultLimits, type RunProgress, type RunReport, type RunRequest } from '../../src/pipeline/api.ts';
+import { systemOverview } from '../../src/pipeline/overview.ts';
+import { defaultWorkers, SimulationPool } from '../../src/pipeline/workers/pool.ts';
+import { refuse } from '../host/refuse.ts';
+import { cancelled } from '../services/answer.ts';
+import { reporting, type Say } from './progress.ts';
+import type { LastRun, Session } from './session.ts';
+
+/** Empty if one of them needs a program, which the user picks for a single run. */
+export function listComparable({ systems }: CheckedFile, system: string | undefined): SystemCode[] {
+  const alternatives = systems.filter(({ alternative }) => alternative && alternative.system === system);
+  return alternatives.some((code) => externalRuns(code).length > 0) ? [] : alternatives;
+}
+
+/** Runs a scenario with every protocol of `run A or B`. */
+export class Comparisons {
+  /** A comparison can take minutes, and users come back to it from its runs. */
+  private readonly finished: WeakMap<CheckedFile, Map<string, ComparisonView>> = new WeakMap();
+
+  constructor(
+    private readonly session: Session,
+    private readonly connection: Connection,
+  ) {}
+
+  async compare(params: CompareParams, token: CancellationToken): Promise<ComparisonView> {
+    const known = getOrInsert(this.finished, this.session.file(params.uri), () => new Map<string, ComparisonView>());
+    const key = `${params.system} ${params.scenario} ${params.runs}`;
+    const view = known.get(key) ?? (await this.compute(params, token));
+    known.set(key, view);
+    return view;
+  }
+
+  private async compute(
+    { uri, system, scenario = '', runs, workDoneToken }: CompareParams,
+    token: CancellationToken,
+  ): Promise<ComparisonView> {
+    const { session, connection } = this;
+    const file = session.file(uri);
+    // The file may be edited during the runs.
+    const codes = structuredClone(listComparable(file, system));
+    if (!codes[0]?.scenarios.some(({ name }) => name === scenario)) throw refuse(`${system} has no alternatives to compare in ${scenario}`);
+    const check = session.report(uri);
+    const overviews = codes.map(({ name }) => {
+      const checked = check.systems.find(({ code }) => code.name === name);
+      if (!checked?.runnable) throw refuse(`fix the errors in ${name} first`);
+      return systemOverview(check, checked, { mostDowntimes: 0 });
+    });
+    const shared = { scenarios: [scenario], seed: null, runs: runs ?? null, constants: {}, limits: defaultLimits };
+    const requests = codes.map((code): RunRequest => ({ ...shared, code, trace: false, summary: true, listsLeftOut: true }));
+    const reports = await reporting(connection, workDoneToken, `Comparing ${scenario}`, true, (say) => runAll(requests, say, token));
+    if (token.isCancellationRequested) throw cancelled;
+    const results = codes.flatMap(({ name, alternative }, at) => {
+      const report = reports[at]!;
+      if (report.results.length === 0) throw refuse(`${name}: ${report.findings[0]?.message ?? 'the run gave no result'}`);
+      session.rememberRun(file, name, scenario, summarize(report));
+      return report.results.map((result) => ({ result, alternative, repeat: '' }));
+    });
+    return listComparisons(results, overviews)[0]!;
+  }
+}
+
+async function runAll(requests: readonly RunRequest[], say: Say, token: CancellationToken): Promise<RunReport[]> {
+  const abort = new AbortController();
+  token.onCancellationRequested(() => abort.abort());
+  const pool = new SimulationPool(host.simulation, defaultLimits.memoryMb, Math.max(1, defaultWorkers() - 1));
+  let finished = 0;
+  const run = async (request: RunRequest): Promise<RunReport> => {
+    const tell = (text: string): void => say(`${request.code.alternative!.title}: ${text}`, finished / requests.length);
+    const onProgress = ({ bounds, done, total }: RunProgress): void => tell(bounds ? describeBounds(bounds) : `seed ${done} of ${total}`);
+    const report = await pool.run(request, { onProgress, signal: abort.signal });
+    finished++;
+    tell('done');
+    return report;
+  };
+  return Promise.all(requests.map(run)).finally(() => pool.close());
+}
+
+function summarize({ results, findings }: RunReport): LastRun {
+  return {
+    passed: results.every(({ passed }) => passed),
+    seeds: results[0]!.seeds.count,
+    notChecked: [...new Set(results.flatMap((result) => notCheckedIn(result)))],
+    findings: [...findings, ...results.flatMap((result) => result.findings)],
+    sweep: sweepSummary(results) ?? undefined,
+  };
+}

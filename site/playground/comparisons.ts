@@ -1,0 +1,13 @@
+import { uniqueBy } from '../../src/base/group-by.ts';
+import type { ScenarioInfo } from '../../src/output/editor-api/messages.ts';
+
+export type Runnable = ScenarioInfo & { readonly compares?: true };
+
+/** Puts `Chain.Calm`, which compares all alternatives, before `Chain/A.Calm`. */
+export function addComparisons(scenarios: readonly ScenarioInfo[]): Runnable[] {
+  const all = scenarios.flatMap((each): Runnable[] => {
+    const [system = '', protocol] = each.system.split('/');
+    return protocol && !each.explores ? [{ ...each, system, compares: true }, each] : [each];
+  });
+  return uniqueBy(all, ({ system, scenario }) => `${system}.${scenario}`);
+}

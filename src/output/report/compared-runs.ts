@@ -1,0 +1,92 @@
+/* Joins the runs of a system's alternatives with what the check says that each survives. */
+
+import { cellStatuses, cellText, type SystemOverview } from '../../analysis/views/overview/system-overview.ts';
+import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { listed } from '../../base/units.ts';
+import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
+import { chooseRun } from '../../execution/simulator/summary/load-chart.ts';
+import { notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
+import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../editor-api/comparison-view.ts';
+import type { ScenarioReport } from './report.ts';
+import { chartLoads, describeLoad, formatFigure, isLeastLoad, listRunTables, listTableRows, type RunTable } from './run-table.ts';
+import { describeLeftOut, listCaveats } from './statements.ts';
+
+/** One for each scenario that ran with several alternatives. */
+export function listComparisons(reports: readonly ScenarioReport[], overviews: readonly SystemOverview[]): ComparisonView[] {
+  const tables = listRunTables(reports).filter(({ columns }) => columns.length > 1);
+  return tables.map((table): ComparisonView => {
+    const firsts = table.columns.map(({ results }) => results[0]!);
+    const own = reports.filter(({ result }) => table.columns.some(({ results }) => results.includes(result)));
+    const checked = firsts.map(({ uri, system }) => overviews.find((each) => each.span.uri === uri && each.system === system)!);
+    const bounded = firsts.flatMap(({ variant, verdicts }) => (variant === null ? verdicts : [])).find(isBounded);
+    return {
+      system: own[0]!.alternative!.system,
+      scenario: firsts[0]!.scenario,
+      protocols: table.columns.map((column) => describeProtocol(column, bounded)),
+      failures: listFailures(checked),
+      measure: firsts.some(({ search }) => search) ? 'load' : describeMeasure(bounded),
+      chart: chartLoads(table),
+      table: listTableRows(table),
+      assumed: joinNotes(own, (report) => [
+        ...listCaveats({ ...report, caveats: [] }).map(({ text }) => text),
+        ...describeLeftOut(report.result),
+      ]),
+      notChecked: joinNotes(own, ({ result }) => notCheckedIn(result)),
+    };
+  });
+}
+
+function isBounded({ limit, measured }: Verdict): boolean {
+  return measured?.length === 1 && (limit?.operator ?? '==') !== '==';
+}
+
+function describeMeasure(bounded: Verdict | undefined): ComparisonView['measure'] {
+  if (!bounded) return null;
+  return { metric: bounded.measured![0]!.text, best: bounded.limit!.operator.startsWith('<') ? 'lowest' : 'highest' };
+}
+
+function describeProtocol({ title, results }: RunTable['columns'][number], bounded: Verdict | undefined): ComparedProtocol {
+  const find = (kind: ComparedProtocol['result']): ScenarioResult | undefined => results.find((each) => resultOfScenario(each) === kind);
+  const worst = find('breaks') ?? find('not-checked') ?? results[0]!;
+  return { title, system: worst.system, result: resultOfScenario(worst), figure: findFigure(results[0]!, bounded), run: chooseRun(worst) };
+}
+
+function findFigure(result: ScenarioResult, bounded: Verdict | undefined): ComparedProtocol['figure'] {
+  const { search, verdicts } = result;
+  if (search?.holdsUpTo) return { value: search.holdsUpTo, text: describeLoad(result), isLeast: isLeastLoad(result) };
+  const quantity = verdicts.find(({ text }) => text === bounded?.text)?.measured?.[0];
+  if (!quantity || !Number.isFinite(quantity.value)) return null;
+  return { value: quantity.value!, text: formatFigure(quantity, bounded?.limit?.value)!, isLeast: false };
+}
+
+function listFailures(overviews: readonly SystemOverview[]): ComparedFailure[] {
+  const all = overviews.flatMap(({ columns }) => columns);
+  const columns = uniqueBy(all, ({ id }) => id).map(({ id, title, faultModels }) => {
+    const isZone = id.startsWith('zone:');
+    const found = {
+      isLoss: isZone || id === 'node',
+      isDeclared: faultModels.length > 0,
+      cells: overviews.map((each) => findCell(each, id)),
+    };
+    return { key: isZone ? JSON.stringify(found) : id, title, found };
+  });
+  const groups = [...groupBy(columns, ({ key }) => key).values()];
+  return groups.map(([first, ...rest]) => ({ ...first!.found, title: first!.title, alike: rest.map(({ title }) => title) }));
+}
+
+/** The worst that a failure does to anything that the system is for. */
+function findCell({ columns, rows }: SystemOverview, column: string): ComparedFailure['cells'][number] {
+  const at = columns.findIndex(({ id }) => id === column);
+  const cells = rows.filter(({ depth }) => depth === 0).flatMap((row) => row.cells[at] ?? []);
+  const [worst] = cells.sort((a, b) => cellStatuses.indexOf(b.status) - cellStatuses.indexOf(a.status) || (b.pause ?? 0) - (a.pause ?? 0));
+  return worst ? { status: worst.status, text: cellText(worst) } : { status: 'not-checked', text: 'not checked' };
+}
+
+/** A note names its protocols, unless it is true of all. */
+function joinNotes(reports: readonly ScenarioReport[], listNotes: (report: ScenarioReport) => readonly string[]): string[] {
+  const notes = reports.flatMap((report) => listNotes(report).map((text) => ({ text, title: report.alternative!.title })));
+  return [...groupBy(notes, ({ text }) => text)].map(([text, same]) => {
+    const titles = [...new Set(same.map(({ title }) => title))];
+    return titles.length === reports[0]!.alternative!.count ? text : `with ${listed(titles)}, ${text}`;
+  });
+}
