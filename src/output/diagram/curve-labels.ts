@@ -42,8 +42,8 @@ export class CurveLabels {
     let best: Area | null = null;
     let leastCost = Infinity;
     for (const box of this.listFree(width)) {
-      // The label's start should be near too, or a long one could seem to belong to another curve.
-      const distance = measureDistance(box, targets) + measureDistance({ ...box, right: box.left + labelHeight }, targets) / 8;
+      // Curves are flat and far apart where they start, so a label is clearest there.
+      const distance = measureDistance(box, targets) + measureDistance({ ...box, right: box.left + labelHeight }, targets.slice(0, 1)) / 8;
       if (distance >= leastCost) continue;
       const cost = distance + (measureDistance(box, this.ink) < step ? coverCost : 0);
       if (cost < leastCost) [best, leastCost] = [box, cost];

@@ -62,7 +62,8 @@ class ChartDrawing {
       const attributes = { color: look.series[at % look.series.length]!, fill: 'currentColor', 'data-curve': at, 'data-facts': fact };
       return shape('g', attributes, ...this.drawCurve(curve, fact === 1 ? 3 : 2), ...limits[at]!, ...this.drawName(curve, fact));
     });
-    return shape('g', { 'font-size': fontSize, fill: look.colors.muted }, ...this.drawAxes(), ...goal, ...curves);
+    const halo = { stroke: look.colors.paper, 'stroke-width': 0, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
+    return shape('g', { 'font-size': fontSize, fill: look.colors.muted, ...halo }, ...this.drawAxes(), ...goal, ...curves);
   }
 
   private drawAxes(): Shape[] {
@@ -86,7 +87,7 @@ class ChartDrawing {
   }
 
   private drawCurve({ title, points, holdsUpTo }: LoadCurve, thickness: number): Shape[] {
-    const ring = { r: 5, fill: this.look.colors.paper, stroke: 'currentColor', 'stroke-width': 2 };
+    const ring = { r: 5, fill: this.look.colors.paper, stroke: 'currentColor', 'stroke-width': 4 };
     const dots = points.map(({ rate, value }, at) => {
       const attributes = { cx: this.findX(rate), cy: this.findY(value), r: 3, 'data-point': at, ...(rate === holdsUpTo && ring) };
       return shape('circle', attributes, shape('title', {}, `${title} at ${formatLoad(rate)}: ${this.formatValue(value)}`));
@@ -117,7 +118,7 @@ class ChartDrawing {
     if (fact === 0) return [text];
     const radius = labelHeight / 2;
     const disc = shape('circle', { cx: box.left + radius, cy: box.top + radius, r: radius, fill: look.colors.text });
-    return [disc, shape('g', { fill: look.colors.paper, 'text-anchor': 'middle' }, drawText(box, radius, `${fact}`)), text];
+    return [disc, shape('g', { fill: look.colors.paper, stroke: 'none', 'text-anchor': 'middle' }, drawText(box, radius, `${fact}`)), text];
   }
 
   private drawLabel(text: string, targets: readonly Point[]): Shape[] {
@@ -176,9 +177,9 @@ function buildValueAxis(values: readonly number[], mostTicks: number): Axis {
 
 function drawLine(points: readonly Point[], style: Shape['attributes']): Shape {
   const d = points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');
-  return shape('path', { d, fill: 'none', stroke: 'currentColor', ...style });
+  return shape('path', { d, fill: 'none', stroke: 'currentColor', 'stroke-width': 1, ...style });
 }
 
 function drawText({ left, bottom }: Area, indent: number, ...content: Shape['children']): Shape {
-  return shape('text', { x: left + indent, y: bottom - 5, 'font-weight': 600 }, ...content);
+  return shape('text', { x: left + indent, y: bottom - 5, 'font-weight': 600, 'stroke-width': 4 }, ...content);
 }

@@ -22,7 +22,7 @@ export const narrow = { width: 660, height: 800 };
 export const wide = { width: 1380, height: 800 };
 
 /** Runs in the page, and lists the stage's texts that are small, leave their picture or card, or overlap another. */
-const untidyLabels = `[...document.querySelectorAll('.stage svg')].flatMap((svg) => {
+const untidyLabels = `[...document.querySelectorAll('.stage svg, .compare-chart svg')].flatMap((svg) => {
   const labels = [...svg.querySelectorAll('text')].filter((text) => text.textContent.trim() !== '');
   const boxes = labels.map((text) => text.getBoundingClientRect());
   const isIn = (a, b) => a.left >= b.left - 1 && a.right <= b.right + 1 && a.top >= b.top - 1 && a.bottom <= b.bottom + 1;
@@ -112,5 +112,5 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(errors).toEqual([]);
   }
 
-  return { client, page, showSystem, showScenario, showReplay, settle, expectTidy, expectTidyAtBothWidths, close };
+  return { client, page, show, showSystem, showScenario, showReplay, settle, expectTidy, expectTidyAtBothWidths, close };
 }

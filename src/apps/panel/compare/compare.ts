@@ -9,7 +9,7 @@ import { buildHeadline, listFacts } from '../frame/words.ts';
 import { h, rich } from '../shared/dom.ts';
 import { sentence } from '../system/parts.ts';
 import { buildChart, type OpenRun } from './chart.ts';
-import { findDecisive, rank } from './ranking.ts';
+import { isDecisive, rank, sortFailures } from './ranking.ts';
 import { buildResults, buildSurvivals } from './tables.ts';
 import { chooseTold, writeHeadline, writeStanding } from './words.ts';
 
@@ -41,14 +41,14 @@ export function buildComparison(view: ComparisonView, host: ComparisonHost): HTM
       buildSurvivals(view, ranking.all, { chosen, choose, open }),
     );
   };
-  draw(findDecisive(view));
+  draw(sortFailures(view).find(isDecisive));
   const pages: DrawerPage[] = [
     { title: 'Results', content: view.chart ? [buildResults(view, open)] : [] },
     listNotes('Not checked', view.notChecked),
     listNotes('Assumed', view.assumed),
   ];
   const frame = buildFrame({ bar: buildBar(view, host, [words, picture]), words: [words], picture });
-  return h('div', { class: 'comparison' }, frame, buildDrawer(pages, undefined, () => undefined).element);
+  return h('div', { class: 'compare-page' }, frame, buildDrawer(pages, undefined, () => undefined).element);
 }
 
 function buildBar({ system, scenario, protocols }: ComparisonView, { rerun, savePicture }: ComparisonHost, parts: readonly Element[]): Bar {

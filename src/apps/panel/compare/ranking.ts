@@ -1,6 +1,6 @@
 // Which protocol is the best of those that survive a failure.
 
-import type { CellStatus } from '../../../analysis/views/overview/system-overview.ts';
+import { type CellStatus, cellStatuses } from '../../../analysis/views/overview/system-overview.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../../../output/editor-api/comparison-view.ts';
 
 export interface Ranked extends ComparedProtocol {
@@ -38,16 +38,23 @@ export function rank({ protocols, measure }: ComparisonView, failure: ComparedFa
   const all = scored.sort((a, b) => findTier(a) - findTier(b) || b.score - a.score);
   const survivors = all.filter(survives);
   const passing = survivors.filter(({ result }) => result === 'holds');
-  const winners = passing.filter(({ figure }) => figure?.text === passing[0]!.figure?.text);
+  const winners = passing.filter(({ figure, score }) => score === passing[0]!.score || figure?.text === passing[0]!.figure?.text);
   const rivals = all.filter((each) => each !== winners[0] && each.result !== 'breaks' && (survives(each) || each.status === 'not-checked'));
   const best = winners[0]?.score ?? -Infinity;
   const isOpen = rivals.some(({ result, figure, score }) => result === 'not-checked' || figure?.isLeast || score > best);
   return { all, survivors, passing, winners, isOpen };
 }
 
-/** A failure of the fault models that rules some protocols out. One that makes them unsafe comes first. */
-export function findDecisive({ failures }: ComparisonView): ComparedFailure | undefined {
-  const harmful = failures.filter(({ isDeclared, cells }) => isDeclared && !cells.every(survives));
-  const dividing = harmful.filter(({ cells }) => cells.some(survives));
-  return dividing.find(({ cells }) => cells.some(({ status }) => status === 'unsafe')) ?? dividing[0];
+/** Those that help to choose come first, because a narrow panel shows only a few. */
+export function sortFailures({ failures }: ComparisonView): ComparedFailure[] {
+  const weigh = (failure: ComparedFailure): number => {
+    const worst = Math.max(...failure.cells.map(({ status }) => cellStatuses.indexOf(status)));
+    return worst + (isDecisive(failure) ? cellStatuses.length : 0);
+  };
+  return failures.toSorted((a, b) => weigh(b) - weigh(a));
+}
+
+/** Whether a fault model allows it, and only some protocols survive it. */
+export function isDecisive({ isDeclared, cells }: ComparedFailure): boolean {
+  return isDeclared && cells.some(survives) && !cells.every(survives);
 }

@@ -5,7 +5,7 @@ import { toPlainText } from '../../../output/words/grammar.ts';
 import { button, h } from '../shared/dom.ts';
 import { mark, toneOfVerdict } from '../system/parts.ts';
 import { type OpenRun, series } from './chart.ts';
-import { type Ranked, survives } from './ranking.ts';
+import { type Ranked, sortFailures, survives } from './ranking.ts';
 
 export interface TableControls {
   readonly chosen: ComparedFailure | undefined;
@@ -15,12 +15,13 @@ export interface TableControls {
 
 /** A row for each protocol, and a column for each failure. */
 export function buildSurvivals(view: ComparisonView, ranked: readonly Ranked[], { chosen, choose, open }: TableControls): HTMLElement {
-  const { failures, measure, scenario } = view;
+  const { measure, scenario } = view;
+  const failures = sortFailures(view);
   const buildHead = (text: string, title: string, failure?: ComparedFailure): HTMLElement =>
     button({ class: 'compare-choice', title, 'aria-pressed': `${failure === chosen}`, onclick: () => choose(failure) }, text);
   const heads = failures.map((failure) => {
     const { title, alike } = failure;
-    const text = alike.length === 0 ? title : `${title} or ${alike.length === 1 ? alike[0] : counted(alike.length, 'other')}`;
+    const text = alike.length === 0 ? title : `${title} or ${counted(alike.length, 'other')}`;
     return buildHead(toPlainText(text), toPlainText(`Rank those that survive ${[title, ...alike].join(', or ')}`), failure);
   });
   const rows = ranked.map((protocol) => [
@@ -57,7 +58,8 @@ function buildFigure({ measure }: ComparisonView, { result, figure }: ComparedPr
 
 function buildCell({ status, text }: ComparedFailure['cells'][number]): HTMLElement {
   const isHarmed = !survives({ status }) && status !== 'not-checked';
-  return h('td', { class: isHarmed && 'is-harmed' }, mark(status === 'pauses' ? 'ok' : toneOfStatus[status]), ` ${text}`);
+  const sign = mark(status === 'pauses' ? 'ok' : toneOfStatus[status]);
+  return h('td', { class: isHarmed && 'is-harmed', title: text }, sign, ' ', status === 'stops' ? 'stops' : toPlainText(text));
 }
 
 function buildTable(label: string, heads: readonly (HTMLElement | string)[], rows: readonly HTMLElement[][]): HTMLElement {
