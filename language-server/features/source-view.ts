@@ -1,10 +1,11 @@
 import { draftLink, hasWrittenLinks } from '../../src/analysis/fixes/new-links.ts';
 import type { SystemOverview } from '../../src/analysis/views/overview/system-overview.ts';
+import { diffFix } from '../../src/base/fix-diff.ts';
 import type { LineIndex } from '../../src/base/source.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { groupLinksByLine, listDeclarations, type SourceView } from '../../src/output/editor-api/source-view.ts';
-import { diffFixes, rangeIn, type SourceRange } from '../../src/output/editor-api/system-view.ts';
+import { rangeIn, type SourceRange } from '../../src/output/editor-api/system-view.ts';
 import { maxLinks } from '../../src/output/editor-api/topology-view.ts';
 
 export function describeSource(code: SystemCode, system: System, overview: SystemOverview, lines: LineIndex): SourceView {
@@ -46,4 +47,9 @@ function findLinkLines(code: SystemCode, system: System, lines: LineIndex): Reco
 function widenToLines(range: SourceRange, lines: LineIndex): SourceRange {
   const around = lines.line(range.line).slice(0, range.character) + lines.line(range.endLine).slice(range.endCharacter);
   return around.trim() === '' ? { ...range, character: 0, endLine: range.endLine + 1, endCharacter: 0 } : range;
+}
+
+function diffFixes({ headline, others, span }: SystemOverview, lines: LineIndex): SourceView['diffs'] {
+  const fixes = [headline, ...others].flatMap(({ fix, otherFixes = [] }) => (fix ? [fix, ...otherFixes] : []));
+  return Object.fromEntries(fixes.toReversed().map((fix) => [fix.title, diffFix(fix, span.uri, lines)]));
 }

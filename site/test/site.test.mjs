@@ -141,7 +141,7 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
     });
     await visit(shared, async (page, panel) => {
       await hasNoErrors(page);
-      await panel.getByRole('button', { name: 'Mine' }).waitFor();
+      await panel.locator('.system-name option', { hasText: 'Mine' }).waitFor({ state: 'attached' });
     });
   });
 
@@ -158,6 +158,13 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
       await sees(page, '#outdated', 'The text has changed since this run.');
     }));
 
+  test('pointing at a node marks its declaration', () =>
+    visit(linkTo('system Ring { node n[5]  link ring(n) }'), async (page, panel) => {
+      await panel.getByText('drag between them').waitFor();
+      await panel.getByRole('button', { name: 'n[1]: up' }).hover();
+      await sees(page, '.pointed', 'node');
+    }));
+
   async function replaceText(page, text) {
     await page.locator('.cm-content').click();
     await page.keyboard.press('Control+A');
@@ -172,8 +179,8 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
       await sees(panel, '.badge', 'Failed');
       await replaceText(page, outage('b'));
       await panel.getByRole('button', { name: 'Run again' }).click();
-      await sees(panel, '.run-sentence', 'zone b');
-      assert.match(await panel.locator('.run-head').textContent(), /Failed.*10 seeds/);
+      await sees(panel, 'h1', 'zone b');
+      assert.match(await panel.locator('.frame-bar').textContent(), /Failed.*10 seeds/);
 
       // The panel shows the seed with the longest downtime, so only a lower limit links to another one.
       await replaceText(page, outage('b').replace('500ms', '9s  expect downtime(Api) >= 0s'));
@@ -187,7 +194,7 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
       await sees(panel, '.badge', /Seed \d+ passed/);
       await sees(panel, '.not-checked', /the other seeds, because only seed \d+ ran/);
       await panel.getByRole('button', { name: 'Run all seeds' }).click();
-      await sees(panel, '.run-head', '10 seeds');
+      await sees(panel, '.frame-bar', '10 seeds');
     }));
 
   test('a risk is counted, and a generated scenario says that it does not measure it', () =>
@@ -197,8 +204,10 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
       assert.deepEqual(await panel.locator('.premises dt').allTextContents(), ['Assumed']);
       await sees(panel, '.outcome', 'If zone pdx01 fails');
       await panel.getByRole('button', { name: 'Clear the failures' }).click();
+      await panel.getByRole('button', { name: 'What if' }).click();
       await panel.getByRole('button', { name: 'zone pdx02' }).click();
       await sees(panel, '.outcome', 'ControlPlane and bus pause');
+      await panel.getByRole('button', { name: /^All failures/ }).click();
       await panel.locator('.failures .cell').first().click();
       await panel.getByRole('button', { name: /^Expectations/ }).click();
       await sees(panel, '.not-checked', 'bus can lose writes');
@@ -256,6 +265,7 @@ system S {
     visit(linkTo(unplaced('')), async (page, panel) => {
       await sees(page, '#problem-count', /\d not checked/);
       await sees(panel, 'body', 'In S, kv survives');
+      await panel.getByRole('button', { name: /^All failures/ }).click();
       await panel.locator('.failures .cell').filter({ hasText: 'pauses' }).first().click();
       await panel.getByRole('button', { name: /^Expectations/ }).click();
       await sees(panel, '.not-checked', 'what a zone outage does to click');

@@ -291,7 +291,8 @@ export class Outage {
     const left = weightOf((part) => isMet(part, isAlive, isUp));
     const capacity = nodes.reduce((sum, node) => sum + (isAlive(node) ? (this.graph.nodes[node]?.capacity ?? 0) : 0), 0);
     const load = rate !== undefined && rate > anyRate && { load: { rate, capacity } };
-    if (left < count) return { kind: 'nodes', nodes, isWeighted: weights !== undefined, ...shortfall, left, ...load };
+    const isWeighted = weights?.some((weight) => weight !== 1) ?? false;
+    if (left < count) return { kind: 'nodes', nodes, isWeighted, ...shortfall, left, ...load };
     return { kind: 'needs', component: nodes.map((node) => this.groupOf(node)).find((group) => !isUp(group)) as number, among: null };
   }
 

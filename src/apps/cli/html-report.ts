@@ -8,7 +8,6 @@ import { sweepSummary } from '../../execution/simulator/summary/sweep.ts';
 import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { System } from '../../language/model/system.ts';
 import {
-  diffFixes,
   type NamedRun,
   rangeIn,
   type SourceRange,
@@ -48,7 +47,6 @@ export function htmlOf(systems: readonly ReportedSystem[], places: SourceLocator
       each.system && topologyView(each.system),
       rangeOf,
     ),
-    ...(each.system && { source: { declarations: [], diffs: diffFixes(each.overview, places.lines(each.overview.span.uri)) } }),
     runs: runsOf(each),
   }));
   const incomplete = failure?.kind !== 'stopped' ? undefined : 'This report is incomplete, because dsys was stopped or reached a limit.';

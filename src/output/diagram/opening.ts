@@ -2,6 +2,7 @@ import type { Failures } from '../../analysis/services/graph.ts';
 import type { Answer, Selection, WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from '../../analysis/views/overview/system-overview.ts';
+import type { Trigger } from '../../base/explanation/trigger.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { predicateOf } from '../../base/outcomes.ts';
 import type { Status } from './story.ts';
@@ -17,7 +18,9 @@ export interface NamedFailures {
 }
 
 export interface Overview {
-  readonly headline: Pick<Headline, 'row' | 'column' | 'verdict' | 'failure' | 'harm'>;
+  readonly headline: Pick<Headline, 'row' | 'column' | 'verdict' | 'failure' | 'harm'> & {
+    readonly explanation?: { readonly trigger: Pick<Trigger, 'faults' | 'model'> } | undefined;
+  };
   readonly rows: readonly Omit<OverviewRow, 'span'>[];
   readonly columns: readonly FailureColumn[];
 }
@@ -47,6 +50,8 @@ export function openingFailure(overview: Overview, map: WhatIfMap): NamedFailure
 
 /** Null if the headline names no failure. */
 export function headlineFailure({ headline, rows, columns }: Overview): ConcreteFailure | null {
+  const { trigger } = headline.explanation ?? {};
+  if (trigger?.model === null && trigger.faults.length === 0) return headline.failure ?? null;
   const cell = rows.find(({ id }) => id === headline.row)?.cells[columns.findIndex(({ id }) => id === headline.column)];
   return headline.verdict === 'holds' ? (headline.failure ?? null) : (cell?.failure ?? headline.failure ?? null);
 }

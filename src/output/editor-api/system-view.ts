@@ -4,7 +4,6 @@ import type { Tone } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import type { ConcreteFailure, Headline, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation } from '../../base/explanation/explanation.ts';
-import { diffFix } from '../../base/fix-diff.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { SourceView } from './source-view.ts';
@@ -38,12 +37,6 @@ export function systemViewOf(
   return { overview: located(overview, rangeOf), map, topology };
 }
 
-/** Only for a specification, because the lines of a manifest can have secrets. */
-export function diffFixes({ headline, others, span }: SystemOverview, lines: LineIndex | undefined): SourceView['diffs'] {
-  const fixes = [headline, ...others].flatMap(({ fix, otherFixes = [] }) => (fix ? [fix, ...otherFixes] : []));
-  return Object.fromEntries(lines ? fixes.toReversed().map((fix) => [fix.title, diffFix(fix, span.uri, lines)]) : []);
-}
-
 export interface SystemsView {
   /** The worst first. */
   readonly systems: readonly SystemView[];
@@ -62,6 +55,7 @@ export interface SystemView {
   /** Null if the system has errors, or is too large to evaluate. */
   readonly map: WhatIfMap | null;
   readonly topology: TopologyView | null;
+  /** Absent in a report, which has no source text. */
   readonly source?: SourceView;
   /** The scenarios and explorations that were run for a report. */
   readonly runs?: readonly NamedRun[];

@@ -176,7 +176,7 @@ describe.runIf(await findChromium())('in a browser', () => {
       expect(await answer()).toMatch(/^◔ pauses/);
       for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
       expect(await answer()).toBe('✗ down (needs config)');
-      await page.getByRole('navigation').getByRole('button', { name: 'Fine' }).click();
+      await page.getByLabel('System', { exact: true }).selectOption('runs.dsys Fine');
       await page.getByRole('button', { name: 'Watch the run' }).first().press('Enter');
       await page
         .locator('.runs')

@@ -4,10 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { nodeLabel } from '../../../src/base/node-label.ts';
 import { type FailureScenarioResult, type ReplaysResult, requests, type ScenariosResult } from '../../../src/output/editor-api/messages.ts';
 import { type PanelSubject, protocolVersion } from '../../../src/output/editor-api/panel-messages.ts';
 import type { SystemsView } from '../../../src/output/editor-api/system-view.ts';
-import type { RunView } from '../../../src/output/editor-api/view-model.ts';
+import type { RunView, TopologyView } from '../../../src/output/editor-api/view-model.ts';
 import { LspClient } from '../../support/lsp-client.ts';
 
 // These modules are JavaScript without types.
@@ -35,6 +36,18 @@ const untidyLabels = `[...document.querySelectorAll('.stage svg')].flatMap((svg)
     return [isSmall && 'small', isClipped && 'clipped', overlaps && 'overlaps'].filter(Boolean).map((why) => why + ': ' + text.textContent);
   });
 })`;
+
+/** Runs in the page, and lists what the words name or number, but the picture lacks. */
+const unlabelled = `(known) => {
+  const read = (selector) => [...document.querySelectorAll(selector)].map((element) => element.textContent);
+  const labels = read('.stage-view text, .stage-status, .stake p').join(' ');
+  const names = read('h1 > span > code').flatMap((name) => name.split(/ -- |–/));
+  const marks = read('.fact-mark, .stage-status .frame-number');
+  return [
+    ...names.filter((name) => known.includes(name) && !labels.includes(name)),
+    ...read('.frame-facts .frame-number').filter((number) => !marks.includes(number)),
+  ];
+}`;
 
 export type Panel = Awaited<ReturnType<typeof openPanel>>;
 
@@ -70,7 +83,9 @@ export async function openPanel(screen: { width: number; height: number }) {
 
   async function showSystem(name: string, text: string, isUpdate = false) {
     await client.change(uri, text);
-    await show(name, { kind: 'system', view: await client.request<SystemsView>(requests.systemView, { uri }), isUpdate });
+    const view = await client.request<SystemsView>(requests.systemView, { uri });
+    await show(name, { kind: 'system', view, isUpdate });
+    return view.systems[0]!;
   }
 
   /** The first scenario of the current text, if it has one. */
@@ -98,6 +113,11 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(await page.evaluate(untidyLabels), `at ${page.viewportSize().width} pixels`).toEqual([]);
   }
 
+  async function expectLabelled({ nodes, zones, domains = [] }: TopologyView, components: readonly { name: string }[]) {
+    const known = [...nodes, ...zones, ...domains, ...components].map(({ name }) => nodeLabel(name));
+    expect(await page.evaluate(`(${unlabelled})(${JSON.stringify(known)})`), await page.locator('h1').innerText()).toEqual([]);
+  }
+
   async function expectTidyAtBothWidths() {
     for (const size of [wide, screen]) {
       await page.setViewportSize(size);
@@ -112,5 +132,5 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(errors).toEqual([]);
   }
 
-  return { client, page, showSystem, showScenario, showReplay, settle, expectTidy, expectTidyAtBothWidths, close };
+  return { client, page, showSystem, showScenario, showReplay, settle, expectLabelled, expectTidy, expectTidyAtBothWidths, close };
 }

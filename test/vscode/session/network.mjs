@@ -26,7 +26,7 @@ export default async function network(workbench) {
     .first()
     .waitFor();
   await workbench.picture('network-system');
-  await panel.getByRole('button', { name: 'Play it in a run' }).click();
+  await panel.getByRole('button', { name: 'Simulate' }).click();
   await panel
     .getByText(/2 of 5 working nodes cut off/)
     .first()

@@ -78,6 +78,7 @@ export default async function runAndLook(workbench) {
   await workbench.tab('etcd-three-zones.dsys').click();
   await workbench.command('dsys: Show System View');
   await panel.locator('.verdict-list').waitFor({ state: 'detached' });
+  await panel.getByRole('button', { name: 'What if', exact: true }).click();
   await panel.getByText('Each part in each zone').click();
   await panel.getByRole('table', { name: 'What-if map' }).getByRole('button').first().click();
   await panel.locator('.what-if td.tone-pause').waitFor();
@@ -85,12 +86,13 @@ export default async function runAndLook(workbench) {
   await expectAccessible(panel, 'system view, high contrast');
 
   await workbench.theme('Default Light Modern', 'vs');
+  await panel.getByRole('button', { name: /^All failures/ }).click();
   await panel.getByRole('table', { name: 'Failures' }).getByRole('button').first().press('Enter');
   await panel.getByRole('button', { name: 'Save the scenario' }).click();
   await workbench.page.locator('.view-line', { hasText: /scenario\sZone\w+Fails/ }).waitFor();
   await workbench.picture('system-simulated');
   await panel.getByRole('button', { name: 'Back to the system' }).click();
-  await panel.locator('.what-if').waitFor();
+  await panel.locator('.failures').waitFor();
   await workbench.tab('etcd-three-zones.dsys').click();
   await workbench.command('File: Revert File');
 }

@@ -45,7 +45,7 @@ export default async function service(workbench) {
   await line(/\[a,\sc,\sb\]/).click();
   await page.keyboard.press('Control+z');
   await verdict(/Checkout stops if zone a fails/).waitFor();
-  await panel.getByRole('button', { name: 'zone a', pressed: true }).waitFor();
+  await panel.getByRole('button', { name: 'a, a zone: down' }).waitFor();
   await workbench.picture('system-stops');
   await expectAccessible(panel, 'system view');
   await panel.getByRole('button', { name: /Move etcd\[1\]/ }).press('Enter');

@@ -17,10 +17,13 @@ export interface FactLine {
   readonly range?: SourceRange | undefined;
 }
 
+/** Further sentences are in smaller type. */
 export function buildHeadline(tone: Tone, text: string, tag: 'h1' | 'h2' = 'h1'): HTMLElement {
+  const [first = '', ...rest] = text.split(/(?<=\. )(?=[A-Z])/);
+  const more = rest.length > 0 ? [h('small', {}, ...writeNames(rest.join('')))] : [];
   const [sign, word] = toneSigns[tone];
   const mark = h('span', { class: `frame-sign is-${tone}`, role: 'img', 'aria-label': `${word}:` }, tone === 'risk' ? '!' : sign);
-  return h(tag, { class: 'frame-headline' }, mark, ' ', h('span', {}, ...writeNames(text)));
+  return h(tag, { class: 'frame-headline' }, mark, ' ', h('span', {}, ...writeNames(first), ...more));
 }
 
 /** The values on which two nodes disagree have the colors of their sides. */

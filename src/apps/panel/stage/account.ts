@@ -20,6 +20,9 @@ const maxFacts = 3;
 /** A sentence only counts longer lists. */
 const maxNamed = 5;
 
+/** These say when something happens, which the timeline shows, and not why. */
+const timelineKinds: readonly Fact['kind'][] = ['injected', 'outage-period', 'failure-period', 'no-answers'];
+
 export class Account {
   readonly facts: readonly NumberedFact[];
   /** The nodes that the headline names, and then those of the facts. */
@@ -64,7 +67,7 @@ export function explainRun({ summary, cause }: Pick<PlayedRun, 'summary' | 'caus
 
 /** A protocol's rule gives way to two facts about the user's system. A long chain keeps its start and its root. */
 export function listLeadingFacts<Told extends Pick<Fact, 'kind'>>(facts: readonly Told[]): Told[] {
-  const effects = facts.filter(({ kind }) => kind !== 'injected');
+  const effects = facts.filter(({ kind }) => !timelineKinds.includes(kind));
   const specific = effects.filter(({ kind }) => kind !== 'authored');
   const kept = specific.length >= 2 ? specific : effects;
   return kept.toSpliced(1, Math.max(0, kept.length - maxFacts));

@@ -1,6 +1,6 @@
 // The stage of a run or a prediction: one picture, one timeline, and the state of a node beside them.
 
-import { render, type VNode } from 'preact';
+import { type RefObject, render, type VNode } from 'preact';
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Stake } from '../../../output/diagram/diagram.ts';
 import type { PictureName } from '../../../output/diagram/pictures.ts';
@@ -79,6 +79,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   useRepaintOnTheme();
 
   const moment = film.momentAt(timeMs);
+  const general = useUnmarkedFacts(film, frame, [film, picture, size, moment.faults]);
   const choose = useCallback(
     (target: Target, place: Point) => (host.flip && target.kind !== 'link' ? host.flip(target) : setMenu({ target, place })),
     [host],
@@ -109,7 +110,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
     >
       <div class="stage-middle">
         <div class="stage-view">
-          <Status {...{ film, moment, timeMs, hasCards }} />
+          <Status {...{ film, moment, timeMs, hasCards, general }} />
           <div class="stage-frame" ref={frame}>
             {size && (
               <Picture
@@ -148,6 +149,17 @@ function usePicture(names: readonly PictureName[], wanted: PictureName | undefin
   const kept = last.current === 'Places' && names[0] === 'Services' ? last.current : undefined;
   last.current = names.find((name) => name === (wanted ?? kept)) ?? (names[0] as PictureName);
   return last.current;
+}
+
+/** A picture that is still being laid out will mark them all. */
+function useUnmarkedFacts({ account }: Film, frame: RefObject<HTMLElement | null>, inputs: readonly unknown[]): readonly number[] {
+  const [unmarked, setUnmarked] = useState<readonly number[]>([]);
+  useLayoutEffect(() => {
+    const isMarked = (number: number): boolean =>
+      Boolean(frame.current?.querySelector(`.fact-mark[data-facts="${number}"], [aria-busy=true]`));
+    setUnmarked(account.facts.map(({ number }) => number).filter((number) => !isMarked(number)));
+  }, inputs);
+  return unmarked;
 }
 
 /** A canvas doesn't follow the style sheet by itself. */

@@ -41,8 +41,8 @@ export function listStandings(film: Film, timeMs: number): Standing[] {
       const count = countVotes(votes, (node) => own.has(node));
       return { name, part, nodes, count, facts, isUp: tone === 'ok', isMinor: at > 0 && facts.length === 0 && !count.isMet };
     });
-    // A protocol that has changed its members no longer needs these votes.
-    return tone === 'ok' && !film.isPredicted && faults.parts.length === 1 && !standings[0]?.count.isMet ? [] : standings;
+    // A run knows better, for example if the members have changed.
+    return tone === 'ok' && !film.isPredicted && !standings.some(({ count, facts }) => count.isMet || facts.length > 0) ? [] : standings;
   });
 }
 

@@ -11,13 +11,27 @@ import { countUpTo } from './sorted.ts';
 
 interface StatusProps extends Pick<PictureProps, 'film' | 'moment' | 'timeMs'> {
   readonly hasCards: boolean;
+  /** The numbers of the facts that have no place in the picture. They are about its subject as a whole. */
+  readonly general: readonly number[];
 }
 
 /** The line has no room for more. */
 const maxKeys = 3;
 
 export function Status(props: StatusProps): VNode {
-  return <p class="stage-status">{props.hasCards ? listFaults(props) : [listComponents(props), countLost(props)]}</p>;
+  const numbers = props.general.map((number) => <b class="frame-number">{number}</b>);
+  return (
+    <p class="stage-status">
+      {numbers}
+      {numbers.length > 0 && nameSubject(props)}
+      {props.hasCards ? listFaults(props) : [listComponents(props), countLost(props)]}
+    </p>
+  );
+}
+
+function nameSubject(props: StatusProps): string {
+  const { account, topology } = props.film;
+  return !props.hasCards && listComponents(props).length > 0 ? '' : account.explanation?.subject.name || topology.system;
 }
 
 function countLost({ film, moment: { faults }, timeMs }: StatusProps): VNode | null {

@@ -39,8 +39,8 @@ export function forgetClicks(choices: SystemChoices): void {
 /** The parts of the first screen that follow the user's clicks on the stage. */
 export interface Surroundings {
   readonly stage: Pick<StageHost, 'switcher' | 'links'>;
-  /** @param outcome what the user's own failure does, or null for that of the headline. */
-  readonly tell: (buttons: readonly HTMLElement[], outcome: readonly (Node | string)[] | null) => void;
+  /** @param outcome what the shown failure does. */
+  readonly tell: (buttons: readonly HTMLElement[], outcome: readonly (Node | string)[]) => void;
 }
 
 export interface PageChoices {

@@ -52,7 +52,7 @@ export class NetworkView {
     const play = host.simulate ? [button({ class: 'link', onclick: () => host.simulate?.(system, failure, row) }, 'Simulate')] : [];
     const clear = button({ class: 'link', 'aria-label': 'Clear the failures', onclick: () => this.show(noFailure) }, 'Clear');
     const outcome = hasFailed ? describeLoss(film) : 'Nothing is down.';
-    this.around.tell(hasFailed ? [clear, ...play] : [], this.choices.damage ? [outcome] : null);
+    this.around.tell(hasFailed ? [clear, ...play] : [], hasFailed || this.choices.damage ? [outcome] : []);
   }
 }
 

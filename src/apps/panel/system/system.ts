@@ -61,8 +61,8 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
     stage: { switcher, links: createLinkEditor(view, host, footer) },
     tell(buttons, told) {
       actions.replaceChildren(...buttons);
-      outcome.replaceChildren(...(told ?? []));
-      frame.classList.toggle('is-what-if', told !== null);
+      outcome.replaceChildren(...told);
+      frame.classList.toggle('is-what-if', Boolean(hasMap ? choices.failed : choices.damage));
     },
   };
   const whatIf = hasMap ? new WhatIf(view, map, choices, host, around, isComplete) : null;

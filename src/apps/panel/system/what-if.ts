@@ -165,7 +165,7 @@ export class WhatIf {
     const row = overview.rows.find(({ id }) => id === overview.headline.row)?.name ?? null;
     this.prediction.showHeadline(failure);
     const play = simulate ? [button({ class: 'link', onclick: () => simulate(overview.system, failure, row) }, 'Simulate')] : [];
-    this.around.tell([this.clearButton(), ...play], null);
+    this.around.tell([this.clearButton(), ...play], []);
   }
 
   private clearButton(disabled = false): HTMLElement {
@@ -342,7 +342,7 @@ export class WhatIf {
     const disabled = names.length === 0 || components.length > 0;
     const onclick = (): void => simulate?.(this.view.overview.system, failure, null);
     const play = simulate ? [button({ class: 'link', disabled, onclick }, 'Simulate')] : [];
-    this.around.tell([this.clearButton(names.length === 0), ...play], this.choices.failed && outcome);
+    this.around.tell([this.clearButton(names.length === 0), ...play], this.choices.failed || names.length > 0 ? outcome : []);
   }
 }
 

@@ -64,6 +64,7 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
 
   test('a prediction ends with the missed goal, and opens on its store and the standby', async () => {
     await showSystem('sre', reported('sre'));
+    await page.getByRole('button', { name: 'What if' }).click();
     const told = await steps();
     expect(told[0]).toMatch(/^0:00 zone east fails; .*Checkout.* are down/);
     expect(told).toContain('15:00 orders_dr takes over, without the last 2 min of writes; Checkout is back');
@@ -115,6 +116,7 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
 
   test('a chain shows its stake by operator, in the prediction and in the run', async () => {
     await showSystem('web3', reported('web3'));
+    await page.getByRole('button', { name: 'What if' }).click();
     expect((await steps())[0]).toMatch(/^0:00 operator foundation turns Byzantine/);
     await box('foundation, 38% of the votes').waitFor();
     expect(await page.locator('.stage').textContent()).toContain('2 of 5 votes Byzantine');
@@ -128,7 +130,7 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
 
   test('a retry storm outlasts its fault', async () => {
     await showSystem('storm', storm);
-    await page.getByRole('button', { name: 'Play it in a run' }).click();
+    await page.getByRole('button', { name: 'Simulate' }).click();
     expect(await page.evaluate('posted.at(-1)')).toMatchObject({
       type: 'simulate',
       row: 'Membership',

@@ -41,9 +41,13 @@ describe.runIf(hasBrowser)('is drawn tidily:', () => {
   afterAll(() => panel.close());
 
   test.each(someOf(examples, 12))('the system view of %s', async (name) => {
-    await panel.showSystem(`${name}-system`, read(name));
+    const { topology, overview } = await panel.showSystem(`${name}-system`, read(name));
     expect(await panel.page.locator('.stage-frame [role=group] :is(.stage-node, .card, .disc-name)').count()).toBeGreaterThan(0);
     await panel.expectTidy();
+    await panel.expectLabelled(
+      topology!,
+      overview.rows.filter(({ isGoal, kind }) => !isGoal && kind !== 'group'),
+    );
   });
 
   test.each(examples)('the first run of %s, which agrees with its calls', async (name) => {
@@ -51,6 +55,7 @@ describe.runIf(hasBrowser)('is drawn tidily:', () => {
     const run = (await panel.showScenario(name, { runs: 1, keepsEvents: false })) ?? (await panel.showReplay(name));
     if (!run?.scene) return;
     await panel.expectTidyAtBothWidths();
+    await panel.expectLabelled(run.topology, run.playback?.diagram.boxes ?? []);
     expect(listContradictions(run)).toEqual([]);
     if (run.playback?.diagram.boxes.some(({ isService }) => isService)) return;
     const isSwarm = (await panel.page.locator('canvas.picture').count()) > 0;

@@ -83,11 +83,7 @@ export class NetworkLabels {
 
     const counting = new Map(standings.flatMap(({ facts, part }) => facts.map((number) => [number, part])));
     const others = film.account.facts.filter(({ number }) => !counting.has(number));
-    const general = standings.length > 0 ? others.filter((fact) => findNodes(film, fact).length === 0) : [];
-    const fallback = faulty.length > 0 ? faulty : nodes.slice(0, 1);
-    const located = others
-      .filter((fact) => !general.includes(fact))
-      .map((fact) => [fact.number, [findNodes(film, fact), fallback].find(({ length }) => length > 0) ?? []] as const);
+    const located = others.map((fact) => [fact.number, findNodes(film, fact)] as const).filter(([, own]) => own.length > 0);
     this.nodesOfFacts = new Map([...counting, ...located].map(([number, own]) => [number, new Set(own)]));
     this.marks = [...groupBy(located, ([, own]) => own[0] ?? 0)].flatMap(([node, facts]) =>
       this.placeMarks(
@@ -96,9 +92,7 @@ export class NetworkLabels {
       ),
     );
     const shunned = this.listShunned(links, faults);
-    const major = standings.flatMap((standing, at) =>
-      standing.isMinor ? [] : this.placePlate(standing, at === 0 ? general : [], shunned),
-    );
+    const major = standings.flatMap((standing) => (standing.isMinor ? [] : this.placePlate(standing, shunned)));
 
     const isCaptioned = (layout.radius >= minCaptionedRadius || shape.isMap) && this.lines > 0;
     for (const node of isCaptioned ? nodes : []) if (!this.named.has(node)) this.placeNode(node, faults);
@@ -158,11 +152,10 @@ export class NetworkLabels {
     return box ? [{ numbers, x: box.x + markSize / 2, y: box.y + markSize / 2 }] : [];
   }
 
-  private placePlate(standing: Standing, general: readonly NumberedFact[], shunned: readonly Disc[]): Plate[] {
+  private placePlate(standing: Standing, shunned: readonly Disc[]): Plate[] {
     const { film, layout, room } = this;
-    const { nodes, count } = standing;
+    const { nodes, count, facts } = standing;
     const middle = centroid(nodes.map((node) => layout.points[node] as Point));
-    const facts = [...general.map(({ number }) => number), ...standing.facts].sort();
     const title = standing.name;
     const shared = nodes.length >= minSharing && film.quorums.length === 1 ? film.shown.widestLabelsOf(nodes[0] as number).slice(0, 2) : [];
     const tally = measureTally(count);
@@ -182,13 +175,15 @@ export class NetworkLabels {
     return caption ? [{ standing, caption, title, facts: [], shared: [] }] : [];
   }
 
-  /** The hulls of parts, and the links. */
+  /** Zones, the hulls of parts, and links. */
   private listShunned(links: readonly LinkView[], faults: Faults): Disc[] {
     const { layout } = this;
-    return links.slice(0, maxShunnedLinks).flatMap((link) => {
+    const ofZones = layout.arcs.flatMap(({ nodes }) => nodes.slice(1).map((to, at) => ({ from: nodes[at] as number, to })));
+    return [...ofZones, ...links].slice(0, maxShunnedLinks).flatMap((link, at) => {
       const curve = layout.curveOf(link.from, link.to);
       const steps = Math.min(20, Math.ceil(distance(curve.from, curve.to) / 25));
-      const radius = faults.parts.length > 1 && faults.carries(link) ? layout.radius + 14 : 6;
+      const isThick = at < ofZones.length || (faults.parts.length > 1 && faults.carries(link));
+      const radius = isThick ? layout.radius + 14 : 6;
       return Array.from({ length: steps + 1 }, (_, step) => ({ ...along(curve, step / steps), radius }));
     });
   }

@@ -34,7 +34,7 @@ export class NetworkLayout {
   readonly arcs: readonly { readonly zone: number; readonly nodes: readonly number[] }[];
   /** By node: its index, its name, or ''. */
   readonly innerTexts: readonly string[];
-  /** The largest group, if its nodes show their index. They need no other name. */
+  /** The only group of several nodes, if they show their index. They need no other name. */
   readonly indexedGroup: string | undefined;
   private readonly hasArcs: boolean;
   private readonly placeOnRing: ReadonlyMap<number, number>;
@@ -59,11 +59,8 @@ export class NetworkLayout {
     this.center = fitted.center;
     this.radius = Math.min(radiusAmong(this.points), wanted);
     this.innerTexts = nodes.map(({ group }, node) => ((radii.get(group) as number) <= this.radius ? (texts[node] as string) : ''));
-    const indexed = groupBy(
-      nodes.filter((_, node) => this.innerTexts[node]?.startsWith('[')),
-      ({ group }) => group,
-    );
-    this.indexedGroup = [...indexed].sort((a, b) => b[1].length - a[1].length)[0]?.[0];
+    const indexed = [...longest.keys()].filter((group) => longest.get(group)?.startsWith('['));
+    this.indexedGroup = indexed.length === 1 ? indexed.find((group) => (radii.get(group) as number) <= this.radius) : undefined;
     const zones = groupBy((this.hasArcs && shape.ring) || [], (node) => nodes[node]?.zone ?? -1);
     this.arcs = [...zones].flatMap(([zone, members]) => (zone >= 0 ? { zone, nodes: members } : []));
   }

@@ -43,7 +43,7 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
       return plate.standing.nodes.map((node) => [node, labels] as const);
     }),
   );
-  return nodes.map(({ name, isSinglePoint }, node) => {
+  const drawn = nodes.map(({ name, isSinglePoint }, node) => {
     const condition = faults.conditionOf(node);
     const isSilent = condition === 'crash' || condition === 'byzantine';
     const state = {
@@ -85,6 +85,9 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
       </g>
     );
   });
+  // In a crowd, a name can lie on other nodes.
+  const isOnTop = (node: number): boolean => nodes.length > maxTabStops && texts.named.has(node);
+  return [...drawn.filter((_, node) => !isOnTop(node)), ...drawn.filter((_, node) => isOnTop(node))];
 }
 
 export function describeNode(name: string, { condition, isStranded, leads, camp, labels }: NodeState): string {
