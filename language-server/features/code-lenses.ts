@@ -54,28 +54,26 @@ export function codeLenses(session: Session, analysis: BackgroundAnalysis, uri: 
         command: { title: stepThrough, command: lensCommands.step, arguments: [uri, { system: code.name, scenario: name }] },
       });
     }
-    const [firstCompared] = listComparable(session.file(uri), code.alternative?.system);
+    const shared: CodeLens[] = [];
     for (const scenario of code.scenarios) {
       const range = toRange(scenario.nameSpan, lines);
-      if (!firstCompared) lenses.push(runLens(scenario.name, range, '$(play) Simulate'));
+      const compared = listComparable(session.file(uri), code.alternative?.system, scenario.name);
+      if (compared[0]?.name === code.name) shared.push({ range, command: offerComparison(compared, scenario.name) });
+      if (compared.length === 0) lenses.push(runLens(scenario.name, range, '$(play) Simulate'));
       const last = session.runOf(uri, code.name, scenario.name);
       if (last) {
         const title = `${lastVerdict(last.passed, last.seeds)}${notCheckedSuffix(last.notChecked)}`;
         lenses.push({ range, command: { title, command: lensCommands.showProblems, arguments: [uri, code.name] } });
       }
     }
-    const { alternative } = code;
-    if (!alternative) return lenses;
-    const compared = firstCompared?.name === code.name ? code.scenarios : [];
-    return [
-      ...compared.map(({ name, nameSpan }) => ({ range: toRange(nameSpan, lines), command: offerComparison(uri, alternative, name) })),
-      ...nameLenses(lenses, alternative),
-    ];
+    return code.alternative ? [...shared, ...nameLenses(lenses, code.alternative)] : lenses;
   });
 }
 
-function offerComparison(uri: string, { system, count }: Alternative, scenario: string): Command {
-  return { title: `$(play) Compare ${count} protocols`, command: lensCommands.run, arguments: [uri, { system, scenario, compares: true }] };
+function offerComparison(compared: readonly SystemCode[], scenario: string): Command {
+  const { uri, alternative } = compared[0]!;
+  const choice = { system: alternative!.system, scenario, compares: true };
+  return { title: `$(play) Compare ${compared.length} protocols`, command: lensCommands.run, arguments: [uri, choice] };
 }
 
 /** Puts the alternative after the icon of each lens. The system view has a menu for them. */

@@ -18,10 +18,11 @@ import { cancelled } from '../services/answer.ts';
 import { reporting, type Say } from './progress.ts';
 import type { LastRun, Session } from './session.ts';
 
-/** Empty if one of them needs a program, which the user picks for a single run. */
-export function listComparable({ systems }: CheckedFile, system: string | undefined): SystemCode[] {
+/** The alternatives that have the scenario. Empty if only one does, or if one needs a program, which the user picks for a single run. */
+export function listComparable({ systems }: CheckedFile, system: string | undefined, scenario: string): SystemCode[] {
   const alternatives = systems.filter(({ alternative }) => alternative && alternative.system === system);
-  return alternatives.some((code) => externalRuns(code).length > 0) ? [] : alternatives;
+  const sharing = alternatives.filter(({ scenarios }) => scenarios.some(({ name }) => name === scenario));
+  return sharing.length < 2 || sharing.some((code) => externalRuns(code).length > 0) ? [] : sharing;
 }
 
 /** Runs a scenario with every protocol of `run A or B`. */
@@ -49,8 +50,8 @@ export class Comparisons {
     const { session, connection } = this;
     const file = session.file(uri);
     // The file may be edited during the runs.
-    const codes = structuredClone(listComparable(file, system));
-    if (!codes[0]?.scenarios.some(({ name }) => name === scenario)) throw refuse(`${system} has no alternatives to compare in ${scenario}`);
+    const codes = structuredClone(listComparable(file, system, scenario));
+    if (codes.length === 0) throw refuse(`${system} has no alternatives to compare in ${scenario}`);
     const check = session.report(uri);
     const overviews = codes.map(({ name }) => {
       const checked = check.systems.find(({ code }) => code.name === name);

@@ -1,3 +1,6 @@
+import { execFileSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CancellationTokenSource, type CodeLens } from 'vscode-languageserver';
@@ -37,7 +40,8 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
   const text = twoServers
     .replace('event Shipped', '$&  requires safety byzantine == 0 because "it trusts all"')
     .replace('invariant Bounded', 'requires safety byzantine <= 1 because "it checks" requires liveness n > 1 because "it asks"  $&')
-    .replace('scenario Limit', 'faults Liar { byzantine 1 of v }  scenario Calm (duration: 1s) { expect p50(latency(Put)) <= 1s }  $&');
+    .replace('scenario Limit', 'faults Liar { byzantine 1 of v }  scenario Calm (duration: 1s) { expect p50(latency(Put)) <= 1s }  $&')
+    .replace('scenario Limit', 'scenario Own (duration: 1s) { expect count(Ship.Shipped) > 0 }  $&');
   let panel: Panel;
   beforeAll(async () => {
     panel = await openPanel(narrow);
@@ -53,8 +57,9 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
   test('each scenario has one lens', async () => {
     const lenses = await panel.client.request<CodeLens[]>('textDocument/codeLens', { textDocument: { uri } });
     const choices = lenses.flatMap(({ command }) => (command?.command === 'dsys.run' ? command.arguments![1] : []));
-    expect(choices).toEqual(['Calm', 'Limit'].map((scenario) => ({ system: 'Pair', scenario, compares: true })));
-    await expect(compare('Missing')).rejects.toThrow('no alternatives to compare');
+    const shared = ['Calm', 'Limit'].map((scenario) => ({ system: 'Pair', scenario, compares: true }));
+    expect(choices).toEqual([...shared, { system: 'Pair/Ship', scenario: 'Own' }]);
+    await expect(compare('Own')).rejects.toThrow('no alternatives to compare');
   });
 
   test('a comparison reports its progress, and can be canceled', async () => {
@@ -96,5 +101,16 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
     expect(await read('h1')).toEqual(['✓ Ship has the lowest p50(latency(Put))']);
     await panel.page.getByRole('button', { name: 'Check', exact: true }).first().click();
     expect(await lastOrigin()).toMatchObject({ system: 'Pair/Check', scenario: 'Calm', compares: false });
+  });
+
+  test('an HTML report has the same page, and leads to the runs of a protocol', async () => {
+    const folder = folderWith({ 'pair.dsys': twoServers });
+    const command = [join(process.env.DSYS_TEST_BUNDLES ?? 'dist', 'cli/dsys.cjs'), 'test', folder, '--format', 'html'];
+    await panel.page.goto('about:blank');
+    await panel.page.setContent(execFileSync(process.execPath, command, { encoding: 'utf8', maxBuffer: 1e8 }));
+    rmSync(folder, { recursive: true });
+    expect((await read('h1'))[0]).toBe('✓ Ship carries the most load');
+    await panel.page.getByRole('button', { name: 'Check', exact: true }).click();
+    expect(await read('.system-name :checked')).toEqual([expect.stringContaining('Pair/Check')]);
   });
 });

@@ -1,4 +1,5 @@
 import type { SystemsView } from '../../../output/editor-api/system-view.ts';
+import { buildButton } from '../frame/frame.ts';
 import { h } from '../shared/dom.ts';
 import type { PageChoices } from '../system/host.ts';
 import { mountSystems } from '../system/mount.ts';
@@ -17,6 +18,7 @@ export function mountComparisons(root: HTMLElement, view: SystemsView, choices: 
   };
   const pages = comparisons.map((comparison) => buildComparison(comparison, { open }));
   const hasProblem = notice !== undefined || systems.some(({ overview }) => overview.headline.verdict === 'breaks');
-  root.replaceChildren(...(hasProblem ? [rest, ...pages] : [...pages, rest]));
+  const jump = buildButton({ title: 'Compare the protocols ↓', act: () => pages[0]!.scrollIntoView() });
+  root.replaceChildren(...(hasProblem ? [jump, rest, ...pages] : [...pages, rest]));
   return rest;
 }
