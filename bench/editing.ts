@@ -43,7 +43,13 @@ for (const { name, lines, system, edit } of [
   for (const what of ['first', 'complete'] as const) {
     const measure = (editor: Editor): number => percentile(editor[what].slice(warmUp), 0.95);
     const reference = before && { name: 'release 0.6', value: measure(before) };
-    report({ name: `edit to ${what} diagnostics, ${name}, 95th percentile`, value: measure(now), unit: 'ms', reference, maxValue: maxMs[what] });
+    report({
+      name: `edit to ${what} diagnostics, ${name}, 95th percentile`,
+      value: measure(now),
+      unit: 'ms',
+      reference,
+      maxValue: maxMs[what],
+    });
   }
 }
 

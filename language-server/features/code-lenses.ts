@@ -2,6 +2,7 @@ import type { CodeLens, Command, Range } from 'vscode-languageserver';
 import type { Finding } from '../../src/base/finding.ts';
 import type { OutcomeName } from '../../src/base/outcomes.ts';
 import type { Alternative } from '../../src/language/model/alternative.ts';
+import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { lensCommands } from '../../src/output/editor-api/messages.ts';
 import { toPlainText } from '../../src/output/words/grammar.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';

@@ -11,6 +11,7 @@ import type { ComparisonView } from '../../../src/output/editor-api/comparison-v
 import { type RunResult, requests } from '../../../src/output/editor-api/messages.ts';
 import { twoServers } from '../../pipeline/two-servers.ts';
 import { casesOf } from '../../support/tries.ts';
+import { folderWith } from '../cli/dsys.ts';
 import { hasBrowser, narrow, openPanel, type Panel, uri } from './browser-panel.ts';
 
 test('a green headline names only protocols that pass and survive, and that nothing unchecked could beat', () => {
@@ -41,7 +42,7 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
     .replace('event Shipped', '$&  requires safety byzantine == 0 because "it trusts all"')
     .replace('invariant Bounded', 'requires safety byzantine <= 1 because "it checks" requires liveness n > 1 because "it asks"  $&')
     .replace('scenario Limit', 'faults Liar { byzantine 1 of v }  scenario Calm (duration: 1s) { expect p50(latency(Put)) <= 1s }  $&')
-    .replace('scenario Limit', 'scenario Own (duration: 1s) { expect count(Ship.Shipped) > 0 }  $&');
+    .replace('scenario Limit', 'scenario Own for Ship (duration: 1s) { expect count(Shipped) > 0 }  $&');
   let panel: Panel;
   beforeAll(async () => {
     panel = await openPanel(narrow);
