@@ -1,7 +1,7 @@
 // One scenario with every protocol of `run A or B`. It survives JSON.
 
 import type { OverviewCell } from '../../analysis/views/overview/system-overview.ts';
-import type { LoadChart, RunChoice } from '../../execution/simulator/summary/load-chart.ts';
+import type { Unit } from '../../base/units.ts';
 
 export interface ComparisonView {
   /** As it is declared. */
@@ -38,4 +38,31 @@ export interface ComparedFailure {
   readonly alike: readonly string[];
   /** One for each protocol. */
   readonly cells: readonly Pick<OverviewCell, 'status' | 'text'>[];
+}
+
+/** The first measured expectation of some searches, by load. */
+export interface LoadChart {
+  readonly title: string;
+  readonly constant: string;
+  readonly metric: string;
+  readonly unit: Unit;
+  /** Null if the bound depends on the load. */
+  readonly goal: number | null;
+  readonly curves: readonly LoadCurve[];
+}
+
+export interface LoadCurve {
+  readonly title: string;
+  /** These three are those of its `LoadSearchReport`. */
+  readonly holdsUpTo: number | null;
+  readonly isOpen: boolean;
+  readonly limitedBy: readonly string[] | null;
+  /** By ascending rate, without the runs that measured nothing. */
+  readonly points: readonly { readonly rate: number; readonly value: number; readonly run: RunChoice }[];
+}
+
+/** What it takes to repeat one run of a scenario. */
+export interface RunChoice {
+  readonly seed: number;
+  readonly variant: string | undefined;
 }

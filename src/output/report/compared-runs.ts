@@ -4,9 +4,9 @@ import { cellStatuses, cellText, type SystemOverview } from '../../analysis/view
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
-import { chooseRun } from '../../execution/simulator/summary/load-chart.ts';
 import { notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../editor-api/comparison-view.ts';
+import { chooseRun } from './load-chart.ts';
 import type { ScenarioReport } from './report.ts';
 import { chartLoads, describeLoad, formatFigure, isLeastLoad, listRunTables, listTableRows, type RunTable } from './run-table.ts';
 import { describeLeftOut, listCaveats } from './statements.ts';

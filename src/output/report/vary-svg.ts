@@ -1,6 +1,6 @@
 import { formatQuantity, formatRatio } from '../../base/units.ts';
-import type { LoadChart } from '../../execution/simulator/summary/load-chart.ts';
 import { shape } from '../diagram/shapes.ts';
+import type { LoadChart } from '../editor-api/comparison-view.ts';
 import type { ChartLook } from './load-svg.ts';
 import { drawLoadChart } from './load-svg.ts';
 import type { VarySeries } from './vary.ts';

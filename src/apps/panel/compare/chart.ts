@@ -1,7 +1,7 @@
 // The chart of `--plot`, in the colors of the theme and at the size of its frame.
 
-import type { LoadChart, RunChoice } from '../../../execution/simulator/summary/load-chart.ts';
 import type { Shape } from '../../../output/diagram/shapes.ts';
+import type { LoadChart, RunChoice } from '../../../output/editor-api/comparison-view.ts';
 import { type ChartLook, drawLoadChart } from '../../../output/report/load-svg.ts';
 import { h, svg } from '../shared/dom.ts';
 

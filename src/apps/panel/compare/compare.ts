@@ -1,8 +1,7 @@
 // The page that shows the protocols of `run A or B` side by side.
 
 import { counted } from '../../../base/units.ts';
-import type { RunChoice } from '../../../execution/simulator/summary/load-chart.ts';
-import type { ComparedFailure, ComparisonView } from '../../../output/editor-api/comparison-view.ts';
+import type { ComparedFailure, ComparisonView, RunChoice } from '../../../output/editor-api/comparison-view.ts';
 import { buildDrawer, type DrawerPage } from '../frame/drawer.ts';
 import { type Bar, buildButton, buildFrame } from '../frame/frame.ts';
 import { buildHeadline, listFacts } from '../frame/words.ts';

@@ -1,28 +1,5 @@
-import type { Unit } from '../../../base/units.ts';
-import type { LoadSearchReport, ScenarioResult, Verdict } from '../result.ts';
-
-/** The first measured expectation of some searches, by load. */
-export interface LoadChart {
-  readonly title: string;
-  readonly constant: string;
-  readonly metric: string;
-  readonly unit: Unit;
-  /** Null if the bound depends on the load. */
-  readonly goal: number | null;
-  readonly curves: readonly LoadCurve[];
-}
-
-export interface LoadCurve extends Pick<LoadSearchReport, 'holdsUpTo' | 'isOpen' | 'limitedBy'> {
-  readonly title: string;
-  /** By ascending rate, without the runs that measured nothing. */
-  readonly points: readonly { readonly rate: number; readonly value: number; readonly run: RunChoice }[];
-}
-
-/** What it takes to repeat one run of a scenario. */
-export interface RunChoice {
-  readonly seed: number;
-  readonly variant: string | undefined;
-}
+import type { LoadSearchReport, ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
+import type { LoadChart, LoadCurve, RunChoice } from '../editor-api/comparison-view.ts';
 
 export function chooseRun({ shown, seeds, variant }: ScenarioResult): RunChoice {
   return { seed: shown?.seed ?? seeds.first, variant: variant ?? undefined };
