@@ -1,8 +1,8 @@
 import { formatQuantity, formatRatio } from '../../base/units.ts';
 import { shape } from '../diagram/shapes.ts';
 import type { LoadChart } from '../editor-api/comparison-view.ts';
-import type { ChartLook } from './load-svg.ts';
-import { drawLoadChart } from './load-svg.ts';
+import type { ChartLook } from '../editor-api/load-svg.ts';
+import { drawLoadChart } from '../editor-api/load-svg.ts';
 import type { VarySeries } from './vary.ts';
 import { escapeXml, writeShape } from './xml.ts';
 

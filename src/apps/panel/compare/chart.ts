@@ -2,7 +2,7 @@
 
 import type { Shape } from '../../../output/diagram/shapes.ts';
 import type { LoadChart, RunChoice } from '../../../output/editor-api/comparison-view.ts';
-import { type ChartLook, drawLoadChart } from '../../../output/report/load-svg.ts';
+import { type ChartLook, drawLoadChart } from '../../../output/editor-api/load-svg.ts';
 import { h, svg } from '../shared/dom.ts';
 
 /** Green and red would look like verdicts, so green comes last. */

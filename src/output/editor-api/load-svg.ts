@@ -3,8 +3,8 @@
 import { formatQuantity } from '../../base/units.ts';
 import { type Area, CurveLabels, labelHeight, type Point, traceLine } from '../diagram/curve-labels.ts';
 import { fittedLines, fontSize, type Shape, shape, textWidth } from '../diagram/shapes.ts';
-import type { LoadChart, LoadCurve } from '../editor-api/comparison-view.ts';
 import { formatLoad, nameBottleneck } from '../words/load-search.ts';
+import type { LoadChart, LoadCurve } from './comparison-view.ts';
 
 export interface ChartLook {
   readonly width: number;
