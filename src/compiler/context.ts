@@ -144,9 +144,14 @@ export class Context {
     for (const [name, value] of module.inFlight) this.declare(name, { js: `${module.constant(value)}.list` });
   }
 
-  /** The statement that tells the host that some code runs. It is empty outside `node` mode, and if lines are not traced. */
+  /** Whether the code tells the host what it does. */
+  get isTraced(): boolean {
+    return this.mode === 'node' && this.module.tracesLines;
+  }
+
+  /** The statement that tells the host that some code runs, if it is traced. */
   reach(span: Span): string {
-    return this.mode === 'node' && this.module.tracesLines ? `this.h.reached?.(${this.module.span(span)});` : '';
+    return this.isTraced ? `this.h.reached?.(${this.module.span(span)});` : '';
   }
 
   /** The statement that counts a coverage point. It is empty outside `node` mode, and if coverage is not measured. */

@@ -170,6 +170,8 @@ export interface Host {
   draw(node: number, distribution: Distribution): number;
   /** A statement or function is about to run. Only programs that were compiled with `tracesLines` call it. */
   reached?(span: Span): void;
+  /** Likewise, a node passes a mask of nodes to `met`. */
+  counted?(node: number, voters: number): void;
   /** An `assert` that failed. */
   assertionFailed(node: number, text: string, span: Span): void;
   /** Whether a `sync` reaches the disk. It doesn't if the node crashes partway through the handler and has sent its last message. */

@@ -32,7 +32,7 @@ function emitMet(receiver: Expression, nodes: Expression, c: Context, by?: Expre
   const isKnown = (receiver.kind === 'quorum' || receiver.kind === 'parameter') && !receiver.name.includes('.');
   if (!isKnown) return `metBy(${emit(receiver, c)},${setOfNodes(nodes, c)})`;
   const isSet = nodes.type.kind === 'Set';
-  const given = isSet ? emit(nodes, c) : setOfNodes(nodes, c);
+  const given = isSet ? emitVoters(nodes, c) : setOfNodes(nodes, c);
   const held = c.temp();
   return `(${held}=${given},${metText(receiver, held, isSet, c.module)})`;
 }
@@ -111,5 +111,11 @@ function maskTest(system: QuorumSystem, mask: string): string {
 
 function setOfNodes(nodes: Expression, c: Context): string {
   if (nodes.type.kind !== 'Set') return `new Set(${arrayOf(nodes, c)})`;
-  return c.module.smallNodes ? `new Set(nodesOfMask(${emit(nodes, c)}))` : emit(nodes, c);
+  return c.module.smallNodes ? `new Set(nodesOfMask(${emitVoters(nodes, c)}))` : emit(nodes, c);
+}
+
+function emitVoters(set: Expression, c: Context): string {
+  if (!c.isTraced || !c.module.smallNodes) return emit(set, c);
+  const mask = c.temp();
+  return `(${mask}=${emit(set, c)},this.h.counted?.(this.node,${mask}),${mask})`;
 }

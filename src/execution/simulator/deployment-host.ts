@@ -215,6 +215,10 @@ export class DeploymentHost implements Host {
     this.kernel.recorder?.reached?.(span);
   }
 
+  counted(node: number, voters: number): void {
+    this.kernel.recorder?.counted?.(node, voters);
+  }
+
   assertionFailed(node: number, text: string, span: Span): void {
     if (!this.kernel.status.has(node, Flag.byzantine)) this.kernel.violations.assertion(this, node, text, span);
   }

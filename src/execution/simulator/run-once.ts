@@ -172,7 +172,7 @@ export function runWithSample(
       violations: kernel.violations.all.toSorted((a, b) => a.time - b.time),
       expectations,
       metrics: runMetrics(kernel, sample),
-      trace: kernel.recorder?.finish(sent?.requests.log.finishTable()) ?? null,
+      trace: kernel.recorder?.finish(sent?.requests.log.finishTables()) ?? null,
       ...(course && { course: { ...course, lostStores: listLostStores(kernel.system, sample) } }),
       ...(forks.length > 0 && { forks }),
     },

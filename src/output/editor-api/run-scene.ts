@@ -5,6 +5,7 @@ import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
 import { countRequests } from './call-counts.ts';
 import type { Scene, Tally } from './scene.ts';
+import { totalFailures } from './trace-failures.ts';
 import { collectFlights } from './trace-flights.ts';
 import { measureInboxes } from './trace-inboxes.ts';
 import { findVotes } from './votes.ts';
@@ -21,6 +22,9 @@ export function buildScene(system: System, trace: Trace, durationMs: number, max
     requests: countRequests(trace.annex?.requests, durationMs * 1e6),
     shown: trace.annex?.shown ?? null,
     values: trace.annex?.values ?? null,
+    votes: trace.annex?.votes,
+    failures: totalFailures(trace),
+    pools: trace.annex?.pools,
     members: isDeclared ? system.deployments.map(({ members }) => members) : [],
     quorum: graph ? findVotes(graph) : null,
   };

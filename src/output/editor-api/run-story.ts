@@ -115,11 +115,10 @@ class RunStory {
 
   storyOn({ boxes }: Diagram): Story | null {
     const { shown, graph, faults } = this;
-    const { actions = [], phases = [], slowExternals = [] } = shown.course ?? {};
+    const { actions = [], phases = [] } = shown.course ?? {};
     const changes = [
       ...this.bands.flatMap(({ fromMs, toMs }) => [toNs(fromMs), toNs(toMs)]),
       ...actions.flatMap(({ start, end }) => [start, end]),
-      ...slowExternals.flatMap(({ from, to }) => [from, to]),
       ...phases.map(({ from }) => from),
       ...this.strips.flatMap(({ outages }) => outages.flatMap(({ from, to }) => [from, to])),
       ...[...this.strips, ...this.requests].flatMap((calls) => findFailures(calls, shown.end) ?? []).flatMap(({ from, to }) => [from, to]),

@@ -1,9 +1,9 @@
 // What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
 
-import type { ShownLine, ShownTable, ValueTable } from '../../execution/simulator/trace/annex.ts';
+import type { CountedVotes, FailedCalls, PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool } from '../../execution/simulator/trace/annex.ts';
 import type { CallCounts } from './call-counts.ts';
 
-export type { ShownLine, ShownTable, ValueTable };
+export type { PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool };
 
 export interface Scene {
   /** The trace has no events after this time. It is the end of the run, unless the trace was cut short. */
@@ -16,9 +16,12 @@ export interface Scene {
   readonly inboxes: readonly Inbox[];
   /** By service. */
   readonly requests: readonly CallCounts[];
-  /** The times of these two are in ns. */
+  /** The times of these five are in ns. */
   readonly shown: ShownTable | null;
   readonly values: ValueTable | null;
+  readonly votes?: readonly CountedVotes[] | undefined;
+  readonly failures?: readonly FailedCalls[];
+  readonly pools?: readonly WorkerPool[] | undefined;
   /** By deployment. */
   readonly members: readonly (readonly number[])[];
   /** What the only deployment needs to make progress, if that is a plain count of votes. */

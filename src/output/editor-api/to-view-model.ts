@@ -49,7 +49,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
   const states = statesOf(trace, texts);
   const steps = trace.length === 0 ? noSteps : stepTableOf(trace, rowOf, maxRows);
   const problem = problemOf(result);
-  const bands = bandsOf(trace, topology, durationMs);
+  const bands = bandsOf(trace, topology, durationMs, result.shown?.course?.slowExternals);
   const playback = playbackOf(system, result, bands, placeOf);
   return {
     version: viewVersion,
@@ -96,7 +96,7 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
   if (!trace || trace.nodes.length === 0) return null;
   const topology = topologyOfRun(system, trace);
   const durationMs = measureRun(result, trace) || 1;
-  const bands = bandsOf(trace, topology, durationMs);
+  const bands = bandsOf(trace, topology, durationMs, result.shown?.course?.slowExternals);
   return {
     topology,
     durationMs,

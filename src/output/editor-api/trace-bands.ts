@@ -2,6 +2,7 @@
 
 import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
+import type { Slowdown } from '../../execution/simulator/traffic/slowdowns.ts';
 import { type BandKind, type FaultActionName, faultActionWords, isFaultAction } from '../../language/model/builtins/fault-actions.ts';
 import type { BandView, TopologyView } from './view-model.ts';
 
@@ -27,8 +28,8 @@ const ofNodes = new Map<number, readonly [FaultActionName, (text: string) => str
 ]);
 
 /** A fault without an end event lasts until the end of the run. */
-export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number): readonly BandView[] {
-  const bands: BandView[] = [];
+export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number, externals: readonly Slowdown[] = []): readonly BandView[] {
+  const bands: BandView[] = externals.map((slowdown) => toBand(slowdown, durationMs));
   let begun: OpenBand[] = [];
   const everyNode = topology.nodes.map((_, node) => node);
   const reaches = new Map(trace.annex?.faults.map((reach) => [reach.id, reach]));
@@ -95,6 +96,11 @@ export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number
   }
   end(durationMs, () => true);
   return bands.sort((a, b) => a.fromMs - b.fromMs);
+}
+
+function toBand({ nodes: [name], from, to, factor }: Slowdown, durationMs: number): BandView {
+  const period = { fromMs: from / 1e6, toMs: Math.min(durationMs, to / 1e6) };
+  return { kind: 'slow', label: `${name} is ${factor} times slower`, ...period, nodes: [], external: `${name}` };
 }
 
 function nodesReached(reach: FaultReach | undefined): readonly number[] {

@@ -144,6 +144,8 @@ export interface BandView {
   readonly nodes: readonly number[];
   /** The zone or domain of an outage. */
   readonly domain?: string;
+  /** The external service that is slow. */
+  readonly external?: string;
   /** The action of a fault of links. */
   readonly action?: string;
   /** The sides of a partition, or the links of a fault. */

@@ -204,6 +204,7 @@ export class Calls {
     const { host, client, operation } = call.caller;
     const target = call.caller.target(call.attempts);
     call.attempts += 1;
+    call.target = target;
     if (call.id < firstProbeId) this.attempts?.push({ call, target });
     const bytes = callBytes(host.program.operations[operation]?.fields.length ?? 0);
     if (call.attempts === 1) kernel.recorder?.called(EventKind.call, host.index, call, target);
@@ -390,6 +391,8 @@ export class Call implements CallHandle, CallRecord {
   refusals = 0;
   /** The message id of the latest attempt. */
   message = -1;
+  /** Where the latest attempt went. */
+  target = -1;
   answeredAt = -1;
   gaveUpAt = -1;
   answeredOrder = -1;

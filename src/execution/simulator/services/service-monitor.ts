@@ -131,7 +131,7 @@ export class ServiceMonitor {
     );
     if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults of links`;
     const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
-    const log = new RequestLog(graph, recorder instanceof Recorder);
+    const log = new RequestLog(graph, recorder instanceof Recorder, end);
     const routes = this.calls.kernel.links.complete ? null : new RequestRoutes(this.calls.kernel, situations.all);
     const rates = this.calls.kernel.arrivals.measureRates();
     const requests = isFew

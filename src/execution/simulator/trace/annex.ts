@@ -10,6 +10,56 @@ export interface TraceAnnex {
   readonly values?: ValueTable | undefined;
   readonly requests?: RequestTable | undefined;
   readonly code?: CodeTable | undefined;
+  /** Only programs that trace their lines tell them, and only in systems of up to `maxMaskNodes` nodes. */
+  readonly votes?: readonly CountedVotes[] | undefined;
+  readonly failures?: readonly FailedCalls[] | undefined;
+  readonly pools?: readonly WorkerPool[] | undefined;
+}
+
+/** What the requests to services add to a trace. */
+export type RequestTables = Pick<TraceAnnex, 'requests' | 'pools'>;
+
+/** The most other nodes that a member has passed to `met` around some time. */
+export interface CountedVotes {
+  readonly time: number;
+  readonly node: number;
+  readonly voters: readonly number[];
+}
+
+/** Calls that their client has given up. The last attempt went to `target`. */
+export interface FailedCalls {
+  readonly client: number;
+  readonly target: number;
+  readonly from: number;
+  readonly to: number;
+  readonly count: number;
+}
+
+/** A group whose nodes have so many `workers` each. Its series divide the run into bins of equal length, and have the mean of each. */
+export interface WorkerPool {
+  readonly name: string;
+  readonly nodes: readonly number[];
+  readonly workers: number;
+  readonly callers: readonly PoolCaller[];
+}
+
+/** The requests to one service. */
+export interface PoolCaller {
+  readonly name: string;
+  /** How many reach the pool per second, over the whole run. */
+  readonly rate: number;
+  readonly queued: readonly number[];
+  /** For each node, the workers that they hold. */
+  readonly held: readonly (readonly number[])[];
+  readonly needs: readonly PoolNeed[];
+}
+
+export interface PoolNeed {
+  readonly name: string;
+  /** The workers that wait for it. */
+  readonly open: readonly number[];
+  /** How long the calls take that begin in a bin, or null without any. */
+  readonly times: readonly (number | null)[];
 }
 
 /** One row for each row of the trace after which code ran. */

@@ -8,13 +8,14 @@ import { Category } from '../events/event-store.ts';
 import { isForeign } from '../foreign-program.ts';
 import type { Kernel } from '../kernel.ts';
 import type { SimulatorLimits } from '../limits.ts';
-import type { RequestTable } from './annex.ts';
+import type { FailedCalls, RequestTables } from './annex.ts';
 import { CodeRecorder } from './code-recorder.ts';
 import { ShownRecorder } from './shown-recorder.ts';
 import { type StateObserver, StateRecorder } from './state-recorder.ts';
 import { EventKind, type EventKindValue, type Trace, type TraceSink } from './trace.ts';
 import { TraceBuilder } from './trace-builder.ts';
 import { ValueRecorder } from './value-recorder.ts';
+import { VoteRecorder } from './vote-recorder.ts';
 
 /** Records the trace of a run, with the names that the specification uses. A run has a recorder only if a trace was requested. */
 export class Recorder {
@@ -24,6 +25,7 @@ export class Recorder {
   private readonly shown: ShownRecorder | null;
   private readonly values: ValueRecorder | null;
   private code: CodeRecorder | null = null;
+  private votes: VoteRecorder | null = null;
   /** A broadcast's payload is one object: its text is made once. */
   private lastPayload: unknown = null;
   private lastDetail = -1;
@@ -43,8 +45,9 @@ export class Recorder {
   }
 
   /** The trace as it stands. */
-  finish(requests?: RequestTable): Trace {
-    return this.builder.finish({ shown: this.shown?.finish(), requests, code: this.code?.finish() });
+  finish(requests?: RequestTables): Trace {
+    const played = this.shown && { shown: this.shown.finish(), votes: this.votes?.finish(), failures: this.listFailures() };
+    return this.builder.finish({ ...played, ...requests, code: this.code?.finish() });
   }
 
   /** Index of the last row, -1 before the first. */
@@ -108,6 +111,11 @@ export class Recorder {
     if (!this.builder.truncated) this.code.add(this.lastRow, span);
   }
 
+  counted(node: number, voters: number): void {
+    this.votes ??= new VoteRecorder(this.kernel);
+    this.votes.add(node, voters);
+  }
+
   timeout(deployment: number, node: number, timer: number): void {
     this.builder.add(EventKind.timeout, node, -1, this.of(deployment).timers[timer] ?? -1, -1, -1);
   }
@@ -166,6 +174,11 @@ export class Recorder {
         values?.changed(host, node, instance, dirty);
       },
     };
+  }
+
+  private listFailures(): FailedCalls[] {
+    const failed = this.kernel.calls.records.filter(({ state }) => state === 'given up');
+    return failed.map(({ client, target, invokedAt, gaveUpAt, count }) => ({ client, target, from: invokedAt, to: gaveUpAt, count }));
   }
 
   /** Passes a part to the sink. Text ids are only valid within one part, so the cached ones are discarded. */

@@ -17,7 +17,7 @@ const maxBlockWords = 262_144;
 const spareWords = 16;
 
 /** The tables that only the last part has. */
-type FinalTables = Pick<TraceAnnex, 'shown' | 'requests' | 'code'>;
+type FinalTables = Omit<TraceAnnex, 'faults' | 'hops' | 'waits' | 'values'>;
 
 /** The time of a run, ns. */
 interface Clock {

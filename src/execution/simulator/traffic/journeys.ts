@@ -15,9 +15,12 @@ import { NodeQueue } from './node-queue.ts';
 import type { RequestRoutes } from './request-routes.ts';
 import type { Process, Scheduler, Suspension } from './scheduler.ts';
 import type { Slowdowns } from './slowdowns.ts';
+import type { WorkerLog } from './worker-log.ts';
 
 /** One try of a request. Times are in ns. */
 export interface Attempt {
+  /** What its workload has called. */
+  readonly service: number;
   now: number;
   /** A full queue drops it without an answer, whereas its caller learns of a rejection. */
   failure: 'lost' | 'rejected' | null;
@@ -64,6 +67,7 @@ export class Journeys {
     private readonly slowdowns: Slowdowns,
     private readonly routes: RequestRoutes | null,
     private readonly protocolRates: ReadonlyMap<number, number>,
+    private readonly log: WorkerLog | null,
     private readonly onCall: (service: number, start: number, attempt: Attempt) => void,
   ) {
     this.isLayered = isLayered(graph);
@@ -95,16 +99,18 @@ export class Journeys {
         const { name, latency } = componentAt(this.graph, hop.component);
         attempt.now = this.slowdowns.endOf(name, attempt.now, this.draw(latency));
       } else reached = yield* this.repeat(hop, attempt, from);
-      for (let each = 0; each < holders; each++) this.countWait(taken[each] as number, hop, attempt.now - start);
+      for (let each = 0; each < holders; each++) this.countWait(taken[each] as number, hop, start, attempt);
       if (at === 0 && entranceOf(hops)) entrance = reached;
     }
     if (taken.length > 0) yield* this.release(taken, attempt);
     return entrance;
   }
 
-  private countWait(node: number, hop: Hop, time: number): void {
+  private countWait(node: number, hop: Hop, start: number, { service, now }: Attempt): void {
     const held = this.queues.get(node)?.held;
-    if (held) addCount(held.waits, hop, time);
+    if (!held) return;
+    addCount(held.waits, hop, now - start);
+    this.log?.addWait(node, service, hop, start, now);
   }
 
   private *repeat(hop: CallHop, attempt: Attempt, caller: number): Journey {
@@ -159,7 +165,9 @@ export class Journeys {
   private *release(nodes: readonly number[], attempt: Attempt): Process {
     yield attempt.now;
     for (const node of nodes) {
-      this.queues.get(node)?.held?.release();
+      const held = this.queues.get(node)?.held;
+      held?.release();
+      if (held) this.log?.addRelease(node, attempt.service, attempt.now);
       addCount(this.choice.connections, node, -1);
     }
   }
@@ -225,6 +233,7 @@ export class Journeys {
       const limit = findQueueLimit(figures, attempt.timeout);
       const expected = queue.waitAt(attempt.now, attempt.timeout, rate === undefined);
       const isAdmitted = queue.held ? yield* queue.held.take(limit) : expected <= limit;
+      if (queue.held) this.log?.addArrival(node, attempt.service, attempt.now, this.clock.now, isAdmitted);
       const wait = queue.held ? this.clock.now - attempt.now + queue.waitForCore(this.clock.now) : expected;
       addWait(attempt, wait);
       if (figures?.queue) queue.countAdmission(isAdmitted);

@@ -1,8 +1,9 @@
 import { componentAt, type ServiceGraph, type Source } from '../../../analysis/services/graph.ts';
 import { Digest } from '../digest.ts';
 import type { Period } from '../summary/summary.ts';
-import type { RequestOutcome, RequestTable } from '../trace/annex.ts';
+import type { RequestOutcome, RequestTables } from '../trace/annex.ts';
 import { RequestTableBuilder } from '../trace/request-table-builder.ts';
+import { WorkerLog } from './worker-log.ts';
 
 export interface SentRequest {
   readonly source: Source;
@@ -17,14 +18,17 @@ export class RequestLog {
   readonly failures = new Map<number, Period>();
   /** The calls to a deployment are left out, because the run has made and recorded them already. */
   readonly sources: readonly Source[];
+  readonly workers: WorkerLog | null;
   private readonly table: RequestTableBuilder | null;
 
   constructor(
     private readonly graph: ServiceGraph,
     isTraced: boolean,
+    end: number,
   ) {
     this.sources = graph.traffic?.sources.filter(({ component }) => componentAt(graph, component).kind !== 'deployment') ?? [];
     this.table = isTraced ? new RequestTableBuilder() : null;
+    this.workers = isTraced ? new WorkerLog(graph, end) : null;
   }
 
   add({ source, arrival, client }: SentRequest, end: number, outcome: RequestOutcome): void {
@@ -36,9 +40,9 @@ export class RequestLog {
     if (index >= 0) this.table.add(index, client, arrival, end, outcome);
   }
 
-  finishTable(): RequestTable | undefined {
+  finishTables(): RequestTables {
     const sources = this.sources.map(({ workload, component }) => ({ workload, service: componentAt(this.graph, component).name }));
-    return this.table?.finish(sources);
+    return { requests: this.table?.finish(sources), pools: this.workers?.finish() };
   }
 
   private addFailure(component: number, arrival: number): void {

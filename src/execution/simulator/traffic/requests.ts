@@ -107,7 +107,7 @@ export class Requests {
     this.graph = graph;
     this.random = new Random(seed, 'arrivals');
     const called = new Set(sources.map(({ component }) => component));
-    this.journeys = new Journeys(graph, this.clock, seed, end, slowdowns, routes, protocolRates, (service, start, attempt) => {
+    this.journeys = new Journeys(graph, this.clock, seed, end, slowdowns, routes, protocolRates, log.workers, (service, start, attempt) => {
       if (called.has(service)) return;
       if (attempt.failure) this.fail(service, attempt.now);
       else this.answer(service, start, attempt.now);
@@ -233,6 +233,7 @@ export class Requests {
       return yield* this.hold(request, start);
     }
     const attempt: Attempt = {
+      service: component,
       now: this.clock.now,
       failure: null,
       waited: 0,

@@ -3,15 +3,18 @@ import type { CallHandle, Instance, Program } from '../../../compiler/program.ts
 import type { Deployment } from '../../../language/model/system.ts';
 import { Category } from '../events/event-store.ts';
 import type { Kernel } from '../kernel.ts';
-import type { RequestTable } from '../trace/annex.ts';
+import type { RequestTables } from '../trace/annex.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { StateObserver } from '../trace/state-recorder.ts';
 import { EventKind, type EventKindValue, type Trace } from '../trace/trace.ts';
 import { type CoverageData, countFingerprint, type DeploymentCoverage, emptyCoverage } from './coverage.ts';
 
+/** What only programs that trace their lines report. */
+type CodeEvent = 'reached' | 'counted';
+
 /** Receives the events of a run, to record a trace or to measure coverage. */
-export type RunObserver = Omit<Pick<Recorder, keyof Recorder>, 'finish' | 'reached'> &
-  Partial<Pick<Recorder, 'reached'>> & { finish(requests?: RequestTable): Trace | null };
+export type RunObserver = Omit<Pick<Recorder, keyof Recorder>, 'finish' | CodeEvent> &
+  Partial<Pick<Recorder, CodeEvent>> & { finish(requests?: RequestTables): Trace | null };
 
 /** The node faults that start with a note that has a text, and end with a note without one. */
 const ofNodes = new Map<EventKindValue, string>([
