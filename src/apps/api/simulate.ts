@@ -24,6 +24,7 @@ export interface SimulateOptions {
   readonly programs?: RunRequest['programs'];
   readonly limits?: Partial<RunRequest['limits']>;
   readonly coverage?: boolean;
+  readonly tracesLines?: boolean;
   /** False leaves out the summary, for which a run is repeated. */
   readonly summary?: boolean;
   readonly listsLeftOut?: boolean;
@@ -130,6 +131,7 @@ export function requestOf(code: SystemCode, scenario: string, options: SimulateO
     summary: options.summary ?? true,
     listsLeftOut: options.listsLeftOut && !safetyOnly,
     coverage,
+    tracesLines: options.tracesLines,
     constants,
     programs,
     schedule,

@@ -29,7 +29,7 @@ export async function recordRuns(
     const checked = checks.find((check) => check.uri === uri)?.systems.find(({ code }) => code.name === name);
     if (!checked?.system || !shown || terminal.signal.aborted) continue;
     const search = schedule === undefined ? {} : { schedule: parseSchedule(schedule) ?? undefined, safetyOnly: true };
-    const asked = { ...options, ...search, seed: summary?.seed ?? shown.seed, runs: 1, trace: true, shrink: false };
+    const asked = { ...options, ...search, seed: summary?.seed ?? shown.seed, runs: 1, trace: true, tracesLines: true, shrink: false };
     const [again] = (await simulate(terminal, pool, checked.code, title, asked)).results;
     const run = again && toPlayedRun(checked.system, again, maxMessages);
     if (run) played.set(scenario, run);

@@ -126,7 +126,7 @@ export function runWithSample(
   const kernel = new Kernel(delaysOf(system, scenario), scenario, programs, seed, limits, trace, shouldStop, coverage, draws);
   const faults = new Faults(kernel, seed);
   kernel.calls = new Calls(kernel, scenario.workloads === 'all' ? system.workloads : [], seed, scenario.calls);
-  if (options.logCalls || options.observes) kernel.calls.attempts = [];
+  if (options.logCalls) kernel.calls.attempts = [];
   // A summary counts the lost writes of clients, and probes are none.
   kernel.networkMonitor = NetworkMonitor.start(kernel);
   trackWrites(kernel, options.observes === true && kernel.calls.hasClients);

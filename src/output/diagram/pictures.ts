@@ -2,7 +2,7 @@
 
 import type { Diagram } from './diagram.ts';
 
-export type PictureName = 'Places' | 'Services' | 'Network' | 'Swarm';
+export type PictureName = 'Places' | 'Services' | 'Network' | 'Swarm' | 'Sides' | 'Workers';
 
 /** More rows don't fit the panel. */
 const maxRowsAtOnce = 6;

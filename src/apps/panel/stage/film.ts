@@ -8,6 +8,7 @@ import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-mo
 import { Account, explainRun } from './account.ts';
 import { Playback, type Situation } from './components/playback.ts';
 import { bandsAt, Faults } from './faults.ts';
+import { addFigures } from './figure/ranks.ts';
 import { Flights } from './flights.ts';
 import { isGeographic } from './network/geography.ts';
 import { type Fork, type Label, Shown } from './shown.ts';
@@ -88,7 +89,7 @@ export class Film {
     this.isOnlyLate = verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
     this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
     this.hasFork = this.violationMs !== null && this.momentAt(this.violationMs).fork !== null;
-    this.pictures = listPictures(this);
+    this.pictures = addFigures(this, listPictures(this));
   }
 
   momentAt(timeMs: number): Moment {

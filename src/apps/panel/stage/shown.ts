@@ -4,6 +4,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { ValueTree } from '../../../base/value-tree.ts';
 import type { ShownLine, ShownTable } from '../../../output/editor-api/scene.ts';
+import type { PlayedRun } from '../../../output/editor-api/view-model.ts';
 import { countUpTo } from './sorted.ts';
 import { summarize } from './state/value-words.ts';
 
@@ -21,13 +22,20 @@ export interface Fork {
   readonly camps: readonly { readonly value: ValueTree; readonly nodes: readonly number[] }[];
 }
 
+/** A time in which a member takes itself for the leader. */
+export interface Reign {
+  readonly node: number;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
 const emptyTable: ShownTable = { lines: [], values: [], time: [], node: [], line: [], index: [], value: [] };
 
 /** A cursor in the table. Moving forward applies only the rows in between. */
 export class Shown {
   /** The number of rows that are applied. It identifies the state. */
   applied = 0;
-  private readonly table: ShownTable;
+  readonly table: ShownTable;
   /** By line and node: the value of a label, 1 for a leader, or the decisions. */
   private states: Map<number, number[]>[] = [];
   /** By node: its labels, each with the longest text that it ever has. */
@@ -67,6 +75,24 @@ export class Shown {
 
   leads(node: number): boolean {
     return this.table.lines.some(({ kind }, line) => kind === 'leader' && this.states[line]?.get(node)?.[0] === 1);
+  }
+
+  /** In order of their start. A crash ends one. */
+  listReigns({ bands, durationMs }: Pick<PlayedRun, 'bands' | 'durationMs'>): Reign[] {
+    const { line, node, index, time, fullAt = Infinity } = this.table;
+    const byMember = groupBy(this.listRows('leader'), (row) => `${line[row]} ${node[row]}`);
+    const crashes = bands.filter(({ kind }) => kind === 'crash' || kind === 'outage');
+    const toReigns = (row: number, at: number, rows: readonly number[]): Reign[] => {
+      if (index[row] !== 1) return [];
+      const toMs = Math.min(durationMs, (time[rows[at + 1] ?? -1] ?? fullAt) / 1e6);
+      return interrupt({ node: node[row] as number, fromMs: (time[row] as number) / 1e6, toMs }, crashes);
+    };
+    return [...byMember.values()].flatMap((rows) => rows.flatMap(toReigns)).sort((a, b) => a.fromMs - b.fromMs);
+  }
+
+  listRows(kind: ShownLine['kind']): number[] {
+    const { lines, line } = this.table;
+    return [...line.keys()].filter((row) => lines[line[row] as number]?.kind === kind);
   }
 
   findFork(isHonest: (node: number) => boolean): Fork | null {
@@ -115,6 +141,13 @@ export class Shown {
     state.length = index[row] as number;
     if ((value[row] as number) >= 0) state.push(value[row] as number);
   }
+}
+
+function interrupt(reign: Reign, crashes: PlayedRun['bands']): Reign[] {
+  if (reign.toMs <= reign.fromMs) return [];
+  const crash = crashes.find(({ nodes, fromMs, toMs }) => fromMs < reign.toMs && reign.fromMs < toMs && nodes.includes(reign.node));
+  if (!crash) return [reign];
+  return [...interrupt({ ...reign, toMs: crash.fromMs }, []), ...interrupt({ ...reign, fromMs: crash.toMs }, crashes)];
 }
 
 /** Two logs that differ can't both agree with the longest. */

@@ -23,11 +23,14 @@ import { Swarm } from './swarm/swarm.tsx';
 import { listMarks } from './timeline/marks.ts';
 import { type Player, usePlayer } from './timeline/player.ts';
 import { Timeline } from './timeline/timeline.tsx';
+import { isFigure } from './figure/ranks.ts';
+import { Sides } from './sides/sides.tsx';
+import { Workers } from './workers/workers.tsx';
 import { useSize, useZoom } from './viewport.ts';
 
 const zoomStep = 1.4;
 
-const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm };
+const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm, Sides, Workers };
 
 export interface MountedStage {
   /** Follows another view to a time. */
@@ -69,7 +72,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   const [view, zoomBy] = useZoom(frame, size, hasCards);
   const marks = useMemo(() => listMarks(film), [film]);
   const told = useRef(0);
-  const player = usePlayer(film, marks, !hasCards, timeMs, (time, isPlaying) => {
+  const player = usePlayer(film, marks, !hasCards && !isFigure(picture), timeMs, (time, isPlaying) => {
     handle.seek(time);
     if (isPlaying && performance.now() - told.current < 250) return;
     told.current = performance.now();

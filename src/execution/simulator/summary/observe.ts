@@ -116,7 +116,6 @@ export function observe(
 ): Observations {
   const { kernel } = calls;
   const { system } = kernel;
-  const targets = new Map(calls.attempts?.map(({ call, target }) => [call, target]));
   const byOperation = groupBy(calls.records, ({ deployment, operation }) => `${deployment} ${operation}`);
   const firstFault = applied[0]?.at ?? Number.POSITIVE_INFINITY;
   const exceeds = (model: FaultModel): boolean => excessOf(system, model, kernel.scenario.actions).length > 0;
@@ -132,7 +131,7 @@ export function observe(
     outages: log?.outages(faults) ?? [],
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
     operations: [...byOperation.values()]
-      .map((made) => observedOperation(calls, sample, made, targets, firstFault, faultsOf(made), log))
+      .map((made) => observedOperation(calls, sample, made, firstFault, faultsOf(made), log))
       .sort((a, b) => a.deployment - b.deployment),
     services: [...(sample.estimates ?? [])].flatMap(([key, { outages, outage, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
@@ -214,7 +213,6 @@ function observedOperation(
   calls: Calls,
   sample: RunSample,
   made: readonly Call[],
-  targets: ReadonlyMap<Call, number>,
   firstFault: number,
   faults: readonly InjectedFault[],
   log: OutageLog | null,
@@ -253,7 +251,7 @@ function observedOperation(
     calls: counting.map((call) => ({
       invokedAt: call.invokedAt,
       answeredAt: call.answeredAt,
-      target: targets.get(call) ?? -1,
+      target: call.target,
       count: call.count,
       isMeasured: isMeasured(call, kernel),
     })),

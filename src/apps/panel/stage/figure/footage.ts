@@ -1,0 +1,30 @@
+// What the rules that choose a picture know of a film.
+
+import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
+import type { PlayedRun, TopologyView } from '../../../../output/editor-api/view-model.ts';
+import type { Account } from '../account.ts';
+import type { Shown } from '../shown.ts';
+
+export interface Footage {
+  readonly run: PlayedRun;
+  readonly topology: TopologyView;
+  readonly account: Account;
+  readonly quorums: readonly (Box & { readonly votes: Votes })[];
+  readonly shown: Shown;
+  readonly hasFork: boolean;
+  readonly previous: Footage | undefined;
+}
+
+/** Whether a picture explains the headline best, is only offered, or doesn't suit a film. */
+export type Rank = 'leads' | 'follows' | null;
+
+/** The deployment that the words name, or else the only one with a quorum. */
+export function findQuorum({ quorums, account }: Footage): Footage['quorums'][number] | undefined {
+  const names = [account.explanation?.subject.name, ...account.facts.flatMap((fact) => fact.names)];
+  return quorums.length === 1 ? quorums[0] : quorums.find(({ name }) => names.includes(name));
+}
+
+/** Whether only one component has nodes, so that no picture of components says more. */
+export function hasOnePart({ run }: Footage): boolean {
+  return run.playback?.diagram.boxes.filter(({ nodes }) => nodes.length > 0).length === 1;
+}

@@ -1,0 +1,21 @@
+// Where the pictures of one kind of harm stand among the general ones.
+
+import type { PictureName } from '../../../../output/diagram/pictures.ts';
+import { rankSides } from '../sides/split.ts';
+import { rankWorkers } from '../workers/pool.ts';
+import type { Footage, Rank } from './footage.ts';
+
+const rules: ReadonlyMap<PictureName, (film: Footage) => Rank> = new Map([
+  ['Workers', rankWorkers],
+  ['Sides', rankSides],
+]);
+
+export function addFigures(film: Footage, general: readonly PictureName[]): PictureName[] {
+  const ranked = Array.from(rules, ([name, rule]) => ({ name, rank: rule(film) }));
+  const list = (wanted: Rank): PictureName[] => ranked.flatMap(({ name, rank }) => (rank === wanted ? name : []));
+  return [...list('leads'), ...general, ...list('follows')];
+}
+
+export function isFigure(name: PictureName): boolean {
+  return rules.has(name);
+}
