@@ -5,12 +5,14 @@ import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
 import { countRequests } from './call-counts.ts';
 import type { Scene, Tally } from './scene.ts';
+import type { ScenarioResult } from '../../execution/simulator/result.ts';
+import { countEvents } from './trace-events.ts';
 import { totalFailures } from './trace-failures.ts';
 import { collectFlights } from './trace-flights.ts';
 import { measureInboxes } from './trace-inboxes.ts';
 import { findVotes } from './votes.ts';
 
-export function buildScene(system: System, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
+export function buildScene(system: System, result: ScenarioResult, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
   const isDeclared = trace.nodes.length === system.nodes.length;
   const graph = isDeclared ? partsOf(system)?.graph : undefined;
   return {
@@ -19,6 +21,7 @@ export function buildScene(system: System, trace: Trace, durationMs: number, max
     sent: tally(trace, EventKind.send, maxMessages),
     lost: tally(trace, EventKind.lose, maxMessages),
     inboxes: measureInboxes(trace, durationMs),
+    events: countEvents(system, result, trace),
     requests: countRequests(trace.annex?.requests, durationMs * 1e6),
     shown: trace.annex?.shown ?? null,
     values: trace.annex?.values ?? null,

@@ -14,6 +14,7 @@ export interface Scene {
   readonly sent: Tally;
   readonly lost: Tally;
   readonly inboxes: readonly Inbox[];
+  readonly events?: readonly CountedEvent[];
   /** By service. */
   readonly requests: readonly CallCounts[];
   /** The times of these five are in ns. */
@@ -47,6 +48,14 @@ export const lossType = -1;
 export interface Tally {
   readonly timesMs: readonly number[];
   readonly weight: number;
+}
+
+/** An event that an expectation counts. */
+export interface CountedEvent extends Tally {
+  readonly name: string;
+  readonly total: number;
+  readonly limit: number | null;
+  readonly fails: boolean;
 }
 
 /** How many messages wait at a node, at equal steps from the start of the run to its end. */

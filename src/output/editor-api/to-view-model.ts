@@ -78,7 +78,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     messages,
     bands,
     playback,
-    scene: trace.nodes.length > 0 || playback ? buildScene(system, trace, durationMs || 1) : undefined,
+    scene: trace.nodes.length > 0 || playback ? buildScene(system, result, trace, durationMs || 1) : undefined,
     ...(messages.type.length === 0 && { offeredCalls: writeCalls(system, durationMs) }),
     events: events.table,
     states: states.table,
@@ -105,7 +105,7 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
     messageTypes: trace.names,
     summary: result.summary && { ...result.summary, links: [], explanation: undefined },
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),
-    scene: buildScene(system, trace, durationMs, maxMessages),
+    scene: buildScene(system, result, trace, durationMs, maxMessages),
   };
 }
 

@@ -1,37 +1,83 @@
 // The time at which a run opens.
 
-import { findFailures } from '../../../output/editor-api/call-counts.ts';
+import { findFact } from '../../../base/explanation/explanation.ts';
+import { isOut } from '../../../output/diagram/story.ts';
+import { type CallCounts, findFailures } from '../../../output/editor-api/call-counts.ts';
+import type { BandView } from '../../../output/editor-api/view-model.ts';
 import type { Film } from './film.ts';
+import { listCalls, listStrips } from './timeline/lanes.ts';
 
-/** The violation, the worst time of the services, the middle of a wave, or else a busy moment of the harm or fault. */
-export function findOpeningTime({ wave, isWaveStuck, isOnlyLate, flights, violationMs, playback, run }: Film): number {
+type Period = Pick<BandView, 'fromMs' | 'toMs'>;
+
+/** The violation, the harm that the words tell, the middle of a wave, or else a busy moment of a lesser harm or the fault. */
+export function findOpeningTime(film: Film): number {
+  const { wave, isWaveStuck, isOnlyLate, flights, violationMs, playback, run } = film;
   // What has stopped a wave may be gone by the deadline.
   if (wave && isWaveStuck) return wave.timesMs.at(-1) as number;
   if (violationMs !== null && !isOnlyLate) return violationMs;
   const rivals = run.summary?.countsLostWrites && run.summary.result === 'breaks' ? playback?.findRivalLeaders() : undefined;
   if (playback && rivals) return playback.toMs(rivals.time) + run.durationMs / 100;
   const worstMs = playback?.hasServices ? playback.findOpeningTime(run.durationMs) : null;
-  const harm = findHarm(run);
-  // The short jam after an outage can be over at once.
-  if (worstMs !== null && harm && worstMs > harm.toMs && playback?.situationAt(worstMs).causes.length === 0)
-    return (harm.fromMs + harm.toMs) / 2;
+  const told = findToldHarm(film);
+  if (told && !wave) return worstMs !== null && showsOnCards(film, told, worstMs) ? worstMs : findMiddle(film, told);
   if (worstMs !== null) return worstMs;
   if (violationMs !== null) return violationMs;
   if (wave) return wave.timesMs[Math.floor(wave.timesMs.length * 0.55)] as number;
   const { bands, scene } = run;
-  const { fromMs, toMs } = harm ?? bands[0] ?? { fromMs: 0, toMs: scene.knownMs };
+  const { fromMs, toMs } = findOtherHarm(film) ?? bands[0] ?? { fromMs: 0, toMs: scene.knownMs };
   const early = fromMs + (toMs - fromMs) / (bands.length > 0 ? 20 : 3);
   return flights.findBusyTime(early, (fromMs + toMs) / 2) ?? (bands.length > 0 ? early : (flights.findBusyTime(-1, toMs) ?? 0));
 }
 
-/** The longest wait of the calls, or else the time in which some fail, from the fault on. */
-function findHarm({ summary, durationMs, bands }: Film['run']): { readonly fromMs: number; readonly toMs: number } | null {
-  const strips = summary?.picture?.kind === 'timeline' ? summary.picture.strips : [];
+function findToldHarm(film: Film): Period | null {
+  const { explanation } = film.account;
+  if (!explanation || film.run.summary?.seed !== undefined) return null;
+  const facts = [...explanation.facts, ...(explanation.asides ?? [])];
+  const outage = findFact(facts, 'outage-period');
+  if (outage) return narrowToFault(film, outage.from / 1e6, outage.to / 1e6);
+  const calls = listCalls(film).find(({ name }) => name === explanation.subject.name);
+  return calls?.failed.some(Boolean) ? findWorstSpell(film, calls) : null;
+}
+
+/** The bins in a row in which the most calls fail. */
+function findWorstSpell(film: Film, { failed }: CallCounts): Period {
+  let spell = { first: 0, end: 0, count: 0 };
+  let worst = spell;
+  for (const [bin, count] of failed.entries()) {
+    spell = count > 0 ? { ...spell, end: bin + 1, count: spell.count + count } : { first: bin + 1, end: bin + 1, count };
+    if (spell.count > worst.count) worst = spell;
+  }
+  const binMs = film.run.durationMs / failed.length;
+  return narrowToFault(film, worst.first * binMs, worst.end * binMs);
+}
+
+/** The longest wait of any calls, or else the time in which some fail. */
+function findOtherHarm(film: Film): Period | null {
+  const strips = listStrips(film);
   const waits = strips.flatMap(({ outages }) => outages).sort((a, b) => b.to - b.from - (a.to - a.from));
-  const [harm] = [...waits, ...strips.flatMap((strip) => findFailures(strip, durationMs * 1e6) ?? [])];
-  if (!harm) return null;
-  const fromMs = harm.from / 1e6;
-  const toMs = harm.to / 1e6;
-  const band = bands.findLast((each) => each.fromMs < (fromMs + toMs) / 2 && each.toMs > fromMs);
+  const [harm] = [...waits, ...strips.flatMap((strip) => findFailures(strip, film.run.durationMs * 1e6) ?? [])];
+  return harm ? narrowToFault(film, harm.from / 1e6, harm.to / 1e6) : null;
+}
+
+function narrowToFault({ run: { bands } }: Film, fromMs: number, toMs: number): Period {
+  const during = bands.filter((each) => each.fromMs < toMs && each.toMs > fromMs);
+  const band = during.findLast((each) => each.fromMs < (fromMs + toMs) / 2) ?? during[0];
   return { fromMs: Math.max(fromMs, band?.fromMs ?? 0), toMs: Math.min(toMs, band?.toMs ?? toMs) };
+}
+
+/** Whether cards come first, and the subject's is out at this time of the harm. */
+function showsOnCards({ pictures: [first], playback, account }: Film, { fromMs, toMs }: Period, timeMs: number): boolean {
+  const box = playback?.diagram.boxes.find(({ name }) => name === account.explanation?.subject.name);
+  if (!playback || !box || (first !== 'Places' && first !== 'Services')) return false;
+  return fromMs <= timeMs && timeMs < toMs && isOut(playback.situationAt(timeMs).statusOf(box.id));
+}
+
+/** A round time, or one with messages if the picture has them. */
+function findMiddle({ pictures, flights, run }: Film, { fromMs, toMs }: Period): number {
+  const { knownMs } = run.scene;
+  const lengthMs = (knownMs > fromMs ? Math.min(knownMs, toMs) : toMs) - fromMs;
+  if (lengthMs <= 0) return fromMs;
+  const unit = 10 ** Math.floor(Math.log10(lengthMs / 4));
+  const middleMs = unit * Math.round((fromMs + lengthMs / 2) / unit);
+  return (pictures[0] === 'Network' ? flights.findBusyTime(fromMs + lengthMs / 20, middleMs) : null) ?? middleMs;
 }

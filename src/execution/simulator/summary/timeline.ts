@@ -63,9 +63,9 @@ function binned({ calls }: ObservedOperation, duration: number): Pick<Strip, 'an
   const answered = new Array<number>(bins).fill(0);
   const failed = new Array<number>(bins).fill(0);
   const slowest = new Array<number | null>(bins).fill(null);
-  for (const { invokedAt, answeredAt } of calls) {
+  for (const { invokedAt, answeredAt, count } of calls) {
     const [counts, bin] = answeredAt < 0 ? [failed, binOf(invokedAt)] : [answered, binOf(answeredAt)];
-    counts[bin] = (counts[bin] ?? 0) + 1;
+    counts[bin] = (counts[bin] ?? 0) + count;
     if (answeredAt >= 0) slowest[binOf(invokedAt)] = Math.max(slowest[binOf(invokedAt)] ?? 0, answeredAt - invokedAt);
   }
   return { answered, failed, slowest };

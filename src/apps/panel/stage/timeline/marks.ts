@@ -8,7 +8,10 @@ import type { Film } from '../film.ts';
 export interface Mark {
   readonly timeMs: number;
   readonly kind: 'violation' | 'fault' | 'event';
+  /** Empty if a lane shows it, so that it is only a stop for the keys. */
   readonly text: string;
+  /** The end of a fault. */
+  readonly untilMs?: number | undefined;
 }
 
 /** More marks of a kind would be a smear. */
@@ -24,10 +27,10 @@ export function listMarks(film: Film): Mark[] {
     timeMs === null ? [] : { timeMs, kind: 'violation', text: `${broken} broken` },
   );
   const onsets = groups.map(
-    (same): Mark => ({ timeMs: same[0]?.fromMs ?? 0, kind: 'fault', text: describeBands(same, topology).replaceAll('`', '') }),
+    (same): Mark => ({ timeMs: same[0]?.fromMs ?? 0, untilMs: same[0]?.toMs, kind: 'fault', text: describeBands(same, topology).replaceAll('`', '') }),
   );
   const ends = groups.flatMap(([band]): Mark | [] =>
-    band && band.toMs < durationMs ? { timeMs: band.toMs, kind: 'event', text: 'back' } : [],
+    band && band.toMs < durationMs ? { timeMs: band.toMs, kind: 'event', text: '' } : [],
   );
   return [
     ...violations.sort((a, b) => a.timeMs - b.timeMs),
@@ -63,7 +66,7 @@ function listRecoveries({ run: { summary, durationMs } }: Film): Mark[] {
   });
 }
 
-/** When a copy has taken over, or something that was out works again. */
+/** When a copy has taken over, or something that was out works again for more than a flicker. */
 function listReturns({ playback, isPredicted }: Film): Mark[] {
   if (!playback || !(playback.hasServices || isPredicted)) return [];
   const { diagram, story } = playback;
@@ -73,6 +76,8 @@ function listReturns({ playback, isPredicted }: Film): Mark[] {
     (story.tracks[id] ?? []).flatMap((change, at, track): Mark | [] => {
       const before = track[at - 1];
       if (change.time <= first || !before || !isOut(before) || isOut(change) || change.tone === 'degraded') return [];
+      const relapse = track.slice(at).find(isOut);
+      if (relapse && relapse.time - change.time < story.end / 20) return [];
       return { timeMs: playback.toMs(change.time), kind: 'event', text: `${name} ${replaces ? 'is ready' : 'is back'}` };
     }),
   );
@@ -84,20 +89,10 @@ function listWaveEnd({ wave }: Film): Mark[] {
   return [{ timeMs: wave.timesMs.at(-1) as number, kind: 'event', text: 'all have heard' }];
 }
 
-function listNewLeaders({ run: { scene, topology } }: Film): Mark[] {
-  const { shown } = scene;
-  if (!shown) return [];
-  const rows = [...shown.line.keys()].filter((row) => shown.lines[shown.line[row] as number]?.kind === 'leader' && shown.index[row] === 1);
+function listNewLeaders({ shown, run }: Film): Mark[] {
+  const reigns = shown.listReigns(run);
   // Leaders that take turns are no event.
-  if (rows.length > maxMarks / 4) return [];
-  return rows
-    .filter((row) => shown.time[row] !== 0)
-    .reverse()
-    .map((row) => ({
-      timeMs: (shown.time[row] as number) / 1e6,
-      kind: 'event',
-      text: `${topology.nodes[shown.node[row] as number]?.name} leads`,
-    }));
+  return reigns.length > maxMarks / 4 ? [] : reigns.map(({ fromMs }) => ({ timeMs: fromMs, kind: 'event', text: '' }));
 }
 
 export interface PlacedMark extends Mark {
@@ -120,15 +115,17 @@ export function placeMarks(
     return isFree;
   };
   const grave = marks.filter(({ kind }) => kind !== 'event');
-  const takeSign = ({ timeMs }: Mark): boolean => take(xOf(timeMs) - 7, xOf(timeMs) + 7);
+  // The sign of a fault lies in its band.
+  const findX = ({ timeMs, untilMs = timeMs }: Mark): number => Math.min(xOf(timeMs) + 9, (xOf(timeMs) + xOf(untilMs)) / 2);
+  const takeSign = (mark: Mark): boolean => mark.text !== '' && take(findX(mark) - 7, findX(mark) + 7);
   const reserved = new Set(grave.length <= maxReserved ? grave.filter(takeSign) : []);
   return marks.flatMap((mark) => {
-    const x = xOf(mark.timeMs);
+    const x = findX(mark);
     if (!reserved.has(mark) && !takeSign(mark)) return [];
     const length = measure(mark.text) + 6;
     // A sign may reach into the margin, but a text may not.
     const offsets = [11, -5 - length].filter((offset) => x + offset >= 0 && x + offset + length <= width);
     const textX = offsets.find((offset) => take(x + offset - 3, x + offset + length - 3)) ?? null;
-    return { ...mark, x, textX };
+    return textX === null && mark.kind === 'event' ? [] : { ...mark, x, textX };
   });
 }

@@ -1,7 +1,8 @@
-// The one timeline of a run, with its marks and controls.
+// The one timeline of a run, with its faults, lanes and controls.
 
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import { groupBy } from '../../../../base/group-by.ts';
 import { clockText } from '../../../../output/diagram/story.ts';
 import { groupBands } from '../../../../output/editor-api/band-words.ts';
 import { momentText } from '../../shared/moment-text.ts';
@@ -12,10 +13,15 @@ import { measure } from '../page.ts';
 import { countUpTo } from '../sorted.ts';
 import { type Mark, type PlacedMark, placeMarks } from './marks.ts';
 import { type Player, speeds } from './player.ts';
-import { drawStrip } from './strip.tsx';
+import { drawLane, measureLane, type Track } from './draw-lane.tsx';
+import { type Lane, listLanes } from './lanes.ts';
 
-const top = 22;
-const height = 40;
+/** The row of the faults and marks. */
+const top = 20;
+const laneGap = 4;
+const axisHeight = 26;
+/** The column of the names and controls. */
+const gutter = 124;
 const maxBands = 200;
 /** The usual steps of a time axis, in ms. */
 const tickSteps: readonly number[] = [
@@ -32,46 +38,73 @@ interface TimelineProps {
   readonly player: Player;
 }
 
-export function Timeline({ film, marks, timeMs, width, player }: TimelineProps): VNode {
-  const { wave } = film;
+/** A part of the run that takes the whole width. */
+interface Focus {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly name: string;
+}
+
+export function Timeline({ film, marks, timeMs, width: whole, player }: TimelineProps): VNode {
   const { durationMs } = film.run;
+  const width = Math.max(60, whole - gutter);
   const [wantsAll, setWantsAll] = useState(false);
-  // A wave that is soon over gets the whole width, until the time passes it.
-  const waveMs = 1.5 * (wave?.timesMs.at(-1) ?? 0);
-  const isBrief = waveMs > 0 && waveMs < durationMs / 3 && marks.every((mark) => mark.kind === 'event' || mark.timeMs <= waveMs);
-  const spanMs = isBrief && !wantsAll && timeMs <= waveMs ? waveMs : durationMs;
-  const xOf = (time: number): number => Math.min(1, time / spanMs) * width;
-  const strip = useMemo(() => drawStrip(film, spanMs, { width, height }), [film, spanMs, width]);
+  const lanes = useMemo(() => listLanes(film), [film]);
+  const focus = useMemo(() => findFocus(film, lanes, marks), [lanes, marks]);
+  const isInFocus = focus !== null && focus.fromMs <= timeMs && timeMs <= focus.toMs;
+  const isFocused = isInFocus && !wantsAll;
+  const { fromMs, toMs } = isFocused ? focus : { fromMs: 0, toMs: durationMs };
+  const xOf = (time: number): number => Math.max(0, Math.min(1, (time - fromMs) / (toMs - fromMs))) * width;
+  const heights = lanes.map((lane) => measureLane(lane, lanes.length === 1));
+  const findBottom = (count: number): number => heights.slice(0, count).reduce((y, height) => y + laneGap + height, top);
+  const height = findBottom(lanes.length);
   const still = useMemo(
     () => (
       <>
-        <g transform={`translate(0 ${top})`}>
-          <rect class="track" width={width} height={height} rx="3" />
-          {drawBands(film, xOf)}
-          {strip.shapes}
-        </g>
-        {placeMarks(
-          marks.filter((mark) => mark.timeMs <= spanMs),
-          xOf,
-          width,
-          (text) => measure(text, '600 12px'),
-        ).map(drawMark)}
-        {drawTicks(film.zeroMs, spanMs, width)}
+        {drawBands({ film, xOf, width, height })}
+        {lanes.map((lane, at) => (
+          <g class={`lane of-${lane.kind}`} transform={`translate(0 ${findBottom(at) + laneGap})`}>
+            {drawLane(lane, { film, xOf, width, height: heights[at] as number })}
+          </g>
+        ))}
+        <path class="base" d={`M0 ${height}H${width}`} />
+        {placeMarks(marks.filter((mark) => mark.timeMs <= toMs && (mark.untilMs ?? mark.timeMs) >= fromMs), xOf, width, (text) => measure(text, '600 12px')).map(drawMark)}
       </>
     ),
-    [strip, marks],
+    [lanes, marks, isFocused, width],
   );
+  const ticks = useMemo(() => listTicks(film.zeroMs, fromMs, toMs, width), [still]);
   const drag = (event: PointerEvent): void => {
     if (event.buttons !== 1) return;
     const slider = event.currentTarget as Element;
     // The scale must not change under the pointer.
-    setWantsAll(spanMs === durationMs);
+    setWantsAll(!isFocused);
     slider.setPointerCapture(event.pointerId);
-    player.seek(Math.min(1, (event.clientX - slider.getBoundingClientRect().left) / width) * spanMs);
+    const share = (event.clientX - slider.getBoundingClientRect().left) / width;
+    player.seek(Math.min(toMs, fromMs + Math.max(0, share) * (toMs - fromMs)));
   };
   const clock = timeMs < film.zeroMs ? 'before' : writeTime(timeMs - film.zeroMs, 1, durationMs);
+  const half = 4 * clock.length + 8;
+  const clockX = Math.max(half, Math.min(width - half, xOf(timeMs)));
   return (
     <div class="stage-timeline">
+      <div class="lane-names" style={{ width: `${gutter}px` }}>
+        <p style={{ height: `${top}px` }}>
+          {film.isPredicted && 'predicted'}
+          {isInFocus && (
+            <button type="button" class="link" onClick={() => setWantsAll(!wantsAll)}>
+              {wantsAll ? `Only the ${focus.name}` : 'Whole run'}
+            </button>
+          )}
+        </p>
+        {lanes.map((lane, at) => (
+          <p class="lane-name" title={lane.name} style={{ lineHeight: `${(heights[at] as number) + laneGap}px` }}>
+            {lane.kind === 'wave' && <b>{`${Math.floor((100 * countUpTo(lane.wave.timesMs, timeMs)) / lane.wave.audience)}% `}</b>}
+            {lane.name}
+          </p>
+        ))}
+        {drawControls(player)}
+      </div>
       <div
         class="slider"
         role="slider"
@@ -84,59 +117,63 @@ export function Timeline({ film, marks, timeMs, width, player }: TimelineProps):
         onPointerDown={drag}
         onPointerMove={drag}
       >
-        <svg width={width} height={top + height + 20} aria-hidden="true">
+        <svg width={width} height={height + axisHeight} aria-hidden="true">
           {still}
-          <g class="cursor" transform={translate({ x: xOf(timeMs), y: top })}>
-            <path d={`M0 -3V${height + 2}`} />
-            <circle cy={height} r="4" />
-          </g>
-        </svg>
-      </div>
-      <div class="controls">
-        <button type="button" aria-label="Step back" title="Step back (←)" onClick={() => player.step(-1, false)}>
-          <Icon path={icons.back} look="solid" />
-        </button>
-        <button
-          type="button"
-          class="play"
-          aria-label={player.isPlaying ? 'Pause' : 'Play'}
-          title="Play or pause (Space)"
-          onClick={player.toggle}
-        >
-          <Icon path={player.isPlaying ? icons.stop : icons.play} look="solid" />
-        </button>
-        <button type="button" aria-label="Step forward" title="Step forward (→)" onClick={() => player.step(1, false)}>
-          <Icon path={icons.forward} look="solid" />
-        </button>
-        <span class="now">{clock}</span>
-        <select aria-label="Speed" value={player.speed} onChange={(event) => player.setSpeed(Number(event.currentTarget.value))}>
-          {speeds.map((speed) => (
-            <option key={speed} value={speed}>{`${speed}×`}</option>
+          {ticks.filter((tick) => Math.abs(tick.x - clockX) > half + tick.half).map(({ x, text }) => (
+            <text key={text} class="tick" x={x} y={height + 14}>
+              {text}
+            </text>
           ))}
-        </select>
-        <span class="keys">
-          {isBrief && timeMs <= waveMs && (
-            <button type="button" class="link" onClick={() => setWantsAll(!wantsAll)}>
-              {wantsAll ? 'Only the wave' : 'Whole run'}
-            </button>
-          )}
-          {wave && <b>{`${Math.floor((100 * countUpTo(wave.timesMs, timeMs)) / wave.audience)}%`}</b>}
-          {strip.keys}
-          {film.isPredicted && 'predicted'}
+          <path class="cursor" d={`M${xOf(timeMs)} ${top}V${height + 8}`} />
+        </svg>
+        <span class="now" style={{ left: `${clockX - half}px`, top: `${height + 5}px`, width: `${2 * half}px` }}>
+          {clock}
         </span>
       </div>
     </div>
   );
 }
 
-function drawBands({ run }: Film, xOf: (timeMs: number) => number): VNode[] {
-  const bands = groupBands(run.bands).flatMap((same) => same.slice(0, 1));
-  return bands.slice(0, maxBands).map(({ kind, fromMs, toMs }) => (
-    <g class={`fault-band ${kind}`}>
-      {toMs - fromMs < run.durationMs / 2 && <rect x={xOf(fromMs)} width={xOf(toMs) - xOf(fromMs)} height={height} />}
-      <path d={`M${xOf(fromMs)} 0H${xOf(toMs)}`} />
-    </g>
-  ));
+/** A wave that is soon over, or the decisions around a fork. */
+function findFocus({ wave, run }: Film, lanes: readonly Lane[], marks: readonly Mark[]): Focus | null {
+  const toMs = 1.5 * (wave?.timesMs.at(-1) ?? 0);
+  const isBrief = toMs > 0 && toMs < run.durationMs / 3 && marks.every((mark) => mark.kind === 'event' || mark.timeMs <= toMs);
+  return isBrief ? { fromMs: 0, toMs, name: 'wave' } : null;
+}
+
+function drawControls(player: Player): VNode {
+  return (
+    <div class="controls">
+      <button type="button" aria-label="Step back" title="Step back (←)" onClick={() => player.step(-1, false)}>
+        <Icon path={icons.back} look="solid small" />
+      </button>
+      <button type="button" class="play" aria-label={player.isPlaying ? 'Pause' : 'Play'} title="Play or pause (Space)" onClick={player.toggle}>
+        <Icon path={player.isPlaying ? icons.stop : icons.play} look="solid small" />
+      </button>
+      <button type="button" aria-label="Step forward" title="Step forward (→)" onClick={() => player.step(1, false)}>
+        <Icon path={icons.forward} look="solid small" />
+      </button>
+      <select aria-label="Speed" title="Speed" value={player.speed} onChange={(event) => player.setSpeed(Number(event.currentTarget.value))}>
+        {speeds.map((speed) => (
+          <option key={speed} value={speed}>{`${speed}×`}</option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+/** Faults of one kind are one shape, so that many of them get no darker. */
+function drawBands({ film, xOf, height }: Track): VNode[] {
+  const bands = groupBands(film.run.bands).flatMap((same) => same.slice(0, 1));
+  return Array.from(groupBy(bands.slice(0, maxBands), ({ kind }) => kind), ([kind, own]) => {
+    const draw = (bottom: number): string => own.map(({ fromMs, toMs }) => `M${xOf(fromMs)} 0H${xOf(toMs)}V${bottom}H${xOf(fromMs)}Z`).join('');
+    return (
+      <g class={`fault-band ${kind}`}>
+        <path opacity="0.07" d={draw(height)} />
+        <path opacity="0.18" d={draw(top)} />
+      </g>
+    );
+  });
 }
 
 function drawMark({ kind, text, x, textX }: PlacedMark): VNode {
@@ -155,15 +192,13 @@ function writeTime(timeMs: number, stepMs: number, durationMs: number): string {
   return durationMs > 120_000 ? clockText(timeMs * 1e6) : momentText(timeMs, stepMs);
 }
 
-function drawTicks(zeroMs: number, durationMs: number, width: number): VNode[] {
-  const step = tickSteps.find((each) => (each / durationMs) * width > 80) ?? durationMs;
-  return Array.from({ length: Math.floor((durationMs - zeroMs) / step + 1e-9) + 1 }, (_, at) => {
-    const text = writeTime(at * step, Math.min(step, 1000), durationMs);
+function listTicks(zeroMs: number, fromMs: number, toMs: number, width: number): { x: number; half: number; text: string }[] {
+  const scale = width / (toMs - fromMs);
+  const step = tickSteps.find((each) => each * scale > 80) ?? toMs;
+  const first = Math.ceil(fromMs / step);
+  return Array.from({ length: Math.floor((toMs - zeroMs) / step + 1e-9) + 1 - first }, (_, at) => {
+    const text = writeTime((first + at) * step, Math.min(step, 1000), toMs - fromMs);
     const half = measure(text) / 2;
-    return (
-      <text class="tick" x={Math.max(half, Math.min(width - half, ((zeroMs + at * step) / durationMs) * width))} y={top + height + 13}>
-        {text}
-      </text>
-    );
+    return { text, half, x: Math.max(half, Math.min(width - half, (zeroMs + (first + at) * step - fromMs) * scale)) };
   });
 }

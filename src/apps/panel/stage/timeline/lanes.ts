@@ -1,0 +1,173 @@
+// The lanes of the timeline: whatever the facts or the failed expectations of a run count.
+
+import { uniqueBy } from '../../../../base/group-by.ts';
+import { formatCount, formatTime } from '../../../../base/units.ts';
+import type { Strip } from '../../../../execution/simulator/summary/summary.ts';
+import { isOut } from '../../../../output/diagram/story.ts';
+import type { CallCounts } from '../../../../output/editor-api/call-counts.ts';
+import type { CountedEvent } from '../../../../output/editor-api/scene.ts';
+import type { Playback } from '../components/playback.ts';
+import type { Film } from '../film.ts';
+import type { Reign } from '../shown.ts';
+import type { Wave } from '../wave.ts';
+import { findPool, type Pool, sum } from '../workers/pool.ts';
+
+export type Lane = { readonly name: string } & (
+  | ({ readonly kind: 'calls'; readonly failures: number } & CallCounts)
+  | ({ readonly kind: 'latency' } & Pick<Strip, 'slowest' | 'latencyLimit'>)
+  | ({ readonly kind: 'count' } & CountedEvent)
+  | { readonly kind: 'leaders'; readonly rows: readonly (readonly Reign[])[] }
+  | { readonly kind: 'workers'; readonly pool: Pool }
+  | { readonly kind: 'wave'; readonly wave: Wave }
+  | { readonly kind: 'outages'; readonly playback: Playback }
+  | { readonly kind: 'messages' }
+);
+
+export type LaneOf<Kind extends Lane['kind']> = Extract<Lane, { readonly kind: Kind }>;
+
+export interface FinalCount {
+  readonly name: string;
+  readonly count: number;
+  /** `66`, or `55 of 124 fail`. */
+  readonly text: string;
+}
+
+const maxLanes = 3;
+/** Fewer calls say nothing, unless some fail. */
+const minCalls = 20;
+/** Leaders that take turns are no event. */
+const maxReigns = 10;
+
+/** Causes are above their effects. A lane of the previous run stays, so that the two can be compared. */
+export function listLanes(film: Film): Lane[] {
+  const { playback, wave, previous } = film;
+  if (playback && film.isPredicted) return [{ kind: 'outages', name: playback.hasServices ? 'services down' : 'down', playback }];
+  if (wave) return [{ kind: 'wave', name: 'have heard', wave }];
+  const all = listCandidates(film);
+  const kept = previous ? listLanes(previous).flatMap((lane) => findSame(all, lane) ?? []) : [];
+  const harms = all.filter((lane) => showsHarm(film, lane));
+  const subject = film.account.explanation?.subject.name;
+  const named = all.filter(({ kind, name }) => name === subject && kind === 'calls');
+  const wanted = [...named, ...harms, ...kept];
+  const usual = wanted.length > 0 ? [] : chooseUsual(all);
+  const chosen = [...new Set([...wanted, ...usual, ...all.filter(({ kind }) => kind === 'leaders')])].slice(0, maxLanes);
+  return all.filter((lane) => chosen.includes(lane));
+}
+
+/** What the lanes of a film add up to. With `like`, they are the lanes that this other film shows. */
+export function listFinalCounts(film: Film, like: Film = film): FinalCount[] {
+  const all = [...listLanes(film), ...listCandidates(film)];
+  const lanes = listLanes(like).flatMap((lane) => findSame(all, lane) ?? []);
+  return lanes.flatMap((lane) => countLane(lane) ?? []);
+}
+
+export function findPrevious<Own extends Lane>({ previous }: Film, lane: Own): Own | undefined {
+  return previous && findSame([...listLanes(previous), ...listCandidates(previous)], lane);
+}
+
+function findSame<Own extends Lane>(lanes: readonly Lane[], { kind, name }: Own): Own | undefined {
+  return lanes.find((lane): lane is Own => lane.kind === kind && lane.name === name);
+}
+
+function countLane(lane: Lane): FinalCount | null {
+  const { name } = lane;
+  const outOf = (count: number, total: number, end = ''): FinalCount => ({ name, count, text: `${formatCount(count)} of ${formatCount(total)}${end}` });
+  switch (lane.kind) {
+    case 'count':
+      return { name, count: lane.total, text: formatCount(lane.total) };
+    case 'calls':
+      return outOf(lane.failures, sum(lane.failed) + sum(lane.answered), ' fail');
+    case 'workers':
+      return outOf(Math.round(Math.max(...lane.pool.taken)), lane.pool.total, ' taken');
+    case 'wave':
+      return outOf(lane.wave.timesMs.length, lane.wave.audience);
+    case 'latency': {
+      const count = Math.max(...lane.slowest.map((time) => time ?? 0));
+      return { name, count, text: `up to ${formatTime(count)}` };
+    }
+    default:
+      return null;
+  }
+}
+
+/** None if the summary describes another seed. */
+export function listStrips({ run: { summary } }: Film): readonly Strip[] {
+  return summary?.picture?.kind === 'timeline' && summary.seed === undefined ? summary.picture.strips : [];
+}
+
+function listCandidates(film: Film): Lane[] {
+  const pool = findPool(film);
+  const latencies = listStrips(film).filter(({ shows }) => shows === 'latency');
+  return [
+    ...listLeaders(film),
+    ...(pool ? [{ kind: 'workers', name: 'workers', pool } as const] : []),
+    ...(film.run.scene.events ?? []).map((event): Lane => ({ kind: 'count', ...event })),
+    ...listDecided(film),
+    ...latencies.map((strip): Lane => ({ ...strip, kind: 'latency', name: `${strip.name} takes` })),
+    ...listCalls(film),
+    ...listOutages(film),
+    { kind: 'messages', name: 'messages' },
+  ];
+}
+
+function showsHarm(film: Film, lane: Lane): boolean {
+  switch (lane.kind) {
+    case 'calls':
+      return lane.failures > 0;
+    case 'latency':
+      return lane.slowest.some((time) => (time ?? 0) > (lane.latencyLimit ?? Infinity));
+    case 'count':
+      return lane.fails;
+    case 'workers':
+      return true;
+    case 'outages':
+      return listCalls(film).every(({ failures }) => failures === 0) && !listDecided(film)[0]?.fails;
+    default:
+      return false;
+  }
+}
+
+function chooseUsual(all: readonly Lane[]): Lane[] {
+  const calls = all.filter(({ kind }) => kind === 'calls');
+  return calls.length > 0 ? calls.slice(0, 2) : all.filter(({ kind }) => kind === 'count' || kind === 'messages').slice(0, 1);
+}
+
+export function listCalls(film: Film): LaneOf<'calls'>[] {
+  const { subject, outcome } = film.account.explanation ?? {};
+  const all = uniqueBy([...film.run.scene.requests, ...listStrips(film).filter(({ shows }) => shows === 'calls')], ({ name }) => name);
+  return all.flatMap(({ name, answered, failed }) => {
+    // The headline leaves out the calls before `measure_from`.
+    const isTold = outcome?.kind === 'calls-fail' && subject?.name === name && film.run.summary?.seed === undefined;
+    const failures = isTold ? outcome.count : sum(failed);
+    return failures > 0 || sum(answered) >= minCalls ? { kind: 'calls', name, answered, failed, failures } : [];
+  });
+}
+
+function listOutages({ playback }: Film): Lane[] {
+  const isDown = playback?.diagram.boxes.some(({ id, isService }) => isService && playback.story.tracks[id]?.some(isOut));
+  return playback && isDown ? [{ kind: 'outages', name: 'services down', playback }] : [];
+}
+
+/** When the first member reaches each position, in the only deployment that decides. */
+function listDecided({ shown, account, run }: Film): LaneOf<'count'>[] {
+  const { lines, index, value, time, fullAt } = shown.table;
+  if (fullAt !== undefined || lines.filter(({ kind }) => kind === 'decided').length !== 1) return [];
+  const timesMs: number[] = [];
+  for (const row of shown.listRows('decided')) if (index[row] === timesMs.length && value[row] !== -1) timesMs.push((time[row] as number) / 1e6);
+  const fails = account.explanation?.outcome.kind === 'down-for' && run.scene.members.length === 1;
+  return timesMs.length > 1 ? [{ kind: 'count', name: 'Decided', timesMs, weight: 1, total: timesMs.length, limit: null, fails }] : [];
+}
+
+/** A rival gets a second row. With more leaders at once, each has a shard. */
+function listLeaders({ shown, run }: Film): Lane[] {
+  if (shown.table.lines.filter(({ kind }) => kind === 'leader').length !== 1) return [];
+  const reigns = shown.listReigns(run);
+  if (reigns.length < 2 || reigns.length > maxReigns) return [];
+  const rows: Reign[][] = [];
+  for (const reign of reigns) {
+    const free = rows.find((row) => (row.at(-1) as Reign).toMs <= reign.fromMs + run.durationMs / 500);
+    if (free) free.push(reign);
+    else rows.push([reign]);
+  }
+  return rows.length <= 2 ? [{ kind: 'leaders', name: 'leader', rows }] : [];
+}
