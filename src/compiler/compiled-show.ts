@@ -1,6 +1,7 @@
 import type { ValueTree } from '../base/value-tree.ts';
 import type { ProtocolCode } from '../language/model/code.ts';
 import type { Deployment } from '../language/model/system.ts';
+import type { Type } from '../language/model/types.ts';
 import type { GeneratedShow } from './generate.ts';
 import type { CompiledShow } from './program.ts';
 import { withoutMarks } from './runtime/list.ts';
@@ -19,6 +20,7 @@ export function compileShow(made: GeneratedShow, { events }: ProtocolCode, { rol
     name,
     reads,
     event: kind === 'spread' ? events.findIndex((event) => event.name === name) : -1,
+    points: kind === 'label' && code.value ? findNode(code.value.type) : null,
     isShownBy: (node) => nodes === null || nodes.has(node),
     read: isSingle ? (...observed) => ({ kind: 'list', name: '', keys: [], items: [readTree(...observed)] }) : readTree,
     count(instances, members, node) {
@@ -26,4 +28,10 @@ export function compileShow(made: GeneratedShow, { events }: ProtocolCode, { rol
       return isSingle ? Number(measured !== null) : Math.max(0, measured as number);
     },
   };
+}
+
+function findNode(type: Type): CompiledShow['points'] {
+  if (type.kind === 'Optional') return findNode(type.of);
+  if (type.kind === 'List') return type.of.kind === 'Node' ? 'first' : null;
+  return type.kind === 'Node' ? 'value' : null;
 }

@@ -172,6 +172,8 @@ export interface Host {
   reached?(span: Span): void;
   /** Likewise, a node passes a mask of nodes to `met`. */
   counted?(node: number, voters: number): void;
+  /** Likewise, a node hashes a record that never changes. */
+  hashed?(hash: number, value: unknown, type: Type): void;
   /** An `assert` that failed. */
   assertionFailed(node: number, text: string, span: Span): void;
   /** Whether a `sync` reaches the disk. It doesn't if the node crashes partway through the handler and has sent its last message. */
@@ -240,6 +242,8 @@ export interface CompiledShow extends Pick<ShowCode, 'kind' | 'name'> {
   readonly reads: number;
   /** The index of the event that spreads, or -1. */
   readonly event: number;
+  /** Where the value of a label has a node. */
+  readonly points: 'value' | 'first' | null;
   isShownBy(node: number): boolean;
   /** The value at a member. For `decided`, it is the list of decisions from the position `first` on. */
   read(instances: Instances, members: readonly number[], node: number, first: number): ValueTree;

@@ -9,6 +9,7 @@ import './stage/pictures.css';
 import './stage/marks.css';
 import './stage/components/components.css';
 import './stage/figure/figure.css';
+import './stage/decisions/decisions.css';
 import './stage/sides/sides.css';
 import './stage/workers/workers.css';
 import './stage/timeline/timeline.css';

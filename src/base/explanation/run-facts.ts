@@ -112,6 +112,8 @@ type RunCause =
   | { readonly kind: 'unanswered'; readonly name: string; readonly operation: string }
   | { readonly kind: 'pile-up'; readonly names: readonly string[] }
   | { readonly kind: 'held-workers'; readonly names: readonly string[]; readonly workers: number; readonly awaited: readonly string[] }
+  /** The subject doesn't need what the services in `names` wait for. */
+  | { readonly kind: 'shared-workers'; readonly name: string; readonly names: readonly string[]; readonly awaited: readonly string[] }
   | { readonly kind: 'retried'; readonly requests: number; readonly retries: number }
   | { readonly kind: 'timing-out'; readonly names: readonly string[] }
   | { readonly kind: 'awaits-switch'; readonly name: string; readonly names: readonly string[] }

@@ -84,7 +84,10 @@ const emitters: Readonly<Record<Exclude<FunctionName, NumberFunction>, (call: Ca
     const { type } = call.argument(0);
     const operations = call.c.module.operations(type);
     if (type.kind !== 'Record' || isMarkable(type, call.c.module)) return `hashText(${operations}.canonical(${call.value(0)}))`;
-    return `${topConstant(`rememberingHash(${operations})`, call.c)}(${call.value(0)})`;
+    const hash = topConstant(`rememberingHash(${operations})`, call.c);
+    if (!call.c.isTraced) return `${hash}(${call.value(0)})`;
+    const [value, result] = [call.c.temp(), call.c.temp()];
+    return `(${result}=${hash}(${value}=${call.value(0)}),this.h.hashed?.(${result},${value},${call.c.module.constant(type)}),${result})`;
   },
   payload: (call) => `makePayload(${call.c.host},${call.c.module.deployment.index},${call.span},${call.values()})`,
   scheme: (call) => `makeScheme(${call.numbers()})`,

@@ -1,3 +1,4 @@
+import type { Type } from '../../language/model/types.ts';
 import type { Random } from '../../base/random.ts';
 import type { Span } from '../../base/source.ts';
 import type { CallHandle, Host, Instance, Payload, Program } from '../../compiler/program.ts';
@@ -217,6 +218,10 @@ export class DeploymentHost implements Host {
 
   counted(node: number, voters: number): void {
     this.kernel.recorder?.counted?.(node, voters);
+  }
+
+  hashed(hash: number, value: unknown, type: Type): void {
+    this.kernel.recorder?.hashed?.(hash, () => this.program.treeOf(value, type));
   }
 
   assertionFailed(node: number, text: string, span: Span): void {

@@ -2,7 +2,7 @@
 
 import type { Diagram } from './diagram.ts';
 
-export type PictureName = 'Places' | 'Services' | 'Network' | 'Swarm' | 'Sides' | 'Workers';
+export type PictureName = 'Places' | 'Services' | 'Network' | 'Swarm' | 'Sides' | 'Workers' | 'Decisions' | 'Roles';
 
 /** More rows don't fit the panel. */
 const maxRowsAtOnce = 6;

@@ -7,6 +7,8 @@ import { countRequests } from './call-counts.ts';
 import type { Scene, Tally } from './scene.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { countEvents } from './trace-events.ts';
+import { findBackers } from './trace-backers.ts';
+import { listRoles } from './trace-roles.ts';
 import { totalFailures } from './trace-failures.ts';
 import { collectFlights } from './trace-flights.ts';
 import { measureInboxes } from './trace-inboxes.ts';
@@ -28,6 +30,8 @@ export function buildScene(system: System, result: ScenarioResult, trace: Trace,
     votes: trace.annex?.votes,
     failures: totalFailures(trace),
     pools: trace.annex?.pools,
+    disputed: findBackers(trace),
+    roles: isDeclared ? listRoles(system, trace) : [],
     members: isDeclared ? system.deployments.map(({ members }) => members) : [],
     quorum: graph ? findVotes(graph) : null,
   };

@@ -1,6 +1,6 @@
 // What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
 
-import type { CountedVotes, FailedCalls, PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool } from '../../execution/simulator/trace/annex.ts';
+import type { CountedVotes, DisputedValue, FailedCalls, PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool } from '../../execution/simulator/trace/annex.ts';
 import type { CallCounts } from './call-counts.ts';
 
 export type { PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool };
@@ -23,6 +23,8 @@ export interface Scene {
   readonly votes?: readonly CountedVotes[] | undefined;
   readonly failures?: readonly FailedCalls[];
   readonly pools?: readonly WorkerPool[] | undefined;
+  readonly disputed?: readonly BackedValue[];
+  readonly roles?: readonly RoleView[];
   /** By deployment. */
   readonly members: readonly (readonly number[])[];
   /** What the only deployment needs to make progress, if that is a plain count of votes. */
@@ -48,6 +50,17 @@ export const lossType = -1;
 export interface Tally {
   readonly timesMs: readonly number[];
   readonly weight: number;
+}
+
+export interface BackedValue extends DisputedValue {
+  readonly voters: readonly number[];
+}
+
+export interface RoleView {
+  readonly name: string;
+  readonly nodes: readonly number[];
+  /** The first message from each of its nodes to each node of another role, in order of time. */
+  readonly sends: readonly { readonly from: number; readonly to: number; readonly message: string }[];
 }
 
 /** An event that an expectation counts. */

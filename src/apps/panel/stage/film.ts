@@ -11,6 +11,7 @@ import { bandsAt, Faults } from './faults.ts';
 import { addFigures } from './figure/ranks.ts';
 import { Flights } from './flights.ts';
 import { isGeographic } from './network/geography.ts';
+import { findPointers, type Pointers } from './pointers.ts';
 import { type Fork, type Label, Shown } from './shown.ts';
 import { findWave, type Wave } from './wave.ts';
 
@@ -62,8 +63,9 @@ export class Film {
   readonly isOnlyLate: boolean;
   /** Whether, besides, some nodes never get the news. */
   readonly isWaveStuck: boolean;
-  /** Whether honest members have decided differently by the first violation. */
-  readonly hasFork: boolean;
+  /** Set if honest members have decided differently by the first violation. */
+  readonly fork: Fork | null;
+  readonly pointers: Pointers | null;
   private last: (Moment & { readonly applied: number; readonly isBroken: boolean; readonly situation: Situation | undefined }) | undefined;
 
   /** @param zeroMs of a prediction: when its failure begins, and its clock shows 0. */
@@ -88,7 +90,8 @@ export class Film {
     this.violationMs = violations.length > 0 ? Math.min(...violations) : null;
     this.isOnlyLate = verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
     this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
-    this.hasFork = this.violationMs !== null && this.momentAt(this.violationMs).fork !== null;
+    this.fork = this.violationMs === null ? null : this.momentAt(this.violationMs).fork;
+    this.pointers = findPointers(run);
     this.pictures = addFigures(this, listPictures(this));
   }
 

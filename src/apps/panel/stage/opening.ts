@@ -2,10 +2,10 @@
 
 import { findFact } from '../../../base/explanation/explanation.ts';
 import { isOut } from '../../../output/diagram/story.ts';
-import { type CallCounts, findFailures } from '../../../output/editor-api/call-counts.ts';
+import { findFailures } from '../../../output/editor-api/call-counts.ts';
 import type { BandView } from '../../../output/editor-api/view-model.ts';
 import type { Film } from './film.ts';
-import { listCalls, listStrips } from './timeline/lanes.ts';
+import { listCalls, listStale, listStrips } from './timeline/lanes.ts';
 
 type Period = Pick<BandView, 'fromMs' | 'toMs'>;
 
@@ -23,6 +23,10 @@ export function findOpeningTime(film: Film): number {
   if (worstMs !== null) return worstMs;
   if (violationMs !== null) return violationMs;
   if (wave) return wave.timesMs[Math.floor(wave.timesMs.length * 0.55)] as number;
+  const [stale] = listStale(film);
+  const repair = stale && findWorstSpell(film, stale.counts);
+  // By then, some arrows have moved on.
+  if (repair) return repair.fromMs + 0.75 * (repair.toMs - repair.fromMs);
   const { bands, scene } = run;
   const { fromMs, toMs } = findOtherHarm(film) ?? bands[0] ?? { fromMs: 0, toMs: scene.knownMs };
   const early = fromMs + (toMs - fromMs) / (bands.length > 0 ? 20 : 3);
@@ -36,18 +40,18 @@ function findToldHarm(film: Film): Period | null {
   const outage = findFact(facts, 'outage-period');
   if (outage) return narrowToFault(film, outage.from / 1e6, outage.to / 1e6);
   const calls = listCalls(film).find(({ name }) => name === explanation.subject.name);
-  return calls?.failed.some(Boolean) ? findWorstSpell(film, calls) : null;
+  return calls?.failed.some(Boolean) ? findWorstSpell(film, calls.failed) : null;
 }
 
-/** The bins in a row in which the most calls fail. */
-function findWorstSpell(film: Film, { failed }: CallCounts): Period {
+/** The bins in a row with the largest sum. */
+function findWorstSpell(film: Film, counts: readonly number[]): Period {
   let spell = { first: 0, end: 0, count: 0 };
   let worst = spell;
-  for (const [bin, count] of failed.entries()) {
+  for (const [bin, count] of counts.entries()) {
     spell = count > 0 ? { ...spell, end: bin + 1, count: spell.count + count } : { first: bin + 1, end: bin + 1, count };
     if (spell.count > worst.count) worst = spell;
   }
-  const binMs = film.run.durationMs / failed.length;
+  const binMs = film.run.durationMs / counts.length;
   return narrowToFault(film, worst.first * binMs, worst.end * binMs);
 }
 

@@ -18,6 +18,7 @@ export interface Label {
 
 /** The first position at which members have decided differently. */
 export interface Fork {
+  readonly line: number;
   readonly position: number;
   readonly camps: readonly { readonly value: ValueTree; readonly nodes: readonly number[] }[];
 }
@@ -44,8 +45,9 @@ export class Shown {
   constructor(table: ShownTable | null) {
     this.table = table ?? emptyTable;
     const { lines, line, node, value } = this.table;
+    const ofArrows = lines.findIndex(({ points }) => points);
     for (const [row, index] of line.entries()) {
-      if (lines[index]?.kind !== 'label') continue;
+      if (lines[index]?.kind !== 'label' || index === ofArrows) continue;
       const own = getOrInsert(this.labelLines, node[row] as number, () => new Map<number, string>());
       const text = this.textOf(value[row] as number);
       if (text.length >= (own.get(index) ?? '').length) own.set(index, text);
@@ -105,7 +107,7 @@ export class Shown {
       const camps = [...groupBy(decided, ([, log]) => log[position] as number)]
         .sort((a, b) => a[0] - b[0])
         .map(([value, members]) => ({ value: this.table.values[value] as ValueTree, nodes: members.map(([node]) => node) }));
-      return { position, camps };
+      return { line, position, camps };
     }
     return null;
   }

@@ -8,7 +8,8 @@ import { onThemeChange } from '../shared/theme.ts';
 import { StakeBar } from './components/stake.tsx';
 import type { Target } from './fault-lines.ts';
 import type { Film } from './film.ts';
-import { ForkCards } from './fork-cards.tsx';
+import { Decisions } from './decisions/decisions.tsx';
+import { Roles } from './roles/roles.tsx';
 import type { Point } from './geometry.ts';
 import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
@@ -30,7 +31,7 @@ import { useSize, useZoom } from './viewport.ts';
 
 const zoomStep = 1.4;
 
-const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm, Sides, Workers };
+const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm, Sides, Workers, Decisions, Roles };
 
 export interface MountedStage {
   /** Follows another view to a time. */
@@ -124,8 +125,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
             )}
           </div>
           <div class="stage-tools">{drawZoomButtons(zoomBy)}</div>
-          {size && <div class="stage-stakes">{drawStakes({ film, timeMs, moment, size, choose })}</div>}
-          {film.hasFork && <div class="stage-fork">{moment.fork && <ForkCards fork={moment.fork} topology={topology} />}</div>}
+          {size && !isFigure(picture) && <div class="stage-stakes">{drawStakes({ film, timeMs, moment, size, choose })}</div>}
         </div>
         {selected >= 0 && host.stateAt && (
           <StateView

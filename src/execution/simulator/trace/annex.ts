@@ -12,6 +12,8 @@ export interface TraceAnnex {
   readonly code?: CodeTable | undefined;
   /** Only programs that trace their lines tell them, and only in systems of up to `maxMaskNodes` nodes. */
   readonly votes?: readonly CountedVotes[] | undefined;
+  /** Likewise, but for any number of nodes. */
+  readonly disputed?: readonly DisputedValue[] | undefined;
   readonly failures?: readonly FailedCalls[] | undefined;
   readonly pools?: readonly WorkerPool[] | undefined;
 }
@@ -24,6 +26,14 @@ export interface CountedVotes {
   readonly time: number;
   readonly node: number;
   readonly voters: readonly number[];
+}
+
+/** A decision that has a rival, and that is either this hash or its content. */
+export interface DisputedValue {
+  /** An index into `ShownTable.values`. */
+  readonly value: number;
+  readonly hash: string;
+  readonly content: ValueTree;
 }
 
 /** Calls that their client has given up. The last attempt went to `target`. */
@@ -131,6 +141,8 @@ export interface ShownLine {
   readonly kind: 'label' | 'leader' | 'decided' | 'spread';
   /** A label's name, or what is decided or spreads. */
   readonly name: string;
+  /** Set if a label's value is a node, or a list whose first item is one. */
+  readonly points?: 'value' | 'first';
 }
 
 /**

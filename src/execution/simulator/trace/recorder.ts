@@ -10,6 +10,8 @@ import type { Kernel } from '../kernel.ts';
 import type { SimulatorLimits } from '../limits.ts';
 import type { FailedCalls, RequestTables } from './annex.ts';
 import { CodeRecorder } from './code-recorder.ts';
+import type { ValueTree } from '../../../base/value-tree.ts';
+import { HashRecorder } from './hash-recorder.ts';
 import { ShownRecorder } from './shown-recorder.ts';
 import { type StateObserver, StateRecorder } from './state-recorder.ts';
 import { EventKind, type EventKindValue, type Trace, type TraceSink } from './trace.ts';
@@ -26,6 +28,7 @@ export class Recorder {
   private readonly values: ValueRecorder | null;
   private code: CodeRecorder | null = null;
   private votes: VoteRecorder | null = null;
+  private hashes: HashRecorder | null = null;
   /** A broadcast's payload is one object: its text is made once. */
   private lastPayload: unknown = null;
   private lastDetail = -1;
@@ -46,7 +49,8 @@ export class Recorder {
 
   /** The trace as it stands. */
   finish(requests?: RequestTables): Trace {
-    const played = this.shown && { shown: this.shown.finish(), votes: this.votes?.finish(), failures: this.listFailures() };
+    const shown = this.shown?.finish();
+    const played = shown && { shown, disputed: this.hashes?.finish(shown), votes: this.votes?.finish(), failures: this.listFailures() };
     return this.builder.finish({ ...played, ...requests, code: this.code?.finish() });
   }
 
@@ -114,6 +118,11 @@ export class Recorder {
   counted(node: number, voters: number): void {
     this.votes ??= new VoteRecorder(this.kernel);
     this.votes.add(node, voters);
+  }
+
+  hashed(hash: number, read: () => ValueTree): void {
+    this.hashes ??= new HashRecorder();
+    this.hashes.add(hash, read);
   }
 
   timeout(deployment: number, node: number, timer: number): void {

@@ -84,8 +84,8 @@ export class ShownRecorder {
       // The roles of a protocol may each show a line, and their decisions are compared.
       const indexes = new Map<string, number>();
       return program.shows.map((show) => {
-        const { kind, name } = show;
-        const index = getOrInsert(indexes, `${kind} ${name}`, () => this.lines.push({ deployment, kind, name }) - 1);
+        const { kind, name, points } = show;
+        const index = getOrInsert(indexes, `${kind} ${name}`, () => this.lines.push({ deployment, kind, name, ...(points && { points }) }) - 1);
         return { show, index, known: new Map(), items: new Set(), skipped: new Set() };
       });
     });

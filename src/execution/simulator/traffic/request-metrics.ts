@@ -139,7 +139,7 @@ export class RequestMetrics {
 
   /** Adds what keeps a jam going: its workers' waits, or else retries that add half as many requests again. */
   private addCause(service: number, { from, to }: Period, found: readonly Fact[]): readonly Fact[] {
-    const facts = addHeldWorkers(this.graph, this.requests.journeys.queues, found);
+    const facts = addHeldWorkers(this.graph, this.requests, service, found);
     if (facts.at(-1)?.kind !== 'pile-up') return facts;
     const [requests, retries] = [this.count(service), this.requests.retries.get(service) ?? 0];
     return 2 * retries > (requests * (to - from)) / this.end ? [...facts, { kind: 'retried', requests, retries }] : facts;

@@ -10,7 +10,7 @@ import { EventKind, type EventKindValue, type Trace } from '../trace/trace.ts';
 import { type CoverageData, countFingerprint, type DeploymentCoverage, emptyCoverage } from './coverage.ts';
 
 /** What only programs that trace their lines report. */
-type CodeEvent = 'reached' | 'counted';
+type CodeEvent = 'reached' | 'counted' | 'hashed';
 
 /** Receives the events of a run, to record a trace or to measure coverage. */
 export type RunObserver = Omit<Pick<Recorder, keyof Recorder>, 'finish' | CodeEvent> &

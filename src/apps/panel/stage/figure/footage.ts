@@ -3,7 +3,7 @@
 import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
 import type { PlayedRun, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Account } from '../account.ts';
-import type { Shown } from '../shown.ts';
+import type { Fork, Shown } from '../shown.ts';
 
 export interface Footage {
   readonly run: PlayedRun;
@@ -11,7 +11,7 @@ export interface Footage {
   readonly account: Account;
   readonly quorums: readonly (Box & { readonly votes: Votes })[];
   readonly shown: Shown;
-  readonly hasFork: boolean;
+  readonly fork: Fork | null;
   readonly previous: Footage | undefined;
 }
 

@@ -1,13 +1,17 @@
 // Where the pictures of one kind of harm stand among the general ones.
 
 import type { PictureName } from '../../../../output/diagram/pictures.ts';
+import { rankDecisions } from '../decisions/rank.ts';
+import { rankRoles } from '../roles/rank.ts';
 import { rankSides } from '../sides/split.ts';
 import { rankWorkers } from '../workers/pool.ts';
 import type { Footage, Rank } from './footage.ts';
 
 const rules: ReadonlyMap<PictureName, (film: Footage) => Rank> = new Map([
+  ['Decisions', rankDecisions],
   ['Workers', rankWorkers],
   ['Sides', rankSides],
+  ['Roles', rankRoles],
 ]);
 
 export function addFigures(film: Footage, general: readonly PictureName[]): PictureName[] {

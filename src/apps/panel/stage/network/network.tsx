@@ -14,7 +14,8 @@ import { NetworkLayout } from './layout.ts';
 import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from './links.tsx';
 import { drawMessages, mergeFlights } from './messages.tsx';
 import { drawNodes } from './nodes.tsx';
-import { chooseShape } from './shape.ts';
+import { drawArrows, listArrowKeys } from './arrows.tsx';
+import { chooseShape, followsArrows } from './shape.ts';
 
 /** The links of a larger mesh would only be a gray area. */
 const maxMeshDrawn = 12;
@@ -24,8 +25,8 @@ export function Network(props: PictureProps): VNode {
   const { topology, flights } = film;
   const { faults } = moment;
   // Each edit and each click brings a new film, mostly of the same network.
-  const key = useMemo(() => JSON.stringify(topology), [film]);
-  const shape = useMemo(() => chooseShape(topology, film.isPredicted ? undefined : firstFaultOf(film)), [key]);
+  const key = useMemo(() => JSON.stringify([topology, film.pointers?.usual]), [film]);
+  const shape = useMemo(() => chooseShape(topology, film.isPredicted ? undefined : firstFaultOf(film), film.pointers?.usual), [key]);
   const links = useMemo(() => listLinks(film), [film]);
   const layout = useMemo(() => {
     const room = { width: size.width * view.k, height: size.height * view.k };
@@ -36,11 +37,13 @@ export function Network(props: PictureProps): VNode {
     [layout, faults, choose],
   );
   const backing = useMemo(() => drawBacking(props, layout), [layout, moment]);
+  const arrows = useMemo(() => drawArrows(props, layout), [layout, moment]);
   const nodes = useMemo(
     () => [drawLinkLabels(layout), drawZoneNames(layout, choose), drawNodes(props, layout)],
     [layout, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
   );
   const keys = [
+    ...listArrowKeys(props),
     faults.stranded.size > 0 && <Key path={icons.dot} look="bad dotted" text="cut off" />,
     topology.nodes.some(({ isSinglePoint }) => isSinglePoint) && (
       <Key path={icons.dot} look="warn" text="its loss alone splits the network" />
@@ -56,6 +59,7 @@ export function Network(props: PictureProps): VNode {
         <g transform={translate(view)}>
           <g>{ground}</g>
           <g>{backing}</g>
+          <g>{arrows}</g>
           <g>{drawMessages(flying, flights.types, layout, isStill)}</g>
           <g>{nodes}</g>
         </g>
@@ -76,7 +80,8 @@ function firstFaultOf({ run: { bands } }: Film): Film['run']['bands'][number] | 
 }
 
 /** Where every two nodes are linked, a run has only the links that it uses. */
-function listLinks({ topology, flights, isPredicted, run }: Film): readonly LinkView[] {
+function listLinks({ topology, flights, isPredicted, run, pointers }: Film): readonly LinkView[] {
+  if (followsArrows(topology, pointers?.usual) && run.bands.every(({ reach }) => !reach)) return [];
   if (!topology.complete) return topology.links;
   const nodes = [...topology.nodes.keys()];
   const cuts = run.bands.filter(({ reach }) => reach?.kind === 'links');

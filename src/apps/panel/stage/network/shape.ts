@@ -1,4 +1,4 @@
-// Chooses the shape in which a network is drawn. It depends only on the topology and the run's first fault, so nothing moves in a run.
+// Chooses the shape in which a network is drawn. It depends only on what is known by the run's first fault, so nothing moves in a run.
 
 import type { BandView, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { boundsOf, type Point, rotate } from '../geometry.ts';
@@ -17,9 +17,11 @@ export interface Shape {
   readonly isMap?: true;
 }
 
-export function chooseShape(topology: TopologyView, firstFault: BandView | undefined): Shape {
+/** @param targets for each node, the one at which it points, or -1. */
+export function chooseShape(topology: TopologyView, firstFault: BandView | undefined, targets: readonly number[] = []): Shape {
   const { nodes } = topology;
   if (isGeographic(topology)) return { points: layOutByCoordinates(topology), ring: null, isMap: true };
+  if (followsArrows(topology, targets)) return layOutByArrows(targets);
   if (isGroupedByZone(topology)) return onRing(orderByZone(topology), (node) => nodes[node]?.zone ?? -1, firstFault);
   const neighbors = nodes.map(() => new Set<number>());
   for (const { from, to } of topology.links) {
@@ -28,6 +30,29 @@ export function chooseShape(topology: TopologyView, firstFault: BandView | undef
   }
   if (suitsRing(neighbors)) return onRing([...nodes.keys()], () => -1, firstFault);
   return { points: straighten(layOutByStress(neighbors.map((each) => [...each]))), ring: null };
+}
+
+/** Where all nodes are linked, arrows give the shape, unless they are few or only point at some leaders. */
+export function followsArrows({ complete, nodes }: TopologyView, targets: readonly number[] = []): boolean {
+  const ends = targets.filter((target, node) => target >= 0 && target !== node);
+  const hasZones = new Set(nodes.map(({ zone }) => zone)).size > 1;
+  return complete && !hasZones && 2 * ends.length > nodes.length && new Set(ends).size > 2;
+}
+
+/** A cycle is a ring, with a single outsider in its middle. Anything else is a tree, whose roots stay together. */
+function layOutByArrows(targets: readonly number[]): Shape {
+  const walk = new Set([targets.findIndex((target, node) => target >= 0 && target !== node)]);
+  for (const node of walk) if (targets[node] !== -1) walk.add(targets[node] as number);
+  const others = [...targets.keys()].filter((node) => !walk.has(node));
+  if (others.length < walk.size / 2) {
+    const shape = onRing([...walk, ...(others.length > 1 ? others : [])], (node) => Number(walk.has(node)), undefined);
+    return { ...shape, points: targets.map((_, node) => shape.points[node] ?? { x: 0, y: 0 }) };
+  }
+  const root = [...walk].at(-1) as number;
+  const parents = targets.map((target, node) => (target < 0 || target === node ? root : target));
+  const areJoined = (a: number, b: number): boolean => a !== b && (parents[a] === b || parents[b] === a);
+  const neighbors = targets.map((_, node) => [...targets.keys()].filter((other) => areJoined(node, other)));
+  return { points: straighten(layOutByStress(neighbors)), ring: null };
 }
 
 /** A graph this dense has no shape of its own. */

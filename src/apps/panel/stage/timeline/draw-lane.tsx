@@ -9,7 +9,7 @@ import { Line } from '../figure/figure.tsx';
 import { nameNode } from '../figure/members.tsx';
 import type { Film } from '../film.ts';
 import type { Size } from '../geometry.ts';
-import { measure } from '../page.ts';
+import { classes, measure } from '../page.ts';
 import { fullShare, type Pool, sum } from '../workers/pool.ts';
 import { findPrevious, type Lane, type LaneOf } from './lanes.ts';
 
@@ -22,6 +22,7 @@ const rowHeight = 19;
 
 export function measureLane(lane: Lane, isAlone: boolean): number {
   if (lane.kind === 'leaders') return lane.rows.length * rowHeight;
+  if (lane.kind === 'branch' || lane.kind === 'stale') return 24;
   if (lane.kind === 'count') return isAlone ? 72 : 44;
   return isAlone && lane.kind !== 'outages' ? 48 : 34;
 }
@@ -42,6 +43,10 @@ export function drawLane(lane: Lane, track: Track): VNode | VNode[] {
       return drawWave(lane, track);
     case 'outages':
       return drawOutages(lane.playback, track.film.run.durationMs, track);
+    case 'branch':
+      return drawBranch(lane, track);
+    case 'stale':
+      return drawStale(lane, track);
     case 'messages':
       return drawMessages(track);
   }
@@ -194,6 +199,39 @@ function drawWorkers(lane: LaneOf<'workers'>, track: Track): VNode {
       <path class="level hue-0" d={fill(pool.taken)} />
       <path class="level warn" d={fill(pool.stuck)} />
       <Line text={text} x={placeBeside(full, measure(text), width) ?? width - 4} y={8} anchor="end" ink={full.length > 0 && 'warn'} />
+    </>
+  );
+}
+
+/** Decisions that come together line up before their time, as far as there is room. */
+function drawBranch({ branch: { shared, own, hue } }: LaneOf<'branch'>, { width, height, xOf }: Track): VNode {
+  const all = [...shared, ...own];
+  const step = measure(own[0].name, '600 13px') + 14;
+  const findX = (at: number): number => {
+    const latest = all.slice(at).map(({ timeMs }, later) => Math.min(width - step / 2, xOf(timeMs)) - later * step);
+    return Math.max((at + 0.5) * step, Math.min(...latest));
+  };
+  return (
+    <>
+      <path class="base" d={`M0 ${height / 2}H${width}`} />
+      {all.map(({ name }, at) => (
+        <g class={classes('decision', at < shared.length ? 'plain' : hue, at === shared.length && 'is-first')} transform={`translate(${findX(at)} ${height / 2})`}>
+          <rect x={2 - step / 2} y="-9" width={step - 4} height="18" rx="4" />
+          <Line text={name} x={0} y={0} font="strong" />
+        </g>
+      ))}
+    </>
+  );
+}
+
+function drawStale({ counts }: LaneOf<'stale'>, { film, width, height }: Track): VNode {
+  const most = Math.max(...counts);
+  const time = (1e6 * film.run.durationMs * counts.filter(Boolean).length) / counts.length;
+  const text = `some point at a crashed node for about ${formatTime(time, 2)}`;
+  return (
+    <>
+      <path class="level warn" d={`${outline(counts.map((count) => height * (1 - count / most)), width)}V${height}H0Z`} />
+      <Line text={text} x={placeBeside(findExtent(counts, width), measure(text), width) ?? width - 4} y={height / 2} room={width - 4} anchor="end" />
     </>
   );
 }

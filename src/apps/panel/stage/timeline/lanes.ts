@@ -7,6 +7,9 @@ import { isOut } from '../../../../output/diagram/story.ts';
 import type { CallCounts } from '../../../../output/editor-api/call-counts.ts';
 import type { CountedEvent } from '../../../../output/editor-api/scene.ts';
 import type { Playback } from '../components/playback.ts';
+import { type Branch, listBranches } from '../decisions/branches.ts';
+import { nameNode } from '../figure/members.tsx';
+import { countStale } from '../pointers.ts';
 import type { Film } from '../film.ts';
 import type { Reign } from '../shown.ts';
 import type { Wave } from '../wave.ts';
@@ -20,6 +23,8 @@ export type Lane = { readonly name: string } & (
   | { readonly kind: 'workers'; readonly pool: Pool }
   | { readonly kind: 'wave'; readonly wave: Wave }
   | { readonly kind: 'outages'; readonly playback: Playback }
+  | { readonly kind: 'branch'; readonly branch: Branch }
+  | { readonly kind: 'stale'; readonly counts: readonly number[] }
   | { readonly kind: 'messages' }
 );
 
@@ -42,6 +47,8 @@ const maxReigns = 10;
 export function listLanes(film: Film): Lane[] {
   const { playback, wave, previous } = film;
   if (playback && film.isPredicted) return [{ kind: 'outages', name: playback.hasServices ? 'services down' : 'down', playback }];
+  if (film.pictures[0] === 'Decisions')
+    return listBranches(film).map((branch) => ({ kind: 'branch', name: nameNode(film, branch.nodes[0] as number), branch }));
   if (wave) return [{ kind: 'wave', name: 'have heard', wave }];
   const all = listCandidates(film);
   const kept = previous ? listLanes(previous).flatMap((lane) => findSame(all, lane) ?? []) : [];
@@ -50,7 +57,7 @@ export function listLanes(film: Film): Lane[] {
   const named = all.filter(({ kind, name }) => name === subject && kind === 'calls');
   const wanted = [...named, ...harms, ...kept];
   const usual = wanted.length > 0 ? [] : chooseUsual(all);
-  const chosen = [...new Set([...wanted, ...usual, ...all.filter(({ kind }) => kind === 'leaders')])].slice(0, maxLanes);
+  const chosen = [...new Set([...wanted, ...usual, ...all.filter(({ kind }) => kind === 'leaders' || kind === 'stale')])].slice(0, maxLanes);
   return all.filter((lane) => chosen.includes(lane));
 }
 
@@ -100,6 +107,7 @@ function listCandidates(film: Film): Lane[] {
   const latencies = listStrips(film).filter(({ shows }) => shows === 'latency');
   return [
     ...listLeaders(film),
+    ...listStale(film),
     ...(pool ? [{ kind: 'workers', name: 'workers', pool } as const] : []),
     ...(film.run.scene.events ?? []).map((event): Lane => ({ kind: 'count', ...event })),
     ...listDecided(film),
@@ -141,6 +149,11 @@ export function listCalls(film: Film): LaneOf<'calls'>[] {
     const failures = isTold ? outcome.count : sum(failed);
     return failures > 0 || sum(answered) >= minCalls ? { kind: 'calls', name, answered, failed, failures } : [];
   });
+}
+
+export function listStale({ run, pointers }: Film): LaneOf<'stale'>[] {
+  const counts = pointers ? countStale(run, pointers) : [];
+  return pointers && counts.some(Boolean) ? [{ kind: 'stale', name: pointers.name, counts }] : [];
 }
 
 function listOutages({ playback }: Film): Lane[] {

@@ -4,6 +4,7 @@ import { uniqueBy } from '../../../../base/group-by.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import { describeBands, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';
+import { measure } from '../page.ts';
 
 export interface Mark {
   readonly timeMs: number;
@@ -101,12 +102,19 @@ export interface PlacedMark extends Mark {
   readonly textX: number | null;
 }
 
+/** If one row leaves a fault or a violation without its text, all but the faults go into a second. */
+export function placeInRows(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number): PlacedMark[][] {
+  const together = placeMarks(marks, xOf, width);
+  const apart = [true, false].map((isBand) => placeMarks(marks.filter(({ untilMs }) => (untilMs !== undefined) === isBand), xOf, width));
+  const countTold = (placed: readonly PlacedMark[]): number => placed.filter(({ kind, textX }) => kind !== 'event' && textX !== null).length;
+  return countTold(apart.flat()) > countTold(together) ? apart : [together];
+}
+
 /** A text goes to the right of its mark, or else to the left. Marks under a more important text are left out. */
-export function placeMarks(
+function placeMarks(
   marks: readonly Mark[],
   xOf: (timeMs: number) => number,
   width: number,
-  measure: (text: string) => number,
 ): PlacedMark[] {
   const taken: (readonly [number, number])[] = [];
   const take = (from: number, to: number): boolean => {
@@ -122,7 +130,7 @@ export function placeMarks(
   return marks.flatMap((mark) => {
     const x = findX(mark);
     if (!reserved.has(mark) && !takeSign(mark)) return [];
-    const length = measure(mark.text) + 6;
+    const length = measure(mark.text, mark.kind === 'violation' ? '600 12px' : '12px') + 6;
     // A sign may reach into the margin, but a text may not.
     const offsets = [11, -5 - length].filter((offset) => x + offset >= 0 && x + offset + length <= width);
     const textX = offsets.find((offset) => take(x + offset - 3, x + offset + length - 3)) ?? null;

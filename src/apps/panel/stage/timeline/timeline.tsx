@@ -11,13 +11,12 @@ import { translate } from '../geometry.ts';
 import { Icon, icons } from '../icons.tsx';
 import { measure } from '../page.ts';
 import { countUpTo } from '../sorted.ts';
-import { type Mark, type PlacedMark, placeMarks } from './marks.ts';
+import { type Mark, type PlacedMark, placeInRows } from './marks.ts';
 import { type Player, speeds } from './player.ts';
 import { drawLane, measureLane, type Track } from './draw-lane.tsx';
 import { type Lane, listLanes } from './lanes.ts';
 
-/** The row of the faults and marks. */
-const top = 20;
+const markHeight = 20;
 const laneGap = 4;
 const axisHeight = 26;
 /** The column of the names and controls. */
@@ -55,6 +54,9 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
   const isFocused = isInFocus && !wantsAll;
   const { fromMs, toMs } = isFocused ? focus : { fromMs: 0, toMs: durationMs };
   const xOf = (time: number): number => Math.max(0, Math.min(1, (time - fromMs) / (toMs - fromMs))) * width;
+  const isVisible = (mark: Mark): boolean => mark.timeMs <= toMs && (mark.untilMs ?? mark.timeMs) >= fromMs;
+  const rows = useMemo(() => placeInRows(marks.filter(isVisible), xOf, width), [marks, isFocused, width]);
+  const top = rows.length * markHeight;
   const heights = lanes.map((lane) => measureLane(lane, lanes.length === 1));
   const findBottom = (count: number): number => heights.slice(0, count).reduce((y, height) => y + laneGap + height, top);
   const height = findBottom(lanes.length);
@@ -63,12 +65,12 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
       <>
         {drawBands({ film, xOf, width, height })}
         {lanes.map((lane, at) => (
-          <g class={`lane of-${lane.kind}`} transform={`translate(0 ${findBottom(at) + laneGap})`}>
+          <g class={`track of-${lane.kind}`} transform={`translate(0 ${findBottom(at) + laneGap})`}>
             {drawLane(lane, { film, xOf, width, height: heights[at] as number })}
           </g>
         ))}
         <path class="base" d={`M0 ${height}H${width}`} />
-        {placeMarks(marks.filter((mark) => mark.timeMs <= toMs && (mark.untilMs ?? mark.timeMs) >= fromMs), xOf, width, (text) => measure(text, '600 12px')).map(drawMark)}
+        {rows.map((row, at) => <g transform={`translate(0 ${at * markHeight})`}>{row.map(drawMark)}</g>)}
       </>
     ),
     [lanes, marks, isFocused, width],
@@ -88,7 +90,7 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
   const clockX = Math.max(half, Math.min(width - half, xOf(timeMs)));
   return (
     <div class="stage-timeline">
-      <div class="lane-names" style={{ width: `${gutter}px` }}>
+      <div class="track-names" style={{ width: `${gutter}px` }}>
         <p style={{ height: `${top}px` }}>
           {film.isPredicted && 'predicted'}
           {isInFocus && (
@@ -98,7 +100,7 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
           )}
         </p>
         {lanes.map((lane, at) => (
-          <p class="lane-name" title={lane.name} style={{ lineHeight: `${(heights[at] as number) + laneGap}px` }}>
+          <p class="track-name" title={lane.name} style={{ lineHeight: `${(heights[at] as number) + laneGap}px` }}>
             {lane.kind === 'wave' && <b>{`${Math.floor((100 * countUpTo(lane.wave.timesMs, timeMs)) / lane.wave.audience)}% `}</b>}
             {lane.name}
           </p>
@@ -124,7 +126,7 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
               {text}
             </text>
           ))}
-          <path class="cursor" d={`M${xOf(timeMs)} ${top}V${height + 8}`} />
+          <path class="cursor" d={`M${xOf(timeMs)} ${lanes[0]?.kind === 'branch' ? height - 2 : top}V${height + 8}`} />
         </svg>
         <span class="now" style={{ left: `${clockX - half}px`, top: `${height + 5}px`, width: `${2 * half}px` }}>
           {clock}
@@ -135,7 +137,12 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
 }
 
 /** A wave that is soon over, or the decisions around a fork. */
-function findFocus({ wave, run }: Film, lanes: readonly Lane[], marks: readonly Mark[]): Focus | null {
+function findFocus({ wave, run, violationMs }: Film, lanes: readonly Lane[], marks: readonly Mark[]): Focus | null {
+  const decided = lanes.flatMap((lane) => (lane.kind === 'branch' ? [...lane.branch.shared, ...lane.branch.own] : []));
+  if (violationMs && decided.length > 0) {
+    const lengthMs = violationMs - Math.min(...decided.map(({ timeMs }) => timeMs)) || violationMs;
+    return { fromMs: Math.max(0, violationMs - 1.3 * lengthMs), toMs: Math.min(run.durationMs, violationMs + 0.2 * lengthMs), name: 'fork' };
+  }
   const toMs = 1.5 * (wave?.timesMs.at(-1) ?? 0);
   const isBrief = toMs > 0 && toMs < run.durationMs / 3 && marks.every((mark) => mark.kind === 'event' || mark.timeMs <= toMs);
   return isBrief ? { fromMs: 0, toMs, name: 'wave' } : null;
@@ -170,7 +177,7 @@ function drawBands({ film, xOf, height }: Track): VNode[] {
     return (
       <g class={`fault-band ${kind}`}>
         <path opacity="0.07" d={draw(height)} />
-        <path opacity="0.18" d={draw(top)} />
+        <path opacity="0.18" d={draw(markHeight)} />
       </g>
     );
   });

@@ -84,8 +84,10 @@ function drawCaller(props: PoolProps, caller: PoolCaller, box: Box): VNode {
   const time = slow && findTime(slow, bin);
   const demand = time ? `needs ${rate} × ${formatTime(time, 2)} ≈ ${roundCount((caller.rate * time) / 1e9)}` : 'the rest queue up';
   const texts = [held > 0 ? `${slow ? 'holds' : 'gets'} ${counted(held, 'worker')}` : 'under 1 worker', isQueued ? demand : ''];
+  const numbers = name === film.account.explanation?.subject.name ? film.account.numbersOf('shared-workers') : [];
   return (
-    <g {...ofFacts(film.account.numbersOf(slow ? 'held-workers' : 'pile-up'))}>
+    <g {...ofFacts(film.account.numbersOf('shared-workers', slow ? 'held-workers' : 'pile-up'))}>
+      <FactMarks numbers={numbers} x={findFlowX(box) - 20} y={(cardHeight + body.y) / 2} />
       {drawCard(props, { name, note, state: failed > 0 ? failing : working, ink: failed > 0 && 'bad' }, box)}
       {drawFlow({ ...box, y: cardHeight, height: body.y - cardHeight }, held / pool.total, chooseInk(pool, caller), texts)}
     </g>
@@ -165,7 +167,7 @@ function drawPool(props: PoolProps): VNode {
   const size = `${nodes.length > 1 ? `${nodes.length} × ` : ''}${counted(workers, 'worker')}${hidden}`;
   const cells = { x: 14, y: body.y + 38, width: body.width - 28, height: body.height - 64 };
   return (
-    <g class="pool" {...ofFacts(film.account.numbersOf('pile-up', 'held-workers'))}>
+    <g class="pool" {...ofFacts(film.account.numbersOf('pile-up', 'shared-workers', 'held-workers'))}>
       <Plate {...body} />
       <Line text={name} x={14} y={y} room={nameWidth} font="heading" anchor="start" />
       <Line text={size} x={nameWidth + 22} y={y + 1} room={queueX - nameWidth - 50} anchor="start" />

@@ -1,0 +1,16 @@
+// When the roles of a protocol explain a run.
+
+import { type Footage, hasOnePart, type Rank } from '../figure/footage.ts';
+import { isGroupedByZone } from '../network/shape.ts';
+
+const maxColumns = 5;
+
+/** The picture has neither links nor sides, so it leads only if a role lacks nodes. It stays while the user fixes that. */
+export function rankRoles(film: Footage): Rank {
+  const { run, topology, account, previous } = film;
+  const { roles = [] } = run.scene;
+  if (roles.length === 0 || roles.length > maxColumns) return null;
+  const isOfNodes = isGroupedByZone(topology) && hasOnePart(film) && run.bands.every(({ reach }) => !reach);
+  const lacksNodes = account.numbersOf('too-few', 'down', 'faulty-members', 'faulty-target').length > 0;
+  return isOfNodes && (lacksNodes || (previous && rankRoles(previous) === 'leads')) ? 'leads' : 'follows';
+}
