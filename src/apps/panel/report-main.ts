@@ -13,6 +13,7 @@ import './stage/decisions/decisions.css';
 import './stage/sides/sides.css';
 import './stage/workers/workers.css';
 import './stage/timeline/timeline.css';
+import './frame/frame.css';
 import './report.css';
 import { showReport } from './report.ts';
 

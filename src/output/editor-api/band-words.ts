@@ -33,6 +33,8 @@ export function describeBands(same: readonly BandView[], topology: TopologyView)
   if (reach?.kind === 'links') return describeLinks(action, reach, topology);
   const nodes = same.flatMap((band) => band.nodes);
   if (kind === 'partition' || nodes.length === 0) return label;
+  const whole = topology.domains?.find((each) => nodes.length > 1 && `${each.nodes}` === `${nodes}`);
+  if (whole) return `\`${whole.name}\` is ${conditions[kind]}`;
   return `${nameNodes(nodes, topology)} ${nodes.length === 1 ? 'is' : 'are'} ${conditions[kind]}`;
 }
 

@@ -2,7 +2,6 @@
 
 import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { System } from '../../language/model/system.ts';
-import { partsOf } from '../../pipeline/system-parts.ts';
 import { countRequests } from './call-counts.ts';
 import type { Scene, Tally } from './scene.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
@@ -12,11 +11,9 @@ import { listRoles } from './trace-roles.ts';
 import { totalFailures } from './trace-failures.ts';
 import { collectFlights } from './trace-flights.ts';
 import { measureInboxes } from './trace-inboxes.ts';
-import { findVotes } from './votes.ts';
 
 export function buildScene(system: System, result: ScenarioResult, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
   const isDeclared = trace.nodes.length === system.nodes.length;
-  const graph = isDeclared ? partsOf(system)?.graph : undefined;
   return {
     knownMs: trace.truncated ? (trace.time[trace.length - 1] ?? 0) / 1e6 : durationMs,
     ...collectFlights(trace, durationMs, maxMessages),
@@ -33,7 +30,6 @@ export function buildScene(system: System, result: ScenarioResult, trace: Trace,
     disputed: findBackers(trace),
     roles: isDeclared ? listRoles(system, trace) : [],
     members: isDeclared ? system.deployments.map(({ members }) => members) : [],
-    quorum: graph ? findVotes(graph) : null,
   };
 }
 

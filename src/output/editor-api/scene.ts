@@ -27,8 +27,6 @@ export interface Scene {
   readonly roles?: readonly RoleView[];
   /** By deployment. */
   readonly members: readonly (readonly number[])[];
-  /** What the only deployment needs to make progress, if that is a plain count of votes. */
-  readonly quorum: Votes | null;
 }
 
 /** One row for each link that a message crosses, and one for each loss, in order of their start. */
@@ -67,6 +65,8 @@ export interface RoleView {
 export interface CountedEvent extends Tally {
   readonly name: string;
   readonly total: number;
+  /** Set if only this node emits it. */
+  readonly node?: number | undefined;
   readonly limit: number | null;
   readonly fails: boolean;
 }
@@ -76,9 +76,4 @@ export interface Inbox {
   readonly node: number;
   readonly lengths: readonly number[];
   readonly longest: number;
-}
-
-export interface Votes {
-  readonly voters: readonly number[];
-  readonly needed: number;
 }

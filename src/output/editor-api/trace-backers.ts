@@ -14,7 +14,11 @@ export function findBackers(trace: Trace): BackedValue[] {
     for (let row = 0; row < trace.length && (trace.time[row] as number) <= decided; row++)
       if (trace.kind[row] === EventKind.send && detailAt(trace, row).includes(own.hash)) sends.push(row);
     const kinds = groupBy(sends, (row) => nameAt(trace, row));
-    const senders = Array.from(kinds.values(), (rows) => [...new Set(rows.map((row) => trace.node[row] as number))]);
-    return { ...own, voters: senders.sort((a, b) => b.length - a.length)[0] ?? [] };
+    const listNodes = (column: Trace['node'], rows: readonly number[]): number[] => [...new Set(rows.map((row) => column[row] as number))];
+    const [votes = []] = [...kinds.values()].sort((a, b) => listNodes(trace.node, b).length - listNodes(trace.node, a).length);
+    const receivers = listNodes(trace.peer, votes);
+    // A node that collects all votes sends none to itself. It backs the value by passing it on.
+    const passedOn = sends.filter((row) => receivers.length === 1 && trace.node[row] === receivers[0]);
+    return { ...own, voters: listNodes(trace.node, [...votes, ...passedOn]) };
   });
 }

@@ -1,5 +1,6 @@
 // The two branches of a fork: what they decide, how they differ, and who is behind them.
 
+import { findFact } from '../../../../base/explanation/explanation.ts';
 import { counted } from '../../../../base/units.ts';
 import type { ValueTree } from '../../../../base/value-tree.ts';
 import { shortenHashes } from '../../../../execution/simulator/cause/hashes.ts';
@@ -24,7 +25,7 @@ export interface Branch {
   readonly nodes: readonly number[];
   readonly shared: readonly Decision[];
   readonly own: readonly [Decision, ...Decision[]];
-  /** The first field in which it differs from the other, with its value. */
+  /** The field that the words name, or else the first that differs, with its value. */
   readonly field: string;
   /** Empty unless both branches are known to have a quorum. */
   readonly voters: readonly number[];
@@ -44,13 +45,17 @@ export function listBranches(film: Film): Branch[] {
   const hasQuorums = backed.every((each) => each && votes && countVotes(votes, (node) => each.voters.includes(node)).isMet);
   const contents = backed.flatMap((each) => each?.content ?? []);
   const fields = writeFields(contents.length === 2 ? contents : camps.map(({ value }) => value));
+  const told = findFact(account.explanation?.facts ?? [], 'difference');
+  const isTold = told?.path && told.decision === fork.position + 1;
   return camps.map((camp, at) => {
     const { hue, letter } = lookOfCamp(fork.camps.indexOf(camp));
     const nodes = camp.nodes.toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
     const decisions = listDecisions(film, nodes[0] as number, letter);
     const shared = decisions.filter(({ position }) => position < fork.position);
     const own = decisions.slice(shared.length) as [Decision];
-    return { hue, nodes, shared, own, field: fields[at] ?? '', voters: (hasQuorums && backed[at]?.voters) || [] };
+    const value = isTold && told.values?.[told.names.indexOf(film.topology.nodes[nodes[0] as number]?.name ?? '')];
+    const field = value ? `${told?.path}: ${value}` : (fields[at] ?? '');
+    return { hue, nodes, shared, own, field, voters: (hasQuorums && backed[at]?.voters) || [] };
   });
 }
 

@@ -122,7 +122,7 @@ function drawMiddle(props: ForkProps): VNode {
     <g class="between" {...ofFacts(numbers)}>
       {drawBlame(props, numbers)}
       {seatInGrid(middle, seating, measureNames(film, middle)).map((seat) => drawMember(props, seat))}
-      {hasVoted && <Line text={middle.length > 1 ? 'vote for both' : 'votes for both'} x={x + width / 2} y={y + height - 13} ink="byzantine" />}
+      {hasVoted && <Line text={middle.length > 1 ? 'back both' : 'backs both'} x={x + width / 2} y={y + height - 13} ink="byzantine" />}
     </g>
   );
 }

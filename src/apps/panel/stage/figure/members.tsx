@@ -3,9 +3,9 @@
 import type { VNode } from 'preact';
 import { nodeLabel } from '../../../../base/node-label.ts';
 import type { Film } from '../film.ts';
-import { type Box, coordinates, type Point, rotate, translate } from '../geometry.ts';
-import { icons, lookOfCamp } from '../icons.tsx';
-import { describeNode, drawBadges, maxTabStops } from '../network/nodes.tsx';
+import { type Box, type Point, rotate, translate } from '../geometry.ts';
+import { lookOfCamp } from '../icons.tsx';
+import { describeNode, drawBadges, drawBody, maxTabStops } from '../network/nodes.tsx';
 import { classes, measure } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
 import { findMiddle, fonts, Line, shorten } from './figure.tsx';
@@ -94,6 +94,9 @@ export function drawMember({ film, moment, timeMs, selected, choose }: PicturePr
   const state = { condition, leads, camp, isStranded: false, labels: isSilent ? [] : film.listLabels(node, timeMs) };
   const label = describeNode(nodes[node]?.name ?? '', state);
   const look = classes(condition, leads && 'leader', camp >= 0 && lookOfCamp(camp).hue, pill?.isHurt && 'is-hurt');
+  const [index = ''] = /\[\d+\]$/.exec(nameNode(film, node)) ?? [];
+  const hasIndex = radius > 3.5 * index.length && condition !== 'crash' && !(isSilent && room > 0);
+  const badges = { ...state, camp: -1 };
   const badgeX = pill ? (pill.width / 2 - radius) * (condition ? -1 : 1) : 0;
   return (
     <g key={node} class={classes('stage-node', look, node === selected && 'selected')}>
@@ -102,8 +105,8 @@ export function drawMember({ film, moment, timeMs, selected, choose }: PicturePr
         {...asButton(label, { kind: 'node', node }, choose)}
         tabindex={nodes.length <= maxTabStops || node === Math.max(0, selected) ? 0 : -1}
       >
-        {pill ? drawPill(pill, radius) : drawDisc(nameNode(film, node), radius, condition === 'byzantine')}
-        <g transform={`translate(${badgeX})`}>{drawBadges({ ...state, camp: -1 }, radius)}</g>
+        {pill ? drawPill(pill, radius) : drawBody(hasIndex ? index : '', badges, radius)}
+        {pill && <g transform={`translate(${badgeX})`}>{drawBadges(badges, radius)}</g>}
         <title>{label}</title>
       </g>
       {room > 0 && <Line text={nameNode(film, node)} x={x} y={y + radius + 11} room={room} font="strong" ink={condition} />}
@@ -117,19 +120,6 @@ function drawPill({ text, width }: Pill, radius: number): VNode {
       <rect class="halo" x={-width / 2 - 4} y={-radius - 4} width={width + 8} height={2 * radius + 8} rx="14" />
       <rect class="body" x={-width / 2} y={-radius} width={width} height={2 * radius} rx="10" />
       <Line text={text} x={0} y={0} font="strong" />
-    </>
-  );
-}
-
-function drawDisc(name: string, radius: number, lies: boolean): VNode {
-  const [index = ''] = /\[\d+\]$/.exec(name) ?? [];
-  const corners = [0, 1, 2, 3, 4, 5].map((at) => coordinates(rotate({ x: 0, y: 1.1 * radius }, (at * Math.PI) / 3)));
-  return (
-    <>
-      <circle class="halo" r={radius + 4} />
-      {lies ? <path class="body" d={`M${corners.join('L')}Z`} /> : <circle class="body" r={radius} />}
-      {lies && <path class="mask" d={icons.mask} transform={`scale(${radius / 16})`} />}
-      {!lies && radius > 3.5 * index.length && <Line text={index} x={0} y={0} font="strong" />}
     </>
   );
 }

@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import type { RoleView } from '../../../../output/editor-api/scene.ts';
+import type { DomainView } from '../../../../output/editor-api/view-model.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { Arrow, bend, Figure, findMiddle, Line, Plate } from '../figure/figure.tsx';
 import { canVote, drawMember, fitPill, measureNames, nameNode, needNames, type Pill, type Seat, seatInGrid, writeShared } from '../figure/members.tsx';
@@ -19,7 +20,7 @@ interface Column extends RoleView {
   /** Unless its nodes are above each other, lines end at its edge. */
   readonly isFile: boolean;
   /** The zone or domain that fails, around its nodes. */
-  readonly domain: { readonly name: string; readonly box: Box } | undefined;
+  readonly domain: (DomainView & { readonly box: Box }) | undefined;
 }
 
 const minStep = 26;
@@ -71,11 +72,18 @@ function placeColumns(props: PictureProps, roles: readonly RoleView[], { width, 
   });
 }
 
+/** A scenario may also fail a domain node by node. */
+function listFailingDomains({ run, topology, account }: Film): DomainView[] {
+  const named = account.explanation?.trigger.faults.flatMap(({ names }) => names) ?? [];
+  const outages = run.bands.flatMap(({ domain, nodes }) => (domain === undefined ? [] : { name: domain, nodes }));
+  return [...(topology.domains?.filter(({ name }) => named.includes(name)) ?? []), ...outages];
+}
+
 function seatRole(film: Film, { nodes }: RoleView, room: Box): Pick<Column, 'seats' | 'isFile' | 'domain'> {
-  const band = film.run.bands.find((each) => each.domain !== undefined && each.nodes.some((node) => nodes.includes(node)));
-  const inside = nodes.filter((node) => band?.nodes.includes(node));
+  const domain = listFailingDomains(film).find((each) => each.nodes.some((node) => nodes.includes(node)));
+  const inside = nodes.filter((node) => domain?.nodes.includes(node));
   const outside = nodes.filter((node) => !inside.includes(node));
-  const title = band ? domainTitle : 0;
+  const title = domain ? domainTitle : 0;
   const step = Math.min(maxStep, (room.height - title - 6) / nodes.length);
   const isFile = step >= minStep;
   const hasPills = nodes.length === 1 || needNames(film, nodes);
@@ -87,12 +95,12 @@ function seatRole(film: Film, { nodes }: RoleView, room: Box): Pick<Column, 'sea
       y: y + (at + 0.5) * step,
       radius: Math.min(20, step / 2 - 2),
       room: 0,
-      ...(hasPills && { pill: fitPill(nameNode(film, node), room.width - (band ? 8 : 0), false) }),
+      ...(hasPills && { pill: fitPill(nameNode(film, node), room.width - (domain ? 8 : 0), false) }),
     }));
   };
   const box = { ...room, y: findMiddle(room).y - (nodes.length * step + title + 6) / 2, height: title + inside.length * step + 3 };
   const seats = [...seat(inside, box.y + title), ...seat(outside, box.y + box.height + 3)];
-  return { seats, isFile, domain: band && { name: band.domain ?? '', box } };
+  return { seats, isFile, domain: domain && { name: domain.name, nodes: inside, box } };
 }
 
 function drawColumn(props: PictureProps, { name, nodes, box, count, seats, domain }: Column): VNode {
@@ -101,7 +109,8 @@ function drawColumn(props: PictureProps, { name, nodes, box, count, seats, domai
   const isAbout = (named: string): boolean => nodes.some((node) => film.topology.nodes[node]?.group === named);
   const facts = film.account.facts.filter((fact) => fact.names.some(isAbout) || nodes.includes(fact.nodes[0] ?? -1));
   const numbers = facts.map(({ number }) => number);
-  const ink = moment.faults.bands.some((band) => band.domain === domain?.name) && 'bad';
+  const ink = domain?.nodes.every((node) => !canVote(props, node)) && 'bad';
+  const hurt = film.run.scene.events?.find(({ fails }) => fails && moment.faults.bands.length > 0)?.node;
   const bottom = Math.max(...seats.map(({ y, radius }) => y + radius));
   const labels = writeShared(props, nodes).split(', ');
   return (
@@ -110,7 +119,7 @@ function drawColumn(props: PictureProps, { name, nodes, box, count, seats, domai
       {count && <Tally count={count} x={x - measureTally(count).width / 2} y={33} />}
       {domain && <Plate {...domain.box} ink={ink} />}
       {domain && <Line text={domain.name} x={x} y={domain.box.y + 13} room={domain.box.width - 8} font="strong" ink={ink} />}
-      {seats.map((seat) => drawMember(props, seat, seat.pill))}
+      {seats.map((seat) => drawMember(props, seat, seat.pill && { ...seat.pill, isHurt: seat.node === hurt }))}
       {labels.slice(0, Math.floor((box.height - bottom - 10) / 16)).map((text, at) => (
         <Line text={text} x={x} y={bottom + 18 + 16 * at} room={box.width - 4} />
       ))}

@@ -46,8 +46,8 @@ export function listMarks(film: Film): Mark[] {
   ];
 }
 
-function listRivals({ playback }: Film): Mark[] {
-  const rivals = playback?.findRivalLeaders();
+function listRivals({ playback, fork }: Film): Mark[] {
+  const rivals = fork ? undefined : playback?.findRivalLeaders();
   return playback && rivals ? [{ timeMs: playback.toMs(rivals.time), kind: 'fault', text: 'two leaders' }] : [];
 }
 
